@@ -66,7 +66,7 @@ fn measure_brief(size: ReviewSize) {
     let run = |_| {
         let start = Instant::now();
         std::hint::black_box(Firmness::new(&framework, review.inputs.as_ref().unwrap()));
-        std::hint::black_box(Brief::with_names(&workspace, review).unwrap());
+        std::hint::black_box(Brief::new(&workspace, review).unwrap());
         start.elapsed()
     };
     let mut durations: Vec<_> = (0..7).map(run).collect();
@@ -75,7 +75,7 @@ fn measure_brief(size: ReviewSize) {
     println!("{size}\n  {:15} {median:7.2?}", "brief");
 }
 
-/// Writes a report of a review of this size in each format, and prints duration and size.
+/// Writes the record or the slides of a review of this size in each format, and prints duration and size.
 fn measure(size: ReviewSize) {
     println!("{size}");
     let framework = Arc::new(framework(size));
@@ -83,8 +83,13 @@ fn measure(size: ReviewSize) {
     let review = workspace.reviews.values().next().unwrap();
     let source = ReportSource { workspace: &workspace, review, framework: &framework };
     for format in ReportFormat::available() {
+        let options = if format == ReportFormat::Pptx {
+            ReportOptions::default()
+        } else {
+            ReportOptions::record()
+        };
         let start = Instant::now();
-        let result = muster_report::make_report(source, &ReportOptions::default(), format);
+        let result = muster_report::make_report(source, &options, format);
         let (name, duration) = (format.name(), start.elapsed());
         match result {
             Ok(report) => {

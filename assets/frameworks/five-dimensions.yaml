@@ -1,11 +1,11 @@
 # The default framework. All texts are our own wording.
 muster_pack: 1
 id: five-dimensions
-version: "1"
+version: "1.1"
 title: {en: "Five dimensions, three tiers", de: "Fünf Dimensionen, drei Stufen"}
 purpose:
-  en: "Shows how ready the whole organisation is to protect its people, sites and operations under pressure, and what to do next. It covers physical security, cyber security, continuity and crisis response together, and is written for department heads as well as specialists. Each level describes an observable fact and builds on the level below; choose the highest one that fully applies. Five dimensions lead to one of three tiers: Early-Stage, Strategic or Optimized. Each question takes about a minute; the short form of 15 questions takes about a quarter of an hour."
-  de: "Zeigt, wie gut die ganze Organisation darauf vorbereitet ist, Menschen, Standorte und Betrieb im Ernstfall zu schützen, und was als Nächstes zu tun ist. Das Modell betrachtet Objektschutz, IT-Sicherheit, Notfallvorsorge und Krisenmanagement gemeinsam und richtet sich an Abteilungsleitungen ebenso wie an Fachleute. Jeder Reifegrad beschreibt eine beobachtbare Tatsache und baut auf dem vorherigen auf; zu wählen ist der höchste, der vollständig zutrifft. Fünf Dimensionen führen zu einer von drei Stufen: Frühphase, Strategisch oder Optimiert. Jede Frage dauert etwa eine Minute, die Kurzform mit 15 Fragen etwa eine Viertelstunde."
+  en: "Shows how ready the whole organisation is to protect its people, sites and operations under pressure, and what to do next. It covers physical security, cyber security, continuity and crisis response together, and is written for department heads as well as specialists. Each level describes an observable fact and builds on the level below; choose the highest one that fully applies. Five dimensions lead to one of three tiers: Early-Stage, Strategic or Optimized. Each question takes about a minute; the short form of 16 questions takes about a quarter of an hour."
+  de: "Zeigt, wie gut die ganze Organisation darauf vorbereitet ist, Menschen, Standorte und Betrieb im Ernstfall zu schützen, und was als Nächstes zu tun ist. Das Modell betrachtet Objektschutz, IT-Sicherheit, Notfallvorsorge und Krisenmanagement gemeinsam und richtet sich an Abteilungsleitungen ebenso wie an Fachleute. Jeder Reifegrad beschreibt eine beobachtbare Tatsache und baut auf dem vorherigen auf; zu wählen ist der höchste, der vollständig zutrifft. Fünf Dimensionen führen zu einer von drei Stufen: Frühphase, Strategisch oder Optimiert. Jede Frage dauert etwa eine Minute, die Kurzform mit 16 Fragen etwa eine Viertelstunde."
 publisher: "Muster"
 licence: "MIT OR Apache-2.0"
 copyright: "The Muster authors"
@@ -1950,6 +1950,7 @@ nodes:
         assessable: true
         essential: true
         scale: level
+        tags: [short]
         title: {en: "Second factor and access rights", de: "Zweiter Faktor und Zugriffsrechte"}
         text:
           en: "Are user accounts protected by a second factor, and are their access rights reviewed?"

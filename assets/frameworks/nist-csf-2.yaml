@@ -2,11 +2,11 @@
 # All other texts are original.
 muster_pack: 1
 id: nist-csf-2.0
-version: "1"
+version: "1.1"
 title: {en: "NIST CSF 2.0", de: "NIST CSF 2.0"}
 purpose:
-  en: "Shows where an organisation stands on the 106 outcomes of the NIST Cybersecurity Framework 2.0: govern, identify, protect, detect, respond, recover. Each question has four levels, named after the framework's tiers; choose the highest one that fully applies, together with those below it. Allow about two minutes per question, or three to four hours for all 106. The work is best divided by function among the people who know the area. The short form asks one question per category and takes about forty minutes. NIST defines neither a score nor a pass mark; the averages and thresholds used here are Muster's own."
-  de: "Zeigt, wo eine Organisation bei den 106 Ergebnissen des NIST Cybersecurity Framework 2.0 steht: Steuern, Identifizieren, Schützen, Erkennen, Reagieren, Wiederherstellen. Jede Frage hat vier Stufen, die nach denen des Frameworks benannt sind. Zu wählen ist die höchste, die samt den Stufen darunter vollständig zutrifft. Eine Antwort dauert etwa zwei Minuten, alle 106 zusammen drei bis vier Stunden. Am besten werden die Funktionen unter den Personen aufgeteilt, die den jeweiligen Bereich kennen. Die Kurzform stellt eine Frage je Kategorie und dauert rund vierzig Minuten. NIST legt weder eine Punktzahl noch eine Bestehensgrenze fest; Mittelwerte und Schwellen stammen von Muster."
+  en: "Shows where an organisation stands on the 106 outcomes of the NIST Cybersecurity Framework 2.0: govern, identify, protect, detect, respond, recover. Each question has four levels, named after the framework's tiers; choose the highest one that fully applies, together with those below it. Allow about two minutes per question, or three to four hours for all 106. The work is best divided by function among the people who know the area. The short form asks 25 questions, among them all essential ones and at least one per category, and takes about fifty minutes. NIST defines neither a score nor a pass mark; the averages and thresholds used here are Muster's own."
+  de: "Zeigt, wo eine Organisation bei den 106 Ergebnissen des NIST Cybersecurity Framework 2.0 steht: Steuern, Identifizieren, Schützen, Erkennen, Reagieren, Wiederherstellen. Jede Frage hat vier Stufen, die nach denen des Frameworks benannt sind. Zu wählen ist die höchste, die samt den Stufen darunter vollständig zutrifft. Eine Antwort dauert etwa zwei Minuten, alle 106 zusammen drei bis vier Stunden. Am besten werden die Funktionen unter den Personen aufgeteilt, die den jeweiligen Bereich kennen. Die Kurzform stellt 25 Fragen, darunter alle wesentlichen und mindestens eine je Kategorie, und dauert rund fünfzig Minuten. NIST legt weder eine Punktzahl noch eine Bestehensgrenze fest; Mittelwerte und Schwellen stammen von Muster."
 publisher: "Muster"
 licence: "MIT OR Apache-2.0"
 copyright: "The Muster authors"
@@ -151,7 +151,7 @@ cadence:
 
 baselines:
   short:
-    title: {en: "Short form: one question per category", de: "Kurzform: eine Frage je Kategorie"}
+    title: {en: "Short form", de: "Kurzform"}
     tags: [short]
 
 # A selection of NIST's references to Annex A of ISO/IEC 27001:2022. Rows marked “added” are our own. Each row means
@@ -834,6 +834,7 @@ nodes:
             assessable: true
             essential: true
             scale: tier
+            tags: [short]
             title: {en: "Leadership accountability", de: "Verantwortung der Geschäftsleitung"}
             text:
               en: "Does top management take responsibility for cyber risks, and encourage people to be open about them?"
@@ -2267,6 +2268,7 @@ nodes:
             assessable: true
             essential: true
             scale: tier
+            tags: [short]
             evidence: {kind: plan, max_age_days: 365}
             title: {en: "Incident and continuity plans", de: "Notfallpläne"}
             text:
@@ -4066,6 +4068,7 @@ nodes:
             assessable: true
             essential: true
             scale: tier
+            tags: [short]
             title: {en: "Recovery plan in practice", de: "Wiederherstellung nach Plan"}
             text:
               en: "After an attack, are IT systems restored according to the recovery plan?"

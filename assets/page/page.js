@@ -86,7 +86,8 @@ function lastAnswer(question, place, draw) {
     (place.querySelector(":checked") ?? place.querySelector("input, textarea")).focus({ preventScroll: true });
   };
   const button = make("button", { type: "button", className: "link", onclick: repeat }, say("same"));
-  const words = say("last-time", { answer: wordsOf(question, question.last) });
+  let words = say("last-time", { answer: wordsOf(question, question.last) });
+  if (question.decided) words += ` · ${say("last-decided", { answer: wordsOf(question, question.decided) })}`;
   return make("p", { className: "last" }, make("span", {}, words), isAnswered(question) ? null : button);
 }
 

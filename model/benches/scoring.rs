@@ -10,7 +10,7 @@ use muster_model::{
     disagreement,
     framework::{Framework, shipped_framework},
     ids::{MemberId, NodeId},
-    scoring::{ScoredReview, ScoringInputs, find_lift, score_review},
+    scoring::{ScoredReview, ScoringInputs, score_review},
 };
 
 fn main() {
@@ -134,13 +134,6 @@ fn update_after_one_changed_answer_of_500_people(bencher: Bencher<'_, '_>) {
         scored = Some(updated);
         black_box(tier)
     });
-}
-
-#[divan::bench]
-fn find_improvements_for_the_next_tier(bencher: Bencher<'_, '_>) {
-    let framework = default_framework();
-    let inputs = answers_of(&framework, 50);
-    bencher.bench(|| black_box(find_lift(&framework, &inputs)));
 }
 
 #[divan::bench(sample_count = 10)]

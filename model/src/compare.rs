@@ -3,9 +3,10 @@
 //! The results may be from different versions of a framework. [`versions`] matches their questions.
 
 pub mod carry_over;
-pub mod continuity;
+pub mod causes;
 mod question_pairs;
 mod question_words;
+pub mod retrospect;
 pub mod rule_changes;
 pub mod succession;
 mod successor_nodes;

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+pub use crate::judgement::Decision;
 use crate::{
     answer::{Answer, AnswerRoute, AnswerValue},
     control::op::{RenameTarget, Role, Secrecy},
@@ -9,6 +10,7 @@ use crate::{
         ActionId, AssessmentId, DeviceId, EditId, InviteId, MemberId, Name, NodeId, OptionId,
         ReviewId,
     },
+    judgement::{JudgementKey, JudgementValue},
     plan::ActionEntry,
     setting::{Setting, TargetLevel},
     time::{Date, Timestamp},
@@ -257,20 +259,27 @@ impl Edit {
 /// Answers and targets of a review that was made with another tool.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ImportedContent {
-    /// Answers by the name of the guest who gave them; `None` for the user. Unknown guests are added.
+    /// Answers by the name of the guest who gave them; `None` for those of the table itself, which are stored in the
+    /// user's lane. Unknown guests are added.
     pub answers: BTreeMap<Option<String>, BTreeMap<NodeId, Answer>>,
     /// Target levels of questions.
     pub targets: BTreeMap<NodeId, OptionId>,
+    /// Name of the file, without its folder.
+    pub file: String,
+    /// Lowest and highest value of the file's own scale, if it is known.
+    pub scale: Option<(String, String)>,
 }
 
 impl ImportedContent {
-    /// Returns the targets as settings.
-    pub fn target_settings(&self) -> Vec<Setting> {
+    /// Returns the targets and the source as settings.
+    pub fn settings(&self) -> Vec<Setting> {
         let to_setting = |(node, level): (&NodeId, &OptionId)| Setting::Target {
             node: node.clone(),
             target_level: Some(TargetLevel::Option(level.clone())),
         };
-        self.targets.iter().map(to_setting).collect()
+        let value = JudgementValue::Source { file: self.file.clone(), scale: self.scale.clone() };
+        let source = Setting::Judgement { key: JudgementKey::Source, value: Some(value) };
+        self.targets.iter().map(to_setting).chain([source]).collect()
     }
 }
 
@@ -318,22 +327,6 @@ pub enum SharedDecision {
     },
     /// A setting of the review.
     Set(Setting),
-}
-
-/// Way in which a group decided.
-#[derive(
-    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
-)]
-#[serde(rename_all = "kebab-case")]
-pub enum Decision {
-    /// All members agree.
-    Agreed,
-    /// Most agree; the others' dissent is kept.
-    Majority,
-    /// The facilitator decided.
-    Facilitator,
-    /// The question was left open.
-    LeftOpen,
 }
 
 /// The agreed answer of a group to a question.

@@ -1,72 +1,306 @@
-//! The findings of a review: those that a facilitator chose, or else Muster's suggestions.
+//! The findings of a review: those that are still open from earlier ones, a facilitator's, and Muster's suggestions.
 //!
-//! The suggestions are the first gaps in the order of the [advice]. They follow the answers until a
-//! facilitator changes the list for the first time; from then on the list is stored.
+//! Muster suggests the most important questions that fall short, unless a finding covers them or they were turned down.
+//!
+//! **Invariant:** a finding stays until it is resolved. Muster resolves only one in its own words, and only if a new check
+//! or the very people who rated it lowest say so. A critic who leaves resolves nothing, nor does a check that expires.
+
+use std::{cmp::Reverse, collections::BTreeMap};
+
+use serde::Serialize;
 
 use crate::{
-    advice::{self, QuestionStanding},
+    advice::{self, QuestionStanding, find_standing},
     framework::Framework,
-    ids::Name,
-    judgement::{Finding, JudgementKey, JudgementValue},
+    ids::{Name, NodeId},
+    judgement::{
+        Carried, CarriedContent, CarriedKey, Finding, FindingStatus, JudgementKey, JudgementValue,
+        Severity,
+    },
+    plan::{Action, ActionOrigin},
+    scoring::ScoringInputs,
     workspace::Review,
 };
 
-/// Maximum number of suggested findings.
+/// Number of findings after which Muster suggests only essential questions.
 pub const MAX_SUGGESTED: usize = 5;
 
+/// State of a finding in a review.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum FindingState {
+    New,
+    StillOpen,
+    /// Management accepts the risk. The finding stays listed in later reviews.
+    RiskAccepted,
+    /// It is listed for the last time.
+    Resolved,
+}
+
+impl FindingState {
+    /// Returns whether the finding still calls for action.
+    pub fn is_open(self) -> bool {
+        matches!(self, Self::New | Self::StillOpen)
+    }
+}
+
+/// A finding as it stands in a review.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ReviewFinding {
+    /// The same in all reviews.
+    pub id: Name,
+    /// Unique in the series. New findings are numbered in the order of the list, and keep that number afterwards.
+    pub number: usize,
+    pub state: FindingState,
+    /// Title of the earlier review in which it was raised.
+    pub since: Option<String>,
+    /// The facilitator's choice, or else Muster's.
+    pub severity: Severity,
+    pub content: Finding,
+}
+
+impl ReviewFinding {
+    /// Returns whether `action` was planned for this finding; or, if it has no such link, for one of its questions.
+    pub fn is_addressed_by(&self, action: &Action) -> bool {
+        if let Some(link) = &action.finding {
+            return link.id == self.id;
+        }
+        // Version 0.1.0 linked them by the title.
+        action.node.as_ref().is_some_and(|it| self.content.questions.contains(it))
+            || matches!(&action.origin, Some(ActionOrigin::Finding(it)) if *it == self.content.title)
+    }
+}
+
 impl Review {
-    /// Returns whether the findings are a facilitator's choice instead of suggestions.
+    /// Returns whether a facilitator has changed the findings in this review.
     pub fn has_chosen_findings(&self) -> bool {
         self.settings.judgement.keys().any(|it| matches!(it, JudgementKey::Finding(_)))
     }
 
-    /// Returns the findings with their ids, the most important first.
-    pub fn findings(&self, framework: &Framework) -> Vec<(Name, Finding)> {
-        if !self.has_chosen_findings() {
-            return self.suggested_findings(framework);
-        }
-        let mut findings = Vec::new();
-        for (key, setting) in &self.settings.judgement {
-            if let (JudgementKey::Finding(id), Some(JudgementValue::Finding(it))) =
-                (key, &setting.now.value)
+    /// Returns whether a facilitator wrote the observation of a finding in an earlier review.
+    pub fn has_earlier_observation(&self, it: &ReviewFinding) -> bool {
+        let (carried, text) =
+            (self.settings.carried(CarriedKey::Finding(it.id.clone())), &it.content.observation);
+        let earlier = carried.map(|it| &it.content);
+        !text.is_empty()
+            && matches!(earlier, Some(CarriedContent::Finding { finding, .. }) if finding.observation == *text)
+    }
+
+    /// Returns the position of the level that the question of an earlier finding had when it was last rated.
+    pub(crate) fn earlier_level(&self, it: &ReviewFinding) -> Option<usize> {
+        let carried = self.settings.carried(CarriedKey::Finding(it.id.clone()))?;
+        let CarriedContent::Finding { level, .. } = carried.content else { return None };
+        level
+    }
+
+    /// Returns the findings: open ones first, and among them the most important first.
+    pub fn findings(&self, framework: &Framework) -> Vec<ReviewFinding> {
+        self.findings_among(&self.standings_for_findings(framework))
+    }
+
+    /// Returns the rated questions as findings see them: targets that were set after the closing are ignored.
+    pub fn standings_for_findings<'a>(
+        &'a self,
+        framework: &'a Framework,
+    ) -> Vec<QuestionStanding<'a>> {
+        let (Some(targets), Some(outcome)) = (&self.settings.targets_at_closing, &self.result)
+        else {
+            return self.ranked_questions(framework);
+        };
+        let inputs = ScoringInputs {
+            targets: framework.question_targets(targets),
+            ..ScoringInputs::new(self.as_of)
+        };
+        advice::rank_questions(framework, &inputs, outcome)
+    }
+
+    /// Returns the [findings](Self::findings), given the rated questions.
+    pub fn findings_among(&self, ranked: &[QuestionStanding<'_>]) -> Vec<ReviewFinding> {
+        let mut stored: BTreeMap<&Name, Finding> = BTreeMap::new();
+        for (key, it) in self.settings.carried_parts() {
+            if let (CarriedKey::Finding(id), CarriedContent::Finding { finding, .. }) =
+                (key, &it.content)
             {
-                findings.push((id.clone(), it.clone()));
+                stored.insert(id, finding.clone());
             }
         }
-        findings.retain(|(_, it)| self.has_something_to_say(framework, it));
-        findings.sort_by_key(|(_, it)| it.position);
+        for (key, it) in &self.settings.judgement {
+            if let JudgementKey::Finding(id) = key
+                && let Some(finding) = it.now.value.as_ref().and_then(JudgementValue::to_finding)
+                && (stored.contains_key(id) || has_something_to_say(ranked, &finding))
+            {
+                stored.insert(id, finding);
+            }
+        }
+        let mut findings: Vec<_> = stored
+            .into_iter()
+            .map(|(id, it)| self.assess_finding(ranked, id.clone(), it))
+            .collect();
+        findings.sort_by_key(|it| it.content.position);
+        for id in self.suggested_questions(ranked) {
+            if findings.iter().all(|it| it.id != *id && !it.content.questions.contains(id)) {
+                let finding = Finding { questions: vec![id.clone()], ..Finding::default() };
+                let finding = self.assess_finding(ranked, id.clone(), finding);
+                findings.insert(place_by_severity(&findings, finding.severity), finding);
+            }
+        }
+        let (mut number, _) = self.carried_list();
+        for it in findings.iter_mut().filter(|it| it.since.is_none()) {
+            number = number.saturating_add(1);
+            it.number = number;
+        }
+        findings.sort_by_key(|it| (!it.state.is_open(), it.state == FindingState::Resolved));
         findings
     }
 
-    /// Returns whether `finding` has a title or observation of its own, or else a first question with a gap. Without
-    /// either, Muster's wording would describe a strength, or nothing.
-    pub(crate) fn has_something_to_say(&self, framework: &Framework, finding: &Finding) -> bool {
-        let has_gap = || {
-            let gaps = self.ranked_gaps(framework);
-            finding.questions.first().is_some_and(|it| advice::find_standing(&gaps, it).is_some())
-        };
-        !finding.title.is_empty()
-            || (!finding.questions.is_empty() && (!finding.observation.is_empty() || has_gap()))
-    }
-
-    fn ranked_gaps<'a>(&'a self, framework: &'a Framework) -> Vec<QuestionStanding<'a>> {
-        let scored = self.inputs.as_ref().zip(self.result.as_ref());
-        scored
-            .map(|(inputs, outcome)| advice::ranked_gaps(framework, inputs, outcome))
-            .unwrap_or_default()
-    }
-
-    fn suggested_findings(&self, framework: &Framework) -> Vec<(Name, Finding)> {
-        let suggest = |(position, gap): (usize, &QuestionStanding<'_>)| {
-            let id = gap.question.id.clone();
-            (id.clone(), Finding { position, questions: vec![id], ..Finding::default() })
-        };
-        let mut gaps = self.ranked_gaps(framework);
-        // A question that is good enough is suggested only if nothing falls short.
-        let falls_short = |it: &QuestionStanding<'_>| it.is_urgent() || it.distance() > 0;
-        if gaps.iter().any(falls_short) {
-            gaps.retain(falls_short);
+    /// Works out state and severity of a finding. A new one has no number yet.
+    pub(crate) fn assess_finding(
+        &self,
+        ranked: &[QuestionStanding<'_>],
+        id: Name,
+        content: Finding,
+    ) -> ReviewFinding {
+        let standing = content.questions.first().and_then(|it| find_standing(ranked, it));
+        let mut suggested = standing.map(QuestionStanding::severity);
+        let (mut number, mut status) = (0, content.status);
+        // A shortfall isn't resolved while it is there.
+        let is_evident =
+            content.is_mere_shortfall() && standing.is_some_and(QuestionStanding::falls_short);
+        status.take_if(|it| *it == FindingStatus::Resolved && is_evident);
+        let carried = self.settings.carried(CarriedKey::Finding(id.clone()));
+        if let Some(carried) = carried
+            && let CarriedContent::Finding { number: earlier, severity, finding, level, .. } =
+                &carried.content
+        {
+            number = *earlier;
+            // A higher rating may have any cause, so only a facilitator lowers the severity.
+            suggested = suggested.max(Some(*severity));
+            // Management accepted the risk as it was. A greater one needs a new response.
+            let is_worse = standing.zip(*level).is_some_and(|(it, level)| it.position().0 < level);
+            status.take_if(|it| {
+                *it == FindingStatus::RiskAccepted
+                    && is_worse
+                    && content.response == finding.response
+            });
+            if status != Some(FindingStatus::Open)
+                && content.is_mere_shortfall()
+                && standing.is_some_and(|it| self.has_recovered(it, carried))
+            {
+                status = Some(FindingStatus::Resolved);
+            }
         }
-        gaps.iter().take(MAX_SUGGESTED).enumerate().map(suggest).collect()
+        let state = match status {
+            Some(FindingStatus::Resolved) => FindingState::Resolved,
+            Some(FindingStatus::RiskAccepted) => FindingState::RiskAccepted,
+            Some(FindingStatus::Open) | None if carried.is_some() => FindingState::StillOpen,
+            Some(FindingStatus::Open) | None => FindingState::New,
+        };
+        let severity = content.severity.or(suggested).unwrap_or(Severity::Medium);
+        ReviewFinding {
+            id,
+            number,
+            state,
+            since: carried.map(|it| it.since.clone()),
+            severity,
+            content,
+        }
     }
+
+    /// Returns whether the question of a `carried` finding has reached its goal by a new check, or in the eyes of all
+    /// who rated it lowest.
+    fn has_recovered(&self, it: &QuestionStanding<'_>, carried: &Carried) -> bool {
+        let id = &it.question.id;
+        if it.falls_short() {
+            return false;
+        }
+        if self.check_of(id).is_some() {
+            return self.carried_check(id).is_none();
+        }
+        if matches!(carried.content, CarriedContent::Finding { was_checked: true, .. }) {
+            return false;
+        }
+        let position = |level: Option<&Name>| it.position_of(level?);
+        let Some(lowest) = carried.answers.values().filter_map(|it| position(it.as_ref())).min()
+        else {
+            return false;
+        };
+        let needed = position(it.goal().map(|it| &it.id)).max(Some(lowest + 1));
+        let now = self.chosen_levels(id);
+        let mut critics =
+            carried.answers.iter().filter(|it| position(it.1.as_ref()) == Some(lowest));
+        critics.all(|(member, _)| now.get(member).and_then(|it| position(it.as_ref())) >= needed)
+    }
+
+    /// Returns the most important questions that fall short. A shortfall that was checked precedes one that is reported.
+    pub(crate) fn finding_candidates<'a, 'b>(
+        &self,
+        ranked: &'a [QuestionStanding<'b>],
+    ) -> Vec<&'a QuestionStanding<'b>> {
+        let mut all: Vec<_> = ranked.iter().filter(|it| it.falls_short()).collect();
+        all.sort_by_key(|it| {
+            Reverse((it.severity() == Severity::Critical, self.check_of(&it.question.id).is_some()))
+        });
+        let places = all.into_iter().enumerate();
+        places
+            .filter(|(place, it)| *place < MAX_SUGGESTED || it.is_urgent())
+            .map(|it| it.1)
+            .collect()
+    }
+
+    /// Returns the candidates that weren't turned down, or have become worse or failed a check since.
+    fn suggested_questions<'a>(&self, ranked: &[QuestionStanding<'a>]) -> Vec<&'a NodeId> {
+        // A list that was chosen with version 0.1.0 is complete.
+        if self
+            .settings
+            .judgement
+            .values()
+            .any(|it| matches!(it.now.value, Some(JudgementValue::LegacyFinding(_))))
+        {
+            return Vec::new();
+        }
+        let (_, dismissed) = self.carried_list();
+        let is_new = |it: &&QuestionStanding<'_>| {
+            let is_checked = self.check_of(&it.question.id).is_some()
+                && self.carried_check(&it.question.id).is_none();
+            self.settings.judged(&JudgementKey::Finding(it.question.id.clone())).is_none()
+                && dismissed
+                    .get(&it.question.id)
+                    .is_none_or(|then| is_checked || it.position().0 < *then)
+        };
+        self.finding_candidates(ranked)
+            .into_iter()
+            .filter(is_new)
+            .map(|it| &it.question.id)
+            .collect()
+    }
+
+    /// Returns the fields of [`CarriedContent::List`].
+    pub(crate) fn carried_list(&self) -> (usize, BTreeMap<NodeId, usize>) {
+        match self.settings.carried(CarriedKey::List).map(|it| &it.content) {
+            Some(CarriedContent::List { last_number, dismissed }) => {
+                (*last_number, dismissed.clone())
+            }
+            Some(_) | None => Default::default(),
+        }
+    }
+}
+
+/// Returns the place for a new finding: after the last open one that is at least as severe.
+pub(crate) fn place_by_severity(findings: &[ReviewFinding], severity: Severity) -> usize {
+    findings
+        .iter()
+        .rposition(|it| it.state.is_open() && it.severity >= severity)
+        .map_or(0, |it| it + 1)
+}
+
+/// Returns whether `finding` has a title or observation of its own, or else a first question that falls short. Without
+/// either, Muster's wording would describe a strength, or nothing.
+pub(crate) fn has_something_to_say(ranked: &[QuestionStanding<'_>], finding: &Finding) -> bool {
+    let is_described = |question| {
+        let has_words = [&finding.observation, &finding.consequence, &finding.response]
+            .iter()
+            .any(|it| !it.is_empty());
+        has_words || find_standing(ranked, question).is_some_and(QuestionStanding::falls_short)
+    };
+    !finding.title.is_empty() || finding.questions.first().is_some_and(is_described)
 }

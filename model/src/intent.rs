@@ -17,6 +17,7 @@ mod change_actions;
 mod change_device;
 mod change_member;
 mod change_settings;
+mod check;
 mod end_review;
 mod finish_review;
 mod import_answers;
@@ -45,6 +46,7 @@ pub use self::{
     change_device::{ApproveDevice, RevokeDevice},
     change_member::{RemoveMember, SetRole, SetTeam},
     change_settings::ChangeSettings,
+    check::{RecordCheck, WithdrawCheck},
     end_review::{AcceptLate, CloseReview, Reveal},
     finish_review::FinishReview,
     import_answers::{ImportReplies, ImportSheet, SheetDoubt, SheetOrigin},
@@ -52,7 +54,10 @@ pub use self::{
     invite::{
         CreateTicket, DecideRequest, Invitee, PlannedInvitation, RenewInvitation, RevokeInvitation,
     },
-    judge::{ChangeFindings, FindingChange, MAX_JUDGEMENT_TEXT, WriteJudgement},
+    judge::{
+        ChangeFindings, FindingChange, HideJudgement, MAX_JUDGEMENT_TEXT, PickQuotation,
+        WriteJudgement,
+    },
     keep_value::KeepValue,
     open_review::{Assign, OpenReview, ReviewedAssessment},
     record_answers::{

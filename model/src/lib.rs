@@ -5,6 +5,9 @@
 //! order of a hash map.
 
 pub mod answer_patch;
+pub mod basis;
+pub mod carried;
+pub mod checks;
 pub mod clock_check;
 pub mod compare;
 pub mod control;

@@ -3,17 +3,15 @@
 //! An action is a set of fields. A new value replaces the values that its author saw. Concurrent values are a conflict
 //! until the field is set again.
 
-mod effects;
-
 use std::{cmp::Ordering, collections::BTreeMap, fmt};
 
 use serde::{Deserialize, Serialize};
 
-pub use self::effects::{LiftedRung, link_gaps, rungs_helped};
 pub use crate::gaps::Grade;
 use crate::{
     framework::Framework,
-    ids::{ActionId, MemberId, NodeId, ReviewId},
+    gaps::{Gaps, PlannedAction},
+    ids::{ActionId, MemberId, Name, NodeId, OptionId, ReviewId},
     time::{Date, Timestamp},
 };
 
@@ -45,6 +43,14 @@ pub struct LinkedFinding {
     pub exercise: ActionId,
     /// Text of the finding; may be empty.
     pub text: String,
+}
+
+/// The finding of a review that an action addresses.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct AddressedFinding {
+    pub id: Name,
+    /// The level that the action aims at; `None` if the finding has no rated question.
+    pub aim: Option<OptionId>,
 }
 
 impl ActionOrigin {
@@ -139,11 +145,12 @@ pub enum ActionField {
     Effort,
     Impact,
     Status,
+    Finding,
 }
 
 impl ActionField {
     /// Every field.
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 11] = [
         Self::Title,
         Self::Description,
         Self::Origin,
@@ -154,6 +161,7 @@ impl ActionField {
         Self::Effort,
         Self::Impact,
         Self::Status,
+        Self::Finding,
     ];
 
     /// Returns its name, as stored on boards and shown to users.
@@ -169,6 +177,7 @@ impl ActionField {
             Self::Effort => "effort",
             Self::Impact => "impact",
             Self::Status => "status",
+            Self::Finding => "finding",
         }
     }
 
@@ -205,6 +214,7 @@ pub enum ActionEntry {
     Status(ActionState),
     /// Removes the action. Setting a title restores it.
     Removed,
+    Finding(Option<AddressedFinding>),
 }
 
 impl ActionEntry {
@@ -222,6 +232,7 @@ impl ActionEntry {
             Self::Effort(_) => ActionField::Effort,
             Self::Impact(_) => ActionField::Impact,
             Self::Status(_) => ActionField::Status,
+            Self::Finding(_) => ActionField::Finding,
         }
     }
 
@@ -269,6 +280,7 @@ impl ActionEntry {
             | Self::Effort(_)
             | Self::Impact(_)
             | Self::Status(_)
+            | Self::Finding(_)
             | Self::Removed => Ok(()),
         }
     }
@@ -352,6 +364,7 @@ pub struct Action {
     /// Estimated benefit; `None` if it wasn't estimated.
     pub impact: Option<Grade>,
     pub status: ActionState,
+    pub finding: Option<AddressedFinding>,
     /// Fields with conflicting values. The first value counts.
     pub conflicts: BTreeMap<ActionField, Vec<AuthoredEntry>>,
     /// All values that were ever set, each after those that its author had seen.
@@ -384,6 +397,7 @@ impl Action {
             effort: None,
             impact: None,
             status: ActionState::Open,
+            finding: None,
             conflicts: BTreeMap::new(),
             history,
             comments: Vec::new(),
@@ -415,6 +429,7 @@ impl Action {
             ActionEntry::Effort(it) => self.effort = it,
             ActionEntry::Impact(it) => self.impact = it,
             ActionEntry::Status(it) => self.status = it,
+            ActionEntry::Finding(it) => self.finding = it,
         }
     }
 
@@ -431,6 +446,7 @@ impl Action {
             ActionField::Effort => ActionEntry::Effort(self.effort),
             ActionField::Impact => ActionEntry::Impact(self.impact),
             ActionField::Status => ActionEntry::Status(self.status),
+            ActionField::Finding => ActionEntry::Finding(self.finding.clone()),
         }
     }
 
@@ -438,6 +454,7 @@ impl Action {
     pub fn cleared_entry(field: ActionField) -> Option<ActionEntry> {
         match field {
             ActionField::Title => None,
+            ActionField::Finding => Some(ActionEntry::Finding(None)),
             ActionField::Description => Some(ActionEntry::Description(String::new())),
             ActionField::Origin => Some(ActionEntry::Origin(None)),
             ActionField::Review => Some(ActionEntry::Review(None)),
@@ -518,6 +535,11 @@ pub struct ActionPlan {
 }
 
 impl ActionPlan {
+    /// Returns the actions without the records of exercises.
+    pub fn work(&self) -> impl Iterator<Item = &Action> {
+        self.actions.values().filter(|it| !matches!(it.origin, Some(ActionOrigin::Exercise(_))))
+    }
+
     /// Returns all actions sorted by rank: open ones by ratio of impact to effort, then by due date, then as they were
     /// added; after them closed ones, the latest first.
     pub fn ranked_actions(&self) -> Vec<&Action> {
@@ -540,6 +562,20 @@ impl ActionPlan {
     pub fn count_changes_since(&self, before: Option<&Self>) -> usize {
         let previous = |id: &ActionId| before.and_then(|it| it.actions.get(id));
         self.actions.iter().filter(|(id, it)| previous(id) != Some(*it)).count()
+    }
+}
+
+/// Sets the most useful open action of `plan` for each question in `gaps`.
+pub fn link_gaps(gaps: &mut Gaps, plan: &ActionPlan) {
+    let ranked = plan.ranked_actions();
+    for it in &mut gaps.questions {
+        let is_for_question =
+            |action: &&&Action| !action.is_closed() && action.node.as_ref() == Some(&it.id);
+        it.planned = ranked.iter().find(is_for_question).map(|action| PlannedAction {
+            action: action.id,
+            effort: action.effort,
+            impact: action.impact,
+        });
     }
 }
 

@@ -33,6 +33,20 @@ pub enum Refusal {
     JudgedBeforeReveal,
     /// A finding has neither a title nor a question with a gap.
     FindingWithoutTitle,
+    /// A finding of an earlier review can be closed, but not removed.
+    EarlierFinding,
+    /// A finding is called resolved, although its question is still rated too low.
+    StillFallsShort,
+    /// A check is older than the one of an earlier review that it would replace.
+    CheckSuperseded,
+    /// A risk is accepted without management's response.
+    AcceptedWithoutResponse,
+    /// The finding has an open action with the same title.
+    PlannedAlready,
+    /// A check doesn't say what was seen, or names no level.
+    IncompleteCheck,
+    /// A check is too old to count.
+    CheckExpired,
     NotRevealed,
     /// Questions are assigned to an observer.
     Observer,

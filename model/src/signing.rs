@@ -11,6 +11,7 @@ use self::changes::ReviewChange;
 use crate::{
     control::op::{AuthoredOperation, SignedState},
     ids::{DeviceId, EnvelopeId, MemberId, ReviewId, RungId, WorkspaceId},
+    plan::ActionPlan,
     scoring::ReviewOutcome,
     setting::ReviewSettings,
     time::Timestamp,
@@ -57,6 +58,8 @@ pub struct Signature {
     pub outdated: bool,
     /// The signed state of the review, recomputed; `None` if it is the current state or can't be computed here.
     pub review: Option<Arc<Review>>,
+    /// The signed state of the action plan; `None` in the same cases.
+    pub plan: Option<Arc<ActionPlan>>,
 }
 
 /// Result of checking a signature.

@@ -27,6 +27,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     answer::{Answer, AnswerState, PastAnswer},
+    compare::retrospect::Retrospect,
     control::{
         fold::{DestroyedAssessment, DeviceMark, RejectReason, WaitingRecovery},
         history_event::HistoryEvent,
@@ -425,6 +426,13 @@ impl Review {
         self.date.is_some_and(|it| it.imported)
     }
 
+    /// Returns whether the lane of `member` holds the levels of a table that they imported, and not their opinion.
+    pub fn is_source(&self, member: MemberId) -> bool {
+        let states = self.lanes.get(&member).into_iter().flat_map(|it| it.answers.values());
+        let mut answers = states.filter_map(|it| it.now.answer.as_ref());
+        self.is_imported() && answers.any(|it| it.recording.is_none())
+    }
+
     /// Sets the result of `inputs`, and all that follows from them.
     fn set_result(
         &mut self,
@@ -553,6 +561,10 @@ pub struct BoardView {
     pub restored_answers: BTreeSet<(NodeId, EditId)>,
     /// In a closed review: decisions that came too late to count.
     pub late: Vec<LateDecision>,
+    /// Questions that were decided in this review, also if that was taken back. Other agreed answers are carried over.
+    pub decided: BTreeSet<NodeId>,
+    /// The comparison that was stored for the latest signature.
+    pub retrospect: Option<Arc<Retrospect>>,
 }
 
 /// One line of the control history, for people.

@@ -9,8 +9,10 @@ use std::collections::BTreeSet;
 use serde::Serialize;
 
 use crate::{
+    advice::find_standing,
     answer::{Answer, AnswerState, AnswerValue},
     edit::SharedDecision,
+    findings::{FindingState, ReviewFinding},
     framework::{Framework, Node},
     gaps,
     ids::{MemberId, NodeId},
@@ -46,6 +48,10 @@ pub enum XrayCheck {
     Unassigned,
     /// Agreed answers that were based on answers which have changed since.
     AgreementOutdated,
+    /// Checks that have expired or whose answers changed, and tests that other answers outvote.
+    CheckNeeded,
+    /// Findings of earlier reviews that are still open although their question has reached its goal.
+    FindingToClose,
     /// Disagreements that are worth discussing and have no agreed answer.
     NotAgreed,
     /// High levels without a test, evidence or planned action.
@@ -70,7 +76,7 @@ pub enum XrayCheck {
 
 impl XrayCheck {
     /// Every check, the most important for the result first.
-    pub const ALL: [Self; 19] = [
+    pub const ALL: [Self; 21] = [
         Self::UnapprovedDevice,
         Self::Undecided,
         Self::NotSubmitted,
@@ -80,6 +86,8 @@ impl XrayCheck {
         Self::Unanswered,
         Self::Unassigned,
         Self::AgreementOutdated,
+        Self::CheckNeeded,
+        Self::FindingToClose,
         Self::NotAgreed,
         Self::NeverTested,
         Self::EvidenceOld,
@@ -221,6 +229,11 @@ impl<'a> XrayContext<'a> {
             XrayCheck::Unanswered => FindingPlaces::from_questions(self.unanswered_questions()),
             XrayCheck::Unassigned => FindingPlaces::from_questions(self.unassigned_questions()),
             XrayCheck::AgreementOutdated => FindingPlaces::from_questions(self.changed_basis()),
+            XrayCheck::CheckNeeded => {
+                let doubted = self.review.doubted_checks(self.framework);
+                FindingPlaces::from_questions(doubted.into_iter().map(|it| it.0).collect())
+            }
+            XrayCheck::FindingToClose => FindingPlaces::from_questions(self.recovered_questions()),
             XrayCheck::NotAgreed => FindingPlaces::from_questions(self.not_agreed()),
             XrayCheck::NeverTested => FindingPlaces::from_questions(self.never_tested()),
             // A due item with a description (`what`) is a recurring activity. One without is outdated evidence.
@@ -252,9 +265,9 @@ impl<'a> XrayContext<'a> {
         self.review.amendments.iter().filter(|it| check_of(it) == check).copied().collect()
     }
 
-    /// Returns whether the group recorded an agreed answer to `question`.
+    /// Returns whether `question` has an agreed answer or a check.
     fn has_agreement(&self, question: &NodeId) -> bool {
-        self.review.board.agreed.contains_key(question)
+        self.review.board.agreed.contains_key(question) || self.review.check_of(question).is_some()
     }
 
     /// Returns whether an action for `question` is planned, or was done since the review was opened.
@@ -339,11 +352,29 @@ impl<'a> XrayContext<'a> {
     fn changed_basis(&self) -> BTreeSet<NodeId> {
         let has_changed = |question: &NodeId| {
             let agreed = self.review.board.agreed.get(question).and_then(|it| it.first());
-            agreed.is_some_and(|(it, _, _)| {
-                !self.review.changed_since_agreement(question, it).is_empty()
-            })
+            self.review.check_of(question).is_none()
+                && agreed.is_some_and(|(it, _, _)| {
+                    !self.review.changed_since_agreement(question, it).is_empty()
+                })
         };
         self.review.board.agreed.keys().filter(|it| has_changed(it)).cloned().collect()
+    }
+
+    fn recovered_questions(&self) -> BTreeSet<NodeId> {
+        if self.is_blind || self.review.settings.carried_parts().next().is_none() {
+            return BTreeSet::new();
+        }
+        let ranked = self.review.standings_for_findings(self.framework);
+        let mut findings = self.review.findings_among(&ranked);
+        findings.retain(|it| it.state == FindingState::StillOpen && it.content.status.is_none());
+        let recovered = |it: &ReviewFinding| {
+            let standing = find_standing(&ranked, it.content.questions.first()?)?;
+            // A finding in a facilitator's words may have been raised at this very level.
+            let has_risen = it.content.is_mere_shortfall()
+                || self.review.earlier_level(it) < Some(standing.position().0);
+            (has_risen && !standing.falls_short()).then(|| standing.question.id.clone())
+        };
+        findings.iter().filter_map(recovered).collect()
     }
 
     fn not_agreed(&self) -> BTreeSet<NodeId> {
@@ -367,6 +398,7 @@ impl<'a> XrayContext<'a> {
                 it.test_days(evidence_kind).into_iter().any(|day| self.inputs.age_of(day) >= 0)
             };
             self.is_high(node)
+                && self.review.check_of(&node.id).is_none()
                 && !self.has_action(&node.id)
                 && !self.counted_answers(&node.id).any(|(_, it)| has_record(it))
         };

@@ -20,6 +20,7 @@ mod guests;
 mod ingest;
 mod introduction;
 mod join;
+mod judgement;
 mod key_distribution;
 mod lazy_lanes;
 mod migrate;

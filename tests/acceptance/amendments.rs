@@ -6,13 +6,14 @@ use muster_world::World;
 use serde_json::{Value, json};
 
 use crate::devices::{Device, FRAMEWORK, Team, start_review};
+use crate::reports::deliverables::assert_only_counted;
 
 fn people_counted(device: &Device) -> Value {
     device.json(&["--offline", "result"])["coverage"]["people"].clone()
 }
 
 fn assert_all_views_say(device: &Device, sentence: &str) {
-    let report = |format| vec!["report", "--format", format, "--out", "-"];
+    let report = |format| vec!["report", "--record", "--format", format, "--out", "-"];
     for args in
         [vec!["review", "status"], vec!["result"], vec!["xray"], report("md"), report("json")]
     {
@@ -51,6 +52,11 @@ fn a_submission_that_arrives_after_the_reveal_counts_once_it_is_accepted() {
             "Ana accepted the late answers of Ben, submitted without having seen",
         );
         assert!(!ana.ok(&["review", "status"]).contains("too late"));
+        assert_only_counted(
+            ana,
+            "Answers of 1 person were accepted after the reveal.",
+            &["late answers"],
+        );
     }
 }
 
@@ -133,11 +139,10 @@ fn a_removal_can_take_answers_along_at_once_or_later() {
     }
     assert_eq!(people_counted(&ana), json!(1));
     assert_all_views_say(&ana, "Ana took out the answers of Max, Nina");
-    let anonymous = ana.ok(&["report", "--format", "md", "--anonymous", "--out", "-"]);
-    assert!(
-        anonymous.contains("took out")
-            && !anonymous.contains("Max")
-            && !anonymous.contains("invented")
+    assert_only_counted(
+        &ana,
+        "The answers of 2 people were taken out",
+        &["Max", "Nina", "invented"],
     );
 
     // A guest who comes back counts again, and stays in a closed review.

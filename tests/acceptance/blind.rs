@@ -209,7 +209,7 @@ fn a_report_names_a_former_facilitator_who_could_read_early() {
     }
     ana.ok(&["--offline", "review", "reveal", "--yes"]);
     let path = ana.dir.join("report.md");
-    ana.ok(&["--offline", "report", "--out", path.to_str().unwrap()]);
+    ana.ok(&["--offline", "report", "--record", "--out", path.to_str().unwrap()]);
     let report = std::fs::read_to_string(path).unwrap();
     let sentence = report.lines().find(|it| it.contains("and owners could")).unwrap();
     assert!(sentence.contains("Ben") && !sentence.contains("Cleo"), "{sentence}");
@@ -232,8 +232,9 @@ fn blind_review_with_guest() -> (tempfile::TempDir, Device) {
 fn a_review_that_is_closed_without_a_reveal_stays_out_of_files_and_the_next_review() {
     let (folder, ana) = blind_review_with_guest();
     ana.ok(&["review", "close", "--yes"]);
-    let report =
-        |format| ana.ok(&["--review", "Blind", "report", "--format", format, "--out", "-"]);
+    let report = |format| {
+        ana.ok(&["--review", "Blind", "report", "--record", "--format", format, "--out", "-"])
+    };
     for format in ["md", "html", "csv", "json"] {
         assert!(!report(format).contains(BENS_NOTE), "{format}");
     }
@@ -247,7 +248,7 @@ fn a_review_that_is_closed_without_a_reveal_stays_out_of_files_and_the_next_revi
     ana.ok(&["review", "open", "Next", "--open"]);
     let confirm = || ana.json(&["answers", "confirm", "all", "--for", "Gus"])["confirmed"].clone();
     let trend = || {
-        let report = ana.ok(&["report", "--format", "json", "--out", "-"]);
+        let report = ana.ok(&["report", "--record", "--format", "json", "--out", "-"]);
         report.contains("\"Blind\"")
     };
     assert_eq!((confirm(), trend()), (json!(0), false));

@@ -1,5 +1,7 @@
 //! The brief: headline, the facilitator's summary and findings, and the sentences on firmness, on every surface.
 
+mod series;
+
 use std::fs;
 
 use serde_json::Value;
@@ -55,13 +57,17 @@ fn finding_titles(device: &Device) -> Vec<String> {
 #[test]
 fn each_kind_of_framework_has_its_own_headline() {
     for (framework, index, headline) in [
-        ("c2m2-2", 0, "Of our security domains, 10 are at MIL0"),
-        ("iso-27001-2022", 0, "0 % of the applicable controls are implemented"),
+        ("c2m2-2", 0, "Of our security domains, 10 are at MIL0; 12 of 12 essentials fall short"),
+        (
+            "iso-27001-2022",
+            0,
+            "0 % of the applicable controls are implemented; 8 of 8 essentials fall short",
+        ),
         ("nis2", 2, "42 of 42 NIS2 measures are in place"),
         ("owasp-samm-2", 2, "Our software assurance scores 1.5 of 3"),
     ] {
         let (_temp_dir, ana) = start_review(framework);
-        assert!(brief(&ana)["headline"].as_str().unwrap().starts_with("No result yet"));
+        assert!(brief(&ana)["headline"].as_str().unwrap().starts_with("No result"));
         answer_all(&ana, framework, "me", index);
         assert_eq!(brief(&ana)["headline"], headline);
     }
@@ -71,8 +77,9 @@ fn each_kind_of_framework_has_its_own_headline() {
 fn findings_and_barriers_say_no_more_than_the_answers() {
     let (_temp_dir, ana) = review_with(&[("Ben", 1), ("Cleo", 2)]);
     let split = brief(&ana);
-    let observation = split["findings"][0]["observation"].as_str().unwrap();
-    assert!(observation.ends_with(". Some rate it higher."), "{observation}");
+    assert_eq!(split["findings"][0]["observation"], "");
+    assert_eq!(split["findings"][0]["rating"], "Rating: level 1–2 of 5; expected: 3.");
+    assert!(split["barriers"][0]["text"].as_str().unwrap().ends_with("(level 1–2 of 5)"));
     let remedy = |brief: &Value| brief["barriers"][0]["remedy"].as_str().unwrap().to_owned();
     assert!(remedy(&split).starts_with("Give one executive oversight"));
     ana.ok(&[
@@ -92,15 +99,13 @@ fn findings_and_barriers_say_no_more_than_the_answers() {
 
 #[test]
 fn the_summary_says_why_a_score_that_is_enough_does_not_reach_the_tier() {
-    let summary = |ana: &Device| brief(ana)["summary"]["text"].as_str().unwrap().to_owned();
     let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
     for question in ["S1", "S3", "S4", "M1", "M2", "M3"] {
         ana.ok(&["answer", question, "1", "--for", "Ben"]);
     }
-    assert!(summary(&ana).starts_with("Strategic isn't reached yet."), "{}", brief(&ana));
-    assert_eq!(brief(&ana)["note"], "");
     ana.ok(&["findings", "summary", "We are close."]);
-    assert!(report(&ana, &["--summary"]).contains("We are close. Strategic isn't reached yet."));
+    let reason = "Strategic isn't reached. Measurement and Staffing are below 2.6; the tier allows only one exception.";
+    assert!(report(&ana, &["--summary"]).contains(reason), "{}", brief(&ana)["note"]);
     answer_all(&ana, "five-dimensions", "Ben", 0);
     assert_eq!(brief(&ana)["note"], "");
 }
@@ -112,7 +117,8 @@ fn the_report_of_a_short_form_lists_only_the_questions_that_were_asked() {
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["review", "open", "H1", "--open", "--short"]);
     ana.ok(&["answer", "L1", "3"]);
-    let report = report(&ana, &["--sections", "answers"]);
+    let report = report(&ana, &["--record", "--sections", "questions,answers"]);
+    assert!(report.contains(" of 46 "), "{report}");
     assert!(report.contains("Does top management formally oversee security?"), "{report}");
     assert!(!report.contains("Does security have a budget of its own?"), "{report}");
 }
@@ -123,7 +129,7 @@ fn the_statement_of_applicability_has_every_control_with_its_justification() {
     answer_all(&ana, "iso-27001-2022", "me", 3);
     ana.ok(&["answer", "A.7.2", "--na", "We have no premises."]);
     ana.ok(&["review", "reveal", "--yes"]);
-    let report = report(&ana, &["--sections", "applicability"]);
+    let report = report(&ana, &["--record", "--sections", "applicability"]);
     assert_eq!(report.lines().filter(|it| it.starts_with("| A.")).count(), 93, "{report}");
     assert!(report.contains("| No | We have no premises. |"), "{report}");
 }
@@ -171,8 +177,6 @@ fn the_facilitators_words_are_in_the_report_are_signed_and_are_frozen_by_the_clo
     {
         assert!(full.contains(text), "{text}: {full}");
     }
-    let anonymous = report(&ana, &["--anonymous"]);
-    assert!(!["Ben.", "Acme", "Head of IT"].iter().any(|it| anonymous.contains(it)), "{anonymous}");
 
     ana.ok(&["answer", "L1", "4", "--for", "Ben"]);
     assert!(report(&ana, &["--summary"]).contains("The result has changed since this summary"));
@@ -224,21 +228,18 @@ fn a_summary_or_finding_waits_for_the_reveal_of_a_blind_review() {
 }
 
 #[test]
-fn a_tier_that_rests_on_one_person_says_so_everywhere_and_names_no_one_in_an_anonymous_report() {
+fn a_tier_that_rests_on_one_person_says_so_everywhere() {
     let (_temp_dir, ana) = review_with(&[("Benedikt", 2), ("Devika", 4)]);
     ana.ok(&["review", "reveal", "--yes"]);
     let leaning = "Devika answers about 2 levels higher than the others.";
-    let sentence = format!("Without the answers of Devika it would be Early-Stage. {leaning}");
+    let sentence = "The tier depends on one person's answers.";
     let before_signing = ana.run(&["sign"]).err;
     for output in
         [ana.ok(&["result"]), ana.ok(&["xray"]), before_signing, report(&ana, &["--summary"])]
     {
-        assert!(output.contains(&sentence), "{output}");
+        assert!(output.contains(sentence) && !output.contains(leaning), "{output}");
     }
     assert!(ana.ok(&["disagreement"]).contains(leaning));
-    let anonymous = report(&ana, &["--anonymous"]);
-    assert!(anonymous.contains("Without the answers of one person it would be Early-Stage."));
-    assert!(!anonymous.contains("Devika") && !anonymous.contains("Benedikt"), "{anonymous}");
 }
 
 #[test]
@@ -254,10 +255,10 @@ fn a_decision_of_the_facilitator_that_changes_the_tier_is_named() {
         brief["headline"],
         "Our security programme is rated Strategic, but\u{a0}only\u{a0}just"
     );
-    assert_eq!(brief["firmness"][0], "One answer, one level lower, would make it Early-Stage.");
+    assert_eq!(brief["firmness"][0], "The score is only 0.2 above the limit for Strategic.");
     assert_eq!(
         brief["firmness"][1],
-        "The answers alone give Early-Stage. One decision of the facilitator makes it Strategic."
+        "Without one decision that overrules the answers, it would be Early-Stage."
     );
 }
 
@@ -269,10 +270,14 @@ fn a_change_of_people_is_not_called_progress() {
     ana.ok(&["members", "add", "Dev", "--dimensions", "all"]);
     answer_all(&ana, "five-dimensions", "Ben", 1);
     answer_all(&ana, "five-dimensions", "Dev", 3);
-    let sentence = "1 of 2 people is new. Among those who answered both times, nothing changed.";
-    for output in
-        [ana.ok(&["result"]), ana.ok(&["compare"]), report(&ana, &["--sections", "summary,trend"])]
-    {
+    for (output, sentence) in [
+        (ana.ok(&["result"]), "Other causes: +1.0 (46 questions higher)."),
+        (ana.ok(&["compare"]), "Other people gave the ratings: +1.0 (46 questions higher)."),
+        (
+            report(&ana, &["--sections", "summary,trend"]),
+            "Other causes: +1.0 (46 questions higher).",
+        ),
+    ] {
         assert!(output.contains(sentence), "{output}");
         assert!(!output.contains("Improved") && !output.contains("has risen"), "{output}");
     }
@@ -287,11 +292,11 @@ fn questions_that_are_unanswered_or_no_longer_apply_are_not_called_a_change() {
     ana.ok(&["review", "open", "2026 H2"]);
     ana.ok(&["answer", "A1", "3"]);
     let early = brief(&ana);
-    assert_eq!(early["headline"], "No result yet: 1 of 42 questions are answered");
-    assert_eq!(early["change"], "");
+    assert_eq!(early["headline"], "No result: 1 of 42 questions is rated");
+    assert_eq!(early["change"], serde_json::json!([]));
     answer_all(&ana, "nis2", "me", 2);
     ana.ok(&["answer", "C2", "--na", "We keep no data."]);
-    assert!(brief(&ana)["change"].as_str().unwrap().ends_with("the two reviews aren't alike."));
+    assert!(brief(&ana)["change"][0].as_str().unwrap().ends_with("no proof of progress."));
 }
 
 #[test]
@@ -300,7 +305,7 @@ fn a_chosen_finding_in_musters_words_goes_when_its_gap_is_closed() {
     ana.ok(&["findings", "change", "T5", "--severity", "critical"]);
     ana.ok(&["answer", "T5", "5", "--for", "Ben"]);
     let titles = finding_titles(&ana);
-    assert!(titles.len() == 4 && !titles.contains(&"Backup and restore".to_owned()), "{titles:?}");
+    assert!(titles.len() == 5 && !titles.contains(&"Backup and restore".to_owned()), "{titles:?}");
 }
 
 /// Returns a blind review of the default framework in which only `who` has answered: Ana herself, or a guest.

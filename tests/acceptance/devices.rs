@@ -226,6 +226,11 @@ impl Device {
         device
     }
 
+    /// Returns the record as Markdown.
+    pub(crate) fn record(&self) -> String {
+        self.ok(&["report", "--record", "--format", "md", "--out", "-"])
+    }
+
     /// Returns the Markdown report.
     pub(crate) fn report(&self) -> String {
         self.ok(&["report", "--format", "md", "--out", "-"])

@@ -79,7 +79,7 @@ fn an_assessment_moves_to_a_newer_version_without_losing_answers() {
     let preview = team.ana.ok(&[&migrate[..], &["--dry-run"]].concat());
     let (head, _) = preview.split_once("  merged ").unwrap();
     expect![[r"
-        “Security”: version 1 → 2
+        “Security”: version 1.1 → 2
 
                   questions  answers last time  offered again
         same      46         1                  1
@@ -311,7 +311,7 @@ fn a_migrated_assessment_is_superseded_and_its_reviews_are_compared() {
     // The earlier version can still be selected by the id in the list.
     let id = old["id"].as_str().and_then(|it| it.get(..8)).unwrap();
     ana.ok(&["review", "open", "once more", "--open", "--assessment", id]);
-    assert_eq!(ana.json(&["result"])["framework"]["version"], "1");
+    assert_eq!(ana.json(&["result"])["framework"]["version"], "1.1");
 }
 
 #[test]
@@ -324,7 +324,7 @@ fn two_frameworks_with_the_same_version_are_told_apart_by_their_hash() {
     pack["nodes"][1]["children"][1]["text"]["en"] = "Is there time?".into();
     fs::write(&path, pack.to_string()).unwrap();
     let output = ana.ok(&["framework", "import", &path]);
-    assert!(output.contains("Give the new one another version, such as 2"), "{output}");
+    assert!(output.contains("Give the new one another version, such as 1.2"), "{output}");
 
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     let listed = ana.ok(&["framework", "list"]);

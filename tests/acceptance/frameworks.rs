@@ -85,15 +85,13 @@ fn assess(temp_dir: &tempfile::TempDir, framework: &str) -> String {
     }
     assert!(device.ok(&["disagreement"]).contains("Nobody disagrees"));
     let gaps = device.json(&["gaps"]);
-    let steps = gaps["lift"]["steps"].as_array().map(Vec::len);
-    let next_tier = steps.map_or("no next tier".to_owned(), |it| format!("{it} steps to the next"));
     let headline = result["brief"]["headline"].as_str().unwrap();
     assert!(!headline.contains('{'), "{framework}: {headline}");
     let coverage = &result["coverage"];
     let gates = gaps["next_rungs"].as_array().unwrap();
     let asked: usize = gates.iter().map(|it| it["questions"].as_array().unwrap().len()).sum();
     format!(
-        "{framework}: {} · {} of {} · {next_tier} · {} gates, {asked} questions\n",
+        "{framework}: {} · {} of {} · {} gates, {asked} questions\n",
         result["tier"].as_str().unwrap_or("-"),
         coverage["answered"],
         coverage["applicable"],
@@ -118,19 +116,19 @@ fn every_shipped_framework_can_be_assessed_and_explained() {
         move || assess(temp_dir, it)
     }));
     expect![[r"
-        c2m2-2: - · 324 of 356 · no next tier · 10 gates, 31 questions
-        cisa-secure-by-design: - · 26 of 28 · 1 steps to the next · 1 gates, 4 questions
-        cmm-staged: 1 Initial · 55 of 60 · 14 steps to the next · 1 gates, 14 questions
-        cmmc-2-l1: - · 16 of 17 · 1 steps to the next · 1 gates, 1 questions
-        cmmc-2-l2: - · 100 of 110 · 7 steps to the next · 1 gates, 7 questions
-        cncf-cloud-native: Initial · 45 of 49 · 13 steps to the next · 1 gates, 13 questions
-        five-dimensions: Strategic · 42 of 46 · 41 steps to the next · 1 gates, 0 questions
-        iso-27001-2022: Draft · 85 of 93 · 8 steps to the next · 1 gates, 0 questions
-        it-security: Defined · 37 of 40 · 9 steps to the next · 1 gates, 0 questions
-        nis2: - · 39 of 42 · no next tier · 0 gates, 0 questions
-        nist-csf-2.0: Repeatable · 97 of 106 · 55 steps to the next · 1 gates, 0 questions
-        owasp-samm-2: - · 82 of 90 · no next tier · 0 gates, 0 questions
-        security-engineering: - · 35 of 38 · 3 steps to the next · 1 gates, 3 questions
+        c2m2-2: - · 324 of 356 · 10 gates, 31 questions
+        cisa-secure-by-design: - · 26 of 28 · 1 gates, 4 questions
+        cmm-staged: 1 Initial · 55 of 60 · 1 gates, 14 questions
+        cmmc-2-l1: - · 16 of 17 · 1 gates, 1 questions
+        cmmc-2-l2: - · 100 of 110 · 1 gates, 7 questions
+        cncf-cloud-native: Initial · 45 of 49 · 1 gates, 13 questions
+        five-dimensions: Strategic · 42 of 46 · 1 gates, 0 questions
+        iso-27001-2022: Draft · 85 of 93 · 1 gates, 0 questions
+        it-security: Defined · 37 of 40 · 1 gates, 0 questions
+        nis2: - · 39 of 42 · 0 gates, 0 questions
+        nist-csf-2.0: Repeatable · 97 of 106 · 1 gates, 0 questions
+        owasp-samm-2: - · 82 of 90 · 0 gates, 0 questions
+        security-engineering: - · 35 of 38 · 1 gates, 3 questions
     "]]
     .assert_eq(&summaries.concat());
 }
@@ -181,4 +179,21 @@ fn a_framework_without_english_is_shown_in_its_original_language() {
     let question = &ana.json(&["framework", "questions", path])["questions"][0];
     assert_eq!(question["text"], "Ferme-t-elle ?");
     assert_eq!(question["levels"][0]["label"], "fermée");
+}
+
+#[test]
+fn every_short_form_asks_all_essential_questions() {
+    let mut sizes = Vec::new();
+    for framework in muster_model::framework::shipped_frameworks() {
+        let short: muster_model::ids::Name = "short".parse().unwrap();
+        if !framework.pack().baselines.contains_key(&short) {
+            continue;
+        }
+        let baselines = [short].into();
+        let (asked, left_out): (Vec<_>, Vec<_>) =
+            framework.questions().into_iter().partition(|it| framework.is_asked(it, &baselines));
+        assert_eq!(left_out.iter().find(|it| it.essential).map(|it| &it.id), None);
+        sizes.push(asked.len());
+    }
+    assert_eq!(sizes, [16, 25], "the packs, the welcome page and the README state these numbers");
 }

@@ -4,6 +4,7 @@
 //! The cases are the rows of `front_ends/table.txt`, which explains its format. Each front end plays a row on its own
 //! copy of a data folder. `MUSTER_ROWS=WORDS` selects the rows whose first line contains these words.
 
+mod attribution;
 mod changes;
 mod table;
 mod window;

@@ -51,8 +51,7 @@ fn the_answer_of_a_guest_counts_on_all_devices_and_names_its_recorder() {
     for device in team.all() {
         assert_eq!(device.json(&["result"])["fingerprint"], fingerprint);
         let disagreement = device.json(&["disagreement", "--all"]);
-        let recording =
-            json!({ "route": "interview", "by": id, "date": "2026-03-03", "sent": null });
+        let recording = json!({ "route": "interview", "by": id, "date": "2026-03-03", "sent": null, "changed_by": null });
         assert_eq!(answer_of_jana(&disagreement)["recording"], recording);
         let output = device.ok(&["disagreement", "--all"]);
         let line = "Jana Novak (interview, recorded by Ana on 2026-03-03)";

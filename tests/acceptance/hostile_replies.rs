@@ -114,7 +114,7 @@ fn the_report_has_the_codes_of_both_visits_if_the_earlier_one_arrives_last() {
     }
     assert_eq!((review.level("S1"), review.level("S2")), (json!("level2"), json!("level4")));
     let path = review.folder.path().join("report.md");
-    review.ana.ok(&["report", "--out", path.to_str().unwrap()]);
+    review.ana.ok(&["report", "--record", "--out", path.to_str().unwrap()]);
     let report = fs::read_to_string(path).unwrap();
     let questions = ["staffing.roles", "staffing.capacity"].map(|it| it.parse().unwrap());
     for (_, levels) in visits {
@@ -215,7 +215,7 @@ fn pipes_and_links_in_a_folder_are_not_read() {
         &["answers", "import", pipe][..],
         &["sites", "import", pipe],
         &["framework", "import", pipe],
-        &["report", "--template", pipe, "--out", &format!("{pipe}.pptx")],
+        &["report", "--record", "--template", pipe, "--out", &format!("{pipe}.pptx")],
     ] {
         let output = review.ana.run(command);
         assert!(output.code == 1 && output.err.contains("is a pipe"), "{command:?}: {output:?}");

@@ -1,6 +1,7 @@
 //! An owner can admit a device for another member, undo a reveal or swap names. None of that goes unnoticed.
 
 use crate::devices::{Device, Team};
+use crate::reports::deliverables::assert_only_counted;
 
 const NOTE: &str = "the boss is the problem";
 
@@ -31,7 +32,7 @@ fn reads_note(device: &Device, question: &str) -> bool {
 }
 
 #[test]
-fn a_device_that_an_owner_admitted_reads_nothing_early_and_the_report_names_it() {
+fn a_device_that_an_owner_admitted_reads_nothing_early_and_the_record_names_it() {
     let (team, spare) = admit_device_for_ben();
     let Team { ana, ben, .. } = &team;
     assert!(!reads_note(&spare, "S1") && !reads_note(&spare, "S2"));
@@ -52,19 +53,18 @@ fn a_device_that_an_owner_admitted_reads_nothing_early_and_the_report_names_it()
     ana.ok(&["--offline", "members", "revoke-device", "spare", "--yes"]);
     ben.sync_with(ana);
 
-    assert!(ana.report().contains("The signature of Ben came from a device that Ana admitted"));
+    assert!(ana.record().contains("The signature of Ben came from a device that Ana admitted"));
     let sentence = "Answers of Ben came from a device that Ana admitted";
     for format in ["md", "html", "json"] {
-        let report = ana.ok(&["report", "--format", format, "--out", "-"]);
+        let report = ana.ok(&["report", "--record", "--format", format, "--out", "-"]);
         assert!(report.contains(sentence), "{format}: {report}");
     }
-    let sheet = ana.ok(&["report", "--format", "csv", "--out", "-"]);
+    let sheet = ana.ok(&["report", "--record", "--format", "csv", "--out", "-"]);
     assert_eq!(sheet.matches("from a device that Ana admitted").count(), 1, "{sheet}");
-    let anonymous = ana.ok(&["report", "--format", "md", "--anonymous", "--out", "-"]);
-    assert!(
-        anonymous.contains("came from a device that") && !anonymous.contains("spare"),
-        "{anonymous}"
-    );
+    for counted in ["Entries of 1 person may have come from", "The sign-off of 1 person came from"]
+    {
+        assert_only_counted(ana, counted, &["Ana admitted", "“spare”"]);
+    }
     assert!(ana.ok(&["result"]).contains(sentence));
     assert!(ana.ok(&["xray"]).contains("From a device that another member admitted (1): Ben"));
     assert!(ana.ok(&["history"]).contains("Ana admitted the device “spare” for Ben"));
@@ -86,11 +86,11 @@ fn a_device_that_its_member_approves_reads_their_answers_and_loses_its_mark() {
         device.sync_with(ana);
     }
     assert!(reads_note(&spare, "S1") && reads_note(&spare, "S2"));
-    assert!(!reads_note(ana, "S1") && !spare.report().contains("that Ana admitted"));
+    assert!(!reads_note(ana, "S1") && !spare.record().contains("that Ana admitted"));
 }
 
 #[test]
-fn taking_back_all_answers_of_another_member_is_named_in_the_report() {
+fn taking_back_all_answers_of_another_member_is_named_in_the_record() {
     let (team, spare) = admit_device_for_ben();
     let Team { ana, ben, .. } = &team;
     ana.ok(&["assign", "Ben", "all", "--remove"]);
@@ -103,7 +103,7 @@ fn taking_back_all_answers_of_another_member_is_named_in_the_report() {
     for device in [ben, &spare] {
         device.sync_with(ana);
     }
-    let report = ana.report();
+    let report = ana.record();
     assert!(
         report.contains("Answers of Ben were taken back from a device that Ana admitted"),
         "{report}"
@@ -111,7 +111,7 @@ fn taking_back_all_answers_of_another_member_is_named_in_the_report() {
 }
 
 #[test]
-fn a_reveal_that_an_owner_undoes_is_named_in_the_report() {
+fn a_reveal_that_an_owner_undoes_is_named_in_the_record() {
     let team = Team::new(&["--strict"]);
     let Team { ana, ben, .. } = &team;
     let phone = ana.add_phone();
@@ -128,18 +128,22 @@ fn a_reveal_that_an_owner_undoes_is_named_in_the_report() {
     for (team, was_opened) in [(&team, true), (&honest, false)] {
         team.ana.ok(&["review", "reveal", "--yes"]);
         team.ben.sync_with(&team.ana);
-        let report = team.ana.report();
+        let report = team.ana.record();
         assert_eq!(
             report.contains("Answers of Ben could be read before the reveal"),
             was_opened,
             "{report}"
         );
         assert_eq!(report.contains("nobody, not even facilitators"), !was_opened, "{report}");
+        assert_eq!(
+            team.ana.report().contains("answers of 1 person could be read before"),
+            was_opened
+        );
     }
 }
 
 #[test]
-fn signing_under_a_borrowed_name_is_named_in_the_report() {
+fn signing_under_a_borrowed_name_is_named_in_the_record() {
     let team = Team::new(&[]);
     let Team { ana, ben, .. } = &team;
     ben.ok(&["answer", "S1", "1", "--note", NOTE]);
@@ -150,12 +154,13 @@ fn signing_under_a_borrowed_name_is_named_in_the_report() {
         }
     };
     ana.ok(&["members", "rename", "Cleo", "Cleo Brandt"]);
-    assert!(!ana.report().contains("has also belonged"));
+    assert!(!ana.record().contains("has also belonged"));
     swap();
     ana.ok(&["review", "reveal", "--yes"]);
     ana.ok(&["sign", "--yes"]);
     swap();
-    let report = ana.report();
+    assert_only_counted(ana, "names that look alike", &["has also belonged"]);
+    let report = ana.record();
     assert!(
         report.contains("The name “Ben” has also belonged to the member who is called “Ana” here"),
         "{report}"

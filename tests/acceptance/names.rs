@@ -6,11 +6,12 @@ const NOTE: &str = "the boss is the problem";
 
 /// Returns the outputs that attribute answers or signatures to people.
 fn views(ana: &Device) -> Vec<String> {
-    let report =
-        |format| vec!["report", "--format", format, "--sections", "answers,people", "--out", "-"];
+    let report = |format| {
+        vec!["report", "--record", "--format", format, "--sections", "answers,people", "--out", "-"]
+    };
     let commands = [
         report("md"),
-        vec!["report", "--format", "csv", "--out", "-"],
+        vec!["report", "--record", "--format", "csv", "--out", "-"],
         vec!["disagreement", "--all"],
         vec!["history", "--question", "S2"],
         vec!["sign", "--list"],
@@ -43,11 +44,6 @@ fn names_and_teams_cannot_be_swapped_under_a_signature() {
     assert_eq!(views(&ana), signed);
     assert!(ana.ok(&["members", "list"]).contains("Zoe"));
 
-    ana.ok(&["comment", "S2", "Zoe, formerly Ana, asked"]);
-    let anonymous = ana.ok(&["report", "--format", "md", "--anonymous", "--out", "-"]);
-    assert!(
-        anonymous.contains("formerly") && !anonymous.contains("Zoe") && !anonymous.contains("Ana")
-    );
     ana.ok(&["review", "open", "2026 H2", "--open"]);
     assert!(ana.ok(&["review", "status"]).contains("Zoe"));
 }
@@ -58,7 +54,7 @@ fn a_report_names_the_title_that_was_signed() {
     ana.ok(&["sign", "--yes"]);
     ana.ok(&["review", "rename", "2031"]);
     ana.ok(&["assessment", "rename", "Security", "--scope", "Whole group"]);
-    let report = ana.ok(&["report", "--format", "md", "--summary", "--out", "-"]);
+    let report = ana.ok(&["report", "--format", "html", "--summary", "--out", "-"]);
     assert!(report.contains("“2026 H1” is now “2031”"), "{report}");
     assert!(report.contains("“Whole group” was added later"), "{report}");
 }
@@ -74,7 +70,7 @@ fn names_that_look_alike_are_pointed_out() {
         &["members", "list"][..],
         &["workspace", "show"],
         &["review", "status"],
-        &["report", "--format", "md", "--out", "-"],
+        &["report", "--record", "--format", "md", "--out", "-"],
     ] {
         let output = ana.run(args);
         assert!(

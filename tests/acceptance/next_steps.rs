@@ -72,7 +72,7 @@ fn a_person_alone_gets_from_the_first_command_to_a_page_that_names_the_tier() {
     let mut ana = User::new(&temp_dir, "ana", "3");
     ana.run(&["workspace", "create", "Harbour", "--me", "Ana"]);
     assert_eq!(ana.follow_until("answer"), ["review open"]);
-    assert_eq!(ana.follow_until("result"), ["answer"; 15]);
+    assert_eq!(ana.follow_until("result"), ["answer"; 16]);
     assert_eq!(ana.follow_until("action add"), ["result", "review finish", "report", "gaps"]);
     assert!(fs::read_to_string(ana.page()).unwrap().contains("Strategic"));
     assert!(!ana.device.run(&["result", "--json"]).err.contains("Next:"));
@@ -162,7 +162,7 @@ fn after_a_restore_the_next_step_is_the_question_that_was_next() {
 
     new.run(&["restore", &path("backup"), "--code", &path("code")]);
     assert_eq!(new.next, old.next);
-    assert_eq!(new.follow_until("result").len(), 15 - answered);
+    assert_eq!(new.follow_until("result").len(), 16 - answered);
 }
 
 #[test]

@@ -211,9 +211,9 @@ fn an_exported_sheet_of_actions_can_be_imported_unchanged() {
     );
     let file = |name: &str| ana.dir.join(name).display().to_string();
     let report = file("report.xlsx");
-    ana.ok(&["report", "--out", &report]);
+    ana.ok(&["report", "--record", "--out", &report]);
     let german = file("bericht.xlsx");
-    ana.ok(&["report", "--out", &german, "--language", "de"]);
+    ana.ok(&["report", "--record", "--out", &german, "--language", "de"]);
     for name in ["plan.csv", "plan.xlsx"] {
         ana.ok(&["action", "export", &file(name)]);
     }

@@ -1,8 +1,8 @@
-//! Reports: they contain everything that people entered but no sealed answers, and a review always gives the same file.
+//! Reports: the record contains everything that people entered but no sealed answers, and a review always gives the same file.
 
-#[cfg(test)]
-mod anonymous;
 pub(crate) mod contents;
+#[cfg(test)]
+pub(crate) mod deliverables;
 mod edit_texts;
 #[cfg(test)]
 mod files;
@@ -26,8 +26,7 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_report::{
-    EmptySections, FinishedReport, PeopleNaming, ReportFormat, ReportOptions, ReportSection,
-    ReportSource,
+    EmptySections, FinishedReport, ReportFormat, ReportOptions, ReportSection, ReportSource,
     signed_json::{self, ReportCheckError},
 };
 use muster_sync::identity::SignedStatement;
@@ -144,24 +143,19 @@ impl SampleReview {
     }
 
     /// Returns the text of a report that the member called `who` makes.
-    fn report_text(&mut self, who: &str, naming: PeopleNaming, format: ReportFormat) -> String {
-        readable_text(&self.report_by(who, naming, format), format)
+    fn report_text(&mut self, who: &str, format: ReportFormat) -> String {
+        readable_text(&self.report_by(who, format), format)
     }
 
-    fn report_by(
-        &mut self,
-        who: &str,
-        naming: PeopleNaming,
-        format: ReportFormat,
-    ) -> FinishedReport {
+    fn report_by(&mut self, who: &str, format: ReportFormat) -> FinishedReport {
         let snapshot = self.snapshot(who);
-        make_report(
-            &snapshot,
-            self.review,
-            &ReportOptions { naming, ..ReportOptions::default() },
-            format,
-        )
+        make_report(&snapshot, self.review, &fullest(format), format)
     }
+}
+
+/// Returns the options with the most content that `format` has: the record, except for slides.
+fn fullest(format: ReportFormat) -> ReportOptions {
+    if format == ReportFormat::Pptx { ReportOptions::default() } else { ReportOptions::record() }
 }
 
 fn make_report(
@@ -290,7 +284,7 @@ fn plan_edit(assessment: AssessmentId, review: ReviewId) -> Edit {
 #[test]
 fn every_field_a_person_can_enter_is_in_the_json() {
     let mut sample = full_review();
-    let report = sample.report_by(FOUNDER, PeopleNaming::Names, ReportFormat::Json);
+    let report = sample.report_by(FOUNDER, ReportFormat::Json);
     let text = readable_text(&report, ReportFormat::Json);
     for needle in
         sample.edits.iter().flat_map(texts_in).chain([FOUNDER.to_owned(), SECOND.to_owned()])
@@ -301,17 +295,12 @@ fn every_field_a_person_can_enter_is_in_the_json() {
 }
 
 #[test]
-fn every_text_a_person_can_enter_is_in_the_full_report() {
+fn every_text_a_person_can_enter_is_in_the_record() {
     let mut sample = full_review();
     let ids = sample.world.framework.nodes().iter().map(|it| it.id.to_string()).collect::<Vec<_>>();
-    let everything = ReportOptions {
-        sections: ReportSection::ALL.into_iter().collect(),
-        ..ReportOptions::default()
-    };
+    let everything = ReportOptions::record();
     let snapshot = sample.snapshot(FOUNDER);
     for format in [ReportFormat::Html, ReportFormat::Markdown, ReportFormat::Docx] {
-        let default_text = report_text(&snapshot, sample.review, &ReportOptions::default(), format);
-        assert!(!default_text.contains("Invitations"), "{} lists invitations", format.name());
         let report = make_report(&snapshot, sample.review, &everything, format);
         let text = readable_text(&report, format)
             .replace('\\', "")
@@ -345,43 +334,27 @@ fn every_text_a_person_can_enter_is_in_the_full_report() {
 }
 
 #[test]
-fn an_anonymous_report_contains_no_form_of_any_name() {
-    let mut sample = full_review();
-    for naming in [PeopleNaming::Anonymous, PeopleNaming::Roles] {
-        // The text of a PDF is compressed, so its source is checked below. One PDF is enough to check its metadata.
-        let is_second_pdf =
-            |it: &ReportFormat| naming == PeopleNaming::Roles && *it == ReportFormat::Pdf;
-        for format in ReportFormat::available().into_iter().filter(|it| !is_second_pdf(it)) {
-            let text = sample.report_text(FOUNDER, naming, format).to_lowercase();
-            for needle in ["quenby", "ashgrove", "ludovic", "fernhill", "elmwick"] {
-                assert!(!text.contains(needle), "{} by {naming:?} names {needle}", format.name());
-            }
-        }
-        let snapshot = sample.snapshot(FOUNDER);
-        let review = &snapshot.reviews[&sample.review];
-        let framework = snapshot.framework_of(review).unwrap();
-        let source = ReportSource { workspace: &snapshot, review, framework };
-        let options = ReportOptions { naming, ..ReportOptions::default() };
-        let text = format!("{:?}", muster_report::document(source, &options)).to_lowercase();
-        assert!(!text.contains("quenby") && !text.contains("fernhill"), "{text}");
-        assert!(text.contains("deputy"), "what people wrote stays: {text}");
-    }
-}
-
-#[test]
 fn sealed_answers_are_in_no_report_before_the_reveal() {
     for secrecy in [Secrecy::Blind, Secrecy::Strict] {
         let mut sample = SampleReview::new(secrecy);
         // Each member, and the note of the other one.
         for (who, other) in [(FOUNDER, "walnut-biscuit"), (SECOND, "quince-marmalade")] {
             for format in ReportFormat::ALL.into_iter().filter(|it| *it != ReportFormat::Pdf) {
-                let text = sample.report_text(who, PeopleNaming::Names, format);
+                let mut text = sample.report_text(who, format);
+                if format.is_for_people() {
+                    text += &report_text(
+                        &sample.snapshot(who),
+                        sample.review,
+                        &ReportOptions::default(),
+                        format,
+                    );
+                }
                 assert!(!text.contains(other), "{} of {who} contains {other}", format.name());
                 assert!(!text.contains("Early-Stage"), "{} contains a tier", format.name());
             }
         }
         let mut sample = sample.revealed();
-        let text = sample.report_text(FOUNDER, PeopleNaming::Names, ReportFormat::Html);
+        let text = sample.report_text(FOUNDER, ReportFormat::Html);
         assert!(secrecy == Secrecy::Strict || text.contains("walnut-biscuit"));
     }
 }
@@ -391,10 +364,10 @@ fn an_exported_sheet_can_be_imported_unchanged() {
     let mut sample = full_review();
     let snapshot = sample.snapshot(FOUNDER);
     let review = &snapshot.reviews[&sample.review];
-    let german = ReportOptions { language: Locale::German, ..ReportOptions::default() };
+    let german = ReportOptions { language: Locale::German, ..ReportOptions::record() };
     for (format, options) in [
-        (ReportFormat::Csv, &ReportOptions::default()),
-        (ReportFormat::Xlsx, &ReportOptions::default()),
+        (ReportFormat::Csv, &ReportOptions::record()),
+        (ReportFormat::Xlsx, &ReportOptions::record()),
         (ReportFormat::Csv, &german),
         (ReportFormat::Xlsx, &german),
     ] {
@@ -419,15 +392,15 @@ fn an_exported_sheet_can_be_imported_unchanged() {
 }
 
 #[test]
-fn settings_of_a_review_are_in_the_json_and_the_full_report() {
+fn settings_of_a_review_are_in_the_json_and_the_record() {
     let mut sample = full_review();
     let assessment = sample.snapshot(FOUNDER).reviews[&sample.review].assessment;
     let settings = vec![Setting::Baselines(["short".parse().unwrap()].into())];
     sample.edit(FOUNDER, Edit::Set { assessment, review: Some(sample.review), settings });
-    let text = sample.report_text(FOUNDER, PeopleNaming::Names, ReportFormat::Json);
+    let text = sample.report_text(FOUNDER, ReportFormat::Json);
     assert!(text.contains("\"baselines\":{") && text.contains("\"short\""), "{text}");
     for format in [ReportFormat::Html, ReportFormat::Markdown, ReportFormat::Docx] {
-        let text = sample.report_text(FOUNDER, PeopleNaming::Names, format);
+        let text = sample.report_text(FOUNDER, format);
         for needle in ["Baselines", "short (set by Quenby Ashgrove)"] {
             assert!(text.contains(needle), "{} lacks {needle}", format.name());
         }
@@ -439,7 +412,7 @@ fn actions_of_an_exported_workbook_can_be_imported_in_any_language() {
     let mut sample = full_review();
     let snapshot = sample.snapshot(FOUNDER);
     for language in [Locale::English, Locale::German] {
-        let options = ReportOptions { language, ..ReportOptions::default() };
+        let options = ReportOptions { language, ..ReportOptions::record() };
         let report = make_report(&snapshot, sample.review, &options, ReportFormat::Xlsx);
         let owner = |it: &str| ActionAssignee::Named(it.to_owned());
         let day = "2026-12-25".parse().unwrap();
@@ -484,7 +457,7 @@ fn the_language_of_a_report_depends_on_its_options_only_and_changes_no_fingerpri
         english.framework_of(reviews[0]).unwrap().node(&node_id("staffing.capacity")).unwrap();
     for format in ReportFormat::ALL.into_iter().filter(|it| *it != ReportFormat::Pdf) {
         for language in [Locale::English, Locale::German] {
-            let options = ReportOptions { language, ..ReportOptions::default() };
+            let options = ReportOptions { language, ..fullest(format) };
             let report = make_report(&english, sample.review, &options, format);
             assert!(
                 report == make_report(&german, sample.review, &options, format),
@@ -513,7 +486,7 @@ fn the_language_of_a_report_depends_on_its_options_only_and_changes_no_fingerpri
 fn a_german_report_translates_all_texts_except_those_of_people() {
     let mut sample = full_review();
     let snapshot = sample.snapshot(FOUNDER);
-    let german = ReportOptions { language: Locale::German, ..ReportOptions::default() };
+    let german = ReportOptions { language: Locale::German, ..ReportOptions::record() };
     for format in [ReportFormat::Html, ReportFormat::Markdown, ReportFormat::Docx] {
         let text = report_text(&snapshot, sample.review, &german, format);
         for needle in [
@@ -537,7 +510,7 @@ fn a_german_report_translates_all_texts_except_those_of_people() {
     assert!(page.contains("<html lang=\"de\">"));
     // Formats for programs are the same in every language.
     for format in [ReportFormat::Json, ReportFormat::Csv] {
-        let english = make_report(&snapshot, sample.review, &ReportOptions::default(), format);
+        let english = make_report(&snapshot, sample.review, &ReportOptions::record(), format);
         assert!(
             make_report(&snapshot, sample.review, &german, format) == english,
             "{}",
@@ -551,15 +524,15 @@ fn sections_can_be_chosen() {
     let mut sample = full_review();
     let snapshot = sample.snapshot(FOUNDER);
     let sections = [ReportSection::Agreed].into_iter().collect();
-    let options = ReportOptions { sections, ..ReportOptions::default() };
+    let options = ReportOptions { sections, ..ReportOptions::record() };
     let text = report_text(&snapshot, sample.review, &options, ReportFormat::Markdown);
     assert!(text.contains("one is filled") && !text.contains("walnut-biscuit"), "{text}");
 }
 
 #[test]
 fn a_selected_section_explains_why_it_is_empty() {
-    let (naming, empty_sections) = (PeopleNaming::Anonymous, EmptySections::Explained);
-    let mut options = ReportOptions { naming, empty_sections, ..ReportOptions::default() };
+    let empty_sections = EmptySections::Explained;
+    let mut options = ReportOptions { empty_sections, ..ReportOptions::record() };
     for secrecy in [Secrecy::Open, Secrecy::Blind] {
         let mut world = World::new(FOUNDER);
         let id = world.open_review(secrecy);
@@ -575,7 +548,7 @@ fn a_selected_section_explains_why_it_is_empty() {
 #[test]
 fn an_altered_signed_report_is_refused_and_the_change_is_located() {
     let mut sample = full_review();
-    let report = sample.report_by(FOUNDER, PeopleNaming::Names, ReportFormat::Json);
+    let report = sample.report_by(FOUNDER, ReportFormat::Json);
     let device = sample.snapshot(FOUNDER).device;
     let signer = sample.world.device(FOUNDER).replica.identity().signer().clone();
     let statement = signed_json::bytes_to_sign(&report.bytes, device).unwrap();

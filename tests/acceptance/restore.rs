@@ -38,8 +38,10 @@ pub(crate) fn record_guest(device: &Device, name: &str, level: usize) {
 pub(crate) fn assert_guests_speak(device: &Device, guests: &[&str]) {
     let history = device.ok(&["history", "--question", "S1", "--early"]);
     for name in guests {
-        let lines: Vec<&str> =
-            history.lines().filter(|it| it.contains(&format!("  {name}: "))).collect();
+        let lines: Vec<&str> = history
+            .lines()
+            .filter(|it| [": ", " ("].iter().any(|end| it.contains(&format!("  {name}{end}"))))
+            .collect();
         let is_own = |it: &&str| it.contains(&format!("said by {name}"));
         assert!(!lines.is_empty() && lines.iter().all(is_own), "{name}: {history}");
     }
@@ -92,7 +94,7 @@ fn a_bundle_and_the_code_replace_the_only_laptop_in_a_blind_review() {
     laptop.ok(&["review", "reveal", "--yes"]);
     assert_eq!(laptop.json(&["result"])["coverage"]["people"], json!(9));
     assert_guests_speak(&laptop, &guests);
-    let report = laptop.report();
+    let report = laptop.record();
     assert!(report.contains("The recovery code restored the device “new” for Ana"), "{report}");
     assert!(!report.contains("came from a device"), "nobody else held the code: {report}");
 }
@@ -258,7 +260,7 @@ fn one_of_several_owners_says_who_they_are_and_the_report_names_the_holder_of_th
     let as_ana = ana.restore_beside("spare", &code, &[&bundle, "--me", "Ana"]);
     as_ana.ok(&["answer", "S1", "5"]);
     let sentence = "Answers of Ana came from a device restored with the recovery code of Ben";
-    assert!(as_ana.report().contains(sentence), "{}", as_ana.report());
+    assert!(as_ana.record().contains(sentence), "{}", as_ana.record());
 }
 
 #[test]
@@ -298,9 +300,9 @@ fn a_removed_owner_gets_nothing_with_the_old_code_and_an_old_bundle() {
     for source in [new_bundle.as_str(), cleo.dir.to_str().unwrap()] {
         assert_eq!(intruder.run_with_input(&old_code, &["restore", source]).code, 1);
     }
-    assert!(!intruder.report().contains("after the removal"));
+    assert!(!intruder.record().contains("after the removal"));
     let heir = ana.restore_beside("heir", removal["recovery"].as_str().unwrap(), &[&new_bundle]);
-    assert!(heir.report().contains("after the removal"));
+    assert!(heir.record().contains("after the removal"));
 }
 
 #[test]

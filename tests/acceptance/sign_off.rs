@@ -100,7 +100,7 @@ fn a_report_is_a_draft_until_all_have_signed_and_can_be_verified_without_a_works
     let report = |name: &str| {
         let path = ana.dir.join(name);
         let text = path.to_str().unwrap().to_owned();
-        ana.ok(&["report", "--out", &text, "--force"]);
+        ana.ok(&["report", "--record", "--out", &text, "--force"]);
         (path, text)
     };
     let (page, _) = report("r.md");
@@ -140,4 +140,11 @@ fn a_report_is_a_draft_until_all_have_signed_and_can_be_verified_without_a_works
     std::fs::write(&file, &altered).unwrap();
     let output = other_device.run(&["verify", &path]);
     assert!(output.err.contains("sign_off"), "{output:?}");
+}
+
+#[test]
+fn finishing_an_empty_review_says_that_answers_are_missing() {
+    let (_folder, ana) = crate::devices::start_review("five-dimensions");
+    let finished = ana.run(&["review", "finish", "--yes"]);
+    assert!(finished.code == 1 && finished.err.contains("no answer counts"), "{finished:?}");
 }

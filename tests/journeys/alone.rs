@@ -6,11 +6,11 @@ use super::User;
 fn a_person_alone_gets_a_result_for_the_board() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
-    mara.click("Find out: 15 questions");
+    mara.click("Find out: 16 questions");
     mara.sees("Is it clear to everyone who is accountable for security?");
     assert_eq!(mara.take_clicks(), 1);
     let mut seen = mara.read();
-    assert_eq!(mara.answer_all(3), 15);
+    assert_eq!(mara.answer_all(3), 16);
     seen += &mara.read();
 
     mara.click("See the result");

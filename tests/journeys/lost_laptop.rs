@@ -33,7 +33,7 @@ fn a_new_laptop_has_everything_that_was_shown_as_backed_up() {
     mara.choose_folder("Choose a backup or shared folder", &stick);
     mara.type_into("Recovery code", &code);
     mara.click("Restore");
-    mara.sees("15 answers");
+    mara.sees("16 answers");
     assert_eq!(mara.workspace().current_review().unwrap().fingerprint, fingerprint);
     assert_eq!(mara.tier(), "Strategic");
     mara.click("Start the next review");

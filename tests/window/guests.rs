@@ -258,7 +258,13 @@ fn a_recorded_answer_that_may_be_newer_is_only_replaced_if_the_user_ticks_it() {
     let mut test_review = with_guest(Secrecy::Blind);
     let mara = person(&test_review.workspace, MARA);
     let date = "2026-01-05".parse().unwrap();
-    let recording = Some(Recording { route: AnswerRoute::Interview, by: mara, date, sent: None });
+    let recording = Some(Recording {
+        route: AnswerRoute::Interview,
+        by: mara,
+        date,
+        sent: None,
+        changed_by: None,
+    });
     test_review = test_review.answer(JONAS, "staffing.roles", Answer { recording, ..level(5) });
     let (mut window, fake_node) = open(test_review.node_state());
     open_workspace_on(&mut window, Screen::Collect);
@@ -298,7 +304,8 @@ fn a_reply_that_names_no_review_is_read_after_the_user_chooses_one() {
 fn compare_and_agree_say_how_the_answer_of_a_guest_came() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed);
     let (by, date) = (person(&test_review.workspace, MARA), "2026-01-05".parse().unwrap());
-    let recording = Some(Recording { route: AnswerRoute::Mail, by, date, sent: None });
+    let recording =
+        Some(Recording { route: AnswerRoute::Mail, by, date, sent: None, changed_by: None });
     let test_review = test_review.answer(MARA, "leadership.ownership", level(1)).answer(
         JONAS,
         "leadership.ownership",
@@ -340,6 +347,7 @@ fn a_guest_is_missing_only_until_every_scored_question_is_answered() {
             by,
             date: fake_node::NOW.date(),
             sent: None,
+            changed_by: None,
         });
         let mut scored = test_review.review.questions_of(&framework, jonas);
         scored.retain(|it| framework.scale_of(it).is_some());

@@ -163,6 +163,7 @@ pub fn happens(
 }
 
 /// Runs the window until `condition` is true.
+#[track_caller]
 pub fn wait_until(window: &mut Harness<'_, App>, condition: impl Fn(&Harness<'_, App>) -> bool) {
     let happened = happens(window, condition);
     assert!(happened, "the condition never came true: {:?}", window.state().state().toasts);

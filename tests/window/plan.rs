@@ -14,8 +14,8 @@ use muster_model::{
     framework::shipped_frameworks,
     ids::{ActionId, AssessmentId},
     plan::{
-        Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionOrigin, ActionPlan,
-        ActionState, ActionStep, AuthoredEntry, Grade,
+        Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionPlan, ActionState,
+        ActionStep, AuthoredEntry, Grade,
     },
     setting::{Setting, TargetLevel},
     time::Timestamp,
@@ -152,7 +152,7 @@ fn a_blind_review_gives_no_next_steps_while_answers_are_collected() {
 }
 
 #[test]
-fn actions_are_listed_by_quarter_with_the_result_to_expect() {
+fn actions_are_listed_by_quarter_with_the_findings_that_they_address() {
     let mut test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
     for (n, day) in [(1, "2099-05-01"), (2, "2099-02-01")] {
         add_action(&mut test_review, n, &[title(day), due(day)]);
@@ -165,7 +165,7 @@ fn actions_are_listed_by_quarter_with_the_result_to_expect() {
     let (window, _) = open_page(test_review.node_state());
     let names = ["Q1 2099", "2099-02-01: Open", "Q2 2099", "2099-05-01: Open"];
     assert!(names.map(|it| window.get_by_label(it).rect().top()).is_sorted());
-    assert!(shows_text(&window, "If all are done: The score would be about 2."));
+    assert!(shows_text(&window, "The plan addresses 0 of 5 open findings."));
 }
 
 #[test]
@@ -498,7 +498,7 @@ fn an_action_made_from_a_gap_is_stored_completed_and_undone() {
     assert_eq!((stored.status, stored.owner.clone()), (ActionState::Open, None));
     assert!(stored.review.is_some());
     // Title, description, impact, origin, question and review.
-    assert_eq!(stored.history.len(), 6, "only filled fields: {:?}", stored.history);
+    assert_eq!(stored.history.len(), 7, "only filled fields: {:?}", stored.history);
 
     assert!(!shows_text(&window, "Add to plan: "), "the step is planned");
     let name = format!("{}: Open", stored.title);
@@ -551,41 +551,4 @@ fn undo_right_after_an_edit_reverts_only_that_edit() {
     window.state_mut().push_effect(Effect::Run(WindowCommand::Undo));
     wait_until(&mut window, |it| has_answer(it, level(2)));
     assert!(has_target(&window), "the target is not undone");
-}
-
-#[test]
-fn a_step_to_the_next_tier_becomes_a_stored_action() {
-    let folder = tempfile::tempdir().unwrap();
-    let mut window = open_review_with_gap(&folder);
-    let framework = shipped_frameworks().remove(0);
-    let questions = framework.questions();
-    let with_levels = questions.iter().filter(|it| framework.scale_of(it).is_some());
-    let answers: Vec<_> = with_levels.map(|it| (it.id.clone(), Some(level(2)))).collect();
-    let (all, review) = (answers.len(), stored_review(&window).id);
-    window.state_mut().push_effect(commit_unchecked(Edit::Answer { review, answers }));
-    wait_until(&mut window, |it| {
-        stored_review(it).lanes.values().map(|it| it.counted.len()).sum::<usize>() == all
-    });
-    super::show_detail(&mut window, "Why this tier");
-    wait_until(&mut window, |it| shows_text(it, "Create an action: "));
-    let first_step = window
-        .query_all_by_label_contains("Create an action: ")
-        .find_map(|it| it.accesskit_node().label())
-        .unwrap();
-    press_anywhere(&mut window, &first_step);
-    type_into(&mut window, "Description", "first **one** thing");
-    assert!(shows(&window, "Preview"), "a preview of the formatted text");
-    press(&mut window, "Save");
-    wait_until(&mut window, |it| stored_plan(it).actions.len() == 1);
-    let stored = stored_plan(&window).actions.into_values().next().unwrap();
-    let node = stored.node.clone().unwrap();
-    assert_eq!(stored.origin, Some(ActionOrigin::Gap(node.clone())));
-    assert_eq!(stored.description, "first **one** thing");
-    let review = stored_review(&window);
-    let lift =
-        muster_model::scoring::find_lift(&framework, review.inputs.as_ref().unwrap()).unwrap();
-    assert!(
-        lift.steps.iter().any(|it| it.change.question == node),
-        "the action is one of the steps to the next tier"
-    );
 }

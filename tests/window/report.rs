@@ -1,4 +1,4 @@
-//! Tests of the dialog Share: content, format, language and names.
+//! Tests of the dialog Share: content, format, language and the record.
 
 use egui::accesskit::Toggled;
 use egui_kittest::{
@@ -33,17 +33,15 @@ fn revealed() -> NodeState {
 #[test]
 fn the_content_of_a_report_is_listed_before_it_is_written() {
     let (mut window, fake_node) = open_page(revealed(), DEFAULT_SIZE);
-    wait_for(&mut window, "All answers");
+    wait_for(&mut window, "How figures are calculated");
     assert!(shows(&window, "This is still a draft"));
-    let answers = window.get_by_label("All answers");
-    assert_eq!(answers.accesskit_node().toggled(), Some(Toggled::True));
-    press_anywhere(&mut window, "All answers");
-    let answers = window.get_by_label("All answers");
-    assert_eq!(answers.accesskit_node().toggled(), Some(Toggled::False));
+    let section = window.get_by_label("How figures are calculated");
+    assert_eq!(section.accesskit_node().toggled(), Some(Toggled::True));
+    press_anywhere(&mut window, "How figures are calculated");
+    let section = window.get_by_label("How figures are calculated");
+    assert_eq!(section.accesskit_node().toggled(), Some(Toggled::False));
     press_anywhere(&mut window, "One page for the board");
-    assert!(!shows(&window, "All answers"));
-    press_anywhere(&mut window, "CSV");
-    assert!(shows(&window, "One sheet with every answer. It can be imported again."));
+    assert!(!shows(&window, "How figures are calculated"));
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 }
 
@@ -60,7 +58,7 @@ fn while_answers_are_hidden_the_dialog_says_that_the_report_has_own_answers_only
     super::press_key(&mut window, egui::Key::Enter);
     wait_for(&mut window, "Answers are still being collected");
     press(&mut window, "More formats and options");
-    wait_for(&mut window, "All answers");
+    wait_for(&mut window, "How figures are calculated");
     assert!(!shows(&window, "Since last time"));
 }
 
@@ -70,8 +68,7 @@ fn the_preview_shows_the_page_for_the_board_and_slides_take_one_click() {
     let (mut window, _) = open_page(revealed(), DEFAULT_SIZE);
     files::save_into(&window.ctx, folder.path());
     press(&mut window, "Back to the preview");
-    let headlines =
-        |it: &Harness<'_, App>| it.query_all_by_label_contains("What matters most").count();
+    let headlines = |it: &Harness<'_, App>| it.query_all_by_label_contains("What works").count();
     super::wait_until(&mut window, |it| headlines(it) == 2);
     press(&mut window, "Save slides");
     wait_for(&mut window, "Show in folder");
@@ -88,28 +85,40 @@ fn the_report_can_have_another_language_than_the_window() {
     press(&mut window, "Deutsch");
     assert!(is_chosen(&window, "Deutsch"));
     assert!(shows(&window, "Save report"), "the window stays in English");
-    press(&mut window, "JSON");
+    for button in ["Back to the preview", "Record, for members only", "JSON"] {
+        press(&mut window, button);
+    }
     assert!(shows(&window, "This format is for other programs and is the same in every language."));
 }
 
 #[test]
-fn names_can_be_left_out() {
+fn only_the_entry_of_the_record_leads_to_answers_with_names() {
+    let folder = tempfile::tempdir().unwrap();
     let (mut window, _) = open_page(revealed(), DEFAULT_SIZE);
-    press_anywhere(&mut window, "Back to the preview");
-    assert!(shows_text(&window, "shows who said what"));
-    press_anywhere(&mut window, "More formats and options");
-    press_anywhere(&mut window, "Anonymous");
-    assert!(shows_text(&window, "Names are removed"));
+    files::save_into(&window.ctx, folder.path());
+    for button in ["Back to the preview", "Record, for members only"] {
+        press(&mut window, button);
+    }
     wait_for(&mut window, "All answers");
-    press_anywhere(&mut window, "Back to the preview");
-    assert!(!shows_text(&window, "shows who said what"));
+    assert!(shows_text(&window, "Don't hand it out") && !shows(&window, "PowerPoint"));
+    for button in ["CSV", "Save record"] {
+        press(&mut window, button);
+    }
+    wait_for(&mut window, "Show in folder");
+    assert!(folder.path().join("record-2026-h2.csv").exists());
+
+    for button in ["Back to the preview", "More formats and options"] {
+        press(&mut window, button);
+    }
+    wait_for(&mut window, "All questions");
+    assert!(!["CSV", "JSON", "All answers"].iter().any(|it| shows(&window, it)));
 }
 
 #[test]
 fn the_options_fit_a_small_window() {
     for size in SMALL_SIZES {
         let (mut window, _) = open_page(revealed(), size);
-        wait_for(&mut window, "All answers");
+        wait_for(&mut window, "How figures are calculated");
         assert_fits(&window);
     }
 }

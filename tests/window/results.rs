@@ -18,7 +18,7 @@ use super::{
     fake_node::{self, set_own_role},
     open, open_sized, open_workspace_on, press_anywhere, press_key, show_detail, shows, shows_text,
     test_review::{FINGERPRINT, JONAS, MARA, TestReview, framework, level},
-    wait_for, wait_until,
+    wait_until,
 };
 
 fn open_page(node_state: NodeState) -> Harness<'static, App> {
@@ -87,41 +87,11 @@ fn respondents_without_answers_confirm_before_they_see_those_of_others() {
 }
 
 #[test]
-fn each_step_to_the_next_tier_leads_to_its_question() {
-    let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
-    let framework = std::sync::Arc::clone(&test_review.framework);
-    let mut window = open_reasons(test_review.node_state());
-    wait_for(&mut window, "How to move up");
-    wait_until(&mut window, |it| shows_text(it, "steps of one level away"));
-    window.run();
-    assert!(shows_text(&window, "Strategic is "));
-    let step = ": From level 2, ";
-    let steps: Vec<String> = window
-        .query_all_by_label_contains(step)
-        .filter_map(|it| it.accesskit_node().label())
-        .collect();
-    // Each step can become an action.
-    let actions = window.query_all_by_label_contains("Create an action: ").count();
-    assert_eq!(actions, steps.len());
-    let first_step = steps.first().expect("no answer to change is named");
-    press_anywhere(&mut window, first_step);
-    let state = window.state().state();
-    assert_eq!(state.screen, Screen::Answer);
-    let id = state.question.clone().unwrap();
-    let question =
-        muster_view::text::labels::question_subject(&framework, framework.node(&id).unwrap());
-    assert!(first_step.starts_with(&question), "{first_step} leads to {question}");
-}
-
-#[test]
-fn with_all_levels_at_the_maximum_only_evidence_is_suggested() {
+fn with_all_levels_at_the_maximum_only_evidence_is_missing() {
     let mut window = open_reasons(
         TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(5).node_state(),
     );
-    wait_for(&mut window, "How to move up");
-    wait_until(&mut window, |it| !shows(it, "Finding a path to the next tier"));
-    let proof = window.query_all_by_label_contains("; add evidence and a test").count();
-    assert!(proof > 0, "the highest tier needs evidence and tests");
+    wait_until(&mut window, |it| shows_text(it, "is missing: exercise record"));
 }
 
 #[test]
@@ -177,7 +147,7 @@ fn results_fit_a_small_window() {
         let (mut window, _) = open_sized(node_state, size);
         window.state_mut().state_mut().open(fake_node::workspace_id(1));
         show_detail(&mut window, "Why this tier");
-        wait_for(&mut window, "How to move up");
+        wait_until(&mut window, |it| shows_text(it, "Strategic isn't reached"));
         assert_fits(&window);
     }
 }
@@ -240,9 +210,7 @@ fn with_few_answers_the_result_is_brief() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed);
     let window =
         open_reasons(test_review.answer(MARA, "leadership.ownership", level(4)).node_state());
-    assert!(
-        shows_text(&window, "No result yet: 1 of") && shows(&window, "More answers are needed.")
-    );
+    assert!(shows_text(&window, "No result: 1 of") && shows(&window, "More answers are needed."));
     // Only one of the five dimensions has an answer, and so a possible range.
     assert_eq!(window.query_all_by_label("Early-Stage to Optimized").count(), 1);
 }

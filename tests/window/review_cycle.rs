@@ -132,16 +132,22 @@ impl Team {
         self.sync();
     }
 
-    /// Saves the report in each of these formats to `folder`.
+    /// Saves the slides or the record in each of these formats to `folder`.
     fn save_reports(&self, folder: &Path, formats: &[&str]) {
         fs::create_dir(folder).unwrap();
         let mut window = self.open_window("Mara");
         files::save_into(&window.ctx, folder);
         super::show_report_options(&mut window);
-        wait_for(&mut window, "All answers");
+
         for (saved, format) in formats.iter().enumerate() {
-            press(&mut window, format);
-            press_anywhere(&mut window, "Save report");
+            let (entry, save) = match *format {
+                "PowerPoint" => ("More formats and options", "Save report"),
+                _ => ("Record, for members only", "Save record"),
+            };
+            for button in ["Back to the preview", entry, format] {
+                press(&mut window, button);
+            }
+            press_anywhere(&mut window, save);
             wait_until(&mut window, |it| {
                 let written = fs::read_dir(folder).unwrap().count() == saved + 1;
                 written && shows_text(it, "Saved as ")
@@ -201,13 +207,12 @@ fn agree_on_answers(team: &Team) {
     wait_until(&mut window, |it| current_review(it).board.agreed.len() > 1);
 }
 
-/// Mara makes an action of the first step to the next tier.
+/// Mara plans an action.
 fn plan_action(team: &Team) {
     let mut window = team.open_window("Mara");
-    super::show_detail(&mut window, "Why this tier");
-    wait_until(&mut window, |it| first_label(it, "Create an action: ").is_some());
-    let action = first_label(&window, "Create an action: ").unwrap();
-    press_anywhere(&mut window, &action);
+    go_to(&mut window, Screen::Plan);
+    press_key(&mut window, Key::N);
+    type_into(&mut window, "What to do", "Ask the night shift");
     type_into(&mut window, "Due", "2027-03-01");
     press(&mut window, "Save");
     wait_until(&mut window, |it| workspace(it).plans.values().any(|it| it.actions.len() == 1));

@@ -122,7 +122,8 @@ fn workspace_with(recorded: Option<(AnswerRoute, u32)>) -> Workspace {
     let mut test_review = with_guest(Secrecy::Open);
     if let Some((route, number)) = recorded {
         let by = person(&test_review.workspace, MARA);
-        let recording = Some(Recording { route, by, date: NOW.date(), sent: None });
+        let recording =
+            Some(Recording { route, by, date: NOW.date(), sent: None, changed_by: None });
         test_review = test_review.answer(JONAS, S1, Answer { recording, ..level(number) });
     }
     Workspace::clone(&test_review.node_state().workspaces[&fake_node::workspace_id(1)].workspace)

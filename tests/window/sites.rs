@@ -49,7 +49,7 @@ fn a_saved_card_is_imported_and_an_altered_one_is_refused() {
     assert!(shows(&window, empty_list));
 
     drop_file(&mut window, &path);
-    wait_for(&mut window, "Five dimensions, three tiers, version 1");
+    wait_for(&mut window, "Five dimensions, three tiers, version 1.1");
     assert!(shows(&window, "Cards added") && !shows(&window, "Not every card was added"));
     press_anywhere(&mut window, "Delete the card of Rotterdam");
     wait_for(&mut window, empty_list);

@@ -128,7 +128,7 @@ fn a_respondent_sees_targets_and_changes_none() {
 
 #[test]
 fn a_baseline_can_be_selected_until_the_review_is_closed() {
-    let short_form = "Short form (15 questions)";
+    let short_form = "Short form (16 questions)";
     let (mut window, fake_node) = open_page(test_review().node_state());
     open_detail(&mut window, "Which questions are asked");
     press_anywhere(&mut window, short_form);

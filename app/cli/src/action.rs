@@ -54,7 +54,7 @@ pub(super) enum ActionCommand {
         /// Full title, or the id
         action: String,
     },
-    /// Import actions from a sheet (CSV, XLSX, XLS or ODS), as export and the Excel report write them; rows without id are new
+    /// Import actions from a sheet (CSV, XLSX, XLS or ODS), as export and the Excel record write them; rows without id are new
     ///
     /// For a table from another tool, Muster proposes the sheet, the columns, and a meaning for each status, effort and
     /// priority. If it isn't sure, it prints its proposal and asks; without a terminal it exits with 3. A confirmed
@@ -175,7 +175,7 @@ pub(super) struct AddAction {
 ///
 /// Impact and effort count as medium until they are graded. `--json` has `as_of, all, actions [{id, title, description,
 /// origin {kind, value}, review, node, owner {kind, value}, owner_name, due, effort, impact, status, closed, overdue,
-/// tiers_helped, conflicts {field: [{value, by, at}]}, history [{field, value, by, at, replaced, is_current}], comments
+/// conflicts {field: [{value, by, at}]}, history [{field, value, by, at, replaced, is_current}], comments
 /// [{text, by, at}], has_newer_content}]`; `action show --json` prints one such action.
 ///
 /// For the origin `exercise-finding`, `of` is `{exercise, text}`.

@@ -24,7 +24,10 @@ use muster_model::{
 use muster_system::local_time;
 use muster_view::{
     review::brief,
-    text::{i18n::tr, labels},
+    text::{
+        i18n::{SystemLocale, tr, with_locale},
+        labels, promise,
+    },
 };
 use serde_json::{Value, json};
 
@@ -112,6 +115,7 @@ impl AnswerCommand {
             context.require_answering()?;
         }
         let question = find::question(&context.framework, &self.question)?;
+        note_promise(&context, out)?;
         let state = current_answer(&context, question);
         let previous = previous_answer(&context, question);
         if !self.changes_answer() {
@@ -274,6 +278,19 @@ impl AnswerCommand {
     }
 }
 
+/// Prints the promise about readers until the respondent has given a first answer. It follows `MUSTER_LANGUAGE`, so that
+/// an interviewer can read it out.
+pub(super) fn note_promise(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Failure> {
+    let has_begun = own_answers(context).is_some_and(|it| !it.is_empty());
+    if has_begun || out.is_json() || context.require_answering().is_err() {
+        return Ok(());
+    }
+    let promise = with_locale(SystemLocale::current().forced.unwrap_or_default(), || {
+        promise::for_user(context.workspace(), &context.review, context.guest_id())
+    });
+    promise.map_or(Ok(()), |it| out.note(it))
+}
+
 /// Reads the argument after the question: a level, or the number that an open question takes.
 fn read_level(framework: &Framework, question: &Node, given: &str) -> Result<AnswerValue, Failure> {
     let open_kind = question.answer.as_ref().filter(|_| framework.scale_of(question).is_none());
@@ -339,6 +356,11 @@ fn previous_answer(context: &ReviewContext, question: &Node) -> Option<PreviousA
 /// Returns the answers of the respondent in the review.
 fn own_answers(context: &ReviewContext) -> Option<&BTreeMap<NodeId, AnswerState>> {
     Some(context.review.lanes.get(&context.respondent()?)?.answers.as_ref())
+}
+
+/// Names the imported table, if the answers are its and not the respondent's.
+fn source_name(context: &ReviewContext) -> Option<String> {
+    labels::source_name(&context.review, context.respondent()?)
 }
 
 /// Returns the current versions of an answer: several if two devices wrote it concurrently.
@@ -408,6 +430,13 @@ fn describe_missing_answer(context: &ReviewContext) -> String {
     }
 }
 
+fn author_name(context: &ReviewContext, answer: Option<&Answer>) -> String {
+    match &context.guest {
+        Some(it) => labels::respondent_name(context.workspace(), &context.review, it.id, answer),
+        None => source_name(context).unwrap_or_else(|| "You".to_owned()),
+    }
+}
+
 fn show_answer(
     context: &ReviewContext,
     question: &Node,
@@ -437,12 +466,7 @@ fn show_answer(
             let minute = local_time::format_minute(version.at);
             out.line(format!("{number}: {text} ({device}, {minute})"))?;
         } else if version.answer.is_some() {
-            let who = match &context.guest {
-                Some(it) => {
-                    labels::respondent_name(context.workspace(), it.id, version.answer.as_deref())
-                }
-                None => "You".to_owned(),
-            };
+            let who = author_name(context, version.answer.as_deref());
             out.line(format!("{who}: {text}"))?;
         }
         show_evidence(version, out)?;
@@ -450,7 +474,8 @@ fn show_answer(
     }
     note_late_answer(context, question, out)?;
     let done = brief::describe_done_actions(context.workspace(), &context.review, &question.id);
-    done.iter().try_for_each(|it| out.line(it))?;
+    let decided = brief::describe_standing_judgement(&context.review, &context.framework, question);
+    done.iter().chain(&decided).try_for_each(|it| out.line(it))?;
     if let Some(previous) = previous {
         show_previous_answer(&context.framework, question, previous, out)?;
         if versions.iter().all(|it| it.answer.is_none()) {

@@ -10,7 +10,7 @@ use muster_model::{
     rights::Permission,
 };
 use muster_system::local_time;
-use muster_view::text::labels;
+use muster_view::{review::brief, text::labels};
 use serde_json::json;
 
 use super::{
@@ -47,7 +47,8 @@ impl From<DecisionKind> for Decision {
 
 /// Record what the group agreed on
 ///
-/// Each person's own answer stays as it is.
+/// Each person's own answer stays as it is. The decision also counts in later reviews, until it is made again or
+/// withdrawn.
 #[derive(Debug, clap::Args)]
 #[command(
     override_usage = "muster agree <QUESTION> [LEVEL] --kind <KIND> [OPTIONS]\n       muster agree <QUESTION> --clear"
@@ -110,6 +111,20 @@ impl AgreeCommand {
                     None => format!("{name}: {how}"),
                 })?;
             }
+        }
+        if context.review.check_of(&question.id).is_some() {
+            out.note(format!(
+                "{name} has a check, which counts instead. `muster check {name}` shows it."
+            ))?;
+        } else if agreed.as_ref().is_some_and(|it| it.value.is_none()) {
+            let standing = brief::describe_standing_judgement(
+                &session.context()?.review,
+                &context.framework,
+                question,
+            );
+            standing
+                .iter()
+                .try_for_each(|it| out.note(format!("{it}. That stands; --clear withdraws it.")))?;
         }
         out.json(json!({ "question": question.id, "agreed": agreed, "saved": saved }))
     }

@@ -15,7 +15,7 @@ use muster_model::{
     time::Date,
     workspace::LaneView,
 };
-use muster_sync::node::command::{Attached, AttachedFile, OpenedFile};
+use muster_sync::node::command::{Attached, AttachedFile, AttachedTo, OpenedFile};
 use muster_system::local_time;
 use muster_view::text::{file_status, i18n::tr, labels};
 use serde::Serialize;
@@ -213,7 +213,7 @@ fn read_evidence(
     }
     let bytes = files::read_file(path, MAX_FILE)?;
     let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-    Ok(AttachedFile { review, guest, question, name, bytes, kind, date })
+    Ok(AttachedFile { review, to: AttachedTo::Answer(guest), question, name, bytes, kind, date })
 }
 
 async fn add_file(
@@ -250,7 +250,7 @@ async fn add_file(
 /// A piece of evidence in the list.
 struct ListedEvidence<'a> {
     piece: &'a Evidence,
-    /// Position in the current answer, from 1; `None` if the piece was removed from it.
+    /// Position in the current answer, from 1; `None` if the piece was removed from it, or belongs to a check.
     number: Option<usize>,
     /// Change after the reveal or the closing, if there was one.
     late: Option<LateEvidence>,
@@ -309,9 +309,20 @@ fn list_evidence(
         if only.is_some_and(|it| it.id != question.id) {
             continue;
         }
-        for (member, lane) in context.review.lanes.iter().filter(|it| is_shown(it.0)) {
-            for it in listed_evidence(lane, &question.id) {
-                let who = labels::member_name(context.workspace(), *member);
+        let lanes = context.review.lanes.iter().filter(|it| is_shown(it.0));
+        let of_answers = lanes.map(|(member, lane)| (member, listed_evidence(lane, &question.id)));
+        let of_check = context.review.check_of(&question.id).map(|it| {
+            (
+                &it.by,
+                it.evidence
+                    .iter()
+                    .map(|piece| ListedEvidence { piece, number: None, late: None })
+                    .collect(),
+            )
+        });
+        for (member, pieces) in of_answers.chain(of_check) {
+            for it in pieces {
+                let who = labels::lane_name(context.workspace(), &context.review, *member);
                 let (status, mut piece_json) = describe_piece(context, *member, it.piece);
                 let remarks = [status.as_str(), it.late.map_or("", LateEvidence::remark)];
                 let remarks: Vec<&str> = remarks.into_iter().filter(|it| !it.is_empty()).collect();
@@ -386,6 +397,16 @@ fn find_file(
     let mut found: Vec<EvidenceFile> = Vec::new();
     for review in workspace.reviews.values() {
         let hides_others = check_early_look(workspace, review, early).is_err();
+        for check in review.inputs.iter().flat_map(|it| it.checks.values()) {
+            let (files, owner, review) =
+                (check.evidence.iter().filter_map(Evidence::file_ref), check.by, review.id);
+            found.extend(files.map(|it| EvidenceFile {
+                file: it.id,
+                is_hidden: false,
+                owner,
+                review,
+            }));
+        }
         for (member, lane) in &review.lanes {
             let is_hidden = hides_others && workspace.me != Some(*member);
             let answer_states = lane.answers.values().chain(lane.counted.values());

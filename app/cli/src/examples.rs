@@ -323,12 +323,25 @@ const EXAMPLES: &CommandExamples = &[
         &[
             ("Write a PDF", "muster report --out review.pdf"),
             ("Make slides for the board", "muster report --out board.pptx"),
+            ("Write one page for the board", "muster report --summary --out board.pdf"),
             (
-                "Write one page for the board, without names",
-                "muster report --summary --anonymous --out board.pdf",
+                "Keep the record with all names, for members",
+                "muster report --record --out record.pdf",
             ),
         ],
     ),
+    (
+        "check",
+        &[
+            ("See what to check", "muster check"),
+            ("Record a failed test", "muster check T5 1 --tested \"The restore failed\""),
+        ],
+    ),
+    (
+        "findings strength",
+        &[("Keep a subject out of “What works”", "muster findings strength T5 --hide")],
+    ),
+    ("findings quote", &[("See the answers that the report can quote", "muster findings quote")]),
     ("findings", &[("See the summary and the findings", "muster findings")]),
     (
         "findings summary",

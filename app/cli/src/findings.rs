@@ -3,14 +3,18 @@
 use clap::{Subcommand, ValueEnum};
 use muster_model::{
     ids::{Name, NodeId},
-    intent::{ChangeFindings, FindingChange, Intent, WriteJudgement},
-    judgement::{JudgementKey, Severity},
+    intent::{ChangeFindings, FindingChange, HideJudgement, Intent, PickQuotation, WriteJudgement},
+    judgement::{FindingStatus, JudgementKey, Severity},
     rights::Permission,
 };
 use muster_sync::node::randomness::new_action_id;
-use muster_view::review::{
-    brief::{Brief, BriefFinding},
-    results,
+use muster_system::local_time;
+use muster_view::{
+    review::{
+        brief::{Brief, BriefFinding, quotable_answers, to_lines},
+        results,
+    },
+    text::i18n::tr,
 };
 use serde_json::json;
 
@@ -25,8 +29,8 @@ use super::{
 
 /// Write the summary, and choose, order and reword the findings
 ///
-/// Muster suggests both from the answers. Once you change the findings, the list is yours and no longer follows the
-/// answers. Summary and findings are signed with the result, and can't change after the review is closed.
+/// Muster suggests both from the answers. They are signed with the result, and can't change after the review is closed.
+/// A finding then keeps its number, and returns in later reviews until it is resolved.
 #[derive(Debug, clap::Args)]
 pub(super) struct FindingsCommand {
     #[command(subcommand)]
@@ -50,8 +54,30 @@ enum FindingsChange {
         /// Mark on every page, such as Confidential. Later reviews keep it
         #[arg(long, value_name = "TEXT", group = "part")]
         mark: Option<String>,
+        /// Have no summary
+        #[arg(long, group = "part", conflicts_with_all = ["text", "by", "mark"])]
+        hide: bool,
     },
-    /// Add a finding at the end. With --about, Muster suggests whatever you leave out
+    /// Reword or hide a subject under “What works”, also in later reviews
+    Strength {
+        /// The question
+        question: String,
+        /// Your wording. An empty text restores the suggestion
+        #[arg(required_unless_present = "hide")]
+        text: Option<String>,
+        /// Never list it as a strength
+        #[arg(long, conflicts_with = "text")]
+        hide: bool,
+    },
+    /// Pick an answer in words for the report to quote, without a name
+    Quote {
+        /// Number of the answer [default: list them]
+        number: Option<usize>,
+        /// Stop quoting it
+        #[arg(long, requires = "number")]
+        remove: bool,
+    },
+    /// Add a finding after those that are at least as severe. With --about, Muster suggests whatever you leave out
     Add {
         /// Title, as a statement
         #[arg(required_unless_present = "about")]
@@ -59,7 +85,7 @@ enum FindingsChange {
         #[command(flatten)]
         fields: FindingOptions,
     },
-    /// Reword, rate or move a finding. An empty text restores the suggestion
+    /// Reword, rate, move or close a finding. An empty text restores the suggestion
     Change {
         /// Number in the list, or the question behind it
         finding: String,
@@ -69,7 +95,7 @@ enum FindingsChange {
         #[command(flatten)]
         fields: FindingOptions,
     },
-    /// Take a finding off the list
+    /// Take a new finding off the list
     Remove {
         /// Number in the list, or the question behind it
         finding: String,
@@ -94,6 +120,15 @@ struct FindingOptions {
     /// The observation
     #[arg(long, value_name = "TEXT")]
     observed: Option<String>,
+    /// The harm that may follow
+    #[arg(long, value_name = "TEXT")]
+    consequence: Option<String>,
+    /// Management's response
+    #[arg(long, value_name = "TEXT")]
+    response: Option<String>,
+    /// Close the finding, or keep it open
+    #[arg(long)]
+    state: Option<StateArgument>,
     /// The next step
     #[arg(long, value_name = "TEXT")]
     next: Option<String>,
@@ -113,6 +148,13 @@ enum SeverityArgument {
     Low,
 }
 
+#[derive(Debug, Clone, Copy, ValueEnum)]
+enum StateArgument {
+    Open,
+    Resolved,
+    RiskAccepted,
+}
+
 impl FindingOptions {
     fn into_change(
         self,
@@ -127,6 +169,13 @@ impl FindingOptions {
             title,
             observation: self.observed,
             next_step: self.next,
+            consequence: self.consequence,
+            response: self.response,
+            status: self.state.map(|it| match it {
+                StateArgument::Open => FindingStatus::Open,
+                StateArgument::Resolved => FindingStatus::Resolved,
+                StateArgument::RiskAccepted => FindingStatus::RiskAccepted,
+            }),
             severity: self.severity.map(|it| match it {
                 SeverityArgument::Critical => Severity::Critical,
                 SeverityArgument::High => Severity::High,
@@ -149,7 +198,28 @@ impl FindingsCommand {
         let review = context.review.id;
         let (id, change) = match self.change {
             None => return print_judgement(&context, out),
-            Some(FindingsChange::Summary { text, by, mark }) => {
+            Some(FindingsChange::Summary { hide: true, .. }) => {
+                return commit(session, &context, &HideJudgement { review, strength: None }, out)
+                    .await;
+            }
+            Some(FindingsChange::Strength { question, text, .. }) => {
+                let id = find::question(&context.framework, &question)?.id.clone();
+                let Some(text) = text else {
+                    let hide = HideJudgement { review, strength: Some(id) };
+                    return commit(session, &context, &hide, out).await;
+                };
+                let texts = vec![(JudgementKey::Strength(id), text)];
+                return commit(session, &context, &WriteJudgement { review, texts }, out).await;
+            }
+            Some(FindingsChange::Quote { number, remove }) => {
+                if let Some(number) = number {
+                    let pick =
+                        PickQuotation { is_quoted: !remove, ..find_quotation(&context, number)? };
+                    session.commit(context.workspace(), &pick, UserConsent::Missing).await?;
+                }
+                return print_quotable(&session.context()?, out);
+            }
+            Some(FindingsChange::Summary { text, by, mark, .. }) => {
                 let parts = [
                     (JudgementKey::Summary, text),
                     (JudgementKey::PreparedBy, by),
@@ -160,6 +230,7 @@ impl FindingsCommand {
                 return commit(session, &context, &WriteJudgement { review, texts }, out).await;
             }
             Some(FindingsChange::Plan { finding, title, fields }) => {
+                // Planning refuses too, but the search below would tell whether a hidden finding exists.
                 context.workspace().may(Permission::WriteFindings(review))?;
                 let entries = find_finding(&context, &finding)?.action_entries();
                 return action::add_prepared(session, entries, title, &fields, out).await;
@@ -194,21 +265,59 @@ async fn commit(
 fn new_finding_id(context: &ReviewContext, change: &FindingChange) -> Result<Name, Failure> {
     let question = change.questions.iter().flatten().next();
     let findings = context.review.findings(&context.framework);
-    match question.filter(|id| change.title.is_none() || findings.iter().all(|it| it.0 != **id)) {
+    match question.filter(|id| change.title.is_none() || findings.iter().all(|it| it.id != **id)) {
         Some(id) => Ok(id.clone()),
         None => Ok(Name::nearest(&new_action_id()?.to_string())),
     }
 }
 
+fn current_brief(context: &ReviewContext) -> Result<Brief, Failure> {
+    Brief::current(context.workspace(), &context.review, local_time::today()).ok_or_else(no_result)
+}
+
+/// Returns the answers that the report can quote: question, text, and whether it is quoted.
+fn quotable(context: &ReviewContext) -> Vec<(NodeId, String, bool)> {
+    let questions = quotable_answers(&context.framework, &context.review).into_iter();
+    questions
+        .flat_map(|(node, texts)| texts.into_iter().map(|it| (node.id.clone(), it.0, it.1)))
+        .collect()
+}
+
+/// Returns the answer that has `number` in that list.
+fn find_quotation(context: &ReviewContext, number: usize) -> Result<PickQuotation, Failure> {
+    let found = (1..).zip(quotable(context)).find(|it| it.0 == number);
+    let (_, (question, text, is_quoted)) = found.ok_or_else(|| {
+        Failure::usage(format!("There is no answer {number}"), "`muster findings quote` lists them")
+    })?;
+    Ok(PickQuotation { review: context.review.id, question, text, is_quoted })
+}
+
+fn print_quotable(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Failure> {
+    let mut answers = Vec::new();
+    for (number, (question, text, is_quoted)) in (1..).zip(quotable(context)) {
+        out.line(format!(
+            "{number}. {text}{}",
+            if is_quoted { " (quoted in the report)" } else { "" }
+        ))?;
+        answers.push(
+            json!({ "number": number, "question": question, "text": text, "quoted": is_quoted }),
+        );
+    }
+    if answers.is_empty() {
+        out.line("There is no answer to quote.")?;
+    }
+    out.json(json!({ "answers": answers }))
+}
+
 fn find_finding(context: &ReviewContext, wanted: &str) -> Result<BriefFinding, Failure> {
-    let findings =
-        Brief::with_names(context.workspace(), &context.review).ok_or_else(no_result)?.findings;
-    let index =
-        wanted.trim().parse::<usize>().ok().and_then(|it| it.checked_sub(1)).or_else(|| {
-            let question = find::question(&context.framework, wanted).ok()?;
-            findings.iter().position(|it| it.questions.contains(&question.id))
-        });
-    index.and_then(|it| findings.get(it).cloned()).ok_or_else(|| {
+    let mut findings = current_brief(context)?.findings.into_iter();
+    let found = if let Ok(number) = wanted.trim().parse::<usize>() {
+        findings.find(|it| it.number == number)
+    } else {
+        let question = find::question(&context.framework, wanted).ok();
+        question.and_then(|question| findings.find(|it| it.questions.contains(&question.id)))
+    };
+    found.ok_or_else(|| {
         Failure::usage(
             format!("There is no finding “{wanted}”"),
             "`muster findings` lists them with their numbers",
@@ -218,7 +327,7 @@ fn find_finding(context: &ReviewContext, wanted: &str) -> Result<BriefFinding, F
 
 fn print_judgement(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Failure> {
     let review = &context.review;
-    let brief = Brief::with_names(context.workspace(), review).ok_or_else(no_result)?;
+    let brief = current_brief(context)?;
     let [by, mark] = [JudgementKey::PreparedBy, JudgementKey::Marking]
         .map(|it| review.settings.judged_text(&it));
     let by_line = by.map(|it| format!("prepared by {it}"));
@@ -227,20 +336,21 @@ fn print_judgement(context: &ReviewContext, out: &mut CliOutput) -> Result<(), F
     results::partial_result(context.workspace(), review).iter().try_for_each(|it| out.line(it))?;
     brief::print_opening(&brief, out)?;
     brief::print_findings(&brief.findings, out)?;
+    brief::print_section(tr!("brief-strengths"), &to_lines(&brief.strengths), out)?;
     brief.conflicts.iter().try_for_each(|it| out.line(format!("\n{it}")))?;
     if brief.summary.is_suggested {
         out.line(
             "\nThe summary is Muster's suggestion. `muster findings summary TEXT` replaces it.",
         )?;
     }
-    if !review.has_chosen_findings() {
+    if !review.has_chosen_findings() && brief.findings.iter().any(|it| it.since.is_none()) {
         out.line(
-            "The findings are suggestions. `muster findings --help` shows how to change them.",
+            "New findings are suggestions. `muster findings --help` shows how to change them.",
         )?;
     }
     out.json(json!({
         "review": review.id, "prepared_by": by, "marking": mark, "summary": brief.summary,
-        "findings": brief.findings, "conflicts": brief.conflicts,
+        "findings": brief.findings, "strengths": brief.strengths, "conflicts": brief.conflicts,
     }))
 }
 

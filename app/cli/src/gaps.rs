@@ -1,17 +1,14 @@
-//! `muster gaps`: every gap with its advice, and the steps to the next tier.
+//! `muster gaps`: every gap with its advice.
 
-use muster_model::{
-    gaps::{DimensionGap, Gaps, NextRung},
-    scoring::{self, Lift, NoLift},
-};
+use muster_model::gaps::{DimensionGap, Gaps, NextRung};
+use muster_system::local_time;
 use muster_view::{
     review::{
         self,
         brief::{Brief, GapAdvice},
-        lift::LiftText,
         results, shortfalls,
     },
-    text::{explain, i18n::tr, labels, result_json},
+    text::{i18n::tr, labels, result_json},
 };
 use serde::Serialize;
 use serde_json::Value;
@@ -29,7 +26,7 @@ const MAX_LISTED: usize = 10;
 /// Limit of a list with `--all`.
 const NO_LIMIT: usize = usize::MAX;
 
-/// See what to improve next, one level at a time, and the way to the next tier
+/// See what to improve next, one level at a time
 ///
 /// Essential questions with a low answer come first, then those furthest from their target. A question without a target
 /// is listed until it meets its requirement or has the highest level.
@@ -50,13 +47,11 @@ impl GapsCommand {
     pub(super) fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
         let context = session.context()?;
         context.check_early_look(self.early.into())?;
-        let inputs = context.review.inputs.as_deref().ok_or_else(no_result)?;
         let (workspace, framework, review) =
             (context.workspace(), &context.framework, &context.review);
-        let lift = scoring::find_lift(framework, inputs);
-        let mut gaps = review::marked_gaps(workspace, framework, review, lift.as_ref().ok());
+        let mut gaps = review::marked_gaps(workspace, framework, review);
         let Brief { gaps: mut advice, reasons, .. } =
-            Brief::with_names(workspace, review).ok_or_else(no_result)?;
+            Brief::current(workspace, review, local_time::today()).ok_or_else(no_result)?;
         if let Some(wanted) = &self.dimension {
             let only = find::dimension(framework, wanted)?;
             let questions = review::questions_below(only);
@@ -70,9 +65,8 @@ impl GapsCommand {
         printer.print(out)?;
         if self.dimension.is_none() && framework.has_tier_headline() {
             print_section(tr!("reports-reason"), &reasons, out)?;
-            printer.print_lift(lift.as_ref(), out)?;
         }
-        out.json(GapsJson { gaps: result_json::gaps_json(&gaps), advice, lift: lift.ok() })
+        out.json(GapsJson { gaps: result_json::gaps_json(&gaps), advice })
     }
 }
 
@@ -82,8 +76,6 @@ struct GapsJson {
     #[serde(flatten)]
     gaps: Value,
     advice: Vec<GapAdvice>,
-    /// Steps to the next tier; `None` if there is none, or no way to it.
-    lift: Option<Lift>,
 }
 
 /// Prints gaps as text.
@@ -167,32 +159,6 @@ impl GapsPrinter<'_> {
             out.line(format!("\n{n} not answered yet."))?;
         }
         Ok(())
-    }
-
-    /// Prints the steps to the next tier, or the reason why there are none.
-    fn print_lift(&self, lift: Result<&Lift, &NoLift>, out: &mut CliOutput) -> Result<(), Failure> {
-        let lift = match lift {
-            Ok(lift) => lift,
-            Err(why) => {
-                return out
-                    .line(format!("\n{}.", labels::capitalize(&explain::describe_no_lift(why))));
-            }
-        };
-        let coverage =
-            self.context.review.result.as_ref().map(|it| it.coverage).unwrap_or_default();
-        if coverage.applicable > 2 * coverage.answered {
-            return out
-                .line(format!("\nToo few answers to say what would lead to {}.", lift.rung.name));
-        }
-        let text = LiftText::new(&self.context.framework, lift);
-        out.line(format!("\n{}. {}", text.headline, tr!("results-lift-effort")))?;
-        for it in text.steps.iter().take(self.limit) {
-            out.line(format!("  {}: {}", it.question, labels::lower_first(&it.change)))?;
-        }
-        match text.steps.len().saturating_sub(self.limit) {
-            0 => Ok(()),
-            more => out.line(format!("  and {more} more: `muster gaps --all`")),
-        }
     }
 
     fn print_next_rung(&self, next_rung: &NextRung, out: &mut CliOutput) -> Result<(), Failure> {

@@ -35,7 +35,7 @@ use super::{GlobalOptions, NetworkNeed, failure::Failure, out::CliOutput, sessio
 /// The command reads the whole log again. It needs no network.
 #[derive(Debug, clap::Args)]
 pub(super) struct VerifyCommand {
-    /// A report in JSON, as `muster report` writes it
+    /// A record in JSON, as `muster report --record` writes it
     #[arg(value_name = "FILE")]
     pub(super) file: Option<std::path::PathBuf>,
 }

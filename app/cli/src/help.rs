@@ -19,7 +19,7 @@ A review, from start to finish. Each command names the next step.
   submit             Hand in your answers
   review status      See who has answered
   review reveal      End collecting, and let all members read all answers
-  agree              Record what the group agreed on
+  agree              Record a decision; `check` records your own test
   result             See the tier, the scores and the findings
   review finish      Sign the result and close the review
   report             Write a page for the board, slides or a full report
@@ -39,7 +39,7 @@ const GROUPS: [(&str, &[&str]); 7] = [
             "submit",
         ],
     ),
-    ("Discuss", &["disagreement", "agree", "comment", "conflicts"]),
+    ("Discuss", &["disagreement", "agree", "check", "comment", "conflicts"]),
     ("Result", &["result", "findings", "xray", "sign", "report", "compare", "sites"]),
     ("Plan", &["gaps", "target", "action", "exercise"]),
     ("Exchange and backup", &["folder", "sync", "serve", "network", "bundle", "restore", "export"]),

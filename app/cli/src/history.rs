@@ -160,7 +160,7 @@ fn print_question(
     ))?;
     let mut members = Vec::new();
     for (member, past_answers) in &history.lanes {
-        let by = labels::member_name(workspace, *member);
+        let by = labels::lane_name(workspace, &context.review, *member);
         let mut values = Vec::new();
         for past in past_answers {
             let value = &past.value;
@@ -180,7 +180,13 @@ fn print_question(
                 marked_devices::describe_origin(it, &|it| labels::member_name(workspace, it))
             });
             let remark = origin.as_ref().map_or_else(String::new, |it| format!(" ({it})"));
-            out.line(format!("  {at}  {by}{remark}: {text}  {mark}").trim_end())?;
+            let who = labels::respondent_name(
+                workspace,
+                &context.review,
+                *member,
+                value.answer.as_deref(),
+            );
+            out.line(format!("  {at}  {who}{remark}: {text}  {mark}").trim_end())?;
             values.push(json!({
                 "at": value.at, "device": value.device, "answer": value.answer,
                 "change": value.change, "counts": past.counts, "late": past.is_late, "marked_device": origin,

@@ -13,6 +13,7 @@ mod ask;
 mod assessment;
 mod board;
 mod bundle;
+mod check;
 mod conflicts;
 mod correct;
 mod delivery;
@@ -297,6 +298,7 @@ enum DataCommand {
     Room(room::RoomCommand),
     Submit(review::SubmitCommand),
     Agree(board::AgreeCommand),
+    Check(check::CheckCommand),
     Comment(board::CommentCommand),
     Result(result::ResultCommand),
     Xray(xray::XrayCommand),
@@ -581,6 +583,7 @@ impl DataCommand {
             Self::Xray(command) => command.run(session, out),
             Self::Sign(command) => command.run(session, out).await,
             Self::Report(command) => command.run(session, out).await,
+            Self::Check(command) => command.run(session, out).await,
             Self::Findings(command) => command.run(session, out).await,
             Self::Compare(command) => command.run(session, out),
             Self::Sites(command) => command.run(session, out).await,

@@ -66,7 +66,7 @@ impl LastStep {
                 answer.guest_name().map_or(Self::Other, |it| Self::Interviewed(it.to_owned()))
             }
             C::Review(ReviewCommand::Status) => Self::SawStatus,
-            C::Disagreement(_) | C::Agree(_) => Self::Discussed,
+            C::Disagreement(_) | C::Agree(_) | C::Check(_) => Self::Discussed,
             C::Result(_) | C::Findings(_) | C::Sign(_) => Self::SawResult,
             C::Review(ReviewCommand::Finish { .. } | ReviewCommand::Close { .. }) => Self::Finished,
             C::Report(_) => Self::Reported,
@@ -96,6 +96,9 @@ pub(super) fn print(
         return Ok(());
     }
     let Some(NextStep { command, effect }) = find_step(session, last) else { return Ok(()) };
+    if matches!(last, LastStep::Joined | LastStep::SawStatus) && command.starts_with("answer ") {
+        super::answer::note_promise(&session.context()?, out)?;
+    }
     let review = session.review_name().filter(|_| !command.starts_with("review open"));
     let mut words = vec![command];
     for (option, name) in [("--workspace", session.workspace_name()), ("--review", review)] {

@@ -33,7 +33,7 @@ pub(super) enum MembersCommand {
     /// Add a guest: a person who doesn't use Muster, and whose answers you record
     ///
     /// Record them with `muster answer QUESTION LEVEL --for NAME`. A guest counts like any other member; the
-    /// disagreement map and reports say how each answer came. Strict reviews have no guests. A guest who was removed
+    /// disagreement map and the record say how each answer came. Strict reviews have no guests. A guest who was removed
     /// comes back with their answers.
     Add {
         /// Name of the guest
@@ -139,7 +139,7 @@ pub(super) enum MembersCommand {
     /// Approve a device that another member admitted for you, or that presented a replaced recovery code
     ///
     /// An owner can admit a device for any member, and could keep it. Until you approve such a device on an earlier one
-    /// of yours, reports say who admitted it, and it can't read your answers in strict reviews.
+    /// of yours, the record says who admitted it, and it can't read your answers in strict reviews.
     Approve {
         /// Its name, or the beginning of its id
         device: String,

@@ -10,6 +10,7 @@ use muster_model::{
 
 /// Returns the command that helps with `refusal`, if there is one.
 #[expect(clippy::wildcard_enum_match_arm, reason = "most refusals need no command")]
+#[expect(clippy::too_many_lines, reason = "one arm for each refusal")]
 pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
     Some(match refusal {
         Refusal::ReviewClosed => "`muster review open TITLE` opens the next one",
@@ -18,6 +19,9 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
             "A facilitator asks with `muster sign --ask NAME`"
         }
         Refusal::NotRevealed | Refusal::AgreedBeforeReveal => "`muster review reveal` reveals it",
+        Refusal::EarlierFinding => "Use `muster findings change NUMBER --state resolved`",
+        Refusal::AcceptedWithoutResponse => "Add --response TEXT",
+        Refusal::PlannedAlready => "Use --title, or change the action with `muster action set`",
         Refusal::NotClosed { .. } => "Close its reviews with `muster review close` first",
         Refusal::LateNotSubmitted => "Run `muster submit` on their device, and sync",
         Refusal::SameVersion => "Name another with --to",
@@ -40,7 +44,9 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
         Refusal::AnsweringEnded => {
             "Say it when the group agrees on an answer, or in the next review"
         }
-        Refusal::AnswersFixed => "Record the outcome with `muster agree`",
+        Refusal::AnswersFixed => {
+            "Record the outcome with `muster agree`, or your own test with `muster check`"
+        }
         Refusal::NoLongerAsking => {
             "Name another with --review, or open one with `muster review open`"
         }

@@ -6,12 +6,16 @@ use std::{
     sync::Arc,
 };
 
-use clap::{ArgGroup, ValueEnum};
+use clap::ValueEnum;
 use muster_report::{
-    EmptySections, PeopleNaming, ReportError, ReportExtent, ReportFormat, ReportOptions,
-    ReportSection, logo::Logo, template::ReportTemplate, template_folder,
+    EmptySections, ReportError, ReportExtent, ReportFormat, ReportOptions, ReportSection,
+    logo::Logo, template::ReportTemplate, template_folder,
 };
-use muster_view::text::{i18n::tr, labels};
+use muster_system::local_time;
+use muster_view::{
+    review::brief::plan_since_signing,
+    text::{i18n::tr, labels},
+};
 use serde_json::json;
 
 use super::{
@@ -46,19 +50,18 @@ impl ReportFormatArgument {
     }
 }
 
-/// Write a report: PDF, HTML, Word, PowerPoint, Excel, CSV, JSON or Markdown
+/// Write a report, the page for the board, slides, or the record
+///
+/// The report, the page (--summary) and the slides (PowerPoint) can be handed out: they don't say who answered what. They
+/// name the author, the signers and the owners of actions, and the report lists the participants.
+///
+/// The record (--record) is for members. It has every answer, note and comment with its author's name. Only the record can
+/// be written as CSV or signed JSON. Its answers in Excel and CSV can be imported again with `muster answers import`.
 ///
 /// The same review with the same options gives the same file, byte for byte. Until every requested signature is there,
-/// each page is marked as a draft. Before the reveal of a blind review, its report has only your own answers.
-///
-/// PowerPoint gets slides for the board: the tier and its reason, the current and previous scores of the dimensions in
-/// a chart that can be edited, disagreements, three gaps, and the plan. The speaker notes name the sources, and have
-/// the full text of whatever was too long for a slide.
-///
-/// Sections can be chosen for PDF, HTML, Word, Markdown and Excel, which has a sheet or two for each. CSV and JSON hold
-/// all answers. Answers in Excel and CSV can be imported again with `muster answers import`.
+/// each page is marked as a draft. Before the reveal of a blind review there is no result, and the record has only your own
+/// answers. Sections can be chosen for PDF, HTML, Word, Markdown and Excel.
 #[derive(Debug, clap::Args)]
-#[command(group(ArgGroup::new("naming").args(["names", "roles", "anonymous"])))]
 pub(super) struct ReportCommand {
     /// Format of the file [default: by the extension of --out]
     #[arg(long, value_enum)]
@@ -66,22 +69,16 @@ pub(super) struct ReportCommand {
     /// File to write, or - for standard output
     #[arg(long, value_name = "FILE|-", required_unless_present = "write_template")]
     out: Option<PathBuf>,
-    /// Show people by name (the default)
-    #[arg(long)]
-    names: bool,
-    /// Show people by role
-    #[arg(long)]
-    roles: bool,
-    /// Leave out all names, also in texts
-    #[arg(long)]
-    anonymous: bool,
+    /// The record, for members only: everything, with names
+    #[arg(long, conflicts_with = "summary")]
+    record: bool,
     #[command(flatten)]
     language: LanguageOption,
-    /// Sections: summary, findings, benchmarks, result, applicability, gaps, actions, trend, disagreement, agreed,
-    /// answers, comments, people, devices, method, sign-off [default: all but devices]
+    /// Sections: summary, findings, benchmarks, result, applicability, gaps, actions, trend, questions, people, method,
+    /// sign-off; with --record also disagreement, agreed, answers, comments, devices [default: all]
     #[arg(long, value_name = "SECTION,…", value_delimiter = ',')]
     sections: Vec<ReportSection>,
-    /// One page for the board: tier, reason, three gaps, three actions, trend
+    /// One page for the board
     #[arg(long, conflicts_with = "sections")]
     summary: bool,
     /// Your logo for the first page, a PNG or JPEG
@@ -132,6 +129,13 @@ impl ReportCommand {
         if let Some(why) = &finished.chart_error {
             out.note(tr!("report-charts-in-words", why = why))?;
         }
+        if self.record {
+            out.note(tr!("reports-record-notice"))?;
+        } else if let Some(it) =
+            plan_since_signing(source.workspace, source.review, local_time::today())
+        {
+            out.note(format!("{it} `muster result` shows where it stands today."))?;
+        }
         let bytes = finished.bytes;
         if to_stdout {
             return out.raw(&bytes);
@@ -147,18 +151,11 @@ impl ReportCommand {
         }
         if context.review.hides_answers() {
             out.note(
-                "This review is blind and not revealed: only your own answers are in the report.",
+                "This review is blind and not revealed: the file has no result, and no answers of others.",
             )?;
         }
-        if options.naming != PeopleNaming::Names {
-            out.note("Names of people who aren't in the workspace can't be recognised: read the report first.")?;
-        }
-        if !finished.doubtful.is_empty() {
-            let list = finished.doubtful.join(", ");
-            out.note(tr!("report-doubtful", words = list))?;
-        }
         out.json(json!({
-            "possible_names": finished.doubtful,
+            "record": self.record,
             "file": file.display().to_string(), "extension": format.extension(), "bytes": bytes.len(),
             "parts": finished.counts.parts, "questions": finished.counts.questions, "answers": finished.counts.answers,
         }))
@@ -225,11 +222,19 @@ impl ReportCommand {
 
     /// Returns the options of the report, without the template.
     fn options(&self) -> Result<ReportOptions, Failure> {
-        let naming = match (self.roles, self.anonymous) {
-            (true, _) => PeopleNaming::Roles,
-            (false, true) => PeopleNaming::Anonymous,
-            (false, false) => PeopleNaming::Names,
+        let extent = match (self.record, self.summary) {
+            (true, _) => ReportExtent::Record,
+            (false, true) => ReportExtent::Summary,
+            (false, false) => ReportExtent::Full,
         };
+        if !self.record
+            && let Some(section) = self.sections.iter().find(|it| it.is_record_only())
+        {
+            return Err(Failure::usage(
+                format!("Only the record has the section “{}”", section.id()),
+                "Add --record for a file that says who answered what, for members only",
+            ));
+        }
         let sections: BTreeSet<ReportSection> = self.sections.iter().copied().collect();
         let logo = match &self.logo {
             Some(path) => Some(read_logo(path)?),
@@ -242,8 +247,7 @@ impl ReportCommand {
             (sections, EmptySections::Explained)
         };
         Ok(ReportOptions {
-            naming,
-            extent: if self.summary { ReportExtent::Summary } else { ReportExtent::Full },
+            extent,
             empty_sections,
             sections,
             logo,

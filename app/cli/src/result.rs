@@ -223,7 +223,13 @@ impl ResultCommand {
         let brief = self
             .what_if
             .is_empty()
-            .then(|| Brief::with_names(context.workspace(), review))
+            .then(|| {
+                Brief::current(
+                    context.workspace(),
+                    review,
+                    moment.map_or_else(local_time::today, local_time::local_day),
+                )
+            })
             .flatten();
         printer.print(outcome, brief.as_ref(), detail, out)?;
         let json = ResultJson {

@@ -57,7 +57,7 @@ pub(super) enum ReviewCommand {
     /// Let answers count that were submitted too late for the reveal
     ///
     /// Facilitators and owners can do this until the review is signed or closed. It can't be undone. Status, X-ray and
-    /// reports say who accepted the answers, and whether their author could read the others' answers first.
+    /// the record says who accepted the answers, and whether their author could read the others' answers first.
     AcceptLate {
         /// Member: a name, or the beginning of a name or id
         who: String,
@@ -405,7 +405,7 @@ fn lane_row(context: &ReviewContext, lane: &LaneView) -> Vec<String> {
         0 => format!("{answered}, none assigned"),
         _ => format!("{answered} of {assigned}"),
     };
-    let remark = match (is_me, is_shown) {
+    let remark = match (is_me && !context.review.is_source(lane.member), is_shown) {
         (true, true) => "this is you",
         (true, false) => "this is you; earlier answers can't be read here",
         (false, true) => "",
@@ -431,7 +431,12 @@ fn lane_row(context: &ReviewContext, lane: &LaneView) -> Vec<String> {
         }),
     ];
     let remarks = remarks.into_iter().flatten().collect::<Vec<_>>().join("; ");
-    vec![labels::member_name(context.workspace(), lane.member), progress, submitted_at, remarks]
+    vec![
+        labels::lane_name(context.workspace(), &context.review, lane.member),
+        progress,
+        submitted_at,
+        remarks,
+    ]
 }
 
 fn lane_json(context: &ReviewContext, lane: &LaneView) -> Value {
@@ -439,7 +444,7 @@ fn lane_json(context: &ReviewContext, lane: &LaneView) -> Value {
     let answered = shows_progress(context.workspace(), &context.review, lane).then_some(answered);
     json!({
         "member": lane.member,
-        "name": labels::member_name(context.workspace(), lane.member),
+        "name": labels::lane_name(context.workspace(), &context.review, lane.member),
         "access": lane.access,
         "assigned": assigned,
         "answered": answered,

@@ -146,7 +146,7 @@ fn print_signed(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let review = &context.review;
-    let result = review.result.as_ref().ok_or(Refusal::NothingToSign)?;
+    let result = review.result.as_ref().ok_or(Refusal::PackNotHere)?;
     let (tier, coverage) = (labels::tier(result.tier.as_ref()), &result.coverage);
     out.line(format!("{}: {tier}", review.title))?;
     out.line(format!("Evidence judged as of {}", local_time::judged_on(review)))?;

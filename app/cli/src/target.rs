@@ -260,7 +260,8 @@ async fn import_targets(
         newer += usize::from(before.is_some() && !entry.is_based_on(before.as_ref()));
         if before.is_some() {
             let after = Answer::new(value);
-            let change = AnswerChange { question: question.clone(), before, after };
+            let change =
+                AnswerChange { question: question.clone(), before, after, changed_by: None };
             out.line(format!("  {}", describe::replaced_answer(&planning.framework, &change)))?;
         }
         settings.push(Setting::Target { node: question, target_level });

@@ -41,7 +41,8 @@ impl XrayCommand {
         for it in &findings {
             print_finding(&context, it, out)?;
         }
-        let firmness = brief::firmness_with_names(context.workspace(), &context.review);
+        let firmness =
+            brief::to_lines(&brief::doubts_before_signing(context.workspace(), &context.review));
         print_section(tr!("brief-firmness"), &firmness, out)?;
         let json: Vec<Value> = findings.iter().map(|it| finding_json(&context, it)).collect();
         out.json(json!({ "review": context.review.id, "findings": json, "firmness": firmness }))

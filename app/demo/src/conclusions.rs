@@ -1,4 +1,4 @@
-//! The end of the example's main review: agreed answers, targets, summary, findings, actions and the signature.
+//! The end of the example's main review: agreed answers, checks, targets, summary, findings, actions and the signature.
 //!
 //! The sharpest disagreements stay without an agreed answer and the review isn't closed, so that a user can try both.
 
@@ -7,10 +7,10 @@ use muster_model::{
     framework::Framework,
     ids::{ActionId, WorkspaceId},
     intent::{
-        Agree, ChangeActions, ChangeFindings, ChangeSettings, FindingChange, SignOff,
+        Agree, ChangeActions, ChangeFindings, ChangeSettings, FindingChange, RecordCheck, SignOff,
         WriteJudgement,
     },
-    judgement::{JudgementKey, Severity},
+    judgement::{CheckMethod, JudgementKey, Severity},
     plan::{ActionAssignee, ActionEntry, ActionState, Grade},
     setting::{Setting, TargetLevel},
     time::Date,
@@ -74,6 +74,22 @@ const AGREED_ANSWERS: [AgreedAnswer; 5] = [
         reason: "Each review begins with the actions of the last one.",
         dissent: None,
     },
+];
+
+/// The facilitator's checks: question, level, method, and what she saw.
+const CHECKS: [(&str, &str, CheckMethod, &str); 2] = [
+    (
+        "technology.notification",
+        "level2",
+        CheckMethod::Tested,
+        "A test message reached 11 of 40 people on the piers.",
+    ),
+    (
+        "technology.sign-in",
+        "level4",
+        CheckMethod::Document,
+        "The sign-in report lists a second factor for every account.",
+    ),
 ];
 
 /// Dimensions with the ids of their target levels.
@@ -154,6 +170,7 @@ pub(super) async fn record_all(
     framework: &Framework,
 ) -> Result<(), DemoError> {
     record_agreed_answers(facilitator, workspace, framework).await?;
+    record_checks(facilitator, workspace).await?;
     set_targets(facilitator, workspace).await?;
     write_judgement(facilitator, workspace).await?;
     plan_actions(facilitator, workspace).await?;
@@ -187,6 +204,25 @@ async fn record_agreed_answers(
             dissent,
         };
         facilitator.commit(workspace, agree).await?;
+    }
+    Ok(())
+}
+
+async fn record_checks(facilitator: &DemoDevice, workspace: WorkspaceId) -> Result<(), DemoError> {
+    let review = facilitator.review(workspace)?.id;
+    for (question, level, method, seen) in CHECKS {
+        let (question, level, date) =
+            (find_node(question)?, find_node(level)?, clock::now().date());
+        let check = RecordCheck {
+            review,
+            question,
+            level,
+            method,
+            seen: seen.to_owned(),
+            date,
+            evidence: Vec::new(),
+        };
+        facilitator.commit(workspace, check).await?;
     }
     Ok(())
 }
@@ -226,6 +262,7 @@ async fn write_judgement(
         questions: Some(vec![id.clone()]),
         title: Some("No one is on call at night".to_owned()),
         severity: Some(Severity::Critical),
+        consequence: Some("The first ferries of the day may not sail.".to_owned()),
         position: Some(0),
         ..FindingChange::default()
     };
@@ -235,9 +272,8 @@ async fn write_judgement(
 /// Adds the actions. One about the question of a finding addresses that finding.
 async fn plan_actions(facilitator: &DemoDevice, workspace: WorkspaceId) -> Result<(), DemoError> {
     let (snapshot, review) = (facilitator.workspace(workspace)?, facilitator.review(workspace)?);
-    let findings = Brief::with_names(&snapshot, &review).map(|it| it.findings).unwrap_or_default();
+    let findings = Brief::new(&snapshot, &review).map(|it| it.findings).unwrap_or_default();
     let (today, previous) = (clock::now().date(), earlier_reviews::latest(facilitator, workspace)?);
-    let mut entries: Vec<(ActionId, ActionEntry)> = Vec::new();
     for action in &ACTIONS {
         let question = find_node(action.question)?;
         let due = Date::of_days(today.days_since_epoch() + action.due_in_days);
@@ -248,13 +284,10 @@ async fn plan_actions(facilitator: &DemoDevice, workspace: WorkspaceId) -> Resul
             ActionEntry::Due(Some(due)),
             ActionEntry::Effort(Some(action.effort)),
         ];
+        let planned_in = if due < today { previous } else { review.id };
         if due < today {
-            fields.extend([
-                ActionEntry::Status(ActionState::Done(due)),
-                ActionEntry::Review(Some(previous)),
-            ]);
+            fields.push(ActionEntry::Status(ActionState::Done(due)));
         } else {
-            fields.push(ActionEntry::Review(Some(review.id)));
             let finding = findings.iter().find(|it| it.questions.contains(&question));
             let mut suggested = finding.map(BriefFinding::action_entries).unwrap_or_default();
             suggested.retain(|it| fields.iter().all(|own| own.field() != it.field()));
@@ -262,9 +295,10 @@ async fn plan_actions(facilitator: &DemoDevice, workspace: WorkspaceId) -> Resul
         }
         let id = new_action_id()
             .map_err(|_no_randomness| DemoError::Missing("a random id".to_owned()))?;
-        entries.extend(fields.into_iter().map(|it| (id, it)));
+        let entries: Vec<(ActionId, ActionEntry)> = fields.into_iter().map(|it| (id, it)).collect();
+        let change =
+            ChangeActions { assessment: review.assessment, review: Some(planned_in), entries };
+        facilitator.commit(workspace, change).await?;
     }
-    facilitator
-        .commit(workspace, ChangeActions { assessment: review.assessment, review: None, entries })
-        .await
+    Ok(())
 }

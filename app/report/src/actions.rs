@@ -6,16 +6,10 @@ pub(super) mod calendar;
 mod poam;
 
 use muster_formats::sheet;
-use muster_model::{plan, scoring, time::Date};
+use muster_model::{plan, time::Date};
 use muster_view::text::i18n::Locale;
 
-use super::{
-    ReportError, ReportSource,
-    facts::{self, ActionFacts},
-    options::PeopleNaming,
-    pseudonyms::Pseudonyms,
-    workbook,
-};
+use super::{ReportError, ReportSource, facts::ActionFacts, workbook};
 
 /// File format of a plan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -86,15 +80,15 @@ fn write_file(
     format: PlanFormat,
     today: Date,
 ) -> Result<FinishedPlan, ReportError> {
-    let pseudonyms = Pseudonyms::new(source.workspace, PeopleNaming::Names);
-    let is_blind = source.review.hides_answers();
-    let inputs = source.review.inputs.as_deref().filter(|_| !is_blind);
-    let lift = inputs.and_then(|it| scoring::find_lift(source.framework, it).ok());
     let assessment = source.workspace.assessments.get(&source.review.assessment);
     let plan = PlanSource {
         source,
         title: assessment.map_or_else(String::new, |it| it.title.clone()),
-        actions: facts::gather_actions(source, &pseudonyms, lift.as_ref(), today),
+        actions: source
+            .current_actions()
+            .into_iter()
+            .map(|it| ActionFacts::new(source, it, today))
+            .collect(),
     };
     let bytes = match format {
         PlanFormat::Csv => sheet::write_csv(&table_rows(&plan.actions)),
@@ -109,7 +103,7 @@ fn write_file(
 }
 
 /// Columns of a sheet of actions. The first ones are read by the import, the others are only for information.
-const COLUMNS: [&str; 16] = [
+const COLUMNS: [&str; 15] = [
     "id",
     "title",
     "status",
@@ -123,7 +117,6 @@ const COLUMNS: [&str; 16] = [
     "origin",
     "origin_of",
     "about",
-    "lifts to",
     "overdue",
     "review",
 ];
@@ -160,7 +153,6 @@ fn table_row(action: &ActionFacts) -> Vec<String> {
         origin.to_owned(),
         origin_of,
         action.about.clone(),
-        action.tiers_helped.join(", "),
         if action.overdue { "yes" } else { "" }.to_owned(),
         action.review_title.clone(),
     ]

@@ -14,6 +14,8 @@ impl ReportError {
             Self::NoPdfProgram => tr!("advice-report-install-pdf"),
             Self::PdfProgram(_) => tr!("advice-report-pdf-program"),
             Self::NoSections(_) => tr!("advice-report-no-sections"),
+            Self::OnlyRecord(_) => tr!("advice-report-only-record"),
+            Self::RecordAsSlides => tr!("advice-report-record-formats"),
             Self::Format { .. } => tr!("advice-report-other"),
             Self::Template(_) => tr!("advice-report-template"),
             Self::SigningRefused(err) => return advice::on_command(err),
@@ -30,6 +32,8 @@ impl ReportError {
                 tr!("advice-headline-report-form", form = ReportFormat::Pdf.name(), why = why)
             }
             Self::NoSections(format) => tr!("advice-headline-report-no-sections", form = *format),
+            Self::OnlyRecord(format) => tr!("advice-headline-report-only-record", form = *format),
+            Self::RecordAsSlides => tr!("advice-headline-report-record-slides").to_owned(),
             Self::Format { format, why } => {
                 tr!("advice-headline-report-form", form = *format, why = why)
             }

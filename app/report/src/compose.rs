@@ -2,11 +2,13 @@
 
 mod actions;
 mod answers;
+mod appendix;
 mod applicability;
 mod context;
 mod gaps;
 mod method;
 mod people;
+mod record;
 mod result;
 mod sign_off;
 mod slides;
@@ -16,10 +18,13 @@ use muster_model::workspace::ReviewState;
 
 pub(super) use self::{
     actions::{describe_action_origin, describe_action_status},
-    applicability::applicability_table,
-    gaps::step_lines,
+    appendix::{describe_level, participant_remarks, participant_table},
+    applicability::{applicability_table, recorded_applicability},
+    method::{method_facts, recorded_method_facts},
+    people::people_table,
+    record::compose_record,
     slides::compose_slides,
-    summary::opening,
+    summary::{check_table, opening},
 };
 use muster_view::text::{
     i18n::tr,
@@ -28,16 +33,29 @@ use muster_view::text::{
 
 use super::{
     document::{Block, CellAlign, Document, DocumentCell, DocumentColumn, DocumentSection, Table},
-    facts::{QuestionFacts, ReportFacts},
+    facts::ReportFacts,
     options::{EmptySections, ReportExtent, ReportOptions, ReportSection},
+    record::{QuestionFacts, RecordFacts},
 };
 
-/// Composes the document for `options`.
+/// Composes a deliverable.
 pub(super) fn compose_document(facts: &ReportFacts, options: &ReportOptions) -> Document {
+    frame_sections(facts, options, |section| compose_section(facts, section))
+}
+
+/// Puts title, first page and footer around the sections of `options`.
+fn frame_sections(
+    facts: &ReportFacts,
+    options: &ReportOptions,
+    blocks_of: impl Fn(ReportSection) -> Vec<Block>,
+) -> Document {
     let one_page = options.extent == ReportExtent::Summary;
     let is_included = |it: &ReportSection| options.includes(*it);
     let compose = |section: ReportSection| {
-        let mut blocks = compose_section(facts, section);
+        let mut blocks = blocks_of(section);
+        if one_page {
+            blocks.extend(facts.review.changed_titles.iter().cloned().map(Block::Aside));
+        }
         if blocks.is_empty() && options.empty_sections == EmptySections::Explained {
             blocks.push(Block::Text(explain_empty(facts, section)));
         }
@@ -51,7 +69,7 @@ pub(super) fn compose_document(facts: &ReportFacts, options: &ReportOptions) -> 
         day: labels::format_day(facts.review.as_of),
         draft: draft_notice(facts),
         marking: facts.review.marking.clone(),
-        facts: first_page_facts(facts),
+        facts: first_page_facts(facts, if one_page { &[] } else { &facts.review.changed_titles }),
         footer: if one_page { summary::basis_line(facts) } else { footer(facts) },
         logo: options.logo.clone(),
         one_page,
@@ -59,25 +77,25 @@ pub(super) fn compose_document(facts: &ReportFacts, options: &ReportOptions) -> 
     }
 }
 
-/// Composes one section.
-pub(super) fn compose_section(facts: &ReportFacts, section: ReportSection) -> Vec<Block> {
+/// Composes one section of a deliverable.
+fn compose_section(facts: &ReportFacts, section: ReportSection) -> Vec<Block> {
     match section {
         ReportSection::Summary => summary::compose_summary(facts),
         ReportSection::Findings => summary::compose_findings(facts),
+        ReportSection::Checks => check_table(facts).map(Block::Table).into_iter().collect(),
         ReportSection::Result => result::compose_result(facts),
-        ReportSection::Applicability => {
-            applicability_table(facts).map(Block::Table).into_iter().collect()
-        }
+        ReportSection::Applicability => applicability::compose_applicability(facts),
         ReportSection::Gaps => gaps::compose_gaps(facts),
         ReportSection::Actions => actions::compose_actions(facts),
         ReportSection::Trend => result::compose_trend(facts),
-        ReportSection::Disagreement => answers::compose_disagreement(facts),
-        ReportSection::Agreed => answers::compose_agreed(facts),
-        ReportSection::Answers => answers::compose_answers(facts),
-        ReportSection::Comments => answers::compose_comments(facts),
+        ReportSection::Questions => appendix::compose_values(facts),
         ReportSection::Benchmarks => context::compose_context(facts),
-        ReportSection::People => people::compose_people(facts),
-        ReportSection::Devices => people::compose_devices(facts),
+        ReportSection::People => appendix::compose_participants(facts),
+        ReportSection::Disagreement
+        | ReportSection::Agreed
+        | ReportSection::Answers
+        | ReportSection::Comments
+        | ReportSection::Devices => Vec::new(),
         ReportSection::Method => method::compose_method(facts),
         ReportSection::SignOff => sign_off::compose_sign_off(facts),
     }
@@ -96,30 +114,15 @@ fn explain_empty(facts: &ReportFacts, section: ReportSection) -> String {
     if facts.review.hides_answers && !is_never_hidden {
         return summary::explain_hidden_answers();
     }
-    let sentence = match section {
-        ReportSection::Actions => tr!("reports-no-actions"),
-        ReportSection::Agreed => tr!("reports-no-agreed"),
-        ReportSection::Comments => tr!("reports-no-comments"),
-        ReportSection::Devices => tr!("reports-no-devices"),
-        ReportSection::Benchmarks => tr!("reports-no-benchmarks"),
-        ReportSection::Applicability => tr!("reports-no-applicability"),
-        ReportSection::Findings if facts.result.is_some() => tr!("reports-no-findings"),
-        ReportSection::Gaps if facts.result.is_some() => tr!("reports-no-gaps"),
-        ReportSection::Trend => tr!("reports-no-trend"),
-        ReportSection::Summary
-        | ReportSection::Findings
-        | ReportSection::Result
-        | ReportSection::Gaps
-        | ReportSection::Disagreement
-        | ReportSection::Answers
-        | ReportSection::People
-        | ReportSection::Method
-        | ReportSection::SignOff => tr!("reports-no-result"),
-    };
-    sentence.to_owned()
+    if section == ReportSection::Trend && facts.brief.as_ref().is_some_and(|it| it.trend.len() == 1)
+    {
+        return tr!("reports-no-trend").to_owned();
+    }
+    // A sentence such as “there are no gaps” would also be printed if the answers are merely missing.
+    tr!("reports-empty-section").to_owned()
 }
 
-fn title(facts: &ReportFacts) -> String {
+pub(super) fn title(facts: &ReportFacts) -> String {
     let title = &facts.assessment.title;
     if title.is_empty() { facts.framework.title.clone() } else { title.clone() }
 }
@@ -131,7 +134,7 @@ fn subtitle(facts: &ReportFacts) -> String {
 }
 
 /// Returns the notice that the report is a draft; `None` once all requested signatures are there.
-fn draft_notice(facts: &ReportFacts) -> Option<String> {
+pub(super) fn draft_notice(facts: &ReportFacts) -> Option<String> {
     let sign_off = &facts.sign_off;
     if sign_off.complete {
         return None;
@@ -151,15 +154,7 @@ fn footer(facts: &ReportFacts) -> String {
     format!("{} · {} · {}{code}", facts.workspace, title(facts), facts.review.title)
 }
 
-/// Returns the state of the review as a label. A revealed review is marked as not closed, because it can still change.
-fn review_state(facts: &ReportFacts) -> &'static str {
-    match facts.review.state {
-        ReviewState::Revealed => tr!("reports-state-revealed"),
-        state @ (ReviewState::Open | ReviewState::Closed) => labels::review_state(state),
-    }
-}
-
-fn first_page_facts(facts: &ReportFacts) -> Vec<(String, String)> {
+pub(super) fn first_page_facts(facts: &ReportFacts, remarks: &[String]) -> Vec<(String, String)> {
     let review = &facts.review;
     let framework = tr!(
         "reports-framework-version",
@@ -168,16 +163,14 @@ fn first_page_facts(facts: &ReportFacts) -> Vec<(String, String)> {
     );
     let mut out = vec![
         pair(tr!("reports-scope"), &facts.assessment.scope),
-        pair(tr!("reports-review"), &format!("{}, {}", review.title, review_state(facts))),
+        pair(tr!("reports-review"), &review.title),
         pair(tr!("reports-as-of"), &labels::format_day(review.as_of)),
         pair(tr!("brief-prepared-by"), &review.prepared_by),
         pair(tr!("reports-framework"), &framework),
     ];
-    if let Some(result) = &facts.pages.results.result {
-        out.push(pair(tr!("reports-coverage"), &summary::with_selection(facts, &result.coverage)));
-    }
+    out.extend(summary::describe_basis(facts).map(|it| pair(tr!("reports-coverage"), &it)));
     out.push(pair(tr!("reports-fingerprint"), &review.fingerprint));
-    out.extend(review.remarks.iter().map(|it| pair(tr!("reports-note"), it)));
+    out.extend(remarks.iter().map(|it| pair(tr!("reports-note"), it)));
     out.retain(|it| !it.1.is_empty());
     out
 }
@@ -217,7 +210,7 @@ pub(super) fn question_title(question: &QuestionFacts) -> String {
     }
 }
 
-/// Returns `name`, which may be a role. If it is empty, as in an anonymous report, returns “Somebody”.
-fn name_or_role(name: &str) -> &str {
+/// Returns `name`, or “Somebody” if the author is unknown.
+fn name_or_somebody(name: &str) -> &str {
     if name.is_empty() { tr!("reports-somebody") } else { name }
 }

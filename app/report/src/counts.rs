@@ -4,8 +4,8 @@ use std::fmt;
 
 use super::{
     document::Document,
-    facts::ReportFacts,
     options::{ReportOptions, ReportSection},
+    record::RecordFacts,
 };
 
 /// Counts of a report's contents. A count is `None` if the format doesn't have it.
@@ -28,7 +28,7 @@ impl fmt::Display for ReportCounts {
         let all = [
             (self.parts, "part", "parts"),
             (self.questions, "question", "questions"),
-            (self.answers.filter(|it| *it > 0 || self.parts != Some(1)), "answer", "answers"),
+            (self.answers.filter(|it| *it > 0), "answer", "answers"),
             (self.pages, "page", "pages"),
         ];
         let parts = all.into_iter().filter_map(|(n, one, many)| Some((n?, one, many)));
@@ -39,29 +39,33 @@ impl fmt::Display for ReportCounts {
 }
 
 impl ReportCounts {
+    /// The counts of a workbook without answers.
+    pub(super) const NO_ANSWERS: Self =
+        Self { parts: None, questions: None, answers: None, rows: Some(0), pages: None };
+
     /// Returns the counts of JSON.
-    pub(super) fn of_facts(facts: &ReportFacts) -> Self {
+    pub(super) fn of_record(record: &RecordFacts) -> Self {
         Self {
             parts: None,
-            questions: Some(facts.questions.len()),
-            answers: Some(facts.answer_count()),
+            questions: Some(record.questions.len()),
+            answers: Some(record.answer_count()),
             rows: None,
             pages: None,
         }
     }
 
     /// Returns the counts of a CSV sheet.
-    pub(super) fn of_rows(facts: &ReportFacts) -> Self {
-        let blank = facts.questions.iter().filter(|it| it.answers.is_empty()).count();
-        Self { rows: Some(facts.answer_count() + blank), ..Self::of_facts(facts) }
+    pub(super) fn of_rows(record: &RecordFacts) -> Self {
+        let blank = record.questions.iter().filter(|it| it.answers.is_empty()).count();
+        Self { rows: Some(record.answer_count() + blank), ..Self::of_record(record) }
     }
 
     /// Returns the counts of a workbook with the sections of `options`.
-    pub(super) fn of_sheets(facts: &ReportFacts, options: &ReportOptions) -> Self {
+    pub(super) fn of_sheets(record: &RecordFacts, options: &ReportOptions) -> Self {
         if options.includes(ReportSection::Answers) {
-            return Self::of_rows(facts);
+            return Self::of_rows(record);
         }
-        Self { parts: None, questions: None, answers: Some(0), rows: Some(0), pages: None }
+        Self::NO_ANSWERS
     }
 
     /// Returns the counts of a Word document.

@@ -4,11 +4,11 @@ use muster_formats::sheet::{self, COLUMNS, INFO_COLUMNS, REMARK, RESPONDENT, She
 use muster_model::answer::Answer;
 use muster_view::text::i18n::{self, tr};
 
-use super::facts::{LateAnswer, QuestionFacts, ReportFacts, RespondentAnswer, StatedAnswer};
+use super::record::{LateAnswer, QuestionFacts, RecordFacts, RespondentAnswer, StatedAnswer};
 
 /// Writes every answer, one row for each person and question.
-pub(super) fn write_csv(facts: &ReportFacts) -> Vec<u8> {
-    let mut rows = answer_rows(facts);
+pub(super) fn write_csv(record: &RecordFacts) -> Vec<u8> {
+    let mut rows = answer_rows(record);
     for cell in rows.iter_mut().flatten() {
         // The sheet may be printed to a terminal, so control characters are removed.
         cell.retain(|character| !character.is_control() || character == '\n' || character == '\t');
@@ -17,14 +17,14 @@ pub(super) fn write_csv(facts: &ReportFacts) -> Vec<u8> {
 }
 
 /// Returns the header, then one row for each answer. An unanswered question has one row, too.
-pub(super) fn answer_rows(facts: &ReportFacts) -> Vec<Vec<String>> {
+pub(super) fn answer_rows(record: &RecordFacts) -> Vec<Vec<String>> {
     let header = COLUMNS.iter().chain(&INFO_COLUMNS).chain(&[REMARK, RESPONDENT]);
     let mut out = vec![header.map(|it| (*it).to_owned()).collect()];
-    for question in &facts.questions {
+    for question in &record.questions {
         if question.answers.is_empty() {
-            out.push(answer_row(facts, question, None));
+            out.push(answer_row(record, question, None));
         }
-        out.extend(question.answers.iter().map(|it| answer_row(facts, question, Some(it))));
+        out.extend(question.answers.iter().map(|it| answer_row(record, question, Some(it))));
     }
     sheet_language().translate_answers(&mut out);
     out
@@ -36,12 +36,12 @@ pub(super) fn sheet_language() -> SheetLanguage {
 }
 
 fn answer_row(
-    facts: &ReportFacts,
+    record: &RecordFacts,
     question: &QuestionFacts,
     respondent_answer: Option<&RespondentAnswer>,
 ) -> Vec<String> {
     let answer = respondent_answer.and_then(|it| it.counted.as_ref()).map(to_answer);
-    let mut cells = sheet::cells_of(&facts.full_framework, &question.id, answer.as_ref());
+    let mut cells = sheet::cells_of(&record.report.full_framework, &question.id, answer.as_ref());
     cells.push(question.dimension.clone());
     cells.push(question.title.clone());
     cells.push(respondent_answer.map(describe_remarks).unwrap_or_default());

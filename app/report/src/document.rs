@@ -10,7 +10,7 @@ use muster_view::{charts::ChartScene, text::i18n::tr};
 use super::{logo::Logo, options::ReportSection};
 
 /// A report.
-#[derive(Debug, Clone, PartialEq)]
+#[derive(Debug, Clone, Default, PartialEq)]
 pub struct Document {
     /// Title of the assessment, or of its framework.
     pub title: String,
@@ -192,7 +192,7 @@ pub struct QuestionCard {
 /// An answer of one or several people, or an agreed answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CardAnswer {
-    /// Names or roles of the people; for an agreed answer, the kind of decision.
+    /// Names of the people; for an agreed answer, the kind of decision.
     pub who: String,
     /// Number of people; 0 for an agreed answer.
     pub people: usize,

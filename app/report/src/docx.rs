@@ -1,5 +1,6 @@
 //! A document as a Word file, meant to be edited: named styles, charts as pictures, and signature lines.
 
+mod page_fit;
 mod picture;
 
 use std::io::Cursor;
@@ -51,6 +52,8 @@ const MUTED: &str = "60646B";
 const NOTICE: &str = "7A5200";
 /// Height of a logo, in pixels.
 const LOGO_HEIGHT: u32 = 60;
+/// Height of the paragraph with a logo, in points.
+const LOGO_SPACE: f32 = 53.0;
 /// Maximum width of a logo, in pixels.
 const MAX_LOGO_WIDTH: u32 = 600;
 /// Maximum number of answers that are kept on one page with their question.
@@ -59,7 +62,7 @@ const MAX_ANSWERS_ON_ONE_PAGE: usize = 8;
 /// Writes `document`. Also returns the reason if charts are described in words, because they could not be drawn.
 pub(super) fn write_docx(document: &Document) -> Result<(Vec<u8>, Option<String>), ReportError> {
     let docx = empty_document(document);
-    let mut writer = DocxWriter { docx, paragraphs: 0, pictures: 0, chart_error: None };
+    let mut writer = DocxWriter { docx, paragraphs: 0, pictures: 0, scale: 100, chart_error: None };
     writer.title_block(document);
     for (nth, it) in document.sections.iter().enumerate() {
         if !document.one_page {
@@ -68,6 +71,9 @@ pub(super) fn write_docx(document: &Document) -> Result<(Vec<u8>, Option<String>
                 writer.paragraph().style(SECTION_STYLE).keep_next(true).page_break_before(nth < 2);
             writer.push_paragraph(heading.add_run(text_run(&it.heading())));
         }
+        let is_summary = it.blocks.iter().any(|it| matches!(it, Block::Headline(_)));
+        let taken = if document.one_page && document.logo.is_some() { LOGO_SPACE } else { 0.0 };
+        writer.scale = if is_summary { page_fit::find_scale(&it.blocks, taken) } else { 100 };
         for block in &it.blocks {
             writer.block(block);
         }
@@ -132,39 +138,54 @@ fn empty_document(document: &Document) -> Docx {
     styles().into_iter().fold(docx, Docx::add_style)
 }
 
+/// Returns the size of the type of a style, in half points.
+fn style_size(style: &str) -> usize {
+    match style {
+        "Title" => 56,
+        "Headline" => 38,
+        SECTION_STYLE => 32,
+        "Subtitle" => 26,
+        "Heading2" => 24,
+        COLUMN_STYLE | "More" => 18,
+        FOOTER_STYLE => 16,
+        GAP_STYLE => 10,
+        _ => 20,
+    }
+}
+
 /// Returns the named styles, by which users can change the format of the whole document.
 fn styles() -> Vec<Style> {
-    let style = |id: &str, name: &str, size: usize| {
-        Style::new(id, StyleType::Paragraph).name(name).size(size).q_format(true)
+    let style = |id: &str, name: &str| {
+        Style::new(id, StyleType::Paragraph).name(name).size(style_size(id)).q_format(true)
     };
     let space = |before: u32, after: u32| LineSpacing::new().before(before).after(after);
-    let heading = |id: &str, name: &str, size: usize, level: usize| {
-        style(id, name, size).bold().outline_lvl(level).next("Normal").based_on("Normal")
+    let heading = |id: &str, name: &str, level: usize| {
+        style(id, name).bold().outline_lvl(level).next("Normal").based_on("Normal")
     };
     vec![
         Style::new("Normal", StyleType::Paragraph)
             .name("Normal")
             .size(20)
             .line_spacing(space(60, 100)),
-        style("Title", "Title", 56).bold().line_spacing(space(120, 120)),
-        style("Headline", "Headline", 38).bold().line_spacing(space(80, 80)),
-        style(COLUMN_STYLE, COLUMN_STYLE, 18).based_on("Normal").line_spacing(space(70, 0)),
-        style(GAP_STYLE, GAP_STYLE, 10).line_spacing(space(0, 0)),
-        style("Subtitle", "Subtitle", 26).color(MUTED).line_spacing(space(0, 200)),
-        heading(SECTION_STYLE, "heading 1", 32, 0).line_spacing(space(480, 160)),
-        heading("Heading2", "heading 2", 24, 1).line_spacing(space(200, 80)),
-        heading("Heading3", "heading 3", 20, 2).line_spacing(space(220, 40)),
-        style(ANSWER_STYLE, ANSWER_STYLE, 20).based_on("Normal").line_spacing(space(40, 40)),
-        style("More", "More", 18).color(MUTED).based_on("Normal").line_spacing(space(0, 20)),
-        style("Note", "Note", 20).color(NOTICE).based_on("Normal").line_spacing(space(80, 120)),
-        style("Point", "Point", 20).based_on("Normal").line_spacing(space(0, 60)).indent(
+        style("Title", "Title").bold().line_spacing(space(120, 120)),
+        style("Headline", "Headline").bold().line_spacing(space(80, 80)),
+        style(COLUMN_STYLE, COLUMN_STYLE).based_on("Normal").line_spacing(space(70, 0)),
+        style(GAP_STYLE, GAP_STYLE).line_spacing(space(0, 0)),
+        style("Subtitle", "Subtitle").color(MUTED).line_spacing(space(0, 200)),
+        heading(SECTION_STYLE, "heading 1", 0).line_spacing(space(480, 160)),
+        heading("Heading2", "heading 2", 1).line_spacing(space(200, 80)),
+        heading("Heading3", "heading 3", 2).line_spacing(space(220, 40)),
+        style(ANSWER_STYLE, ANSWER_STYLE).based_on("Normal").line_spacing(space(40, 40)),
+        style("More", "More").color(MUTED).based_on("Normal").line_spacing(space(0, 20)),
+        style("Note", "Note").color(NOTICE).based_on("Normal").line_spacing(space(80, 120)),
+        style("Point", "Point").based_on("Normal").line_spacing(space(0, 60)).indent(
             Some(240),
             Some(SpecialIndentType::Hanging(200)),
             None,
             None,
         ),
-        style(CELL_STYLE, CELL_STYLE, 20).based_on("Normal").line_spacing(space(0, 0)),
-        style(FOOTER_STYLE, "footer", 16).color(MUTED).based_on("Normal").line_spacing(space(0, 0)),
+        style(CELL_STYLE, CELL_STYLE).based_on("Normal").line_spacing(space(0, 0)),
+        style(FOOTER_STYLE, "footer").color(MUTED).based_on("Normal").line_spacing(space(0, 0)),
     ]
 }
 
@@ -174,6 +195,8 @@ struct DocxWriter {
     paragraphs: u32,
     /// Number of pictures so far.
     pictures: u32,
+    /// Size of the text and the charts of the current section, in percent.
+    scale: u8,
     /// Reason why a chart could not be drawn. Later charts aren't tried.
     chart_error: Option<String>,
 }
@@ -183,6 +206,14 @@ impl DocxWriter {
     fn paragraph(&mut self) -> Paragraph {
         self.paragraphs += 1;
         Paragraph::new().id(format!("{:08X}", self.paragraphs))
+    }
+
+    /// Returns a run for a paragraph of `style`, at the scale of the section.
+    fn scaled_run(&self, style: &str, text: &str) -> Run {
+        if self.scale == 100 {
+            return text_run(text);
+        }
+        text_run(text).size(style_size(style) * usize::from(self.scale) / 100)
     }
 
     fn push_paragraph(&mut self, paragraph: Paragraph) {
@@ -201,7 +232,7 @@ impl DocxWriter {
     fn push_styled(&mut self, style: &str, text: &str) {
         let is_heading = style.starts_with("Heading");
         let paragraph = self.paragraph().style(style).keep_next(is_heading);
-        let paragraph = paragraph.add_run(text_run(text));
+        let paragraph = paragraph.add_run(self.scaled_run(style, text));
         self.push_paragraph(paragraph);
     }
 
@@ -242,7 +273,7 @@ impl DocxWriter {
             Block::Note(text) => self.push_styled("Note", text),
             Block::List(all) => {
                 for it in all {
-                    let text = text_run(it);
+                    let text = self.scaled_run("Point", it);
                     let point = self.paragraph().style("Point").keep_lines(true);
                     self.push_paragraph(
                         point.add_run(Run::new().add_text("•").add_tab()).add_run(text),
@@ -264,7 +295,11 @@ impl DocxWriter {
     fn chart(&mut self, scene: &ChartScene) {
         if self.chart_error.is_none() {
             match muster_pdf::draw_png(scene.svg()) {
-                Ok(png) => return self.push_picture(png.bytes.into_vec(), png.size.0, png.size.1),
+                Ok(png) => {
+                    let scaled = |length| length * u32::from(self.scale) / 100;
+                    let (width, height) = (scaled(png.size.0), scaled(png.size.1));
+                    return self.push_picture(png.bytes.into_vec(), width, height);
+                }
                 Err(err) => self.chart_error = Some(err.to_string()),
             }
         }
@@ -300,13 +335,19 @@ impl DocxWriter {
                 label.shading(Shading::new().fill(fill)),
                 AlignmentType::Left,
             );
-            let statement = self.paragraph().style(CELL_STYLE).add_run(text_run(&it.lead()).bold());
-            let statement = statement.add_run(text_run(&format!(" {}", it.observation)));
+            let statement = self
+                .paragraph()
+                .style(CELL_STYLE)
+                .add_run(self.scaled_run(CELL_STYLE, &it.lead()).bold());
+            let statement =
+                statement.add_run(self.scaled_run(CELL_STYLE, &format!(" {}", it.observation)));
             let mut text = TableCell::new()
                 .width(WIDTH - SEVERITY_WIDTH, WidthType::Dxa)
                 .add_paragraph(statement);
             for line in &it.details {
-                text = text.add_paragraph(self.paragraph().style("More").add_run(text_run(line)));
+                text = text.add_paragraph(
+                    self.paragraph().style("More").add_run(self.scaled_run("More", line)),
+                );
             }
             rows.push(TableRow::new(vec![label, text]).cant_split());
         }
@@ -317,10 +358,17 @@ impl DocxWriter {
         let width = WIDTH / all.len().max(1);
         let mut cells = Vec::new();
         for it in all {
-            let mut cell = self.cell(width, text_run(&it.heading).bold(), AlignmentType::Left);
+            let mut cell = self.cell(
+                width,
+                self.scaled_run(CELL_STYLE, &it.heading).bold(),
+                AlignmentType::Left,
+            );
             for line in &it.lines {
-                cell = cell
-                    .add_paragraph(self.paragraph().style(COLUMN_STYLE).add_run(text_run(line)));
+                cell = cell.add_paragraph(
+                    self.paragraph()
+                        .style(COLUMN_STYLE)
+                        .add_run(self.scaled_run(COLUMN_STYLE, line)),
+                );
             }
             cells.push(cell);
         }

@@ -6,7 +6,7 @@ use muster_model::{
     plan::ActionPlan,
     workspace::Workspace,
 };
-use muster_sync::node::command::AttachedFile;
+use muster_sync::node::command::{AttachedFile, AttachedTo};
 use muster_view::{
     review::exercise::{self, TriedAnswer, day_of, scenario_text},
     text::{i18n::tr, labels},
@@ -69,7 +69,7 @@ pub fn attached_record(
 ) -> AttachedFile {
     AttachedFile {
         review,
-        guest: tried.guest,
+        to: AttachedTo::Answer(tried.guest),
         question: tried.question.clone(),
         name: record_file_name(exercise),
         bytes,

@@ -1,5 +1,5 @@
-//! Writes a last export into a folder before an assessment is destroyed: a report and a signed JSON file for every
-//! review, and all attached files (evidence). The command line and the window both use it.
+//! Writes a last export into a folder before an assessment is destroyed: the record, readable and as JSON, of every
+//! review, and all attached files (evidence).
 //!
 //! **Invariant:** existing files aren't overwritten, and every file that can't be written causes an error.
 
@@ -167,13 +167,12 @@ impl FinalExport<'_> {
         }
     }
 
-    /// Returns the report of a review for people, and the signed one for programs, each with its file extension.
+    /// Returns the record of a review for people, and the signed one for programs, each with its file extension.
     async fn review_files(
         &self,
         source: crate::ReportSource<'_>,
     ) -> Result<[(&'static str, Vec<u8>); 2], FinalExportError> {
-        let options =
-            ReportOptions { language: i18n::current_locale(), ..ReportOptions::default() };
+        let options = ReportOptions { language: i18n::current_locale(), ..ReportOptions::record() };
         let format = ReportFormat::for_printing();
         let readable = crate::make_signed_report(self.node, source, &options, format).await?.bytes;
         let signed =

@@ -10,15 +10,15 @@ use serde_json::{Map, Value};
 
 use super::{
     ReportError,
-    facts::{FORMAT, ReportFacts, VERSION},
+    record::{FORMAT, RecordFacts, VERSION},
 };
 
 /// Context of the digest of a part.
 const DIGEST_CONTEXT: &str = "muster report part v1";
 
-/// Writes `facts` without a signature.
-pub(super) fn write_json(facts: &ReportFacts) -> Result<Vec<u8>, ReportError> {
-    let body = serde_json::to_value(facts).map_err(|err| write_error(&err))?;
+/// Writes `record` without a signature.
+pub(super) fn write_json(record: &RecordFacts) -> Result<Vec<u8>, ReportError> {
+    let body = serde_json::to_value(record).map_err(|err| write_error(&err))?;
     let mut file = Map::new();
     file.insert("format".to_owned(), FORMAT.into());
     file.insert("version".to_owned(), VERSION.into());

@@ -1,10 +1,12 @@
 //! Reports about a review, as files in eight formats.
 //!
-//! `facts` collects the content from the workspace. From it, `compose` builds a [`Document`] for PDF, HTML, Word and
-//! Markdown, and a deck of slides for PowerPoint. Excel, CSV and JSON are written from the facts.
+//! The page for the board, the slides and the report are *deliverables*. They are made from `facts`, which don't contain
+//! who answered what. The *record* has everything with names, and is made from `record`. `compose` builds a [`Document`]
+//! for PDF, HTML, Word and Markdown, and a deck of slides. CSV and JSON are forms of the record. `SENTENCES.md` lists
+//! the printed sentences with their tests.
 //!
-//! **Invariant:** the same review and options give the same bytes. A report never contains answers that a
-//! blind review still hides. An anonymous report contains no names, not even in texts that people wrote.
+//! **Invariant:** the same review and options give the same bytes. No file contains answers that a blind review still
+//! hides.
 
 pub mod actions;
 mod advice;
@@ -23,7 +25,7 @@ mod markdown;
 pub mod options;
 mod page_codes;
 mod pdf;
-mod pseudonyms;
+mod record;
 pub mod signed_json;
 mod slides;
 pub mod template;
@@ -32,6 +34,8 @@ mod workbook;
 
 use muster_model::{
     framework::Framework,
+    ids::{MemberId, ReviewId},
+    plan::{Action, ActionAssignee},
     workspace::{Review, Workspace},
 };
 
@@ -39,15 +43,13 @@ pub use self::actions::calendar::CalendarReminder;
 pub use self::{
     counts::ReportCounts,
     document::Document,
-    facts::{FORMAT, VERSION},
-    options::{
-        EmptySections, PeopleNaming, ReportExtent, ReportFormat, ReportOptions, ReportSection,
-    },
+    options::{EmptySections, ReportExtent, ReportFormat, ReportOptions, ReportSection},
+    record::{FORMAT, VERSION},
 };
-use self::{facts::ReportFacts, page_codes::PageHistory};
+use self::{facts::ReportFacts, page_codes::PageHistory, record::RecordFacts};
 use muster_sync::node::{NodeHandle, command::CommandError};
 use muster_view::text::{
-    i18n::{self, Locale},
+    i18n::{self, Locale, tr},
     workspace_language::translate_workspace,
 };
 
@@ -61,6 +63,10 @@ pub enum ReportError {
     PdfProgram(String),
     /// Only some sections were requested, but the format (the value is its name) can't be limited to them.
     NoSections(&'static str),
+    /// A deliverable was requested in a format (the value is its name) that only the record has.
+    OnlyRecord(&'static str),
+    /// The record was requested as slides.
+    RecordAsSlides,
     /// The library for the format failed.
     Format {
         /// Format of the report.
@@ -83,8 +89,6 @@ pub struct FinishedReport {
     pub bytes: Vec<u8>,
     /// Counts of its contents.
     pub counts: ReportCounts,
-    /// Words that may identify a person but weren't replaced, in a report without names. The user should check them.
-    pub doubtful: Vec<String>,
     /// Reason why a Word file describes its charts in words instead of showing them.
     pub chart_error: Option<String>,
 }
@@ -100,7 +104,32 @@ pub struct ReportSource<'a> {
     pub framework: &'a Framework,
 }
 
-impl ReportSource<'_> {
+impl<'a> ReportSource<'a> {
+    fn name_of(self, member: MemberId) -> String {
+        let known = self.workspace.members.get(&member);
+        known.map_or_else(|| tr!("reports-somebody").to_owned(), |it| it.name.clone())
+    }
+
+    fn owner_name(self, owner: &ActionAssignee) -> String {
+        match owner {
+            ActionAssignee::Member(id) => self.name_of(*id),
+            ActionAssignee::Named(name) => name.clone(),
+        }
+    }
+
+    /// Returns the title of a review; empty if it was removed.
+    fn review_title(self, id: ReviewId) -> String {
+        self.workspace.reviews.get(&id).map_or_else(String::new, |it| it.title.clone())
+    }
+
+    /// Returns the actions of the plan as it is now, in the order of their rank.
+    fn current_actions(self) -> Vec<&'a Action> {
+        let Some(plan) = self.workspace.plans.get(&self.review.assessment) else {
+            return Vec::new();
+        };
+        plan.ranked_actions()
+    }
+
     /// Runs `work` with Muster's texts and those of frameworks in `language`.
     fn in_language<R>(self, language: Locale, work: impl FnOnce(ReportSource<'_>) -> R) -> R {
         let workspace = translate_workspace(self.workspace, language.code(), None);
@@ -133,7 +162,7 @@ fn make_with_history(
 
 /// Makes a report to be passed on, with the codes of all visits of a web page.
 ///
-/// This device signs it if the format [has a signature](ReportOptions::is_signed).
+/// This device signs it if the format [has a signature](ReportFormat::is_signed).
 pub async fn make_signed_report(
     node: &NodeHandle,
     source: ReportSource<'_>,
@@ -142,7 +171,7 @@ pub async fn make_signed_report(
 ) -> Result<FinishedReport, ReportError> {
     let history = page_codes::read_history(node, source).await;
     let report = make_with_history(source, options, format, &history)?;
-    if !options.is_signed(format) {
+    if !format.is_signed() {
         return Ok(report);
     }
     let Workspace { id, device, .. } = *source.workspace;
@@ -157,6 +186,34 @@ pub async fn make_signed_report(
     }
 }
 
+/// The content of a file.
+enum ReportContent {
+    Deliverable(Box<ReportFacts>),
+    Record(Box<RecordFacts>),
+}
+
+impl ReportContent {
+    /// Collects the content. People have the names that the review was signed or closed with.
+    fn new(source: ReportSource<'_>, extent: ReportExtent, history: &PageHistory) -> Self {
+        let renamed = source.workspace.with_names_of(source.review);
+        let source =
+            ReportSource { workspace: renamed.as_ref().unwrap_or(source.workspace), ..source };
+        match extent {
+            ReportExtent::Summary | ReportExtent::Full => {
+                Self::Deliverable(ReportFacts::new(source).into())
+            }
+            ReportExtent::Record => Self::Record(RecordFacts::new(source, history).into()),
+        }
+    }
+
+    fn document(&self, options: &ReportOptions) -> Document {
+        match self {
+            Self::Deliverable(facts) => compose::compose_document(facts, options),
+            Self::Record(record) => compose::compose_record(record, options),
+        }
+    }
+}
+
 fn write_report(
     source: ReportSource<'_>,
     options: &ReportOptions,
@@ -167,52 +224,60 @@ fn write_report(
     if options.is_partial() && requested.any(|it| !format.has_section(it)) {
         return Err(ReportError::NoSections(format.name()));
     }
-    let facts = ReportFacts::new(source, options.naming, history);
+    let content = ReportContent::new(source, options.extent, history);
     let mut chart_error = None;
-    let (bytes, counts) = match format {
-        ReportFormat::Json => (json::write_json(&facts)?, ReportCounts::of_facts(&facts)),
-        ReportFormat::Csv => (csv::write_csv(&facts), ReportCounts::of_rows(&facts)),
-        ReportFormat::Xlsx => {
-            (workbook::write_workbook(&facts, options)?, ReportCounts::of_sheets(&facts, options))
+    let (bytes, counts) = match (format, &content) {
+        (ReportFormat::Json | ReportFormat::Csv, ReportContent::Deliverable(_)) => {
+            return Err(ReportError::OnlyRecord(format.name()));
         }
-        ReportFormat::Html => {
-            let document = compose::compose_document(&facts, options);
+        (ReportFormat::Pptx, ReportContent::Record(_)) => return Err(ReportError::RecordAsSlides),
+        (ReportFormat::Json, ReportContent::Record(record)) => {
+            (json::write_json(record)?, ReportCounts::of_record(record))
+        }
+        (ReportFormat::Csv, ReportContent::Record(record)) => {
+            (csv::write_csv(record), ReportCounts::of_rows(record))
+        }
+        (ReportFormat::Xlsx, ReportContent::Record(record)) => {
+            workbook::write_record(record, options)?
+        }
+        (ReportFormat::Xlsx, ReportContent::Deliverable(facts)) => {
+            workbook::write_workbook(facts, options)?
+        }
+        (ReportFormat::Html, _) => {
+            let document = content.document(options);
             let style = template::style_sheet(options.template.as_deref());
             (html::write_html(&document, style), ReportCounts::of_document(&document))
         }
-        ReportFormat::Markdown => {
-            let document = compose::compose_document(&facts, options);
+        (ReportFormat::Markdown, _) => {
+            let document = content.document(options);
             (markdown::write_markdown(&document), ReportCounts::of_document(&document))
         }
-        ReportFormat::Docx => {
-            let document = compose::compose_document(&facts, options);
+        (ReportFormat::Docx, _) => {
+            let document = content.document(options);
             let bytes;
             (bytes, chart_error) = docx::write_docx(&document)?;
             (bytes, ReportCounts::of_word_document(&document))
         }
-        ReportFormat::Pptx => {
-            let deck = compose::compose_slides(&facts);
+        (ReportFormat::Pptx, ReportContent::Deliverable(facts)) => {
+            let deck = compose::compose_slides(facts);
             let template = slides::template::slide_template(options.template.as_deref())?;
             let with_cover = deck.slides.len() + 1;
             let counts = ReportCounts::of_slides(with_cover);
             (slides::write_slides(&deck, &template)?, counts)
         }
-        ReportFormat::Pdf => {
-            let document = compose::compose_document(&facts, options);
+        (ReportFormat::Pdf, _) => {
+            let document = content.document(options);
             let pdf = pdf::write_pdf(&document, options.template.as_deref())?;
             let pages = Some(pdf.pages);
             (pdf.bytes.into_vec(), ReportCounts { pages, ..ReportCounts::of_document(&document) })
         }
     };
-    Ok(FinishedReport { bytes, counts, doubtful: facts.doubtful, chart_error })
+    Ok(FinishedReport { bytes, counts, chart_error })
 }
 
 /// Makes the document without a file, for a preview.
 pub fn document(source: ReportSource<'_>, options: &ReportOptions) -> Document {
     source.in_language(options.language, |source| {
-        compose::compose_document(
-            &ReportFacts::new(source, options.naming, &PageHistory::new()),
-            options,
-        )
+        ReportContent::new(source, options.extent, &PageHistory::new()).document(options)
     })
 }

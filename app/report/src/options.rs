@@ -1,18 +1,15 @@
-//! Options of a report: sections, names, extent, format.
+//! Options of a report: sections, extent, format.
 
 use std::{collections::BTreeSet, str::FromStr, sync::Arc};
 
 use muster_view::text::i18n::{Locale, tr};
-use serde::{Serialize, Serializer};
 
 use super::{logo::Logo, template::ReportTemplate};
 
 /// Options of a report.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReportOptions {
-    /// Whether people appear by name, by role or anonymously.
-    pub naming: PeopleNaming,
-    /// The full report, or one page.
+    /// One page, the report, or the record.
     pub extent: ReportExtent,
     /// Sections of the report.
     pub sections: BTreeSet<ReportSection>,
@@ -29,9 +26,8 @@ pub struct ReportOptions {
 impl Default for ReportOptions {
     fn default() -> Self {
         Self {
-            naming: PeopleNaming::Names,
             extent: ReportExtent::Full,
-            sections: ReportSection::ALL.into_iter().filter(|it| it.is_default()).collect(),
+            sections: ReportSection::ALL.into_iter().collect(),
             empty_sections: EmptySections::default(),
             logo: None,
             template: None,
@@ -41,23 +37,23 @@ impl Default for ReportOptions {
 }
 
 impl ReportOptions {
-    /// Returns whether a report in `format` gets the signature of the device. In an anonymous report, it would name the
-    /// author.
-    pub fn is_signed(&self, format: ReportFormat) -> bool {
-        format == ReportFormat::Json && self.naming != PeopleNaming::Anonymous
+    /// Returns the options of the whole record.
+    pub fn record() -> Self {
+        Self { extent: ReportExtent::Record, ..Self::default() }
     }
 
     /// Returns whether the report has `section`.
     pub fn includes(&self, section: ReportSection) -> bool {
         match self.extent {
             ReportExtent::Summary => section == ReportSection::Summary,
-            ReportExtent::Full => self.sections.contains(&section),
+            ReportExtent::Full => !section.is_record_only() && self.sections.contains(&section),
+            ReportExtent::Record => self.sections.contains(&section),
         }
     }
 
-    /// Returns whether some of the usual sections are left out.
+    /// Returns whether the user left sections out.
     pub fn is_partial(&self) -> bool {
-        ReportSection::ALL.into_iter().any(|it| it.is_default() && !self.includes(it))
+        self.extent == ReportExtent::Summary || self.sections.len() < ReportSection::ALL.len()
     }
 }
 
@@ -71,43 +67,16 @@ pub enum EmptySections {
     Explained,
 }
 
-/// The way a report refers to people.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum PeopleNaming {
-    /// By name.
-    #[default]
-    Names,
-    /// By role, numbered if several people have the same one.
-    Roles,
-    /// People aren't named, and their names are removed from texts.
-    Anonymous,
-}
-
-impl PeopleNaming {
-    /// Returns its name on the command line and in files for programs.
-    pub fn id(self) -> &'static str {
-        match self {
-            Self::Names => "names",
-            Self::Roles => "roles",
-            Self::Anonymous => "anonymous",
-        }
-    }
-}
-
-impl Serialize for PeopleNaming {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(self.id())
-    }
-}
-
-/// Length of a report.
+/// Content of a file. Only the record says who answered what.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ReportExtent {
-    /// All chosen sections.
+    /// The report, to be handed out.
     #[default]
     Full,
     /// One page for the management board.
     Summary,
+    /// Everything with names, for members.
+    Record,
 }
 
 /// A section of the report.
@@ -117,18 +86,22 @@ pub enum ReportSection {
     Summary,
     /// Every finding with its next step.
     Findings,
+    /// Tests and documents by which facilitators rated questions themselves.
+    Checks,
     /// Barriers, people's concerns, and figures of other organisations.
     Benchmarks,
     /// Scores now, last time and at the targets, and the reasons for the tier.
     Result,
     /// Every control with its applicability and status, if the framework asks for that.
     Applicability,
-    /// Every gap with its advice, and the steps to the next tier.
+    /// Every gap with its advice.
     Gaps,
     /// Plan of action.
     Actions,
     /// Changes since the review before.
     Trend,
+    /// Every question with the value that counts.
+    Questions,
     Disagreement,
     /// Agreed answers, with dissent.
     Agreed,
@@ -136,7 +109,7 @@ pub enum ReportSection {
     Answers,
     Comments,
     People,
-    /// Devices and invitations. They aren't included by default, because reports are handed out.
+    /// Devices and invitations.
     Devices,
     /// Origin of the figures.
     Method,
@@ -146,15 +119,17 @@ pub enum ReportSection {
 
 impl ReportSection {
     /// Every section, in the order of the report.
-    pub const ALL: [Self; 16] = [
+    pub const ALL: [Self; 18] = [
         Self::Summary,
         Self::Findings,
+        Self::Checks,
         Self::Benchmarks,
         Self::Result,
         Self::Applicability,
         Self::Gaps,
         Self::Actions,
         Self::Trend,
+        Self::Questions,
         Self::Disagreement,
         Self::Agreed,
         Self::Answers,
@@ -165,14 +140,17 @@ impl ReportSection {
         Self::SignOff,
     ];
 
-    /// Returns whether a report has it by default.
-    pub fn is_default(self) -> bool {
-        self != Self::Devices
+    /// Returns whether only the record has it.
+    pub fn is_record_only(self) -> bool {
+        matches!(
+            self,
+            Self::Disagreement | Self::Agreed | Self::Answers | Self::Comments | Self::Devices
+        )
     }
 
     /// Returns whether it belongs to the appendix: the answers, the people and the rules.
     pub fn is_appendix(self) -> bool {
-        (Self::Disagreement..Self::SignOff).contains(&self)
+        (Self::Questions..Self::SignOff).contains(&self)
     }
 
     /// Returns its name on the command line.
@@ -180,11 +158,13 @@ impl ReportSection {
         match self {
             Self::Summary => "summary",
             Self::Findings => "findings",
+            Self::Checks => "checks",
             Self::Applicability => "applicability",
             Self::Result => "result",
             Self::Gaps => "gaps",
             Self::Actions => "actions",
             Self::Trend => "trend",
+            Self::Questions => "questions",
             Self::Disagreement => "disagreement",
             Self::Agreed => "agreed",
             Self::Answers => "answers",
@@ -201,12 +181,14 @@ impl ReportSection {
     pub fn title(self) -> &'static str {
         match self {
             Self::Summary => tr!("report-section-summary"),
+            Self::Checks => tr!("report-section-checks"),
             Self::Findings => tr!("report-section-findings"),
             Self::Applicability => tr!("report-section-applicability"),
             Self::Result => tr!("report-section-result"),
             Self::Gaps => tr!("report-section-gaps"),
             Self::Actions => tr!("report-section-actions"),
             Self::Trend => tr!("report-section-trend"),
+            Self::Questions => tr!("report-section-questions"),
             Self::Disagreement => tr!("report-section-disagreement"),
             Self::Agreed => tr!("report-section-agreed"),
             Self::Answers => tr!("report-section-answers"),
@@ -305,6 +287,20 @@ impl ReportFormat {
             Self::Csv => "csv",
             Self::Json => "json",
             Self::Markdown => "md",
+        }
+    }
+
+    /// Returns whether a file in this format gets the signature of the device.
+    pub fn is_signed(self) -> bool {
+        self == Self::Json
+    }
+
+    /// Returns whether `extent` can be written in it. CSV and JSON are forms of the record.
+    pub fn has_extent(self, extent: ReportExtent) -> bool {
+        match self {
+            Self::Pdf | Self::Html | Self::Docx | Self::Markdown | Self::Xlsx => true,
+            Self::Pptx => extent == ReportExtent::Full,
+            Self::Csv | Self::Json => extent == ReportExtent::Record,
         }
     }
 

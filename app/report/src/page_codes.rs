@@ -80,7 +80,7 @@ mod tests {
 
     fn answer(text: &str, route: AnswerRoute, sent: Timestamp) -> Answer {
         let (by, date) = (MemberId::from_bytes([0; _]), Date::of_days(20_000));
-        let recording = Some(Recording { route, by, date, sent: Some(sent) });
+        let recording = Some(Recording { route, by, date, sent: Some(sent), changed_by: None });
         Answer { recording, ..Answer::new(AnswerValue::Text(text.to_owned())) }
     }
 

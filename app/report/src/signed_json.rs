@@ -10,8 +10,8 @@ use muster_sync::identity::SignedStatement;
 use serde_json::{Map, Value};
 
 use super::{
-    facts::{FORMAT, VERSION},
     json::{canonical_json, part_digests},
+    record::{FORMAT, VERSION},
 };
 
 /// Maximum size of a file that is checked, in bytes.

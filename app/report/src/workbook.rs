@@ -2,8 +2,9 @@
 //!
 //! A chart refers to the cells beside it, so it updates when a user changes them.
 //!
-//! **Invariant:** no cell holds a formula. The last sheets of a report can be imported again.
+//! **Invariant:** no cell holds a formula. The last sheets of the record can be imported again.
 
+mod record_sheets;
 mod sheets;
 
 use std::borrow::Cow;
@@ -16,7 +17,10 @@ use rust_xlsxwriter::{
     XlsxError,
 };
 
-use super::{ReportError, facts::ReportFacts, options::ReportOptions, slides::DimensionChart};
+use super::{
+    ReportCounts, ReportError, facts::ReportFacts, options::ReportOptions, record::RecordFacts,
+    slides::DimensionChart,
+};
 
 /// Maximum length of a cell in UTF-16 units, less the apostrophe that the import may need.
 const MAX_CELL: usize = 32_766;
@@ -91,12 +95,26 @@ impl WorkbookSheet {
     }
 }
 
-/// Writes the workbook of a report. The same facts give the same bytes: the time of writing is not in it.
+/// Writes the workbook of a deliverable.
 pub(super) fn write_workbook(
     facts: &ReportFacts,
     options: &ReportOptions,
-) -> Result<Vec<u8>, ReportError> {
-    write_sheets(&facts.assessment.title, &sheets::report_sheets(facts, options))
+) -> Result<(Vec<u8>, ReportCounts), ReportError> {
+    let sheets = sheets::report_sheets(facts, options);
+    let counts = ReportCounts { parts: Some(sheets.len()), ..ReportCounts::NO_ANSWERS };
+    Ok((write_sheets(&facts.assessment.title, &sheets)?, counts))
+}
+
+/// Writes the workbook of the record.
+pub(super) fn write_record(
+    record: &RecordFacts,
+    options: &ReportOptions,
+) -> Result<(Vec<u8>, ReportCounts), ReportError> {
+    let sheets = record_sheets::record_sheets(record, options);
+    let title = tr!("reports-record-title", title = &record.report.assessment.title);
+    let counts =
+        ReportCounts { parts: Some(sheets.len()), ..ReportCounts::of_sheets(record, options) };
+    Ok((write_sheets(&title, &sheets)?, counts))
 }
 
 /// Writes a workbook of these sheets. The same sheets give the same bytes.

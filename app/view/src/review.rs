@@ -11,7 +11,6 @@ pub mod defaults;
 pub mod discussion;
 pub mod early_access;
 pub mod exercise;
-pub mod lift;
 mod mapping_memory;
 pub mod navigation;
 pub mod participation;
@@ -22,9 +21,8 @@ pub mod table_import;
 
 use muster_model::{
     framework::{Framework, Node},
-    gaps::{self, Gaps, NextRung},
-    plan::{self, Action},
-    scoring::{self, Lift},
+    gaps::{self, Gaps},
+    plan,
     workspace::{Review, Workspace},
 };
 
@@ -51,52 +49,11 @@ pub fn gaps(framework: &Framework, review: &Review) -> Gaps {
     }
 }
 
-/// Computes the gaps of `review`, and marks those that `lift` changes and those with a planned action.
-pub fn marked_gaps(
-    workspace: &Workspace,
-    framework: &Framework,
-    review: &Review,
-    lift: Option<&Lift>,
-) -> Gaps {
+/// Computes the gaps of `review`, and marks those with a planned action.
+pub fn marked_gaps(workspace: &Workspace, framework: &Framework, review: &Review) -> Gaps {
     let mut gaps = gaps(framework, review);
-    if let Some(lift) = lift {
-        gaps.mark_lift(lift);
-    }
     if let Some(plan) = workspace.plans.get(&review.assessment) {
         plan::link_gaps(&mut gaps, plan);
     }
     gaps
-}
-
-/// Goals that actions can lead to.
-#[derive(Debug, Default)]
-pub struct NextGoals {
-    /// Answers that would lead to the next tier.
-    pub lift: Option<Lift>,
-    /// The next rung of each ladder.
-    pub next_rungs: Vec<NextRung>,
-}
-
-impl NextGoals {
-    /// Finds the goals, which can be slow. A secret review has none: they would reveal something about its answers.
-    pub fn new(framework: &Framework, review: &Review) -> Self {
-        let (Some(inputs), false) = (&review.inputs, review.hides_answers()) else {
-            return Self::default();
-        };
-        let next_rungs = gaps(framework, review).next_rungs;
-        Self { lift: scoring::find_lift(framework, inputs).ok(), next_rungs }
-    }
-}
-
-/// Returns the names of the tiers and rungs that `action` helps to reach.
-pub fn tiers_helped(
-    action: &Action,
-    framework: &Framework,
-    lift: Option<&Lift>,
-    next_rungs: &[NextRung],
-) -> Vec<String> {
-    let rungs = plan::rungs_helped(action, framework, lift, next_rungs);
-    let mut names: Vec<String> = rungs.into_iter().map(|it| it.name).collect();
-    names.dedup();
-    names
 }

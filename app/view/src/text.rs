@@ -21,6 +21,7 @@ pub mod migration;
 pub mod network_mode;
 pub mod news;
 pub mod number;
+pub mod promise;
 pub mod recording;
 pub mod refusal;
 pub mod remarks;

@@ -389,6 +389,7 @@ pub fn finish_tasks(cx: &mut PageContext<'_>) {
     safety::finish_tasks(cx);
     reply_check::finish_tasks(cx);
     results::editor::finish_tasks(cx);
+    discuss::checks::finish_tasks(cx);
     if let Some(workspace) = cx.drafts.join.update_request() {
         cx.push_effect(Effect::Open(workspace));
     }

@@ -1,4 +1,4 @@
-// Plays a meeting with thirty phones in Chromium, and checks that the report has each person's own answers.
+// Plays a meeting with thirty phones in Chromium, and checks that the record has each person's own answers.
 // Two people have one name, the connection is cut in between, and the room is closed and opened again.
 //
 //   node phones.js PROGRAM DATA_DIR [FOLDER_FOR_SCREENSHOTS]
@@ -145,17 +145,17 @@ try {
   for (const [position, id] of (await ben.page.evaluate(() => questions().slice(0, 4).map((it) => it.id))).entries()) {
     people.forEach((it) => ((it.answers ??= {})[id] = it.levels[position]));
   }
-  // The code of a person's line in the report is a hash of exactly their answers.
+  // The code of a person's line in the record is a hash of exactly their answers.
   const report = `${dataDir}.md`;
-  muster("report", "--out", report);
+  muster("report", "--record", "--out", report);
   const lines = readFileSync(report, "utf8").split("\n");
   for (const { name, answers, code } of people) {
     const given = Object.entries(answers).filter(([, level]) => level).sort().map(([id, level]) => [id, { option: `level${level}` }, ""]);
     assert.equal(code, await ben.page.evaluate((it) => codeOf(it), given), name);
     const own = lines.filter((it) => it.includes(code));
-    assert.ok(own.length > 0 && own.every((it) => it.includes(name)), `the report has the answers of ${name}: ${own}`);
+    assert.ok(own.length > 0 && own.every((it) => it.includes(name)), `the record has the answers of ${name}: ${own}`);
   }
-  console.log(`${new Set(people.map((it) => it.code)).size} phones, each with its own answers in the report`);
+  console.log(`${new Set(people.map((it) => it.code)).size} phones, each with its own answers in the record`);
 } finally {
   room.process.kill();
   await browser.close();

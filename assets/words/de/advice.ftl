@@ -260,3 +260,7 @@ advice-final-export-sync-remedy = Gleichen Sie mit einem Gerät ab, das es hat; 
 advice-final-export-missing = Nachweise, die nicht auf diesem Gerät sind, wurden nicht exportiert: { $names }
 advice-final-export-missing-remedy =
     Nichts wurde vernichtet. Gleichen Sie mit einem Gerät ab, das die Nachweise hat, und versuchen Sie es mit einem anderen Ordner erneut
+advice-headline-report-only-record = { $form }: Dieses Format zeigt, wer was geantwortet hat, und ist der Akte vorbehalten
+advice-report-only-record = Mit --record entsteht eine Datei für Mitglieder. Tabellen zum Weitergeben erhalten Sie als Excel-Datei
+advice-headline-report-record-slides = Die Akte gibt es nicht als Folien
+advice-report-record-formats = Wählen Sie ein anderes Format, oder lassen Sie --record weg

@@ -50,7 +50,7 @@ agree-nobody = Noch hat niemand geantwortet, oder die Antworten sind noch unterw
 agree-answer = Fragen beantworten
 agree-all-settled = Es ist nichts mehr zu entscheiden.
 
-agree-reason-hint = Das entscheidende Argument, für den Bericht
+agree-reason-hint = Das entscheidende Argument, ohne Namen
 agree-reason = Begründung
 agree-record = Vereinbaren
 agree-take-back = Vereinbarte Antwort zurücknehmen
@@ -88,3 +88,26 @@ agree-no-na = Dieses Rahmenwerk erlaubt hier kein „nicht anwendbar“
 agree-somebody = Jemand
 
 agree-lacks-na-reason = Begründen Sie, warum die Frage nicht anwendbar ist
+agree-state-carried = Früher entschieden
+agree-state-checked = Geprüft
+
+# Checks and quotations.
+agree-checks = Prüfungen
+agree-checks-about = Eine Prüfung ist die eigene Bewertung der Moderation, nach einem Test oder Dokument. Sie zählt anstelle der Antworten, bis sie wiederholt wird oder ein Jahr alt ist.
+agree-checks-none = Noch beruht keine Bewertung auf einer Prüfung.
+agree-checks-suggested = Eine Prüfung wert
+agree-checks-choose = Frage zum Prüfen wählen
+agree-check = Prüfen
+agree-check-name = Prüfen: { $title }
+agree-check-this = Prüfung erfassen
+agree-check-counts = Die Prüfung zählt: { $level }
+agree-check-edit = Bearbeiten
+agree-check-again = Erneut prüfen
+agree-check-withdraw = Zurücknehmen
+agree-check-save = Prüfung speichern
+agree-check-method = Art der Prüfung
+agree-check-seen = Was Sie gesehen haben
+agree-check-seen-hint = Steht mit Ihrem Namen im vollständigen Bericht
+agree-check-day = Tag der Prüfung
+agree-quote = Im Bericht zitieren
+agree-quote-about = Der Bericht zitiert nur, was Sie ankreuzen, und zwar ohne Namen. Lassen Sie weg, was die Person verraten würde.

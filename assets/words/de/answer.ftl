@@ -11,7 +11,7 @@ answer-unsaved-discard = Diesen Text verwerfen
 answer-shut = Hier lässt sich nichts ändern
 
 answer-for-guest = Interview mit { $name }
-answer-for-guest-means = Sie erfassen, was { $name } im Interview sagt. Berichte nennen Ihren Namen und das Datum.
+answer-for-guest-means = Sie erfassen, was { $name } im Interview sagt. Die Akte nennt Ihren Namen und das Datum.
 answer-progress = Beantwortete Fragen
 answer-which = Welche Fragen
 answer-list = Alle Fragen
@@ -22,7 +22,6 @@ answer-how-to-tell = Woran Sie es erkennen
 answer-add-note = Kommentar oder Nachweis
 answer-first-question = Dies ist die erste Frage
 answer-awaits-admission = Die Leitung muss Sie noch aufnehmen. Vergleichen Sie mit ihr diese Wörter: { $words }
-answer-round-open = Alle Beteiligten dieses Durchgangs können Ihre Antworten lesen.
 
 answer-done = Fertig
 answer-end-interview = Interview beenden
@@ -67,8 +66,6 @@ answer-mark-written = beantwortet
 answer-mark-values = { $n } Werte
 answer-mark-unready = noch nicht gespeichert
 answer-scope = { $review } · Für: { $scope }
-answer-round-blind = Bis das Sammeln endet, können nur Moderation und Leitung Ihre Antworten lesen.
-answer-round-strict = Bis das Sammeln endet, kann niemand Ihre Antworten lesen, auch Moderation und Leitung nicht.
 answer-round-revealed = Das Sammeln ist beendet. Änderungen bleiben erhalten, zählen aber nicht
 
 answer-no-na = Dieses Rahmenwerk erlaubt hier kein „nicht anwendbar“
@@ -155,3 +152,4 @@ answer-file-comes-of = sie wird geladen, sobald ein Gerät mit der Datei verbund
 answer-file-comes = sie wird geladen, sobald ein Gerät mit der Datei verbunden ist
 answer-basis-dropped = „{ $basis }“ war die Grundlage Ihrer vorigen Antwort
 answer-basis-dropped-remedy = Wählen Sie sie erneut, wenn sie auch für diese Antwort gilt
+answer-round-late-interview = Das Sammeln ist beendet. Eine Änderung zählt, sobald Sie sie unter „Sammeln“ annehmen

@@ -29,10 +29,18 @@ ask-expects-percent = Erwartet: ein Prozentwert von 0 bis 100
 ask-expects-number = Erwartet: eine Zahl
 ask-last-time = Letztes Mal: { $answer }
 ask-member = Bitte beantworten Sie Ihre Fragen in Muster.
-ask-read-open = Alle in diesem Durchgang können Ihre Antworten mit Ihrem Namen lesen.
-ask-read-blind =
-    Zunächst kann nur die Moderation Ihre Antworten lesen. Wenn wir die Ergebnisse besprechen, können es alle Beteiligten, mit
-    Ihrem Namen.
+ask-promise-open =
+    Alle, die diesen Arbeitsbereich jetzt oder später in Muster nutzen, können Ihre Antworten und Kommentare mit Ihrem Namen
+    lesen und exportieren.
+ask-promise-blind = Bis das Sammeln endet, können nur Moderation und Leitung Ihre Antworten und Kommentare lesen.
+ask-promise-strict = Bis das Sammeln endet, können nur Sie Ihre Antworten und Kommentare lesen.
+ask-promise-then =
+    Danach können alle, die diesen Arbeitsbereich jetzt oder später in Muster nutzen, beides mit Ihrem Namen lesen und
+    exportieren.
+ask-promise-reports =
+    Berichte sagen nicht, wer was geantwortet hat, können Sie aber ohne Namen zitieren. In einer kleinen Gruppe lässt es sich
+    vielleicht trotzdem erraten.
+ask-promise-tell = Sagen Sie { $name } vorab: „{ $promise }“
 ask-thanks = Danke, dass Sie sich die Zeit nehmen
 ask-reference = Kennzeichen für Ihre Antwort:
 
@@ -150,3 +158,4 @@ ask-sheet-levels = Reifegrade
 ask-sheet-level = Ihre Antwort
 ask-sheet-comment = Notiz (optional)
 ask-sheet-unknown = Weiß nicht
+ask-last-decided = Damals entschieden oder geprüft: { $answer }

@@ -4,49 +4,36 @@ brief-headline-score = Der Gesamtwert beträgt { $score } von { $max }
 brief-headline-number = Der Gesamtwert beträgt { $score }
 brief-headline-percent = Der Gesamtwert beträgt { $score } %
 brief-headline-levels = Von den Dimensionen { $levels }
-brief-headline-too-few = Noch kein Ergebnis: { $answered } von { $of } Fragen sind beantwortet
+brief-headline-too-few = Kein Ergebnis: { $n } von { $of } Fragen { $n ->
+    [one] ist
+   *[other] sind
+} bewertet
 brief-headline-nothing-applies = Es gibt kein Ergebnis, weil keine Frage anwendbar ist
 brief-requirement-at = { $level }: { $text }
-brief-headline-answered = { $n ->
-    [one] Die Frage ist beantwortet
-   *[other] Alle { $n } Fragen sind beantwortet
-}
 brief-only-just = { $headline }, aber nur knapp
 brief-levels-first = { $n ->
     [one] steht { $n } auf { $tier }
    *[other] stehen { $n } auf { $tier }
 }
 brief-levels-next = { $n } auf { $tier }
-brief-levels-moved = { $higher ->
-    [0] Kein Bereich steht
-    [one] Ein Bereich steht
-   *[other] { $higher } Bereiche stehen
-} höher als in { $last }, { $lower ->
-    [0] keiner
-    [one] einer
-   *[other] { $lower }
-} niedriger.
 brief-score = Der Gesamtwert beträgt { $now }.
 brief-score-of = { $score } (von { $max })
 brief-slide-first-findings = Am wichtigsten: { $names }.
 brief-score-same = Der Gesamtwert beträgt { $now }, wie schon in { $last }.
 brief-score-rose = Der Gesamtwert ist seit { $last } von { $before } auf { $now } gestiegen.
 brief-score-fell = Der Gesamtwert ist seit { $last } von { $before } auf { $now } gesunken.
-brief-score-unlike = Der Gesamtwert beträgt { $now }. In { $last } lag er bei { $before }, doch die beiden Durchgänge sind nur bedingt vergleichbar.
-brief-extremes = Am stärksten sind wir im Bereich { $strongest }, am schwächsten im Bereich { $weakest }.
-brief-first-finding = Am dringendsten ist das Thema „{ $title }“.
+brief-extremes = Am höchsten ist der Wert im Bereich { $highest }, am niedrigsten im Bereich { $lowest }.
 brief-summary-outdated = Das Ergebnis hat sich geändert, seit diese Zusammenfassung geschrieben wurde.
 brief-prepared-by = Erstellt von
 brief-prepared-by-name = Erstellt von { $name }
-brief-basis = { $n ->
-    [one] Selbsteinschätzung von { $n } Person, { $answered } von { $of } Fragen beantwortet
-   *[other] Selbsteinschätzung von { $n } Personen, { $answered } von { $of } Fragen beantwortet
+brief-basis = Selbsteinschätzung durch { $n } { $n ->
+    [one] Person
+   *[other] Personen
 }
 brief-signed-by = freigegeben von { $names }
 brief-fingerprint = Fingerabdruck { $code }
 brief-level-of = Reifegrad { $n } von { $of }
 brief-marking = Vermerk
-brief-done-heading = Seit dem letzten Mal erledigt
 
 # The chart.
 brief-now = jetzt
@@ -78,7 +65,6 @@ brief-planned = Geplant: { $names }
 brief-done = Erledigt: { $names }
 brief-done-since = Seit dem letzten Mal erledigt: { $names }
 brief-between = { $lower } bis { $upper }
-brief-lower-of-two = { $text } Manche schätzen es höher ein.
 brief-gaps-lead = { $n ->
     [one] Für ein Thema gibt es einen nächsten Schritt.
    *[other] Für { $n } Themen gibt es einen nächsten Schritt, das wichtigste zuerst. Jeder Schritt ist ein Reifegrad.
@@ -92,53 +78,24 @@ brief-overdue = Überfällig
 brief-quarter = Q{ $quarter } { $year }
 brief-undated = Noch ohne Termin
 brief-later = Später
-brief-if-all-done = Wenn alles erledigt ist
-brief-outlook = Der Gesamtwert läge bei etwa { $score }.
-brief-outlook-same-tier = Der Gesamtwert läge bei etwa { $score }. Die Stufe bliebe { $tier }: Für die nächste reichen diese Schritte noch nicht.
-brief-outlook-tier = Der Gesamtwert läge bei etwa { $score }, und wir würden die Stufe { $tier } erreichen.
 brief-since = Seit dem letzten Mal
-brief-progress = { $done } von { $of } früheren Maßnahmen { $done ->
-    [one] ist
-   *[other] sind
-} erledigt.
-brief-progress-late = { $done } von { $of } früheren Maßnahmen { $done ->
-    [one] ist
-   *[other] sind
-} erledigt; { $late } { $late ->
-    [one] ist
-   *[other] sind
-} überfällig.
 
 # Firmness.
 brief-firmness = Belastbarkeit des Ergebnisses
 brief-firm-margin = { $n ->
-    [one] Läge eine einzige Antwort einen Reifegrad tiefer, hieße das Ergebnis { $tier }.
-   *[other] Lägen { $n } Antworten je einen Reifegrad tiefer, hieße das Ergebnis { $tier }.
-}
+    [one] Läge eine bestimmte Bewertung
+   *[other] Lägen { $n } bestimmte Bewertungen je
+} einen Reifegrad niedriger, hieße das Ergebnis { $tier }.
 brief-firm-missing = { $n ->
     [one] Eine fehlende Antwort könnte zur Stufe { $tier } führen.
    *[other] { $n } fehlende Antworten könnten zur Stufe { $tier } führen.
 }
-brief-firm-unanswered = { $n ->
-    [one] { $n } von { $of } Fragen ist noch nicht beantwortet.
-   *[other] { $n } von { $of } Fragen sind noch nicht beantwortet.
-}
-brief-firm-decided = { $n ->
-    [one] Die Antworten allein ergeben { $alone }. Eine Entscheidung der Moderation macht daraus { $tier }.
-   *[other] Die Antworten allein ergeben { $alone }. { $n } Entscheidungen der Moderation machen daraus { $tier }.
-}
-brief-firm-agreed = { $n ->
-    [one] Die Antworten allein ergeben { $alone }. Eine im Gespräch festgelegte Antwort macht daraus { $tier }.
-   *[other] Die Antworten allein ergeben { $alone }. { $n } im Gespräch festgelegte Antworten machen daraus { $tier }.
-}
-brief-firm-without = Ohne die Antworten von { $name } hieße das Ergebnis { $tier }.
-brief-firm-without-one = Ohne die Antworten einer einzelnen Person hieße das Ergebnis { $tier }.
-brief-firm-undecided = { $n ->
-    [one] Bei einer Frage liegen die Antworten mindestens zwei Reifegrade auseinander, ohne dass entschieden wurde.
-   *[other] Bei { $n } Fragen liegen die Antworten mindestens zwei Reifegrade auseinander, ohne dass entschieden wurde.
-}
-brief-firm-claims = { $n } von { $of } Antworten sind Angaben ohne Nachweis.
-brief-this-person = Diese Person
+brief-firm-decided = Ohne { $n ->
+    [one] eine Entscheidung, die von den Antworten abweicht
+   *[other] { $n } Entscheidungen, die von den Antworten abweichen
+}, hieße das Ergebnis { $tier }.
+brief-firm-undecided = Bei { $n } von { $of } Fragen liegen die Antworten mindestens zwei Reifegrade auseinander, ohne dass entschieden wurde.
+brief-firm-claims = Zu { $n } von { $of } Bewertungen ist weder ein Nachweis noch eine Prüfung erfasst.
 brief-one-person = Eine Person
 brief-leans-higher = { $n ->
     [one] { $name } antwortet etwa einen Reifegrad höher als die anderen.
@@ -148,21 +105,6 @@ brief-leans-lower = { $n ->
     [one] { $name } antwortet etwa einen Reifegrad niedriger als die anderen.
    *[other] { $name } antwortet etwa { $n } Reifegrade niedriger als die anderen.
 }
-brief-people-new = { $n ->
-    [one] { $n } von { $of } Personen ist neu.
-   *[other] { $n } von { $of } Personen sind neu.
-}
-brief-people-gone = { $n ->
-    [one] Eine Person vom letzten Mal hat diesmal nicht geantwortet.
-   *[other] { $n } Personen vom letzten Mal haben diesmal nicht geantwortet.
-}
-brief-other-edition = Die Fragen stammen aus einer anderen Ausgabe als beim letzten Mal.
-brief-other-questions = Es zählen nicht dieselben Fragen wie beim letzten Mal.
-brief-same-nobody = Niemand hat beide Male dieselbe Frage beantwortet.
-brief-same-unchanged = Bei denen, die beide Male geantwortet haben, hat sich nichts geändert.
-brief-same-even = Wer beide Male geantwortet hat, antwortet im Mittel etwa gleich.
-brief-same-higher = Wer beide Male geantwortet hat, antwortet im Mittel um { $levels } höher.
-brief-same-lower = Wer beide Male geantwortet hat, antwortet im Mittel um { $levels } niedriger.
 brief-way-higher = Höher
 brief-way-lower = Niedriger
 brief-caution-firmness-hidden = Die Gründe stehen im Ergebnis, sobald die Antworten aufgedeckt sind.
@@ -170,7 +112,6 @@ brief-caution-firmness = Das Ergebnis ist weniger belastbar, als es aussieht
 
 # Reasons.
 brief-why-reached = { $tier } ist erreicht. { $reasons }
-brief-why-not-yet = { $tier } ist noch nicht erreicht. { $reasons }
 brief-why-enough = { $title } liegt bei mindestens { $min }.
 brief-why-too-low = { $title } liegt unter { $min }.
 brief-why-none-below = Kein Bereich liegt unter { $min }.
@@ -202,7 +143,7 @@ brief-why-blocked = { $title }: Für { $tier } fehlen noch { $n }. { $names }.
 # Beside other organisations.
 brief-barriers = Was uns bremst
 brief-barrier = Hindernis
-brief-why-it-matters = Warum es wichtig ist
+brief-why-it-matters = Woran es sich zeigt
 brief-remedy = Abhilfe
 brief-peers = Veröffentlichte Zahlen
 brief-our-answer = Unsere Antwort
@@ -218,10 +159,6 @@ brief-justification = Begründung
 
 # Slides.
 brief-slide-findings = Oberste Priorität: { $title }
-brief-slide-finding-count = { $n ->
-    [one] Eine Feststellung braucht Aufmerksamkeit
-   *[other] { $n } Feststellungen brauchen Aufmerksamkeit
-}
 brief-slide-further-findings = Weitere Feststellungen
 brief-slide-scores = So stehen die einzelnen Bereiche da
 brief-bands = { $tier } beginnt bei { $min }.
@@ -229,15 +166,10 @@ brief-slide-roadmap = { $n ->
     [one] Eine Maßnahme ist geplant
    *[other] { $n } Maßnahmen sind geplant
 }
-brief-slide-outlook = Wenn alles erledigt ist: { $text }
-brief-slide-strengths = Wir haben Stärken, auf denen wir aufbauen können
 brief-slide-barriers = { $n ->
     [one] Ein typisches Hindernis bremst uns
    *[other] { $n } typische Hindernisse bremsen uns
 }
-brief-slide-fragile = Die Stufe könnte leicht anders ausfallen
-brief-slide-claimed = Das Ergebnis beruht überwiegend auf Angaben ohne Nachweis
-brief-slide-reservations = Das Ergebnis gilt mit Vorbehalten
 brief-slide-continued = { $title } (Fortsetzung)
 
 # The facilitator's judgement.
@@ -249,10 +181,182 @@ brief-part-job-title = eine Funktionsbezeichnung
 brief-changed-part = Geändert: { $part }
 brief-late-part = { $part }, von { $name }: { $what }
 brief-conflict = Zwei Personen haben { $part } gleichzeitig geändert. Die andere Fassung lautet: „{ $text }“
-brief-refusal-closed = der Durchgang ist abgeschlossen; Zusammenfassung und Feststellungen lassen sich nicht mehr ändern
-brief-refusal-secret = alle Mitglieder können Zusammenfassung und Feststellungen lesen; sie lassen sich deshalb erst nach der Aufdeckung schreiben
-brief-refusal-no-title = eine Feststellung braucht einen Titel oder eine beantwortete Frage, zu der es einen nächsten Schritt gibt
-brief-rights-judge = nur Moderation und Leitung schreiben Zusammenfassung und Feststellungen
+brief-refusal-closed = der Durchgang ist abgeschlossen; Zusammenfassung, Feststellungen und Prüfungen lassen sich nicht mehr ändern
+brief-refusal-secret = alle Mitglieder können Zusammenfassung, Feststellungen und Prüfungen lesen; sie müssen daher bis zum Aufdecken warten
+brief-refusal-no-title = eine Feststellung braucht einen Titel oder eine Frage, die unter dem erwarteten Niveau liegt
+brief-rights-judge = nur Moderation und Leitung schreiben Zusammenfassung, Feststellungen und Prüfungen
 brief-limited-summary = die Zusammenfassung
-brief-limited-finding = die Beobachtung oder der nächste Schritt einer Feststellung
+brief-limited-finding = ein Text einer Feststellung oder Prüfung
 brief-limited-title = ein Titel, Name oder Vermerk
+
+# Qualifications of the headline, and coverage.
+brief-headline-estimate = Erste Einschätzung: { $headline }
+brief-headline-not-applicable = { $headline }; { $n ->
+    [one] eine Frage wurde
+   *[other] { $n } Fragen wurden
+} für nicht anwendbar erklärt
+brief-headline-failed = { $headline }; { $n } von { $of } Kernthemen { $n ->
+    [one] reicht
+   *[other] reichen
+} nicht aus
+brief-headline-unrated = { $headline }; { $n } von { $of } Kernthemen { $n ->
+    [one] ist
+   *[other] sind
+} nicht bewertet
+brief-headline-failed-unrated = { $headline }; { $n } von { $of } Kernthemen { $n ->
+    [one] reicht
+   *[other] reichen
+} nicht aus, { $unrated } { $unrated ->
+    [one] ist
+   *[other] sind
+} nicht bewertet
+brief-essentials-unrated = Kernthemen ohne Bewertung: { $names }.
+brief-n-rated = { $n } von { $of } Fragen bewertet
+brief-n-not-applicable = { $n } nicht anwendbar
+brief-n-unanswered = { $n } unbeantwortet oder unbekannt
+brief-n-left-out = { $n } nicht gestellt
+brief-imported = Die Bewertungen wurden aus einer Datei importiert.
+brief-imported-file = Die Bewertungen wurden aus „{ $file }“ importiert.
+brief-imported-scale = Die Bewertungen wurden aus „{ $file }“ importiert und auf einer Skala von { $low } bis { $high } gelesen.
+brief-basis-imported = Importierter Durchgang
+brief-basis-no-answers = Ohne Antworten von Befragten
+brief-basis-assessed = Geprüft von { $names }: { $parts }
+brief-n-tested = { $n } getestet
+brief-n-documents = { $n } anhand von Dokumenten
+brief-n-people = Antworten von { $n } { $n ->
+    [one] Person
+   *[other] Personen
+}
+brief-none-short = { $of ->
+    [one] Das eine bewertete Thema erreicht
+   *[other] Alle { $of } bewerteten Themen erreichen
+} mindestens das erwartete Niveau.
+brief-falling-short = Von { $of } bewerteten Themen { $n ->
+    [one] liegt
+   *[other] liegen
+} { $n } unter dem erwarteten Niveau.
+
+# The change since last time.
+brief-tier-rose = Die Stufe ist seit { $last } von { $before } auf { $now } gestiegen.
+brief-tier-fell = Die Stufe ist seit { $last } von { $before } auf { $now } gesunken.
+brief-tier-lower = Die Stufe ist { $now } und damit niedriger als in { $last } ({ $before }).
+brief-tier-other = Die Stufe ist { $now }; in { $last } war es { $before }.
+brief-score-other = Der Gesamtwert beträgt { $now }; in { $last } lag er bei { $before }.
+brief-partly-progress = Nur ein Teil des Unterschieds belegt einen Fortschritt.
+brief-no-progress = Der Unterschied belegt keinen Fortschritt.
+brief-questions-same = { $of ->
+    [one] Die eine beide Male bewertete Frage steht
+   *[other] Alle { $of } beide Male bewerteten Fragen stehen
+} wie in { $last }.
+brief-questions-moved = Von { $of } auch in { $last } bewerteten { $of ->
+    [one] Frage
+   *[other] Fragen
+} { $higher ->
+    [one] liegt
+   *[other] liegen
+} { $higher } höher und { $lower } niedriger.
+brief-n-higher = { $n } { $n ->
+    [one] Frage
+   *[other] Fragen
+} höher
+brief-n-lower = { $n } { $n ->
+    [one] Frage
+   *[other] Fragen
+} niedriger
+brief-cause = Ursache
+brief-cause-questions = Andere Fragen zählen
+brief-cause-evidence = Nachweise geändert oder abgelaufen
+brief-cause-people = Andere Personen haben bewertet
+brief-cause-answers = Dieselben Personen antworten anders
+brief-cause-recheck = Erneut geprüft
+brief-cause-judgement = Entscheidungen und Prüfungen
+brief-cause-source = Ursache unbekannt, da ein Durchgang importiert wurde
+brief-cause-other = Sonstige Ursachen
+brief-earlier-findings = { $of } frühere { $of ->
+    [one] Feststellung
+   *[other] Feststellungen
+}: { $parts }.
+brief-n-resolved = { $n } behoben
+brief-n-accepted = { $n } als Risiko akzeptiert
+brief-n-still-open = { $n } weiter offen
+brief-earlier-actions = Frühere Maßnahmen: { $parts }.
+brief-n-done = { $n } von { $of } erledigt
+brief-n-dropped = { $n } verworfen
+brief-n-overdue = { $n } überfällig
+brief-n-not-due = { $n } noch nicht fällig
+brief-dropped = Verworfen: { $names }
+brief-plan-on = Maßnahmen, Stand { $day }: { $parts }.
+brief-plan-covers = Der Plan greift { $n } von { $of } offenen { $of ->
+    [one] Feststellung
+   *[other] Feststellungen
+} auf.
+brief-plan-lacks = Für { $n ->
+    [one] Feststellung
+   *[other] die Feststellungen
+} { $numbers } ist keine Maßnahme offen.
+brief-plan-as-signed = Die Seite fürs Management, die Folien und der Bericht zeigen den Plan, wie er am { $day } freigegeben wurde.
+
+# Doubts about the result.
+brief-firm-at-limit = Der Gesamtwert liegt direkt an der Grenze für { $tier }.
+brief-firm-above = Der Gesamtwert liegt nur { $by } über der Grenze für { $tier }.
+brief-firm-below = Der Gesamtwert liegt { $by } unter der Grenze für { $tier }.
+brief-firm-one-person = Die Stufe hängt von den Antworten einer einzelnen Person ab.
+brief-firm-carried = { $n } von { $of } Bewertungen { $n ->
+    [one] wurde
+   *[other] wurden
+} in einem früheren Durchgang entschieden oder geprüft.
+brief-firm-carried-changed = { $n } von { $of } Bewertungen { $n ->
+    [one] wurde
+   *[other] wurden
+} in einem früheren Durchgang entschieden oder geprüft; bei { $changed } haben sich die Antworten seither geändert.
+brief-why-not-reached = { $tier } ist nicht erreicht. { $reasons }
+
+# Findings over time.
+brief-state-open = offen seit { $review }
+brief-state-resolved = behoben
+brief-state-accepted = Risiko akzeptiert
+brief-consequence-is = Folge: { $text }
+brief-response-is = Stellungnahme des Managements: { $text }
+brief-rated = Bewertung: { $level }.
+brief-rated-short = Bewertung: { $level }; erwartet: { $goal }.
+brief-rated-not-closed = Bewertung: { $level }; die Behebung ist jedoch nicht bestätigt.
+brief-not-rated = In diesem Durchgang nicht bewertet.
+brief-refusal-earlier = diese Feststellung stammt aus einem früheren Durchgang und lässt sich nicht entfernen; markieren Sie sie als behoben oder ihr Risiko als akzeptiert
+brief-refusal-no-response = ein akzeptiertes Risiko braucht eine Stellungnahme des Managements, nach einer Verschlechterung eine neue
+brief-refusal-planned = diese Maßnahme steht schon im Plan; eine weitere zur selben Feststellung braucht einen eigenen Titel
+brief-part-strength = eine Stärke
+brief-part-quotations = die Zitate
+brief-part-carried = die Übernahme aus dem letzten Durchgang
+
+# Checks.
+brief-part-check = eine Prüfung
+brief-check-by = { $method } von { $name } am { $day }
+brief-check-tested = Getestet
+brief-check-document = Dokument eingesehen
+brief-check-why-outvoted = Ein gemeldeter Test ergab weniger
+brief-check-why-expired = Die letzte Prüfung ist über ein Jahr alt
+brief-check-why-changed = Eine Antwort hat sich seit der Prüfung geändert
+brief-check-why-essential = Kernthema, laut Antworten erfüllt
+brief-check-why-tier = Entscheidet über die Stufe
+brief-checked-earlier = In { $review } geprüft: { $level }
+brief-decided-earlier = In { $review } entschieden: { $level }
+brief-refusal-check-incomplete = eine Prüfung braucht einen Reifegrad und ein paar Worte dazu, was getestet oder eingesehen wurde
+brief-refusal-check-expired = eine Prüfung gilt ein Jahr, und diese ist älter
+brief-refusal-still-short = die zugehörige Frage liegt noch unter dem erwarteten Niveau; erfassen Sie zuerst eine Prüfung oder Entscheidung, oder akzeptieren Sie das Risiko
+brief-refusal-check-superseded = zu dieser Frage gibt es eine jüngere Prüfung aus einem früheren Durchgang
+brief-check-why-conflict = Zwei Prüfungen weichen ab; die niedrigere zählt
+brief-observed-earlier = Früher beobachtet: { $text }
+brief-moved-unlisted = Fragen, die sich aus sonstigen Ursachen verändert haben, sind nicht aufgeführt.
+brief-strength-checked = { $title } ({ $level }, geprüft)
+brief-reported = { $text } (laut Antworten).
+brief-resolved-checked = Behoben und geprüft: { $names }.
+brief-resolved-unchecked = Behoben, ohne Prüfung: { $names }.
+brief-coverage = Abdeckung: { $counts }.
+brief-plan-open = Stand { $day } { $n ->
+    [one] ist eine Maßnahme
+   *[other] sind { $n } Maßnahmen
+} offen.
+brief-plan-open-overdue = Stand { $day } { $n ->
+    [one] ist eine Maßnahme offen und überfällig
+   *[other] sind { $n } Maßnahmen offen, davon { $overdue } überfällig
+}.

@@ -18,7 +18,7 @@ destroyed-type-first = Zuerst den Titel eingeben
 destroyed-do = Endgültig vernichten
 destroyed-keep = Abbrechen
 destroyed-first =
-    Zuerst wird alles in einen Ordner geschrieben: von jedem Durchgang ein Bericht zum Lesen, derselbe signiert für
+    Zuerst wird alles in einen Ordner geschrieben: von jedem Durchgang die Akte mit allen Namen, dieselbe signiert für
     Maschinen, und die Nachweise, die hier sind.
 destroyed-secret = Nie aufgedeckt: { $titles }. Ohne Aufdeckung enthält der Export daraus nur die eigenen Antworten.
 destroyed-folder = Ordner

@@ -1,8 +1,6 @@
 # Sätze über Ergebnisse, Ereignisse, Ablehnungen und Warnungen
 
 explain-rounded-exactly = { $rounded } (genau { $exactly })
-explain-at-top = die höchste Stufe ist erreicht
-explain-out-of-reach = keine Änderung von Antworten führt zu „{ $rung }“: { $why }
 
 explain-of-questions = { $n ->
     [one] { $n } Frage
@@ -191,6 +189,7 @@ explain-opened = { $who } hat den Durchgang „{ $title }“ eröffnet
 explain-got-ready = { $who } ist bereit, in { $review } zu antworten
 explain-passed-key = { $who } hat den Schlüssel zu den Antworten von { $whose } in { $review } weitergegeben
 explain-submitted = { $who } hat die eigenen Antworten in { $review } abgegeben
+explain-imported = { $who } hat in { $review } Antworten aus einer Tabelle übernommen
 explain-accepted-late = { $who } hat die verspätete Abgabe von { $name } in { $review } angenommen
 explain-excluded-answers = { $who } hat die Antworten von { $name } aus { $review } ausgeschlossen
 explain-revealed = { $who } hat die Antworten in { $review } aufgedeckt
@@ -302,7 +301,7 @@ explain-refusal-nothing-to-exclude = diese Person hat keine Antworten in einem D
 explain-refusal-pack-not-here = das Rahmenwerk ist noch nicht angekommen: bitte zuerst abgleichen
 explain-refusal-bad-pack = das Rahmenwerk hat { $problems } Fehler: { $first }
 explain-refusal-other-framework = eine Bewertung kann nur zu einer anderen Version ihres Rahmenwerks wechseln
-explain-refusal-nothing-to-sign = das Rahmenwerk ist noch nicht angekommen: es gibt kein Ergebnis zum Freigeben
+explain-refusal-nothing-to-sign = es gibt kein Ergebnis zum Freigeben: bisher fließt keine Antwort ein
 explain-refusal-result-moved = das Ergebnis hat sich währenddessen geändert: sein Fingerabdruck ist jetzt { $fingerprint }
 explain-refusal-no-key = der Schlüssel zum Schreiben ist nicht auf diesem Gerät
 explain-refusal-last-owner = der Arbeitsbereich hätte dann keine Leitung mehr: Übertragen Sie die Leitung zuerst einer anderen Person
@@ -505,3 +504,4 @@ explain-admission-revoked = { $name } (aufgenommen von { $by }) gehört nicht da
 explain-admission-used = { $name } (aufgenommen von { $by }) gehört nicht dazu: Die Einladung war schon verbraucht. Es braucht eine neue
 explain-joined-late = { $name } kam erst nach dem Abschluss des Durchgangs dazu und hat nichts zu beantworten. Die Dimensionen lassen sich im nächsten Durchgang zuteilen
 explain-joined-late-own = Der Durchgang, zu dem Sie eingeladen wurden, ist abgeschlossen. Sie können antworten, sobald Ihnen im nächsten Fragen zugeteilt werden
+explain-checked = von der Moderation geprüft

@@ -57,8 +57,6 @@ invite-letter-asks = { $name } bittet um Ihre Einschätzung zur Sicherheit bei {
     [one] eine Frage.
    *[other] { $n } Fragen.
 }
-invite-letter-blind = Bis das Sammeln endet, können nur Leitung und Moderation Ihre Antworten lesen, danach alle Beteiligten.
-invite-letter-strict = Bis das Sammeln endet, kann niemand Ihre Antworten lesen, danach alle Beteiligten.
 invite-letter-get =
     Sie antworten in Muster, einem Programm für Ihren Computer, das kein Konto braucht. Falls Sie es nicht haben, fragen Sie
     Ihre IT oder antworten Sie auf diese Nachricht.

@@ -26,7 +26,7 @@ overview-late-mine = { $n ->
 }
 overview-late-decision = Zu spät, zählt nicht: { $what }
 overview-accept-late = Verspätete Antworten von { $name } annehmen
-overview-accept-late-means = Sie zählen dann im Ergebnis, und Berichte nennen, wer sie nachträglich angenommen hat. Das lässt sich nicht rückgängig machen.
+overview-accept-late-means = Sie zählen dann im Ergebnis, und die Akte nennt, wer sie nachträglich angenommen hat. Das lässt sich nicht rückgängig machen.
 overview-accept-late-now = Annehmen
 overview-late = { $n ->
     [one] Zu spät geändert, zählt nicht: { $n } Antwort von { $name }

@@ -2,9 +2,7 @@
 
 page-hello = Guten Tag, { $name }.
 page-about = Wählen Sie die Stufe, die heute zutrifft. Fragen dürfen offen bleiben.
-page-private = Ihre Antworten werden auf diesem Gerät verschlüsselt und sind nur für { $names } lesbar.
-page-read-open = Danach können alle in der Runde sie mit Ihrem Namen lesen.
-page-read-blind = Nach dem Aufdecken können alle in der Runde sie mit Ihrem Namen lesen.
+page-private = Ihre Antworten werden auf diesem Gerät für { $names } verschlüsselt.
 page-name = Ihr Name
 page-name-missing = Bitte den Namen eingeben, damit sich Ihre Antworten zuordnen lassen.
 page-name-uses-muster = { $name } antwortet mit Muster. Bitte dort abgeben oder einen anderen Namen eingeben.
@@ -36,7 +34,7 @@ page-text = Verschlüsselte Antworten
 page-copied = Kopiert. Fügen Sie den Text in Ihre Antwort ein.
 page-copy-yourself = Der Browser erlaubt das nicht. Bitte den Text unten markieren und kopieren.
 page-code-title = Code Ihrer Antworten
-page-code-about = Bewahren Sie ihn auf. Der Bericht zeigt denselben Code, wenn niemand Ihre Antworten geändert hat.
+page-code-about = Bewahren Sie ihn auf. Die Akte der Moderation zeigt denselben Code, wenn niemand Ihre Antworten geändert hat.
 page-file-damaged = die verschlüsselten Antworten sind beschädigt oder unvollständig; bitten Sie erneut darum
 page-file-other-devices = die Antworten sind für andere Geräte verschlüsselt; eine andere Moderation kann sie einlesen
 page-file-incomplete = der verschlüsselte Text ist unvollständig; bitten Sie erneut darum, von der ersten bis zur letzten Zeile

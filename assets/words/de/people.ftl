@@ -194,7 +194,7 @@ people-back-means = Wenn alle Geräte verloren sind: { $name } kommt zurück wie
 people-back-words =
     Wer die Einladung hat, kann den Beitritt als { $name } anfragen. Vor der Aufnahme vergleichen Sie sechs Wörter.
 people-back-once = Die Einladung gilt 7 Tage und ist einmal verwendbar.
-people-back-marked = Berichte nennen, wer dieses Gerät aufgenommen hat, bis { $name } es auf einem früheren bestätigt.
+people-back-marked = Die Akte eines Durchgangs nennt, wer dieses Gerät aufgenommen hat, bis { $name } es auf einem früheren bestätigt.
 people-back-warning = { $n ->
     [one] { $name } hat noch { $n } aktives Gerät. Sperren Sie verlorene Geräte, sonst kann der Finder künftige Änderungen lesen.
    *[other] { $name } hat noch { $n } aktive Geräte. Sperren Sie verlorene Geräte, sonst kann der Finder künftige Änderungen lesen.

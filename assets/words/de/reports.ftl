@@ -4,17 +4,15 @@ reports-about = Betrifft
 reports-action = Maßnahme
 reports-action-before = (vorher: { $values })
 reports-action-newer-content = Diese Maßnahme enthält Inhalte aus einer neueren Version von Muster, die sich nicht anzeigen lassen.
-reports-action-comment = Kommentar von { $name }: { $text }
 reports-action-comment-at = { $name }, { $at }: { $text }
 reports-action-overdue = { $status }, überfällig
 reports-action-conflict =
     { $field }: widersprüchliche Werte, { $values }. Der erste zählt, bis ein neuer eingetragen wird.
 reports-action-value-by = { $value } von { $name }
-reports-actions =
-    { $n ->
-        [one] { $n } Maßnahme, davon { $closed } abgeschlossen.
-       *[other] { $n } Maßnahmen, davon { $closed } abgeschlossen.
-    }
+reports-actions = { $n ->
+    [one] { $n } Maßnahme: { $done } erledigt, { $dropped } verworfen, { $open } offen.
+   *[other] { $n } Maßnahmen: { $done } erledigt, { $dropped } verworfen, { $open } offen.
+}
 reports-actions-late =
     { $n ->
         [one] { $n } am { $day } überfällig.
@@ -29,14 +27,8 @@ reports-approved-by = Freigegeben von
 reports-as-of = Nachweise beurteilt zum
 reports-assigned = Zugeteilt
 reports-based-on = Auf Grundlage der Antworten von { $names }
-reports-based-on-people =
-    { $n ->
-        [one] Auf Grundlage der Antwort von { $n } Person
-       *[other] Auf Grundlage der Antworten von { $n } Personen
-    }
 reports-baselines = Fragenauswahl
 reports-basis = Grundlage
-reports-before = Vorher
 reports-assessment-created = Bewertung begonnen
 reports-unanswered =
     { $n ->
@@ -49,35 +41,14 @@ reports-came-from = Entstanden aus
 reports-changed = Seither geändert
 reports-changed-since = Seit der Freigabe geändert
 reports-comment = Kommentar
-reports-compared = Verglichen mit „{ $last }“. { $sentence }
 reports-condition = Bedingung
 reports-conditions = Die Bedingungen jeder Stufe
 reports-contents = Inhalt
 reports-copyright = Urheberrecht
-reports-count-facilitators =
-    { $n ->
-        [one] { $n } × Moderation
-       *[other] { $n } × Moderation
-    }
-reports-count-observers =
-    { $n ->
-        [one] { $n } × Beobachtung
-       *[other] { $n } × Beobachtung
-    }
-reports-count-owners =
-    { $n ->
-        [one] { $n } × Leitung
-       *[other] { $n } × Leitung
-    }
 reports-count-people =
     { $n ->
         [one] { $n } Person
        *[other] { $n } Personen
-    }
-reports-count-respondents =
-    { $n ->
-        [one] { $n } × Auskunft
-       *[other] { $n } × Auskunft
     }
 reports-counts = Zählt
 reports-coverage = Abdeckung
@@ -104,7 +75,6 @@ reports-evidence-head = Nachweise
 reports-figure = Wert
 reports-figures = Jeder Wert und seine Regel
 reports-fingerprint = Fingerabdruck
-reports-format = Format
 reports-found = Ist
 reports-framework = Rahmenwerk
 reports-framework-hash = Prüfsumme des Rahmenwerks
@@ -126,7 +96,6 @@ reports-is-sealed = versiegelt
 reports-late = Zu spät, zählt nicht: { $what }
 reports-late-decisions = Zu spät entschieden
 reports-late-back = Zu spät zurückgenommen: zählt weiter
-reports-leads-to = Ein Schritt zu
 reports-left-out =
     { $n ->
         [one] { $n } ausgelassen
@@ -146,44 +115,20 @@ reports-map-legend = { $people }. ? heißt „weiß nicht“, N heißt „nicht 
 reports-margin = Abstand
 reports-matrix = Aufwand und Wirkung
 reports-median = Median
-reports-method =
-    Jeder Wert wird exakt als Bruch aus den gewerteten Antworten berechnet: aus der vereinbarten Antwort, falls es eine
-    gibt, sonst aus den Einzelantworten nach der Regel des Rahmenwerks. Die Stufe wird aus ungerundeten Werten bestimmt;
-    gerundet wird nur für die Darstellung. Unbeantwortet, „weiß nicht“ und „nicht anwendbar“ werden unterschieden.
-    Derselbe Fingerabdruck bedeutet dieselben Antworten und dieselbe Stufe.
+reports-method = Alle Zahlen werden nach den Regeln des Rahmenwerks exakt aus dem maßgeblichen Wert jeder Frage berechnet. Derselbe Fingerabdruck bedeutet dieselben Antworten und dieselbe Stufe.
 reports-answers-changed = Seit der Vereinbarung geändert: die Antwort von { $names }
-reports-answers-changed-people =
-    { $n ->
-        [one] Seit der Vereinbarung geändert: die Antwort von { $n } Person
-       *[other] Seit der Vereinbarung geändert: die Antworten von { $n } Personen
-    }
 reports-n-of = { $n } von { $of }
 reports-na = nicht anwendbar
 reports-name = Name
-reports-anonymous =
-    Dieser Bericht ist anonymisiert. Namen wurden auch aus Freitexten entfernt. Prüfen Sie diese vor der Weitergabe:
-    Einzelheiten können auf Personen schließen lassen.
 reports-no = nein
-reports-no-actions = Es sind noch keine Maßnahmen geplant.
-reports-no-agreed = Die Gruppe hat noch keine vereinbarte Antwort festgehalten.
 reports-no-answer = keine gewertete Antwort
-reports-no-benchmarks = Es gibt keine Vergleichswerte.
-reports-no-comments = Es gibt keine Kommentare.
 reports-no-condition = Keine Bedingungen: Dies ist die Einstiegsstufe
-reports-no-devices = Dieser Bericht nennt keine Personen und daher auch keine Geräte und Einladungen.
-reports-no-gaps = Es gibt keine Lücken: Jede beantwortete Frage hat den höchsten Reifegrad erreicht.
 reports-no-longer = Nicht mehr im Rahmenwerk
-reports-no-result = Es gibt noch kein Ergebnis, weil keine gewerteten Antworten vorliegen.
-reports-no-tier = keine Stufe bestimmt
+reports-no-result = Es gibt noch kein Ergebnis.
 reports-no-trend = Es gibt keinen früheren Durchgang zum Vergleichen.
-reports-no-value = kein Wert
-reports-nobody-disagrees =
-    Keine Abweichungen: Jede Frage, die mehr als eine Person beantwortet hat, wurde gleich beantwortet.
-reports-not-answered = nicht beantwortet
 reports-note = Anmerkung
 reports-now = Jetzt
 reports-number = Nr.
-reports-on = am { $day }
 reports-opened = Durchgang eröffnet
 reports-or = oder
 reports-origin-disagreement = Eine Abweichung
@@ -199,16 +144,14 @@ reports-question = Frage
 reports-question-text = Fragetext
 reports-reason = Begründung
 reports-result = Ergebnis
-reports-recorded = Festgehalten von { $name }
 reports-recorded-at = Festgehalten von { $name }, { $at }
 reports-remark = Wertung
 reports-remark-late = zu spät, zählt nicht: { $what }
 reports-remark-conflict = abweichender Wert von einem anderen Gerät: { $what }
-reports-removed = { $name } (am { $day } entfernt von { $by }; die Antworten bleiben erhalten)
+reports-removed = { $name } (am { $day } von { $by } entfernt)
 reports-review = Durchgang
 reports-conflicting-answer = Abweichende Antwort von einem anderen Gerät derselben Person: { $what }
 reports-role = Rolle
-reports-roles = Im Arbeitsbereich: { $list }.
 reports-secrecy = Sichtbarkeit
 reports-rule = Regel
 reports-scope = Geltungsbereich
@@ -224,12 +167,10 @@ reports-secrecy-blind =
 reports-secrecy-blind-named =
     blind: Wer antwortete, sah die Antworten der anderen erst nach der Aufdeckung; Moderation und Leitung konnten sie
     vorher lesen ({ $names })
-reports-secrecy-open = offen: alle sahen jede Antwort
+reports-secrecy-open = offen: Mitglieder konnten jede Antwort jederzeit lesen
 reports-secrecy-strict = streng blind: vor der Aufdeckung konnte niemand die Antworten der anderen sehen, auch Moderation und Leitung nicht
 reports-secrecy-strict-broken = streng blind, aber einige Antworten waren vor der maßgeblichen Aufdeckung lesbar
-reports-result-seen =
-    Ich habe dieses Ergebnis zur Kenntnis genommen: { $tier }, Nachweise beurteilt zum { $day }, Fingerabdruck { $code }. Eine spätere
-    Änderung zeigt sich an einem anderen Fingerabdruck.
+reports-result-seen = Ich habe das Ergebnis vom { $day } mit dem Fingerabdruck { $code } zur Kenntnis genommen.
 reports-set-by = { $value } (gesetzt von { $name })
 reports-set-too = { $one }; zur selben Zeit { $other }
 reports-settled = geklärt: siehe die vereinbarten Antworten
@@ -240,19 +181,12 @@ reports-sheet-import = Für den Import
 reports-sheet-meta = Meta
 reports-sheet-people = Personen
 reports-sheet-questions = Fragen
-reports-sheet-steps = Nächste Stufe
 reports-sheet-gaps = Lücken
 reports-sheet-applicability = Anwendbarkeit
-reports-no-findings = Es gibt keine Feststellungen.
-reports-no-applicability = Zu diesem Rahmenwerk gibt es keine Erklärung zur Anwendbarkeit.
 reports-sheet-summary = Überblick
-reports-shown-by = Darstellung von Personen
 reports-sign-here = { $name }: Name, Unterschrift
 reports-signature = Unterschrift
 reports-somebody = Jemand
-reports-somebody-else = Jemand anderes
-reports-somebody-unknown = Jemand ({ $id })
-reports-somebody-within = jemand
 reports-source = Quelle
 reports-splits = die Antworten führen zu verschiedenen Stufen
 reports-splits-tier = Entscheidet über eine Stufe
@@ -267,9 +201,7 @@ reports-conflict-this-counts =
        *[other] { $n } Werte wurden gleichzeitig festgehalten; bis zur Klärung zählt dieser
     }
 reports-state = Stand
-reports-state-revealed = aufgedeckt, nicht abgeschlossen
 reports-status = Status
-reports-step = Schritt
 reports-to-discuss =
     { $n ->
         [one] Bei { $n } Frage sind die Antworten verschieden oder unsicher.
@@ -299,10 +231,7 @@ reports-uses-left =
        *[other] noch { $n }-mal verwendbar, bis { $until }
     }
 reports-value = Wert
-reports-answers-hidden =
-    Dieser Durchgang ist blind und noch nicht aufgedeckt. Bis zur Aufdeckung enthält ein Bericht nur die Antworten der
-    Person, die ihn erstellt, und keine daraus berechneten Werte.
-reports-version = Version
+reports-answers-hidden = Dieser Durchgang ist blind und nicht aufgedeckt. Das Ergebnis und die Antworten anderer fehlen deshalb.
 reports-watermark = ENTWURF
 reports-what = Angabe
 reports-what-we-do = Was wir tun werden
@@ -320,3 +249,38 @@ reports-left-open = offen gelassen: noch keine Antwort
 reports-nothing-agreed = noch keine Antwort
 reports-score-before = Wert zuvor
 reports-slide-source = Quelle: Durchgang „{ $review }“, { $framework } { $version }, Nachweise beurteilt zum { $day }
+reports-record-notice = Nur für Mitglieder: Diese Akte zeigt, wer was geantwortet hat
+reports-record-title = Akte: { $title }
+reports-sheet-record = Akte
+reports-imported = Dieser Durchgang wurde aus einer Tabelle importiert. Er hat keine Teilnehmenden.
+reports-counted-late = { $n ->
+    [one] Antworten von { $n } Person wurden nach der Aufdeckung angenommen.
+   *[other] Antworten von { $n } Personen wurden nach der Aufdeckung angenommen.
+}
+reports-counted-excluded = { $n ->
+    [one] Die Antworten von { $n } Person wurden herausgenommen und zählen nicht.
+   *[other] Die Antworten von { $n } Personen wurden herausgenommen und zählen nicht.
+}
+reports-counted-marked = { $n ->
+    [one] Einträge von { $n } Person stammen möglicherweise von einem Gerät, das ein anderes Mitglied aufgenommen hat.
+   *[other] Einträge von { $n } Personen stammen möglicherweise von einem Gerät, das ein anderes Mitglied aufgenommen hat.
+}
+reports-counted-signers = { $n ->
+    [one] Die Freigabe von { $n } Person stammt von einem Gerät, das ein anderes Mitglied aufgenommen hat.
+   *[other] Die Freigabe von { $n } Personen stammt von einem Gerät, das ein anderes Mitglied aufgenommen hat.
+}
+reports-counted-early = { $n ->
+    [one] Die Antworten von { $n } Person waren vor der maßgeblichen Aufdeckung lesbar.
+   *[other] Die Antworten von { $n } Personen waren vor der maßgeblichen Aufdeckung lesbar.
+}
+reports-confusable-names = Einige Mitglieder haben oder hatten Namen, die sich verwechseln lassen. Die Akte nennt sie.
+reports-of-one-person = einer Person
+reports-signed-with-note = { $signed }; mit einer Bemerkung in der Akte
+reports-empty-section = Dieser Abschnitt hat keine Einträge.
+reports-level-reached = Erreichter Reifegrad
+reports-participants = Teilnehmende, alphabetisch
+reports-justifications = Eine Begründung erscheint, wo die Moderation sie zur vereinbarten Antwort festgehalten hat.
+reports-actions-exercises = { $n ->
+    [one] Die Liste enthält außerdem { $n } Übung.
+   *[other] Die Liste enthält außerdem { $n } Übungen.
+}

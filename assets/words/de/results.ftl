@@ -18,7 +18,7 @@ results-before-signing = { $n ->
    *[other] Vor der Freigabe ({ $n })
 }
 results-findings-suggested = Aus den Antworten vorgeschlagen. Zum Ändern oder Verschieben anklicken.
-results-findings-chosen = Zum Ändern oder Verschieben anklicken.
+results-findings-chosen = Zum Umformulieren, Verschieben oder Schließen anklicken.
 results-findings-add = Feststellung hinzufügen
 results-findings-edit = Feststellung bearbeiten: { $title }
 results-findings-plan = In den Plan
@@ -38,8 +38,8 @@ results-findings-remove = Feststellung entfernen
 results-finish-review = Durchgang abschließen
 results-finish-dialog = Den Durchgang abschließen
 results-finish-title = { $review } abschließen?
-results-finish-means = Sie geben das Ergebnis frei. Antworten, Zusammenfassung und Feststellungen lassen sich danach nicht mehr ändern.
-results-finish-means-team = Sie geben das Ergebnis frei. Antworten, Zusammenfassung und Feststellungen lassen sich danach nicht mehr ändern. Alle Beteiligten können sämtliche Antworten lesen und das Ergebnis ebenfalls freigeben, wenn Sie unter „Freigaben“ darum bitten.
+results-finish-means = Sie geben das Ergebnis frei, mit dem jetzigen Stand des Plans. Antworten, Zusammenfassung und Feststellungen lassen sich danach nicht mehr ändern.
+results-finish-means-team = Sie geben das Ergebnis frei, mit dem jetzigen Stand des Plans. Antworten, Zusammenfassung und Feststellungen lassen sich danach nicht mehr ändern. Alle Beteiligten können sämtliche Antworten lesen und das Ergebnis ebenfalls freigeben, wenn Sie unter „Freigaben“ darum bitten.
 results-finish-fingerprint-later = Das Ergebnis erhält das heutige Datum und damit einen neuen Fingerabdruck.
 results-finish-now = Freigeben und abschließen
 results-finish-running = Der Durchgang wird gerade abgeschlossen
@@ -58,7 +58,7 @@ results-share-page = Seite fürs Management speichern
 results-share-report = Ganzen Bericht speichern
 results-share-slides = Folien speichern
 results-share-more = Weitere Formate und Optionen
-results-share-names = Der ganze Bericht zeigt, wer was gesagt hat, samt Bemerkungen. In den Optionen lassen sich die Namen weglassen.
+results-share-names = Keine dieser Dateien zeigt, wer was geantwortet hat.
 results-share-back = Zurück zur Vorschau
 results-share-close = Fertig
 results-share-finish = Zuerst abschließen
@@ -117,7 +117,7 @@ results-seal-part = { $n ->
 }
 results-seal-part-headline = Ein Teil der Antworten ist versiegelt
 results-seal-early = Als Moderation sehen Sie die Antworten vorab. Behandeln Sie sie bis zur Aufdeckung vertraulich.
-results-finish-result-moved = Der Durchgang ist noch nicht abgeschlossen: Einige Nachweise sind inzwischen veraltet, und das Ergebnis hat sich geändert. Prüfen Sie es und schließen Sie dann erneut ab.
+results-finish-result-moved = Der Durchgang ist noch nicht abgeschlossen, weil sich das Ergebnis gerade geändert hat: Ein Nachweis ist inzwischen zu alt, oder ein Test von Ihnen geht jetzt anderen Antworten vor. Sehen Sie es sich an und schließen Sie dann erneut ab.
 results-seal-early-headline = Noch nicht aufgedeckt
 results-coverage = { $n ->
     [one] { $answered } von { $of } Fragen beantwortet, von { $n } Person
@@ -150,18 +150,6 @@ results-rounded = { $figure } ist { $rounded }, genau { $exactly }
 
 results-no-result = kein Ergebnis
 
-results-lift-headline = { $n ->
-    [one] Bis { $rung } fehlt ein Schritt
-   *[other] Bis { $rung } fehlen { $n } Schritte von je einem Reifegrad
-}
-results-lift-no-answer = ohne Antwort
-results-lift-change = Jetzt { $from }; nötig: { $to }
-results-lift-change-proven = Jetzt { $from }; nötig: { $to }, mit Nachweis und Prüfung
-results-lift-keep = Es bleibt bei { $level }; nötig sind Nachweis und Prüfung
-results-lift-not-found = Kein Weg gefunden
-results-lift = Der Weg zur nächsten Stufe
-results-lift-looking = Der Weg zur nächsten Stufe wird gesucht
-results-lift-effort = Die wichtigsten Schritte stehen oben. Wie viel Aufwand sie machen, weiß Muster nicht.
 
 results-peers-about = Vergleichswerte zeigen, was üblich ist, nicht, was ausreicht.
 
@@ -339,3 +327,16 @@ results-as-documented = { $n ->
    *[other] { $n } von { $of } Antworten belegt oder geprüft
 }
 results-as-evidence = Nachweise: { $names }
+results-xray-check-needed = Prüfung nötig
+results-xray-why-check-needed = Ein gemeldeter Test ergab weniger als die Bewertung, zwei Prüfungen weichen ab, eine ist abgelaufen, oder eine Antwort hat sich seither geändert.
+results-xray-finding-to-close = Feststellungen, die behoben sein könnten
+results-xray-why-finding-to-close = Ihre Fragen liegen auf dem erwarteten Niveau. Sie bleiben offen, bis Sie sie schließen.
+results-hide-summary = Zusammenfassung ausblenden
+results-hide-strength = Ausblenden: { $title }
+results-show-hidden = Ausgeblendetes zurückholen
+results-findings-consequence = Folge
+results-findings-response = Stellungnahme des Managements
+results-findings-state = Stand
+results-findings-open = Offen
+results-findings-resolved = Behoben
+results-findings-accepted = Risiko akzeptiert

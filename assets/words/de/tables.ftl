@@ -2,6 +2,8 @@
 
 tables-title = Früheren Durchgang importieren
 tables-means = Die Tabelle wird ein abgeschlossener Durchgang mit ihrem Datum; spätere Durchgänge werden damit verglichen. Alle Mitglieder können ihn lesen.
+tables-source = Quelle
+tables-not-yours = Diese Werte stammen aus einer Tabelle. Es sind nicht Ihre Antworten.
 tables-other-questions = Diese Datei passt zu keinem der vorhandenen Rahmenwerke
 tables-own-framework = Enthält sie eigene Fragen, diese zuerst als Rahmenwerk importieren und danach die Datei erneut für ihre Antworten.
 tables-no-questions = Diese Tabelle bewertet keine einzelnen Fragen

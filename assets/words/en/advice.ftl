@@ -253,3 +253,7 @@ advice-final-export-sync-remedy = Sync with a device that has it; nothing was de
 advice-final-export-missing = Evidence that is not on this device was not exported: { $names }
 advice-final-export-missing-remedy =
     Nothing was destroyed. Sync with a device that has it, then try again with another folder
+advice-headline-report-only-record = { $form }: this format says who answered what, so only the record has it
+advice-report-only-record = Add --record for a file that stays with members. To hand out tables, choose Excel
+advice-headline-report-record-slides = The record can't be written as slides
+advice-report-record-formats = Choose another format, or leave out --record

@@ -50,7 +50,7 @@ agree-nobody = There are no answers yet, or they haven't synced to this device.
 agree-answer = Answer questions
 agree-all-settled = Nothing is left to decide.
 
-agree-reason-hint = The deciding argument, for the report
+agree-reason-hint = The deciding argument, without names
 agree-reason = Reason
 agree-record = Agree
 agree-take-back = Withdraw the agreed answer
@@ -88,3 +88,26 @@ agree-no-na = This framework does not allow “not applicable” here
 agree-somebody = Somebody
 
 agree-lacks-na-reason = Explain why it does not apply
+agree-state-carried = Decided earlier
+agree-state-checked = Checked
+
+# Checks and quotations.
+agree-checks = Checks
+agree-checks-about = A check is a facilitator's own rating, by a test or a document. It counts instead of the answers until it is repeated or a year old.
+agree-checks-none = No rating rests on a check yet.
+agree-checks-suggested = Worth checking
+agree-checks-choose = Choose a question to check
+agree-check = Check
+agree-check-name = Check: { $title }
+agree-check-this = Record a check
+agree-check-counts = The check counts: { $level }
+agree-check-edit = Edit
+agree-check-again = Check again
+agree-check-withdraw = Withdraw
+agree-check-save = Save the check
+agree-check-method = Kind of check
+agree-check-seen = What you saw
+agree-check-seen-hint = The full report prints this with your name
+agree-check-day = Day of the check
+agree-quote = Quote in the report
+agree-quote-about = The report quotes only what you tick, without a name. Leave out words that give their author away.

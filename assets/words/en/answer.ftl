@@ -11,7 +11,7 @@ answer-unsaved-text = your text
 answer-unsaved-discard = Discard this text
 
 answer-for-guest = Interview with { $name }
-answer-for-guest-means = You record what { $name } says in an interview. Reports show your name and the date.
+answer-for-guest-means = You record what { $name } says in an interview. The record shows your name and the date.
 answer-progress = Questions answered
 answer-which = Which questions
 answer-list = All questions
@@ -22,7 +22,6 @@ answer-how-to-tell = How to tell
 answer-add-note = Add a comment or evidence
 answer-first-question = This is the first question
 answer-awaits-admission = An owner still has to admit you. Compare these words with them: { $words }
-answer-round-open = Everybody in this review can read your answers.
 
 answer-done = Done
 answer-end-interview = End interview
@@ -67,8 +66,6 @@ answer-mark-written = answered
 answer-mark-values = { $n } values
 answer-mark-unready = not saved yet
 answer-scope = { $review } · For: { $scope }
-answer-round-blind = Only the people who lead this review can read your answers before collecting ends.
-answer-round-strict = Nobody can read your answers before collecting ends, not even the people who lead this review.
 answer-round-revealed = Collecting has ended. Changes are kept, but do not count
 
 answer-no-na = This framework does not allow “not applicable” here
@@ -155,3 +152,4 @@ answer-file-comes-of = it will arrive when a device that has it connects, such a
 answer-file-comes = it will arrive when a device that has it connects
 answer-basis-dropped = “{ $basis }” was the basis of your previous answer
 answer-basis-dropped-remedy = Choose it again if it also applies to this one
+answer-round-late-interview = Collecting has ended. A change counts once you accept it in Collect

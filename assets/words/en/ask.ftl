@@ -27,10 +27,14 @@ ask-expects-percent = Expected: a percentage from 0 to 100
 ask-expects-number = Expected: a number
 ask-last-time = Last time: { $answer }
 ask-member = Please open Muster and answer your questions there.
-ask-read-open = Everybody in the review can read your answers, with your name.
-ask-read-blind =
-    At first only those who run the review can read your answers. When we discuss the results, all who take part can, with
-    your name.
+ask-promise-open =
+    Everyone who has this workspace in Muster, now or later, can read and export your answers and comments with your name.
+ask-promise-blind = Until collecting ends, only those who run the review or the workspace can read your answers and comments.
+ask-promise-strict = Until collecting ends, only you can read your answers and comments.
+ask-promise-then = After that, everyone who has this workspace in Muster, now or later, can read and export them with your name.
+ask-promise-reports =
+    Reports don’t say who answered what, but may quote you without your name. In a small group, readers may still guess.
+ask-promise-tell = Tell { $name } first: “{ $promise }”
 ask-thanks = Thank you for taking the time,
 ask-reference = Reference for your reply:
 
@@ -145,3 +149,4 @@ ask-sheet-levels = Levels
 ask-sheet-level = Your answer
 ask-sheet-comment = Note (optional)
 ask-sheet-unknown = Don’t know
+ask-last-decided = Decided or checked then: { $answer }

@@ -4,48 +4,36 @@ brief-headline-score = The overall score is { $score } of { $max }
 brief-headline-number = The overall score is { $score }
 brief-headline-percent = The overall score is { $score } %
 brief-headline-levels = Of the dimensions, { $levels }
-brief-headline-too-few = No result yet: { $answered } of { $of } questions are answered
+brief-headline-too-few = No result: { $n } of { $of } questions { $n ->
+    [one] is
+   *[other] are
+} rated
 brief-headline-nothing-applies = There is no result, because no question applies
 brief-requirement-at = { $level }: { $text }
-brief-headline-answered = { $n ->
-    [one] The question is answered
-   *[other] All { $n } questions are answered
-}
 brief-only-just = { $headline }, but only just
 brief-levels-first = { $n ->
     [one] { $n } is at { $tier }
    *[other] { $n } are at { $tier }
 }
 brief-levels-next = { $n } at { $tier }
-brief-levels-moved = { $higher ->
-    [0] No area is
-    [one] One area is
-   *[other] { $higher } areas are
-} at a higher level than in { $last }, and { $lower ->
-    [0] none
-   *[other] { $lower }
-} at a lower one.
 brief-score = The score is { $now }.
 brief-score-of = { $score } of { $max }
 brief-slide-first-findings = What matters most: { $names }.
 brief-score-same = The score is { $now }, as it was in { $last }.
 brief-score-rose = The score has risen from { $before } to { $now } since { $last }.
 brief-score-fell = The score has fallen from { $before } to { $now } since { $last }.
-brief-score-unlike = The score is { $now }. It was { $before } in { $last }, but the two reviews aren't alike.
-brief-extremes = We are strongest in { $strongest } and weakest in { $weakest }.
-brief-first-finding = The most pressing subject is “{ $title }”.
+brief-extremes = The score is highest in { $highest } and lowest in { $lowest }.
 brief-summary-outdated = The result has changed since this summary was written.
 brief-prepared-by = Prepared by
 brief-prepared-by-name = Prepared by { $name }
-brief-basis = { $n ->
-    [one] Self-assessment by { $n } person, { $answered } of { $of } questions answered
-   *[other] Self-assessment by { $n } people, { $answered } of { $of } questions answered
+brief-basis = Self-assessment by { $n } { $n ->
+    [one] person
+   *[other] people
 }
 brief-signed-by = signed by { $names }
 brief-fingerprint = fingerprint { $code }
 brief-level-of = level { $n } of { $of }
 brief-marking = Marking
-brief-done-heading = Done since last time
 
 # The chart.
 brief-now = now
@@ -77,7 +65,6 @@ brief-planned = Planned: { $names }
 brief-done = Done: { $names }
 brief-done-since = Done since last time: { $names }
 brief-between = { $lower } to { $upper }
-brief-lower-of-two = { $text } Some rate it higher.
 brief-gaps-lead = { $n ->
     [one] One subject has a next step.
    *[other] { $n } subjects have a next step, the most important first. Each step is one level.
@@ -91,53 +78,27 @@ brief-overdue = Overdue
 brief-quarter = Q{ $quarter } { $year }
 brief-undated = No date yet
 brief-later = Later
-brief-if-all-done = If all is done
-brief-outlook = The score would be about { $score }.
-brief-outlook-same-tier = The score would be about { $score }. The rating would stay { $tier }: the next one needs more than these steps.
-brief-outlook-tier = The score would be about { $score }, and we would reach { $tier }.
 brief-since = Since last time
-brief-progress = { $done } of { $of } earlier actions { $done ->
-    [one] is
-   *[other] are
-} done.
-brief-progress-late = { $done } of { $of } earlier actions { $done ->
-    [one] is
-   *[other] are
-} done; { $late } { $late ->
-    [one] is
-   *[other] are
-} overdue.
 
 # Firmness.
 brief-firmness = How firm this is
 brief-firm-margin = { $n ->
-    [one] One answer, one level lower, would make it { $tier }.
-   *[other] { $n } answers, each one level lower, would make it { $tier }.
-}
+    [one] One rating, one level lower,
+   *[other] { $n } ratings, each one level lower,
+} would make it { $tier }.
 brief-firm-missing = { $n ->
     [one] One missing answer could make it { $tier }.
    *[other] { $n } missing answers could make it { $tier }.
 }
-brief-firm-unanswered = { $n ->
-    [one] { $n } of { $of } questions has no answer yet.
-   *[other] { $n } of { $of } questions have no answer yet.
-}
-brief-firm-decided = { $n ->
-    [one] The answers alone give { $alone }. One decision of the facilitator makes it { $tier }.
-   *[other] The answers alone give { $alone }. { $n } decisions of the facilitator make it { $tier }.
-}
-brief-firm-agreed = { $n ->
-    [one] The answers alone give { $alone }. One answer settled in discussion makes it { $tier }.
-   *[other] The answers alone give { $alone }. { $n } answers settled in discussion make it { $tier }.
-}
-brief-firm-without = Without the answers of { $name } it would be { $tier }.
-brief-firm-without-one = Without the answers of one person it would be { $tier }.
-brief-firm-undecided = { $n ->
-    [one] On one question, answers are two levels or more apart, and no decision was made.
-   *[other] On { $n } questions, answers are two levels or more apart, and no decision was made.
-}
-brief-firm-claims = { $n } of { $of } answers are claims without evidence.
-brief-this-person = This person
+brief-firm-decided = Without { $n ->
+    [one] one decision that overrules
+   *[other] { $n } decisions that overrule
+} the answers, it would be { $tier }.
+brief-firm-undecided = On { $n } of { $of } questions, answers are two levels or more apart, and no decision was made.
+brief-firm-claims = { $n } of { $of } ratings { $n ->
+    [one] is
+   *[other] are
+} without evidence or a recorded check.
 brief-one-person = One person
 brief-leans-higher = { $n ->
     [one] { $name } answers about one level higher than the others.
@@ -147,21 +108,6 @@ brief-leans-lower = { $n ->
     [one] { $name } answers about one level lower than the others.
    *[other] { $name } answers about { $n } levels lower than the others.
 }
-brief-people-new = { $n ->
-    [one] { $n } of { $of } people is new.
-   *[other] { $n } of { $of } people are new.
-}
-brief-people-gone = { $n ->
-    [one] One person who answered last time didn't this time.
-   *[other] { $n } people who answered last time didn't this time.
-}
-brief-other-edition = The questions are from another edition than last time.
-brief-other-questions = Not the same questions count as last time.
-brief-same-nobody = No one answered the same question both times.
-brief-same-unchanged = Among those who answered both times, nothing changed.
-brief-same-even = Those who answered both times answer about the same.
-brief-same-higher = Those who answered both times answer higher, by { $levels } on average.
-brief-same-lower = Those who answered both times answer lower, by { $levels } on average.
 brief-way-higher = Higher
 brief-way-lower = Lower
 brief-caution-firmness-hidden = Result gives the reasons once the answers are revealed.
@@ -169,7 +115,6 @@ brief-caution-firmness = The result is less firm than it looks
 
 # Reasons.
 brief-why-reached = { $tier } is reached. { $reasons }
-brief-why-not-yet = { $tier } isn't reached yet. { $reasons }
 brief-why-enough = { $title } is at least { $min }.
 brief-why-too-low = { $title } is below { $min }.
 brief-why-none-below = No area is below { $min }.
@@ -177,17 +122,17 @@ brief-why-excused = { $names } { $n ->
     [one] is
    *[other] are
 } below { $min }; { $except ->
-    [0] none may be
-    [one] one may be
-   *[other] { $except } may be
+    [0] the tier allows no exception
+    [one] the tier allows one exception
+   *[other] the tier allows { $except } exceptions
 }.
 brief-why-below = { $names } { $n ->
     [one] is
    *[other] are
 } below { $min }; { $except ->
-    [0] none may be
-    [one] only one may be
-   *[other] only { $except } may be
+    [0] the tier allows no exception
+    [one] the tier allows only one exception
+   *[other] the tier allows only { $except } exceptions
 }.
 brief-why-evidence = { $n ->
     [one] Evidence from the last { $days } days is missing: { $kind }.
@@ -201,7 +146,7 @@ brief-why-blocked = { $title }: { $tier } needs { $n } more. { $names }.
 # Beside other organisations.
 brief-barriers = What holds us back
 brief-barrier = Barrier
-brief-why-it-matters = Why it matters
+brief-why-it-matters = Where it shows
 brief-remedy = What removes it
 brief-peers = Published figures
 brief-our-answer = Our answer
@@ -217,10 +162,6 @@ brief-justification = Justification
 
 # Slides.
 brief-slide-findings = First priority: { $title }
-brief-slide-finding-count = { $n ->
-    [one] One finding needs attention
-   *[other] { $n } findings need attention
-}
 brief-slide-further-findings = These findings come next
 brief-slide-scores = This is where each area stands
 brief-bands = { $tier } begins at { $min }.
@@ -228,15 +169,10 @@ brief-slide-roadmap = { $n ->
     [one] One action is planned
    *[other] { $n } actions are planned
 }
-brief-slide-outlook = If all is done: { $text }
-brief-slide-strengths = We have strengths to build on
 brief-slide-barriers = { $n ->
     [one] One common barrier holds us back
    *[other] { $n } common barriers hold us back
 }
-brief-slide-fragile = The tier could easily be another
-brief-slide-claimed = The result rests mostly on claims
-brief-slide-reservations = The result comes with reservations
 brief-slide-continued = { $title } (continued)
 
 # The facilitator's judgement.
@@ -248,10 +184,185 @@ brief-part-job-title = a job title
 brief-changed-part = Changed: { $part }
 brief-late-part = { $part }, by { $name }: { $what }
 brief-conflict = Two people changed { $part } at the same time. The other version reads: “{ $text }”
-brief-refusal-closed = the review is closed, so its summary and findings can't change
-brief-refusal-secret = all members can read the summary and the findings, so they have to wait for the reveal
-brief-refusal-no-title = a finding needs a title, or an answered question that has a next step
-brief-rights-judge = only facilitators and owners write the summary and the findings
+brief-refusal-closed = the review is closed, so its summary, findings and checks can't change
+brief-refusal-secret = all members can read the summary, findings and checks, so they have to wait for the reveal
+brief-refusal-no-title = a finding needs a title, or a question that is rated below the expected level
+brief-rights-judge = only facilitators and owners write the summary, findings and checks
 brief-limited-summary = the summary
-brief-limited-finding = the observation or next step of a finding
+brief-limited-finding = a text of a finding or check
 brief-limited-title = a title, name or mark
+
+# Qualifications of the headline, and coverage.
+brief-headline-estimate = First estimate: { $headline }
+brief-headline-not-applicable = { $headline }; { $n ->
+    [one] one question was
+   *[other] { $n } questions were
+} declared not applicable
+brief-headline-failed = { $headline }; { $n } of { $of } essentials { $n ->
+    [one] falls
+   *[other] fall
+} short
+brief-headline-unrated = { $headline }; { $n } of { $of } essentials { $n ->
+    [one] is
+   *[other] are
+} not rated
+brief-headline-failed-unrated = { $headline }; { $n } of { $of } essentials { $n ->
+    [one] falls
+   *[other] fall
+} short and { $unrated } { $unrated ->
+    [one] is
+   *[other] are
+} not rated
+brief-essentials-unrated = Essentials without a rating: { $names }.
+brief-n-rated = { $n } of { $of } questions rated
+brief-n-not-applicable = { $n } not applicable
+brief-n-unanswered = { $n } unanswered or not known
+brief-n-left-out = { $n } not asked
+brief-imported = The ratings were imported from a file.
+brief-imported-file = The ratings were imported from “{ $file }”.
+brief-imported-scale = The ratings were imported from “{ $file }”, and read on a scale from { $low } to { $high }.
+brief-basis-imported = Imported review
+brief-basis-no-answers = Without answers from respondents
+brief-basis-assessed = Assessed by { $names }: { $parts }
+brief-n-tested = { $n } tested
+brief-n-documents = { $n } checked against documents
+brief-n-people = answers from { $n } { $n ->
+    [one] person
+   *[other] people
+}
+brief-none-short = { $of ->
+    [one] The one rated subject is
+   *[other] All { $of } rated subjects are
+} at the expected level or above.
+brief-falling-short = Of { $of } rated { $of ->
+    [one] subject
+   *[other] subjects
+}, { $n } { $n ->
+    [one] is
+   *[other] are
+} below the expected level.
+
+# The change since last time.
+brief-tier-rose = The tier has risen from { $before } to { $now } since { $last }.
+brief-tier-fell = The tier has fallen from { $before } to { $now } since { $last }.
+brief-tier-lower = The tier is { $now }, down from { $before } in { $last }.
+brief-tier-other = The tier is { $now }; in { $last } it was { $before }.
+brief-score-other = The score is { $now }; in { $last } it was { $before }.
+brief-partly-progress = Only part of the difference shows progress.
+brief-no-progress = The difference is no proof of progress.
+brief-questions-same = { $of ->
+    [one] The one question rated both times stands
+   *[other] All { $of } questions rated both times stand
+} as in { $last }.
+brief-questions-moved = Of { $of } { $of ->
+    [one] question
+   *[other] questions
+} also rated in { $last }, { $higher } { $higher ->
+    [one] is
+   *[other] are
+} higher and { $lower } lower.
+brief-n-higher = { $n } { $n ->
+    [one] question
+   *[other] questions
+} higher
+brief-n-lower = { $n } { $n ->
+    [one] question
+   *[other] questions
+} lower
+brief-cause = Cause
+brief-cause-questions = Other questions count
+brief-cause-evidence = Evidence changed or expired
+brief-cause-people = Other people gave the ratings
+brief-cause-answers = The same people answered differently
+brief-cause-recheck = Checked again
+brief-cause-judgement = Decisions and checks
+brief-cause-source = Cause unknown, as a review was imported
+brief-cause-other = Other causes
+brief-earlier-findings = { $of } earlier { $of ->
+    [one] finding
+   *[other] findings
+}: { $parts }.
+brief-n-resolved = { $n } resolved
+brief-n-accepted = { $n } accepted as a risk
+brief-n-still-open = { $n } still open
+brief-earlier-actions = Earlier actions: { $parts }.
+brief-n-done = { $n } of { $of } done
+brief-n-dropped = { $n } dropped
+brief-n-overdue = { $n } overdue
+brief-n-not-due = { $n } not yet due
+brief-dropped = Dropped: { $names }
+brief-plan-on = Actions as of { $day }: { $parts }.
+brief-plan-covers = The plan addresses { $n } of { $of } open { $of ->
+    [one] finding
+   *[other] findings
+}.
+brief-plan-lacks = No action is open for { $n ->
+    [one] finding
+   *[other] findings
+} { $numbers }.
+brief-plan-as-signed = The page for the board, the slides and the report show the plan as it was signed on { $day }.
+
+# Doubts about the result.
+brief-firm-at-limit = The score is right at the limit for { $tier }.
+brief-firm-above = The score is only { $by } above the limit for { $tier }.
+brief-firm-below = The score is { $by } below the limit for { $tier }.
+brief-firm-one-person = The tier depends on one person's answers.
+brief-firm-carried = { $n } of { $of } ratings { $n ->
+    [one] was
+   *[other] were
+} decided or checked in an earlier review.
+brief-firm-carried-changed = { $n } of { $of } ratings { $n ->
+    [one] was
+   *[other] were
+} decided or checked in an earlier review; the answers to { $changed } have changed since.
+brief-why-not-reached = { $tier } isn't reached. { $reasons }
+
+# Findings over time.
+brief-state-open = still open since { $review }
+brief-state-resolved = resolved
+brief-state-accepted = risk accepted
+brief-consequence-is = Consequence: { $text }
+brief-response-is = Management's response: { $text }
+brief-rated = Rating: { $level }.
+brief-rated-short = Rating: { $level }; expected: { $goal }.
+brief-rated-not-closed = Rating: { $level }, but the finding isn't confirmed as resolved.
+brief-not-rated = Not rated in this review.
+brief-refusal-earlier = this finding is from an earlier review, so it can't be removed; mark it as resolved, or its risk as accepted
+brief-refusal-no-response = an accepted risk needs management's response, and a new one if the rating has fallen
+brief-refusal-planned = this action is already in the plan; another one for the same finding needs its own title
+brief-part-strength = a strength
+brief-part-quotations = the quotations
+brief-part-carried = what is carried over from last time
+
+# Checks.
+brief-part-check = a check
+brief-check-by = { $method } by { $name } on { $day }
+brief-check-tested = Tested
+brief-check-document = Document seen
+brief-check-why-outvoted = A reported test found less
+brief-check-why-expired = The last check is over a year old
+brief-check-why-changed = An answer changed since the last check
+brief-check-why-essential = Essential, and said to be in place
+brief-check-why-tier = Decides the tier
+brief-checked-earlier = Checked in { $review }: { $level }
+brief-decided-earlier = Decided in { $review }: { $level }
+brief-refusal-check-incomplete = a check needs a level, and a few words on what was tested or seen
+brief-refusal-check-expired = a check counts for one year, and this one is older
+brief-refusal-still-short = its question is still rated below the expected level; record a check or a decision first, or accept the risk
+brief-refusal-check-superseded = this question has a more recent check from an earlier review
+brief-check-why-conflict = Two checks differ; the lower one counts
+brief-observed-earlier = Observed earlier: { $text }
+brief-moved-unlisted = Questions that moved for other causes aren't listed.
+brief-strength-checked = { $title } ({ $level }, checked)
+brief-reported = { $text } (as answered).
+brief-resolved-checked = Resolved and checked: { $names }.
+brief-resolved-unchecked = Resolved without a check: { $names }.
+brief-coverage = Coverage: { $counts }.
+brief-plan-open = As of { $day }, { $n ->
+    [one] one action is
+   *[other] { $n } actions are
+} open.
+brief-plan-open-overdue = As of { $day }, { $n ->
+    [one] one action is open and overdue
+   *[other] { $n } actions are open, { $overdue } of them overdue
+}.

@@ -1,8 +1,6 @@
 # Sentences about results, events, refusals and warnings. The command line and JSON files use the English ones.
 
 explain-rounded-exactly = { $rounded } (exactly { $exactly })
-explain-at-top = the highest tier is reached
-explain-out-of-reach = no change of answers leads to “{ $rung }”: { $why }
 
 explain-of-questions = { $n ->
     [one] { $n } question
@@ -188,6 +186,7 @@ explain-opened = { $who } opened the review “{ $title }”
 explain-got-ready = { $who } got ready to answer { $review }
 explain-passed-key = { $who } passed on the key to { $whose }’s answers in { $review }
 explain-submitted = { $who } submitted their answers to { $review }
+explain-imported = { $who } imported answers from a table into { $review }
 explain-accepted-late = { $who } accepted the late submission of { $name } in { $review }
 explain-excluded-answers = { $who } took the answers of { $name } out of { $review }
 explain-revealed = { $who } revealed { $review }
@@ -302,7 +301,7 @@ explain-refusal-nothing-to-exclude = this member has no answers in a review that
 explain-refusal-pack-not-here = the framework pack has not arrived yet: sync first
 explain-refusal-bad-pack = the framework pack has { $problems } problems: { $first }
 explain-refusal-other-framework = an assessment can only move to another version of its framework
-explain-refusal-nothing-to-sign = the framework has not arrived yet: there is no result to sign
+explain-refusal-nothing-to-sign = there is no result to sign: no answer counts towards it yet
 explain-refusal-result-moved = the result changed while you were viewing it: its fingerprint is now { $fingerprint }
 explain-refusal-no-key = the key needed for writing is not on this device
 explain-refusal-last-owner = no owner would be left, and only the recovery code would help: make another member an owner first
@@ -512,3 +511,4 @@ explain-admission-used =
     { $name }, admitted by { $by }, is not a member: the invitation had already been used. They need a new one
 explain-joined-late = { $name } joined after the review was closed, and has nothing to answer. Assign their dimensions in the next review
 explain-joined-late-own = The review that you were invited for is closed. You have nothing to answer until you are assigned in the next one
+explain-checked = checked by a facilitator

@@ -56,8 +56,6 @@ invite-letter-asks = { $name } asks for your view on security at { $workspace }:
     [one] one question.
    *[other] { $n } questions.
 }
-invite-letter-blind = Only those who run the review can read your answers until collecting ends. Then all participants can.
-invite-letter-strict = Nobody can read your answers until collecting ends. Then all participants can.
 invite-letter-get =
     You answer in Muster, a program for your computer that needs no account. If you don't have it, ask your IT department
     or reply to this message to get it.

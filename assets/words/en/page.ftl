@@ -2,9 +2,7 @@
 
 page-hello = Hello { $name }.
 page-about = Choose the level that fits today. You can leave questions open.
-page-private = Your answers are encrypted on this device, and only { $names } can open them.
-page-read-open = Everybody in the review can then read them, with your name.
-page-read-blind = Everybody in the review can read them after the reveal, with your name.
+page-private = Your answers are encrypted on this device for { $names }.
 page-name = Your name
 page-name-missing = Enter your name, so that your answers can be told from others.
 page-name-uses-muster = { $name } answers with Muster. Submit there, or enter another name.
@@ -36,7 +34,7 @@ page-text = Encrypted answers
 page-copied = Copied. Paste it into your reply.
 page-copy-yourself = The browser doesn’t allow this. Select the text below and copy it.
 page-code-title = Code of your answers
-page-code-about = Keep it. The report shows the same code if nobody changed your answers.
+page-code-about = Keep it. The facilitator's record shows the same code if nobody changed your answers.
 page-file-damaged = the encrypted answers are damaged or incomplete; ask for them again
 page-file-other-devices = the answers are encrypted for other devices; ask another facilitator to import them
 page-file-incomplete = the encrypted text is incomplete; ask for it again, from its first line to its last

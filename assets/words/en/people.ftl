@@ -195,7 +195,7 @@ people-back-title = Invite { $name } again?
 people-back-means = For a member who lost every device: { $name } returns with the same identity and all their answers.
 people-back-words = Anyone with the ticket can ask to join as { $name }. You compare six words before you accept.
 people-back-once = The ticket is valid for 7 days and one use.
-people-back-marked = Reports will say that you admitted this device, until { $name } approves it on an earlier one.
+people-back-marked = A review's record will say that you admitted this device, until { $name } approves it on an earlier one.
 people-back-warning = { $n ->
     [one] { $name } has { $n } active device. Revoke any lost device, or its finder can read future changes.
    *[other] { $name } has { $n } active devices. Revoke any lost device, or its finder can read future changes.

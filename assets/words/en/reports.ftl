@@ -4,17 +4,15 @@ reports-about = About
 reports-action = Action
 reports-action-before = (before: { $values })
 reports-action-newer-content = This action has content from a newer version of Muster that can't be shown.
-reports-action-comment = { $name } said: { $text }
 reports-action-comment-at = { $name }, { $at }: { $text }
 reports-action-overdue = { $status }, overdue
 reports-action-conflict =
     { $field }: conflicting values, { $values }. The first counts until it is set again.
 reports-action-value-by = { $value } by { $name }
-reports-actions =
-    { $n ->
-        [one] { $n } action, { $closed } of them closed.
-       *[other] { $n } actions, { $closed } of them closed.
-    }
+reports-actions = { $n ->
+    [one] { $n } action: { $done } done, { $dropped } dropped, { $open } open.
+   *[other] { $n } actions: { $done } done, { $dropped } dropped, { $open } open.
+}
 reports-actions-late =
     { $n ->
         [one] { $n } overdue on { $day }.
@@ -29,14 +27,8 @@ reports-approved-by = Approved by
 reports-as-of = Evidence judged as of
 reports-assigned = Asked to answer
 reports-based-on = Based on the answers of { $names }
-reports-based-on-people =
-    { $n ->
-        [one] Based on the answer of { $n } person
-       *[other] Based on the answers of { $n } people
-    }
 reports-baselines = Baselines
 reports-basis = Basis
-reports-before = Before
 reports-assessment-created = Assessment created
 reports-unanswered =
     { $n ->
@@ -49,35 +41,14 @@ reports-came-from = Origin
 reports-changed = Changed since
 reports-changed-since = Changed since it was signed
 reports-comment = Comment
-reports-compared = Compared with “{ $last }”. { $sentence }
 reports-condition = Condition
 reports-conditions = The conditions of each tier
 reports-contents = Contents
 reports-copyright = Copyright
-reports-count-facilitators =
-    { $n ->
-        [one] { $n } facilitator
-       *[other] { $n } facilitators
-    }
-reports-count-observers =
-    { $n ->
-        [one] { $n } observer
-       *[other] { $n } observers
-    }
-reports-count-owners =
-    { $n ->
-        [one] { $n } owner
-       *[other] { $n } owners
-    }
 reports-count-people =
     { $n ->
         [one] { $n } person
        *[other] { $n } people
-    }
-reports-count-respondents =
-    { $n ->
-        [one] { $n } respondent
-       *[other] { $n } respondents
     }
 reports-counts = Counts
 reports-coverage = Coverage
@@ -104,7 +75,6 @@ reports-evidence-head = Evidence
 reports-figure = Figure
 reports-figures = Every figure and its rule
 reports-fingerprint = Fingerprint
-reports-format = Format
 reports-found = Found
 reports-framework = Framework
 reports-framework-hash = Framework hash
@@ -126,7 +96,6 @@ reports-is-sealed = sealed
 reports-late = Too late to count: { $what }
 reports-late-decisions = Decided too late
 reports-late-back = Withdrawn too late: it still counts
-reports-leads-to = A step towards
 reports-left-out =
     { $n ->
         [one] { $n } left out
@@ -146,43 +115,20 @@ reports-map-legend = { $people }. ? is “don't know”, N is “not applicable�
 reports-margin = Margin
 reports-matrix = Effort and impact
 reports-median = Median
-reports-method =
-    Every figure is computed exactly, as a fraction, from the answers that count: the agreed answer where there
-    is one, otherwise the individual answers combined by the framework's rule. Nothing is rounded before a tier is
-    decided; figures are rounded for display only. Unanswered, “don't know” and “not applicable” are three
-    different things. The same fingerprint means the same answers and the same tier.
+reports-method = Figures are computed exactly, by the framework's rules, from the value that counts for each question. The same fingerprint means the same answers and the same tier.
 reports-answers-changed = Changed since it was agreed: the answer of { $names }
-reports-answers-changed-people =
-    { $n ->
-        [one] Changed since it was agreed: the answer of { $n } person
-       *[other] Changed since it was agreed: the answers of { $n } people
-    }
 reports-n-of = { $n } of { $of }
 reports-na = not applicable
 reports-name = name
-reports-anonymous =
-    This report is anonymous. Names were also removed from free text. Check that text before sharing the report: details
-    can still identify a person.
 reports-no = no
-reports-no-actions = No actions are planned yet.
-reports-no-agreed = The group has not recorded an agreed answer yet.
 reports-no-answer = no answer that counts
-reports-no-benchmarks = There are no benchmark figures to compare with.
-reports-no-comments = There are no comments.
 reports-no-condition = No conditions: this is the starting tier
-reports-no-devices = This report leaves out devices and invitations, because it names no people.
-reports-no-gaps = There are no gaps: every answered question has reached its highest level.
 reports-no-longer = No longer in the framework
-reports-no-result = There is no result yet: there are no answers that count.
-reports-no-tier = no tier determined
+reports-no-result = There is no result yet.
 reports-no-trend = There is no earlier review to compare with.
-reports-no-value = no value
-reports-nobody-disagrees = No disagreements: wherever several people answered a question, their answers match.
-reports-not-answered = not answered
 reports-note = Note
 reports-now = Now
 reports-number = No.
-reports-on = on { $day }
 reports-opened = Review opened
 reports-or = or
 reports-origin-disagreement = A disagreement
@@ -198,16 +144,14 @@ reports-question = Question
 reports-question-text = Question text
 reports-reason = Reason
 reports-result = Result
-reports-recorded = Recorded by { $name }
 reports-recorded-at = Recorded by { $name }, { $at }
 reports-remark = How it counts
 reports-remark-late = too late to count: { $what }
 reports-remark-conflict = conflicting value from another device: { $what }
-reports-removed = { $name } (removed on { $day } by { $by }; their answers stay)
+reports-removed = { $name } (removed on { $day } by { $by })
 reports-review = Review
 reports-conflicting-answer = Conflicting answer from another of this person's devices: { $what }
 reports-role = Role
-reports-roles = In the workspace: { $list }.
 reports-secrecy = Visibility
 reports-rule = Rule
 reports-scope = Scope
@@ -220,11 +164,10 @@ reports-sealed =
 reports-secrecy-blind = blind: respondents could not see each other's answers before the reveal; facilitators and owners could
 reports-secrecy-blind-named =
     blind: respondents could not see each other's answers before the reveal; facilitators and owners could ({ $names })
-reports-secrecy-open = open: everybody saw every answer
+reports-secrecy-open = open: members could read every answer at any time
 reports-secrecy-strict = strictly blind: nobody, not even facilitators and owners, could see other people's answers before the reveal
 reports-secrecy-strict-broken = strictly blind, but some answers could be read before the reveal that counts
-reports-result-seen =
-    I have seen this result: { $tier }, evidence judged as of { $day }, fingerprint { $code }. A later edit changes the fingerprint.
+reports-result-seen = I have seen the result as of { $day }, with the fingerprint { $code }.
 reports-set-by = { $value } (set by { $name })
 reports-set-too = { $one }; at the same time { $other }
 reports-settled = settled: see the agreed answers
@@ -235,19 +178,12 @@ reports-sheet-import = For import
 reports-sheet-meta = Meta
 reports-sheet-people = People
 reports-sheet-questions = Questions
-reports-sheet-steps = Next tier
 reports-sheet-gaps = Gaps
 reports-sheet-applicability = Applicability
-reports-no-findings = There are no findings.
-reports-no-applicability = This framework has no Statement of Applicability.
 reports-sheet-summary = Summary
-reports-shown-by = People shown by
 reports-sign-here = { $name }: name, signature
 reports-signature = Signature
 reports-somebody = Somebody
-reports-somebody-else = Somebody else
-reports-somebody-unknown = Somebody ({ $id })
-reports-somebody-within = somebody
 reports-source = Source
 reports-splits = the answers lead to different tiers
 reports-splits-tier = Splits a tier
@@ -262,9 +198,7 @@ reports-conflict-this-counts =
        *[other] { $n } values were recorded at the same time; this one counts until the conflict is resolved
     }
 reports-state = State
-reports-state-revealed = revealed, not closed
 reports-status = Status
-reports-step = Step
 reports-to-discuss =
     { $n ->
         [one] { $n } question has answers that differ or are uncertain.
@@ -294,10 +228,7 @@ reports-uses-left =
        *[other] { $n } uses left, until { $until }
     }
 reports-value = Value
-reports-answers-hidden =
-    This review is blind and hasn't been revealed yet. Until the reveal, a report contains only its author's answers,
-    and nothing computed from them.
-reports-version = Version
+reports-answers-hidden = This review is blind and hasn't been revealed. Its result and other people's answers are left out.
 reports-watermark = DRAFT
 reports-what = Item
 reports-what-we-do = What we will do
@@ -315,3 +246,38 @@ reports-left-open = left open: no answer yet
 reports-nothing-agreed = no answer yet
 reports-score-before = Score before
 reports-slide-source = Source: review “{ $review }”, { $framework } { $version }, evidence judged as of { $day }
+reports-record-notice = For members only: this record says who answered what
+reports-record-title = Record: { $title }
+reports-sheet-record = Record
+reports-imported = This review was imported from a table. It has no participants.
+reports-counted-late = { $n ->
+    [one] Answers of { $n } person were accepted after the reveal.
+   *[other] Answers of { $n } people were accepted after the reveal.
+}
+reports-counted-excluded = { $n ->
+    [one] The answers of { $n } person were taken out and don't count.
+   *[other] The answers of { $n } people were taken out and don't count.
+}
+reports-counted-marked = { $n ->
+    [one] Entries of { $n } person may have come from a device that another member admitted.
+   *[other] Entries of { $n } people may have come from a device that another member admitted.
+}
+reports-counted-signers = { $n ->
+    [one] The sign-off of { $n } person came from a device that another member admitted.
+   *[other] The sign-off of { $n } people came from a device that another member admitted.
+}
+reports-counted-early = { $n ->
+    [one] The answers of { $n } person could be read before the reveal that counts.
+   *[other] The answers of { $n } people could be read before the reveal that counts.
+}
+reports-confusable-names = Some members have, or have had, names that look alike. The record names them.
+reports-of-one-person = one person
+reports-signed-with-note = { $signed }; with a note in the record
+reports-empty-section = This section has no entries.
+reports-level-reached = Level reached
+reports-participants = Participants, in alphabetical order
+reports-justifications = A justification is shown where a facilitator wrote one for the agreed answer.
+reports-actions-exercises = { $n ->
+    [one] The list also has { $n } exercise.
+   *[other] The list also has { $n } exercises.
+}

@@ -18,7 +18,7 @@ results-before-signing = { $n ->
    *[other] Before you sign ({ $n })
 }
 results-findings-suggested = Suggested from the answers. Click one to reword or move it.
-results-findings-chosen = Click one to reword or move it.
+results-findings-chosen = Click one to reword, move or close it.
 results-findings-add = Add a finding
 results-findings-edit = Edit the finding: { $title }
 results-findings-plan = Add to plan
@@ -38,8 +38,8 @@ results-findings-remove = Remove finding
 results-finish-review = Finish review
 results-finish-dialog = Finish the review
 results-finish-title = Finish { $review }?
-results-finish-means = You sign the result. Answers, summary and findings can't be changed afterwards.
-results-finish-means-team = You sign the result. Answers, summary and findings can't be changed afterwards. Your colleagues can read all answers, and can sign too if you ask them under Signatures.
+results-finish-means = You sign the result, with the plan as it is now. Answers, summary and findings can't be changed afterwards.
+results-finish-means-team = You sign the result, with the plan as it is now. Answers, summary and findings can't be changed afterwards. Your colleagues can read all answers, and can sign too if you ask them under Signatures.
 results-finish-fingerprint-later = The result gets today's date, and with it a new fingerprint.
 results-finish-now = Sign and finish
 results-finish-running = The review is being finished
@@ -58,7 +58,7 @@ results-share-page = Save page for the board
 results-share-report = Save full report
 results-share-slides = Save slides
 results-share-more = More formats and options
-results-share-names = The full report shows who said what, remarks included. The options can leave the names out.
+results-share-names = None of these says who answered what.
 results-share-back = Back to the preview
 results-share-close = Done
 results-share-finish = Finish the review first
@@ -115,7 +115,7 @@ results-seal-part = { $n ->
 }
 results-seal-part-headline = Some answers are sealed
 results-seal-early = As a facilitator you see answers early. Keep them confidential until the reveal.
-results-finish-result-moved = The review isn't finished yet: as of today, some evidence is too old, and the result has changed. Check it, then finish again.
+results-finish-result-moved = The review isn't finished yet, because the result has just changed: some evidence is too old as of today, or a test of yours now outranks other answers. Look at it, then finish again.
 results-seal-early-headline = Not revealed yet
 results-coverage = { $n ->
     [one] { $answered } of { $of } questions answered, by { $n } person
@@ -148,18 +148,6 @@ results-rounded = { $figure } is { $rounded }, exactly { $exactly }
 
 results-no-result = no result
 
-results-lift-headline = { $n ->
-    [one] { $rung } is one step away
-   *[other] { $rung } is { $n } steps of one level away
-}
-results-lift-no-answer = no answer
-results-lift-change = From { $from } to { $to }
-results-lift-change-proven = From { $from } to { $to }, with evidence and a test
-results-lift-keep = Keep { $level }; add evidence and a test
-results-lift-not-found = No path was found
-results-lift = How to move up
-results-lift-looking = Finding a path to the next tier
-results-lift-effort = The most important steps come first. Muster doesn't know the effort that each takes.
 
 results-peers-about = Peer figures show what is common, not what is sufficient.
 
@@ -331,3 +319,16 @@ results-as-documented = { $n ->
    *[other] { $n } of { $of } answers documented or tested
 }
 results-as-evidence = evidence: { $names }
+results-xray-check-needed = Needs a check
+results-xray-why-check-needed = A reported test found less than the rating, two checks differ, one has expired, or an answer has changed since the check.
+results-xray-finding-to-close = Findings that may be resolved
+results-xray-why-finding-to-close = Their questions are at the expected level. They stay open until you close them.
+results-hide-summary = Hide the summary
+results-hide-strength = Hide: { $title }
+results-show-hidden = Bring back what is hidden
+results-findings-consequence = Consequence
+results-findings-response = Management's response
+results-findings-state = State
+results-findings-open = Open
+results-findings-resolved = Resolved
+results-findings-accepted = Risk accepted

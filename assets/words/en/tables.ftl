@@ -2,6 +2,8 @@
 
 tables-title = Import an earlier review
 tables-means = The table becomes a closed review on its date, and later reviews are compared with it. All members can read it.
+tables-source = Source
+tables-not-yours = These levels come from a table. They are not your answers.
 tables-other-questions = This file isn’t about the questions of any framework here
 tables-own-framework = If it has questions of its own, import them as a framework first. Then import the file again for its answers.
 tables-no-questions = This table has no levels for single questions

@@ -58,6 +58,29 @@ impl<'a> QuestionStanding<'a> {
         self.question.essential && self.is_low()
     }
 
+    /// Returns whether it is below its goal, or urgent.
+    pub fn falls_short(&self) -> bool {
+        self.is_urgent() || self.distance() > 0
+    }
+
+    /// Returns the level that it has to reach so as not to fall short.
+    pub fn goal(&self) -> Option<&'a ScaleOption> {
+        let least = if self.question.essential { self.sufficient } else { 0 };
+        self.levels.get(self.target.unwrap_or(self.sufficient).max(least)).copied()
+    }
+
+    /// Returns the position of `level` on the question's scale, from 0.
+    pub fn position_of(&self, level: &OptionId) -> Option<usize> {
+        self.levels.iter().position(|it| it.id == *level)
+    }
+
+    /// Returns whether one of the `chosen` levels is low, or two of them are two levels or more apart.
+    pub fn is_contested_by<'b>(&self, chosen: impl Iterator<Item = &'b OptionId>) -> bool {
+        let positions: Vec<usize> = chosen.filter_map(|it| self.position_of(it)).collect();
+        let range = positions.iter().min().zip(positions.iter().max());
+        range.is_some_and(|(low, high)| *low < self.sufficient || high - low >= 2)
+    }
+
     /// Returns the number of levels up to its goal.
     pub fn distance(&self) -> usize {
         self.target.unwrap_or(self.sufficient).saturating_sub(self.reached)
@@ -101,7 +124,7 @@ impl<'a> QuestionStanding<'a> {
     }
 
     /// Returns the height of the level reached, from 0 to 1.
-    fn height(&self) -> Option<Exact> {
+    pub fn height(&self) -> Option<Exact> {
         Exact::count(self.reached).checked_div(&Exact::count(self.levels.len().saturating_sub(1)))
     }
 }

@@ -37,6 +37,13 @@ pub enum AnswerValue {
     Number(String),
 }
 
+impl AnswerValue {
+    /// Returns the option, if it is one.
+    pub fn option(&self) -> Option<&OptionId> {
+        if let Self::Option(id) = self { Some(id) } else { None }
+    }
+}
+
 /// Basis of an answer.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -84,6 +91,8 @@ pub struct Recording {
     pub date: Date,
     /// The time at which the guest sent it, if the reply states one. It orders the replies of one day.
     pub sent: Option<Timestamp>,
+    /// The member who overruled a clear value of the reply, or rewrote its note.
+    pub changed_by: Option<MemberId>,
 }
 
 /// One respondent's answer to one question.

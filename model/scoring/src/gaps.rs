@@ -22,9 +22,9 @@ use crate::{
     },
     ids::{ActionId, LadderId, MeasureId, NodeId, OptionId, RungId},
     scoring::{
-        self, AnswerChange, ConditionOutcome, Exact, LadderOutcome, Lift, QuestionValue,
-        ReviewOutcome, ScoringInputs, Tier, flat_framework::FlatFramework, ladder,
-        live::LiveScoring, measure_inputs::ScoringPlan, respondents::QuestionState,
+        self, AnswerChange, ConditionOutcome, Exact, LadderOutcome, QuestionValue, ReviewOutcome,
+        ScoringInputs, Tier, flat_framework::FlatFramework, ladder, live::LiveScoring,
+        measure_inputs::ScoringPlan, respondents::QuestionState,
     },
     setting::TargetLevel,
 };
@@ -87,8 +87,6 @@ pub struct QuestionGap {
     pub steps: usize,
     /// Difference between the level numbers of target and current value, for scales with values.
     pub gap: Option<Exact>,
-    /// Whether the lift to the next tier changes this question. It is `false` until [`Gaps::mark_lift`] is called.
-    pub helps_next_tier: bool,
     /// Its most useful open action. [`find_gaps`] doesn't know the plan and leaves it `None`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub planned: Option<PlannedAction>,
@@ -145,15 +143,6 @@ pub fn find_gaps(
     let rank = |gap: &QuestionGap| ranked.iter().position(|it| it.question.id == gap.id);
     questions.sort_by_cached_key(|it| rank(it).unwrap_or(usize::MAX));
     Gaps { dimensions, questions, next_rungs, needed_by_later_rungs, reached }
-}
-
-impl Gaps {
-    /// Marks the questions that `lift` changes.
-    pub fn mark_lift(&mut self, lift: &Lift) {
-        for it in &mut self.questions {
-            it.helps_next_tier = lift.steps.iter().any(|step| step.change.question == it.id);
-        }
-    }
 }
 
 /// Returns the result that all questions would have at their targets. `outcome` must be the result of `inputs`.
@@ -230,7 +219,6 @@ impl<'a> GapFinder<'a> {
                 target: target.clone(),
                 steps,
                 gap,
-                helps_next_tier: false,
                 planned: None,
             });
         }

@@ -1,20 +1,30 @@
-//! The facilitator's judgement of a review: a summary, findings, and what a report says about its authors.
+//! The facilitator's judgement of a review: a summary, checks, findings, and what is carried over from last time.
 //!
 //! Each part is a [setting](crate::setting::Setting::Judgement), so it is merged, signed and frozen by the closing like
-//! the others. No score depends on it.
+//! the others. Scores depend only on checks and on decisions that are carried over.
+//!
+//! **Invariant:** fingerprints cover these types in a positional encoding. Released variants keep their place and fields.
 
-use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize, Serializer};
 
 use crate::{
-    ids::{MemberId, Name, NodeId},
+    answer::AnswerValue,
+    evidence::Evidence,
+    ids::{MemberId, Name, NodeId, OptionId},
     scoring::ReviewOutcome,
+    time::{Date, Timestamp},
 };
+
+/// Number of days for which a check counts.
+pub const CHECK_VALIDITY_DAYS: i64 = 365;
 
 /// A part of the judgement.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum JudgementKey {
-    /// Its value is a [`JudgementValue::Summary`].
+    /// Its value is a [`JudgementValue::Summary`], or [`JudgementValue::Removed`] to have none.
     Summary,
     /// Its value is a [`JudgementValue::Finding`] or [`JudgementValue::Removed`]. A finding that began as a suggestion
     /// has the id of its question.
@@ -25,14 +35,29 @@ pub enum JudgementKey {
     Marking,
     /// The job title of a member, as a text.
     JobTitle(MemberId),
+    /// The file from which the review was imported.
+    Source,
+    /// The check of a question. [`JudgementValue::Removed`] withdraws one that was carried over.
+    Check(NodeId),
+    /// The wording of a question as a strength, as a text; or [`JudgementValue::Removed`] to hide it.
+    Strength(NodeId),
+    /// The answers to an open question that the report quotes.
+    Quotations(NodeId),
+    /// A part that is carried over from the previous review. The review's own entry for it takes precedence.
+    Carried(CarriedKey),
 }
 
 impl JudgementKey {
     /// Returns whether later reviews keep it.
     pub fn is_inherited(&self) -> bool {
         match self {
-            Self::Summary | Self::Finding(_) => false,
-            Self::PreparedBy | Self::Marking | Self::JobTitle(_) => true,
+            Self::Source
+            | Self::Summary
+            | Self::Finding(_)
+            | Self::Check(_)
+            | Self::Quotations(_)
+            | Self::Carried(_) => false,
+            Self::PreparedBy | Self::Marking | Self::JobTitle(_) | Self::Strength(_) => true,
         }
     }
 }
@@ -47,9 +72,161 @@ pub enum JudgementValue {
         /// The [`result_mark`] of the result that it was written about.
         about: String,
     },
-    Finding(Finding),
-    /// A finding that was taken off the list. It is kept so that an empty list doesn't bring the suggestions back.
+    #[serde(rename = "finding")]
+    LegacyFinding(LegacyFinding),
+    /// A part that was taken out. It is kept so that Muster's suggestion doesn't return.
     Removed,
+    Source {
+        /// Name of the file, without its folder.
+        file: String,
+        /// Lowest and highest value of the file's own scale.
+        scale: Option<(String, String)>,
+    },
+    #[serde(rename = "tracked-finding")]
+    Finding(Finding),
+    Check(Check),
+    Quotations(Vec<String>),
+    Carried(Box<Carried>),
+}
+
+impl JudgementValue {
+    /// Returns the finding that it holds, in either format.
+    pub fn to_finding(&self) -> Option<Finding> {
+        if let Self::LegacyFinding(it) = self {
+            let LegacyFinding { position, questions, title, observation, next_step, severity } =
+                it.clone();
+            return Some(Finding {
+                position,
+                questions,
+                title,
+                observation,
+                next_step,
+                severity,
+                ..Finding::default()
+            });
+        }
+        if let Self::Finding(it) = self { Some(it.clone()) } else { None }
+    }
+}
+
+/// A facilitator's own rating of a question. It outranks answers and decisions.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Check {
+    pub level: OptionId,
+    pub method: CheckMethod,
+    /// Description of the test or document and its outcome. The report prints it.
+    pub seen: String,
+    /// Day of the examination.
+    pub date: Date,
+    /// The facilitator who examined it.
+    pub by: MemberId,
+    /// Attached files and references.
+    #[serde(serialize_with = "serialize_stored")]
+    pub evidence: Vec<Evidence>,
+}
+
+/// Writes evidence with the keys of its files, which its usual form in JSON leaves out.
+fn serialize_stored<S: Serializer>(evidence: &[Evidence], to: S) -> Result<S::Ok, S::Error> {
+    to.collect_seq(evidence.iter().map(Evidence::stored_text))
+}
+
+impl Check {
+    /// Returns whether it is too old to count in a result of `day`.
+    pub fn is_expired(&self, day: Date) -> bool {
+        day.days_since_epoch() - self.date.days_since_epoch() > CHECK_VALIDITY_DAYS
+    }
+}
+
+/// Way in which a question was checked.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum CheckMethod {
+    /// It was tried out or observed.
+    #[default]
+    Tested,
+    /// A document was read.
+    Document,
+}
+
+/// Way in which a group decided.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Decision {
+    /// All members agree.
+    Agreed,
+    /// Most agree; the others' dissent is kept.
+    Majority,
+    /// The facilitator decided.
+    Facilitator,
+    /// The question was left open.
+    LeftOpen,
+}
+
+/// Key of a [`Carried`] part.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum CarriedKey {
+    Decision(NodeId),
+    Check(NodeId),
+    Finding(Name),
+    List,
+}
+
+/// Levels that members chose for a question; `None` for an answer without a level.
+pub type ChosenLevels = BTreeMap<MemberId, Option<OptionId>>;
+
+/// A copy of an earlier review's judgement, so that a result never depends on another review.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Carried {
+    /// Title of the review in which it was made.
+    pub since: String,
+    /// The answers behind it.
+    pub answers: ChosenLevels,
+    pub content: CarriedContent,
+}
+
+/// Content of a [`Carried`] part.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum CarriedContent {
+    Decision {
+        value: AnswerValue,
+        decision: Decision,
+        reason: String,
+        /// Members who disagreed. Their words stay in the earlier review.
+        dissenters: Vec<MemberId>,
+        by: Option<MemberId>,
+        at: Timestamp,
+    },
+    Check(Check),
+    Finding {
+        number: usize,
+        finding: Finding,
+        /// Its severity last time, also if that was Muster's suggestion.
+        severity: Severity,
+        /// Whether it rests on a check, so that no claim resolves it.
+        was_checked: bool,
+        /// Position of the level that its first question had when that was last rated.
+        level: Option<usize>,
+    },
+    /// State of the list of findings.
+    List {
+        /// The highest number that a finding of the series has had.
+        last_number: usize,
+        /// Questions that were turned down as findings, with the position of their level at the time.
+        dismissed: BTreeMap<NodeId, usize>,
+    },
+}
+
+/// A finding as version 0.1.0 stored it. It is only read.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LegacyFinding {
+    position: usize,
+    questions: Vec<NodeId>,
+    title: String,
+    observation: String,
+    next_step: String,
+    severity: Option<Severity>,
 }
 
 /// A finding. Where a text is empty or the severity is `None`, Muster's suggestion for the first question applies.
@@ -63,6 +240,28 @@ pub struct Finding {
     pub observation: String,
     pub next_step: String,
     pub severity: Option<Severity>,
+    /// The harm that may follow. Muster suggests none.
+    pub consequence: String,
+    /// Management's response.
+    pub response: String,
+    /// The facilitator's verdict; `None` if there is none.
+    pub status: Option<FindingStatus>,
+}
+
+impl Finding {
+    /// Returns whether it says no more than that one question falls short.
+    pub fn is_mere_shortfall(&self) -> bool {
+        self.title.is_empty() && self.observation.is_empty() && self.questions.len() == 1
+    }
+}
+
+/// A facilitator's verdict on a finding.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum FindingStatus {
+    Open,
+    Resolved,
+    RiskAccepted,
 }
 
 /// Seriousness of a finding, the lowest first.

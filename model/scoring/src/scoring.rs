@@ -17,7 +17,6 @@ mod figure;
 mod firmness;
 pub(crate) mod flat_framework;
 pub(crate) mod ladder;
-mod lift;
 pub(crate) mod live;
 pub(crate) mod measure;
 pub(crate) mod measure_inputs;
@@ -26,6 +25,7 @@ mod provisional;
 pub(crate) mod respondents;
 mod scored_review;
 mod trial;
+mod what_if;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -37,8 +37,8 @@ use serde::{Deserialize, Serialize};
 pub use exact::Exact;
 pub use figure::{FigureLimits, RoundedFigure};
 pub use firmness::{DecisiveAgreements, DecisivePerson, Firmness, NarrowMargin};
-pub use lift::{AnswerChange, Lift, LiftStep, NoLift, find_lift, what_if};
 pub use scored_review::ScoredReview;
+pub use what_if::{AnswerChange, what_if};
 
 use explanation::{Clause, ClauseList, ConditionText, MeasureRule, ValueExplanation};
 
@@ -46,6 +46,7 @@ use crate::{
     answer::{Answer, AnswerValue},
     framework::Framework,
     ids::{FrameworkHash, LadderId, MeasureId, MemberId, Name, NodeId, OptionId, RungId},
+    judgement::Check,
     map_diff,
     time::Date,
 };
@@ -67,6 +68,8 @@ pub struct ScoringInputs {
     pub answers: BTreeMap<NodeId, Arc<QuestionAnswers>>,
     /// Agreed answers.
     pub agreed: BTreeMap<NodeId, AnswerValue>,
+    /// Checks that count. Each replaces the answers and the agreed answer of its question.
+    pub checks: BTreeMap<NodeId, Check>,
     /// Name of each member's role in the workspace, for weights and for voices by role.
     pub roles: BTreeMap<MemberId, String>,
     /// Questions with a conflict: a respondent's answer, or the agreed one, was edited concurrently on two devices.
@@ -100,6 +103,7 @@ impl ScoringInputs {
         Self {
             answers: BTreeMap::new(),
             agreed: BTreeMap::new(),
+            checks: BTreeMap::new(),
             roles: BTreeMap::new(),
             conflicts: BTreeSet::new(),
             assigned: Arc::default(),
@@ -132,6 +136,7 @@ impl ScoringInputs {
         let Self {
             answers,
             agreed,
+            checks,
             roles,
             conflicts,
             assigned,
@@ -143,6 +148,7 @@ impl ScoringInputs {
         } = self;
         let others_are_equal = (agreed, roles, conflicts, assigned, facts)
             == (&other.agreed, &other.roles, &other.conflicts, &other.assigned, &other.facts)
+            && *checks == other.checks
             && (teams, targets, baselines, as_of)
                 == (&other.teams, &other.targets, &other.baselines, &other.as_of);
         // Answers that share memory are equal. Others are treated as changed without comparing them.

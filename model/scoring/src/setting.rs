@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     ids::{MemberId, Name, NodeId, OptionId, ReviewId, RungId},
-    judgement::{JudgementKey, JudgementValue},
+    judgement::{Carried, CarriedContent, CarriedKey, Check, JudgementKey, JudgementValue},
     scoring::Exact,
     time::Timestamp,
 };
@@ -160,12 +160,69 @@ impl ReviewSettings {
         self.judgement.get(key)?.now.value.as_ref()
     }
 
-    /// Returns the text of a part of the judgement; `None` if it has none, or is a finding.
+    /// Returns the text of a part of the judgement; `None` if it has none.
     pub fn judged_text(&self, key: &JudgementKey) -> Option<&str> {
-        match self.judged(key)? {
-            JudgementValue::Text(text) | JudgementValue::Summary { text, .. } => Some(text),
-            JudgementValue::Finding(_) | JudgementValue::Removed => None,
+        let (JudgementValue::Text(text) | JudgementValue::Summary { text, .. }) =
+            self.judged(key)?
+        else {
+            return None;
+        };
+        Some(text)
+    }
+
+    /// Returns the answers to `question` that the report quotes.
+    pub fn quotations(&self, question: &NodeId) -> &[String] {
+        match self.judged(&JudgementKey::Quotations(question.clone())) {
+            Some(JudgementValue::Quotations(texts)) => texts,
+            Some(_) | None => &[],
         }
+    }
+
+    /// Returns a part that is carried over from the previous review, even if this review replaced it.
+    pub fn carried(&self, key: CarriedKey) -> Option<&Carried> {
+        let JudgementValue::Carried(it) = self.judged(&JudgementKey::Carried(key))? else {
+            return None;
+        };
+        Some(it)
+    }
+
+    /// Returns all parts that are carried over.
+    pub fn carried_parts(&self) -> impl Iterator<Item = (&CarriedKey, &Carried)> {
+        self.judgement.iter().filter_map(|(key, it)| match (key, &it.now.value) {
+            (JudgementKey::Carried(key), Some(JudgementValue::Carried(it))) => Some((key, &**it)),
+            _ => None,
+        })
+    }
+
+    /// Returns the latest check of each question, also those that are too old to count.
+    pub fn checks(&self) -> BTreeMap<&NodeId, &Check> {
+        let mut checks = BTreeMap::new();
+        for (key, it) in self.carried_parts() {
+            if let (CarriedKey::Check(question), CarriedContent::Check(check)) = (key, &it.content)
+            {
+                checks.insert(question, check);
+            }
+        }
+        for (key, it) in &self.judgement {
+            let (JudgementKey::Check(question), Some(value)) = (key, &it.now.value) else {
+                continue;
+            };
+            if let JudgementValue::Check(check) = value {
+                checks.insert(question, check);
+            } else {
+                checks.remove(question);
+            }
+        }
+        checks
+    }
+
+    /// Returns the checks of `question` that were recorded at the same time as the one in [`Self::checks`].
+    pub fn rival_checks(&self, question: &NodeId) -> impl Iterator<Item = &Check> + use<'_> {
+        let setting = self.judgement.get(&JudgementKey::Check(question.clone()));
+        let values = setting.into_iter().flat_map(|it| &it.conflicting_values);
+        values.filter_map(|it| {
+            if let Some(JudgementValue::Check(it)) = &it.value { Some(it) } else { None }
+        })
     }
 
     /// Returns the setting that restores the current value of `key` after it was changed.
@@ -208,6 +265,7 @@ impl ReviewSettings {
             self.targets.iter().filter(|(it, setting)| old.targets.get(*it) != Some(*setting));
         let judgement =
             self.judgement.iter().filter(|(it, setting)| old.judgement.get(*it) != Some(*setting));
+        let judgement = judgement.filter(|it| !matches!(it.0, JudgementKey::Carried(_)));
         let baselines = usize::from(self.baselines != old.baselines);
         facts.count() + targets.count() + judgement.count() + baselines
     }

@@ -119,6 +119,7 @@ fn has_content(entry: &ActionEntry) -> bool {
         ActionEntry::Owner(it) => it.is_some(),
         ActionEntry::Due(it) => it.is_some(),
         ActionEntry::Effort(it) | ActionEntry::Impact(it) => it.is_some(),
+        ActionEntry::Finding(it) => it.is_some(),
         ActionEntry::Status(_) => true,
         ActionEntry::Removed => false,
     }

@@ -149,14 +149,17 @@ impl Workspace {
     }
 
     /// Returns the answer of `member` to `question` in the previous review, if it fits the current question. While
-    /// that review is secret, members get only their own.
+    /// that review is secret, members get only their own. An imported review gives none: its levels were converted,
+    /// not chosen.
     pub fn previous_answer(
         &self,
         review: &Review,
         member: MemberId,
         question: &NodeId,
     ) -> Option<PreviousAnswer> {
-        let before = self.review_before(review).filter(|it| self.may_pass_on(it, member))?;
+        let before = self
+            .review_before(review)
+            .filter(|it| !it.is_imported() && self.may_pass_on(it, member))?;
         let lane = before.lanes.get(&member)?;
         let answer_to = |it: &NodeId| lane.counted.get(it)?.now.answer.as_deref().cloned();
         let version = |it: &Review| self.assessments.get(&it.assessment).map(|it| it.framework);

@@ -110,6 +110,18 @@ pub fn match_questions(before: &Framework, after: &Framework) -> Vec<QuestionMat
     matches
 }
 
+/// Returns the questions of `before` that correspond to exactly one question of `after`, each with that one.
+pub fn unique_successors(before: &Framework, after: &Framework) -> BTreeMap<NodeId, NodeId> {
+    if before.hash() == after.hash() {
+        return after.questions().into_iter().map(|it| (it.id.clone(), it.id.clone())).collect();
+    }
+    let pair = |it: QuestionMatch| match (it.before.as_slice(), it.after.as_slice()) {
+        ([old], [new]) => Some((old.clone(), new.clone())),
+        _ => None,
+    };
+    match_questions(before, after).into_iter().filter_map(pair).collect()
+}
+
 /// Returns whether `after` and `before` are versions of one framework. They are if their packs have the same id, or if
 /// more than half of the questions of the smaller one are also in the other.
 pub fn is_version_of(before: &Framework, after: &Framework) -> bool {
@@ -309,6 +321,7 @@ pub fn migrate_answers(
 ) -> AnswerMigration {
     let (answers, agreed, assigned) = (BTreeMap::new(), BTreeMap::new(), Arc::default());
     let mut next = ScoringInputs { answers, agreed, assigned, ..inputs.clone() };
+    next.checks.clear();
     next.conflicts.clear();
     next.targets.clear();
     let mut migrator = AnswerMigrator { after, next, skipped_answers: Vec::new() };

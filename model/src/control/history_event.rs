@@ -138,6 +138,8 @@ pub enum EventKind {
     SetRelay,
     /// An operation that only a newer version of Muster knows.
     Newer,
+    /// Imported the answers of a table into a review.
+    Imported(Option<String>),
 }
 
 /// Item whose name was corrected, from the author's point of view.

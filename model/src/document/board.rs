@@ -7,13 +7,17 @@
 mod entry;
 mod plan;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use self::entry::{
     BoardKey, CommentId, StoredComment, entry_text, from_json, read_setting, read_status_report,
 };
 use super::{AuthoredValue, DocumentEdit, InvalidEdit, PastValue, shared_document::SharedDocument};
 use crate::{
+    compare::retrospect::Retrospect,
     edit::{Agreement, SharedDecision},
     ids::{ActionId, DeviceId, EditId, KeyId, MemberId, NodeId, ReviewId},
     plan::{ActionEntry, ActionField, ActionState},
@@ -56,6 +60,8 @@ pub enum BoardEdit {
     ReportStatus { action: ActionId, status: ActionState },
     /// Adds requests to guests. Their secrets and addresses are sealed with `key`, which only facilitators have.
     Requests { key: KeyId, sealed: String },
+    /// Stores the comparison with earlier reviews that is about to be signed.
+    Retrospect { review: ReviewId, retrospect: Box<Retrospect> },
 }
 
 /// Settings by the review in which they were made (`None`: before the first review) and by key. Each has all its
@@ -119,9 +125,13 @@ impl Board<'_> {
                     read_status_report(text).filter(|_| field == ActionField::Status.name());
                 status.is_some_and(|it| !matches!(it, ActionState::Dropped(_)))
             }
-            Some(BoardKey::Agreed(..) | BoardKey::Setting(..) | BoardKey::Requests(..)) | None => {
-                false
-            }
+            Some(
+                BoardKey::Agreed(..)
+                | BoardKey::Setting(..)
+                | BoardKey::Requests(..)
+                | BoardKey::Retrospect(_),
+            )
+            | None => false,
         })
     }
 
@@ -132,7 +142,8 @@ impl Board<'_> {
             BoardKey::Setting(..)
             | BoardKey::Action(..)
             | BoardKey::ActionComment(..)
-            | BoardKey::Requests(..) => None,
+            | BoardKey::Requests(..)
+            | BoardKey::Retrospect(_) => None,
         };
         edit.written_keys().filter_map(question).collect()
     }
@@ -166,9 +177,13 @@ impl Board<'_> {
             if let BoardKey::Agreed(of, question) = key
                 && *of == review
             {
+                page.decided.insert(question.clone());
                 add_agreements(&mut page, question, values, member_id_of);
             }
         }
+        // A closed review can still be signed, so this is read from the current entries.
+        let stored = current.iter().find(|it| it.0 == BoardKey::Retrospect(review));
+        page.retrospect = stored.and_then(|it| from_json(&it.1.first()?.value)).map(Arc::new);
         // While one of `heads` is missing here, decisions from before the closing could be mistaken for late ones.
         if let Some(earlier) = earlier.filter(|_| heads.is_some_and(|it| self.0.has_edits(it))) {
             let late = later_decisions(review, &earlier, &current).into_iter();
@@ -330,7 +345,8 @@ fn later_decisions(
             | BoardKey::ActionComment(..)
             | BoardKey::Setting(..)
             | BoardKey::Action(..)
-            | BoardKey::Requests(..) => None,
+            | BoardKey::Requests(..)
+            | BoardKey::Retrospect(_) => None,
         };
         let new = values.iter().filter(|it| !known.contains(&it.edit));
         later.extend(new.filter_map(|it| Some(it.with_value(read(&it.value)?))));

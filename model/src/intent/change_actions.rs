@@ -6,9 +6,10 @@ use super::{EditPlan, Intent, IntentContext};
 use crate::{
     edit::Edit,
     ids::{ActionId, AssessmentId, ReviewId},
-    plan::{self, Action, ActionAssignee, ActionEntry, ActionState, PlanError},
+    plan::{self, Action, ActionAssignee, ActionEntry, ActionField, ActionState, PlanError},
     refusal::Refusal,
     rights::Permission,
+    workspace::Workspace,
 };
 
 /// Sets fields of actions. An id that isn't in the plan adds an action, and [`ActionEntry::Removed`] removes one.
@@ -25,6 +26,29 @@ pub struct ChangeActions {
 }
 
 impl ChangeActions {
+    /// Refuses the new action `id` if `entry` ties it to a finding that is still secret, or has that very action.
+    fn check_finding(
+        &self,
+        workspace: &Workspace,
+        id: ActionId,
+        entry: &ActionEntry,
+    ) -> Result<(), Refusal> {
+        let ActionEntry::Finding(Some(link)) = entry else { return Ok(()) };
+        workspace.may(Permission::WriteFindings(self.review.ok_or(Refusal::NoReview)?))?;
+        let is_same = |it: &Action| {
+            let title = it.current_entry(ActionField::Title);
+            it.finding.as_ref().is_some_and(|it| it.id == link.id)
+                && self.entries.iter().any(|(of, entry)| *of == id && trimmed(entry) == title)
+        };
+        let mut actions =
+            workspace.plans.get(&self.assessment).into_iter().flat_map(|it| it.work());
+        if actions.any(|it| !it.is_closed() && is_same(it)) {
+            Err(Refusal::PlannedAlready)
+        } else {
+            Ok(())
+        }
+    }
+
     /// Returns the permission needed for one entry. Dropping an action changes the plan, unlike other statuses.
     fn permission(&self, action: ActionId, entry: &ActionEntry) -> Permission {
         if matches!(entry, ActionEntry::Status(it) if !matches!(it, ActionState::Dropped(_))) {
@@ -53,6 +77,7 @@ impl Intent for ChangeActions {
             }
             let action = workspace.action(assessment, *id).ok();
             if action.is_none() {
+                self.check_finding(workspace, *id, &entry)?;
                 added.insert(*id);
             }
             let is_conflict = action.is_some_and(|it| it.conflicts.contains_key(&entry.field()));
@@ -88,6 +113,7 @@ fn trimmed(entry: &ActionEntry) -> ActionEntry {
         }
         ActionEntry::Origin(None)
         | ActionEntry::Owner(Some(ActionAssignee::Member(_)) | None)
+        | ActionEntry::Finding(_)
         | ActionEntry::Review(_)
         | ActionEntry::Node(_)
         | ActionEntry::Due(_)

@@ -64,10 +64,10 @@ impl Intent for FinishReview {
         if review.sealed {
             return Err(Refusal::SealedToSign);
         }
-        let has_answers = review.result.as_ref().is_some_and(|it| it.coverage.answered > 0);
-        let (Some(framework), true) = (workspace.framework_of(review), has_answers) else {
+        let framework = workspace.framework_of(review).ok_or(Refusal::PackNotHere)?;
+        if review.result.as_ref().is_none_or(|it| it.coverage.answered == 0) {
             return Err(Refusal::NothingToSign);
-        };
+        }
         let mut edits = submissions(context, review);
         edits.extend(self.ending(context, review)?);
 
@@ -79,7 +79,7 @@ impl Intent for FinishReview {
         Ok(EditPlan::new(context, edits)
             .with_cautions(about(others, Caution::UnsubmittedAtClosing))
             .with_cautions(unsettled_at_closing(workspace, review))
-            .with_cautions(doubt_about_result(workspace, review))
+            .with_cautions(doubt_about_result(review))
             .with_cautions(about(findings, |it| Caution::FindingsAtSigning(review.id, it))))
     }
 }

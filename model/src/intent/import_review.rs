@@ -21,7 +21,7 @@ pub struct ImportReview {
     pub title: String,
     /// Day on which the review took place; not in the future.
     pub day: Date,
-    /// At least one answer. Answers under the user's name become the user's own.
+    /// At least one answer. Answers under the user's name count as those of the table.
     pub content: ImportedContent,
 }
 
@@ -45,7 +45,7 @@ impl ImportReview {
         if answers.is_empty() {
             return Err(Refusal::NothingToImport);
         }
-        Ok(ImportedContent { answers, targets: self.content.targets.clone() })
+        Ok(ImportedContent { answers, ..self.content.clone() })
     }
 }
 
@@ -88,7 +88,7 @@ mod tests {
             assessment: ReviewedAssessment::Existing(ASSESSMENT),
             title: "2025".to_owned(),
             day: *TODAY,
-            content: ImportedContent { answers, targets: BTreeMap::new() },
+            content: ImportedContent { answers, ..ImportedContent::default() },
         }
     }
 

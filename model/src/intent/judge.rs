@@ -2,8 +2,9 @@
 
 use super::{ChangeSettings, EditPlan, Intent, IntentContext};
 use crate::{
+    findings::{ReviewFinding, has_something_to_say, place_by_severity},
     ids::{Name, NodeId, ReviewId},
-    judgement::{Finding, JudgementKey, JudgementValue, Severity, result_mark},
+    judgement::{Finding, FindingStatus, JudgementKey, JudgementValue, Severity, result_mark},
     plan::MAX_TITLE,
     refusal::{LimitedText, Refusal},
     rights::Permission,
@@ -14,6 +15,9 @@ use crate::{
 /// Maximum length of a summary, an observation or a next step, in characters. More doesn't fit on the page for the
 /// board.
 pub const MAX_JUDGEMENT_TEXT: usize = 1_000;
+
+/// Room between the positions of two findings, for those that are added later.
+const POSITION_GAP: usize = 100;
 
 /// Sets texts of the judgement. An empty text takes one back; for the summary, Muster's suggestion returns.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -47,12 +51,13 @@ impl Intent for WriteJudgement {
     }
 }
 
-/// Changes the list of findings. The first change stores Muster's suggestions, so that they stop following the answers.
+/// Changes the list of findings. The first change stores Muster's suggestions, so that their order stays.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ChangeFindings {
     /// A review that is neither closed nor secret.
     pub review: ReviewId,
-    /// Id of the finding. One that isn't in the list adds a finding: at its end, or first if it is critical.
+    /// Id of the finding. One that isn't in the list adds a finding: after those that are at least as severe.
+    /// It replaces Muster's suggestion for the same question.
     pub id: Name,
     /// The new values; `None` removes the finding.
     pub change: Option<FindingChange>,
@@ -65,6 +70,9 @@ pub struct FindingChange {
     pub title: Option<String>,
     pub observation: Option<String>,
     pub next_step: Option<String>,
+    pub consequence: Option<String>,
+    pub response: Option<String>,
+    pub status: Option<FindingStatus>,
     pub severity: Option<Severity>,
     /// New place in the list, from 0. A higher one means the end.
     pub position: Option<usize>,
@@ -81,6 +89,8 @@ impl FindingChange {
         let texts = [
             (&self.observation, &mut finding.observation),
             (&self.next_step, &mut finding.next_step),
+            (&self.consequence, &mut finding.consequence),
+            (&self.response, &mut finding.response),
         ];
         for (new, text) in texts {
             if let Some(new) = new {
@@ -89,6 +99,10 @@ impl FindingChange {
             }
         }
         finding.severity = self.severity.or(finding.severity);
+        finding.status = self.status.or(finding.status);
+        if finding.status == Some(FindingStatus::RiskAccepted) && finding.response.is_empty() {
+            return Err(Refusal::AcceptedWithoutResponse);
+        }
         Ok(())
     }
 }
@@ -98,44 +112,132 @@ impl Intent for ChangeFindings {
         let review = judged_review(context.workspace, self.review)?;
         context.workspace.may(Permission::WriteFindings(review.id))?;
         let framework = context.workspace.planning_framework(review.assessment)?;
-        let mut findings = review.findings(framework);
-        let index = findings.iter().position(|it| it.0 == self.id);
-        let mut finding = index.map(|it| findings.remove(it).1).unwrap_or_default();
+        let ranked = review.standings_for_findings(framework);
+        let mut findings = review.findings_among(&ranked);
+        let index = findings.iter().position(|it| it.id == self.id);
+        let old = index.map(|it| findings.remove(it));
+        let is_earlier = old.as_ref().is_some_and(|it| it.since.is_some());
         let setting =
             |id, value| Setting::Judgement { key: JudgementKey::Finding(id), value: Some(value) };
         let mut settings = Vec::new();
         if let Some(change) = &self.change {
-            change.apply_to(&mut finding)?;
-            if !review.has_something_to_say(framework, &finding) {
+            let mut changed = old.map(|it| it.content).unwrap_or_default();
+            change.apply_to(&mut changed)?;
+            let has_subject = is_earlier && !changed.questions.is_empty();
+            if !has_subject && !has_something_to_say(&ranked, &changed) {
                 return Err(Refusal::FindingWithoutTitle);
             }
-            let is_new_and_critical =
-                index.is_none() && change.severity == Some(Severity::Critical);
-            let moved_to = change.position.or(is_new_and_critical.then_some(0));
-            let position = moved_to.or(index).unwrap_or(usize::MAX).min(findings.len());
-            findings.insert(position, (self.id.clone(), finding));
-            // Only a move numbers the others again. A new number would replace what another facilitator writes there at
-            // the same time.
-            if moved_to.is_some() {
-                for (position, (_, it)) in findings.iter_mut().enumerate() {
-                    it.position = position;
+            let finding = review.assess_finding(&ranked, self.id.clone(), changed);
+            match (change.status, finding.state.is_open()) {
+                (Some(FindingStatus::Resolved), true) => return Err(Refusal::StillFallsShort),
+                (Some(FindingStatus::RiskAccepted), true) => {
+                    return Err(Refusal::AcceptedWithoutResponse);
                 }
-            } else if index.is_none() {
-                let end = findings.iter().map(|it| it.1.position + 1).max().unwrap_or(0);
-                if let Some((_, added)) = findings.last_mut() {
-                    added.position = end;
-                }
+                _ => {}
             }
+            if index.is_none()
+                && let Some(at) = findings.iter().position(|it| {
+                    it.content.questions.first() == finding.content.questions.first()
+                        && is_untouched_suggestion(context.workspace, review, it)
+                })
+            {
+                settings.push(setting(findings.remove(at).id, JudgementValue::Removed));
+            }
+            let place = change
+                .position
+                .or(index)
+                .unwrap_or_else(|| place_by_severity(&findings, finding.severity));
+            findings.insert(place.min(findings.len()), finding);
+        } else if is_earlier {
+            return Err(Refusal::EarlierFinding);
         } else {
             settings.push(setting(self.id.clone(), JudgementValue::Removed));
         }
-        let kept = findings.into_iter().map(|(id, it)| setting(id, JudgementValue::Finding(it)));
-        settings.extend(kept);
+        // Positions change only where the order needs it. A new one would replace what another facilitator writes into
+        // that finding at the same time.
+        let mut next = 0;
+        for mut it in findings {
+            if it.state.is_open() {
+                if it.content.position < next {
+                    it.content.position =
+                        next.saturating_add(if it.id == self.id && index.is_none() {
+                            0
+                        } else {
+                            POSITION_GAP
+                        });
+                }
+                next = it.content.position.saturating_add(1);
+            }
+            settings.push(setting(it.id, JudgementValue::Finding(it.content)));
+        }
         plan_changed(context, review, settings, &[JudgementKey::Finding(self.id.clone())])
     }
 }
 
-fn judged_review(workspace: &Workspace, id: ReviewId) -> Result<&Review, Refusal> {
+/// Returns whether `finding` is new, entirely in Muster's words, and without an action.
+fn is_untouched_suggestion(
+    workspace: &Workspace,
+    review: &Review,
+    finding: &ReviewFinding,
+) -> bool {
+    let (questions, position) = (vec![finding.id.clone()], finding.content.position);
+    let mut actions = workspace.plans.get(&review.assessment).into_iter().flat_map(|it| it.work());
+    finding.since.is_none()
+        && finding.content == Finding { questions, position, ..Finding::default() }
+        && !actions.any(|it| finding.is_addressed_by(it))
+}
+
+/// Hides the summary or a strength. An empty text in [`WriteJudgement`] brings it back.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct HideJudgement {
+    /// A review that is neither closed nor secret.
+    pub review: ReviewId,
+    /// The question of the strength; `None` for the summary.
+    pub strength: Option<NodeId>,
+}
+
+impl Intent for HideJudgement {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let key = self.strength.clone().map_or(JudgementKey::Summary, JudgementKey::Strength);
+        plan_part(context, self.review, key, Some(JudgementValue::Removed))
+    }
+}
+
+/// Lets the report quote an answer to an open question, without a name, or takes that back.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PickQuotation {
+    /// A review that is neither closed nor secret.
+    pub review: ReviewId,
+    pub question: NodeId,
+    pub text: String,
+    pub is_quoted: bool,
+}
+
+impl Intent for PickQuotation {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let mut texts =
+            context.workspace.review(self.review)?.settings.quotations(&self.question).to_vec();
+        texts.retain(|it| *it != self.text);
+        texts.extend(self.is_quoted.then(|| self.text.clone()));
+        texts.sort();
+        let value = (!texts.is_empty()).then_some(JudgementValue::Quotations(texts));
+        plan_part(context, self.review, JudgementKey::Quotations(self.question.clone()), value)
+    }
+}
+
+/// Plans one part of the judgement that would give away hidden answers.
+pub(super) fn plan_part(
+    context: &IntentContext<'_>,
+    review: ReviewId,
+    key: JudgementKey,
+    value: Option<JudgementValue>,
+) -> Result<EditPlan, Refusal> {
+    let review = judged_review(context.workspace, review)?;
+    context.workspace.may(Permission::WriteFindings(review.id))?;
+    plan_changed(context, review, vec![Setting::Judgement { key: key.clone(), value }], &[key])
+}
+
+pub(super) fn judged_review(workspace: &Workspace, id: ReviewId) -> Result<&Review, Refusal> {
     let review = workspace.review(id)?;
     workspace.may(Permission::Judge)?;
     if review.state == ReviewState::Closed { Err(Refusal::ClosedToJudgement) } else { Ok(review) }

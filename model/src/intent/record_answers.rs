@@ -288,7 +288,8 @@ mod tests {
     #[test]
     fn a_correction_keeps_the_route_and_day_of_a_guest() {
         let (guest, route, date) = (member(1), AnswerRoute::Mail, "2026-03-03".parse().unwrap());
-        let recording = Some(Recording { route, by: member(0), date, sent: None });
+        let recording =
+            Some(Recording { route, by: member(0), date, sent: None, changed_by: None });
         let answer = Answer { recording, ..Answer::new(AnswerValue::DontKnow) };
         let correction = RecordAnswers::correction(REVIEW, Some(guest), question(), answer, *TODAY);
         assert_eq!(correction.source, Some(GuestSource { guest, route, date }));

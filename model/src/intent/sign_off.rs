@@ -2,6 +2,7 @@
 
 use super::{Caution, EditPlan, Intent, IntentContext, end_review::about};
 use crate::{
+    basis::EvidenceCounts,
     control::fold::RejectReason,
     edit::Edit,
     ids::{MemberId, ReviewId},
@@ -67,10 +68,10 @@ impl Intent for SignOff {
         if own_signature(workspace, review).is_some_and(|it| it.is_valid() && is_same(it)) {
             return Err(Refusal::SignedAlready);
         }
-        let framework = workspace.framework_of(review).ok_or(Refusal::NothingToSign)?;
+        let framework = workspace.framework_of(review).ok_or(Refusal::PackNotHere)?;
         let findings = xray::run_checks(workspace, framework, review, context.today);
         let findings = about(findings, |it| Caution::FindingsAtSigning(review.id, it));
-        let doubt = doubt_about_result(workspace, review);
+        let doubt = doubt_about_result(review);
         let (fingerprint, note) = (review.fingerprint.clone(), note.to_owned());
         let edit = Edit::SignOff { review: review.id, fingerprint, note };
         Ok(EditPlan::new(context, vec![edit]).with_cautions(doubt).with_cautions(findings))
@@ -78,10 +79,9 @@ impl Intent for SignOff {
 }
 
 /// Returns a caution if the result of `review` isn't firm.
-pub(super) fn doubt_about_result(workspace: &Workspace, review: &Review) -> Option<Caution> {
-    let has_other_basis = workspace.continuity(review).is_some_and(|it| !it.is_like_for_like());
-    let firmness = &review.firmness;
-    let has_doubt = firmness.is_fragile() || firmness.is_mostly_claimed() || has_other_basis;
+pub(super) fn doubt_about_result(review: &Review) -> Option<Caution> {
+    let evidence = EvidenceCounts::new(review.inputs.as_ref()?, review.result.as_ref()?);
+    let has_doubt = review.firmness.is_fragile() || evidence.is_mostly_claimed();
     has_doubt.then_some(Caution::NotFirm(review.id))
 }
 

@@ -120,7 +120,7 @@ impl Workspace {
         } else if review.sealed {
             Err(Refusal::SealedToSign)
         } else if review.result.is_none() {
-            Err(Refusal::NothingToSign)
+            Err(Refusal::PackNotHere)
         } else {
             Ok(())
         }

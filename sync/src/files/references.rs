@@ -1,4 +1,4 @@
-//! Files that readable answers refer to, with their authors.
+//! Files that readable answers and checks refer to, with their authors.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -42,6 +42,12 @@ impl FileReferences {
         let mut previous_lanes = std::mem::take(&mut self.lanes);
         let mut references = BTreeMap::new();
         for review in workspace.reviews.values() {
+            let checks = review.settings.checks().into_iter();
+            for check in checks.flat_map(|(id, it)| review.settings.rival_checks(id).chain([it])) {
+                for file in check.evidence.iter().filter_map(Evidence::file_ref) {
+                    references.entry(file.id).or_insert(FileReference { file, member: check.by });
+                }
+            }
             for lane in review.lanes.values() {
                 let answers = [Arc::clone(&lane.answers), Arc::clone(&lane.counted)];
                 let is_unchanged = |it: &LaneFiles| {

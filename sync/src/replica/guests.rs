@@ -67,8 +67,10 @@ impl Replica {
             GuestEdit::Add { name, dimensions } => self.add_guest(&name, &dimensions, now),
             GuestEdit::Answer { guest, review, answers, route, date } => {
                 let by = self.me().ok_or(Refusal::NotAdmitted)?;
-                let answers =
-                    with_recording(answers, Some(Recording { route, by, date, sent: None }));
+                let answers = with_recording(
+                    answers,
+                    Some(Recording { route, by, date, sent: None, changed_by: None }),
+                );
                 self.write_for_guest(guest, review, now, |it| {
                     it.write_answers(review, &answers, now)
                 })
@@ -293,7 +295,7 @@ impl Replica {
 }
 
 /// Sets the `recording` of each answer: who recorded it for a guest, how and when. An answer that already has this
-/// route and day keeps its time of sending.
+/// route and day keeps its time of sending, and the member who changed it.
 pub(super) fn with_recording(
     answers: Vec<(NodeId, Option<Answer>)>,
     recording: Option<Recording>,
@@ -301,7 +303,7 @@ pub(super) fn with_recording(
     let set_recording = |answer: Answer| {
         let recording = recording.map(|new| {
             let given = answer.recording.filter(|it| (it.route, it.date) == (new.route, new.date));
-            Recording { sent: given.and_then(|it| it.sent), ..new }
+            Recording { by: new.by, ..given.unwrap_or(new) }
         });
         Answer { recording, ..answer }
     };

@@ -28,11 +28,8 @@ impl Replica {
         let (review, assessment) =
             opened.map(|it| (it.id, it.assessment)).ok_or(Refusal::NoReview)?;
 
-        let mut edits = Vec::new();
-        let settings = content.target_settings();
-        if !settings.is_empty() {
-            edits.push(Edit::Set { assessment, review: Some(review), settings });
-        }
+        let settings = content.settings();
+        let mut edits = vec![Edit::Set { assessment, review: Some(review), settings }];
         for (name, answers) in content.answers {
             let answers = answers.into_iter().map(|(question, it)| (question, Some(it))).collect();
             let Some(name) = name else {

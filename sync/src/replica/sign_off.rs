@@ -31,7 +31,7 @@ impl Replica {
         }
         let mut written = self.write_edit(Edit::Reveal(review), now)?;
         let revealed = self.snapshot().reviews.get(&review).cloned().ok_or(Refusal::NoReview)?;
-        // Evidence may have expired since the last answer. The user has to see that result before signing it.
+        // Evidence may have expired, or a test may have become a check. The user has to see that result before signing it.
         let [before, after] = [&seen, &revealed].map(|it| it.result.as_deref().map(outcome_digest));
         if before == after {
             let fingerprint = revealed.fingerprint.clone();
@@ -57,13 +57,14 @@ impl Replica {
         if review_view.sealed {
             return refuse_edit(Refusal::SealedToSign);
         }
-        let state = self.state.views.state_to_sign(review_view).ok_or(Refusal::NothingToSign)?;
         if review_view.fingerprint != fingerprint {
             return refuse_edit(Refusal::ResultMoved {
                 fingerprint: review_view.fingerprint.clone(),
             });
         }
         LimitedText::SignOffNote.check_length(note, MAX_NOTE)?;
+        self.store_retrospect(review, now)?;
+        let state = self.state.views.state_to_sign(review_view).ok_or(Refusal::PackNotHere)?;
         // Receivers remove unprintable characters from the note before they verify, so the cleaned note is signed.
         let note = printable_lines(note, MAX_NOTE);
         let statement = SignatureClaim::new(self.workspace, review, &state, &note).signed_bytes();

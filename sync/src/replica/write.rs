@@ -32,7 +32,7 @@ use muster_model::{
 
 use super::{
     Replica, device_logs::LogWriter, framework_packs, guests::with_recording,
-    key_distribution::wrap_key_for_devices, unsent::EditTarget,
+    judgement::judged_review, key_distribution::wrap_key_for_devices, unsent::EditTarget,
 };
 use crate::{
     envelope::{EnvelopeKind, VerifiedEnvelope},
@@ -106,7 +106,11 @@ impl Replica {
         self.in_transaction(|it| {
             let mut envelopes = Vec::new();
             for edit in edits {
+                let judged = judged_review(&edit);
                 envelopes.extend(it.write_edit(edit, now)?);
+                if let Some(review) = judged {
+                    it.carry_judgement_from(review, now)?;
+                }
             }
             Ok(envelopes)
         })
@@ -531,7 +535,9 @@ impl Replica {
                 }
             }
         }
-        self.write_one(op, now)
+        let opening = self.write_op(op, now)?;
+        self.carry_judgement_into(ReviewId::of_op(opening), now)?;
+        Ok(vec![opening])
     }
 
     /// Writes the edit `create`, and then the review that `open` describes for the new assessment, with its baselines.
@@ -588,7 +594,11 @@ impl Replica {
                 lanes.push(RevealedLane { member, key: Some(key), heads: heads.clone() });
             }
         }
-        self.write_one(Op::Reveal { review, lanes }, now)
+        let written = self.write_one(Op::Reveal { review, lanes }, now)?;
+        // Decisions about the previous review may have arrived since this one was opened.
+        self.carry_judgement_into(review, now)?;
+        self.record_own_tests(review, now)?;
+        Ok(written)
     }
 
     /// Closes a review. The answers that are here now count in it.

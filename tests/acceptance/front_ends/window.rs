@@ -9,7 +9,7 @@ use egui_kittest::{
 };
 use muster_model::workspace::Workspace;
 use muster_sync::node::command::{NetworkMode, NodeOptions};
-use muster_view::text::{advice::english_refusal, screen::Screen};
+use muster_view::text::{advice::english_refusal, i18n::Locale, screen::Screen};
 use muster_window::app::App;
 use muster_window_tests::{drop_file, open_with_node};
 
@@ -55,6 +55,11 @@ impl Window {
     pub(super) fn go(&mut self, page: &str) {
         let screen = Screen::ALL.into_iter().find(|it| format!("{it:?}") == page).expect(page);
         self.0.state_mut().state_mut().go(screen);
+        self.0.run_ok();
+    }
+
+    pub(super) fn set_language(&mut self, locale: Locale) {
+        self.0.state_mut().state_mut().system_locale.forced = Some(locale);
         self.0.run_ok();
     }
 
@@ -106,6 +111,12 @@ impl Window {
         self.wait_for(&expected, |it| it.find(BUTTONS, name).is_some_and(has_reason));
     }
 
+    /// Returns the choice that the drop-down list called `name` shows.
+    pub(super) fn chosen(&mut self, name: &str) -> String {
+        self.wait_for(name, |it| it.find(BUTTONS, name).is_some());
+        self.find(BUTTONS, name).unwrap().accesskit_node().value().unwrap_or_default()
+    }
+
     pub(super) fn expect_absent(&self, name: &str) {
         assert!(self.find(BUTTONS, name).is_none(), "“{name}” is offered: {}", self.describe());
     }
@@ -135,8 +146,8 @@ impl Window {
         last(By::new().label(name)).or_else(|| last(By::new().label_contains(name)))
     }
 
-    /// Lists the texts and controls, for the message of a failed row.
-    fn describe(&self) -> String {
+    /// Lists the texts and controls.
+    pub(super) fn describe(&self) -> String {
         let describe = |node: Node<'_>| {
             let it = node.accesskit_node();
             if it.role() == Role::Label {

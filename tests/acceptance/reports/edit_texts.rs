@@ -140,7 +140,7 @@ fn action_entry_texts(entry: &ActionEntry) -> Vec<String> {
             None => Vec::new(),
         },
         // The review is named by its title, which is tested elsewhere.
-        ActionEntry::Review(_) | ActionEntry::Removed => Vec::new(),
+        ActionEntry::Review(_) | ActionEntry::Finding(_) | ActionEntry::Removed => Vec::new(),
         ActionEntry::Node(it) => it.iter().map(ToString::to_string).collect(),
         ActionEntry::Owner(it) => match it {
             Some(ActionAssignee::Named(name)) => vec![name.clone()],
@@ -175,9 +175,19 @@ fn setting_texts(setting: &Setting) -> Vec<String> {
                 vec![text.clone()]
             }
             Some(JudgementValue::Finding(it)) => {
-                vec![it.title.clone(), it.observation.clone(), it.next_step.clone()]
+                [&it.title, &it.observation, &it.consequence, &it.next_step, &it.response]
+                    .map(String::clone)
+                    .into()
             }
-            Some(JudgementValue::Removed) | None => Vec::new(),
+            Some(JudgementValue::Source { file, .. }) => vec![file.clone()],
+            Some(JudgementValue::Check(it)) => vec![it.seen.clone()],
+            Some(JudgementValue::Quotations(texts)) => texts.clone(),
+            Some(
+                JudgementValue::Removed
+                | JudgementValue::LegacyFinding(_)
+                | JudgementValue::Carried(_),
+            )
+            | None => Vec::new(),
         },
     }
 }

@@ -8,15 +8,14 @@ use std::{
 use muster_formats::sheet;
 use muster_model::{control::op::Secrecy, edit::Edit, time::Timestamp};
 use muster_report::{
-    PeopleNaming, ReportError, ReportExtent, ReportFormat, ReportOptions, ReportSection,
-    ReportSource,
+    ReportError, ReportExtent, ReportFormat, ReportOptions, ReportSection, ReportSource,
     actions::{self, PlanFormat},
 };
 use muster_view::text::i18n::Locale;
 use muster_world::World;
 
 use super::{
-    FOUNDER, answer, contents::check_actions, full_review, level, make_report, node_id,
+    FOUNDER, answer, contents::check_actions, full_review, fullest, level, make_report, node_id,
     readable_text, report_text,
 };
 
@@ -29,7 +28,7 @@ fn every_format_can_hold_a_text_of_any_length() {
     let long = format!("{} the end", "ä".repeat(40_000));
     review.board.comments.push((node_id("staffing.capacity"), None, Timestamp(0), long));
     for format in ReportFormat::available() {
-        let report_file = make_report(&snapshot, sample.review, &ReportOptions::default(), format);
+        let report_file = make_report(&snapshot, sample.review, &fullest(format), format);
         let text = readable_text(&report_file, format);
         let is_handled = match format {
             ReportFormat::Xlsx => text.contains("truncated: the text has 40008 characters"),
@@ -49,8 +48,8 @@ fn every_format_can_hold_a_text_of_any_length() {
 fn the_same_review_gives_the_same_bytes() {
     let mut sample = full_review();
     for format in ReportFormat::available() {
-        let first = sample.report_by(FOUNDER, PeopleNaming::Names, format);
-        let again = sample.report_by(FOUNDER, PeopleNaming::Names, format);
+        let first = sample.report_by(FOUNDER, format);
+        let again = sample.report_by(FOUNDER, format);
         assert!(first == again, "{} differs", format.name());
     }
 }
@@ -73,7 +72,7 @@ fn a_report_of_one_section_has_nothing_else_in_any_format() {
     }
     let sheets = |options: &ReportOptions| {
         let report_file = make_report(&snapshot, sample.review, options, ReportFormat::Xlsx);
-        assert_eq!(report_file.counts.answers, Some(0));
+        assert_eq!(report_file.counts.rows, Some(0));
         sheet::count_rows(&report_file.bytes).unwrap().into_keys().collect::<Vec<_>>()
     };
     assert_eq!(
@@ -82,7 +81,7 @@ fn a_report_of_one_section_has_nothing_else_in_any_format() {
     );
     // A CSV file can contain only answers.
     let answers = ReportOptions { sections: [ReportSection::Answers].into(), ..summary.clone() };
-    let answers = ReportOptions { extent: ReportExtent::Full, ..answers };
+    let answers = ReportOptions { extent: ReportExtent::Record, ..answers };
     make_report(&snapshot, sample.review, &answers, ReportFormat::Csv);
 }
 
@@ -130,13 +129,13 @@ fn texts_of_people_become_neither_formulas_nor_scripts() {
     let answers = vec![(node_id("staffing.capacity"), Some(answer(level("level1"), note)))];
     drop(world.edit(name, Edit::Answer { review, answers }).unwrap());
     let snapshot = world.snapshot(name);
-    let sheet = make_report(&snapshot, review, &ReportOptions::default(), ReportFormat::Csv);
+    let sheet = make_report(&snapshot, review, &ReportOptions::record(), ReportFormat::Csv);
     let text = readable_text(&sheet, ReportFormat::Csv);
     assert!(text.contains("'=1+1") && text.contains("'=cmd"), "{text}");
     assert!(!text.contains(",=") && !text.contains("\"=") && !text.contains("\n="), "{text}");
-    let book = report_text(&snapshot, review, &ReportOptions::default(), ReportFormat::Xlsx);
+    let book = report_text(&snapshot, review, &ReportOptions::record(), ReportFormat::Xlsx);
     assert!(!book.contains("<f>") && book.contains(">=1+1"), "{book}");
-    let page = report_text(&snapshot, review, &ReportOptions::default(), ReportFormat::Html);
+    let page = report_text(&snapshot, review, &ReportOptions::record(), ReportFormat::Html);
     assert!(!page.contains("<script") && page.contains("&lt;script&gt;"));
 }
 
@@ -149,12 +148,9 @@ fn a_name_with_characters_that_the_font_lacks_is_accepted() {
     drop(world.edit(name, Edit::Answer { review, answers }).unwrap());
     let snapshot = world.snapshot(name);
     for format in ReportFormat::available() {
-        let report = make_report(&snapshot, review, &ReportOptions::default(), format);
+        let report = make_report(&snapshot, review, &fullest(format), format);
         assert!(!report.bytes.is_empty());
     }
-    let options = ReportOptions { naming: PeopleNaming::Anonymous, ..ReportOptions::default() };
-    let text = report_text(&snapshot, review, &options, ReportFormat::Html);
-    assert!(!text.contains("李娜"));
 }
 
 #[test]

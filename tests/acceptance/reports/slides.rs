@@ -8,7 +8,7 @@ use muster_model::{
     ids::ActionId,
     plan::{ActionAssignee, ActionEntry, ActionOrigin, ActionState},
 };
-use muster_report::{PeopleNaming, ReportFormat, ReportOptions};
+use muster_report::{ReportFormat, ReportOptions};
 use muster_view::text::i18n::Locale;
 
 use super::{
@@ -90,7 +90,7 @@ fn charts_of_a_later_review_compare_it_with_the_previous_one() {
 
 #[test]
 fn a_text_that_is_too_long_for_a_slide_is_complete_in_its_notes() {
-    let mut sample = full_review();
+    let mut sample = SampleReview::new(Secrecy::Open);
     let snapshot = sample.snapshot(FOUNDER);
     let assessment = snapshot.reviews[&sample.review].assessment;
     let owner = format!("{}the end", "the keepers of the lamps on the pier, ".repeat(5));
@@ -108,18 +108,14 @@ fn a_text_that_is_too_long_for_a_slide_is_complete_in_its_notes() {
 }
 
 #[test]
-fn slides_are_translated_and_name_people_only_if_asked() {
+fn slides_are_translated() {
     let mut sample = full_review();
-    let options = ReportOptions {
-        language: Locale::German,
-        naming: PeopleNaming::Anonymous,
-        ..ReportOptions::default()
-    };
+    let options = ReportOptions { language: Locale::German, ..ReportOptions::default() };
     let text: String = presentation(&mut sample, &options).into_values().collect();
     for needle in ["Eine Maßnahme ist geplant", "Quelle: Durchgang", "lang=\"de\""] {
         assert!(text.contains(needle), "{needle} is missing");
     }
-    for needle in ["Elmwick", "Quenby", "Fernhill", "is planned", "Source:", "Next step"] {
+    for needle in ["is planned", "Source:", "Next step"] {
         assert!(!text.contains(needle), "{needle} is in the slides");
     }
 }
@@ -140,7 +136,7 @@ fn a_slide_without_content_is_left_out() {
     sample.edit(FOUNDER, Edit::RemoveReview(first));
     sample.review = sample.world.open_review(Secrecy::Open);
     let files = presentation(&mut sample, &ReportOptions::default());
-    slide_with(&files, "No result yet");
+    slide_with(&files, "No result");
     assert_eq!(files.keys().filter(|it| it.starts_with("ppt/slides/slide")).count(), 2);
 }
 
@@ -157,4 +153,6 @@ fn exercises_are_not_counted_as_actions() {
     sample.edit(FOUNDER, Edit::Plan { assessment, entries });
     let files = presentation(&mut sample, &ReportOptions::default());
     assert!(files.values().all(|it| !it.contains("Exercise: Ransomware")));
+    let text = sample.report_text(FOUNDER, ReportFormat::Markdown);
+    assert!(text.contains("2 actions: 1 done") && text.contains("also has 1 exercise."), "{text}");
 }

@@ -5,21 +5,10 @@ use muster_model::{
     time::Date,
 };
 use muster_system::local_time;
-use muster_view::{
-    review::{self, NextGoals},
-    text::{i18n::tr, labels},
-};
+use muster_view::text::{i18n::tr, labels};
 use serde_json::{Value, json};
 
 use super::{CliOutput, Failure, ListActions, PlanningContext, current_plan};
-
-fn next_goals(planning: &PlanningContext) -> NextGoals {
-    planning.review.as_ref().map(|it| NextGoals::new(&planning.framework, it)).unwrap_or_default()
-}
-
-fn tiers_helped(planning: &PlanningContext, action: &Action, goals: &NextGoals) -> Vec<String> {
-    review::tiers_helped(action, &planning.framework, goals.lift.as_ref(), &goals.next_rungs)
-}
 
 /// Returns the value of a field on one line.
 fn one_line_value(planning: &PlanningContext, entry: &ActionEntry) -> String {
@@ -34,6 +23,7 @@ fn field_name(field: ActionField) -> &'static str {
         ActionField::Title
         | ActionField::Description
         | ActionField::Origin
+        | ActionField::Finding
         | ActionField::Review
         | ActionField::Owner
         | ActionField::Due
@@ -59,10 +49,9 @@ pub(super) fn list_actions(
     };
     let all = current_plan(planning).map(plan::ActionPlan::ranked_actions).unwrap_or_default();
     let shown: Vec<&Action> = all.iter().copied().filter(is_listed).collect();
-    let goals = next_goals(planning);
-    let header = ["id", "action", "owner", "due", "impact", "effort", "status", "a step towards"];
+    let header = ["id", "action", "owner", "due", "impact", "effort", "status"];
     let mut rows = vec![header.map(str::to_owned).to_vec()];
-    rows.extend(shown.iter().map(|it| action_row(planning, it, as_of, &goals)));
+    rows.extend(shown.iter().map(|it| action_row(planning, it, as_of)));
     if all.is_empty() {
         out.line(
             "Nothing is planned yet. `muster action add TITLE --gap QUESTION` adds an action.",
@@ -84,17 +73,11 @@ pub(super) fn list_actions(
         }
     }
     print_conflicts(planning, &shown, out)?;
-    let json: Vec<Value> =
-        shown.iter().map(|it| action_json_with(planning, it, as_of, &goals)).collect();
+    let json: Vec<Value> = shown.iter().map(|it| action_json(planning, it, as_of)).collect();
     out.json(json!({ "as_of": as_of, "actions": json, "all": all.len() }))
 }
 
-fn action_row(
-    planning: &PlanningContext,
-    action: &Action,
-    today: Date,
-    goals: &NextGoals,
-) -> Vec<String> {
+fn action_row(planning: &PlanningContext, action: &Action, today: Date) -> Vec<String> {
     let grade = |it: Option<Grade>| it.map_or("-", labels::grade).to_owned();
     let or_dash = |it: String| if it.is_empty() { "-".to_owned() } else { it };
     let overdue_mark = if action.is_overdue(today) { " late" } else { "" };
@@ -110,7 +93,6 @@ fn action_row(
         grade(action.impact),
         grade(action.effort),
         labels::status(action.status).to_owned(),
-        or_dash(tiers_helped(planning, action, goals).join(", ")),
     ]
 }
 
@@ -149,7 +131,6 @@ pub(super) fn show_action(
     today: Date,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let goals = next_goals(planning);
     out.line(&action.title)?;
     out.line("")?;
     let mut rows = vec![vec!["id".to_owned(), action.id.to_string()]];
@@ -161,10 +142,6 @@ pub(super) fn show_action(
         if value != tr!("words-nothing") {
             rows.push(vec![field_name(field).to_owned(), format!("{value}{overdue_mark}")]);
         }
-    }
-    let tiers_helped = tiers_helped(planning, action, &goals).join(", ");
-    if !tiers_helped.is_empty() {
-        rows.push(vec!["a step towards".to_owned(), tiers_helped]);
     }
     out.table(&rows)?;
     print_conflicts(planning, &[action], out)?;
@@ -183,7 +160,7 @@ pub(super) fn show_action(
             comment.by.map_or_else(String::new, |it| labels::member_name(planning.workspace(), it));
         out.line(format!("{} {by}: {}", local_time::format_minute(comment.at), comment.text))?;
     }
-    out.json(action_json_with(planning, action, today, &goals))
+    out.json(action_json(planning, action, today))
 }
 
 fn history_row(planning: &PlanningContext, step: &ActionStep) -> Vec<String> {
@@ -205,15 +182,6 @@ fn history_row(planning: &PlanningContext, step: &ActionStep) -> Vec<String> {
 
 /// Returns an action as JSON. The help text of [`ListActions`] documents the keys.
 pub(super) fn action_json(planning: &PlanningContext, action: &Action, today: Date) -> Value {
-    action_json_with(planning, action, today, &next_goals(planning))
-}
-
-fn action_json_with(
-    planning: &PlanningContext,
-    action: &Action,
-    today: Date,
-    goals: &NextGoals,
-) -> Value {
     let value =
         |it: &ActionEntry| labels::describe_entry(planning.workspace(), &planning.framework, it);
     let entry_json =
@@ -244,7 +212,7 @@ fn action_json_with(
         "owner_name": action.owner.as_ref().map(|it| labels::action_owner(planning.workspace(), it)),
         "due": action.due, "effort": action.effort, "impact": action.impact, "status": labels::status_key(action.status),
         "closed": action.status.closed_on(), "overdue": action.is_overdue(today),
-        "tiers_helped": tiers_helped(planning, action, goals), "conflicts": conflicts.collect::<serde_json::Map<_, _>>(),
+        "conflicts": conflicts.collect::<serde_json::Map<_, _>>(),
         "history": history, "comments": comments, "has_newer_content": action.has_newer_content,
     })
 }

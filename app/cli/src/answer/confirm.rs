@@ -24,6 +24,7 @@ pub(super) async fn confirm_answers(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     context.require_answering()?;
+    super::note_promise(context, out)?;
     let (workspace, selected) = (context.workspace(), selected_questions(context, places)?);
     let mut questions = sheet::own_questions(context);
     questions.retain(|it| selected.contains(&it.id));

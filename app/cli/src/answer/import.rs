@@ -327,7 +327,7 @@ impl SheetComparison {
                 continue;
             }
             let is_newer = has_answered && (is_foreign || !entry.is_based_on(before.as_ref()));
-            let change = AnswerChange { question, before, after };
+            let change = AnswerChange { question, before, after, changed_by: None };
             if has_answered && !is_foreign && entry.is_unedited() {
                 comparison.outdated.push(change);
             } else {
@@ -386,7 +386,7 @@ impl SheetComparison {
 /// Returns notes about a basis that belonged to the replaced level, and about attached files that an import removes or
 /// can't attach.
 fn import_notes(change: &AnswerChange, entry: &AnswerEntry) -> Vec<String> {
-    let AnswerChange { question, before, after } = change;
+    let AnswerChange { question, before, after, .. } = change;
     let mut notes = Vec::new();
     if let Some(old) = before
         && let Some(sentence) = former_basis(old, after)

@@ -92,8 +92,7 @@ impl RowOptions {
         };
         for option in &self.note {
             let (question, text) = split_option(framework, option)?;
-            edited.entry(&question.id).or_insert_with(|| find(question)).entry.note =
-                Some(text.to_owned());
+            edited.entry(&question.id).or_insert_with(|| find(question)).set_note(text.to_owned());
         }
         for option in &self.set {
             let (question, text) = split_option(framework, option)?;

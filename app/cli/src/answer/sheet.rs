@@ -66,7 +66,7 @@ pub(crate) enum AnswersCommand {
         /// Only print what would change
         #[arg(long)]
         dry_run: bool,
-        /// Respondent, if the sheet is from a report with the answers of several people
+        /// Respondent, if the sheet is from a record with the answers of several people
         #[arg(long, value_name = "NAME")]
         respondent: Option<String>,
         /// Replace answers that may be newer, and import those of another review. With --for: also those that are
@@ -256,9 +256,12 @@ fn export_answers(
     overwrite: files::Overwrite,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
+    super::note_promise(context, out)?;
     let path = to.path;
     let (questions, answers) = (sheet_questions(context, extent), current_answers(context));
-    let (respondent, review) = (respondent_name(context), Some(context.review.title.as_str()));
+    let source = super::source_name(context);
+    let respondent = source.as_deref().or_else(|| respondent_name(context));
+    let review = Some(context.review.title.as_str());
     let form = SheetForm { respondent, review, ..to.form };
     let bytes = write_sheet(context, &questions, &answers, SheetFile { path, form }, out)?;
     if let Some(note) = context.sealed_note() {

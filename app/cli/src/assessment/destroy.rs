@@ -18,7 +18,7 @@ use crate::{
 
 /// Destroy the answers, decisions and plan of a finished assessment, on every device
 ///
-/// Only an owner can do this, once each review of the assessment is closed. First a readable report of each review, a
+/// Only an owner can do this, once each review of the assessment is closed. First the readable record of each review, a
 /// signed JSON report, and all evidence files on this device are written to a folder. Then every device that receives
 /// the order wipes answers, agreed answers, comments, targets, actions and evidence from its disk. The history keeps
 /// who did what and when, and who signed which result.
@@ -30,7 +30,7 @@ use crate::{
 pub(crate) struct DestroyCommand {
     #[command(flatten)]
     assessment: AssessmentArgument,
-    /// Folder to which reports and evidence are written first; it is created if necessary
+    /// Folder to which records and evidence are written first; it is created if necessary
     #[arg(long, value_name = "FOLDER")]
     export: Option<PathBuf>,
     /// Destroy without writing anything

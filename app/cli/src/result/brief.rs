@@ -2,7 +2,7 @@
 
 use muster_model::scoring::ReviewOutcome;
 use muster_view::{
-    review::brief::{Brief, BriefFinding},
+    review::brief::{Brief, BriefFinding, to_lines},
     text::{i18n::tr, labels},
 };
 
@@ -12,7 +12,7 @@ use crate::{failure::Failure, out::CliOutput};
 pub(crate) fn print_opening(brief: &Brief, out: &mut CliOutput) -> Result<(), Failure> {
     out.line(format!("\n{}", brief.headline))?;
     let outdated = if brief.summary.is_outdated { tr!("brief-summary-outdated") } else { "" };
-    let texts = [brief.change.as_str(), &brief.summary.text, outdated, &brief.note];
+    let texts = [&brief.lead(), &brief.summary.text, outdated];
     texts.into_iter().filter(|it| !it.is_empty()).try_for_each(|it| out.line(it))
 }
 
@@ -23,20 +23,17 @@ pub(super) fn print_body(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     print_scores(brief, outcome, out)?;
+    print_section(tr!("brief-since"), &to_lines(&brief.since), out)?;
     print_findings(&brief.findings, out)?;
     brief.conflicts.iter().try_for_each(|it| out.line(format!("\n{it}")))?;
     let roadmap = &brief.roadmap;
     let periods =
         roadmap.periods.iter().map(|it| format!("{}: {}", it.title, it.actions.join("; ")));
-    let outlook = (!roadmap.outlook.is_empty())
-        .then(|| tr!("brief-slide-outlook", text = labels::lower_first(&roadmap.outlook)));
-    let progress = Some(roadmap.progress.clone()).filter(|it| !it.is_empty());
-    let sections: [(&str, Vec<String>); 6] = [
-        (tr!("reports-what-we-do"), periods.chain(outlook).collect()),
-        (tr!("brief-strengths"), brief.strengths.clone()),
-        (tr!("brief-since"), progress.into_iter().collect()),
+    let sections: [(&str, Vec<String>); 5] = [
+        (tr!("reports-what-we-do"), periods.chain(to_lines(&roadmap.status)).collect()),
+        (tr!("brief-strengths"), to_lines(&brief.strengths)),
         (tr!("brief-barriers"), brief.barriers.iter().map(|it| it.title.clone()).collect()),
-        (tr!("brief-firmness"), brief.firmness.clone()),
+        (tr!("brief-firmness"), to_lines(brief.firmness.iter().chain([&brief.basis]))),
         (tr!("reports-reason"), brief.reasons.clone()),
     ];
     sections.iter().try_for_each(|(heading, lines)| print_section(heading, lines, out))
@@ -60,13 +57,11 @@ pub(crate) fn print_findings(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let mut lines = Vec::new();
-    for (number, it) in (1..).zip(findings) {
-        lines.push(format!("{number}. {} ({})", it.title, labels::severity(it.severity)));
-        let next_step =
-            (!it.next_step.is_empty()).then(|| tr!("brief-next-step-is", text = &it.next_step));
+    for it in findings {
+        lines.push(format!("{} ({})", it.heading(), labels::severity(it.severity)));
         let planned =
             (!it.planned.is_empty()).then(|| tr!("brief-planned", names = it.planned.join("; ")));
-        let details = [Some(it.observation.clone()), next_step, planned].into_iter().flatten();
+        let details = [it.statement()].into_iter().chain(it.details()).chain(planned);
         lines.extend(details.filter(|it| !it.is_empty()).map(|it| format!("   {it}")));
     }
     print_section(tr!("brief-findings"), &lines, out)

@@ -56,7 +56,7 @@ impl CompareCommand {
         }
         print_comparison(&ComparisonPage::new(&pair), out)?;
         let comparison = comparison_json(&pair.compare());
-        out.json(json!({ "before": earlier.id, "after": later.id, "comparison": comparison, "continuity": pair.continuity() }))
+        out.json(json!({ "before": earlier.id, "after": later.id, "comparison": comparison, "causes": pair.causes() }))
     }
 
     /// Returns the earlier and the later review: as named, or else those that the window compares first.
@@ -87,7 +87,7 @@ fn print_comparison(page: &ComparisonPage, out: &mut CliOutput) -> Result<(), Fa
         Some([before, after]) => format!("\nBefore: {before}\nAfter:  {after}"),
         None => format!("\nTier: {before} → {after}. {}", page.sentence),
     })?;
-    page.reservation.iter().try_for_each(|it| out.line(it))?;
+    page.causes.iter().try_for_each(|it| out.line(it))?;
     for it in page.changed_conditions.iter().filter(|_| page.headlines.is_none()) {
         for (when, condition) in [("before:", &it.before), ("after: ", &it.after)] {
             let text = condition.as_ref().map(ConditionResult::describe);
@@ -111,7 +111,9 @@ fn print_comparison(page: &ComparisonPage, out: &mut CliOutput) -> Result<(), Fa
             if it.before.is_none() && it.after.is_none() {
                 out.line(format!("  {}", it.title))?;
             } else {
-                out.line(format!("  {}: {}", it.title, figures(it).join(" → ")))?;
+                let causes =
+                    if it.causes.is_empty() { String::new() } else { format!(" ({})", it.causes) };
+                out.line(format!("  {}: {}{causes}", it.title, figures(it).join(" → ")))?;
             }
         }
     }

@@ -64,7 +64,7 @@ impl DisagreementCommand {
             out.line(format!("{n} with a smaller difference: `muster disagreement --all`"))?;
         }
         let inputs = context.review.inputs.as_deref();
-        let name = |it| labels::member_name(context.workspace(), it);
+        let name = |it| labels::lane_name(context.workspace(), &context.review, it);
         let leanings = inputs.map(|it| brief::describe_leanings(&context.framework, it, &name));
         let leanings = leanings.unwrap_or_default();
         leanings.iter().try_for_each(|it| out.line(it))?;
@@ -155,12 +155,14 @@ fn print_disagreement(
         let value = AnswerValue::Option(choice.option.clone());
         let value = labels::describe_value(&context.framework, question, &value);
         let separator = if note.is_empty() { "" } else { ": " };
-        let who = labels::respondent_name(context.workspace(), choice.member, answer);
+        let who =
+            labels::respondent_name(context.workspace(), &context.review, choice.member, answer);
         let note = note.replace(['\r', '\n'], " ");
         out.line(format!("    {who}  {value}{separator}{note}"))?;
     }
     for (member, answer) in answers_without_level(context, row) {
-        let who = labels::respondent_name(context.workspace(), member, Some(answer));
+        let who =
+            labels::respondent_name(context.workspace(), &context.review, member, Some(answer));
         let value = labels::describe_full_answer(&context.framework, question, answer);
         out.line(format!("    {who}  {}", value.replace(['\r', '\n'], " ")))?;
     }
@@ -226,7 +228,7 @@ fn disagreement_json(context: &ReviewContext, row: &Disagreement) -> Value {
             let answer_state = lane.and_then(|lane| lane.counted.get(&row.question));
             let recording = answer_state.and_then(|it| it.now.answer.as_ref()?.recording);
             json!({
-                "member": it.member, "name": labels::member_name(context.workspace(), it.member),
+                "member": it.member, "name": labels::lane_name(context.workspace(), &context.review, it.member),
                 "option": it.option, "level": level(&it.option), "value": it.value,
                 "recording": recording,
             })
@@ -245,7 +247,7 @@ fn disagreement_json(context: &ReviewContext, row: &Disagreement) -> Value {
         .into_iter()
         .map(|(member, answer)| {
             json!({
-                "member": member, "name": labels::member_name(context.workspace(), member),
+                "member": member, "name": labels::lane_name(context.workspace(), &context.review, member),
                 "value": answer.value, "note": answer.note, "recording": answer.recording,
             })
         })

@@ -3,7 +3,7 @@
 use muster_model::scoring::ReviewOutcome;
 use muster_system::local_time;
 use muster_view::{
-    review::brief::{Brief, describe_headline},
+    review::brief::{Brief, describe_outcome, plan_since_signing},
     review::results::{
         ConditionResult, FigureTrace, ReviewResult, RuleState, RungResult, TierBadge,
     },
@@ -49,13 +49,16 @@ impl ResultPrinter<'_> {
         match brief {
             Some(it) => super::brief::print_opening(it, out)?,
             None => {
-                out.line(format!("\n{}", describe_headline(&self.context.framework, outcome)))?;
+                out.line(format!("\n{}", describe_outcome(&self.context.framework, outcome)))?;
             }
         }
         match brief.filter(|_| detail == ResultDetail::Few) {
             Some(brief) => {
                 self.print_coverage(out)?;
                 super::brief::print_body(brief, outcome, out)?;
+                let moved =
+                    plan_since_signing(self.context.workspace(), review, local_time::today());
+                moved.iter().try_for_each(|it| out.line(format!("\n{it}")))?;
                 self.print_due_items(detail, out)?;
                 out.line("\n`muster result --explain` shows every rule with its numbers.")
             }

@@ -39,6 +39,7 @@ pub(super) async fn reveal_review(
     } else {
         out.line(format!("{title} is revealed: everybody sees everything from now on"))?;
     }
+    crate::check::note_new_checks(session, &context, out)?;
     let missing = member_names(&context, context.workspace().awaited_members(review));
     let with_conflicts = member_names(&context, review.members_with_conflicts());
     out.json(json!({

@@ -151,8 +151,12 @@ fn describe_with_details(
 /// Says what happens to a row; `None` for a new answer that is simply recorded.
 pub fn row_state(framework: &Framework, row: &PreviewRow) -> Option<String> {
     let before = row.before.as_ref().map(|it| {
-        let change =
-            AnswerChange { question: row.answer.question.clone(), before: None, after: it.clone() };
+        let change = AnswerChange {
+            question: row.answer.question.clone(),
+            before: None,
+            after: it.clone(),
+            changed_by: None,
+        };
         describe_with_details(framework, &change, Some(it))
     });
     let replaces = before.as_ref().map(|it| tr!("reply-replaces", answer = it));

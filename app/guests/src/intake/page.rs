@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use data_encoding::BASE64;
 use muster_model::{
     answer::AnswerValue,
-    control::op::Secrecy,
     framework::{Framework, LocalizedText, Node, OpenAnswerKind, Permission},
     ids::{MemberId, NodeId, OptionId, ReviewId},
     workspace::{Member, Review, Workspace},
@@ -14,7 +13,7 @@ use muster_model::{
 use muster_sync::{answer_opener::public_key, request_book::RequestBook};
 use muster_view::text::{
     i18n::{Locale, tr, with_locale},
-    labels,
+    labels, promise,
 };
 use serde::Serialize;
 
@@ -101,6 +100,8 @@ struct PageQuestion<'a> {
     allows_not_applicable: bool,
     /// The guest’s answer of the last review. A page for several guests has none.
     last: Option<&'a AnswerValue>,
+    /// The level of an earlier decision or check, beside that answer.
+    decided: Option<AnswerValue>,
 }
 
 #[derive(Serialize)]
@@ -235,6 +236,10 @@ impl<'a> PageRequest<'a> {
             open,
             allows_not_applicable: scale.is_none_or(|it| it.na == Permission::Allow),
             last,
+            decided: last
+                .and(self.review.standing_level(&question.id))
+                .cloned()
+                .map(AnswerValue::Option),
         }
     }
 
@@ -248,10 +253,7 @@ impl<'a> PageRequest<'a> {
             }
             None => tr!("page-about").to_owned(),
         };
-        let visibility = match self.review.secrecy {
-            Secrecy::Open => tr!("page-read-open"),
-            Secrecy::Blind | Secrecy::Strict => tr!("page-read-blind"),
-        };
+        let promise = promise::describe(self.review.secrecy);
         let fixed = [
             ("name", tr!("page-name")),
             ("name-missing", tr!("page-name-missing")),
@@ -283,10 +285,11 @@ impl<'a> PageRequest<'a> {
             fixed.into_iter().map(|(key, text)| (key, text.to_owned())).collect();
         texts.extend([
             ("hello", hello),
-            ("private", format!("{} {visibility}", tr!("page-private", names = &readers))),
+            ("private", format!("{} {promise}", tr!("page-private", names = &readers))),
             ("send-about", tr!("page-send-about", names = &readers)),
             ("name-uses-muster", tr!("page-name-uses-muster", name = "{name}")),
             ("last-time", tr!("ask-last-time", answer = "{answer}")),
+            ("last-decided", tr!("ask-last-decided", answer = "{answer}")),
             ("same-all", tr!("page-same-all", n = "{n}")),
             ("progress", tr!("page-progress", answered = "{answered}", all = "{all}")),
             ("some-open", tr!("page-some-open", open = "{open}", all = "{all}")),

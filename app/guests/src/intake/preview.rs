@@ -13,7 +13,7 @@ use muster_model::{
     time::Date,
     workspace::{GuestHistory, ReviewState, Workspace},
 };
-use muster_sync::node::command::AttachedFile;
+use muster_sync::node::command::{AttachedFile, AttachedTo};
 use muster_view::text::explain::describe_answer_error;
 
 use super::{
@@ -108,6 +108,8 @@ pub struct AnswerChange {
     pub before: Option<Answer>,
     /// The answer after the import.
     pub after: Answer,
+    /// The member who made the answer differ from the reply.
+    pub changed_by: Option<MemberId>,
 }
 
 /// A reason why a response can’t be imported.
@@ -197,8 +199,10 @@ impl PreviewedResponse {
         let is_kept =
             |it: &&AnswerChange| self.changes.iter().all(|new| new.question != it.question);
         let superseded = || self.superseded.iter().filter(is_kept);
-        let recording = (!self.is_own).then(|| self.response.recording(guest));
-        let recorded = |it: &AnswerChange| Answer { recording, ..it.after.clone() };
+        let recorded = |it: &AnswerChange| {
+            let recording = (!self.is_own).then(|| self.response.recording(guest, it));
+            Answer { recording, ..it.after.clone() }
+        };
         let answers = self.changes.iter().chain(superseded());
         let answers = answers.map(|it| (it.question.clone(), Some(recorded(it)))).collect();
         let ReceivedResponse { review, route, on, .. } = self.response;
@@ -217,7 +221,7 @@ impl PreviewedResponse {
         let (change, file) = (self.changes.first()?, self.response.original.as_ref()?);
         Some(AttachedFile {
             review: self.response.review,
-            guest: (!self.is_own).then_some(guest),
+            to: AttachedTo::Answer((!self.is_own).then_some(guest)),
             question: change.question.clone(),
             name: file.name.clone(),
             bytes: file.bytes.clone(),
@@ -330,9 +334,7 @@ impl RecordedAnswers<'_> {
             let Some((state, after)) = self.decide(response, &answer, before.as_ref()) else {
                 continue;
             };
-            let question = answer.question.clone();
-            let change =
-                after.map(|after| AnswerChange { question, before: before.clone(), after });
+            let change = after.map(|after| self.change(response, &answer, before.as_ref(), after));
             if matches!(state, RowState::Recorded | RowState::Outdated)
                 && self.is_from_later_visit(response, before.as_ref())
             {
@@ -351,13 +353,39 @@ impl RecordedAnswers<'_> {
         }
         if let (Some(member), None) = (response.respondent, preview.obstacle) {
             for change in &preview.changes {
-                let recording = response.recording(member);
+                let recording = response.recording(member, change);
                 let after = Answer { recording: Some(recording), ..change.after.clone() };
                 self.changed.insert((member, response.review, change.question.clone()), after);
             }
             preview.is_complete = !preview.is_own && self.is_complete(&preview);
         }
         preview
+    }
+
+    /// Returns the change that `answer` makes. A rewritten note stays marked for as long as it is kept.
+    fn change(
+        &self,
+        response: &ReceivedResponse,
+        answer: &ReceivedAnswer,
+        before: Option<&Answer>,
+        after: Answer,
+    ) -> AnswerChange {
+        let review = self.workspace.reviews.get(&response.review);
+        let framework = review.and_then(|it| self.workspace.framework_of(it));
+        let scale = framework.and_then(|it| it.scale_of(it.node(&answer.question)?));
+        let changed_by = if answer.is_overruled(scale) {
+            self.workspace.me
+        } else if answer.entry.note.is_none() && !after.note.is_empty() {
+            before.and_then(|it| it.recording?.changed_by)
+        } else {
+            None
+        };
+        AnswerChange {
+            question: answer.question.clone(),
+            before: before.cloned(),
+            after,
+            changed_by,
+        }
     }
 
     /// Returns whether `recorded` comes from a later visit of the web page than `response`, and can be written again.
@@ -405,7 +433,7 @@ impl RecordedAnswers<'_> {
         if let Err(err) = check_answer(framework, question, &after, self.today) {
             return Some((RowState::Invalid(describe_answer_error(&err)), None));
         }
-        let change = AnswerChange { question: question.clone(), before: before.cloned(), after };
+        let change = self.change(response, answer, before, after);
         let state = match self.age(response, entry, &change) {
             _ if choice.is_some() && before != Some(&change.after) => RowState::Taken,
             AnswerAge::New => RowState::Taken,
@@ -443,6 +471,11 @@ impl RecordedAnswers<'_> {
             answer.entry.value = last.get(&answer.question).cloned();
             if answer.entry.value.is_none() {
                 answer.doubt = Some(AnswerDoubt::NoLastAnswer);
+            }
+        }
+        for answer in answers.iter_mut().filter(|it| it.repeats_last) {
+            if let Some(unedited) = &mut answer.unedited {
+                unedited.value = last.get(&answer.question).cloned();
             }
         }
         let given: BTreeSet<&NodeId> = response.answers.iter().map(|it| &it.question).collect();
@@ -503,7 +536,7 @@ impl RecordedAnswers<'_> {
         entry: &AnswerEntry,
         change: &AnswerChange,
     ) -> AnswerAge {
-        let AnswerChange { question, before, after } = change;
+        let AnswerChange { question, before, after, .. } = change;
         let Some(before) = before else { return AnswerAge::New };
         let recording = before.recording;
         // A web page shows the guest a short hash of all its answers. For Muster to arrive at the same hash,
@@ -602,8 +635,14 @@ impl RecordedAnswers<'_> {
 }
 
 impl ReceivedResponse {
-    fn recording(&self, by: MemberId) -> Recording {
-        Recording { route: self.route, by, date: self.on, sent: self.is_dated.then_some(self.at) }
+    fn recording(&self, by: MemberId, change: &AnswerChange) -> Recording {
+        Recording {
+            route: self.route,
+            by,
+            date: self.on,
+            sent: self.is_dated.then_some(self.at),
+            changed_by: change.changed_by,
+        }
     }
 }
 

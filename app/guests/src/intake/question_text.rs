@@ -7,10 +7,14 @@ use std::{
 
 use muster_model::{
     answer::AnswerValue,
+    control::op::Secrecy,
     framework::{Framework, Node, OpenAnswerKind, Permission, ScaleOption},
-    ids::NodeId,
+    ids::{NodeId, OptionId},
 };
-use muster_view::text::i18n::{Locale, tr, with_locale};
+use muster_view::text::{
+    i18n::{Locale, tr, with_locale},
+    promise,
+};
 
 use super::reply::{AnswerForm, AskedLevel, AskedQuestion, AskedQuestions};
 
@@ -107,18 +111,32 @@ pub(crate) fn last_answer_line(
     Some(tr!("ask-last-time", answer = answer))
 }
 
-/// Returns all lines that [`last_answer_line`] and [`legend`] can return, in every language. `translated` has the
-/// framework in each of [`LANGUAGES`].
+/// Returns the line with the `level` of an earlier decision or check, which follows the last answer.
+pub(crate) fn standing_line(
+    framework: &Framework,
+    question: &Node,
+    level: &OptionId,
+) -> Option<String> {
+    let (number, choice) =
+        framework.scale_of(question)?.numbered_levels().find(|it| it.1.id == *level)?;
+    Some(tr!("ask-last-decided", answer = level_name(framework, number, choice)))
+}
+
+/// Returns all lines that [`last_answer_line`], [`standing_line`] and [`legend`] can return, in every language.
+/// `translated` has the framework in each of [`LANGUAGES`].
 fn level_lines(translated: &[Arc<Framework>]) -> BTreeSet<String> {
     let lines_of = |framework: &Framework| {
         let lines = framework.questions().into_iter().flat_map(|question| {
             let options = framework.scale_of(question).into_iter().flat_map(|it| &it.options);
+            let standing =
+                options.clone().filter_map(|it| standing_line(framework, question, &it.id));
             let levels = options.map(|it| AnswerValue::Option(it.id.clone()));
             let others =
                 [AnswerValue::DontKnow, AnswerValue::NotApplicable { reason: String::new() }];
             let values = levels.chain(others);
             values
                 .filter_map(|it| last_answer_line(framework, question, &it))
+                .chain(standing)
                 .chain(legend(framework, question))
                 .collect::<Vec<String>>()
         });
@@ -172,8 +190,6 @@ pub(crate) fn prepare_questions_with(
         vec![
             tr!("ask-how"),
             tr!("ask-else"),
-            tr!("ask-read-open"),
-            tr!("ask-read-blind"),
             tr!("ask-thanks"),
             tr!("ask-purpose"),
             tr!("ask-reference"),
@@ -182,6 +198,11 @@ pub(crate) fn prepare_questions_with(
             tr!("ask-repeat-sheet"),
         ]
     });
+    for language in LANGUAGES {
+        phrases.extend(with_locale(language, || {
+            [Secrecy::Open, Secrecy::Blind].map(promise::describe)
+        }));
+    }
     let dimensions =
         translated.iter().flat_map(|it| it.dimensions().iter().map(|at| it.localized(&at.text)));
     let titles: Vec<String> = dimensions.map(str::to_owned).collect();

@@ -1,7 +1,7 @@
 //! Parts of a received response: the answer to each question with the user's decision, and the parts that weren't read.
 
 use muster_formats::sheet::AnswerEntry;
-use muster_model::{answer::AnswerValue, ids::NodeId};
+use muster_model::{answer::AnswerValue, framework::Scale, ids::NodeId};
 use serde::{Deserialize, Serialize};
 
 /// Everything that a response says about one question.
@@ -17,6 +17,8 @@ pub struct ReceivedAnswer {
     pub doubt: Option<AnswerDoubt>,
     /// The user's decision, which overrides the doubt.
     pub choice: Option<AnswerChoice>,
+    /// The entry before the user first edited it; `None` if they haven't.
+    pub unedited: Option<Box<AnswerEntry>>,
 }
 
 /// A decision of the user about a received answer.
@@ -94,6 +96,7 @@ impl ReceivedAnswer {
             repeats_last: false,
             doubt: None,
             choice: None,
+            unedited: None,
         }
     }
 
@@ -110,8 +113,43 @@ impl ReceivedAnswer {
         self.entry.note.as_deref().unwrap_or_default()
     }
 
+    /// Replaces the note with the user's text.
+    pub fn set_note(&mut self, note: String) {
+        self.keep_unedited();
+        self.entry.note = Some(note);
+    }
+
+    fn keep_unedited(&mut self) {
+        self.unedited.get_or_insert_with(|| Box::new(self.entry.clone()));
+    }
+
+    /// Returns whether the user replaced a clear value or rewrote the note. Choosing a value for unclear words, or
+    /// filling a blank row, only interprets the reply.
+    pub(super) fn is_overruled(&self, scale: Option<&Scale>) -> bool {
+        let Some(unedited) = &self.unedited else { return false };
+        let was_clear =
+            unedited.value.is_some() && self.doubt.is_none_or(|it| it == AnswerDoubt::Quoted);
+        let (old, new) = (comment_of(unedited), comment_of(&self.entry));
+        let was_blank = unedited.value.is_none() && old.is_empty() && self.words.is_empty();
+        let is_verbatim = new == old || (!new.is_empty() && new == self.words.trim());
+        let contradicts = was_clear || scale.is_some_and(|it| self.contradicts_typed_level(it));
+        (contradicts && unedited.value != self.entry.value) || !(was_blank || is_verbatim)
+    }
+
+    /// Returns whether the words begin with numbers of levels, as in “1, no skills” or “2 or 3”, and the value is none of
+    /// them.
+    fn contradicts_typed_level(&self, scale: &Scale) -> bool {
+        let start = self.words.split(", ").next().unwrap_or_default();
+        let numbers = start.split(|it: char| !it.is_ascii_digit());
+        let levels = numbers.map(|it| scale.level_by_number(it.parse().ok()?));
+        let mut typed = levels.clone().flatten().map(|it| AnswerValue::Option(it.id.clone()));
+        let begins_with_level = levels.take(1).any(|it| it.is_some());
+        begins_with_level && typed.all(|it| Some(it) != self.entry.value)
+    }
+
     /// Takes `value` as the answer. Without a reason, “not applicable” gets the note or the person's words.
     pub fn choose(&mut self, mut value: AnswerValue) {
+        self.keep_unedited();
         if let AnswerValue::NotApplicable { reason } = &mut value
             && reason.is_empty()
         {
@@ -119,5 +157,13 @@ impl ReceivedAnswer {
             *reason = note.unwrap_or_else(|| self.words.clone());
         }
         (self.entry.value, self.choice) = (Some(value), Some(AnswerChoice::Take));
+    }
+}
+
+/// Returns the note of `entry`, or else its reason for “not applicable”.
+fn comment_of(entry: &AnswerEntry) -> &str {
+    match (&entry.note, &entry.value) {
+        (Some(text), _) | (None, Some(AnswerValue::NotApplicable { reason: text })) => text.trim(),
+        (None, _) => "",
     }
 }

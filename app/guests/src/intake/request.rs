@@ -10,14 +10,13 @@ use muster_formats::sheet::{QuestionnaireTexts, write_questionnaire};
 use muster_model::{
     answer::{AnswerRoute, AnswerValue},
     compare::versions::QuestionChange,
-    control::op::Secrecy,
     framework::{Framework, Node},
     ids::{MemberId, NodeId},
     progress::Progress,
     workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
 };
 use muster_sync::request_book::RequestBook;
-use muster_view::text::{duration, i18n::tr, labels};
+use muster_view::text::{duration, i18n::tr, labels, promise};
 
 use super::question_text;
 
@@ -134,6 +133,7 @@ impl RequestContext<'_> {
             paragraphs.extend([tr!("ask-member").to_owned(), closing]);
             return RequestText { subject, body: paragraphs.join("\n\n") + "\n" };
         }
+        paragraphs.push(promise::describe(self.review.secrecy));
         let last = last_answers(self.workspace, self.review, member.id);
         let has_last = respondent.questions.iter().any(|it| last.contains_key(&it.id));
         let is_short = !self.attaches_sheet(respondent);
@@ -145,12 +145,25 @@ impl RequestContext<'_> {
         }
         let repeat = if is_short { tr!("ask-repeat") } else { tr!("ask-repeat-sheet") };
         paragraphs.extend(has_last.then(|| repeat.to_owned()));
-        paragraphs.extend([self.readers().to_owned(), closing]);
+        paragraphs.push(closing);
         if is_short {
-            paragraphs.extend(write_questions(self.framework, &respondent.questions, &last));
+            paragraphs.extend(write_questions(
+                self.framework,
+                &respondent.questions,
+                &last,
+                &|it| self.standing_line(it),
+            ));
         }
         paragraphs.push(format!("{} {code}", tr!("ask-reference")));
         RequestText { subject: format!("{subject} [{code}]"), body: paragraphs.join("\n\n") + "\n" }
+    }
+
+    fn standing_line(&self, question: &Node) -> Option<String> {
+        question_text::standing_line(
+            self.framework,
+            question,
+            self.review.standing_level(&question.id)?,
+        )
     }
 
     /// Returns a workbook with the guest's questions.
@@ -160,7 +173,10 @@ impl RequestContext<'_> {
         let last_time = respondent.questions.iter().filter_map(|question| {
             let answer =
                 labels::describe_statement(self.framework, question, last.get(&question.id)?);
-            Some((question.id.clone(), tr!("ask-last-time", answer = answer)))
+            let lines = [tr!("ask-last-time", answer = answer)]
+                .into_iter()
+                .chain(self.standing_line(question));
+            Some((question.id.clone(), lines.collect::<Vec<_>>().join("\n")))
         });
         let expected_numbers = respondent.questions.iter().filter_map(|question| {
             Some((question.id.clone(), question_text::expected_number(question)?.to_owned()))
@@ -171,7 +187,11 @@ impl RequestContext<'_> {
             titles: vec![
                 tr!("ask-sheet-title", name = &member.name, sender = self.sender()),
                 labels::capitalize(&self.opening()),
-                format!("{} {}", self.time_and_date(respondent), self.readers()),
+                format!(
+                    "{} {}",
+                    self.time_and_date(respondent),
+                    promise::describe(self.review.secrecy)
+                ),
                 tr!("ask-sheet-how").to_owned(),
                 tr!("ask-sheet-code", code = code),
             ],
@@ -211,14 +231,6 @@ impl RequestContext<'_> {
             None => time,
         }
     }
-
-    /// Returns the sentence about the members who can read the answers.
-    fn readers(&self) -> &'static str {
-        match self.review.secrecy {
-            Secrecy::Open => tr!("ask-read-open"),
-            Secrecy::Blind | Secrecy::Strict => tr!("ask-read-blind"),
-        }
-    }
 }
 
 /// Returns the text with which requests begin unless the facilitator has written their own.
@@ -255,6 +267,7 @@ pub(super) fn write_questions(
     framework: &Framework,
     questions: &[&Node],
     last: &BTreeMap<NodeId, AnswerValue>,
+    standing_line: &dyn Fn(&Node) -> Option<String>,
 ) -> Vec<String> {
     let names = question_text::question_names(framework);
     let (mut paragraphs, mut dimension) = (Vec::new(), None);
@@ -270,6 +283,7 @@ pub(super) fn write_questions(
         let answer = last.get(&question.id);
         lines
             .extend(answer.and_then(|it| question_text::last_answer_line(framework, question, it)));
+        lines.extend(answer.and_then(|_| standing_line(question)));
         paragraphs.push(lines.join("\n"));
     }
     paragraphs

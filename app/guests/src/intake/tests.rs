@@ -7,9 +7,13 @@ use std::sync::Arc;
 
 use muster_model::{
     answer::AnswerValue,
+    control::op::Secrecy,
     framework::{self, Framework, Node},
 };
-use muster_view::text::i18n::{Locale, tr, with_locale};
+use muster_view::text::{
+    i18n::{Locale, tr, with_locale},
+    promise,
+};
 use proptest::prelude::*;
 
 use super::{
@@ -27,11 +31,11 @@ fn request_text(framework: &Arc<Framework>, language: Locale, names: &[&str]) ->
         let lines = request::answer_lines(&framework, &questions);
         let fixed = [
             tr!("ask-purpose"),
+            &promise::describe(Secrecy::Blind),
             tr!("ask-how"),
             &lines,
             tr!("ask-else"),
             tr!("ask-repeat"),
-            tr!("ask-read-blind"),
             tr!("ask-thanks"),
         ];
         let mut paragraphs: Vec<String> = fixed.map(str::to_owned).into();
@@ -40,7 +44,10 @@ fn request_text(framework: &Arc<Framework>, language: Locale, names: &[&str]) ->
             Some((it.id.clone(), AnswerValue::Option(level.id.clone())))
         };
         let last = questions.iter().filter_map(second_level).collect();
-        paragraphs.extend(request::write_questions(&framework, &questions, &last));
+        let decided = |it: &Node| {
+            question_text::standing_line(&framework, it, &framework.scale_of(it)?.options[0].id)
+        };
+        paragraphs.extend(request::write_questions(&framework, &questions, &last, &decided));
         paragraphs.push(tr!("ask-reference").to_owned());
         paragraphs.join("\n\n")
     })

@@ -106,14 +106,12 @@ fn write_due_day(out: &mut CalendarLines, action: &ActionFacts, due: Date) {
 
 /// Writes the dates of creation and change. A calendar keeps the entry with the higher sequence number.
 fn write_dates(out: &mut CalendarLines, action: &ActionFacts) {
-    let at = |step: Option<&crate::facts::ActionChange>| {
-        format_moment(step.and_then(|it| it.value.at).unwrap_or_default())
-    };
-    let last = action.history.iter().max_by_key(|it| it.value.at);
+    let at = |time: Option<&Timestamp>| format_moment(time.copied().unwrap_or_default());
+    let last = action.change_times.iter().max();
     out.write_line("DTSTAMP", &at(last));
-    out.write_line("CREATED", &at(action.history.first()));
+    out.write_line("CREATED", &at(action.change_times.first()));
     out.write_line("LAST-MODIFIED", &at(last));
-    out.write_line("SEQUENCE", &action.history.len().saturating_sub(1).to_string());
+    out.write_line("SEQUENCE", &action.change_times.len().saturating_sub(1).to_string());
 }
 
 fn write_description(out: &mut CalendarLines, action: &ActionFacts) {

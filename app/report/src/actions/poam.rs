@@ -23,8 +23,7 @@ const NAMESPACE: &str = "urn:muster:plan";
 
 /// Writes the plan.
 pub(super) fn write_poam(plan: &PlanSource<'_>) -> Result<Vec<u8>, ReportError> {
-    let change_times =
-        || plan.actions.iter().flat_map(|it| &it.history).filter_map(|it| it.value.at);
+    let change_times = || plan.actions.iter().flat_map(|it| &it.change_times).copied();
     let assessment = plan.source.review.assessment.to_string();
     let changed = change_times().max().unwrap_or_default();
     let version = format!("{}/{}", change_times().count(), changed.0);
@@ -102,7 +101,6 @@ fn action_props(action: &ActionFacts) -> Vec<Value> {
         ("impact", grade(action.impact)),
         ("closed", action.closed.map(|it| it.to_string())),
         ("about", action.node.as_ref().map(ToString::to_string)),
-        ("lifts-to", Some(action.tiers_helped.join(", ")).filter(|it| !it.is_empty())),
     ];
     let prop = |(name, value): (&str, Option<String>)| {
         Some(json!({ "name": name, "ns": NAMESPACE, "value": on_one_line(&value?) }))
@@ -167,14 +165,9 @@ fn observation(action: &ActionFacts) -> Option<Value> {
         ActionOrigin::Finding(text) => ("TEST", text.clone()),
         ActionOrigin::ExerciseFinding(it) => ("TEST", it.text.clone()),
         ActionOrigin::Exercise(_) => ("TEST", action.title.clone()),
-        ActionOrigin::Gap(node) => {
-            ("INTERVIEW", format!("Short of its target: {node} {}", action.about))
-        }
-        ActionOrigin::Disagreement(node) => {
-            ("INTERVIEW", format!("People disagree: {node} {}", action.about))
-        }
+        ActionOrigin::Gap(_) | ActionOrigin::Disagreement(_) => ("INTERVIEW", action.about.clone()),
     };
-    let observed_at = action.history.first().and_then(|it| it.value.at).unwrap_or_default();
+    let observed_at = action.change_times.first().copied().unwrap_or_default();
     Some(json!({
         "uuid": name_uuid("observation", &action.id.to_string()),
         "description": text_or(&text, &action.title),

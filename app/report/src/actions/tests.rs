@@ -22,12 +22,7 @@ fn long_lines_of_a_calendar_are_folded_and_can_be_unfolded() {
         status: plan::ActionState::Open,
         closed: None,
         overdue: false,
-        tiers_helped: Vec::new(),
-        conflicts: std::collections::BTreeMap::new(),
-        history: Vec::new(),
-        comments: Vec::new(),
-        has_newer_content: false,
-        short_id: String::new(),
+        change_times: Vec::new(),
     };
     let text = calendar::write_calendar(std::slice::from_ref(&action), "Plan");
     assert!(text.split("\r\n").all(|it| it.len() <= 75), "{text}");

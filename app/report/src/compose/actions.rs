@@ -1,9 +1,9 @@
-//! Plan of action: each action with all fields and their earlier values.
+//! Plan of action: each action with its fields, and in the record with their earlier values.
 
 use std::collections::BTreeSet;
 
 use muster_model::{
-    plan::{ActionField, ActionOrigin, Grade},
+    plan::{ActionField, ActionOrigin, ActionState, Grade},
     time::Date,
 };
 use muster_system::local_time;
@@ -12,10 +12,11 @@ use muster_view::{
     text::{i18n::tr, labels},
 };
 
-use super::{ReportFacts, cells, columns, name_or_role, pair, table};
+use super::{RecordFacts, ReportFacts, cells, columns, name_or_somebody, pair, table};
 use crate::{
     document::{Block, CellAlign},
-    facts::{ActionChange, ActionFacts, CommentFacts, FieldValue},
+    facts::ActionFacts,
+    record::{ActionChange, CommentFacts, FieldValue, RecordedAction},
 };
 
 /// Width of the chart.
@@ -23,14 +24,37 @@ const CHART_WIDTH: f32 = 520.0;
 
 /// Composes the plan: an overview table, then each action with all details.
 pub(super) fn compose_actions(facts: &ReportFacts) -> Vec<Block> {
-    if facts.actions.is_empty() {
+    let mut out = overview(&facts.actions, facts.plan_day);
+    for (it, number) in facts.actions.iter().zip(1..) {
+        out.extend(action_blocks(it, number, ""));
+    }
+    out
+}
+
+/// Composes the plan of the record, with the history of each action.
+pub(super) fn recorded_actions(record: &RecordFacts) -> Vec<Block> {
+    let mut out = overview(&record.action_facts(), record.plan_day);
+    for (it, number) in record.actions.iter().zip(1..) {
+        let written = it.history.first().map(author_and_date).unwrap_or_default();
+        out.extend(action_blocks(&it.facts, number, &written));
+        out.extend(history_blocks(it));
+    }
+    out
+}
+
+/// Returns the counts, the chart and the table of `actions`.
+fn overview(actions: &[ActionFacts], day: Date) -> Vec<Block> {
+    if actions.is_empty() {
         return Vec::new();
     }
     // Tabletop exercises are stored as actions of the plan, but aren't work to do.
     let is_work = |it: &&ActionFacts| !matches!(it.origin, Some(ActionOrigin::Exercise(_)));
-    let all: Vec<&ActionFacts> = facts.actions.iter().filter(is_work).collect();
-    let mut out = vec![Block::Text(count_actions(&all, facts.review.as_of))];
-    out.extend(effort_chart(facts));
+    let all: Vec<&ActionFacts> = actions.iter().filter(is_work).collect();
+    let mut out = vec![Block::Text(count_actions(&all, day))];
+    if all.len() < actions.len() {
+        out.push(Block::Text(tr!("reports-actions-exercises", n = actions.len() - all.len())));
+    }
+    out.extend(effort_chart(actions));
     let header = columns(&[
         ("", 6, CellAlign::End),
         (tr!("reports-action"), 38, CellAlign::Start),
@@ -40,7 +64,7 @@ pub(super) fn compose_actions(facts: &ReportFacts) -> Vec<Block> {
         (tr!("reports-effort"), 14, CellAlign::Start),
         (tr!("reports-status"), 20, CellAlign::Start),
     ]);
-    let rows = facts.actions.iter().zip(1_usize..).map(|(it, number)| {
+    let rows = actions.iter().zip(1_usize..).map(|(it, number)| {
         cells([
             number.to_string(),
             it.title.clone(),
@@ -52,19 +76,23 @@ pub(super) fn compose_actions(facts: &ReportFacts) -> Vec<Block> {
         ])
     });
     out.push(table("", header, rows.collect()));
-    for (it, number) in facts.actions.iter().zip(1_usize..) {
-        out.push(Block::Heading(format!("{number} {}", it.title)));
-        out.extend(action_blocks(it));
+    out
+}
+
+/// Returns the heading and the details of an action.
+fn action_blocks(action: &ActionFacts, number: usize, written: &str) -> Vec<Block> {
+    let details = action_details(action, written);
+    let mut out = vec![Block::Heading(format!("{number} {}", action.title))];
+    out.extend((!details.is_empty()).then_some(Block::Facts(details)));
+    if !action.description.is_empty() {
+        out.push(Block::Text(action.description.clone()));
     }
     out
 }
 
-/// Returns the details of an action: description, conflicting values, changes and comments.
-fn action_blocks(action: &ActionFacts) -> Vec<Block> {
-    let mut out = vec![Block::Facts(action_details(action))];
-    if !action.description.is_empty() {
-        out.push(Block::Text(action.description.clone()));
-    }
+/// Returns the conflicting values, changes and comments of an action.
+fn history_blocks(action: &RecordedAction) -> Vec<Block> {
+    let mut out = Vec::new();
     for (field, values) in &action.conflicts {
         let describe = |it: &FieldValue| match it.by.as_str() {
             "" => it.text.clone(),
@@ -88,7 +116,7 @@ fn action_blocks(action: &ActionFacts) -> Vec<Block> {
 }
 
 /// Returns a chart of the effort and impact of open, graded actions. The numbers refer to the table.
-fn effort_chart(facts: &ReportFacts) -> Option<Block> {
+fn effort_chart(actions: &[ActionFacts]) -> Option<Block> {
     let grade_index = |it: Grade| Grade::ALL.iter().position(|grade| *grade == it).unwrap_or(0);
     let dot = |(it, number): (&ActionFacts, usize)| {
         let (effort, impact) = (grade_index(it.effort?), grade_index(it.impact?));
@@ -99,16 +127,18 @@ fn effort_chart(facts: &ReportFacts) -> Option<Block> {
             impact,
         })
     };
-    let dots: Vec<matrix::MatrixDot> = facts.actions.iter().zip(1..).filter_map(dot).collect();
+    let dots: Vec<matrix::MatrixDot> = actions.iter().zip(1..).filter_map(dot).collect();
     let draw = || Block::Chart(matrix::draw_matrix(tr!("reports-matrix"), &dots, CHART_WIDTH));
     (!dots.is_empty()).then(draw)
 }
 
-/// Returns a text that says how many `actions` there are, how many are closed, and how many are overdue on `day`.
+/// Counts `actions` by their state, and those that are overdue on `day`.
 fn count_actions(actions: &[&ActionFacts], day: Date) -> String {
     let closed = actions.iter().filter(|it| it.closed.is_some()).count();
     let overdue = actions.iter().filter(|it| it.overdue).count();
-    let counted = tr!("reports-actions", n = actions.len(), closed = closed);
+    let done = actions.iter().filter(|it| matches!(it.status, ActionState::Done(_))).count();
+    let (n, dropped) = (actions.len(), closed - done);
+    let counted = tr!("reports-actions", n = n, done = done, dropped = dropped, open = n - closed);
     match overdue {
         0 => counted,
         n => {
@@ -129,29 +159,27 @@ pub(crate) fn describe_action_origin(action: &ActionFacts) -> String {
     }
 }
 
-fn action_details(action: &ActionFacts) -> Vec<(String, String)> {
-    let written = action.history.first().map(author_and_date).unwrap_or_default();
+fn action_details(action: &ActionFacts, written: &str) -> Vec<(String, String)> {
     let mut out = vec![
         pair(tr!("reports-about"), &action.about),
         pair(tr!("reports-came-from"), &describe_action_origin(action)),
         pair(tr!("reports-in-review"), &action.review_title),
-        pair(tr!("reports-leads-to"), &action.tiers_helped.join(", ")),
-        pair(tr!("reports-written"), &written),
+        pair(tr!("reports-written"), written),
     ];
     out.retain(|it| !it.1.is_empty());
     out
 }
 
 /// Returns the changes since the action was created, a line each.
-fn later_changes(action: &ActionFacts) -> Vec<String> {
-    let created = action.history.first().and_then(|it| it.value.at);
+fn later_changes(action: &RecordedAction) -> Vec<String> {
+    let created = action.history.first().map(|it| it.value.at);
     let mut known_fields: BTreeSet<ActionField> = BTreeSet::new();
     let mut out = Vec::new();
     for change in &action.history {
         // The values that the action was created with all have its creation time. They aren't changes.
         let is_first_value = known_fields.insert(change.field)
             && change.before.is_empty()
-            && change.value.at == created;
+            && Some(change.value.at) == created;
         if !is_first_value {
             out.push(describe_change(change));
         }
@@ -164,33 +192,18 @@ fn describe_change(change: &ActionChange) -> String {
         [] => String::new(),
         some => format!(" {}", tr!("reports-action-before", values = some.join("; "))),
     };
-    let origin = match author_and_date(change) {
-        text if text.is_empty() => text,
-        text => format!(", {text}"),
-    };
-    format!("{}: {}{before}{origin}", labels::action_field(change.field), change.value.text)
+    let origin = author_and_date(change);
+    format!("{}: {}{before}, {origin}", labels::action_field(change.field), change.value.text)
 }
 
 fn author_and_date(change: &ActionChange) -> String {
-    let at = change.value.at.map(|it| labels::format_day(local_time::local_day(it)));
-    match (change.value.by.as_str(), at) {
-        ("", None) => String::new(),
-        ("", Some(at)) => tr!("reports-on", day = at),
-        (by, None) => by.to_owned(),
-        (by, Some(at)) => tr!("reports-by-on", name = by, day = at),
-    }
+    let day = labels::format_day(local_time::local_day(change.value.at));
+    tr!("reports-by-on", name = name_or_somebody(&change.value.by), day = day)
 }
 
 fn describe_comment(comment: &CommentFacts) -> String {
-    match comment.at {
-        Some(at) => {
-            let (name, at) = (name_or_role(&comment.by), labels::format_moment(at));
-            tr!("reports-action-comment-at", name = name, at = at, text = &comment.text)
-        }
-        None => {
-            tr!("reports-action-comment", name = name_or_role(&comment.by), text = &comment.text)
-        }
-    }
+    let (name, at) = (name_or_somebody(&comment.by), labels::format_moment(comment.at));
+    tr!("reports-action-comment-at", name = name, at = at, text = &comment.text)
 }
 
 pub(crate) fn describe_action_status(action: &ActionFacts) -> String {

@@ -10,14 +10,14 @@ use muster_view::{
 };
 
 use super::{
-    ReportFacts, cells, columns, name_or_role, question_title, summary::explain_hidden_answers,
+    RecordFacts, cells, columns, name_or_somebody, question_title, summary::explain_hidden_answers,
     table,
 };
 use crate::{
     document::{Block, CardAnswer, CellAlign, QuestionCard, ScalePosition},
-    facts::{
+    facts::ValueState,
+    record::{
         AgreedAnswer, AnswerSpread, LateAnswer, QuestionFacts, RespondentAnswer, StatedAnswer,
-        ValueState,
     },
 };
 
@@ -27,16 +27,16 @@ const MAX_PEOPLE: usize = 9;
 const MAX_ROWS: usize = 20;
 
 /// Composes the section about disagreements, with the most important ones first.
-pub(super) fn compose_disagreement(facts: &ReportFacts) -> Vec<Block> {
-    if facts.review.hides_answers {
+pub(super) fn compose_disagreement(record: &RecordFacts) -> Vec<Block> {
+    if record.report.review.hides_answers {
         return vec![Block::Note(explain_hidden_answers())];
     }
-    let all = questions_to_discuss(facts);
+    let all = questions_to_discuss(record);
     if all.is_empty() {
-        return vec![Block::Text(tr!("reports-nobody-disagrees").to_owned())];
+        return Vec::new();
     }
     let mut out = vec![Block::Text(tr!("reports-to-discuss", n = all.len()))];
-    out.extend(facts.leanings.iter().cloned().map(Block::Text));
+    out.extend(record.leanings.iter().cloned().map(Block::Text));
     if all.len() > MAX_ROWS {
         out.push(Block::Text(tr!("reports-to-discuss-first", most = MAX_ROWS, n = all.len())));
     }
@@ -57,8 +57,8 @@ pub(super) fn compose_disagreement(facts: &ReportFacts) -> Vec<Block> {
 }
 
 /// Returns the questions that the group should discuss, the most important one first.
-pub(super) fn questions_to_discuss(facts: &ReportFacts) -> Vec<&QuestionFacts> {
-    let mut all: Vec<(usize, &QuestionFacts)> = facts
+pub(super) fn questions_to_discuss(record: &RecordFacts) -> Vec<&QuestionFacts> {
+    let mut all: Vec<(usize, &QuestionFacts)> = record
         .questions
         .iter()
         .filter_map(|it| {
@@ -114,8 +114,7 @@ pub(super) fn describe_disagreement(question: &QuestionFacts) -> [String; 5] {
 fn heat_map(all: &[&QuestionFacts]) -> Vec<Block> {
     let mut people: Vec<&str> = Vec::new();
     for answer in all.iter().flat_map(|it| &it.answers) {
-        // Names are empty in an anonymous report, which has no heat map.
-        if !answer.by.is_empty() && !people.contains(&answer.by.as_str()) {
+        if !people.contains(&answer.by.as_str()) {
             people.push(&answer.by);
         }
     }
@@ -167,18 +166,18 @@ fn initials(name: &str) -> String {
 }
 
 /// Composes the section about agreed answers, including dissent.
-pub(super) fn compose_agreed(facts: &ReportFacts) -> Vec<Block> {
-    let with_agreement = facts.questions.iter().filter(|it| !it.agreed.is_empty());
+pub(super) fn compose_agreed(record: &RecordFacts) -> Vec<Block> {
+    let with_agreement = record.questions.iter().filter(|it| !it.agreed.is_empty());
     let mut out: Vec<Block> =
-        with_agreement.map(|it| Block::Card(agreed_card(facts, it))).collect();
-    if !facts.late_decisions.is_empty() {
+        with_agreement.map(|it| Block::Card(agreed_card(record, it))).collect();
+    if !record.late_decisions.is_empty() {
         out.push(Block::Heading(tr!("reports-late-decisions").to_owned()));
-        out.push(Block::List(facts.late_decisions.clone()));
+        out.push(Block::List(record.late_decisions.clone()));
     }
     out
 }
 
-fn agreed_card(facts: &ReportFacts, question: &QuestionFacts) -> QuestionCard {
+fn agreed_card(record: &RecordFacts, question: &QuestionFacts) -> QuestionCard {
     let first = question.agreed.first();
     let answer = question.agreed.iter().map(|agreed| CardAnswer {
         who: describe_decision(agreed.decision).to_owned(),
@@ -196,7 +195,7 @@ fn agreed_card(facts: &ReportFacts, question: &QuestionFacts) -> QuestionCard {
         outcome: first.map_or_else(String::new, |agreed| labels::capitalize(&agreed.text)),
         position: first
             .and_then(|agreed| question.position_of(agreed.level))
-            .or_else(|| reached_level(facts, question)),
+            .or_else(|| reached_level(record, question)),
         answers: answer.collect(),
     }
 }
@@ -209,19 +208,10 @@ fn agreed_details(agreed: &AgreedAnswer, agreed_count: usize) -> Vec<String> {
         out.push(tr!("reports-agreed-reason", text = &agreed.reason));
     }
     for (name, text) in &agreed.dissent {
-        let name = if name.is_empty() { tr!("reports-somebody-within") } else { name };
         out.push(tr!("reports-dissent", name = name, text = text));
     }
-    match agreed.at {
-        Some(at) => {
-            let at = labels::format_moment(at);
-            out.push(tr!("reports-recorded-at", name = name_or_role(&agreed.by), at = at));
-        }
-        None if !agreed.by.is_empty() => {
-            out.push(tr!("reports-recorded", name = name_or_role(&agreed.by)));
-        }
-        None => {}
-    }
+    let at = labels::format_moment(agreed.at);
+    out.push(tr!("reports-recorded-at", name = name_or_somebody(&agreed.by), at = at));
     out.extend(describe_based_on(agreed));
     if agreed_count > 1 && agreed.counts {
         out.push(tr!("reports-conflict-this-counts", n = agreed_count));
@@ -235,22 +225,12 @@ fn agreed_details(agreed: &AgreedAnswer, agreed_count: usize) -> Vec<String> {
 fn describe_based_on(agreed: &AgreedAnswer) -> Vec<String> {
     let based_on: Vec<&str> = agreed.based_on.iter().map(|it| it.by.as_str()).collect();
     let changed: Vec<&str> = agreed.changed_since.iter().map(String::as_str).collect();
-    // Names are empty in an anonymous report.
-    let has_names = |names: &[&str]| names.iter().all(|it| !it.is_empty());
     let mut out = Vec::new();
     if !based_on.is_empty() {
-        out.push(if has_names(&based_on) {
-            tr!("reports-based-on", names = labels::join_names(&based_on))
-        } else {
-            tr!("reports-based-on-people", n = based_on.len())
-        });
+        out.push(tr!("reports-based-on", names = labels::join_names(&based_on)));
     }
     if !changed.is_empty() {
-        out.push(if has_names(&changed) {
-            tr!("reports-answers-changed", names = labels::join_names(&changed))
-        } else {
-            tr!("reports-answers-changed-people", n = changed.len())
-        });
+        out.push(tr!("reports-answers-changed", names = labels::join_names(&changed)));
     }
     out
 }
@@ -265,18 +245,18 @@ fn describe_decision(decision: Decision) -> &'static str {
 }
 
 /// Composes the section with every answer to every question, by dimension.
-pub(super) fn compose_answers(facts: &ReportFacts) -> Vec<Block> {
+pub(super) fn compose_answers(record: &RecordFacts) -> Vec<Block> {
     let mut out = Vec::new();
-    if facts.review.hides_answers {
+    if record.report.review.hides_answers {
         out.push(Block::Note(explain_hidden_answers()));
     }
-    let sealed = facts.people.iter().filter(|it| it.sealed).count();
-    if facts.review.sealed && !facts.review.hides_answers {
+    let sealed = record.people.iter().filter(|it| it.sealed).count();
+    if record.report.review.sealed && !record.report.review.hides_answers {
         out.push(Block::Note(tr!("reports-sealed", n = sealed.max(1))));
     }
     let mut dimension = None;
     let mut unanswered: Vec<String> = Vec::new();
-    for it in &facts.questions {
+    for it in &record.questions {
         if dimension != Some(&it.dimension) {
             push_unanswered(&mut out, &mut unanswered);
             // Questions that the framework no longer asks have no dimension.
@@ -288,7 +268,7 @@ pub(super) fn compose_answers(facts: &ReportFacts) -> Vec<Block> {
         if it.answers.is_empty() {
             unanswered.push(question_title(it));
         } else {
-            out.push(Block::Card(question_card(facts, it)));
+            out.push(Block::Card(question_card(record, it)));
         }
     }
     push_unanswered(&mut out, &mut unanswered);
@@ -303,19 +283,20 @@ fn push_unanswered(out: &mut Vec<Block>, unanswered: &mut Vec<String>) {
     }
 }
 
-fn question_card(facts: &ReportFacts, question: &QuestionFacts) -> QuestionCard {
+fn question_card(record: &RecordFacts, question: &QuestionFacts) -> QuestionCard {
     QuestionCard {
         title: question_title(question),
-        outcome: outcome(facts, question),
-        position: reached_level(facts, question),
+        outcome: outcome(record, question),
+        position: reached_level(record, question),
         answers: group_answers(question, |answer| card_answer(question, answer)),
     }
 }
 
 /// Describes the value of a question and its origin.
-fn outcome(facts: &ReportFacts, question: &QuestionFacts) -> String {
-    let number =
-        |value| labels::format_figure(&facts.full_framework.as_level_number(&question.id, value));
+fn outcome(record: &RecordFacts, question: &QuestionFacts) -> String {
+    let number = |value| {
+        labels::format_figure(&record.report.full_framework.as_level_number(&question.id, value))
+    };
     let value = match question.state {
         ValueState::Value => question.value.as_ref().map(number).unwrap_or_default(),
         ValueState::NotApplicable => tr!("reports-does-not-apply").to_owned(),
@@ -348,18 +329,10 @@ fn group_answers(
     }
     let mut all: Vec<CardAnswer> = groups
         .into_iter()
-        .map(|(names, answer)| CardAnswer { who: list_names(&names), ..answer })
+        .map(|(names, answer)| CardAnswer { who: labels::join_names(&names), ..answer })
         .collect();
     all.sort_by_key(|it| (it.position.is_none(), it.position));
     all
-}
-
-/// Lists `names`, or returns their number in an anonymous report, where they are empty.
-fn list_names(names: &[&str]) -> String {
-    if names.iter().any(|it| it.is_empty()) {
-        return tr!("reports-count-people", n = names.len());
-    }
-    labels::join_names(names)
 }
 
 /// Describes one person's answer to `question`. Their name is added when equal answers are grouped.
@@ -397,6 +370,8 @@ fn answer_details(answer: &StatedAnswer) -> Vec<String> {
     if let Some(recording) = &answer.recording {
         let text = recording::describe(recording.route, &recording.by, recording.date);
         origin.push(labels::capitalize(&text));
+        let change = recording.changed_by.as_deref().map(recording::describe_change);
+        origin.extend(change.as_deref().map(labels::capitalize));
     }
     origin.extend(answer.marked_device.as_deref().map(labels::capitalize));
     if answer.basis != AnswerBasis::Claimed {
@@ -416,7 +391,7 @@ fn describe_answer(it: &StatedAnswer) -> String {
 }
 
 /// Composes the section with the comments.
-pub(super) fn compose_comments(facts: &ReportFacts) -> Vec<Block> {
+pub(super) fn compose_comments(record: &RecordFacts) -> Vec<Block> {
     let header = columns(&[
         (tr!("reports-question"), 36, CellAlign::Start),
         (tr!("reports-who"), 16, CellAlign::Start),
@@ -424,10 +399,10 @@ pub(super) fn compose_comments(facts: &ReportFacts) -> Vec<Block> {
         (tr!("reports-comment"), 50, CellAlign::Start),
     ]);
     let mut rows = Vec::new();
-    for it in &facts.questions {
+    for it in &record.questions {
         for comment in &it.comments {
-            let at = comment.at.map_or_else(|| "–".to_owned(), labels::format_moment);
-            let by = name_or_role(&comment.by).to_owned();
+            let at = labels::format_moment(comment.at);
+            let by = name_or_somebody(&comment.by).to_owned();
             rows.push(cells([question_title(it), by, at, comment.text.clone()]));
         }
     }
@@ -435,9 +410,9 @@ pub(super) fn compose_comments(facts: &ReportFacts) -> Vec<Block> {
 }
 
 /// Returns the position of the level that a question has reached.
-fn reached_level(facts: &ReportFacts, question: &QuestionFacts) -> Option<ScalePosition> {
-    let (framework, id) = (&facts.full_framework, &question.id);
-    let (node, option) = (framework.node(id)?, facts.result.as_ref()?.questions.get(id)?.option?);
+fn reached_level(record: &RecordFacts, question: &QuestionFacts) -> Option<ScalePosition> {
+    let (framework, id) = (&record.report.full_framework, &question.id);
+    let (node, option) = (framework.node(id)?, record.result.as_ref()?.questions.get(id)?.option?);
     let level = framework.scale_of(node)?.options.get(option)?;
     let (index, count) = labels::level_at(framework, node, &level.id)?;
     Some(ScalePosition { index, count })

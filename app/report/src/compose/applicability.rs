@@ -1,16 +1,34 @@
 //! The Statement of Applicability: every control, whether it applies, the justification and its status.
 
 use muster_model::answer::AnswerValue;
-use muster_view::text::{i18n::tr, labels};
+use muster_view::text::i18n::tr;
 
-use super::{ReportFacts, cells, columns};
+use super::{QuestionFacts, RecordFacts, ReportFacts, cells, columns, describe_level};
 use crate::{
-    document::{CellAlign, DocumentCell, ScalePosition, Table},
-    facts::{QuestionFacts, ValueState},
+    document::{Block, CellAlign, DocumentCell, Table},
+    facts::{CountedValue, ValueState},
 };
 
-/// Returns the statement; `None` if the framework has none, or there is no result.
+pub(super) fn compose_applicability(facts: &ReportFacts) -> Vec<Block> {
+    let Some(table) = applicability_table(facts) else { return Vec::new() };
+    vec![Block::Aside(tr!("reports-justifications").to_owned()), Block::Table(table)]
+}
+
+/// Returns the statement of a deliverable, with only the facilitator's justifications.
 pub(crate) fn applicability_table(facts: &ReportFacts) -> Option<Table> {
+    statement(facts, |it| it.justification.clone())
+}
+
+/// Returns the statement of the record. The respondents' words fill in where the facilitator gave no justification.
+pub(crate) fn recorded_applicability(record: &RecordFacts) -> Option<Table> {
+    statement(&record.report, |value| match record.questions.iter().find(|it| it.id == value.id) {
+        Some(question) if value.justification.is_empty() => respondents_reasons(question),
+        Some(_) | None => value.justification.clone(),
+    })
+}
+
+/// Returns the statement; `None` if the framework has none, or there is no result.
+fn statement(facts: &ReportFacts, justify: impl Fn(&CountedValue) -> String) -> Option<Table> {
     if !facts.full_framework.pack().statement_of_applicability {
         return None;
     }
@@ -20,36 +38,23 @@ pub(crate) fn applicability_table(facts: &ReportFacts) -> Option<Table> {
         (tr!("brief-justification"), 40, CellAlign::Start),
         (tr!("reports-status"), 24, CellAlign::Start),
     ]);
-    let rows: Vec<_> = facts.questions.iter().filter_map(|it| control_row(facts, it)).collect();
+    let rows: Vec<_> = facts.values.iter().map(|it| control_row(it, justify(it))).collect();
     (!rows.is_empty()).then(|| Table { caption: String::new(), columns, rows })
 }
 
-fn control_row(facts: &ReportFacts, it: &QuestionFacts) -> Option<Vec<DocumentCell>> {
-    let framework = &facts.full_framework;
-    let node = framework.node(&it.id)?;
-    let option = facts.result.as_ref()?.questions.get(&it.id)?.option;
-    let level = framework.scale_of(node).zip(option).and_then(|(scale, it)| scale.options.get(it));
-    let (applies, status) = match it.state {
-        ValueState::Value => {
-            (tr!("brief-yes"), level.map_or("", |it| framework.localized(&it.label)))
-        }
-        ValueState::NotApplicable => (tr!("brief-no"), "–"),
-        ValueState::Blank => ("–", tr!("reports-not-answered")),
-        ValueState::NotScored => return None,
+fn control_row(value: &CountedValue, justification: String) -> Vec<DocumentCell> {
+    let (applies, status) = match value.state {
+        ValueState::Value => (tr!("brief-yes"), describe_level(value)),
+        ValueState::NotApplicable => (tr!("brief-no"), "–".to_owned()),
+        ValueState::Blank | ValueState::NotScored => ("–", describe_level(value)),
     };
-    let subject = labels::question_subject(framework, node);
-    let mut row =
-        cells([subject, applies.to_owned(), justification(it), labels::capitalize(status)]);
-    let position = level.and_then(|it| labels::level_at(framework, node, &it.id));
-    row.last_mut()?.position = position.map(|(index, count)| ScalePosition { index, count });
-    Some(row)
+    let mut row = cells([value.subject.clone(), applies.to_owned(), justification]);
+    row.push(DocumentCell { text: status, position: value.position });
+    row
 }
 
-/// Returns the reason of the agreed answer, or else the reasons or notes of the answers that agree with the result.
-fn justification(question: &QuestionFacts) -> String {
-    if let Some(agreed) = question.agreed.first().filter(|it| !it.reason.is_empty()) {
-        return agreed.reason.clone();
-    }
+/// Returns the reasons or notes of the answers that agree with the result.
+fn respondents_reasons(question: &QuestionFacts) -> String {
     let is_excluded = question.state == ValueState::NotApplicable;
     let mut reasons: Vec<&str> = Vec::new();
     for answer in question.answers.iter().filter_map(|it| it.counted.as_ref()) {

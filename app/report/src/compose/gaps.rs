@@ -1,17 +1,13 @@
-//! Section with every gap and its advice, and with the steps to the next tier.
+//! Section with every gap and its advice.
 
-use muster_view::{
-    review::{brief::GapAdvice, lift::LiftText},
-    text::{i18n::tr, labels},
-};
+use muster_view::{review::brief::GapAdvice, text::i18n::tr};
 
 use super::{ReportFacts, cells, columns, table};
 use crate::document::{Block, CellAlign, DocumentCell, ScalePosition};
 
 pub(super) fn compose_gaps(facts: &ReportFacts) -> Vec<Block> {
     let Some(brief) = &facts.brief else { return Vec::new() };
-    let mut out: Vec<Block> =
-        facts.settings.later_targets.iter().cloned().map(Block::Text).collect();
+    let mut out: Vec<Block> = facts.later_targets.iter().cloned().map(Block::Text).collect();
     if !brief.gaps.is_empty() {
         let has_targets = brief.gaps.iter().any(|it| !it.target.is_empty());
         let mut header = vec![
@@ -34,14 +30,6 @@ pub(super) fn compose_gaps(facts: &ReportFacts) -> Vec<Block> {
         out.push(Block::Text(tr!("brief-gaps-lead", n = brief.gaps.len())));
         out.push(table("", columns(&header), brief.gaps.iter().map(row).collect()));
     }
-    if facts.full_framework.has_tier_headline() {
-        if let Some(lift) = &facts.lift {
-            out.push(Block::Heading(LiftText::new(&facts.full_framework, lift).headline));
-            out.push(Block::List(step_lines(facts)));
-        } else if let Some(why) = facts.no_lift_text.as_ref().filter(|_| !out.is_empty()) {
-            out.push(Block::Text(format!("{}.", labels::capitalize(why))));
-        }
-    }
     out
 }
 
@@ -53,11 +41,4 @@ fn describe_advice(it: &GapAdvice) -> String {
         it.advice.clone()
     };
     [advice].into_iter().chain(it.describe_actions()).collect::<Vec<_>>().join("\n")
-}
-
-/// Returns a line for each step to the next tier.
-pub(crate) fn step_lines(facts: &ReportFacts) -> Vec<String> {
-    let lift = facts.lift.as_ref().filter(|_| facts.full_framework.has_tier_headline());
-    let steps = lift.into_iter().flat_map(|it| LiftText::new(&facts.full_framework, it).steps);
-    steps.map(|it| format!("{}: {}", it.question, labels::lower_first(&it.change))).collect()
 }

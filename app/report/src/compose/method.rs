@@ -2,43 +2,64 @@
 
 use muster_view::text::{i18n::tr, labels};
 
-use super::{ReportFacts, cells, columns, pair, table};
+use super::{RecordFacts, ReportFacts, cells, columns, pair, table};
 use crate::{
     document::{Block, CellAlign},
-    facts::{SettingFact, StatedSetting},
+    record::{SettingFact, StatedSetting},
 };
 
-/// Composes the section about the calculation of the figures.
+/// Composes the section of a deliverable.
 pub(super) fn compose_method(facts: &ReportFacts) -> Vec<Block> {
+    vec![
+        Block::Facts(method_facts(facts, &facts.review.secrecy_text)),
+        Block::Text(tr!("reports-method").to_owned()),
+    ]
+}
+
+/// Returns the origin of the framework, and the conditions under which it was answered.
+pub(crate) fn method_facts(facts: &ReportFacts, secrecy: &str) -> Vec<(String, String)> {
     let framework = &facts.framework;
-    let review = &facts.review;
-    let due = review.due.map_or_else(String::new, labels::format_day);
-    let created = facts.assessment.created.map_or_else(String::new, labels::format_day);
+    let title =
+        tr!("reports-framework-version", title = &framework.title, version = &framework.version);
     let mut all = vec![
-        pair(
-            tr!("reports-framework"),
-            &format!("{} {} ({})", framework.title, framework.version, framework.id),
-        ),
+        pair(tr!("reports-framework"), &title),
         pair(tr!("reports-publisher"), &framework.publisher),
         pair(tr!("reports-licence"), &framework.licence),
         pair(tr!("reports-copyright"), &framework.copyright),
         pair(tr!("reports-source"), &framework.source),
-        pair(tr!("reports-framework-hash"), &framework.hash.to_string()),
+        pair(tr!("reports-secrecy"), secrecy),
+        pair(tr!("reports-fingerprint"), &facts.review.fingerprint),
+    ];
+    all.retain(|(_, value)| !value.is_empty());
+    all
+}
+
+/// Returns the same for the record, with hashes, dates and settings.
+pub(crate) fn recorded_method_facts(record: &RecordFacts) -> Vec<(String, String)> {
+    let ReportFacts { assessment, framework, review, .. } = &record.report;
+    let due = review.due.map_or_else(String::new, labels::format_day);
+    let created = assessment.created.map_or_else(String::new, labels::format_day);
+    let mut all = method_facts(&record.report, &record.review.secrecy_text);
+    all.extend([
+        pair(tr!("reports-inputs-hash"), &review.inputs_hash),
+        pair(tr!("reports-framework-hash"), &format!("{} ({})", framework.hash, framework.id)),
         pair(tr!("reports-assessment-created"), &created),
         pair(tr!("reports-opened"), &labels::format_day(review.opened)),
         pair(tr!("reports-due"), &due),
-        pair(tr!("reports-secrecy"), &review.secrecy_text),
-        pair(tr!("reports-fingerprint"), &review.fingerprint),
-        pair(tr!("reports-inputs-hash"), &review.inputs_hash),
-    ];
-    let settings = facts.settings.baselines.iter().chain(&facts.settings.numbers);
+        pair(tr!("reports-state"), labels::review_state(review.state)),
+    ]);
+    let settings = record.settings.baselines.iter().chain(&record.settings.numbers);
     all.extend(settings.map(|it| pair(&it.title, &describe_setting(it))));
     all.retain(|(_, value)| !value.is_empty());
-    let mut out = vec![Block::Facts(all)];
-    out.extend(target_table(facts));
+    all
+}
+
+/// Composes the section of the record, with the targets and the rule behind each figure.
+pub(super) fn recorded_method(record: &RecordFacts) -> Vec<Block> {
+    let mut out = vec![Block::Facts(recorded_method_facts(record))];
+    out.extend(target_table(record));
     out.push(Block::Text(tr!("reports-method").to_owned()));
-    // The data of the results page includes the rule behind each figure, which `facts.result` lacks.
-    let Some(result) = &facts.pages.results.result else { return out };
+    let Some(result) = &record.report.results_page.result else { return out };
     out.extend((!result.rungs.is_empty()).then(|| super::result::rule_table(&result.rungs)));
     let header = columns(&[
         (tr!("reports-figure"), 34, CellAlign::Start),
@@ -59,12 +80,12 @@ pub(super) fn compose_method(facts: &ReportFacts) -> Vec<Block> {
 }
 
 /// Returns the targets as they were set, each with its author; `None` if there are none.
-fn target_table(facts: &ReportFacts) -> Option<Block> {
+fn target_table(record: &RecordFacts) -> Option<Block> {
     let header = columns(&[
         (tr!("reports-where"), 60, CellAlign::Start),
         (tr!("reports-target"), 40, CellAlign::Start),
     ]);
-    let rows: Vec<_> = facts
+    let rows: Vec<_> = record
         .settings
         .targets
         .iter()

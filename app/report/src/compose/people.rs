@@ -1,20 +1,27 @@
-//! Sections about participants, and about devices and invitations.
+//! Sections of the record about members, and about devices and invitations.
 
-use muster_model::control::op::Role;
 use muster_view::text::{i18n::tr, labels};
 
-use super::{ReportFacts, cells, columns, name_or_role, table};
+use super::{RecordFacts, cells, columns, name_or_somebody};
 use crate::{
-    document::{Block, CellAlign, DocumentCell},
-    facts::{InvitationFacts, PersonFacts},
-    options::PeopleNaming,
+    document::{Block, CellAlign, DocumentCell, Table},
+    record::{InvitationFacts, PersonFacts},
 };
 
 /// Composes the section about participants, with their marked devices.
-pub(super) fn compose_people(facts: &ReportFacts) -> Vec<Block> {
-    if facts.naming == PeopleNaming::Anonymous {
-        let text = tr!("reports-anonymous");
-        return vec![Block::Text(text.to_owned()), Block::Text(describe_roles(facts))];
+pub(super) fn compose_people(record: &RecordFacts) -> Vec<Block> {
+    let Some(table) = people_table(record) else {
+        return vec![Block::Text(tr!("reports-imported").to_owned())];
+    };
+    let marked = record.people.iter().flat_map(|it| &it.marked_devices);
+    let marked = marked.map(|it| Block::Text(format!("{it}.")));
+    std::iter::once(Block::Table(table)).chain(marked).collect()
+}
+
+/// Returns the members with their part in the review; `None` for an imported review.
+pub(crate) fn people_table(record: &RecordFacts) -> Option<Table> {
+    if record.report.review.imported {
+        return None;
     }
     let header = columns(&[
         (tr!("reports-who"), 24, CellAlign::Start),
@@ -23,39 +30,34 @@ pub(super) fn compose_people(facts: &ReportFacts) -> Vec<Block> {
         (tr!("reports-answered"), 14, CellAlign::End),
         (tr!("reports-submitted"), 18, CellAlign::Start),
     ]);
-    let rows = facts.people.iter().map(person_row).collect();
-    let marked = facts.people.iter().flat_map(|it| &it.marked_devices);
-    let marked = marked.map(|it| Block::Text(format!("{it}.")));
-    std::iter::once(table("", header, rows)).chain(marked).collect()
+    let rows = record.people.iter().map(person_row).collect();
+    Some(Table { caption: String::new(), columns: header, rows })
 }
 
-/// Composes the section about devices and invitations. It is empty in an anonymous report.
-pub(super) fn compose_devices(facts: &ReportFacts) -> Vec<Block> {
+/// Composes the section about devices and invitations.
+pub(super) fn compose_devices(record: &RecordFacts) -> Vec<Block> {
     let mut out = Vec::new();
-    let devices: Vec<String> = facts
+    let devices: Vec<String> = record
         .people
         .iter()
         .filter(|it| !it.devices.is_empty())
-        .map(|it| match it.joined {
-            Some(day) => {
-                tr!(
-                    "reports-devices-of",
-                    name = &it.name,
-                    day = labels::format_day(day),
-                    list = device_names(it)
-                )
-            }
-            None => format!("{}: {}", it.name, device_names(it)),
+        .map(|it| {
+            tr!(
+                "reports-devices-of",
+                name = &it.name,
+                day = labels::format_day(it.joined),
+                list = device_names(it)
+            )
         })
         .collect();
     if !devices.is_empty() {
         out.push(Block::Heading(tr!("reports-devices").to_owned()));
         out.push(Block::List(devices));
     }
-    if !facts.invitations.is_empty() {
+    if !record.invitations.is_empty() {
         out.push(Block::Heading(tr!("reports-invitations").to_owned()));
         out.push(Block::List(
-            facts.invitations.iter().map(|it| describe_invitation(facts, it)).collect(),
+            record.invitations.iter().map(|it| describe_invitation(record, it)).collect(),
         ));
     }
     out
@@ -64,22 +66,6 @@ pub(super) fn compose_devices(facts: &ReportFacts) -> Vec<Block> {
 fn device_names(it: &PersonFacts) -> String {
     let names: Vec<&str> = it.devices.iter().map(|it| it.name.as_str()).collect();
     names.join(", ")
-}
-
-/// Returns the number of people with each role, as text.
-fn describe_roles(facts: &ReportFacts) -> String {
-    let all = [Role::Owner, Role::Facilitator, Role::Respondent, Role::Observer];
-    let describe = |role: Role| {
-        let n = facts.people.iter().filter(|it| it.role == role).count();
-        (n > 0).then(|| match role {
-            Role::Owner => tr!("reports-count-owners", n = n),
-            Role::Facilitator => tr!("reports-count-facilitators", n = n),
-            Role::Respondent => tr!("reports-count-respondents", n = n),
-            Role::Observer => tr!("reports-count-observers", n = n),
-        })
-    };
-    let roles: Vec<String> = all.into_iter().filter_map(describe).collect();
-    tr!("reports-roles", list = roles.join(", "))
 }
 
 fn person_row(person: &PersonFacts) -> Vec<DocumentCell> {
@@ -122,11 +108,11 @@ fn person_row(person: &PersonFacts) -> Vec<DocumentCell> {
     cells([name, role, assigned, answered, submitted])
 }
 
-fn describe_invitation(facts: &ReportFacts, invitation: &InvitationFacts) -> String {
+fn describe_invitation(record: &RecordFacts, invitation: &InvitationFacts) -> String {
     let title = |id: &muster_model::ids::NodeId| {
-        facts.full_framework.node(id).map_or_else(
+        record.report.full_framework.node(id).map_or_else(
             || id.to_string(),
-            |it| facts.full_framework.localized(&it.text).to_owned(),
+            |it| record.report.full_framework.localized(&it.text).to_owned(),
         )
     };
     let dimensions: Vec<String> = invitation.dimensions.iter().map(title).collect();
@@ -146,6 +132,6 @@ fn describe_invitation(facts: &ReportFacts, invitation: &InvitationFacts) -> Str
     let admits =
         if invitation.auto_admit { tr!("reports-admits") } else { tr!("reports-owner-decides") };
     // The note is the name of the invited person.
-    let by = tr!("reports-invited-by", name = name_or_role(&invitation.by));
-    format!("{}: {role}; {state}; {admits}; {by}", name_or_role(&invitation.note))
+    let by = tr!("reports-invited-by", name = name_or_somebody(&invitation.by));
+    format!("{}: {role}; {state}; {admits}; {by}", name_or_somebody(&invitation.note))
 }

@@ -1,20 +1,17 @@
 //! Sections about the result: scores and reasons, the conditions of the tiers, and the trend since earlier reviews.
 
+use muster_model::compare::causes::Cause;
 use muster_view::{
     charts::{scores, trend},
     review::{
-        brief::{ScoreRow, ScoreTable},
-        comparison,
+        brief::{ScoreRow, ScoreTable, Statement, TrendPoint, to_lines},
         results::{ConditionResult, RungResult},
     },
     text::i18n::tr,
 };
 
 use super::{ReportFacts, cells, columns, table};
-use crate::{
-    document::{Block, CellAlign, DocumentCell},
-    facts::TrendPoint,
-};
+use crate::document::{Block, CellAlign, DocumentCell};
 
 /// Width of a chart. Pages scale it to three quarters, which gives its text the size of the other text.
 pub(super) const CHART_WIDTH: f32 = 640.0;
@@ -42,7 +39,6 @@ fn score_table(facts: &ReportFacts, scores: &ScoreTable) -> Block {
         (&scores.previous_title, 14, CellAlign::End),
         (tr!("reports-target"), 12, CellAlign::End),
         (tr!("reports-answered"), 16, CellAlign::End),
-        (tr!("reports-people"), 13, CellAlign::End),
     ]);
     let dimensions = facts.result.iter().flat_map(|it| &it.dimensions);
     let row = |row: &ScoreRow| {
@@ -52,7 +48,7 @@ fn score_table(facts: &ReportFacts, scores: &ScoreTable) -> Block {
         let answered = tr!("reports-n-of", n = it.answered, of = it.applicable);
         let [now, before, target] = row.texts.clone();
         let now = if now.is_empty() { "–".to_owned() } else { now };
-        Some(cells([row.title.clone(), tier, now, before, target, answered, it.people.to_string()]))
+        Some(cells([row.title.clone(), tier, now, before, target, answered]))
     };
     let mut rows: Vec<Vec<DocumentCell>> = scores.rows.iter().filter_map(row).collect();
     for column in (0..header.len()).rev() {
@@ -107,52 +103,45 @@ fn condition_row(rung: &RungResult, condition: &ConditionResult) -> Vec<Document
 }
 
 /// Returns the chart of the trend.
-fn trend_chart(facts: &ReportFacts) -> Block {
+fn trend_chart(points: &[TrendPoint]) -> Block {
     let point = |it: &TrendPoint| trend::TrendReview {
         title: it.review.clone(),
         share: it.share,
-        value_label: match it.tier.as_ref().filter(|_| facts.full_framework.has_tier_headline()) {
+        value_label: match &it.tier {
             Some(tier) => format!("{} ({tier})", it.figure),
             None => it.figure.clone(),
         },
     };
-    let points: Vec<trend::TrendReview> = facts.trend.iter().map(point).collect();
+    let points: Vec<trend::TrendReview> = points.iter().map(point).collect();
     Block::Chart(trend::draw_trend(tr!("reports-over-reviews"), &points, CHART_WIDTH))
 }
 
 /// Composes the section about changes since the previous review.
 pub(super) fn compose_trend(facts: &ReportFacts) -> Vec<Block> {
-    let Some((previous_title, page)) = &facts.pages.previous_comparison else { return Vec::new() };
-    let Some(brief) = &facts.brief else { return Vec::new() };
-    let has_tier = facts.full_framework.has_tier_headline();
-    let tier =
-        has_tier.then(|| tr!("reports-compared", last = previous_title, sentence = &page.sentence));
-    let sentences =
-        [Some(brief.change.clone()), tier, page.reservation.clone()].into_iter().flatten();
-    let mut out = vec![Block::Text(sentences.collect::<Vec<_>>().join(" "))];
-    out.extend(facts.trend.iter().any(|it| it.share.is_some()).then(|| trend_chart(facts)));
-    if !brief.roadmap.done.is_empty() {
-        out.push(Block::Text(tr!("brief-done", names = brief.roadmap.done.join("; "))));
-    }
-    for (_, rows) in &page.groups {
-        let n = tr!("report-count-questions", n = rows.len());
-        let title = format!("{}: {n}", comparison::group_label(rows));
-        out.push(movement_table(&title, rows));
-    }
-    out.push(Block::Text(page.unchanged.clone()));
-    out
-}
-
-fn movement_table(caption: &str, rows: &[comparison::ComparisonRow]) -> Block {
-    let header = columns(&[
-        (tr!("brief-subject"), 60, CellAlign::Start),
-        (tr!("reports-before"), 12, CellAlign::End),
-        (tr!("reports-now"), 12, CellAlign::End),
-    ]);
-    let row = |it: &comparison::ComparisonRow| {
-        let [before, after] =
-            [&it.before, &it.after].map(|it| comparison::format_compared_figure(it.as_ref()));
-        cells([it.title.clone(), before, after])
+    let Some(brief) = facts.brief.as_ref().filter(|it| it.trend.len() > 1) else {
+        return Vec::new();
     };
-    table(caption, header, rows.iter().map(row).collect())
+    let mut out = Vec::new();
+    out.extend((!brief.change.is_empty()).then(|| Block::Text(to_lines(&brief.change).join(" "))));
+    out.extend((!brief.since.is_empty()).then(|| Block::List(to_lines(&brief.since))));
+    out.extend(brief.roadmap.describe_closed().into_iter().map(Block::Text));
+    out.extend(brief.trend.iter().any(|it| it.share.is_some()).then(|| trend_chart(&brief.trend)));
+    if !brief.moved.is_empty() {
+        let header = columns(&[
+            (tr!("brief-subject"), 40, CellAlign::Start),
+            (tr!("brief-cause"), 44, CellAlign::Start),
+            (&brief.scores.previous_title, 14, CellAlign::End),
+            (tr!("reports-now"), 10, CellAlign::End),
+        ]);
+        let rows = brief
+            .moved
+            .iter()
+            .cloned()
+            .map(|it| cells([it.subject, it.causes, it.before, it.after]));
+        out.push(table("", header, rows.collect()));
+        let has_others =
+            brief.since.iter().any(|it| matches!(it, Statement::Cause { cause: Cause::Other, .. }));
+        out.extend(has_others.then(|| Block::Aside(tr!("brief-moved-unlisted").to_owned())));
+    }
+    out
 }

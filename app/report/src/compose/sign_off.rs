@@ -2,62 +2,73 @@
 
 use muster_view::text::{i18n::tr, labels, sign_off::SignOffRowState};
 
-use super::{ReportFacts, cells, columns, name_or_role, table};
-use crate::{
-    document::{Block, CellAlign},
-    facts::ApprovalFacts,
-};
+use super::{RecordFacts, ReportFacts, cells, columns, table};
+use crate::document::{Block, CellAlign};
 
-/// Composes the section about signatures: those given, changes since, and lines for those that are missing.
+fn header() -> [(&'static str, u8, CellAlign); 3] {
+    [
+        (tr!("reports-who"), 22, CellAlign::Start),
+        (tr!("reports-signature"), 40, CellAlign::Start),
+        (tr!("reports-fingerprint"), 22, CellAlign::Start),
+    ]
+}
+
+/// Composes the signatures of a deliverable.
 pub(super) fn compose_sign_off(facts: &ReportFacts) -> Vec<Block> {
-    let fingerprint = &facts.review.fingerprint;
     let sign_off = &facts.sign_off;
-    if fingerprint.is_empty() && sign_off.people.is_empty() {
-        return Vec::new();
+    let mut out = Vec::new();
+    if !sign_off.people.is_empty() {
+        let rows = sign_off
+            .people
+            .iter()
+            .map(|it| cells([&it.name, &it.text, &it.fingerprint].map(String::clone)));
+        out.push(table(&sign_off.headline, columns(&header()), rows.collect()));
     }
+    out.extend(signature_lines(facts));
+    out
+}
+
+/// Composes the signatures of the record, with their notes and the changes since.
+pub(super) fn recorded_sign_off(record: &RecordFacts) -> Vec<Block> {
+    let sign_off = &record.sign_off;
     let mut out: Vec<Block> = sign_off.guest_note.iter().cloned().map(Block::Text).collect();
     if !sign_off.people.is_empty() {
-        let header = columns(&[
-            (tr!("reports-who"), 22, CellAlign::Start),
-            (tr!("reports-signature"), 40, CellAlign::Start),
-            (tr!("reports-fingerprint"), 22, CellAlign::Start),
-            (tr!("reports-note"), 24, CellAlign::Start),
-        ]);
-        let row = |it: &ApprovalFacts| {
-            cells([
-                name_or_role(&it.name).to_owned(),
-                it.text.clone(),
-                it.fingerprint.clone(),
-                it.note.clone(),
-            ])
-        };
-        let rows = sign_off.people.iter().map(row).collect();
-        out.push(table(&sign_off.headline, header, rows));
-        let mut changes: Vec<String> =
-            sign_off.people.iter().flat_map(|it| it.changes.clone()).collect();
-        changes.sort();
-        changes.dedup();
-        if !changes.is_empty() {
-            out.push(Block::Heading(tr!("reports-changed-since").to_owned()));
-            out.push(Block::List(changes));
-        }
+        let mut header = header().to_vec();
+        header.push((tr!("reports-note"), 24, CellAlign::Start));
+        let rows = sign_off
+            .people
+            .iter()
+            .map(|it| cells([&it.name, &it.text, &it.fingerprint, &it.note].map(String::clone)));
+        out.push(table(&sign_off.headline, columns(&header), rows.collect()));
     }
+    let mut changes: Vec<String> =
+        sign_off.people.iter().flat_map(|it| it.changes.clone()).collect();
+    changes.sort();
+    changes.dedup();
+    if !changes.is_empty() {
+        out.push(Block::Heading(tr!("reports-changed-since").to_owned()));
+        out.push(Block::List(changes));
+    }
+    out.extend(signature_lines(&record.report));
+    out
+}
+
+/// Returns lines for the signatures that are missing.
+fn signature_lines(facts: &ReportFacts) -> Vec<Block> {
+    let (fingerprint, sign_off) = (&facts.review.fingerprint, &facts.sign_off);
     if fingerprint.is_empty() || sign_off.complete {
-        return out;
+        return Vec::new();
     }
-    let tier = facts.result.as_ref().and_then(|it| it.tier.as_ref());
-    let tier = tier.map_or_else(|| tr!("reports-no-tier").to_owned(), |it| it.name.clone());
     let day = labels::format_day(facts.review.as_of);
-    out.push(Block::Text(tr!("reports-result-seen", tier = tier, day = day, code = fingerprint)));
+    let seen = Block::Text(tr!("reports-result-seen", day = day, code = fingerprint));
 
     let unsigned: Vec<String> = sign_off
         .people
         .iter()
-        .filter(|it| it.state == SignOffRowState::Asked && !it.name.is_empty())
+        .filter(|it| it.state == SignOffRowState::Asked)
         .map(|it| it.name.clone())
         .collect();
     let default_lines =
         || [tr!("reports-approved-by"), tr!("words-role-facilitator")].map(str::to_owned).to_vec();
-    out.push(Block::Signatures(if unsigned.is_empty() { default_lines() } else { unsigned }));
-    out
+    vec![seen, Block::Signatures(if unsigned.is_empty() { default_lines() } else { unsigned })]
 }

@@ -2,7 +2,7 @@
 
 use muster_model::scoring::Exact;
 use muster_view::{
-    review::brief::{Brief, BriefFinding, ScoreRow, ScoreTable, is_short_title},
+    review::brief::{Brief, BriefFinding, ScoreRow, ScoreTable, is_short_title, to_lines},
     text::{
         i18n::{self, tr},
         labels,
@@ -51,11 +51,15 @@ pub(crate) fn compose_slides(facts: &ReportFacts) -> SlideDeck {
     let mut slides = if let Some(brief) = &facts.brief {
         let mut slides = vec![headline_slide(facts, brief)];
         slides.extend(score_slides(&brief.scores));
+        let since = list_slide(tr!("brief-since"), to_lines(&brief.since));
+        slides.extend(since.map(|it| Slide { notes: brief.roadmap.describe_closed(), ..it }));
         slides.extend(finding_slides(brief));
         slides.extend(barrier_slide(brief));
         slides.extend(roadmap_slides(brief));
-        slides.extend(strength_slide(brief));
-        slides.extend(firmness_slide(facts, brief));
+        slides.extend(list_slide(tr!("brief-strengths"), to_lines(&brief.strengths)));
+        if !brief.firmness.is_empty() || !brief.checks.is_empty() {
+            slides.push(firmness_slide(facts, brief));
+        }
         slides
     } else {
         let is_hidden = facts.review.hides_answers;
@@ -69,7 +73,7 @@ pub(crate) fn compose_slides(facts: &ReportFacts) -> SlideDeck {
     SlideDeck {
         title: title(facts),
         subtitle: subtitle.into_iter().chain(draft).filter(|it| !it.is_empty()).collect(),
-        cover_notes: first_page_facts(facts)
+        cover_notes: first_page_facts(facts, &facts.review.changed_titles)
             .iter()
             .map(|(label, value)| format!("{label}: {value}"))
             .collect(),
@@ -124,16 +128,19 @@ fn table_content(header: &[(&str, u8, CellAlign)], rows: Vec<Vec<DocumentCell>>)
 /// States the result, with the summary. The notes have the reasons for the tier.
 fn headline_slide(facts: &ReportFacts, brief: &Brief) -> Slide {
     let outdated = brief.summary.is_outdated.then(|| tr!("brief-summary-outdated").to_owned());
-    let sealed = facts.pages.results.sealed_notice.as_ref().map(|it| format!("{}.", it.headline));
-    let first = brief.findings.iter().take(MAX_FINDINGS).map(|it| it.title.as_str());
+    let sealed = facts.results_page.sealed_notice.as_ref().map(|it| format!("{}.", it.headline));
+    let first = brief.open_findings().take(MAX_FINDINGS).map(|it| it.title.as_str());
     let first: Vec<&str> = first.filter(|it| is_short_title(it)).collect();
     let first =
         (!first.is_empty()).then(|| tr!("brief-slide-first-findings", names = first.join("; ")));
     let figures = brief.featured.iter().filter(|it| !it.figure.is_empty());
     let figures = figures.map(|it| format!("{}: {}.", it.title, it.figure));
-    let points = [brief.change.clone(), brief.summary.text.clone(), brief.note.clone()].into_iter();
+    let points = [brief.lead(), brief.summary.text.clone()].into_iter();
     let points = points.chain(outdated).chain(sealed).chain(first).chain(figures);
-    Slide { notes: brief.reasons.clone(), ..point_slide(&brief.headline, points.collect()) }
+    Slide {
+        notes: brief.reasons.clone(),
+        ..point_slide(&brief.headline.to_string(), points.collect())
+    }
 }
 
 /// Shows the dimensions now, last time and at their targets, as far as there are values.
@@ -176,7 +183,8 @@ fn score_slides(scores: &ScoreTable) -> Vec<Slide> {
                 .and_then(|(low, high)| to_number(low).zip(to_number(high))),
         })
     });
-    let title = scores.describe_extremes().unwrap_or_else(|| tr!("brief-slide-scores").to_owned());
+    let title =
+        scores.extremes().map_or_else(|| tr!("brief-slide-scores").to_owned(), |it| it.to_string());
     continued_slides(title.trim_end_matches('.'), &scores.describe_bands(), charts)
 }
 
@@ -188,30 +196,31 @@ fn score_table(rows: &[ScoreRow]) -> SlideContent {
 }
 
 fn finding_slides(brief: &Brief) -> Vec<Slide> {
-    let Some(first) = brief.findings.first() else { return Vec::new() };
+    let findings: Vec<&BriefFinding> = summary::unresolved_findings(brief).collect();
+    let next_step =
+        |it: &BriefFinding| if it.state.is_open() { it.next_step.clone() } else { String::new() };
     let mut header = vec![
         (tr!("brief-severity"), 12, CellAlign::Start),
         (tr!("brief-finding"), 46, CellAlign::Start),
         (tr!("brief-next-step"), 46, CellAlign::Start),
     ];
-    if brief.findings.iter().all(|it| it.next_step.is_empty()) {
+    if findings.iter().all(|it| next_step(it).is_empty()) {
         header.pop();
     }
     let row = |it: &BriefFinding| {
-        let statement = format!("{}\n{}", it.title, it.observation).trim_end().to_owned();
-        let mut row =
-            cells([labels::severity(it.severity).to_owned(), statement, it.next_step.clone()]);
+        let statement = format!("{}\n{}", it.heading(), it.statement()).trim_end().to_owned();
+        let mut row = cells([labels::severity(it.severity).to_owned(), statement, next_step(it)]);
         row.truncate(header.len());
         row
     };
-    let tables = brief
-        .findings
+    let tables = findings
         .chunks(MAX_FINDINGS)
-        .map(|it| table_content(&header, it.iter().map(row).collect()));
-    let title = if is_short_title(&first.title) {
-        tr!("brief-slide-findings", title = &first.title)
-    } else {
-        tr!("brief-slide-finding-count", n = brief.findings.len())
+        .map(|it| table_content(&header, it.iter().copied().map(row).collect()));
+    let title = match brief.open_findings().next() {
+        Some(first) if is_short_title(&first.title) => {
+            tr!("brief-slide-findings", title = &first.title)
+        }
+        Some(_) | None => tr!("brief-findings").to_owned(),
     };
     let mut slides = continued_slides(&title, "", tables);
     for slide in slides.iter_mut().skip(1) {
@@ -234,40 +243,17 @@ fn roadmap_slides(brief: &Brief) -> Vec<Slide> {
     let header =
         [(tr!("reports-due"), 18, CellAlign::Start), (tr!("reports-action"), 82, CellAlign::Start)];
     let tables = rows.chunks(MAX_ACTIONS).map(|it| table_content(&header, it.to_vec()));
-    let lead = match brief.roadmap.outlook.as_str() {
-        "" => String::new(),
-        outlook => tr!("brief-slide-outlook", text = labels::lower_first(outlook)),
-    };
+    let lead = to_lines(&brief.roadmap.status).join(" ");
     continued_slides(&tr!("brief-slide-roadmap", n = rows.len()), &lead, tables)
 }
 
-/// Shows the strengths beside the actions that were done, as far as there are any.
-fn strength_slide(brief: &Brief) -> Option<Slide> {
-    let mut done = brief.roadmap.done.clone();
-    if done.len() > MAX_ACTIONS {
-        let more = done.split_off(MAX_ACTIONS - 1).len();
-        done.push(tr!("brief-more", n = more));
-    }
-    let mut lists =
-        vec![(tr!("brief-strengths"), &brief.strengths), (tr!("brief-done-heading"), &done)];
-    lists.retain(|it| !it.1.is_empty());
-    let header: Vec<_> = lists.iter().map(|it| (it.0, 50, CellAlign::Start)).collect();
-    let row = |nth| {
-        lists.iter().map(|it| DocumentCell::new(it.1.get(nth).map_or("", String::as_str))).collect()
-    };
-    let rows = (0..lists.iter().map(|it| it.1.len()).max()?).map(row).collect();
-    let (title, lead) = (tr!("brief-slide-strengths").to_owned(), brief.roadmap.progress.clone());
-    Some(Slide {
-        title,
-        lead,
-        content: table_content(&header, rows),
-        notes: brief.roadmap.done.clone(),
-    })
+/// Returns a slide with `points`; `None` if there are none.
+fn list_slide(title: &str, points: Vec<String>) -> Option<Slide> {
+    (!points.is_empty()).then(|| point_slide(title, points))
 }
 
-fn firmness_slide(facts: &ReportFacts, brief: &Brief) -> Option<Slide> {
-    let reservations = summary::reservations(facts, brief);
-    reservations.first()?;
-    let basis = summary::describe_basis(facts).map(|it| format!("{it}."));
-    Some(point_slide(&brief.verdict, reservations.into_iter().chain(basis).collect()))
+fn firmness_slide(facts: &ReportFacts, brief: &Brief) -> Slide {
+    let mut points = to_lines(&brief.firmness);
+    points.extend(summary::describe_basis(facts).map(|it| format!("{it}.")));
+    point_slide(tr!("brief-firmness"), points)
 }

@@ -1,16 +1,20 @@
 //! The page for the board, which is also the first page of the full report, and the section with all findings.
 
+use muster_model::findings::FindingState;
 use muster_view::{
     charts::scores,
-    review::brief::{Brief, BriefFinding, Roadmap},
+    review::brief::{Brief, BriefCheck, BriefFinding, Roadmap, to_lines},
     text::{i18n::tr, labels, sign_off::SignOffRowState},
 };
 
-use super::{ReportFacts, result::CHART_WIDTH};
-use crate::document::{Block, FindingBlock, TextColumn};
+use super::{ReportFacts, cells, columns, result::CHART_WIDTH};
+use crate::document::{Block, CellAlign, FindingBlock, Table, TextColumn};
 
 /// Maximum number of findings, of periods, and of actions in a period. More don't fit on one page.
 const MAX_LISTED: usize = 3;
+
+/// Longest response that is printed for a finding that is only mentioned, in characters.
+const MAX_RESPONSE: usize = 140;
 
 /// Composes the page for the board.
 pub(super) fn compose_summary(facts: &ReportFacts) -> Vec<Block> {
@@ -20,12 +24,18 @@ pub(super) fn compose_summary(facts: &ReportFacts) -> Vec<Block> {
     let Some(brief) = &facts.brief else {
         return vec![Block::Note(tr!("reports-no-result").to_owned())];
     };
-    let mut out = vec![Block::Headline(brief.headline.clone())];
-    out.extend(Some(opening(brief)).filter(|it| !it.is_empty()).map(Block::Text));
+    let mut out = vec![Block::Headline(brief.headline.to_string())];
+    // A facilitator's words stand apart from Muster's.
+    let paragraphs = if brief.summary.is_suggested {
+        vec![opening(brief)]
+    } else {
+        vec![brief.lead(), brief.summary.text.clone()]
+    };
+    out.extend(paragraphs.into_iter().filter(|it| !it.is_empty()).map(Block::Text));
     out.extend(
         brief.summary.is_outdated.then(|| Block::Note(tr!("brief-summary-outdated").to_owned())),
     );
-    if let Some(sealed_notice) = &facts.pages.results.sealed_notice {
+    if let Some(sealed_notice) = &facts.results_page.sealed_notice {
         out.push(Block::Note(format!("{}. {}", sealed_notice.headline, sealed_notice.sentence)));
     }
     if !facts.review.prepared_by.is_empty() {
@@ -34,8 +44,8 @@ pub(super) fn compose_summary(facts: &ReportFacts) -> Vec<Block> {
     if !brief.scores.rows.is_empty() {
         out.push(Block::Chart(scores::draw_scores(&brief.scores.chart(), CHART_WIDTH)));
     }
-    if !brief.findings.is_empty() {
-        let first = brief.findings.iter().take(MAX_LISTED);
+    if unresolved_findings(brief).next().is_some() {
+        let first = unresolved_findings(brief).take(MAX_LISTED);
         out.push(Block::Heading(tr!("brief-findings").to_owned()));
         out.push(Block::Findings(first.map(finding_block).collect()));
         out.extend(describe_further_findings(brief).map(Block::Aside));
@@ -43,15 +53,23 @@ pub(super) fn compose_summary(facts: &ReportFacts) -> Vec<Block> {
     if !brief.roadmap.periods.is_empty() {
         out.push(Block::Heading(tr!("reports-what-we-do").to_owned()));
         out.push(Block::Columns(roadmap_columns(&brief.roadmap)));
+        out.push(Block::Aside(to_lines(&brief.roadmap.status).join(" ")));
     }
-    out.extend(Some(closing_columns(facts, brief)).filter(|it| !it.is_empty()).map(Block::Columns));
+    out.extend(Some(closing_columns(brief)).filter(|it| !it.is_empty()).map(Block::Columns));
     out
+}
+
+/// Returns the findings that are open, and then those whose risk was accepted.
+pub(super) fn unresolved_findings(brief: &Brief) -> impl Iterator<Item = &BriefFinding> {
+    brief.findings.iter().filter(|it| it.state != FindingState::Resolved)
 }
 
 /// Names the findings that the page has no room for, or counts them if they are many.
 fn describe_further_findings(brief: &Brief) -> Option<String> {
-    let titles: Vec<&str> =
-        brief.findings.iter().skip(MAX_LISTED).map(|it| it.title.trim_end_matches('.')).collect();
+    let titles: Vec<String> = unresolved_findings(brief)
+        .skip(MAX_LISTED)
+        .map(|it| mention(it).trim_end_matches('.').to_owned())
+        .collect();
     match titles.len() {
         0 => None,
         1..=MAX_LISTED => Some(tr!("brief-further-findings", titles = titles.join("; "))),
@@ -59,34 +77,25 @@ fn describe_further_findings(brief: &Brief) -> Option<String> {
     }
 }
 
-/// Returns the paragraph below the headline: the change since last time, the summary and the framework's reservation.
+/// Returns the heading of a finding; for an accepted risk with management's response, if there is room for it.
+fn mention(it: &BriefFinding) -> String {
+    if it.state == FindingState::RiskAccepted && it.response.chars().count() <= MAX_RESPONSE {
+        format!("{}: {}", it.heading(), it.response)
+    } else {
+        it.heading()
+    }
+}
+
+/// Returns the paragraph below the headline: Muster's sentences, then the summary.
 pub(crate) fn opening(brief: &Brief) -> String {
-    let parts = [brief.change.as_str(), &brief.summary.text, &brief.note];
+    let parts = [brief.lead(), brief.summary.text.clone()];
     parts.into_iter().filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
-/// Returns the sentences on firmness, and those on answers that were accepted late or taken out.
-pub(super) fn reservations(facts: &ReportFacts, brief: &Brief) -> Vec<String> {
-    let remarks = facts.review.interventions.iter().map(|it| format!("{it}."));
-    brief.firmness.iter().cloned().chain(remarks).collect()
-}
-
-/// Says how many people answered how many questions; `None` without a result.
+/// Says who assessed how many questions of which part of the framework; `None` without a result.
 pub(super) fn describe_basis(facts: &ReportFacts) -> Option<String> {
-    let coverage = facts.result.as_ref()?.coverage;
-    let basis = tr!(
-        "brief-basis",
-        n = coverage.people,
-        answered = coverage.answered,
-        of = coverage.applicable
-    );
-    Some(with_selection(facts, &basis))
-}
-
-/// Adds to a count of questions that they are only a part of the framework, if they are.
-pub(super) fn with_selection(facts: &ReportFacts, count: &str) -> String {
-    let selection = &facts.pages.results.selection;
-    if selection.is_empty() { count.to_owned() } else { format!("{count} ({selection})") }
+    let (basis, selection) = (&facts.brief.as_ref()?.basis, &facts.results_page.selection);
+    Some(if selection.is_empty() { basis.to_string() } else { format!("{basis} ({selection})") })
 }
 
 /// Says who signed, once all requested signatures are there.
@@ -109,17 +118,15 @@ pub(super) fn basis_line(facts: &ReportFacts) -> String {
 }
 
 fn finding_block(it: &BriefFinding) -> FindingBlock {
-    let next_step =
-        (!it.next_step.is_empty()).then(|| tr!("brief-next-step-is", text = &it.next_step));
     FindingBlock {
         severity: it.severity,
-        title: it.title.clone(),
-        observation: it.observation.clone(),
-        details: next_step.into_iter().collect(),
+        title: it.heading(),
+        observation: it.statement(),
+        details: it.details(),
     }
 }
 
-/// Returns a column for each of the first periods, and one for the outlook. The last period takes in the later ones.
+/// Returns a column for each of the first periods. The last period takes in the later ones.
 fn roadmap_columns(roadmap: &Roadmap) -> Vec<TextColumn> {
     let mut columns: Vec<TextColumn> = Vec::new();
     for period in &roadmap.periods {
@@ -135,19 +142,14 @@ fn roadmap_columns(roadmap: &Roadmap) -> Vec<TextColumn> {
         let more = lines.split_off(MAX_LISTED - 1).len();
         lines.push(tr!("brief-more", n = more));
     }
-    if !roadmap.outlook.is_empty() {
-        let heading = tr!("brief-if-all-done").to_owned();
-        columns.push(TextColumn { heading, lines: vec![roadmap.outlook.clone()] });
-    }
     columns
 }
 
-fn closing_columns(facts: &ReportFacts, brief: &Brief) -> Vec<TextColumn> {
-    let progress = Some(brief.roadmap.progress.clone()).filter(|it| !it.is_empty());
+fn closing_columns(brief: &Brief) -> Vec<TextColumn> {
     let columns = [
-        (tr!("brief-strengths"), brief.strengths.clone()),
-        (tr!("brief-since"), progress.into_iter().collect()),
-        (tr!("brief-firmness"), reservations(facts, brief)),
+        (tr!("brief-strengths"), to_lines(&brief.strengths)),
+        (tr!("brief-since"), to_lines(&brief.since)),
+        (tr!("brief-firmness"), to_lines(&brief.firmness)),
     ];
     let columns = columns
         .into_iter()
@@ -171,6 +173,21 @@ pub(super) fn compose_findings(facts: &ReportFacts) -> Vec<Block> {
     let findings: Vec<FindingBlock> = brief.findings.iter().map(in_full).collect();
     let findings = (!findings.is_empty()).then_some(Block::Findings(findings));
     findings.into_iter().chain(brief.conflicts.iter().cloned().map(Block::Note)).collect()
+}
+
+/// Returns the table of the checks; `None` if there are none.
+pub(crate) fn check_table(facts: &ReportFacts) -> Option<Table> {
+    let checks = facts.brief.as_ref().map(|it| &it.checks).filter(|it| !it.is_empty())?;
+    let columns = columns(&[
+        (tr!("brief-subject"), 26, CellAlign::Start),
+        (tr!("reports-level-reached"), 18, CellAlign::Start),
+        (tr!("brief-observed"), 60, CellAlign::Start),
+    ]);
+    let row = |it: &BriefCheck| {
+        let seen = [&[it.describe()], it.evidence.as_slice()].concat().join("\n");
+        cells([it.subject.clone(), labels::capitalize(&it.level), seen])
+    };
+    Some(Table { caption: String::new(), columns, rows: checks.iter().map(row).collect() })
 }
 
 /// Explains that answers are hidden until the reveal.

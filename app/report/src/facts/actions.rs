@@ -1,25 +1,15 @@
-//! Actions of the plan with all their fields, changes and comments.
-
-use std::collections::BTreeMap;
+//! Actions of the plan, without their history and comments.
 
 use muster_model::{
-    gaps::NextRung,
+    compare::retrospect::DatedPlan,
     ids::{ActionId, NodeId, ReviewId},
-    plan::{
-        self, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, AuthoredEntry,
-        Grade,
-    },
-    scoring::Lift,
+    plan::{Action, ActionOrigin, ActionState, Grade},
     time::{Date, Timestamp},
 };
-use muster_view::{
-    review,
-    text::{i18n::tr, labels},
-};
+use muster_view::text::labels;
 use serde::{Serialize, Serializer};
 
-use super::questions::CommentFacts;
-use crate::{ReportSource, options::PeopleNaming, pseudonyms::Pseudonyms};
+use crate::ReportSource;
 
 /// An action.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -46,18 +36,9 @@ pub(crate) struct ActionFacts {
     pub closed: Option<Date>,
     /// Whether it was due before the report's date, and still open.
     pub overdue: bool,
-    /// Names of the tiers it helps to reach.
-    pub tiers_helped: Vec<String>,
-    /// Fields with conflicting changes, with all values. The one that counts is first.
-    pub conflicts: BTreeMap<ActionField, Vec<FieldValue>>,
-    /// Every value that a field was given, including the first ones.
-    pub history: Vec<ActionChange>,
-    pub comments: Vec<CommentFacts>,
-    /// Whether it contains data of a newer version of Muster, which this one can't read.
-    pub has_newer_content: bool,
-    /// Beginning of its id, long enough to distinguish it from other actions.
+    /// Times of all changes, in the order of its history.
     #[serde(skip)]
-    pub short_id: String,
+    pub change_times: Vec<Timestamp>,
 }
 
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde hands out references")]
@@ -65,159 +46,42 @@ fn serialize_status<S: Serializer>(status: &ActionState, to: S) -> Result<S::Ok,
     to.serialize_str(&labels::status_key(*status))
 }
 
-/// A value of a field, with its author.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub(crate) struct FieldValue {
-    /// The value as text.
-    pub text: String,
-    pub by: String,
-    pub at: Option<Timestamp>,
-}
-
-/// A change of one field of an action.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub(crate) struct ActionChange {
-    pub field: ActionField,
-    #[serde(flatten)]
-    pub value: FieldValue,
-    /// Values that this change replaced; several if it resolved a conflict.
-    pub before: Vec<String>,
-    /// Whether no later change has replaced this value.
-    pub is_current: bool,
-}
-
-/// Collects the actions of the assessment in the order of their rank. `day` decides which are overdue.
-pub(crate) fn gather_actions(
-    source: ReportSource<'_>,
-    pseudonyms: &Pseudonyms,
-    lift: Option<&Lift>,
-    day: Date,
-) -> Vec<ActionFacts> {
-    let Some(plan) = source.workspace.plans.get(&source.review.assessment) else {
-        return Vec::new();
-    };
-    // The next tiers depend on answers, so they are left out if answers are hidden.
-    let next_rungs = if source.review.hides_answers() {
-        Vec::new()
-    } else {
-        review::gaps(source.framework, source.review).next_rungs
-    };
-    let reader = ActionReader { source, pseudonyms, day };
-    plan.ranked_actions().into_iter().map(|it| reader.action_facts(it, lift, &next_rungs)).collect()
-}
-
-/// Collects the facts about actions.
-struct ActionReader<'a> {
-    source: ReportSource<'a>,
-    pseudonyms: &'a Pseudonyms,
-    day: Date,
-}
-
-impl ActionReader<'_> {
-    fn action_facts(
-        &self,
-        action: &plan::Action,
-        lift: Option<&Lift>,
-        next_rungs: &[NextRung],
-    ) -> ActionFacts {
-        let framework = self.source.framework;
-        let tiers_helped = review::tiers_helped(action, framework, lift, next_rungs);
-        let origin = action.origin.clone().map(|origin| {
-            let text = self.pseudonyms.replace_names(origin.finding_text().unwrap_or_default());
-            origin.with_finding_text(text)
-        });
-        let authored_values =
-            |all: &Vec<AuthoredEntry>| all.iter().map(|it| self.authored_value(it)).collect();
-        let conflicts =
-            action.conflicts.iter().map(|(field, values)| (*field, authored_values(values)));
-        let about = action.node.as_ref().map(|it| labels::node_title(framework, it));
-        ActionFacts {
+impl ActionFacts {
+    /// Collects the facts about `action`. `day` decides whether it is overdue.
+    pub(crate) fn new(source: ReportSource<'_>, action: &Action, day: Date) -> Self {
+        let about = action.node.as_ref().map(|it| labels::node_title(source.framework, it));
+        Self {
             id: action.id,
-            title: self.pseudonyms.replace_names(&action.title),
-            description: self.pseudonyms.replace_names(&action.description),
-            origin,
+            title: action.title.clone(),
+            description: action.description.clone(),
+            origin: action.origin.clone(),
             review: action.review,
-            review_title: action.review.map_or_else(String::new, |it| self.review_title(it)),
+            review_title: action.review.map_or_else(String::new, |it| source.review_title(it)),
             node: action.node.clone(),
             about: about.unwrap_or_default(),
-            owner: action.owner.as_ref().map_or_else(String::new, |it| self.owner_name(it)),
+            owner: action.owner.as_ref().map_or_else(String::new, |it| source.owner_name(it)),
             due: action.due,
             effort: action.effort,
             impact: action.impact,
             status: action.status,
             closed: action.status.closed_on(),
-            overdue: action.is_overdue(self.day),
-            tiers_helped,
-            conflicts: conflicts.collect(),
-            history: action.history.iter().map(|it| self.action_change(it)).collect(),
-            comments: action.comments.iter().map(|it| self.comment_facts(it)).collect(),
-            has_newer_content: action.has_newer_content,
-            short_id: action.id.short(),
+            overdue: action.is_overdue(day),
+            change_times: action.history.iter().map(|it| it.written.at).collect(),
         }
     }
+}
 
-    fn action_change(&self, it: &plan::ActionStep) -> ActionChange {
-        ActionChange {
-            field: it.written.entry.field(),
-            value: self.authored_value(&it.written),
-            before: it.before.iter().map(|it| self.describe_entry(it)).collect(),
-            is_current: it.is_current,
+/// Collects the actions of a deliverable in the order of their rank.
+pub(super) fn gather_actions(source: ReportSource<'_>, plan: &DatedPlan) -> Vec<ActionFacts> {
+    let DatedPlan { plan, day } = plan;
+    let facts = |action| {
+        let mut facts = ActionFacts::new(source, action, *day);
+        facts.origin.take_if(|it| matches!(it, ActionOrigin::Disagreement(_)));
+        // The title of a question that the framework no longer has would be its id.
+        if facts.node.as_ref().is_some_and(|it| source.framework.node(it).is_none()) {
+            facts.about.clear();
         }
-    }
-
-    fn authored_value(&self, it: &AuthoredEntry) -> FieldValue {
-        FieldValue {
-            text: self.describe_entry(&it.entry),
-            by: it.by.map_or_else(String::new, |it| self.pseudonyms.name_or_empty(it)),
-            at: (self.pseudonyms.naming == PeopleNaming::Names).then_some(it.at),
-        }
-    }
-
-    fn comment_facts(&self, it: &plan::ActionComment) -> CommentFacts {
-        CommentFacts {
-            by: it.by.map_or_else(String::new, |it| self.pseudonyms.name_or_empty(it)),
-            at: (self.pseudonyms.naming == PeopleNaming::Names).then_some(it.at),
-            text: self.pseudonyms.replace_names(&it.text),
-        }
-    }
-
-    fn review_title(&self, id: ReviewId) -> String {
-        let review = self.source.workspace.reviews.get(&id);
-        review.map_or_else(|| id.short(), |it| self.pseudonyms.replace_names(&it.title))
-    }
-
-    fn owner_name(&self, owner: &ActionAssignee) -> String {
-        match owner {
-            ActionAssignee::Member(id) => self.pseudonyms.display_name(*id),
-            ActionAssignee::Named(name) => match self.pseudonyms.naming {
-                PeopleNaming::Names => name.clone(),
-                PeopleNaming::Roles | PeopleNaming::Anonymous => {
-                    tr!("reports-somebody-else").to_owned()
-                }
-            },
-        }
-    }
-
-    /// Describes the value of a field. Members and reviews are named as in the rest of the report.
-    fn describe_entry(&self, entry: &ActionEntry) -> String {
-        match entry {
-            ActionEntry::Owner(Some(it)) => self.owner_name(it),
-            ActionEntry::Review(Some(it)) => self.review_title(*it),
-            ActionEntry::Title(_)
-            | ActionEntry::Description(_)
-            | ActionEntry::Origin(_)
-            | ActionEntry::Review(None)
-            | ActionEntry::Node(_)
-            | ActionEntry::Owner(None)
-            | ActionEntry::Due(_)
-            | ActionEntry::Effort(_)
-            | ActionEntry::Impact(_)
-            | ActionEntry::Status(_)
-            | ActionEntry::Removed => self.pseudonyms.replace_names(&labels::describe_entry(
-                self.source.workspace,
-                self.source.framework,
-                entry,
-            )),
-        }
-    }
+        facts
+    };
+    plan.ranked_actions().into_iter().map(facts).collect()
 }

@@ -233,3 +233,17 @@ fn position_json(position: Option<ScalePosition>) -> Value {
         json!({ "index": it.index, "count": it.count, "fill": fill, "ink": ink, "description": it.describe() })
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn characters_without_a_glyph_are_replaced_and_listed() {
+        let document = Document { title: "李 and 李".to_owned(), ..Document::default() };
+        let data = template_data(&document, None, &|it| it != '李').to_string();
+        for text in ["□ and □", "no font for 1 character.", "U+674E"] {
+            assert!(data.contains(text), "{data}");
+        }
+    }
+}

@@ -176,6 +176,7 @@ fn is_duplicate(row: &ActionRow, action: &Action) -> bool {
         }
         ActionEntry::Origin(origin) => action.origin == *origin,
         ActionEntry::Description(_)
+        | ActionEntry::Finding(_)
         | ActionEntry::Review(_)
         | ActionEntry::Owner(_)
         | ActionEntry::Due(_)

@@ -1,38 +1,46 @@
 //! The brief: a result as a board reads it. The command line, the page for the board, the first page of every report and
 //! the slides all show this one view.
 //!
-//! **Invariant:** it contains no id and no name of a rule. People's names and words pass through [`Naming`].
+//! **Invariant:** it never says who answered what, and has no words of a respondent but those that a facilitator picked.
+//! Each of Muster's sentences about the result is a [`Statement`].
 
+mod change;
 mod context;
+mod examination;
 mod findings;
 mod firmness;
 mod headline;
 mod reasons;
 mod roadmap;
 mod scores;
+mod statement;
+
+use std::{borrow::Cow, sync::Arc};
 
 use muster_model::{
-    advice,
+    advice::QuestionStanding,
+    basis::QuestionCounts,
+    compare::retrospect::{DatedPlan, Retrospect},
     framework::Framework,
-    ids::MemberId,
     judgement::{JudgementKey, JudgementValue, result_mark},
     scoring::{ReviewOutcome, ScoringInputs},
+    time::Date,
     workspace::{Review, Workspace},
 };
 use serde::Serialize;
 
 pub use self::{
-    context::{BarrierText, FeaturedAnswers, PeerComparison},
-    findings::{BriefFinding, GapAdvice},
-    firmness::{describe_continuity, describe_leaning, describe_leanings, firmness_with_names},
-    headline::describe_headline,
-    roadmap::{DuePeriod, Roadmap, RoadmapPeriod, describe_done_actions},
+    change::{MovedSubject, TrendPoint, describe_causes, name_causes},
+    context::{BarrierText, FeaturedAnswers, PeerComparison, quotable_answers},
+    examination::{BriefCheck, describe_check_reason, describe_standing_judgement, method_label},
+    findings::{BriefFinding, GapAdvice, Strength},
+    firmness::{describe_leaning, describe_leanings, doubts_before_signing},
+    headline::{describe_headline, describe_outcome},
+    roadmap::{DuePeriod, Roadmap, RoadmapPeriod, describe_done_actions, plan_since_signing},
     scores::{ScoreRow, ScoreTable},
+    statement::{Essentials, Statement, Trend, to_lines},
 };
 use crate::text::{i18n::tr, labels};
-
-/// Maximum number of strengths.
-const MAX_STRENGTHS: usize = 3;
 
 /// Longest text that counts as a short title, in characters. Imported frameworks may have only whole sentences.
 const MAX_SUBJECT: usize = 50;
@@ -42,55 +50,39 @@ pub fn is_short_title(title: &str) -> bool {
     title.chars().count() <= MAX_SUBJECT
 }
 
-/// The way in which a brief refers to people.
-#[derive(Clone, Copy)]
-pub struct Naming<'a> {
-    /// Returns the name or role of a member; an empty text if people are anonymous.
-    pub member: &'a dyn Fn(MemberId) -> String,
-    /// Returns the name of a person who isn't a member; an empty text if names aren't shown.
-    pub outsider: &'a dyn Fn(&str) -> String,
-    /// Returns a text that a person wrote, with names replaced if they aren't shown.
-    pub text: &'a dyn Fn(&str) -> String,
-}
-
-impl<'a> Naming<'a> {
-    /// Shows members as `member` names them, and all other names and texts as they are.
-    fn in_full(member: &'a dyn Fn(MemberId) -> String) -> Self {
-        Self { member, outsider: &str::to_owned, text: &str::to_owned }
-    }
-}
-
-impl std::fmt::Debug for Naming<'_> {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct(stringify!(Naming)).finish_non_exhaustive()
-    }
-}
-
 /// A result in the order in which it is read. Texts and lists are empty where there is nothing to say.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct Brief {
     /// The result in a sentence, without a full stop.
-    pub headline: String,
-    /// The score and its change since last time.
-    pub change: String,
+    pub headline: Statement,
+    /// The score and the change since last time, that of the tier first.
+    pub change: Vec<Statement>,
+    /// The questions without a rating, and the origin of imported ratings.
+    pub coverage: Vec<Statement>,
+    /// The kind of assessment and its extent, without a full stop.
+    pub basis: Statement,
     /// A reservation that the framework makes about its result, and the reason why the tier is lower than its score
-    /// suggests, unless the suggested summary gives it.
+    /// suggests.
     pub note: String,
     pub summary: BriefSummary,
     /// The dimensions.
     pub scores: ScoreTable,
     /// The groups below each dimension that have a score, such as the categories of a function.
     pub details: Vec<ScoreTable>,
-    /// The most important first.
+    /// Open ones first, and among them the most important first.
     pub findings: Vec<BriefFinding>,
     pub roadmap: Roadmap,
-    /// Subjects with the best answers, each with its level.
-    pub strengths: Vec<String>,
-    /// Reasons to doubt the result, a sentence each.
-    pub firmness: Vec<String>,
-    /// The weightiest of them in a few words, for a title.
-    #[serde(skip)]
-    pub verdict: String,
+    pub strengths: Vec<Strength>,
+    /// The causes of the change, and the fate of earlier findings and actions.
+    pub since: Vec<Statement>,
+    /// Questions that are rated otherwise than last time, in the order of the framework.
+    pub moved: Vec<MovedSubject>,
+    /// Earlier reviews and this one, oldest first.
+    pub trend: Vec<TrendPoint>,
+    /// The checks that count, in the order of the framework.
+    pub checks: Vec<BriefCheck>,
+    /// Up to three reasons to doubt the result, the weightiest first.
+    pub firmness: Vec<Statement>,
     /// Sentences about the tier that was reached, then about the next one.
     pub reasons: Vec<String>,
     /// Barriers that apply.
@@ -110,7 +102,11 @@ pub struct Brief {
 /// The summary of a result.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct BriefSummary {
+    /// Empty if a facilitator hid it.
     pub text: String,
+    /// The sentences of Muster's suggestion, if that is the text.
+    #[serde(skip)]
+    pub statements: Vec<Statement>,
     /// Whether it is Muster's suggestion instead of a facilitator's text.
     pub is_suggested: bool,
     /// Whether the tier or a score has changed since a facilitator wrote it.
@@ -132,112 +128,168 @@ impl<'a> ScoredReview<'a> {
         let (inputs, outcome) = (review.inputs.as_deref()?, review.result.as_deref()?);
         Some(Self { review, framework, inputs, outcome })
     }
+
+    fn counts(self) -> QuestionCounts {
+        QuestionCounts::new(self.framework, self.outcome)
+    }
 }
 
 /// Everything that a brief is made from.
-#[derive(Clone, Copy)]
 struct BriefSource<'a> {
     workspace: &'a Workspace,
     now: ScoredReview<'a>,
-    /// The previous review with a result.
-    before: Option<ScoredReview<'a>>,
-    naming: Naming<'a>,
+    /// `None` in the first review of a series.
+    before: Option<Arc<Retrospect>>,
+    plan: DatedPlan,
 }
 
-impl<'a> BriefSource<'a> {
-    fn new(workspace: &'a Workspace, review: &'a Review, naming: Naming<'a>) -> Option<Self> {
-        let before = workspace.previous_result(review);
-        let before = before.and_then(|it| ScoredReview::new(workspace, it));
-        Some(Self { workspace, now: ScoredReview::new(workspace, review)?, before, naming })
-    }
-
+impl BriefSource<'_> {
     /// Returns the title of the previous review; empty if there is none.
     fn previous_title(&self) -> String {
-        self.before.map(|it| (self.naming.text)(&it.review.title)).unwrap_or_default()
+        self.before.as_ref().map(|it| it.previous.title.clone()).unwrap_or_default()
     }
 }
 
 impl Brief {
-    /// Builds the brief of `review` from the answers that this device can read. Returns `None` if it has no result here.
-    pub fn new(workspace: &Workspace, review: &Review, naming: Naming<'_>) -> Option<Self> {
-        let source = BriefSource::new(workspace, review, naming)?;
-        let ScoredReview { framework, inputs, outcome, .. } = source.now;
-        let ranked = advice::rank_questions(framework, inputs, outcome);
+    /// Builds the brief for a deliverable. Once `review` is signed, it has the plan and the targets of that moment.
+    ///
+    /// Returns `None` if the review has no result on this device.
+    pub fn new(workspace: &Workspace, review: &Review) -> Option<Self> {
+        Self::build(
+            workspace,
+            &with_signed_targets(workspace, review),
+            workspace.reported_plan(review),
+        )
+    }
+
+    /// Builds the brief for those who work with the result: with the plan and the targets of `today`.
+    pub fn current(workspace: &Workspace, review: &Review, today: Date) -> Option<Self> {
+        let plan = workspace.plans.get(&review.assessment).cloned().unwrap_or_default();
+        Self::build(workspace, review, DatedPlan { plan, day: today })
+    }
+
+    fn build(workspace: &Workspace, review: &Review, plan: DatedPlan) -> Option<Self> {
+        let renamed = workspace.with_names_of(review);
+        let workspace = renamed.as_ref().unwrap_or(workspace);
+        let now = ScoredReview::new(workspace, review)?;
+        let before = match workspace.covering_signature(review) {
+            Some(_) => workspace.retrospect(review),
+            None => workspace.current_retrospect(review, plan.day).map(Arc::new),
+        };
+        let (source, framework) = (BriefSource { workspace, now, before, plan }, now.framework);
+        let ranked = review.standings_for_findings(framework);
+        let listed = review.findings_among(&ranked);
+        let findings: Vec<_> =
+            listed.iter().map(|it| findings::describe_finding(&source, &ranked, it)).collect();
         let (scores, details) = scores::score_tables(&source);
-        let findings = findings::describe_findings(&source, &ranked);
         let note = framework.pack().headline.as_ref().map(|it| framework.localized(&it.note));
-        let summary = summary(&source, &scores, &findings);
-        let reason = reasons::describe_held_back(source.now).filter(|_| !summary.is_suggested);
-        let note = [note.unwrap_or_default(), reason.as_deref().unwrap_or_default()].join(" ");
-        let mut strengths = advice::strengths(&ranked);
-        strengths.retain(|it| {
-            findings.iter().all(|finding| !finding.questions.contains(&it.question.id))
-        });
-        let strengths = strengths.into_iter();
-        let strengths = strengths
-            .filter(|it| is_short_title(framework.short_title(it.question)))
-            .take(MAX_STRENGTHS);
-        let (peers, peer_sources) = context::compare_with_peers(source.now, &ranked);
+        let note =
+            [note.unwrap_or_default(), &reasons::describe_held_back(now).unwrap_or_default()]
+                .join(" ");
+        let (peers, peer_sources) = context::compare_with_peers(now, &ranked);
         Some(Self {
-            headline: headline::qualified_headline(source.now),
-            change: headline::describe_change(&source),
+            headline: headline::qualified_headline(now, &ranked),
+            change: change::describe_change(&source),
+            coverage: examination::describe_coverage(now, &ranked),
+            basis: examination::describe_basis(&source),
             note: note.trim().to_owned(),
-            summary,
+            summary: summary(now, &ranked, &scores),
             scores,
             details,
-            findings,
-            roadmap: roadmap::build_roadmap(&source, &ranked),
-            strengths: strengths.map(|it| findings::describe_strength(framework, it)).collect(),
-            firmness: firmness::describe_firmness(&source),
-            verdict: firmness::verdict(&review.firmness).to_owned(),
-            reasons: reasons::describe_reasons(source.now),
-            barriers: context::applying_barriers(source.now, &ranked),
+            roadmap: roadmap::build_roadmap(&source, &listed),
+            strengths: findings::find_strengths(now, &ranked, &listed),
+            since: change::describe_since(&source, &findings),
+            moved: change::moved_subjects(&source),
+            trend: change::trend_points(&source),
+            checks: examination::describe_checks(&source),
+            firmness: firmness::describe_firmness(now),
+            reasons: reasons::describe_reasons(now),
+            barriers: context::applying_barriers(now, &ranked),
             featured: context::featured_answers(&source),
             peers,
             peer_sources,
-            gaps: findings::describe_gaps(&source, &ranked),
+            gaps: findings::describe_gaps(&source, &review.ranked_questions(framework)),
             conflicts: describe_conflicts(&source),
+            findings,
         })
     }
 
-    /// Builds the brief with people's names.
-    pub fn with_names(workspace: &Workspace, review: &Review) -> Option<Self> {
-        let member = |it| labels::member_name(workspace, it);
-        Self::new(workspace, review, Naming::in_full(&member))
+    /// Returns the findings that still call for action.
+    pub fn open_findings(&self) -> impl Iterator<Item = &BriefFinding> + Clone {
+        self.findings.iter().filter(|it| it.state.is_open())
+    }
+
+    /// Returns the sentences below the headline that a facilitator can't change, as one paragraph.
+    pub fn lead(&self) -> String {
+        let mut sentences = to_lines(self.change.iter().chain(&self.coverage));
+        sentences.push(self.note.clone());
+        sentences.join(" ").trim().to_owned()
+    }
+}
+
+/// Returns `review` with the targets that it had when it was signed.
+pub fn with_signed_targets<'a>(workspace: &Workspace, review: &'a Review) -> Cow<'a, Review> {
+    let signed = workspace.covering_signature(review).and_then(|it| it.review.as_deref());
+    match signed.filter(|it| it.settings != review.settings) {
+        Some(it) => Cow::Owned(Review {
+            settings: it.settings.clone(),
+            inputs: it.inputs.clone(),
+            inputs_hash: it.inputs_hash.clone(),
+            fingerprint: it.fingerprint.clone(),
+            ..review.clone()
+        }),
+        None => Cow::Borrowed(review),
     }
 }
 
 /// Returns the facilitator's summary, or else suggests one.
 fn summary(
-    source: &BriefSource<'_>,
+    now: ScoredReview<'_>,
+    ranked: &[QuestionStanding<'_>],
     scores: &ScoreTable,
-    findings: &[BriefFinding],
 ) -> BriefSummary {
-    let ScoredReview { review, outcome, .. } = source.now;
-    if let Some(JudgementValue::Summary { text, about }) =
-        review.settings.judged(&JudgementKey::Summary)
-    {
-        let (text, is_outdated) = ((source.naming.text)(text), *about != result_mark(outcome));
-        return BriefSummary { text, is_suggested: false, is_outdated };
+    let own = |text: &str, is_outdated| BriefSummary {
+        text: text.to_owned(),
+        statements: Vec::new(),
+        is_suggested: false,
+        is_outdated,
+    };
+    match now.review.settings.judged(&JudgementKey::Summary) {
+        Some(JudgementValue::Summary { text, about }) => {
+            own(text, *about != result_mark(now.outcome))
+        }
+        Some(_) => own("", false),
+        None => {
+            let (n, of) = (ranked.iter().filter(|it| it.falls_short()).count(), ranked.len());
+            let short = (of > 0).then_some(Statement::FallingShort { n, of });
+            let extremes = scores.extremes().filter(|_| headline::has_result(now));
+            let statements: Vec<_> = short.into_iter().chain(extremes).collect();
+            BriefSummary {
+                text: to_lines(&statements).join(" "),
+                statements,
+                is_suggested: true,
+                is_outdated: false,
+            }
+        }
     }
-    let first = findings.first().filter(|it| is_short_title(&it.title));
-    let first = first.map(|it| tr!("brief-first-finding", title = &it.title));
-    let sentences = [reasons::describe_tier(source.now), scores.describe_extremes(), first];
-    let text = sentences.into_iter().flatten().collect::<Vec<_>>().join(" ");
-    BriefSummary { text, is_suggested: true, is_outdated: false }
 }
 
 fn describe_conflicts(source: &BriefSource<'_>) -> Vec<String> {
     let mut sentences = Vec::new();
-    for (key, setting) in
-        source.now.review.settings.judgement.iter().filter(|it| !it.0.is_inherited())
+    for (key, setting) in source
+        .now
+        .review
+        .settings
+        .judgement
+        .iter()
+        .filter(|it| matches!(it.0, JudgementKey::Summary | JudgementKey::Finding(_)))
     {
         let counted = labels::describe_judgement(setting.now.value.as_ref());
         for other in &setting.conflicting_values {
             let text = labels::describe_judgement(other.value.as_ref());
             // Versions that differ only in their place in the list lose no words.
             if text != counted && !text.is_empty() {
-                let (part, text) = (labels::judgement_part(key), (source.naming.text)(&text));
+                let part = labels::judgement_part(key);
                 sentences.push(tr!("brief-conflict", part = part, text = text));
             }
         }

@@ -1,11 +1,12 @@
 //! Comparison of two reviews, and the reason why the tier changed.
 
-use std::sync::Arc;
+use std::{collections::BTreeMap, sync::Arc};
 
 use muster_model::{
     compare::{
         self, ComparedNode, ComparedResult, Comparison, Movement,
-        continuity::{ComparedAnswers, Continuity},
+        causes::{Cause, Causes, ComparedAnswers},
+        retrospect::PastResult,
     },
     framework::{Framework, RulePlace},
     ids::ReviewId,
@@ -37,6 +38,9 @@ pub struct ComparedReview {
     framework: Arc<Framework>,
     inputs: Arc<ScoringInputs>,
     outcome: Arc<ReviewOutcome>,
+    is_imported: bool,
+    result: PastResult,
+    headline: String,
 }
 
 impl ReviewPair {
@@ -49,14 +53,15 @@ impl ReviewPair {
         )
     }
 
-    /// Compares people, questions and edition.
-    pub fn continuity(&self) -> Continuity {
+    /// Splits the difference by cause.
+    pub fn causes(&self) -> Causes {
         let [before, after] = [&self.before, &self.after].map(|it| ComparedAnswers {
             framework: &it.framework,
             inputs: &it.inputs,
             outcome: &it.outcome,
+            is_imported: it.is_imported,
         });
-        Continuity::new(before, after)
+        Causes::new(before, after)
     }
 }
 
@@ -77,7 +82,15 @@ impl ComparedReview {
     pub fn new(workspace: &Workspace, review: &Review) -> Option<Self> {
         let framework = Arc::clone(workspace.framework_of(review)?);
         let (inputs, outcome) = (review.inputs.clone()?, review.result.clone()?);
-        Some(Self { id: review.id, framework, inputs, outcome })
+        Some(Self {
+            id: review.id,
+            framework,
+            inputs,
+            outcome,
+            is_imported: review.is_imported(),
+            result: workspace.past_result(review)?,
+            headline: brief::describe_headline(workspace, review),
+        })
     }
 }
 
@@ -121,17 +134,17 @@ pub struct ComparisonPage {
     pub before: Option<TierBadge>,
     /// Tier after.
     pub after: Option<TierBadge>,
-    /// Headlines of both results, if they state no tier.
+    /// Headlines of both results, unless both state a tier.
     pub headlines: Option<[String; 2]>,
     /// Change of the tier, as a sentence.
     pub sentence: String,
-    /// Sentences about other people, questions or another edition; `None` if the reviews are alike.
-    pub reservation: Option<String>,
+    /// The causes of the difference, a sentence each.
+    pub causes: Vec<String>,
     /// Conditions that made the tier change.
     pub changed_conditions: Vec<ChangedCondition>,
     /// Dimensions with their figures before and after.
     pub dimensions: Vec<ComparisonRow>,
-    /// Questions, grouped by the direction of their change.
+    /// Questions, grouped by their labels.
     pub groups: Vec<(Movement, Vec<ComparisonRow>)>,
     /// Number of unchanged questions, as text.
     pub unchanged: String,
@@ -159,18 +172,18 @@ pub struct ComparisonRow {
     pub after: Option<Exact>,
     /// Kind of change.
     pub movement: Movement,
-    /// The same as a word. It is “improved” or “worse” only if the reviews are alike.
+    /// The same as a word. It is “improved” or “worse” only if progress accounts for the change.
     pub label: &'static str,
+    /// The causes that moved a question; empty for a dimension.
+    pub causes: String,
 }
 
 impl ComparisonPage {
     /// Compares the two reviews of `pair`.
     pub fn new(pair: &ReviewPair) -> Self {
         let (before, after) = (&pair.before, &pair.after);
-        let (comparison, continuity) = (pair.compare(), pair.continuity());
-        // The change of a single question is real if the same people answered, whatever happened to other questions.
-        let of_question = Continuity { has_other_questions: false, ..continuity.clone() };
-        let row = |it: &ComparedNode| comparison_row(pair, it, &continuity);
+        let (comparison, causes) = (pair.compare(), pair.causes());
+        let row = |it: &ComparedNode| comparison_row(pair, it, &causes);
         let badge = |tier: &Option<Tier>, framework: &Framework| {
             let ladder = framework.pack().ladders.iter().find(|it| it.at == RulePlace::Root);
             let tiers = ladder.map_or(1, |it| it.rungs.len().max(1));
@@ -181,25 +194,29 @@ impl ComparisonPage {
         Self {
             before: badge(old_tier, &before.framework),
             after: badge(new_tier, &after.framework),
-            headlines: (!after.framework.has_tier_headline()).then(|| {
-                [before, after].map(|it| brief::describe_headline(&it.framework, &it.outcome))
-            }),
+            headlines: (before.result.tier.is_none() || after.result.tier.is_none())
+                .then(|| [before, after].map(|it| it.headline.clone())),
             sentence: describe_tier_change(&comparison),
-            reservation: brief::describe_continuity(&continuity),
+            causes: brief::to_lines(&brief::describe_causes(
+                &after.framework,
+                &after.outcome,
+                &before.result,
+                &causes,
+            )),
             changed_conditions: changed_conditions(&comparison),
             dimensions: comparison.dimensions.iter().map(row).collect(),
-            groups: group_changes(&comparison, &|it| comparison_row(pair, it, &of_question)),
+            groups: group_changes(&comparison, &row),
             unchanged: tr!("history-same", n = comparison.count_questions(Movement::Unchanged)),
         }
     }
 }
 
-fn movement_label(movement: Movement, continuity: &Continuity) -> &'static str {
-    let is_alike = continuity.is_like_for_like();
+fn movement_label(movement: Movement, parts: &BTreeMap<Cause, Exact>) -> &'static str {
+    let is_progress = parts.keys().all(|it| it.is_progress()) && !parts.is_empty();
     match movement {
-        Movement::Improved if is_alike => tr!("history-way-improved"),
+        Movement::Improved if is_progress => tr!("history-way-improved"),
         Movement::Improved => tr!("brief-way-higher"),
-        Movement::Regressed if is_alike => tr!("history-way-worse"),
+        Movement::Regressed if is_progress => tr!("history-way-worse"),
         Movement::Regressed => tr!("brief-way-lower"),
         Movement::Unchanged => tr!("history-way-same"),
         Movement::New => tr!("history-way-new"),
@@ -235,7 +252,9 @@ fn changed_conditions(comparison: &Comparison) -> Vec<ChangedCondition> {
     conditions.collect()
 }
 
-fn comparison_row(pair: &ReviewPair, it: &ComparedNode, continuity: &Continuity) -> ComparisonRow {
+fn comparison_row(pair: &ReviewPair, it: &ComparedNode, causes: &Causes) -> ComparisonRow {
+    let moved = causes.questions.get(&it.id);
+    let parts = moved.map_or(&causes.parts, |it| &it.parts);
     let title_in = |framework: &Framework| {
         framework.node(&it.id).map(|node| labels::question_subject(framework, node))
     };
@@ -245,7 +264,11 @@ fn comparison_row(pair: &ReviewPair, it: &ComparedNode, continuity: &Continuity)
         before: it.before.clone(),
         after: it.after.clone(),
         movement: it.movement,
-        label: movement_label(it.movement, continuity),
+        label: match (it.movement, &it.after) {
+            (Movement::Unchanged, None) => "",
+            (movement, _) => movement_label(movement, parts),
+        },
+        causes: moved.map(brief::name_causes).unwrap_or_default(),
     }
 }
 
@@ -264,9 +287,12 @@ fn group_changes(
     ];
     let group = |movement: Movement| {
         let questions = comparison.questions.iter().filter(|it| it.movement == movement);
-        (movement, questions.map(row).collect::<Vec<_>>())
+        let (real, others): (Vec<_>, Vec<_>) = questions
+            .map(row)
+            .partition(|it| it.label != movement_label(movement, &BTreeMap::new()));
+        [(movement, real), (movement, others)]
     };
-    movements.into_iter().map(group).filter(|(_, rows)| !rows.is_empty()).collect()
+    movements.into_iter().flat_map(group).filter(|(_, rows)| !rows.is_empty()).collect()
 }
 
 /// Returns a figure of a comparison as text; a dash if there is none.

@@ -35,6 +35,11 @@ impl QuestionSet {
     }
 }
 
+/// Returns whether `baselines` select the short form.
+pub fn is_short_form(baselines: &BTreeSet<Name>) -> bool {
+    baselines.iter().any(|it| it.as_str() == SHORT_FORM)
+}
+
 /// Returns the framework that is recommended for a first review.
 pub fn framework() -> Option<Arc<Framework>> {
     shipped_framework(FRAMEWORK)

@@ -1,12 +1,13 @@
 //! Questions that the group should discuss, the state of their agreed answers, and differences between teams.
 
 use muster_model::{
+    answer::AnswerRoute,
     disagreement::{Disagreement, GroupBy, GroupPerception, GroupView, compare_groups},
     edit::Decision,
     framework::{Framework, Node},
     ids::{MemberId, NodeId},
     scoring::{Exact, ScoringInputs},
-    workspace::Review,
+    workspace::{LaneAccess, Review},
 };
 
 use super::brief::{describe_leaning, describe_leanings};
@@ -19,6 +20,10 @@ pub enum AgreementState {
     Open,
     /// An agreed answer is recorded.
     Settled(Decision),
+    /// The decision of an earlier review still stands.
+    Carried,
+    /// A check outranks answers and decisions.
+    Checked,
     /// An agreed answer is recorded, and this number of people changed their answer since.
     Outdated(usize),
     /// This number of different agreed answers was recorded concurrently.
@@ -30,7 +35,7 @@ impl AgreementState {
     pub fn is_pending(self) -> bool {
         match self {
             Self::Open | Self::Outdated(_) | Self::Conflicting(_) => true,
-            Self::Settled(_) => false,
+            Self::Settled(_) | Self::Carried | Self::Checked => false,
         }
     }
 
@@ -39,6 +44,8 @@ impl AgreementState {
         match self {
             Self::Open => tr!("agree-state-open").to_owned(),
             Self::Settled(decision) => labels::decision(decision).to_owned(),
+            Self::Carried => tr!("agree-state-carried").to_owned(),
+            Self::Checked => tr!("agree-state-checked").to_owned(),
             Self::Outdated(n) => tr!("agree-state-moved", n = n),
             Self::Conflicting(n) => tr!("agree-state-rivals", n = n),
         }
@@ -53,8 +60,10 @@ pub fn agreement_state(review: &Review, question: &Node) -> AgreementState {
 fn state_of(review: &Review, question: &NodeId) -> AgreementState {
     let agreements = review.board.agreed.get(question).map_or(&[][..], Vec::as_slice);
     match agreements {
+        _ if review.check_of(question).is_some() => AgreementState::Checked,
         [] => AgreementState::Open,
         [(agreed, _, _)] => match review.changed_since_agreement(question, agreed).len() {
+            0 if review.carried_decision(question).is_some() => AgreementState::Carried,
             0 => AgreementState::Settled(agreed.decision),
             n => AgreementState::Outdated(n),
         },
@@ -87,6 +96,15 @@ pub fn decision_with_dissent(review: &Review, dissenters: usize) -> Decision {
         n if 2 * n < review.lanes.len() => Decision::Majority,
         _ => Decision::Facilitator,
     }
+}
+
+/// Returns whether other people answered `question` only in interviews. A rating is then the facilitator's decision.
+pub fn is_from_interviews(review: &Review, question: &NodeId) -> bool {
+    let others = review.lanes.values().filter(|it| it.access != LaneAccess::Mine);
+    let mut answers =
+        others.filter_map(|it| it.counted.get(question)?.now.answer.as_ref()).peekable();
+    answers.peek().is_some()
+        && answers.all(|it| it.recording.is_some_and(|it| it.route == AnswerRoute::Interview))
 }
 
 /// Says whose answers decide the tier, or else who answers higher or lower than the others.

@@ -14,6 +14,7 @@ use muster_formats::{
 };
 use muster_model::{
     answer::short_code,
+    edit::ImportedContent,
     framework::{Framework, Scale, shipped_frameworks},
     ids::AssessmentId,
     intent::{ImportReview, ReviewedAssessment},
@@ -58,6 +59,7 @@ pub struct TableImport {
     /// Whether only a few ids speak for the framework, and it isn't the first that was tried.
     pub is_framework_guessed: bool,
     file: TableFile,
+    file_name: String,
     table: AnswerTable,
     mapping: TableMapping,
     memory: MappingMemory,
@@ -118,6 +120,7 @@ impl TableImport {
             is_remembered: false,
             is_framework_guessed,
             file,
+            file_name: Path::new(source.path).file_name().unwrap_or_default().display().to_string(),
             table,
             mapping: TableMapping::default(),
             memory: MappingMemory::new(data_dir),
@@ -217,7 +220,9 @@ impl TableImport {
             "" => defaults::review(workspace, assessment.clone(), day).title,
             title => title.to_owned(),
         };
-        ImportReview { assessment, title, day, content: self.reading.content.clone() }
+        let content =
+            ImportedContent { file: self.file_name.clone(), ..self.reading.content.clone() };
+        ImportReview { assessment, title, day, content }
     }
 
     fn scale(&self, value: &MappedValue) -> Option<&Scale> {

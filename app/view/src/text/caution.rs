@@ -70,7 +70,8 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         ),
         Caution::NotFirm(review) => {
             let review = workspace.reviews.get(review);
-            let sentences = review.map(|it| brief::firmness_with_names(workspace, it));
+            let sentences =
+                review.map(|it| brief::to_lines(&brief::doubts_before_signing(workspace, it)));
             let reasons = sentences.filter(|it| !it.is_empty()).map(|it| it.join(" "));
             let hidden = || tr!("brief-caution-firmness-hidden").to_owned();
             Advice::new(tr!("brief-caution-firmness"), reasons.unwrap_or_else(hidden))

@@ -13,7 +13,7 @@ mod warning;
 use muster_model::{
     framework::{BlankPolicy, Operator},
     scoring::{
-        ConditionOutcome, Exact, NoLift, RoundedFigure,
+        ConditionOutcome, Exact, RoundedFigure,
         explanation::{Clause, ClauseList, MeasureRule},
     },
 };
@@ -67,18 +67,6 @@ pub fn condition_details(it: &ConditionOutcome) -> String {
 
 fn join_clauses(all: &ClauseList<Clause>) -> String {
     all.0.iter().map(describe_clause).collect::<Vec<_>>().join("; ")
-}
-
-/// Explains why there is no lift.
-pub fn describe_no_lift(why: &NoLift) -> String {
-    match why {
-        NoLift::NoLadder => tr!("explain-no-tiers").to_owned(),
-        NoLift::AtTop => tr!("explain-at-top").to_owned(),
-        NoLift::OutOfReach { rung, why } => {
-            let why: Vec<String> = why.0.iter().map(describe_condition).collect();
-            tr!("explain-out-of-reach", rung = rung, why = why.join("; "))
-        }
-    }
 }
 
 /// Returns the rule of a measure.

@@ -1,14 +1,13 @@
 //! The text that goes with a ticket, and tells the invited person what to do.
 
 use muster_model::{
-    control::op::Secrecy,
     intent::Invitee,
     progress::required_questions,
     workspace::{Invite, ReviewState, Workspace},
 };
 use muster_sync::ticket::Ticket;
 
-use super::{i18n::tr, labels};
+use super::{i18n::tr, labels, promise};
 
 /// A ticket with the steps of joining by it. It contains the ticket's secret.
 pub struct InvitationText {
@@ -106,11 +105,6 @@ fn describe_request(workspace: &Workspace, invite: &Invite) -> Option<String> {
     let mut sentences =
         vec![tr!("invite-letter-asks", name = name, workspace = &workspace.name, n = n)];
     sentences.extend(review.due.map(|it| tr!("ask-due", day = labels::format_day_in_words(it))));
-    let readers = match review.secrecy {
-        Secrecy::Open => tr!("ask-read-open"),
-        Secrecy::Blind => tr!("invite-letter-blind"),
-        Secrecy::Strict => tr!("invite-letter-strict"),
-    };
-    sentences.push(readers.to_owned());
+    sentences.push(promise::describe(review.secrecy));
     Some(sentences.join(" "))
 }

@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 
 use muster_formats::sheet::is_level_number;
+use std::sync::Arc;
+
 use muster_model::{
     answer::{Answer, AnswerBasis, AnswerValue},
     compare::succession::NextReview,
@@ -12,7 +14,10 @@ use muster_model::{
     ids::{DeviceId, MemberId, NodeId, OptionId, ReviewId, RungId},
     judgement::{JudgementKey, JudgementValue, Severity},
     names::is_same_name,
-    plan::{ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, Grade},
+    plan::{
+        ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, AddressedFinding,
+        Grade,
+    },
     scoring::{Exact, Tier},
     setting::TargetLevel,
     time::{CalendarSpan, Date, Timestamp},
@@ -103,12 +108,35 @@ pub fn author_name(workspace: &Workspace, author: Option<MemberId>) -> String {
     author.map_or_else(|| tr!("words-somebody").to_owned(), |it| member_name(workspace, it))
 }
 
-/// Returns the name of a respondent. For a guest it adds the route by which `answer` came.
-pub fn respondent_name(workspace: &Workspace, member: MemberId, answer: Option<&Answer>) -> String {
-    let name = member_name(workspace, member);
+/// Names the imported table whose levels are in the lane of `member`; `None` if the lane holds a person's answers.
+pub fn source_name(review: &Review, member: MemberId) -> Option<String> {
+    review.is_source(member).then(|| match review.settings.judged(&JudgementKey::Source) {
+        Some(JudgementValue::Source { file, .. }) => tr!("words-source", file = file),
+        _ => tr!("words-source-unnamed").to_owned(),
+    })
+}
+
+/// Returns the name under which the lane of `member` is shown: theirs, or that of the table that they imported.
+pub fn lane_name(workspace: &Workspace, review: &Review, member: MemberId) -> String {
+    source_name(review, member).unwrap_or_else(|| member_name(workspace, member))
+}
+
+/// Returns the label of `member`, with the name of the table if their lane holds an imported one.
+pub fn lane_label(workspace: &Workspace, review: &Review, member: MemberId) -> PersonLabel {
+    let label = member_label(workspace, member);
+    PersonLabel { name: source_name(review, member).unwrap_or(label.name), ..label }
+}
+
+/// Returns the [`lane_name`] of a respondent. For a guest it adds the route by which `answer` came.
+pub fn respondent_name(
+    workspace: &Workspace,
+    review: &Review,
+    member: MemberId,
+    answer: Option<&Answer>,
+) -> String {
+    let name = lane_name(workspace, review, member);
     let Some(it) = answer.and_then(|it| it.recording) else { return name };
-    let by = member_name(workspace, it.by);
-    format!("{name} ({})", recording::describe(it.route, &by, Some(it.date)))
+    format!("{name} ({})", recording::describe_in_full(it, &|it| member_name(workspace, it)))
 }
 
 /// Returns all members, in the order they joined.
@@ -460,9 +488,14 @@ pub fn judgement_part(key: &JudgementKey) -> &'static str {
     match key {
         JudgementKey::Summary => tr!("brief-part-summary"),
         JudgementKey::Finding(_) => tr!("brief-part-finding"),
+        JudgementKey::Check(_) => tr!("brief-part-check"),
+        JudgementKey::Strength(_) => tr!("brief-part-strength"),
+        JudgementKey::Quotations(_) => tr!("brief-part-quotations"),
+        JudgementKey::Carried(_) => tr!("brief-part-carried"),
         JudgementKey::PreparedBy => tr!("brief-part-author"),
         JudgementKey::Marking => tr!("brief-part-marking"),
         JudgementKey::JobTitle(_) => tr!("brief-part-job-title"),
+        JudgementKey::Source => tr!("tables-source"),
     }
 }
 
@@ -470,11 +503,17 @@ pub fn judgement_part(key: &JudgementKey) -> &'static str {
 pub fn describe_judgement(value: Option<&JudgementValue>) -> String {
     match value {
         Some(JudgementValue::Text(text) | JudgementValue::Summary { text, .. }) => text.clone(),
-        Some(JudgementValue::Finding(it)) => {
-            let texts = [it.title.as_str(), &it.observation, &it.next_step];
+        Some(JudgementValue::Check(it)) => it.seen.clone(),
+        Some(JudgementValue::Quotations(texts)) => texts.join(" · "),
+        Some(JudgementValue::Carried(_)) => String::new(),
+        Some(it @ (JudgementValue::Finding(_) | JudgementValue::LegacyFinding(_))) => {
+            let it = it.to_finding().unwrap_or_default();
+            let texts =
+                [it.title.as_str(), &it.observation, &it.consequence, &it.next_step, &it.response];
             let parts = it.severity.map(severity).into_iter().chain(texts);
             parts.filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" · ")
         }
+        Some(JudgementValue::Source { file, .. }) => file.clone(),
         Some(JudgementValue::Removed) | None => tr!("words-taken-back").to_owned(),
     }
 }
@@ -517,6 +556,9 @@ pub fn describe_entry(workspace: &Workspace, framework: &Framework, entry: &Acti
         }),
         ActionEntry::Node(it) => it.as_ref().map(|it| node_title(framework, it)),
         ActionEntry::Owner(it) => it.as_ref().map(|it| action_owner(workspace, it)),
+        ActionEntry::Finding(it) => {
+            it.as_ref().map(|it| describe_addressed(workspace, framework, it))
+        }
         ActionEntry::Due(it) => it.map(format_day),
         ActionEntry::Effort(it) | ActionEntry::Impact(it) => it.map(|it| grade(it).to_owned()),
         ActionEntry::Status(it) => Some(match it.closed_on() {
@@ -526,6 +568,34 @@ pub fn describe_entry(workspace: &Workspace, framework: &Framework, entry: &Acti
         ActionEntry::Removed => Some(tr!("words-taken-back").to_owned()),
     };
     text.unwrap_or_else(|| tr!("words-nothing").to_owned())
+}
+
+/// Names the finding that an action addresses by its number, with the level that the action aims at.
+fn describe_addressed(
+    workspace: &Workspace,
+    framework: &Framework,
+    link: &AddressedFinding,
+) -> String {
+    let is_listed = |it: &&Arc<Review>| {
+        !it.hides_answers()
+            && workspace.framework_of(it).is_some_and(|it| it.hash() == framework.hash())
+    };
+    let find = |it: &Arc<Review>| {
+        Some((it.ordinal, it.findings(framework).into_iter().find(|it| it.id == link.id)?))
+    };
+    let Some((_, finding)) =
+        workspace.reviews.values().filter(is_listed).filter_map(find).max_by_key(|it| it.0)
+    else {
+        return tr!("words-taken-back").to_owned();
+    };
+    match finding.content.questions.first().and_then(|it| framework.node(it)).zip(link.aim.clone())
+    {
+        Some((question, aim)) => {
+            let level = describe_statement(framework, question, &AnswerValue::Option(aim));
+            tr!("plan-finding-aim", n = finding.number, level = level)
+        }
+        None => finding.number.to_string(),
+    }
 }
 
 /// Returns the label for an effort or impact.
@@ -559,6 +629,7 @@ pub fn action_field(field: ActionField) -> &'static str {
         ActionField::Title => tr!("plan-field-title"),
         ActionField::Description => tr!("plan-field-description"),
         ActionField::Origin => tr!("plan-field-origin"),
+        ActionField::Finding => tr!("plan-field-finding"),
         ActionField::Review => tr!("plan-field-review"),
         ActionField::Owner => tr!("plan-field-owner"),
         ActionField::Due => tr!("plan-field-due"),

@@ -24,15 +24,13 @@ use crate::text::{
 /// Maximum number of changes named in one sentence.
 const MAX_NAMED: usize = 6;
 
-/// Formats shared decisions. The two functions let a report replace people's names.
+/// Formats shared decisions.
 #[derive(Clone, Copy)]
-#[expect(missing_debug_implementations, reason = "it holds closures")]
+#[expect(missing_debug_implementations, reason = "it holds a closure")]
 pub struct DecisionFormatter<'a> {
     pub framework: &'a Framework,
     /// Returns the name of a member.
     pub name: NameOfMember<'a>,
-    /// Filter for texts that members wrote. An anonymous report replaces names in them.
-    pub text: &'a dyn Fn(&str) -> String,
 }
 
 impl DecisionFormatter<'_> {
@@ -64,7 +62,7 @@ impl DecisionFormatter<'_> {
                 tr!("explain-late-fact", fact = id.to_string(), name = by, what = number)
             }
             SharedDecision::Set(Setting::Judgement { key, value }) => {
-                let what = (self.text)(&labels::describe_judgement(value.as_ref()));
+                let what = labels::describe_judgement(value.as_ref());
                 let part = labels::judgement_part(key);
                 tr!("brief-late-part", part = part, name = by, what = what)
             }
@@ -77,9 +75,9 @@ impl DecisionFormatter<'_> {
         let value = agreement.value.as_ref().zip(node);
         let value =
             value.map(|(value, node)| labels::describe_statement(self.framework, node, value));
-        let reason = Some((self.text)(&agreement.reason)).filter(|it| !it.is_empty());
+        let reason = Some(&agreement.reason).filter(|it| !it.is_empty());
         let dissent = agreement.dissent.iter().map(|(member, text)| {
-            tr!("conflicts-dissents", name = (self.name)(*member), what = (self.text)(text))
+            tr!("conflicts-dissents", name = (self.name)(*member), what = text)
         });
         let parts = value.into_iter().chain([labels::decision(agreement.decision).to_owned()]);
         let parts = parts.chain(reason.map(|it| tr!("words-quoted", text = it))).chain(dissent);
@@ -261,15 +259,10 @@ fn rejected_events(before: &Workspace, current: &Workspace) -> Vec<String> {
     new.map(sentence).collect()
 }
 
-/// Returns `text` unchanged. Use it as [`DecisionFormatter::text`] where names needn't be replaced.
-pub fn unchanged(text: &str) -> String {
-    text.to_owned()
-}
-
 /// Returns sentences for members about decisions in `review` that came too late to count.
 pub fn late_decisions(workspace: &Workspace, review: &Review) -> Vec<String> {
     let Some(framework) = workspace.framework_of(review) else { return Vec::new() };
     let name = |it: MemberId| labels::member_label(workspace, it).name;
-    let formatter = DecisionFormatter { framework, name: &name, text: &unchanged };
+    let formatter = DecisionFormatter { framework, name: &name };
     review.board.late.iter().map(|it| formatter.describe_late(it)).collect()
 }

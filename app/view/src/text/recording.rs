@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use muster_model::{
-    answer::AnswerRoute,
+    answer::{AnswerRoute, Recording},
     ids::MemberId,
     time::Date,
     workspace::{Member, Review, Workspace},
@@ -11,17 +11,23 @@ use muster_model::{
 
 use crate::text::{i18n::tr, labels};
 
-/// Describes the route of an answer, the member who recorded it, and the date on which the guest answered. An
-/// anonymous report leaves out the date, and possibly the member.
-pub fn describe(route: AnswerRoute, by: &str, date: Option<Date>) -> String {
-    let route = name_route(route);
-    match date {
-        Some(day) => {
-            tr!("words-recording", route = route, name = by, day = labels::format_day(day))
-        }
-        None if by.is_empty() => route.to_owned(),
-        None => tr!("words-recording-by", route = route, name = by),
+/// Describes the route of an answer, the member who recorded it, and the date on which the guest answered.
+pub fn describe(route: AnswerRoute, by: &str, date: Date) -> String {
+    tr!("words-recording", route = name_route(route), name = by, day = labels::format_day(date))
+}
+
+/// Describes a recording like [`describe`], and adds the member who changed the reply.
+pub fn describe_in_full(recording: Recording, name: &dyn Fn(MemberId) -> String) -> String {
+    let text = describe(recording.route, &name(recording.by), recording.date);
+    match recording.changed_by {
+        Some(member) => format!("{text}, {}", describe_change(&name(member))),
+        None => text,
     }
+}
+
+/// Says that the member called `name` overruled a guest's reply.
+pub fn describe_change(name: &str) -> String {
+    tr!("words-changed-by", name = name)
 }
 
 /// Returns the guests whose answers count in `review`, with the members who recorded them; `None` if there

@@ -160,7 +160,12 @@ pub fn sign_off_rows(
     out
 }
 
-fn describe_signature(signature: &Signature, fingerprint: &str, name: NameOfMember<'_>) -> String {
+/// Describes a signature. `name` names the respondent whose answers differ from the signed ones, if it is invalid.
+pub fn describe_signature(
+    signature: &Signature,
+    fingerprint: &str,
+    name: NameOfMember<'_>,
+) -> String {
     let signed = tr!("results-signed-at", at = labels::format_moment(signature.at));
     match signature.status {
         SignatureStatus::Holds

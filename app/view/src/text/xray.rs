@@ -35,6 +35,10 @@ enum XrayRemedy {
     Assign,
     /// Record an agreed answer.
     Agree,
+    /// Record a check.
+    Check,
+    /// Close the finding, or keep it open.
+    CloseFinding,
     /// The member approves or revokes the device.
     CheckDevice,
     /// Accept a late submission.
@@ -61,6 +65,7 @@ fn remedy(check: XrayCheck, state: ReviewState) -> XrayRemedy {
         (XrayCheck::NeverTested | XrayCheck::EvidenceOld | XrayCheck::Due, ReviewState::Open) => {
             XrayRemedy::Test
         }
+        (XrayCheck::NeverTested, ReviewState::Revealed) => XrayRemedy::Check,
         (
             XrayCheck::NeverTested
             | XrayCheck::EvidenceOld
@@ -69,6 +74,8 @@ fn remedy(check: XrayCheck, state: ReviewState) -> XrayRemedy {
             _,
         ) => XrayRemedy::PlanAction,
         (_, ReviewState::Closed) => XrayRemedy::NextReview,
+        (XrayCheck::CheckNeeded, _) => XrayRemedy::Check,
+        (XrayCheck::FindingToClose, _) => XrayRemedy::CloseFinding,
         (XrayCheck::Undecided, ReviewState::Open) => XrayRemedy::ResolveConflict,
         (XrayCheck::NotSubmitted, ReviewState::Open) => XrayRemedy::Submit,
         (XrayCheck::Unanswered | XrayCheck::ManyNotApplicable, ReviewState::Open) => {
@@ -102,6 +109,8 @@ pub fn remedy_after_answering(check: XrayCheck, state: ReviewState) -> Option<&'
         XrayRemedy::NextReview => Some(tr!("results-xray-next-review")),
         XrayRemedy::AcceptLate => Some(tr!("results-xray-accept-late")),
         XrayRemedy::TakeNote
+        | XrayRemedy::Check
+        | XrayRemedy::CloseFinding
         | XrayRemedy::CheckDevice
         | XrayRemedy::ResolveConflict
         | XrayRemedy::Submit
@@ -124,7 +133,8 @@ pub fn remedy_page(check: XrayCheck, state: ReviewState) -> Screen {
         | XrayRemedy::NextReview => Screen::Collect,
         XrayRemedy::Answer | XrayRemedy::GiveReason | XrayRemedy::Test => Screen::Answer,
         XrayRemedy::CheckDevice => Screen::People,
-        XrayRemedy::Agree => Screen::Discuss,
+        XrayRemedy::Agree | XrayRemedy::Check => Screen::Discuss,
+        XrayRemedy::CloseFinding => Screen::Result,
         XrayRemedy::PlanAction | XrayRemedy::UpdateActions => Screen::Plan,
     }
 }
@@ -141,6 +151,8 @@ pub fn remedy_command(check: XrayCheck, state: ReviewState, first: Option<&str>)
             format!("muster answer {question} --na REASON, on the device of whoever said so")
         }
         XrayRemedy::Test => format!("muster answer {question} LEVEL --basis tested --date DAY"),
+        XrayRemedy::Check => format!("muster check {question} LEVEL --tested TEXT"),
+        XrayRemedy::CloseFinding => format!("muster findings change {question} --state resolved"),
         XrayRemedy::Assign => format!("muster assign MEMBER {question}"),
         XrayRemedy::AcceptLate if check == XrayCheck::LateSubmission => {
             "muster review accept-late MEMBER".to_owned()
@@ -180,6 +192,8 @@ pub fn check_title(check: XrayCheck) -> &'static str {
         XrayCheck::Unanswered => tr!("results-xray-unanswered"),
         XrayCheck::Unassigned => tr!("results-xray-unassigned"),
         XrayCheck::AgreementOutdated => tr!("results-xray-agreement-outdated"),
+        XrayCheck::CheckNeeded => tr!("results-xray-check-needed"),
+        XrayCheck::FindingToClose => tr!("results-xray-finding-to-close"),
         XrayCheck::NotAgreed => tr!("results-xray-not-agreed"),
         XrayCheck::NeverTested => tr!("results-xray-never-tested"),
         XrayCheck::EvidenceOld => tr!("results-xray-evidence-old"),
@@ -205,6 +219,8 @@ pub fn check_reason(check: XrayCheck) -> &'static str {
         XrayCheck::Unanswered => tr!("results-xray-why-unanswered"),
         XrayCheck::Unassigned => tr!("results-xray-why-unassigned"),
         XrayCheck::AgreementOutdated => tr!("results-xray-why-agreement-outdated"),
+        XrayCheck::CheckNeeded => tr!("results-xray-why-check-needed"),
+        XrayCheck::FindingToClose => tr!("results-xray-why-finding-to-close"),
         XrayCheck::NotAgreed => tr!("results-xray-why-not-agreed"),
         XrayCheck::NeverTested => tr!("results-xray-why-never-tested"),
         XrayCheck::EvidenceOld => tr!("results-xray-why-evidence-old"),

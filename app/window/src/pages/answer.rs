@@ -33,7 +33,7 @@ use data::{
     SaveTrigger,
 };
 
-pub use attached::attach_dropped;
+pub use attached::{attach_dropped, draw_evidence, poll_file_tasks};
 pub use draft::AnswerDraft;
 
 /// Width of a question with its levels.
@@ -124,7 +124,7 @@ fn update_draft(
 ) {
     let place = question.map(|it| it.place);
     cx.drafts.answer.attached.place = place.cloned();
-    attached::poll_file_tasks(ctx, cx);
+    poll_file_tasks(ctx, cx);
     // Input for a question that is no longer shown is saved immediately.
     save_typed(cx, ctx.input(|it| it.time), |it, _| Some(it) != place);
     let today = local_time::local_day(cx.now);
@@ -279,7 +279,10 @@ fn draw_page(
     let draw_question = |ui: &mut Ui, cx: &mut PageContext<'_>| {
         ui.push_id(&question.card.id, |ui| {
             layout::indented_column(ui, WIDTH, indent, |ui| {
-                if let Some(reason) = question.read_only {
+                if let Some(source) = &page.source {
+                    feedback::note_card(ui, source, tr!("tables-not-yours"));
+                    ui.add_space(theme::M);
+                } else if let Some(reason) = question.read_only {
                     feedback::warning_card(ui, tr!("answer-shut"), &labels::capitalize(reason));
                     ui.add_space(theme::M);
                 } else if let Some(note) = page.phase_note {

@@ -9,12 +9,7 @@ use muster_model::{
     ids::{EditId, MemberId, NodeId, ReviewId, WorkspaceId},
     workspace::{LaneView, QuestionHistory, decisions::AgreementStatus},
 };
-use muster_view::text::{
-    i18n::tr,
-    labels,
-    late::{self, DecisionFormatter},
-    screen::Screen,
-};
+use muster_view::text::{i18n::tr, labels, late::DecisionFormatter, screen::Screen};
 
 use super::{PageContext, people};
 use crate::{
@@ -75,7 +70,8 @@ fn draw_answer_history(
     question: &Node,
 ) {
     let ShownReview { workspace, review, framework } = shown;
-    text::heading(ui, tr!("details-said"));
+    let source = workspace.me.and_then(|it| labels::source_name(review, it));
+    text::heading(ui, source.as_deref().unwrap_or_else(|| tr!("details-said")));
     let lane = workspace.me.and_then(|it| review.lanes.get(&it));
     let key = HistoryKey::Own(answer_changes(lane, &question.id));
     let now = cx.now;
@@ -143,7 +139,7 @@ fn draw_agreement_history(
     let Some(history) = requested_history(ui, cx, shown, question, key) else { return };
     let name = |it: MemberId| labels::member_label(shown.workspace, it).name;
     let framework = shown.framework;
-    let formatter = DecisionFormatter { framework, name: &name, text: &late::unchanged };
+    let formatter = DecisionFormatter { framework, name: &name };
     for past in history.agreed.iter().rev() {
         layout::rule(ui);
         layout::stack(ui, 2.0, |ui| {

@@ -1,11 +1,13 @@
-//! Discuss: the questions that are worth a talk, one at a time, with the people on the levels that they chose. Further
-//! tabs show all questions, the answers in words, and the differences between teams.
+//! Discuss: the questions that are worth a talk, one at a time, with the people on the levels that they chose.
+//!
+//! Further tabs show all questions, checks, the answers in words, and the differences between teams.
 //!
 //! No level is preselected. Unsaved input stays until it is recorded or discarded.
 
 mod agenda;
 mod agreement_form;
 mod answers;
+pub mod checks;
 pub mod data;
 
 use std::{collections::BTreeMap, sync::Arc};
@@ -46,6 +48,7 @@ use data::{Agenda, AgreeCard, AgreePlace, AgreementForm, DiscussPage};
 #[derive(Debug, Default)]
 pub struct DiscussDraft {
     tab: DiscussTab,
+    pub(super) checks: checks::ChecksDraft,
     forms: BTreeMap<AgreePlace, AgreementForm>,
     comments: BTreeMap<AgreePlace, String>,
     /// Whether the field for the reason gets the focus, because the choice that was just made needs one.
@@ -71,6 +74,7 @@ enum DiscussTab {
     #[default]
     ToDecide,
     AllQuestions,
+    Checks,
     InWords,
     Teams,
 }
@@ -140,9 +144,18 @@ pub(super) fn show_question(cx: &mut PageContext<'_>, question: &NodeId) {
     cx.push_effect(Effect::ShowQuestion(Some(question.clone())));
 }
 
+/// Goes to the checks.
+pub(super) fn show_checks(cx: &mut PageContext<'_>) {
+    cx.drafts.discuss.checks.is_requested = true;
+    cx.push_effect(Effect::Go(Screen::Discuss));
+}
+
 /// Draws Discuss.
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     handle_keys(ui, cx);
+    if std::mem::take(&mut cx.drafts.discuss.checks.is_requested) {
+        cx.drafts.discuss.tab = DiscussTab::Checks;
+    }
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else {
         return rights::draw_no_review(ui, cx, icon::HANDSHAKE, tr!("agree-no-review"));
     };
@@ -166,7 +179,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     match cx.drafts.discuss.tab {
         DiscussTab::ToDecide => agenda::ui(ui, cx, synced, &agenda),
         DiscussTab::AllQuestions => compare::ui(ui, cx, synced, CompareFilter::All),
-        DiscussTab::InWords => answers::draw_in_words(ui, &page.in_words),
+        DiscussTab::InWords => answers::draw_in_words(ui, cx, &page.in_words),
+        DiscussTab::Checks => checks::ui(ui, cx, synced),
         DiscussTab::Teams => compare::ui(ui, cx, synced, CompareFilter::Groups),
     }
 }
@@ -234,6 +248,7 @@ fn draw_tabs(ui: &mut Ui, cx: &mut PageContext<'_>, page: &DiscussPage) {
     let mut tabs = vec![
         (DiscussTab::ToDecide, to_decide.as_str()),
         (DiscussTab::AllQuestions, tr!("agree-all")),
+        (DiscussTab::Checks, tr!("agree-checks")),
     ];
     if !page.in_words.is_empty() {
         tabs.push((DiscussTab::InWords, tr!("agree-in-their-words")));

@@ -154,8 +154,8 @@ fn draw_comparison(ui: &mut Ui, page: &ComparisonPage, draft: &mut HistoryDraft)
         });
         ui.add_space(theme::XS);
         text::body(ui, &page.sentence);
-        if let Some(reservation) = &page.reservation {
-            text::body(ui, reservation);
+        for cause in &page.causes {
+            text::body(ui, cause);
         }
     });
     ui.add_space(theme::S);
@@ -237,7 +237,10 @@ fn draw_table(
         list::shortened(ui, name, &rows, most, |ui, it| {
             layout::rule(ui);
             table::row(ui, &widths, |row| {
-                row.text(text::body, &it.title);
+                row.cell(|ui| {
+                    text::body(ui, &it.title);
+                    text::optional(ui, text::small, &it.causes);
+                });
                 row.text(text::muted, &comparison::format_compared_figure(it.before.as_ref()));
                 row.text(text::body, &comparison::format_compared_figure(it.after.as_ref()));
                 row.cell(|ui| {

@@ -12,7 +12,6 @@ mod export;
 pub mod form;
 pub mod import;
 mod list;
-mod next_goals;
 mod steps;
 pub mod targets;
 
@@ -62,7 +61,6 @@ pub struct PlanDraft {
     /// An action that was just closed: the question or dimension that it is about, and the action's title. A dialog
     /// then asks whether the answer has changed.
     closed: Option<(NodeId, String)>,
-    next_goals: next_goals::NextGoalsSearch,
     export: export::PlanExportDraft,
     import: import::ActionImportDraft,
     /// The part from the menu “More” that is shown instead of the plan.
@@ -152,7 +150,7 @@ pub fn draw_form_above(screen: Screen, ui: &mut Ui, cx: &mut PageContext<'_>) {
     }
     let today = local_time::local_day(cx.now);
     // The form doesn't show the tiers that an action helps to reach.
-    let context = PlanContext { workspace, review, framework, lift: None, next_rungs: &[], today };
+    let context = PlanContext { workspace, review, framework, today };
     let why_not = cx.why_not(Permission::ChangePlan);
     let rights = PlanRights { read_only: cx.read_only(), why_not: why_not.as_deref() };
     let mut requests = PlanRequests::default();
@@ -185,16 +183,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         layout::empty(ui, icon::ROUTE, sentence, None);
         return;
     };
-    let next_goals = cx.drafts.plan.next_goals.update(ui, framework, review);
     let today = local_time::local_day(cx.now);
-    let context = PlanContext {
-        workspace,
-        review,
-        framework,
-        lift: next_goals.lift.as_ref(),
-        next_rungs: &next_goals.next_rungs,
-        today,
-    };
+    let context = PlanContext { workspace, review, framework, today };
     let reason = cx.why_not(Permission::ChangePlan);
     let rights = PlanRights { read_only: cx.read_only(), why_not: reason.as_deref() };
     if reason.is_none() && keys::pressed_key(ui.ctx(), cx.state, &[Key::N]).is_some() {
@@ -210,7 +200,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
                 return draw_detail(ui, cx, detail, &advice);
             }
             let page = PlanPage::new(&context, cx.drafts.plan.filter, &cx.drafts.filter.words());
-            let subtitle = format!("{} {}", page.subtitle, advice.outlook);
+            let subtitle = format!("{} {}", page.subtitle, advice.coverage);
             let head = PageHead { title: tr!("plan-title"), subtitle: subtitle.trim() };
             layout::header(ui, &head, |ui| draw_head_buttons(ui, cx, &advice, rights));
             draw_steps_and_targets(ui, cx, &context, &advice);

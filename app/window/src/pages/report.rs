@@ -1,5 +1,7 @@
 //! The dialog Share on Result: a preview of the page for the board, the usual files in one click each, and all other
 //! formats and options behind “More”.
+//!
+//! The record, which names people, has an entry of its own.
 
 pub mod data;
 mod options;
@@ -10,13 +12,17 @@ use std::{path::PathBuf, sync::Arc};
 use egui::{ScrollArea, Ui};
 use muster_model::{ids::ReviewId, rights::Permission, workspace::ReviewState};
 use muster_report::{
-    Document, FinishedReport, PeopleNaming, ReportExtent, ReportFormat, ReportOptions,
-    ReportSection, logo::Logo, template::ReportTemplate,
+    Document, FinishedReport, ReportExtent, ReportFormat, ReportOptions, ReportSection, logo::Logo,
+    template::ReportTemplate,
 };
 use muster_sync::node::command::Committed;
-use muster_view::text::{
-    advice::Advice,
-    i18n::{self, Locale, tr},
+use muster_system::local_time;
+use muster_view::{
+    review::brief::plan_since_signing,
+    text::{
+        advice::Advice,
+        i18n::{self, Locale, tr},
+    },
 };
 
 use super::{
@@ -56,7 +62,8 @@ struct Contents {
 #[derive(Debug, Clone, PartialEq)]
 struct ContentsKey {
     input: ReportInput,
-    naming: PeopleNaming,
+    /// Whether the outline is that of the record.
+    is_record: bool,
     /// Language of the window, and that of the report.
     locales: [Locale; 2],
 }
@@ -192,13 +199,14 @@ fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_>, input: &ReportInput) -> O
         let naming = names::save_with_task(cx);
         cx.drafts.report.requested = Some((form, naming));
     }
-    let ReportDraft { view, options, .. } = &cx.drafts.report;
-    let is_named = *view == Some(ShareView::Preview) && options.naming == PeopleNaming::Names;
-    if is_named && !input.review.hides_answers() && input.review.respondents().len() > 1 {
-        text::small(ui, tr!("results-share-names"));
-    }
     ui.add_space(theme::S);
     draw_export_state(ui, &cx.drafts.report, cx.effects);
+    let moved = plan_since_signing(
+        &input.workspace.workspace,
+        &input.review,
+        local_time::local_day(cx.now),
+    );
+    text::optional(ui, text::muted, &moved.unwrap_or_default());
     let (headline, sentence) = data::review_note(&input.workspace.workspace, &input.review)?;
     layout::rule(ui);
     text::strong(ui, headline);
@@ -216,8 +224,14 @@ fn draw_file_choice(
 ) -> Option<ReportForm> {
     let options = &draft.options;
     if draft.view == Some(ShareView::Options) {
-        let save =
-            Button::primary(tr!("report-save")).wide().why_not(why_not.or(options.why_not()));
+        let label = if options.extent == ReportExtent::Record {
+            text::strong(ui, tr!("report-record"));
+            text::muted(ui, tr!("report-record-means"));
+            tr!("report-record-save")
+        } else {
+            tr!("report-save")
+        };
+        let save = Button::primary(label).wide().why_not(why_not.or(options.why_not()));
         let chosen = save.ui(ui).clicked().then(|| options.clone());
         if Button::ghost(tr!("results-share-back")).icon(icon::ARROW_LEFT).ui(ui).clicked() {
             draft.open();
@@ -236,8 +250,15 @@ fn draw_file_choice(
             chosen = Some(ReportForm { format, extent, sections, ..options.clone() });
         }
     }
-    if Button::ghost(tr!("results-share-more")).icon(icon::CHEVRON_RIGHT).ui(ui).clicked() {
-        draft.view = Some(ShareView::Options);
+    text::small(ui, tr!("results-share-names"));
+    for (label, extent) in [
+        (tr!("results-share-more"), ReportExtent::Full),
+        (tr!("report-record"), ReportExtent::Record),
+    ] {
+        if Button::ghost(label).icon(icon::CHEVRON_RIGHT).ui(ui).clicked() {
+            draft.options.set_extent(extent);
+            draft.view = Some(ShareView::Options);
+        }
     }
     chosen
 }
@@ -265,12 +286,12 @@ impl ReportDraft {
 
     /// Computes the contents on a background thread if their inputs have changed.
     fn update_contents(&mut self, ui: &Ui, input: &ReportInput) {
-        let (naming, locale, language) =
-            (self.options.naming, i18n::current_locale(), self.options.report_language());
-        let key = ContentsKey { input: input.clone(), naming, locales: [locale, language] };
+        let (locale, language) = (i18n::current_locale(), self.options.report_language());
+        let is_record = self.options.extent == ReportExtent::Record;
+        let key = ContentsKey { input: input.clone(), is_record, locales: [locale, language] };
 
-        let sections = ReportSection::ALL.into_iter().collect();
-        let full = ReportOptions { naming, sections, language: locale, ..ReportOptions::default() };
+        let extent = if is_record { ReportExtent::Record } else { ReportExtent::Full };
+        let full = ReportOptions { extent, language: locale, ..ReportOptions::default() };
         let page = ReportOptions { extent: ReportExtent::Summary, language, ..full.clone() };
         let input = input.clone();
         self.contents.update(ui.ctx(), key, move || {
@@ -285,7 +306,7 @@ fn start_export(ui: &Ui, cx: &mut PageContext<'_>, form: &ReportForm, input: Rep
     let (options, format) = (form.to_report_options(), form.format);
     let name = form.file_name(&input.review);
     // Only the node has the key to sign with.
-    let signed = options.is_signed(format).then(|| {
+    let signed = format.is_signed().then(|| {
         let ReportInput { workspace, review, framework, .. } = input.clone();
         let (workspace, options) = (Arc::clone(&workspace.workspace), options.clone());
         cx.call(MakeSignedReport { workspace, review, framework, options, format })
@@ -309,11 +330,6 @@ fn draw_export_state(ui: &mut Ui, draft: &ReportDraft, effects: &mut Effects) {
     match &draft.result {
         Some(Ok((path, report))) => {
             let mut sentence = tr!("report-whole", counts = data::describe_counts(&report.counts));
-            // An anonymous report lists the words that it kept although they may identify a person.
-            if !report.doubtful.is_empty() {
-                sentence.push(' ');
-                sentence.push_str(&tr!("report-doubtful", words = report.doubtful.join(", ")));
-            }
             if let Some(why) = &report.chart_error {
                 sentence.push(' ');
                 sentence.push_str(&tr!("report-charts-in-words", why = why));

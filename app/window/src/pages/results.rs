@@ -10,7 +10,6 @@ pub mod editor;
 mod findings;
 mod finish;
 mod ladders;
-pub mod lift;
 mod reasons;
 pub mod sign_off;
 pub mod xray;
@@ -19,9 +18,10 @@ use egui::Ui;
 use muster_model::{
     ids::ReviewId, rights::Permission, time::Date, workspace::ReviewState, xray::XrayFinding,
 };
+use muster_system::local_time;
 use muster_view::{
     review::{
-        brief::Brief,
+        brief::{Brief, plan_since_signing, to_lines},
         results::{ResultsPage, ReviewResult, SealNotice},
     },
     text::{i18n::tr, screen::Screen},
@@ -51,15 +51,13 @@ pub struct ResultsDraft {
     order: RowOrder<dimensions::DimensionColumn>,
     /// Whether all findings are listed.
     shows_all_findings: bool,
-    /// Answers that would lead to the next tier.
-    lift: lift::LiftDraft,
     /// Input for signing the result.
     sign_off: sign_off::SignOffDraft,
     /// Findings of the checks before signing.
     xray: PageMemo<(ReviewId, Date), Vec<XrayFinding>>,
     /// Another framework that the result is mapped to.
     crosswalk: crosswalk_reading::CrosswalkDraft,
-    page: PageMemo<ReviewId, Option<ResultPage>>,
+    page: PageMemo<(ReviewId, Date), Option<ResultPage>>,
 }
 
 impl ResultsDraft {
@@ -83,15 +81,17 @@ struct ResultPage {
     /// Review, scope and framework.
     subject: String,
     sealed_notice: Option<SealNotice>,
+    /// The state of the plan today; may be empty.
+    plan_status: String,
 }
 
 impl ResultPage {
     /// Returns `None` while there are no answers.
-    fn new(shown: ShownReview<'_>) -> Option<Self> {
+    fn new(shown: ShownReview<'_>, today: Date) -> Option<Self> {
         let ShownReview { workspace, review, framework } = shown;
         let ResultsPage { subtitle, sealed_notice, result, .. } =
             ResultsPage::new(workspace, review, framework);
-        let (brief, mut result) = (Brief::with_names(workspace, review)?, result?);
+        let (brief, mut result) = (Brief::current(workspace, review, today)?, result?);
         // A score has the same digits in the chart and in the table.
         for dimension in &mut result.dimensions {
             let row = brief.scores.rows.iter().find(|it| it.title == dimension.title);
@@ -100,7 +100,15 @@ impl ResultPage {
             }
         }
         let has_answers = !review.respondents().is_empty() || result.answered.0 > 0;
-        has_answers.then_some(Self { brief, result, subject: subtitle, sealed_notice })
+        let mut plan_status = to_lines(&brief.roadmap.status);
+        plan_status.extend(plan_since_signing(workspace, review, today));
+        has_answers.then_some(Self {
+            brief,
+            result,
+            plan_status: plan_status.join(" "),
+            subject: subtitle,
+            sealed_notice,
+        })
     }
 }
 
@@ -112,14 +120,22 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let ShownReview { workspace, review, .. } = shown;
     // Before the reveal, a respondent would see their own answers as the result.
     let is_hidden = !workspace.shows_result(review) || (review.hides_answers() && review.sealed);
-    let page = cx.drafts.results.page.get_or_compute(synced, review.id, || ResultPage::new(shown));
+    let today = local_time::local_day(cx.now);
+    let page = cx
+        .drafts
+        .results
+        .page
+        .get_or_compute(synced, (review.id, today), || ResultPage::new(shown, today));
     let page = page.as_ref().as_ref().filter(|_| !is_hidden);
     layout::column(ui, theme::WIDE, |ui| {
         answer_check::draw_warnings(ui, cx);
         if let Some(page) = page {
-            layout::title_with_controls(ui, &page.brief.headline, |ui| draw_actions(ui, cx, shown));
+            layout::title_with_controls(ui, &page.brief.headline.to_string(), |ui| {
+                draw_actions(ui, cx, shown);
+            });
             brief::ui(ui, cx, shown, page);
             findings::ui(ui, cx, shown, &page.brief);
+            text::optional(ui, text::muted, &page.plan_status);
             details::ui(ui, cx, shown, page);
             return;
         }

@@ -19,6 +19,8 @@ pub struct UnsavedText {
     answers: Vec<(answer::data::AnswerPlace, answer::data::AnswerFields)>,
     /// Agreed answers on Discuss.
     agreements: Vec<(ReviewId, NodeId, discuss::data::AgreementForm)>,
+    /// Checks on Discuss.
+    checks: Vec<(ReviewId, discuss::checks::CheckForm)>,
     /// Comments on questions on Discuss.
     comments: Vec<(ReviewId, NodeId, String)>,
     /// The summary or a finding on Result.
@@ -54,6 +56,7 @@ impl PageDrafts {
             answers: self.answer.unsaved(workspace.id),
             agreements,
             comments,
+            checks: self.discuss.checks.unsaved(workspace),
             judgements: self.results.editors.unsaved(workspace),
             replies: self.replies.unsaved(workspace),
             action: self.plan.unsaved(workspace.id),
@@ -78,6 +81,7 @@ impl PageDrafts {
         self.replies.restore(unsaved.replies);
         self.answer.restore(unsaved.answers);
         self.results.editors.restore(unsaved.judgements);
+        self.discuss.checks.restore(unsaved.checks);
         self.discuss.restore(workspace, unsaved.agreements, unsaved.comments);
         if let Some(form) = unsaved.action {
             self.plan.restore(workspace, form);

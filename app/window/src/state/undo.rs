@@ -104,7 +104,7 @@ fn action_field_name(field: ActionField) -> &'static str {
     match field {
         ActionField::Title => tr!("state-undo-field-title"),
         ActionField::Description => tr!("state-undo-field-description"),
-        ActionField::Origin => tr!("state-undo-field-origin"),
+        ActionField::Origin | ActionField::Finding => tr!("state-undo-field-origin"),
         ActionField::Review => tr!("state-undo-field-review"),
         ActionField::Node => tr!("state-undo-field-node"),
         ActionField::Owner => tr!("state-undo-field-owner"),

@@ -162,9 +162,26 @@ impl<'a> LevelProposer<'a> {
         (self.stretch(&levels, number), false)
     }
 
-    fn stretch(&self, levels: &[usize], number: &Exact) -> Option<usize> {
-        let (lowest, highest) = (self.numbers.iter().min()?, self.numbers.iter().max()?);
+    /// Returns the ends of the smallest usual scale that holds all numbers.
+    fn usual_ends(&self) -> Option<(Exact, Exact)> {
+        let (lowest, highest) = (self.numbers.first()?, self.numbers.last()?);
         let end = SCALE_ENDS.map(Exact::whole).into_iter().find(|it| it >= highest)?;
+        let starts_at_one = *lowest >= Exact::whole(1) && end == Exact::whole(5);
+        Some((Exact::whole(i64::from(starts_at_one)), end))
+    }
+
+    /// Returns the ends of the table's own scale: as the heading states them, or else as they are assumed for numbers
+    /// beyond the levels of `scale`. Numbers within these levels don't show where their scale ends.
+    pub(super) fn own_ends(&self, scale: &Scale) -> Option<(String, String)> {
+        if let Some(stated) = &self.stated {
+            return Some((stated.lowest.to_string(), stated.highest.to_string()));
+        }
+        let ((start, end), (top, _)) = (self.usual_ends()?, scale.numbered_levels().last()?);
+        (*self.numbers.last()? > whole(top)).then(|| (start.to_string(), end.to_string()))
+    }
+
+    fn stretch(&self, levels: &[usize], number: &Exact) -> Option<usize> {
+        let (lowest, (start, end)) = (self.numbers.first()?, self.usual_ends()?);
         if end == whole(*levels.last()?) {
             let reached = levels.iter().rfind(|it| whole(**it) <= *number);
             return reached.or(levels.first()).copied();
@@ -174,8 +191,7 @@ impl<'a> LevelProposer<'a> {
             let is_lowest = number == lowest && *number <= Exact::whole(1);
             return if *number == end { Some(*met) } else { is_lowest.then_some(*unmet) };
         }
-        let starts_at_one = *lowest >= Exact::whole(1) && end == Exact::whole(5);
-        let start = hundredths(&Exact::whole(i64::from(starts_at_one)));
+        let start = hundredths(&start);
         let span = hundredths(&end).saturating_sub(start);
         nearest_level(levels, hundredths(number).saturating_sub(start), span)
     }

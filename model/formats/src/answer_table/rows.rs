@@ -202,8 +202,10 @@ impl AnswerTable {
         let reader = RowReader { framework, mapping, title_column, applicability, rows };
         let is_read = |it| [scope_column, applicability.map(|it| it.0)].contains(&Some(it));
         let heading = level.and_then(|it| self.headings.get(*it));
+        let (values, scale) = reader.map_values(file, &main, heading.map_or("", String::as_str));
         let mut reading = TableReading {
-            values: reader.map_values(file, &main, heading.map_or("", String::as_str)),
+            values,
+            content: ImportedContent { scale, ..ImportedContent::default() },
             unused_columns: (0..self.headings.len())
                 .filter(|it| !is_read(*it) && reader.has_unused_text(*it))
                 .collect(),
@@ -302,12 +304,13 @@ impl<'a> RowReader<'a> {
             && rows.any(|it| it.row.cell(column).contains(char::is_alphabetic))
     }
 
+    /// Returns the distinct values with their levels, and the ends of the table's own scale.
     fn map_values(
         &self,
         file: &TableFile,
         main: &MainScale<'_>,
         heading: &str,
-    ) -> Vec<MappedValue> {
+    ) -> (Vec<MappedValue>, Option<(String, String)>) {
         let (mut distinct, mut cells) = (BTreeMap::new(), Vec::new());
         for row in &self.rows {
             let Some((question, _)) = row.question else { continue };
@@ -327,6 +330,7 @@ impl<'a> RowReader<'a> {
             LevelProposer::new(file, heading, &related.map(|it| it.1).collect::<Vec<_>>())
         };
         let (main_proposer, mut proposers) = (new_proposer(""), BTreeMap::new());
+        let ends = distinct.values().next().and_then(|it| main_proposer.own_ends(it.1));
         let mut values = Vec::new();
         for ((suffix, words), (question, scale, meaning, count)) in distinct {
             let proposer = proposers.entry(suffix).or_insert_with(|| new_proposer(suffix));
@@ -355,7 +359,7 @@ impl<'a> RowReader<'a> {
         }
         // The order follows the proposals, so that a value keeps its place when the user changes its level.
         values.sort_by_key(|(order, _)| *order);
-        values.into_iter().map(|(_, it)| it).collect()
+        (values.into_iter().map(|(_, it)| it).collect(), ends)
     }
 
     fn title(&self, row: &MatchedRow<'a>) -> Option<&'a str> {

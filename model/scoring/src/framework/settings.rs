@@ -226,7 +226,9 @@ impl Framework {
                 if review.is_some() { Ok(()) } else { Err(SettingError::NoReview(id.clone())) }
             }
             Setting::Judgement { value, .. } => {
-                let Some(JudgementValue::Finding(finding)) = value else { return Ok(()) };
+                let Some(finding) = value.as_ref().and_then(JudgementValue::to_finding) else {
+                    return Ok(());
+                };
                 let unknown = finding.questions.iter().find(|it| self.node(it).is_none());
                 unknown.map_or(Ok(()), |it| Err(SettingError::NoNode(it.clone())))
             }

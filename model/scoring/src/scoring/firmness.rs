@@ -13,7 +13,7 @@ use super::{
     trial::{Trial, TrialChanges, TrialQuestion},
 };
 use crate::{
-    answer::{Answer, AnswerBasis},
+    answer::Answer,
     framework::Framework,
     ids::{MemberId, NodeId},
     leaning,
@@ -34,10 +34,6 @@ pub struct Firmness {
     pub agreements: Option<DecisiveAgreements>,
     /// The person without whom the tier would be lowest, or else would be another.
     pub person: Option<DecisivePerson>,
-    /// Number of answers with a level that are claimed without evidence.
-    pub claims: usize,
-    /// Number of answers with a level.
-    pub answers: usize,
 }
 
 /// A few answers that would give a lower tier if each were one level lower.
@@ -69,10 +65,9 @@ pub struct DecisivePerson {
 }
 
 impl Firmness {
-    /// Examines the result of `inputs`. Without a tier in the headline, only the claims are counted.
+    /// Examines the result of `inputs`. Without a tier in the headline, it finds nothing.
     pub fn new(framework: &Framework, inputs: &ScoringInputs) -> Self {
         let mut firmness = Self::default();
-        firmness.count_claims(framework, inputs);
         let trial = framework.has_tier_headline().then(|| Trial::new(framework, inputs));
         let Some(mut trial) = trial.flatten() else { return firmness };
         let Some(tier) = trial.tier() else { return firmness };
@@ -82,29 +77,9 @@ impl Firmness {
         firmness
     }
 
-    /// Returns whether more than half of the answers are claims.
-    pub fn is_mostly_claimed(&self) -> bool {
-        self.claims * 2 > self.answers
-    }
-
     /// Returns whether a few answers, the agreed answers or one person decide the tier.
     pub fn is_fragile(&self) -> bool {
         self.margin.is_some() || self.agreements.is_some() || self.person.is_some()
-    }
-
-    fn count_claims(&mut self, framework: &Framework, inputs: &ScoringInputs) {
-        let mut questions = framework.questions();
-        questions.retain(|it| framework.is_asked(it, &inputs.baselines));
-        for question in questions {
-            for answer in inputs.answers_to(&question.id).into_iter().flat_map(BTreeMap::values) {
-                if leaning::level_position(framework, question, answer).is_some() {
-                    let is_claim =
-                        answer.basis == AnswerBasis::Claimed && answer.evidence.is_empty();
-                    self.claims += usize::from(is_claim);
-                    self.answers += 1;
-                }
-            }
-        }
     }
 }
 

@@ -146,29 +146,6 @@ impl<'a> LadderContext<'a> {
             undetermined_rung.map(|it| ladder_evaluation.undetermined_reason(it));
         ladder_evaluation
     }
-
-    /// Returns whether `ladder` reaches at least the rung at position `needed` at the root.
-    ///
-    /// It stops at the first condition that decides this, because the search for a lift asks thousands of times.
-    pub(crate) fn reaches_rung_at_root(
-        self,
-        ladder: &'a Ladder,
-        needed: usize,
-        ladder_evaluations: &'a LadderEvaluations,
-    ) -> bool {
-        let node_index = self.scoring_plan.flat.root();
-        let evaluator =
-            ConditionEvaluator { context: self, ladder, node_index, ladder_evaluations };
-        match ladder.mode {
-            LadderMode::Cumulative => {
-                needed < ladder.rungs.len()
-                    && ladder.rungs.iter().take(needed + 1).all(|it| evaluator.is_rung_met(it))
-            }
-            LadderMode::Highest => {
-                ladder.rungs.iter().skip(needed).any(|it| evaluator.is_rung_met(it))
-            }
-        }
-    }
 }
 
 impl LadderEvaluation {

@@ -8,7 +8,7 @@ use std::borrow::Cow;
 use super::{
     ReviewOutcome, ScoringInputs,
     evaluation::{Evaluation, EvaluationContext, ReplacedValues},
-    ladder::{self, LadderContext},
+    ladder,
     measure::MeasureRanges,
     measure_inputs::ScoringPlan,
     outcome_builder::OutcomeBuilder,
@@ -51,25 +51,6 @@ impl<'a> LiveScoring<'a> {
             EvaluationContext { scoring_plan, ranges, inputs },
             &scoring_plan.flat.with_ancestors(changed_nodes),
         )
-    }
-
-    /// Returns whether the ladder at position `ladder` reaches at least the rung at position `needed` at the root. The
-    /// ladder itself need not be up to date.
-    pub(crate) fn reaches_rung(
-        &self,
-        inputs: &ScoringInputs,
-        ladder: usize,
-        needed: usize,
-    ) -> bool {
-        let Self { scoring_plan, evaluation, .. } = self;
-        let Evaluation { items, evidence_dates, measure_values, ladder_evaluations } = evaluation;
-        let context = LadderContext { scoring_plan, items, measure_values, inputs, evidence_dates };
-        scoring_plan
-            .flat
-            .pack
-            .ladders
-            .get(ladder)
-            .is_some_and(|it| context.reaches_rung_at_root(it, needed, ladder_evaluations))
     }
 
     /// Builds the outcome with all explanations.

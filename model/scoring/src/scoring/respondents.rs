@@ -5,7 +5,8 @@
 //! question with its combined value. A *proof* is what a framework may require before an answer counts as met:
 //! evidence, a reason, a document or a test.
 //!
-//! An agreed answer replaces the voices, if the framework says so. A question with `depends_on` is only *asked* after
+//! A check replaces the voices. Otherwise an agreed answer does, if the framework says so.
+//! A question with `depends_on` is only *asked* after
 //! certain answers to another question; otherwise it counts as not applicable.
 
 mod unscored;
@@ -27,6 +28,7 @@ use crate::{
         AgreedAnswerRule, Measure, NaRequirement, NaRule, Node, Permission, ProofKind, ScaleOption,
     },
     ids::MemberId,
+    judgement::{Check, CheckMethod},
 };
 
 /// A question with everything that measures and ladders need of it.
@@ -206,7 +208,7 @@ fn asked_states(
 
 /// Returns whether `question` is asked, given the answers to `other`, on which it depends.
 ///
-/// If `other` has an agreed answer that counts, only that decides. Otherwise one matching answer is enough.
+/// If `other` has a check or an agreed answer that counts, only that decides. Otherwise one matching answer is enough.
 fn is_asked_after(
     flat: &FlatFramework<'_>,
     inputs: &ScoringInputs,
@@ -219,6 +221,9 @@ fn is_asked_after(
     };
     let matches_rule =
         |value: &AnswerValue| matches!(value, AnswerValue::Option(it) if rule.options.contains(it));
+    if let Some(check) = inputs.checks.get(&rule.node) {
+        return if rule.options.contains(&check.level) { AskedState::Yes } else { AskedState::No };
+    }
     if flat.pack.respondents.agreed == AgreedAnswerRule::Overrides
         && let Some(value) = inputs.agreed.get(&rule.node)
     {
@@ -265,8 +270,8 @@ impl<'a> QuestionContext<'a> {
             AgreedAnswerRule::Overrides => self.inputs.agreed.get(&self.node.id),
             AgreedAnswerRule::None => None,
         };
-        let agreed = agreed.and_then(|it| self.agreed_value(it));
-        let (state, source) = agreed.unwrap_or_else(|| self.combine_answers(&tally));
+        let decided = self.checked_value().or_else(|| self.agreed_value(agreed?));
+        let (state, source) = decided.unwrap_or_else(|| self.combine_answers(&tally));
         let mut how = ValueExplanation::from(source);
         let option = match &state {
             QuestionState::Value(combined) => Some(combined.option),
@@ -346,6 +351,12 @@ impl<'a> QuestionContext<'a> {
                 // Only an agreed answer can mark such a question as not applicable.
                 Some(NaRequirement::Approval) => false,
             }
+    }
+
+    /// Returns the value of the question's check, if it has one.
+    fn checked_value(&self) -> Option<(QuestionState, ValueSource)> {
+        let level = self.inputs.checks.get(&self.node.id)?.level.clone();
+        Some((self.agreed_value(&AnswerValue::Option(level))?.0, ValueSource::Checked))
     }
 
     /// Returns the value of the agreed answer; `None` if it doesn't fit the question.
@@ -461,8 +472,17 @@ impl<'a> QuestionContext<'a> {
         CombinedValue { option, value, met, credit }
     }
 
-    /// Returns whether any answer to the question that chooses a level has this proof.
+    /// Returns whether the question's check, or any answer that chooses a level, has this proof.
     fn is_proven(&self, proof: ProofKind) -> bool {
+        let max_age = self.node.evidence.as_ref().and_then(|it| it.max_age_days);
+        let is_recent_test = |it: &Check| {
+            it.method == CheckMethod::Tested
+                && max_age.is_none_or(|max| self.inputs.age_of(it.date) <= i64::from(max))
+        };
+        let check = self.inputs.checks.get(&self.node.id);
+        if check.is_some_and(|it| proof != ProofKind::Tested || is_recent_test(it)) {
+            return true;
+        }
         let answers = self.answers.into_iter().flat_map(BTreeMap::values);
         let mut claims = answers.filter(|it| matches!(it.value, AnswerValue::Option(_)));
         claims.any(|it| match proof {

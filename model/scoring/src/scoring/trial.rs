@@ -9,10 +9,10 @@ use super::{
     AnswerChange, Exact, ScoringInputs, Tier,
     flat_framework::FlatFramework,
     ladder,
-    lift::with_changes,
     live::LiveScoring,
     measure_inputs::ScoringPlan,
     respondents::{self, QuestionItem, QuestionState},
+    what_if::with_changes,
 };
 use crate::{
     framework::{Framework, Ladder, ScaleOption},
@@ -28,7 +28,7 @@ pub(super) struct Trial<'a> {
     inputs: &'a ScoringInputs,
     live: LiveScoring<'a>,
     /// The main ladder.
-    pub(super) ladder: &'a Ladder,
+    ladder: &'a Ladder,
     ladder_position: usize,
     /// Changes that `live` has.
     applied: TrialChanges,
@@ -118,6 +118,7 @@ impl<'a> Trial<'a> {
             let inputs = ScoringInputs {
                 answers: copy_entry(&self.inputs.answers, &it.question),
                 agreed: copy_entry(&self.inputs.agreed, &it.question),
+                checks: copy_entry(&self.inputs.checks, &it.question),
                 targets: copy_entry(&self.inputs.targets, &it.question),
                 roles: self.inputs.roles.clone(),
                 teams: self.inputs.teams.clone(),
@@ -141,18 +142,8 @@ impl<'a> Trial<'a> {
     }
 
     /// Returns the rung at position `rank` of the main ladder.
-    pub(super) fn tier_at(&self, rank: usize) -> Option<Tier> {
+    fn tier_at(&self, rank: usize) -> Option<Tier> {
         ladder::tier_at(self.flat(), self.ladder, rank)
-    }
-
-    /// Returns the position of the rung that prevents a higher tier; `None` at the top.
-    pub(super) fn stopped_by(&self) -> Option<usize> {
-        self.live.evaluation.ladder_at(self.ladder_position, self.flat().root())?.stopped_by
-    }
-
-    /// Returns whether the rung at position `rank` is reached, or a higher one.
-    pub(super) fn reaches(&self, rank: usize) -> bool {
-        self.live.reaches_rung(self.inputs, self.ladder_position, rank)
     }
 
     /// Returns the main figure of the node at `node_index`, or of the whole framework for `None`.

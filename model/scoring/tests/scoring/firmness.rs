@@ -104,7 +104,6 @@ fn every_statement_on_firmness_is_true_when_the_review_is_scored_again() {
         } else {
             assert!((1..5).all(|it| tier_without(MemberId::from_bytes([it; 16])) == outcome.tier));
         }
-        assert_eq!(firmness.claims, inputs.answers.values().map(|it| it.len()).sum::<usize>());
     }
     assert!(seen.iter().all(|it| *it >= 3), "too few teams had each statement: {seen:?}");
 }

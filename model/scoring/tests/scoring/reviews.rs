@@ -3,12 +3,12 @@
 //! In the scripts, which [`inputs`] explains, `a: q1=4 q2=na` means that the person `a` answers `q1` with option 4, and
 //! `q2` with “not applicable”.
 
-mod lifts;
 mod notation;
 mod operators;
 mod policies;
 mod properties;
 mod ranges;
+mod what_if;
 
 use std::{fmt::Write as _, sync::Arc};
 

@@ -97,7 +97,7 @@ impl EventDescriber<'_> {
             Op::LaneKey { review, member, .. } => {
                 EventKind::PassedKey(self.member_name(*member), self.review_title(*review))
             }
-            Op::Submit { review, .. } => EventKind::Submitted(self.review_title(*review)),
+            Op::Submit { review, .. } => self.describe_submission(*review),
             Op::AcceptLate { review, member } => self.describe_acceptance(*review, *member),
             Op::ExcludeAnswers { review, member } => self.describe_exclusion(*review, *member),
             Op::Reveal { review, .. } => EventKind::Revealed(self.review_title(*review)),
@@ -118,6 +118,16 @@ impl EventDescriber<'_> {
 
     fn member_name(&self, member: MemberId) -> String {
         self.control.name_of(member).to_owned()
+    }
+
+    fn describe_submission(&self, review: ReviewId) -> EventKind {
+        let date = self.control.reviews.get(&review).and_then(|it| it.date);
+        let title = self.review_title(review);
+        if date.is_some_and(|it| it.imported) {
+            EventKind::Imported(title)
+        } else {
+            EventKind::Submitted(title)
+        }
     }
 
     fn describe_rename(&self, of: RenameTarget, to: &str) -> EventKind {

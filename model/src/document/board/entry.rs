@@ -22,6 +22,7 @@ pub(super) enum BoardKey {
     Action(ActionId, String),
     /// Requests to guests, with the key that seals them. Like a comment, the entry can't be overwritten.
     Requests(KeyId, CommentId),
+    Retrospect(ReviewId),
 }
 
 /// Id of a comment, derived from the edit that writes it, so that no later edit can overwrite the comment.
@@ -59,6 +60,7 @@ impl BoardKey {
             }
             BoardEdit::CommentAction { action, .. } => Self::ActionComment(*action, comment),
             BoardEdit::Requests { key, .. } => Self::Requests(*key, comment),
+            BoardEdit::Retrospect { review, .. } => Self::Retrospect(*review),
             BoardEdit::Set { review, setting } => Self::Setting(*review, setting.key()),
             BoardEdit::Plan { action, entry } => {
                 Self::Action(*action, entry.field().name().to_owned())
@@ -86,7 +88,7 @@ impl BoardKey {
             Self::Comment(_, _, id) | Self::ActionComment(_, id) | Self::Requests(_, id) => {
                 Some(id)
             }
-            Self::Agreed(..) | Self::Setting(..) | Self::Action(..) => None,
+            Self::Agreed(..) | Self::Setting(..) | Self::Action(..) | Self::Retrospect(_) => None,
         }
     }
 }
@@ -98,6 +100,7 @@ pub(super) fn entry_text(edit: &BoardEdit, sort_key: u64) -> String {
         BoardEdit::Comment { text, .. } | BoardEdit::CommentAction { text, .. } => {
             to_json(&StoredComment { sort_key, text: text.clone() })
         }
+        BoardEdit::Retrospect { retrospect, .. } => to_json(retrospect),
         BoardEdit::Set { setting, .. } => to_json(setting),
         BoardEdit::Plan { entry, .. } => to_json(entry),
         BoardEdit::Requests { sealed, .. } => to_json(sealed),

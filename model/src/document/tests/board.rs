@@ -189,6 +189,7 @@ fn every_field_of_an_action_is_read_as_it_was_written() {
         ActionEntry::Origin(None),
         ActionEntry::Review(Some(REVIEW)),
         ActionEntry::Review(None),
+        ActionEntry::Finding(None),
         ActionEntry::Node(Some(node())),
         ActionEntry::Node(None),
         ActionEntry::Owner(Some(ActionAssignee::Member(MemberId::from_bytes([7; 16])))),

@@ -48,6 +48,7 @@ fn an_answer_is_the_same_on_every_device() {
             by: MemberId::from_bytes([7; 16]),
             date: "2026-03-03".parse().unwrap(),
             sent: None,
+            changed_by: None,
         }),
     };
     let answers = [(question("gov"), Some(whole.clone())), (question("ops"), None)];

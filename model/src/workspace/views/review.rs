@@ -373,6 +373,7 @@ fn build_review(
         inputs_hash: String::new(),
         fingerprint: String::new(),
     };
+    review.board.add_carried_decisions(&counted);
     let scored = framework.map(|framework| {
         let old_review = previous.as_ref().map(|it| it.review.as_ref());
         let inputs = Arc::new(scoring_inputs(source, framework, record, &review, old_review));
@@ -456,6 +457,7 @@ fn scoring_inputs(
     let settings = &review.settings;
     ScoringInputs {
         answers,
+        checks: review.counting_checks(framework),
         agreed: agreed.collect(),
         roles: readable().filter_map(role).collect(),
         conflicts: conflicts.chain(review.board.conflicts.keys()).cloned().collect(),

@@ -18,6 +18,7 @@ use crate::{
     },
     ids::{EditId, EnvelopeId, MemberId, ReviewId, StreamId},
     map_diff,
+    plan::ActionPlan,
     signing::{self, MissingInput, SignOff, Signature, SignatureStatus, SignedPart, changes},
     workspace::{LaneAccess, Review, ReviewState, Workspace, warning::Warning},
 };
@@ -28,6 +29,8 @@ pub(super) struct CheckedSignature {
     status: SignatureStatus,
     /// The review as it was signed.
     review: Option<Arc<Review>>,
+    /// The action plan as it was signed.
+    plan: Option<Arc<ActionPlan>>,
 }
 
 /// Cache key of a verified signature. A valid signature stays valid until one of its documents is rebuilt, or another
@@ -95,6 +98,7 @@ impl WorkspaceViews {
                 });
                 let mut shown_signature =
                     build_signature(signature, signed.status, signed.review.clone(), review);
+                shown_signature.plan.clone_from(&signed.plan);
                 // Targets that no score depends on may be set after the closing. They aren't listed as changes since
                 // the signature.
                 if review.state == ReviewState::Closed && !shown.has_frozen_targets(review) {
@@ -130,8 +134,9 @@ impl WorkspaceViews {
                     |it: &&Signature| it.review.is_some() || it.status != SignatureStatus::Holds;
                 let Some(known) = known.filter(has_all) else { continue };
                 let cache_key = self.signature_cache_key(record, signature, readable);
-                let (status, review) = (known.status, known.review.clone());
-                restored.insert(known.op, CheckedSignature { cache_key, status, review });
+                let (status, review, plan) =
+                    (known.status, known.review.clone(), known.plan.clone());
+                restored.insert(known.op, CheckedSignature { cache_key, status, review, plan });
             }
         }
         self.checked_signatures = restored;
@@ -174,13 +179,16 @@ impl WorkspaceViews {
             lane.extend(signed_lane.counted.iter().chain(&signed_lane.seen));
         }
         let mut past = self.known_at_operation(signature.op, &heads);
-        let review = past.snapshot_without_signatures(readable).reviews.get(&record.id).cloned();
+        let mut snapshot = past.snapshot_without_signatures(readable);
+        let review = snapshot.reviews.remove(&record.id);
         let status = match &review {
             Some(review) => past.compare_signed(review, signed),
             None => SignatureStatus::Broken(SignedPart::Inputs),
         };
         let review = review.filter(|_| status == SignatureStatus::Holds);
-        CheckedSignature { cache_key, status, review }
+        let plan =
+            review.is_some().then(|| snapshot.plans.remove(&record.assessment).unwrap_or_default());
+        CheckedSignature { cache_key, status, review, plan }
     }
 
     fn compare_signed(&self, review: &Review, signed: &SignedState) -> SignatureStatus {
@@ -276,6 +284,7 @@ fn build_signature(
         outdated: has_other_result || changes.iter().any(changes::ReviewChange::affects_result),
         changes,
         review: signed,
+        plan: None,
     }
 }
 

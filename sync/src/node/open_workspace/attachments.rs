@@ -1,10 +1,9 @@
 //! Attached files: messages of peers about them, and commands of the user.
 
 use muster_model::{
-    answer::Answer,
     evidence::{Evidence, FileRef},
     ids::FileId,
-    intent::{AddEvidence, EditPlan, Intent as _, IntentContext},
+    intent::{AddEvidence, EditPlan, Intent as _, IntentContext, RecordCheck},
     refusal::Refusal,
     time::Date,
 };
@@ -16,7 +15,7 @@ use crate::{
     keys::ContentKey,
     node::{
         clock,
-        command::{Attached, AttachedFile, CommandError, OpenedFile},
+        command::{Attached, AttachedFile, AttachedTo, CommandError, OpenedFile},
         randomness,
     },
     wire::SyncMessage,
@@ -67,7 +66,7 @@ impl OpenWorkspace {
         }
     }
 
-    /// Encrypts and stores a file, then adds it to the answer.
+    /// Encrypts and stores a file, then adds it to the answer or check.
     pub(in crate::node) fn attach_file(
         &mut self,
         attached: AttachedFile,
@@ -75,15 +74,22 @@ impl OpenWorkspace {
         self.check_writable()?;
         self.replica.refresh()?;
         self.update_snapshot();
-        let respondent = attached.guest.or(self.workspace.me).ok_or(CommandError::NoWorkspace)?;
-        let answer = self
-            .workspace
-            .answer_to_prove(attached.review, attached.guest, &attached.question)?
-            .clone();
-        if let Some(file) = self.find_attached(&answer, &attached) {
+        let me = self.workspace.me.ok_or(CommandError::NoWorkspace)?;
+        let (respondent, evidence) = match attached.to {
+            AttachedTo::Answer(guest) => {
+                let answer =
+                    self.workspace.answer_to_prove(attached.review, guest, &attached.question)?;
+                (guest.unwrap_or(me), answer.evidence.clone())
+            }
+            AttachedTo::Check => (
+                me,
+                RecordCheck::own(&self.workspace, attached.review, &attached.question)?.evidence,
+            ),
+        };
+        if let Some(file) = self.find_attached(&evidence, &attached) {
             return Ok(Attached { file, envelopes: Vec::new() });
         }
-        let AttachedFile { review, guest, question, name, bytes, kind, date } = attached;
+        let AttachedFile { review, to, question, name, bytes, kind, date } = attached;
         let key = randomness::random_bytes()?;
         let file = self.files.attach_file(respondent, &bytes, &ContentKey::from_bytes(key))?;
         let size = u64::try_from(bytes.len()).unwrap_or(u64::MAX);
@@ -92,7 +98,17 @@ impl OpenWorkspace {
         // `now` is in UTC, and the user's local date may be one day ahead.
         let today = Date::of_days(now.date().days_since_epoch().saturating_add(1));
         let context = IntentContext { workspace: &self.workspace, now, today };
-        let plan = AddEvidence { review, guest, question, piece }.plan(&context);
+        let plan = match to {
+            AttachedTo::Answer(guest) => {
+                AddEvidence { review, guest, question, piece }.plan(&context)
+            }
+            AttachedTo::Check => {
+                RecordCheck::own(&self.workspace, review, &question).and_then(|mut it| {
+                    it.evidence.push(piece);
+                    it.plan(&context)
+                })
+            }
+        };
         let edits = plan.map(EditPlan::into_edits).map_err(CommandError::from);
         match edits.and_then(|edits| self.write(|it| it.commit_edits(edits, now))) {
             Ok(envelopes) => Ok(Attached { file, envelopes }),
@@ -103,14 +119,12 @@ impl OpenWorkspace {
         }
     }
 
-    /// Returns the file that `answer` already has with the same bytes, kind of evidence and date as `wanted`, if there
+    /// Returns the file that `evidence` already has with the same bytes, kind of evidence and date as `wanted`, if there
     /// is one.
-    fn find_attached(&mut self, answer: &Answer, wanted: &AttachedFile) -> Option<FileId> {
+    fn find_attached(&mut self, evidence: &[Evidence], wanted: &AttachedFile) -> Option<FileId> {
         let size = u64::try_from(wanted.bytes.len()).ok();
-        let candidates = answer
-            .evidence
-            .iter()
-            .filter(|it| it.is_of_kind(&wanted.kind) && it.date() == wanted.date);
+        let candidates =
+            evidence.iter().filter(|it| it.is_of_kind(&wanted.kind) && it.date() == wanted.date);
         let files = candidates.filter_map(Evidence::file_ref).filter(|it| Some(it.size) == size);
         files
             .map(|it| it.id)

@@ -92,6 +92,7 @@ fn answers_of_a_guest_count_and_show_who_recorded_them() {
         by: me,
         date: recording_date(),
         sent: None,
+        changed_by: None,
     });
     for it in [&mut ana, &mut ben] {
         assert_eq!(recorded_levels(it, jana), [(levels[3].clone(), recording)]);

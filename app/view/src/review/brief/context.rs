@@ -1,10 +1,14 @@
 //! The organisation beside others: published figures, the barriers that apply, and featured open questions.
 
+use std::collections::BTreeMap;
+
 use muster_model::{
     advice::{QuestionStanding, find_standing},
     answer::AnswerValue,
     framework::{Barrier, BenchmarkFigure, Framework, Node, OpenAnswerKind},
-    scoring::{QuestionValue, ReviewOutcome},
+    ids::NodeId,
+    scoring::{Exact, QuestionValue, ReviewOutcome},
+    workspace::Review,
 };
 use serde::Serialize;
 
@@ -18,7 +22,7 @@ use crate::{
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct BarrierText {
     pub title: String,
-    /// Description and consequence.
+    /// The questions that show it, each with its level.
     pub text: String,
     pub remedy: String,
 }
@@ -30,7 +34,7 @@ pub struct FeaturedAnswers {
     pub title: String,
     /// The median with its unit and trend, if the question takes a number; otherwise empty.
     pub figure: String,
-    /// People's words in alphabetical order, without their names.
+    /// The answers that a facilitator picked, in alphabetical order and without names.
     pub quotations: Vec<String>,
 }
 
@@ -51,10 +55,22 @@ pub(super) fn applying_barriers(
 ) -> Vec<BarrierText> {
     let applying = now.framework.pack().barriers.iter().filter(|it| it.applies_to(now.outcome));
     let localized = |text| now.framework.localized(text).to_owned();
+    let low_subjects = |barrier: &Barrier| {
+        let low =
+            ranked.iter().filter(|it| it.is_low() && barrier.questions.contains(&it.question.id));
+        let name = |it: &QuestionStanding<'_>| {
+            format!(
+                "{} ({})",
+                now.framework.short_title(it.question),
+                findings::describe_level(now, it)
+            )
+        };
+        low.map(name).collect::<Vec<_>>().join("; ")
+    };
     applying
         .map(|it| BarrierText {
             title: localized(&it.title),
-            text: localized(&it.text),
+            text: low_subjects(it),
             remedy: barrier_remedy(now.framework, it, ranked),
         })
         .collect()
@@ -78,7 +94,10 @@ fn barrier_remedy(
 pub(super) fn featured_answers(source: &BriefSource<'_>) -> Vec<FeaturedAnswers> {
     let ScoredReview { framework, inputs, outcome, .. } = source.now;
     let describe = |question: &Node| {
-        let earlier = source.before.and_then(|it| open_figure(it.outcome, question));
+        let earlier = source
+            .before
+            .as_ref()
+            .and_then(|it| with_unit(it.figures.get(&question.id)?, question));
         let figure = open_figure(outcome, question).map(|now| match earlier {
             Some(before) => tr!(
                 "brief-figure-before",
@@ -88,15 +107,8 @@ pub(super) fn featured_answers(source: &BriefSource<'_>) -> Vec<FeaturedAnswers>
             ),
             None => now,
         });
-        let answers = inputs.answers_to(&question.id).into_iter().flat_map(|it| it.values());
-        let mut quotations: Vec<String> = answers
-            .filter_map(
-                |it| if let AnswerValue::Text(text) = &it.value { Some(text) } else { None },
-            )
-            .map(|it| tr!("words-quoted", text = (source.naming.text)(it)))
-            .collect();
-        quotations.sort();
-        quotations.dedup();
+        let picked = source.now.review.settings.quotations(&question.id).iter();
+        let quotations = picked.map(|it| tr!("words-quoted", text = it)).collect();
         let title = framework.short_title(question).to_owned();
         FeaturedAnswers { title, figure: figure.unwrap_or_default(), quotations }
     };
@@ -105,12 +117,34 @@ pub(super) fn featured_answers(source: &BriefSource<'_>) -> Vec<FeaturedAnswers>
     asked.map(describe).filter(|it| !it.figure.is_empty() || !it.quotations.is_empty()).collect()
 }
 
+/// Returns the featured questions with their answers in words, and for each answer whether the report quotes it.
+pub fn quotable_answers<'a>(
+    framework: &'a Framework,
+    review: &Review,
+) -> Vec<(&'a Node, BTreeMap<String, bool>)> {
+    let list = |id: &NodeId| {
+        let mut texts = BTreeMap::new();
+        for (_, answer) in review.inputs.iter().filter_map(|it| it.answers_to(id)).flatten() {
+            if let AnswerValue::Text(text) = &answer.value {
+                texts.insert(text.clone(), false);
+            }
+        }
+        texts.extend(review.settings.quotations(id).iter().map(|it| (it.clone(), true)));
+        (!texts.is_empty() && !review.hides_answers()).then_some((framework.node(id)?, texts))
+    };
+    framework.pack().featured.iter().filter_map(list).collect()
+}
+
 /// Returns the median of the answers to an open question that takes a number, with its unit.
 fn open_figure(outcome: &ReviewOutcome, question: &Node) -> Option<String> {
     let QuestionValue::Value { value, .. } = &outcome.questions.get(&question.id)?.value else {
         return None;
     };
-    let figure = labels::format_figure(value.as_ref()?);
+    with_unit(value.as_ref()?, question)
+}
+
+fn with_unit(value: &Exact, question: &Node) -> Option<String> {
+    let figure = labels::format_figure(value);
     Some(match question.answer.as_ref()? {
         OpenAnswerKind::Percent => format!("{figure}\u{a0}%"),
         OpenAnswerKind::Number | OpenAnswerKind::Text => figure,

@@ -1,44 +1,136 @@
 //! Findings, gaps and strengths as statements: the subject of a question, and the level that it has reached.
 
+use std::fmt;
+
 use muster_model::{
-    advice::{QuestionStanding, find_standing},
+    advice::{self, QuestionStanding, find_standing},
     answer::AnswerValue,
+    findings::{FindingState, ReviewFinding},
     framework::{Framework, ScaleOption},
-    ids::{Name, NodeId},
-    judgement::{Finding, Severity},
-    plan::{Action, ActionEntry, ActionOrigin, Grade, MAX_TITLE},
-    scoring::QuestionValue,
+    ids::{Name, NodeId, OptionId},
+    judgement::{JudgementKey, JudgementValue, Severity},
+    plan::{Action, ActionEntry, ActionOrigin, AddressedFinding, Grade, MAX_TITLE},
+    scoring::{QuestionValue, explanation::ValueNote},
 };
 use serde::Serialize;
 
-use super::{BriefSource, ScoredReview, is_short_title, roadmap};
+use super::{BriefCheck, BriefSource, ScoredReview, is_short_title, roadmap};
 use crate::text::{i18n::tr, labels};
 
-/// A finding in words.
+/// Maximum number of strengths.
+const MAX_STRENGTHS: usize = 3;
+
+/// A finding in words. Texts are empty where there is nothing to say.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct BriefFinding {
     /// Key under which a change of it is stored.
     pub id: Name,
+    pub number: usize,
+    pub state: FindingState,
+    /// Title of the earlier review in which it was raised.
+    pub since: Option<String>,
     pub title: String,
     pub observation: String,
+    /// Whether a facilitator wrote the observation in an earlier review.
+    pub is_observed_earlier: bool,
+    /// Whether the observation is the sentence of a level that respondents chose.
+    pub is_reported: bool,
+    /// The level of its first question and the level that is missing, after a check that is newer than the observation.
+    pub rating: String,
+    pub consequence: String,
     pub severity: Severity,
     pub next_step: String,
+    /// Management's response.
+    pub response: String,
     /// Ids of the questions behind it.
     pub questions: Vec<NodeId>,
     /// Their references and short titles.
     pub subjects: Vec<String>,
     /// Titles of the open actions that result from it.
     pub planned: Vec<String>,
+    /// The level that an action for it aims at.
+    #[serde(skip)]
+    aim: Option<OptionId>,
 }
 
 impl BriefFinding {
     /// Returns the fields of an action that addresses the finding.
     pub fn action_entries(&self) -> Vec<ActionEntry> {
-        let origin = ActionOrigin::Finding(self.title.clone());
         let mut entries = step_entries(&self.title, &self.next_step, self.severity);
-        entries.push(ActionEntry::Origin(Some(origin)));
-        entries.push(ActionEntry::Node(self.questions.first().cloned()));
+        entries.extend([
+            ActionEntry::Origin(Some(ActionOrigin::Finding(self.title.clone()))),
+            ActionEntry::Finding(Some(AddressedFinding {
+                id: self.id.clone(),
+                aim: self.aim.clone(),
+            })),
+            ActionEntry::Node(self.questions.first().cloned()),
+        ]);
         entries
+    }
+
+    /// Returns number and title, and the state unless the finding is new.
+    pub fn heading(&self) -> String {
+        let heading = format!("{}. {}", self.number, self.title);
+        let state = match (self.state, &self.since) {
+            (FindingState::Resolved, _) => tr!("brief-state-resolved").to_owned(),
+            (FindingState::RiskAccepted, _) => tr!("brief-state-accepted").to_owned(),
+            (FindingState::New | FindingState::StillOpen, Some(it)) => {
+                tr!("brief-state-open", review = it)
+            }
+            (FindingState::New | FindingState::StillOpen, None) => return heading,
+        };
+        format!("{heading} ({state})")
+    }
+
+    /// Returns the observation and the rating as one paragraph.
+    pub fn statement(&self) -> String {
+        let observation = if self.is_reported {
+            tr!("brief-reported", text = self.observation.trim_end_matches('.'))
+        } else {
+            with_full_stop(&self.observation)
+        };
+        let text = format!("{observation} {}", self.rating).trim().to_owned();
+        if self.is_observed_earlier { tr!("brief-observed-earlier", text = text) } else { text }
+    }
+
+    /// Returns a line each for consequence, next step and response, as far as it has them.
+    pub fn details(&self) -> Vec<String> {
+        let lines = [
+            (!self.consequence.is_empty())
+                .then(|| tr!("brief-consequence-is", text = &self.consequence)),
+            (!self.next_step.is_empty() && self.state.is_open())
+                .then(|| tr!("brief-next-step-is", text = &self.next_step)),
+            (!self.response.is_empty()).then(|| tr!("brief-response-is", text = &self.response)),
+        ];
+        lines.into_iter().flatten().collect()
+    }
+}
+
+/// Ends a text that a person wrote with a full stop, so that a sentence can follow.
+fn with_full_stop(text: &str) -> String {
+    let is_ended = text.is_empty() || text.ends_with(['.', '?', '!', '”', '“']);
+    if is_ended { text.to_owned() } else { format!("{text}.") }
+}
+
+/// A subject that works. It is displayed with its level.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct Strength {
+    pub question: NodeId,
+    /// The facilitator's wording, or else the short title of the question.
+    pub title: String,
+    pub level: String,
+    /// Whether the level is that of a check.
+    pub is_checked: bool,
+}
+
+impl fmt::Display for Strength {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { title, level, .. } = self;
+        if self.is_checked {
+            f.write_str(&tr!("brief-strength-checked", title = title, level = level))
+        } else {
+            write!(f, "{title} ({level})")
+        }
     }
 }
 
@@ -49,9 +141,8 @@ fn step_entries(subject: &str, next_step: &str, severity: Severity) -> Vec<Actio
         Severity::Medium => Grade::Medium,
         Severity::Low => Grade::Low,
     };
-    // The first sentence of the next step says what to do. The subject only names what it is about.
-    let first_sentence = next_step.split(['\n']).next().and_then(|it| it.split(". ").next());
-    let step = first_sentence.unwrap_or_default().trim_end_matches('.');
+    // A step is never cut at a full stop, which may be that of an abbreviation.
+    let step = next_step.lines().next().unwrap_or_default().trim_end_matches('.');
     let title = if (1..=MAX_ACTION_TITLE).contains(&step.chars().count()) { step } else { subject };
     vec![
         ActionEntry::Title(title.chars().filter(|it| !it.is_control()).take(MAX_TITLE).collect()),
@@ -61,7 +152,7 @@ fn step_entries(subject: &str, next_step: &str, severity: Severity) -> Vec<Actio
 }
 
 /// Longest next step that serves as the title of an action, in characters.
-const MAX_ACTION_TITLE: usize = 90;
+const MAX_ACTION_TITLE: usize = 120;
 
 /// A gap with the advice for its next step.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -105,59 +196,81 @@ impl GapAdvice {
     }
 }
 
-pub(super) fn describe_findings(
+pub(super) fn describe_finding(
     source: &BriefSource<'_>,
     ranked: &[QuestionStanding<'_>],
-) -> Vec<BriefFinding> {
-    let findings = source.now.review.findings(source.now.framework).into_iter();
-    findings.map(|(id, it)| describe_finding(source, ranked, id, it)).collect()
-}
-
-fn describe_finding(
-    source: &BriefSource<'_>,
-    ranked: &[QuestionStanding<'_>],
-    id: Name,
-    finding: Finding,
+    it: &ReviewFinding,
 ) -> BriefFinding {
-    let framework = source.now.framework;
+    let (framework, finding) = (source.now.framework, &it.content);
     let nodes: Vec<_> = finding.questions.iter().filter_map(|it| framework.node(it)).collect();
     let standing = finding.questions.first().and_then(|it| find_standing(ranked, it));
+    // For a question that has reached its goal, Muster's wording would describe a strength.
+    let short = standing.filter(|it| it.falls_short());
     let own_or = |text: &str, suggested: Option<String>| match text {
         "" => suggested.unwrap_or_default(),
-        text => (source.naming.text)(text),
+        text => text.to_owned(),
     };
-    let subject = nodes.first().map(|it| framework.short_title(it));
-    let mut suggested =
-        (subject.map(str::to_owned), standing.map(|it| observation(source.now, it)));
-    // A whole requirement as the title would read as a statement of fact, so its level comes first.
-    if let Some((text, it)) =
-        subject.zip(standing).filter(|it| finding.title.is_empty() && !is_short_title(it.0))
+    let subject = nodes.first().map(|it| match (framework.short_title(it), standing) {
+        // A whole requirement as the title would read as a statement of fact, so its level comes first.
+        (text, Some(it)) if !is_short_title(text) => {
+            tr!("brief-requirement-at", level = reached_label(source.now, it), text = text)
+        }
+        (text, _) => text.to_owned(),
+    });
+    let check = standing.and_then(|it| {
+        let check = source.now.review.check_of(&it.question.id)?;
+        Some(BriefCheck::new(source.workspace, framework, it.question, check).describe())
+    });
+    let mut rating = match standing {
+        Some(standing) => describe_rating(source.now, standing, it.state),
+        None if nodes.is_empty() => String::new(),
+        None => tr!("brief-not-rated").to_owned(),
+    };
+    let review = source.now.review;
+    let is_observed_earlier = review.has_earlier_observation(it);
+    if let Some(check) = check.as_ref().filter(|_| is_observed_earlier)
+        && finding.questions.first().is_some_and(|it| review.carried_check(it).is_none())
     {
-        let level = reached_label(source.now, it);
-        let anchor = it.level().and_then(|level| own_anchor(framework, it, level));
-        suggested = (
-            Some(tr!("brief-requirement-at", level = level, text = text)),
-            anchor.map(str::to_owned),
-        );
+        rating = format!("{} {rating}", with_full_stop(check));
     }
-    let title = own_or(&finding.title, suggested.0);
-    let is_result = |it: &Action| {
-        let is_about = it.node.as_ref().is_some_and(|it| finding.questions.contains(it));
-        !it.is_closed()
-            && (is_about || it.origin == Some(ActionOrigin::Finding(finding.title.clone())))
-    };
+    let reported = short.and_then(|it| chosen_sentence(source.now, it));
     BriefFinding {
-        id,
-        title,
-        observation: own_or(&finding.observation, suggested.1),
-        severity: finding
-            .severity
-            .or(standing.map(QuestionStanding::severity))
-            .unwrap_or(Severity::Medium),
-        next_step: own_or(&finding.next_step, standing.map(|it| next_step(framework, it))),
+        is_observed_earlier,
+        is_reported: finding.observation.is_empty() && check.is_none() && reported.is_some(),
+        id: it.id.clone(),
+        number: it.number,
+        state: it.state,
+        since: it.since.clone(),
+        title: own_or(&finding.title, subject),
+        observation: own_or(&finding.observation, check.or(reported)),
+        rating,
+        consequence: finding.consequence.clone(),
+        severity: it.severity,
+        next_step: own_or(&finding.next_step, short.map(|it| next_step(framework, it))),
+        response: finding.response.clone(),
+        questions: finding.questions.clone(),
         subjects: nodes.iter().map(|it| labels::question_subject(framework, it)).collect(),
-        planned: action_titles(source, is_result),
-        questions: finding.questions,
+        planned: action_titles(source, |action| !action.is_closed() && it.is_addressed_by(action)),
+        aim: standing.and_then(QuestionStanding::next_level).map(|it| it.id.clone()),
+    }
+}
+
+fn describe_rating(
+    now: ScoredReview<'_>,
+    it: &QuestionStanding<'_>,
+    state: FindingState,
+) -> String {
+    let level = describe_level(now, it);
+    if it.falls_short() {
+        let goal = match level_numbers(now.framework, it, it.goal()) {
+            Some((n, _)) => n.to_string(),
+            None => level_label(now.framework, it, it.goal()),
+        };
+        tr!("brief-rated-short", level = level, goal = goal)
+    } else if state == FindingState::StillOpen {
+        tr!("brief-rated-not-closed", level = level)
+    } else {
+        tr!("brief-rated", level = level)
     }
 }
 
@@ -174,13 +287,13 @@ fn own_anchor<'a>(
     Some(framework.localized(anchor)).filter(|it| !is_shared && !it.is_empty())
 }
 
-/// Returns the sentence of the level reached, or else its label. It says if the answers lie between two levels.
-fn observation(now: ScoredReview<'_>, it: &QuestionStanding<'_>) -> String {
-    match it.level().and_then(|level| own_anchor(now.framework, it, level)) {
-        Some(text) if is_between_levels(now, it) => tr!("brief-lower-of-two", text = text),
-        Some(text) => text.to_owned(),
-        None => format!("{}.", reached_label(now, it)),
-    }
+/// Returns the sentence of the level reached, if people chose that very level.
+///
+/// A decision alone doesn't count: it sets a level for a reason of its own, which the sentence may not fit.
+fn chosen_sentence(now: ScoredReview<'_>, it: &QuestionStanding<'_>) -> Option<String> {
+    let level = it.level().filter(|_| !now.review.is_imported() && !is_between_levels(now, it))?;
+    now.review.chosen_levels(&it.question.id).values().flatten().find(|it| **it == level.id)?;
+    own_anchor(now.framework, it, level).map(str::to_owned)
 }
 
 /// Returns the framework's recommendation for the level reached, or else the description of the next level.
@@ -230,7 +343,7 @@ pub(super) fn describe_gaps(
     ranked: &[QuestionStanding<'_>],
 ) -> Vec<GapAdvice> {
     let framework = source.now.framework;
-    let since = source.before.map(|it| it.review.as_of);
+    let since = source.before.as_ref().map(|it| it.previous.day);
     let describe = |it: &QuestionStanding<'_>| {
         let is_about = |action: &Action| action.node.as_ref() == Some(&it.question.id);
         GapAdvice {
@@ -250,20 +363,64 @@ pub(super) fn describe_gaps(
     ranked.iter().filter(|it| it.has_gap()).map(describe).collect()
 }
 
-/// Names a subject with its level: by number on a scale of maturity, whose labels mean little alone, and else by label.
-pub(super) fn describe_strength(framework: &Framework, it: &QuestionStanding<'_>) -> String {
-    let scale = framework.scale_of(it.question).filter(|it| it.levels().all(|it| it.met.is_none()));
-    let numbers = scale.zip(it.level()).and_then(|(scale, level)| {
-        Some((scale.level_number(&level.id)?, scale.numbered_levels().last()?.0))
-    });
-    let level = match numbers {
+/// Returns the number of `level` and of the highest one, on a scale of maturity. Its labels mean little alone.
+fn level_numbers(
+    framework: &Framework,
+    it: &QuestionStanding<'_>,
+    level: Option<&ScaleOption>,
+) -> Option<(usize, usize)> {
+    let scale =
+        framework.scale_of(it.question).filter(|it| it.levels().all(|it| it.met.is_none()))?;
+    Some((scale.level_number(&level?.id)?, scale.numbered_levels().last()?.0))
+}
+
+/// Names the level reached: by number on a scale of maturity, and else by label.
+pub(super) fn describe_level(now: ScoredReview<'_>, it: &QuestionStanding<'_>) -> String {
+    match level_numbers(now.framework, it, it.level()) {
+        Some((n, of)) if is_between_levels(now, it) => {
+            tr!("brief-level-of", n = format!("{n}–{}", n + 1), of = of)
+        }
         Some((n, of)) => tr!("brief-level-of", n = n, of = of),
-        None => level_label(framework, it, it.level()),
+        None => reached_label(now, it),
+    }
+}
+
+/// Returns the best subjects that nothing on the page contradicts.
+pub(super) fn find_strengths(
+    now: ScoredReview<'_>,
+    ranked: &[QuestionStanding<'_>],
+    findings: &[ReviewFinding],
+) -> Vec<Strength> {
+    let unresolved = findings.iter().filter(|it| it.state != FindingState::Resolved);
+    let subjects =
+        unresolved.flat_map(|it| &it.content.questions).filter_map(|it| find_standing(ranked, it));
+    let floor = subjects.map(QuestionStanding::height).max().flatten();
+    let describe = |it: &QuestionStanding<'_>| {
+        let id = &it.question.id;
+        let is_unproven = now.outcome.questions.get(id)?.how.notes.contains(&ValueNote::Unproven);
+        if it.height() <= floor || is_unproven || now.review.is_disputed(it) {
+            return None;
+        }
+        let title = match now.review.settings.judged(&JudgementKey::Strength(id.clone())) {
+            Some(JudgementValue::Text(text)) => text.as_str(),
+            Some(_) => return None,
+            None => Some(now.framework.short_title(it.question)).filter(|it| is_short_title(it))?,
+        };
+        Some(Strength {
+            question: id.clone(),
+            title: title.to_owned(),
+            level: describe_level(now, it),
+            is_checked: now.review.check_of(id).is_some(),
+        })
     };
-    format!("{} ({level})", framework.short_title(it.question))
+    let mut best = advice::strengths(ranked);
+    best.sort_by_key(|it| now.review.check_of(&it.question.id).is_none());
+    best.into_iter().filter_map(describe).take(MAX_STRENGTHS).collect()
 }
 
 fn action_titles(source: &BriefSource<'_>, is_listed: impl Fn(&Action) -> bool) -> Vec<String> {
-    let actions = roadmap::planned_work(source.workspace, source.now.review);
-    actions.filter(|it| is_listed(it)).map(|it| (source.naming.text)(&it.title)).collect()
+    let mut titles: Vec<String> =
+        source.plan.plan.work().filter(|it| is_listed(it)).map(|it| it.title.clone()).collect();
+    titles.sort();
+    titles
 }

@@ -1,97 +1,122 @@
 //! Sentences on how far a result deserves belief. Every surface shows the same ones.
 
 use muster_model::{
-    compare::continuity::Continuity,
-    edit::Decision,
+    basis::EvidenceCounts,
     framework::Framework,
     ids::MemberId,
     leaning,
-    scoring::{DecisiveAgreements, DecisivePerson, Exact, Firmness, ScoringInputs},
+    scoring::{Exact, ScoringInputs},
     workspace::{Review, Workspace},
 };
 
-use super::{BriefSource, Naming, ScoredReview};
-use crate::text::{i18n::tr, labels};
+use super::{ScoredReview, Statement, headline, reasons, scores::MAX_DIGITS};
+use crate::text::i18n::{self, tr};
 
-/// Returns the sentences on the firmness of `review` with people's names; none while the review is secret.
-pub fn firmness_with_names(workspace: &Workspace, review: &Review) -> Vec<String> {
-    let member = |it| labels::member_name(workspace, it);
-    let source = BriefSource::new(workspace, review, Naming::in_full(&member));
-    source.filter(|_| !review.hides_answers()).map(|it| describe_firmness(&it)).unwrap_or_default()
+/// Maximum number of sentences.
+const MAX_DOUBTS: usize = 3;
+
+/// Returns the sentences on the firmness of `review`; none while its answers are hidden.
+pub fn doubts_before_signing(workspace: &Workspace, review: &Review) -> Vec<Statement> {
+    let now = ScoredReview::new(workspace, review).filter(|_| !review.hides_answers());
+    now.map(describe_firmness).unwrap_or_default()
 }
 
-/// Returns up to six texts: the margin, agreed answers, undecided questions, a single person, claims, and changes since
-/// last time.
-pub(super) fn describe_firmness(source: &BriefSource<'_>) -> Vec<String> {
-    let (review, firmness) = (source.now.review, &*source.now.review.firmness);
-    let narrow = firmness.margin.as_ref();
-    let narrow =
-        narrow.map(|it| tr!("brief-firm-margin", n = it.changes.len(), tier = &it.tier.name));
-    let margin: Vec<String> = narrow.into_iter().chain(describe_missing(source.now)).collect();
-    let claims = || tr!("brief-firm-claims", n = firmness.claims, of = firmness.answers);
-    let sentences = [
-        (!margin.is_empty()).then(|| margin.join(" ")),
-        firmness.agreements.as_ref().and_then(|it| describe_agreements(source.now, it)),
-        describe_undecided(source.now),
-        firmness.person.as_ref().map(|it| describe_person(source.naming, it)),
-        firmness.is_mostly_claimed().then(claims),
-        source.workspace.continuity(review).as_ref().and_then(describe_continuity),
-    ];
-    sentences.into_iter().flatten().collect()
-}
-
-pub(super) fn verdict(firmness: &Firmness) -> &'static str {
-    if firmness.is_fragile() {
-        tr!("brief-slide-fragile")
-    } else if firmness.is_mostly_claimed() {
-        tr!("brief-slide-claimed")
-    } else {
-        tr!("brief-slide-reservations")
+/// Returns the weightiest doubts. Mere claims come last, but always keep their place.
+pub(super) fn describe_firmness(now: ScoredReview<'_>) -> Vec<Statement> {
+    let (firmness, of) = (&*now.review.firmness, now.counts().rated);
+    let has_people = !now.review.is_imported();
+    let mut doubts = Vec::new();
+    if headline::has_result(now) && now.framework.has_tier_headline() {
+        let narrow = firmness
+            .margin
+            .as_ref()
+            .map(|it| Statement::NarrowMargin { n: it.changes.len(), tier: it.tier.name.clone() });
+        doubts.extend(describe_missing(now));
+        doubts.extend(describe_margin(now).or(narrow));
+        doubts.extend(firmness.agreements.as_ref().map(|it| Statement::DecisionsDecide {
+            n: it.questions.len(),
+            tier: it.tier.name.clone(),
+        }));
+        doubts.extend(
+            (has_people && firmness.person.is_some()).then_some(Statement::OnePersonDecides),
+        );
     }
+    let (n, changed) = count_carried(now);
+    if n > 0 {
+        // Old ratings that people now contradict, or that make up most of the result, outweigh all but the first doubt.
+        let place = if changed > 0 || 2 * n > of { doubts.len().min(1) } else { doubts.len() };
+        doubts.insert(place, Statement::CarriedOver { n, changed, of });
+    }
+    let n = count_undecided(now);
+    doubts.extend((has_people && n > 0).then_some(Statement::Undecided { n, of }));
+    let evidence = EvidenceCounts::new(now.inputs, now.outcome);
+    let claims = (has_people && evidence.is_mostly_claimed())
+        .then_some(Statement::Claims { n: evidence.claimed, of });
+    doubts.truncate(MAX_DOUBTS - usize::from(claims.is_some()));
+    doubts.extend(claims);
+    doubts
 }
 
-/// Says that missing answers could change the result, if they can.
-fn describe_missing(now: ScoredReview<'_>) -> Option<String> {
-    let coverage = now.outcome.coverage;
-    let n = coverage.applicable.checked_sub(coverage.answered).filter(|it| *it > 0)?;
-    if !now.framework.has_tier_headline() {
-        return Some(tr!("brief-firm-unanswered", n = n, of = coverage.applicable));
-    }
+/// Says that missing answers could change the tier, if they can.
+fn describe_missing(now: ScoredReview<'_>) -> Option<Statement> {
     let (range, tier) = (now.outcome.provisional.as_ref()?, now.outcome.tier.as_ref()?);
     let other = [&range.worst, &range.best].into_iter().flatten().find(|it| *it != tier)?;
-    Some(tr!("brief-firm-missing", n = n, tier = &other.name))
+    let n = now.counts().unanswered;
+    (n > 0).then(|| Statement::MissingAnswers { n, tier: other.name.clone() })
 }
 
-/// Counts the questions on which people are at least two levels apart, and have no agreed answer.
-fn describe_undecided(now: ScoredReview<'_>) -> Option<String> {
-    let undecided =
-        now.review.disagreements.iter().filter(|it| !now.inputs.agreed.contains_key(&it.question));
-    let ranges = undecided.filter_map(|it| it.range.as_ref());
-    let n = ranges.filter(|(low, high)| high - low >= Exact::whole(2)).count();
-    (n > 0).then(|| tr!("brief-firm-undecided", n = n))
+/// Gives the distance of the score from the limit of its tier, if that is at most 0.3. Otherwise it gives that from
+/// the next tier, if nothing else is missing for it.
+fn describe_margin(now: ScoredReview<'_>) -> Option<Statement> {
+    let format = headline::overall_format(now.framework, now.outcome)?;
+    let score = format.rounded(now.outcome.overall()?.value.as_ref()?);
+    let (rank, near) =
+        (now.outcome.tier.as_ref()?.rank, Exact::whole(3).checked_div(&Exact::whole(10))?);
+    if let Some((tier, limit)) = reasons::score_limit(now, rank)
+        && &score - &limit <= near
+    {
+        let by = if score == limit { String::new() } else { format_distance(&(&score - &limit)) };
+        return Some(Statement::AboveLimit { by, tier });
+    }
+    let (tier, limit) = reasons::score_limit(now, rank + 1)?;
+    let by = &limit - &score;
+    (score < limit && by <= near && reasons::lacks_one_condition(now))
+        .then(|| Statement::BelowLimit { by: format_distance(&by), tier })
 }
 
-fn describe_agreements(now: ScoredReview<'_>, it: &DecisiveAgreements) -> Option<String> {
-    let (alone, tier, n) = (&it.tier.name, &now.outcome.tier.as_ref()?.name, it.questions.len());
-    let mut decisions =
-        it.questions.iter().filter_map(|it| now.review.board.agreed.get(it)?.first());
-    Some(if decisions.all(|it| it.0.decision == Decision::Facilitator) {
-        tr!("brief-firm-decided", alone = alone, n = n, tier = tier)
-    } else {
-        tr!("brief-firm-agreed", alone = alone, n = n, tier = tier)
-    })
+/// Formats the distance of a printed score from a limit, with as many places as the reader's own subtraction has.
+fn format_distance(distance: &Exact) -> String {
+    let digits =
+        (1..MAX_DIGITS).find(|it| distance.rounded(*it) == *distance).unwrap_or(MAX_DIGITS);
+    i18n::format_decimal(&distance.display(digits))
 }
 
-fn describe_person(naming: Naming<'_>, it: &DecisivePerson) -> String {
-    let name = (naming.member)(it.member);
-    let without = if name.is_empty() {
-        tr!("brief-firm-without-one", tier = &it.tier.name)
-    } else {
-        tr!("brief-firm-without", name = &name, tier = &it.tier.name)
-    };
-    let name = if name.is_empty() { tr!("brief-this-person") } else { &name };
-    let leaning = it.leaning.as_ref().map(|it| describe_leaning(name, it));
-    leaning.map_or_else(|| without.clone(), |it| format!("{without} {it}"))
+/// Counts the ratings that are earlier decisions or checks, and those of them whose answers have changed.
+fn count_carried(now: ScoredReview<'_>) -> (usize, usize) {
+    let (review, mut n, mut changed) = (now.review, 0, 0);
+    for (id, it) in now.outcome.questions.iter().filter(|it| it.1.option.is_some()) {
+        let carried = match review.check_of(id) {
+            Some(_) => review.carried_check(id),
+            None => review.carried_decision(id).filter(|_| it.how.is_agreed()),
+        };
+        let Some(carried) = carried else { continue };
+        n += 1;
+        changed += usize::from(!review.changed_since(id, &carried.answers).is_empty());
+    }
+    (n, changed)
+}
+
+/// Counts the rated questions on which people are at least two levels apart, without a decision or check.
+fn count_undecided(now: ScoredReview<'_>) -> usize {
+    let undecided = now.review.disagreements.iter().filter(|it| {
+        now.outcome.questions.get(&it.question).is_some_and(|it| it.option.is_some())
+            && !now.inputs.agreed.contains_key(&it.question)
+            && !now.inputs.checks.contains_key(&it.question)
+    });
+    undecided
+        .filter_map(|it| it.range.as_ref())
+        .filter(|(low, high)| high - low >= Exact::whole(2))
+        .count()
 }
 
 /// Says that `name` answers so many `levels` higher than the others, or lower if they are negative.
@@ -119,30 +144,4 @@ pub fn describe_leanings(
         leaning::find_leanings(framework, inputs).into_iter().map(describe).collect();
     sentences.sort();
     sentences
-}
-
-/// Says in which ways two reviews aren't alike, and what changed for the same people; `None` if they are alike.
-pub fn describe_continuity(it: &Continuity) -> Option<String> {
-    if it.is_like_for_like() {
-        return None;
-    }
-    let rounded = it.shift.as_ref().map(|it| it.rounded(1));
-    let same_people = match &rounded {
-        None => tr!("brief-same-nobody").to_owned(),
-        Some(_) if it.changed == 0 => tr!("brief-same-unchanged").to_owned(),
-        Some(shift) if shift.is_zero() => tr!("brief-same-even").to_owned(),
-        Some(shift) if shift.is_negative() => {
-            tr!("brief-same-lower", levels = labels::format_figure(&-shift))
-        }
-        Some(shift) => tr!("brief-same-higher", levels = labels::format_figure(shift)),
-    };
-    let sentences = [
-        (it.new_people > 0).then(|| tr!("brief-people-new", n = it.new_people, of = it.people)),
-        (it.gone_people > it.new_people).then(|| tr!("brief-people-gone", n = it.gone_people)),
-        it.has_other_edition.then(|| tr!("brief-other-edition").to_owned()),
-        (it.has_other_questions && !it.has_other_edition)
-            .then(|| tr!("brief-other-questions").to_owned()),
-        Some(same_people),
-    ];
-    Some(sentences.into_iter().flatten().collect::<Vec<_>>().join(" "))
 }

@@ -1,55 +1,81 @@
-//! The headline of a result, and the change since last time.
+//! The headline of a result, with all that qualifies it.
 
-use std::{cmp::Ordering, collections::BTreeMap};
+use std::collections::BTreeMap;
 
 use muster_model::{
+    advice::QuestionStanding,
+    basis::QuestionCounts,
     framework::{Framework, HeadlineField, Operator},
-    scoring::{Exact, QuestionValue, ReviewOutcome},
+    scoring::{QuestionValue, ReviewOutcome},
+    workspace::{Review, Workspace},
 };
 
-use super::{BriefSource, ScoredReview, scores::ScoreFormat};
-use crate::text::{
-    i18n::{current_locale, tr},
-    labels,
+use super::{Essentials, ScoredReview, Statement, examination, scores::ScoreFormat};
+use crate::{
+    review::defaults,
+    text::{
+        i18n::{current_locale, tr},
+        labels,
+    },
 };
 
-/// States `outcome` in the framework's own way, without a full stop.
-pub fn describe_headline(framework: &Framework, outcome: &ReviewOutcome) -> String {
-    let (answered, of) = (outcome.coverage.answered, outcome.coverage.applicable);
-    fill_headline(framework, outcome).unwrap_or_else(|| match of {
-        0 => tr!("brief-headline-nothing-applies").to_owned(),
-        _ if answered < of => tr!("brief-headline-too-few", answered = answered, of = of),
-        _ => tr!("brief-headline-answered", n = answered),
-    })
+/// States the result of `review` in the framework's own way, without a full stop; empty if it has none here.
+pub fn describe_headline(workspace: &Workspace, review: &Review) -> String {
+    let headline =
+        |now: ScoredReview<'_>| qualified_headline(now, &review.ranked_questions(now.framework));
+    ScoredReview::new(workspace, review).map(|it| headline(it).to_string()).unwrap_or_default()
+}
+
+/// States the `outcome` of assumed answers, without qualifications.
+pub fn describe_outcome(framework: &Framework, outcome: &ReviewOutcome) -> String {
+    fill_headline(framework, outcome)
+        .unwrap_or_else(|| Statement::NoResult(QuestionCounts::new(framework, outcome)).to_string())
+}
+
+/// Returns whether enough questions are rated for the headline to state a result.
+pub(super) fn has_result(now: ScoredReview<'_>) -> bool {
+    fill_headline(now.framework, now.outcome).is_some()
 }
 
 /// Returns the headline with its values; `None` if there is no result to state.
-///
-/// A ladder says itself how many answers its tier needs. Any other headline needs half of them, because most of these
-/// frameworks count a missing answer as the lowest.
 fn fill_headline(framework: &Framework, outcome: &ReviewOutcome) -> Option<String> {
-    let coverage = outcome.coverage;
-    let needed =
-        if framework.has_tier_headline() { 1 } else { coverage.applicable.div_ceil(2).max(1) };
     let fill = |text: String, field: HeadlineField| {
         if !text.contains(field.placeholder()) {
             return Some(text);
         }
         Some(text.replace(field.placeholder(), &field_value(framework, outcome, field)?))
     };
-    let template = template(framework, outcome).filter(|_| coverage.answered >= needed)?;
+    let template = template(framework, outcome)
+        .filter(|_| QuestionCounts::new(framework, outcome).suffices(framework))?;
     HeadlineField::ALL.into_iter().try_fold(template, fill)
 }
 
-/// Returns the headline, and says if a tier that rests on averages is only just reached.
-pub(super) fn qualified_headline(now: ScoredReview<'_>) -> String {
-    let headline = describe_headline(now.framework, now.outcome);
+pub(super) fn qualified_headline(
+    now: ScoredReview<'_>,
+    ranked: &[QuestionStanding<'_>],
+) -> Statement {
+    let counts = now.counts();
+    let Some(result) = fill_headline(now.framework, now.outcome) else {
+        return Statement::NoResult(counts);
+    };
     let overall = now.outcome.overall().map(|it| &it.measure);
     let measure = now.framework.pack().measures.iter().find(|it| Some(&it.id) == overall);
-    if measure.is_some_and(|it| it.op == Operator::Mean) && now.review.firmness.margin.is_some() {
-        tr!("brief-only-just", headline = headline)
-    } else {
-        headline
+    let unrated = examination::unrated_essentials(now, ranked).len();
+    // A headline that counts hides every question that doesn't apply. For others, the next sentence names a few.
+    let hides_some =
+        has_field(now, HeadlineField::Applicable) || 4 * counts.not_applicable >= counts.asked();
+    Statement::Headline {
+        result,
+        is_estimate: defaults::is_short_form(&now.inputs.baselines)
+            || counts.unanswered > counts.rated,
+        not_applicable: if hides_some { counts.not_applicable } else { 0 },
+        essentials: Essentials {
+            failed: ranked.iter().filter(|it| it.is_urgent()).count(),
+            unrated,
+            total: unrated + ranked.iter().filter(|it| it.question.essential).count(),
+        },
+        is_narrow: measure.is_some_and(|it| it.op == Operator::Mean)
+            && now.review.firmness.margin.is_some(),
     }
 }
 
@@ -125,60 +151,4 @@ fn describe_levels(outcome: &ReviewOutcome) -> Option<String> {
     let mut parts = vec![tr!("brief-levels-first", n = n, tier = tier)];
     parts.extend(counts.map(|(tier, n)| tr!("brief-levels-next", n = n, tier = tier)));
     Some(labels::join_names(&parts.iter().map(String::as_str).collect::<Vec<_>>()))
-}
-
-/// Describes the overall score, unless the headline has it, and its change since the previous review.
-///
-/// A score is said to have risen or fallen only if that is largely due to answers of the same people to the same questions.
-pub(super) fn describe_change(source: &BriefSource<'_>) -> String {
-    let ScoredReview { review, framework, outcome, .. } = source.now;
-    if fill_headline(framework, outcome).is_none() {
-        return String::new();
-    }
-    let Some((overall, format)) = outcome.overall().zip(overall_format(framework, outcome)) else {
-        return describe_moved_dimensions(source);
-    };
-    let Some(value) = &overall.value else { return String::new() };
-    let now = match &overall.range {
-        Some((_, max)) if !format.is_percent() => {
-            tr!("brief-score-of", score = format.number(value), max = labels::format_figure(max))
-        }
-        Some(_) | None => format.with_unit(value),
-    };
-    let earlier = source.before.and_then(|it| it.outcome.overall());
-    let earlier =
-        earlier.filter(|it| it.measure == overall.measure).and_then(|it| it.value.as_ref());
-    let Some(earlier) = earlier else {
-        let is_needed =
-            !has_field(source.now, HeadlineField::Score) && framework.has_tier_headline();
-        return if is_needed { tr!("brief-score", now = now) } else { String::new() };
-    };
-    let (last, before) = (source.previous_title(), format.with_unit(earlier));
-    let direction = format.rounded(value).cmp(&format.rounded(earlier));
-    let span = overall.range.as_ref().map_or_else(Exact::one, |(low, high)| high - low);
-    let change = (value - earlier).checked_div(&span);
-    let continuity = source.workspace.continuity(review);
-    let is_confirmed = continuity.zip(change).is_some_and(|(it, change)| it.confirms(&change));
-    match direction {
-        Ordering::Equal => tr!("brief-score-same", now = now, last = last),
-        _ if !is_confirmed => tr!("brief-score-unlike", now = now, before = before, last = last),
-        Ordering::Greater => tr!("brief-score-rose", now = now, before = before, last = last),
-        Ordering::Less => tr!("brief-score-fell", now = now, before = before, last = last),
-    }
-}
-
-/// Counts the dimensions whose tier is higher or lower than in the previous review.
-fn describe_moved_dimensions(source: &BriefSource<'_>) -> String {
-    let Some(before) = source.before else { return String::new() };
-    let moves = source.now.outcome.dimensions.iter().filter_map(|now| {
-        let earlier = before.outcome.dimensions.iter().find(|it| it.id == now.id)?;
-        Some(now.tier.as_ref()?.rank.cmp(&earlier.tier.as_ref()?.rank))
-    });
-    let moves: Vec<Ordering> = moves.collect();
-    if moves.is_empty() {
-        return String::new();
-    }
-    let count = |direction| moves.iter().filter(|it| **it == direction).count();
-    let (higher, lower) = (count(Ordering::Greater), count(Ordering::Less));
-    tr!("brief-levels-moved", higher = higher, lower = lower, last = source.previous_title())
 }

@@ -1,11 +1,11 @@
-//! Reasons for a tier as sentences: what it means, and what the next one still needs.
+//! Reasons for a tier as sentences: why it is reached, and what the next one needs.
 
 use muster_model::{
     framework::{Framework, HeadlineField},
     gaps,
     ids::NodeId,
     scoring::{
-        ConditionOutcome, LadderOutcome, RungOutcome,
+        ConditionOutcome, Exact, LadderOutcome, RungOutcome,
         explanation::{Clause, ConditionText, FigureBound},
     },
 };
@@ -20,25 +20,28 @@ use crate::text::{
 /// Maximum number of questions that a reason names.
 const MAX_NAMED: usize = 5;
 
-/// Returns the framework's description of the tier in the headline, if it has one. If the score is enough for the next
-/// tier, that description would belittle the answers, so the reason why it isn't reached is named instead.
-pub(super) fn describe_tier(now: ScoredReview<'_>) -> Option<String> {
-    let tier = now.outcome.tier.as_ref().filter(|_| now.framework.has_tier_headline())?;
-    let outcome = main_ladder(now)?;
-    if let Some(reason) = describe_held_back(now) {
-        return Some(reason);
-    }
-    let id = &outcome.ladder;
-    let ladder = now.framework.pack().ladders.iter().find(|it| it.id == *id)?;
-    let text = now.framework.localized(&ladder.rungs.get(tier.rank)?.text);
-    (!text.is_empty()).then(|| text.to_owned())
+/// Returns the name of the tier with `rank`, and the overall score that it needs.
+pub(super) fn score_limit(now: ScoredReview<'_>, rank: usize) -> Option<(String, Exact)> {
+    let (rung, overall) = (main_ladder(now)?.rungs.get(rank)?, now.outcome.overall()?);
+    rung.conditions.iter().find_map(|it| {
+        let ConditionText::Figure { title, min: Some(FigureBound::Number(min)), .. } = &it.text
+        else {
+            return None;
+        };
+        (*title == overall.title).then(|| (rung.name.clone(), min.clone()))
+    })
+}
+
+/// Returns whether the next tier is held back by a single condition.
+pub(super) fn lacks_one_condition(now: ScoredReview<'_>) -> bool {
+    main_ladder(now).and_then(next_rung).is_some_and(|it| unmet(it).count() == 1)
 }
 
 /// Says why the next tier isn't reached, if the score would make a reader expect it.
 pub(super) fn describe_held_back(now: ScoredReview<'_>) -> Option<String> {
     let ladder = main_ladder(now).filter(|_| now.framework.has_tier_headline());
-    let ladder = ladder.filter(|_| now.outcome.tier.is_some())?;
-    next_rung(ladder).filter(|it| is_score_enough(it)).map(describe_next)
+    let ladder = ladder.filter(|_| headline::has_result(now))?;
+    next_rung(ladder).filter(|it| is_score_enough(it)).map(|it| describe_next(now.framework, it))
 }
 
 /// Returns whether `rung` lacks only evidence, or has its overall score and is held back by single dimensions.
@@ -49,11 +52,6 @@ fn is_score_enough(rung: &RungOutcome) -> bool {
         matches!(it.text, ConditionText::Evidence { .. })
             || (has_score && !places_below(it).is_empty())
     })
-}
-
-/// Returns whether there is a tier above the one reached.
-pub(super) fn has_next_tier(now: ScoredReview<'_>) -> bool {
-    main_ladder(now).and_then(next_rung).is_some()
 }
 
 fn main_ladder(now: ScoredReview<'_>) -> Option<&LadderOutcome> {
@@ -68,12 +66,15 @@ fn unmet(rung: &RungOutcome) -> impl Iterator<Item = &ConditionOutcome> {
     rung.conditions.iter().filter(|it| it.holds != Some(true))
 }
 
-fn describe_next(rung: &RungOutcome) -> String {
-    let reasons = unmet(rung).map(describe_unmet).collect::<Vec<_>>().join(" ");
-    tr!("brief-why-not-yet", tier = &rung.name, reasons = reasons)
+fn describe_next(framework: &Framework, rung: &RungOutcome) -> String {
+    let reasons = unmet(rung).map(|it| describe_unmet(framework, it)).collect::<Vec<_>>().join(" ");
+    tr!("brief-why-not-reached", tier = &rung.name, reasons = reasons)
 }
 
 pub(super) fn describe_reasons(now: ScoredReview<'_>) -> Vec<String> {
+    if !headline::has_result(now) {
+        return Vec::new();
+    }
     if headline::has_field(now, HeadlineField::Levels) {
         return describe_next_levels(now);
     }
@@ -81,11 +82,11 @@ pub(super) fn describe_reasons(now: ScoredReview<'_>) -> Vec<String> {
     let Some((ladder, tier)) = ladder.zip(now.outcome.tier.as_ref()) else { return Vec::new() };
     let mut sentences = Vec::new();
     let reached = ladder.rungs.get(tier.rank).map(|it| &it.conditions).into_iter().flatten();
-    let met: Vec<String> = reached.filter_map(describe_met).collect();
+    let met: Vec<String> = reached.filter_map(|it| describe_met(now.framework, it)).collect();
     if !met.is_empty() {
         sentences.push(tr!("brief-why-reached", tier = &tier.name, reasons = met.join(" ")));
     }
-    sentences.extend(next_rung(ladder).map(describe_next));
+    sentences.extend(next_rung(ladder).map(|it| describe_next(now.framework, it)));
     sentences
 }
 
@@ -113,7 +114,7 @@ fn name_questions(framework: &Framework, ids: &[NodeId]) -> String {
 }
 
 /// Describes a condition that holds, if its figures tell a reader something.
-fn describe_met(it: &ConditionOutcome) -> Option<String> {
+fn describe_met(framework: &Framework, it: &ConditionOutcome) -> Option<String> {
     if let ConditionText::Figure { title, min: Some(FigureBound::Number(min)), below: None } =
         &it.text
     {
@@ -124,7 +125,7 @@ fn describe_met(it: &ConditionOutcome) -> Option<String> {
         ));
     }
     let ConditionText::Everywhere { min, except, .. } = &it.text else { return None };
-    let (min, below) = (labels::format_figure(min), places_below(it));
+    let (min, below) = (labels::format_figure(min), titles_below(framework, it));
     Some(if below.is_empty() {
         tr!("brief-why-none-below", min = min)
     } else {
@@ -133,8 +134,8 @@ fn describe_met(it: &ConditionOutcome) -> Option<String> {
     })
 }
 
-fn describe_unmet(it: &ConditionOutcome) -> String {
-    let below = places_below(it);
+fn describe_unmet(framework: &Framework, it: &ConditionOutcome) -> String {
+    let below = titles_below(framework, it);
     let (n, names) = (below.len(), labels::join_names(&below));
     let met = it
         .detail
@@ -168,7 +169,17 @@ fn describe_unmet(it: &ConditionOutcome) -> String {
     }
 }
 
-/// Returns the titles of the dimensions or groups that are below the limit of a condition.
+/// Returns the short titles of the dimensions or groups that are below the limit of a condition.
+fn titles_below<'a>(framework: &'a Framework, it: &'a ConditionOutcome) -> Vec<&'a str> {
+    let nodes = framework.nodes();
+    let title = |place: &'a str| {
+        let node = nodes.iter().find(|it| it.reference == place || it.id.as_str() == place);
+        node.map_or(place, |it| framework.short_title(it))
+    };
+    places_below(it).into_iter().map(title).collect()
+}
+
+/// Returns the same as scoring names them, which may be by reference.
 fn places_below(it: &ConditionOutcome) -> Vec<&str> {
     let lists =
         it.detail.0.iter().filter_map(|it| {

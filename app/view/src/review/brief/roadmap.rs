@@ -1,39 +1,48 @@
-//! The roadmap: open actions by quarter, the result to expect from them, and the progress since last time.
+//! The roadmap: open actions by quarter, and the findings that they address.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{cmp::Reverse, collections::BTreeMap};
 
 use muster_model::{
-    advice::QuestionStanding,
+    compare::retrospect::{ActionTally, DatedPlan},
+    findings::ReviewFinding,
     ids::NodeId,
-    plan::{Action, ActionAssignee, ActionOrigin, ActionState},
-    scoring::{self, AnswerChange},
+    plan::{Action, ActionState},
     time::Date,
     workspace::{Review, Workspace},
 };
-use muster_system::local_time;
 use serde::Serialize;
 
-use super::{BriefSource, ScoredReview, headline, reasons};
-use crate::text::i18n::tr;
+use super::{BriefSource, Statement};
+use crate::text::{i18n::tr, labels};
 
 /// The plan in brief.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Roadmap {
     /// Overdue actions, then each quarter, then those without a date.
     pub periods: Vec<RoadmapPeriod>,
-    /// The result if each open action raises its question by one level; empty if that changes nothing.
-    pub outlook: String,
-    /// Numbers of actions from earlier reviews that are done and overdue; empty if there are none.
-    pub progress: String,
-    /// Titles of the actions that were done since the previous review.
+    /// The state of the plan with its date, and the findings that it addresses.
+    pub status: Vec<Statement>,
+    /// Titles of the earlier actions that were done since the previous review.
     pub done: Vec<String>,
+    /// The same for those that were dropped.
+    pub dropped: Vec<String>,
+}
+
+impl Roadmap {
+    /// Returns a line for the earlier actions that were done, and one for those that were dropped.
+    pub fn describe_closed(&self) -> Vec<String> {
+        let done = (!self.done.is_empty()).then(|| tr!("brief-done", names = self.done.join("; ")));
+        let dropped = (!self.dropped.is_empty())
+            .then(|| tr!("brief-dropped", names = self.dropped.join("; ")));
+        done.into_iter().chain(dropped).collect()
+    }
 }
 
 /// Open actions that are due in the same period.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct RoadmapPeriod {
     pub title: String,
-    /// Title and owner of each action, the earliest first.
+    /// Title and owner of each action, those of the most severe findings first.
     pub actions: Vec<String>,
 }
 
@@ -48,54 +57,57 @@ pub enum DuePeriod {
     Undated,
 }
 
-/// Returns the actions of the plan, without the records of exercises.
-pub(super) fn planned_work<'a>(
-    workspace: &'a Workspace,
-    review: &Review,
-) -> impl Iterator<Item = &'a Action> + use<'a> {
-    let actions =
-        workspace.plans.get(&review.assessment).into_iter().flat_map(|it| it.actions.values());
-    actions.filter(|it| !matches!(it.origin, Some(ActionOrigin::Exercise(_))))
-}
-
-pub(super) fn build_roadmap(source: &BriefSource<'_>, ranked: &[QuestionStanding<'_>]) -> Roadmap {
-    let review = source.now.review;
-    let day = local_time::judged_on(review);
-    let mut actions: Vec<&Action> = planned_work(source.workspace, review).collect();
-    actions.sort_by(|one, other| {
-        one.due
-            .cmp(&other.due)
-            .then_with(|| one.compare_benefit(other))
-            .then_with(|| one.added_at().cmp(&other.added_at()))
-            .then_with(|| one.title.cmp(&other.title))
+pub(super) fn build_roadmap(source: &BriefSource<'_>, findings: &[ReviewFinding]) -> Roadmap {
+    let DatedPlan { plan, day } = &source.plan;
+    let findings: Vec<&ReviewFinding> = findings.iter().filter(|it| it.state.is_open()).collect();
+    let mut open: Vec<&Action> = plan.work().filter(|it| !it.is_closed()).collect();
+    open.sort_by_cached_key(|action| {
+        let severity =
+            findings.iter().filter(|it| it.is_addressed_by(action)).map(|it| it.severity).max();
+        (Reverse(severity), action.due, Reverse(action.impact), &action.title)
     });
     let mut periods: BTreeMap<DuePeriod, Vec<String>> = BTreeMap::new();
-    for action in actions.iter().filter(|it| !it.is_closed()) {
-        let period = DuePeriod::new(action.due, day);
-        periods.entry(period).or_default().push(describe_action(source, action));
+    for action in &open {
+        let text = match &action.owner {
+            Some(owner) => {
+                format!("{} ({})", action.title, labels::action_owner(source.workspace, owner))
+            }
+            None => action.title.clone(),
+        };
+        periods.entry(DuePeriod::new(action.due, *day)).or_default().push(text);
     }
-    let overdue = periods.get(&DuePeriod::Overdue).map_or(0, Vec::len);
-    let since = source.before.map(|it| it.review.as_of);
-    let done: Vec<String> = actions
-        .iter()
-        .filter(|it| is_done_since(it, since))
-        .map(|it| (source.naming.text)(&it.title))
-        .collect();
-    // Actions that this review has only just planned aren't progress that is missing.
-    let is_left =
-        |it: &&&Action| it.is_overdue(day) || (!it.is_closed() && it.review != Some(review.id));
-    let of = done.len() + actions.iter().filter(is_left).count();
-    let progress = match (of, overdue) {
-        (0, _) => String::new(),
-        _ if since.is_none() && done.is_empty() => String::new(),
-        (_, 0) => tr!("brief-progress", done = done.len(), of = of),
-        (_, late) => tr!("brief-progress-late", done = done.len(), of = of, late = late),
-    };
-    let nodes = actions.iter().filter(|it| !it.is_closed()).filter_map(|it| it.node.as_ref());
-    let outlook = describe_outlook(source.now, ranked, &nodes.collect()).unwrap_or_default();
+    let mut status =
+        Vec::from_iter(describe_plan(source.workspace, source.now.review, &source.plan));
+    if !open.is_empty() && !findings.is_empty() {
+        let [with, without] = [true, false].map(|is_planned| {
+            let chosen = findings
+                .iter()
+                .filter(|it| open.iter().any(|action| it.is_addressed_by(action)) == is_planned);
+            chosen.map(|it| it.number).collect()
+        });
+        status.push(Statement::PlanCovers { with, without });
+    }
+    let ActionTally { done, dropped, .. } =
+        source.before.as_ref().map(|it| it.actions.clone()).unwrap_or_default();
     let periods =
         periods.into_iter().map(|(it, actions)| RoadmapPeriod { title: it.title(), actions });
-    Roadmap { periods: periods.collect(), outlook, progress, done }
+    Roadmap { periods: periods.collect(), status, done, dropped }
+}
+
+/// Counts the actions that were open at `review` or planned since; `None` if there are none.
+fn describe_plan(workspace: &Workspace, review: &Review, plan: &DatedPlan) -> Option<Statement> {
+    let tally = workspace.tally_since(review, plan, None);
+    (tally.total() > 0).then_some(Statement::Plan { day: plan.day, tally })
+}
+
+/// Says that the deliverables of `review` have the plan as it was signed, if it has moved on by `today`.
+pub fn plan_since_signing(workspace: &Workspace, review: &Review, today: Date) -> Option<String> {
+    workspace.covering_signature(review)?;
+    let signed = workspace.reported_plan(review);
+    let plan = workspace.plans.get(&review.assessment).cloned().unwrap_or_default();
+    let has_moved = !plan.work().eq(signed.plan.work())
+        || plan.work().any(|it| it.is_overdue(today) != it.is_overdue(signed.day));
+    has_moved.then(|| tr!("brief-plan-as-signed", day = labels::format_day(signed.day)))
 }
 
 impl DuePeriod {
@@ -120,49 +132,6 @@ impl DuePeriod {
     }
 }
 
-fn describe_action(source: &BriefSource<'_>, action: &Action) -> String {
-    let title = (source.naming.text)(&action.title);
-    let owner = action.owner.as_ref().map(|it| match it {
-        ActionAssignee::Member(member) => (source.naming.member)(*member),
-        ActionAssignee::Named(name) => (source.naming.outsider)(name),
-    });
-    owner.filter(|it| !it.is_empty()).map_or_else(|| title.clone(), |it| format!("{title} ({it})"))
-}
-
-/// Describes the result with each of `questions` one level higher.
-fn describe_outlook(
-    now: ScoredReview<'_>,
-    ranked: &[QuestionStanding<'_>],
-    questions: &BTreeSet<&NodeId>,
-) -> Option<String> {
-    let ScoredReview { framework, inputs, outcome, .. } = now;
-    let step = |it: &QuestionStanding<'_>| {
-        let (question, to) = (it.question.id.clone(), it.next_level()?.id.clone());
-        Some(AnswerChange { question, to, proven: false })
-    };
-    let planned = ranked.iter().filter(|it| questions.contains(&it.question.id));
-    let changes: Vec<AnswerChange> = planned.filter_map(step).collect();
-    changes.first()?;
-    let expected = scoring::what_if(framework, inputs, &changes);
-    let Some(format) = headline::overall_format(framework, outcome) else {
-        let [now, then] = [outcome, &expected].map(|it| headline::describe_headline(framework, it));
-        return (now != then).then(|| format!("{then}."));
-    };
-    let (before, score) = (outcome.overall()?.value.as_ref()?, expected.overall()?.value.as_ref()?);
-    let (is_same, score) =
-        (format.rounded(before) == format.rounded(score), format.with_unit(score));
-    match expected.tier.as_ref().filter(|_| framework.has_tier_headline()) {
-        Some(tier) if outcome.tier.as_ref() != Some(tier) => {
-            Some(tr!("brief-outlook-tier", score = score, tier = &tier.name))
-        }
-        _ if is_same => None,
-        Some(tier) if reasons::has_next_tier(now) => {
-            Some(tr!("brief-outlook-same-tier", score = score, tier = &tier.name))
-        }
-        Some(_) | None => Some(tr!("brief-outlook", score = score)),
-    }
-}
-
 /// Names the actions for `question` that were done since the review before `review`; `None` if there are none.
 pub fn describe_done_actions(
     workspace: &Workspace,
@@ -170,7 +139,11 @@ pub fn describe_done_actions(
     question: &NodeId,
 ) -> Option<String> {
     let since = workspace.previous_result(review)?.as_of;
-    let actions = planned_work(workspace, review).filter(|it| it.node.as_ref() == Some(question));
+    let actions = workspace
+        .plans
+        .get(&review.assessment)?
+        .work()
+        .filter(|it| it.node.as_ref() == Some(question));
     let titles: Vec<&str> =
         actions.filter(|it| is_done_since(it, Some(since))).map(|it| it.title.as_str()).collect();
     (!titles.is_empty()).then(|| tr!("brief-done-since", names = titles.join("; ")))

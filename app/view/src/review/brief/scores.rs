@@ -9,7 +9,7 @@ use muster_model::{
 };
 use serde::Serialize;
 
-use super::{BriefSource, ScoredReview, headline};
+use super::{BriefSource, ScoredReview, Statement, headline};
 use crate::{
     charts::scores::{ScoreChart, ScoreChartRow},
     text::{
@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// Maximum number of decimal places that are tried to keep a score on its side of a limit.
-const MAX_DIGITS: u32 = 6;
+pub(super) const MAX_DIGITS: u32 = 6;
 /// Width of a range from which scores are whole numbers.
 const WIDE_RANGE: i64 = 15;
 
@@ -110,33 +110,68 @@ impl<'a> ScoreFormat<'a> {
     /// Formats the difference of two scores as they are shown, so that the reader's own subtraction agrees.
     fn change(&self, before: &Exact, now: &Exact) -> String {
         let difference = &self.rounded(now) - &self.rounded(before);
-        let digits = self.digits_for(now).max(self.digits_for(before));
-        let text = i18n::format_decimal(&difference.display(digits));
-        match text.strip_prefix('-') {
-            Some(size) => format!("−{size}"),
-            None if difference.is_zero() => "±0".to_owned(),
-            None => format!("+{text}"),
+        with_sign(&difference, self.digits_for(now).max(self.digits_for(before)))
+    }
+
+    /// Formats `value` with its unit, or with the highest possible score.
+    pub(super) fn out_of_highest(&self, value: &Exact) -> String {
+        match self.range.filter(|_| !self.is_percent()) {
+            Some((_, max)) => {
+                tr!("brief-score-of", score = self.number(value), max = labels::format_figure(max))
+            }
+            None => self.with_unit(value),
         }
+    }
+
+    /// Rounds the `parts` of a change so that they add up to it as it is shown (largest remainder method). No part gets
+    /// a sign that it doesn't have. Returns them with their number of decimal places.
+    pub(super) fn split_change(
+        &self,
+        before: &Exact,
+        now: &Exact,
+        parts: &[&Exact],
+    ) -> (Vec<Exact>, u32) {
+        let (digits, zero) = (self.digits_for(now).max(self.digits_for(before)), Exact::zero());
+        let mut shown: Vec<Exact> = parts.iter().map(|it| it.rounded(digits)).collect();
+        let mut rest = &(&self.rounded(now) - &self.rounded(before)) - &shown.iter().sum();
+        let sign = Exact::whole(if rest.is_negative() { -1 } else { 1 });
+        let step = sign.checked_div(&Exact::whole(10_i64.pow(digits))).unwrap_or(sign);
+        // Rounding leaves less than this many steps. Stored parts that don't add up must not make the loop endless.
+        for _ in 0..10_usize.pow(digits - self.digits()) + parts.len() {
+            let may_take = |(shown, exact): &(&mut Exact, &&Exact)| {
+                !exact.is_zero() && &(&**shown + &step) * exact >= zero
+            };
+            let candidates = shown.iter_mut().zip(parts).filter(may_take);
+            let best = candidates.max_by_key(|(shown, exact)| &(**exact - shown) * &step);
+            let (Some((best, _)), false) = (best, rest.is_zero()) else { break };
+            *best = &*best + &step;
+            rest = &rest - &step;
+        }
+        (shown, digits)
+    }
+}
+
+pub(super) fn with_sign(difference: &Exact, digits: u32) -> String {
+    let text = i18n::format_decimal(&difference.display(digits));
+    match text.strip_prefix('-') {
+        Some(size) => format!("−{size}"),
+        None if difference.is_zero() => "±0".to_owned(),
+        None => format!("+{text}"),
     }
 }
 
 impl ScoreTable {
-    /// Names the strongest and the weakest row, if each is the only one.
-    pub fn describe_extremes(&self) -> Option<String> {
-        let mut rows: Vec<(Exact, &ScoreRow)> = self
-            .rows
-            .iter()
-            .filter_map(|it| Some((it.share(it.values[0].as_ref()?)?, it)))
-            .collect();
-        rows.sort_by(|one, other| one.0.cmp(&other.0));
-        let ([weakest, second, ..], [.., second_last, strongest]) =
-            (rows.as_slice(), rows.as_slice())
+    /// Names the rows with the highest and the lowest score as shown, if all have one and neither is tied.
+    pub fn extremes(&self) -> Option<Statement> {
+        let rows = self.rows.iter().map(|it| Some((it.share(it.shown[0].as_ref()?)?, &it.title)));
+        let mut rows: Vec<(Exact, &String)> = rows.collect::<Option<_>>()?;
+        rows.sort();
+        let ([lowest, second, ..], [.., second_last, highest]) = (rows.as_slice(), rows.as_slice())
         else {
             return None;
         };
-        (weakest.0 < second.0 && second_last.0 < strongest.0).then(|| {
-            tr!("brief-extremes", strongest = &strongest.1.title, weakest = &weakest.1.title)
-        })
+        (lowest.0 < second.0 && second_last.0 < highest.0)
+            .then(|| Statement::Extremes { highest: highest.1.clone(), lowest: lowest.1.clone() })
     }
 
     /// Says at which score each tier above the lowest begins; empty if there are no bands.
@@ -275,7 +310,8 @@ impl ScoreReader<'_> {
             let has_target = questions.iter().any(|it| inputs.targets.contains_key(&it.id));
             self.at_targets.as_ref().filter(|_| has_target).and_then(value_in)
         };
-        let before = self.source.before.and_then(|it| value_in(it.outcome));
+        let before = self.source.before.as_ref().and_then(|it| it.scores.get(&node.id));
+        let before = before.filter(|it| it.0 == main.measure).and_then(|it| it.1.clone());
         let format = ScoreFormat::new(framework, &main.measure, main.range.as_ref());
         let change =
             before.as_ref().zip(main.value.as_ref()).map(|(old, new)| format.change(old, new));

@@ -162,6 +162,7 @@ pub fn describe_value_explanation(it: &ValueExplanation) -> String {
 /// Describes the source of a question's value.
 fn describe_source(it: ValueSource) -> String {
     match it {
+        ValueSource::Checked => tr!("explain-checked"),
         ValueSource::Agreed => tr!("explain-agreed"),
         ValueSource::NotApplicableByAgreement => tr!("explain-agreed-not-applicable"),
         ValueSource::AgreedUnknown => tr!("explain-agreed-unknown"),

@@ -68,6 +68,7 @@ pub fn describe_event(it: &HistoryEvent) -> String {
         | Kind::AnnouncedKey(_)
         | Kind::PassedKey(..)
         | Kind::Submitted(_)
+        | Kind::Imported(_)
         | Kind::AcceptedLate(..)
         | Kind::ExcludedAnswers(..)
         | Kind::Revealed(_)
@@ -112,6 +113,7 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
             tr!("explain-passed-key", who = who, whose = whose, review = title(it))
         }
         Kind::Submitted(it) => tr!("explain-submitted", who = who, review = title(it)),
+        Kind::Imported(it) => tr!("explain-imported", who = who, review = title(it)),
         Kind::AcceptedLate(name, it) => describe_acceptance(who, name, &title(it)),
         Kind::ExcludedAnswers(name, it) => describe_exclusion(who, name, &title(it)),
         Kind::Revealed(it) => tr!("explain-revealed", who = who, review = title(it)),

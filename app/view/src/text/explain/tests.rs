@@ -152,6 +152,7 @@ fn rare_clauses() -> Vec<Clause> {
         Clause::BelowLowestRung,
     ];
     let sources = [
+        ValueSource::Checked,
         ValueSource::Agreed,
         ValueSource::NotApplicableByAgreement,
         ValueSource::AgreedUnknown,
@@ -225,12 +226,7 @@ fn rare_conditions() -> Vec<ConditionText> {
 fn rare_results_have_english_sentences() {
     let mut all: Vec<String> = rare_clauses().iter().map(describe_clause).collect();
     all.extend(rare_conditions().iter().map(describe_condition));
-    all.extend([NoLift::NoLadder, NoLift::AtTop, out_of_reach()].iter().map(describe_no_lift));
     expect_file!["tests/rare_results.txt"].assert_eq(&lines(all));
-}
-
-fn out_of_reach() -> NoLift {
-    NoLift::OutOfReach { rung: text("Two"), why: ClauseList(rare_conditions()) }
 }
 
 fn renamings() -> Vec<EventKind> {
@@ -404,7 +400,6 @@ fn german_sentences_contain_no_english_words() {
         described.extend(rules.map(describe_rule));
         // Notes of people aren't translated.
         described.extend(events.map(|it| describe_event(&it).replace("the new one", "")));
-        described.push(describe_no_lift(&out_of_reach()));
         for it in described {
             assert_eq!(find_english_word(&it), None, "{it}");
         }

@@ -11,7 +11,7 @@ use muster_model::{
     refusal::Refusal,
 };
 use muster_sync::node::{
-    command::{AttachedFile, OpenedFile},
+    command::{AttachedFile, AttachedTo, OpenedFile},
     state::SyncedWorkspace,
 };
 use muster_system::local_time;
@@ -153,6 +153,28 @@ fn draw_attachment(
     question: &CurrentQuestion<'_>,
     row: &AttachmentRow,
 ) {
+    draw_name_and_buttons(ui, cx, row);
+    let name = tr!("answer-take-out", file = &row.text);
+    if Button::icon_only(icon::TRASH_2, &name).why_not(question.read_only).ui(ui).clicked()
+        && let Some(mut answer) = question.card.answer.clone()
+        && row.index < answer.evidence.len()
+    {
+        answer.evidence.remove(row.index);
+        cx.drafts.answer.replace_input(question.place, Some(answer.clone()), question.now);
+        let AnswerPlace { review, question, guest, .. } = question.place.clone();
+        let today = local_time::local_day(cx.now);
+        cx.commit(&RecordAnswers::correction(review, guest, question, answer, today));
+    }
+}
+
+/// Draws a `piece` of evidence that `by` attached elsewhere. The page has to call [`poll_file_tasks`].
+pub fn draw_evidence(ui: &mut Ui, cx: &mut PageContext<'_>, by: MemberId, piece: &Evidence) {
+    if let Some(synced) = cx.synced_workspace() {
+        draw_name_and_buttons(ui, cx, &attachment_row(synced, by, 0, piece));
+    }
+}
+
+fn draw_name_and_buttons(ui: &mut Ui, cx: &mut PageContext<'_>, row: &AttachmentRow) {
     text::icon(ui, if row.link.is_some() { icon::LINK } else { icon::PAPERCLIP });
     match &row.link {
         Some(link) => drop(ui.hyperlink_to(&row.text, link)),
@@ -175,17 +197,6 @@ fn draw_attachment(
             cx.drafts.answer.attached.opens_file = opens_file;
             cx.drafts.answer.attached.reading = cx.call(OpenFile { workspace, file });
         }
-    }
-    let name = tr!("answer-take-out", file = &row.text);
-    if Button::icon_only(icon::TRASH_2, &name).why_not(question.read_only).ui(ui).clicked()
-        && let Some(mut answer) = question.card.answer.clone()
-        && row.index < answer.evidence.len()
-    {
-        answer.evidence.remove(row.index);
-        cx.drafts.answer.replace_input(question.place, Some(answer.clone()), question.now);
-        let AnswerPlace { review, question, guest, .. } = question.place.clone();
-        let today = local_time::local_day(cx.now);
-        cx.commit(&RecordAnswers::correction(review, guest, question, answer, today));
     }
 }
 
@@ -210,7 +221,7 @@ fn expected_kind(cx: &PageContext<'_>, review: ReviewId, question: &NodeId) -> O
 }
 
 /// Passes chosen files to the node, and opens or saves the files that the node returned. Called in every frame.
-pub(super) fn poll_file_tasks(ctx: &Context, cx: &mut PageContext<'_>) {
+pub fn poll_file_tasks(ctx: &Context, cx: &mut PageContext<'_>) {
     attach_chosen_file(cx);
     start_opening_or_saving(ctx, cx);
     open_copied_file(cx);
@@ -230,8 +241,15 @@ fn attach_chosen_file(cx: &mut PageContext<'_>) {
             Some(Ok(FileContent { name, bytes })) => {
                 let AnswerPlace { workspace, review, question, guest } = place;
                 let kind = expected_kind(cx, review, &question).unwrap_or_default();
-                let attached =
-                    AttachedFile { review, guest, question, name, bytes, kind, date: None };
+                let attached = AttachedFile {
+                    review,
+                    to: AttachedTo::Answer(guest),
+                    question,
+                    name,
+                    bytes,
+                    kind,
+                    date: None,
+                };
                 cx.push_effect(Effect::Attach(workspace, attached));
             }
         }

@@ -8,7 +8,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_model::{
     answer::{Answer, AnswerValue},
     compare::succession::PreviousAnswer,
-    control::op::Secrecy,
     framework::{Framework, Node},
     ids::{MemberId, NodeId, ReviewId, WorkspaceId},
     progress::{Progress, required_questions},
@@ -18,7 +17,7 @@ use muster_model::{
 };
 use muster_view::{
     review::questions_below,
-    text::{i18n::tr, labels, refusal},
+    text::{i18n::tr, labels, promise, refusal},
 };
 use serde::{Deserialize, Serialize};
 
@@ -239,7 +238,9 @@ pub struct AnswerPage {
     /// Note that earlier answers can't be read here, or that new ones come too late.
     pub phase_note: Option<&'static str>,
     /// Note on who can read the answers.
-    pub secrecy_note: Option<&'static str>,
+    pub promise: Option<String>,
+    /// Name of the imported table, if the answers are its and not the respondent's.
+    pub source: Option<String>,
     /// Whether the respondent has submitted, and nothing is left to submit.
     pub is_submitted: bool,
 }
@@ -282,7 +283,8 @@ impl AnswerPage {
             has_assignments,
             why_not: context.refusal().map(|it| refusal::headline(&it)),
             phase_note: phase_note(context),
-            secrecy_note: secrecy_note(context),
+            promise: promise::for_user(context.workspace, context.review, context.guest),
+            source: context.respondent().and_then(|it| labels::source_name(context.review, it)),
             is_submitted,
         }
     }
@@ -374,19 +376,13 @@ fn answer_lines(
 
 fn phase_note(context: &AnswerContext<'_>) -> Option<&'static str> {
     context.sealed_note().or(match context.review.state {
-        ReviewState::Revealed if context.review.can_be_amended() => Some(tr!("answer-round-late")),
+        ReviewState::Revealed if context.review.can_be_amended() => Some(match context.guest {
+            Some(_) => tr!("answer-round-late-interview"),
+            None => tr!("answer-round-late"),
+        }),
         ReviewState::Revealed => Some(tr!("answer-round-revealed")),
         ReviewState::Open | ReviewState::Closed => None,
     })
-}
-
-fn secrecy_note(context: &AnswerContext<'_>) -> Option<&'static str> {
-    let note = match context.review.secrecy {
-        Secrecy::Blind => tr!("answer-round-blind"),
-        Secrecy::Strict => tr!("answer-round-strict"),
-        Secrecy::Open => tr!("answer-round-open"),
-    };
-    (context.review.state == ReviewState::Open && !context.workspace.is_alone()).then_some(note)
 }
 
 /// Returns the number of answers that changed since the respondent submitted; `None` if they haven't.

@@ -30,6 +30,10 @@ pub(super) fn current_fields(cx: &PageContext<'_>, question: &CurrentQuestion<'_
 
 /// Draws the current question.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+    let is_first = question.page.questions().first() == Some(&&question.card.id);
+    if is_first && let Some(promise) = &question.page.promise {
+        text::small(ui, promise);
+    }
     draw_question(ui, cx, question);
     let shows_details = unfold_details(cx, question);
     if question.read_only.is_none() {
@@ -79,10 +83,6 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
     }
     if shows_details || fields.dirty {
         draw_status(ui, cx, question, &fields);
-    }
-    let is_first = question.page.questions().first() == Some(&&question.card.id);
-    if let Some(note) = question.page.secrecy_note.filter(|_| is_first) {
-        text::small(ui, note);
     }
 }
 
@@ -166,8 +166,8 @@ fn draw_question(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
 }
 
 fn draw_guidance(ui: &mut Ui, cx: &mut PageContext<'_>, card: &AnswerCard) {
-    if let Some(done) = &card.done_actions {
-        text::body(ui, done);
+    for line in &card.since_last_time {
+        text::body(ui, line);
     }
     if card.guidance.is_empty() {
         return;

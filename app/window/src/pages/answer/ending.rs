@@ -118,7 +118,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
             draw_missing(ui, cx, page);
         }
         ui.add_space(theme::XL);
-        if let Some(note) = page.secrecy_note.filter(|_| is_respondent) {
+        if let Some(note) = page.promise.as_ref().filter(|_| is_respondent) {
             text::small(ui, note);
         }
         answer_check::draw_own(ui, cx);

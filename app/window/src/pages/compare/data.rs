@@ -268,6 +268,8 @@ fn sort_questions(
 fn agreement(review: &Review, question: &Node) -> Option<Decision> {
     match agreement_state(review, question) {
         AgreementState::Settled(decision) => Some(decision),
+        AgreementState::Carried => Some(review.board.agreed.get(&question.id)?.first()?.0.decision),
+        AgreementState::Checked => Some(Decision::Facilitator),
         AgreementState::Open | AgreementState::Outdated(_) | AgreementState::Conflicting(_) => None,
     }
 }
@@ -291,8 +293,11 @@ pub fn review_note(review: &Review) -> Option<&'static str> {
 /// Returns the members who take part in `review`, and former members with answers.
 fn shown_people(workspace: &Workspace, review: &Review) -> Vec<PersonLabel> {
     let took_part = |it: &PersonLabel| review.lanes.contains_key(&it.id);
-    let mut all: Vec<PersonLabel> =
-        labels::all_members(workspace).into_iter().filter(took_part).collect();
+    let mut all: Vec<PersonLabel> = labels::all_members(workspace)
+        .into_iter()
+        .filter(took_part)
+        .map(|it| labels::lane_label(workspace, review, it.id))
+        .collect();
     let former = review.lanes.keys().filter(|it| !workspace.members.contains_key(*it));
     all.extend(former.map(|it| labels::member_label(workspace, *it)));
     all
@@ -388,7 +393,7 @@ fn describe_recording(
     names: NameDisplay,
 ) -> Option<String> {
     let it = answer.recording.filter(|_| names == NameDisplay::Shown)?;
-    Some(recording::describe(it.route, &labels::member_label(workspace, it.by).name, Some(it.date)))
+    Some(recording::describe_in_full(it, &|it| labels::member_label(workspace, it).name))
 }
 
 impl CompareCard {
@@ -478,9 +483,13 @@ fn compare_answer(
     let plain =
         rich_text::plain_text(&answer.note).split_whitespace().collect::<Vec<_>>().join(" ");
     let comment = (!plain.is_empty()).then(|| tr!("words-quoted", text = &plain));
+    let changed_by =
+        answer.recording.filter(|_| names == NameDisplay::Shown).and_then(|it| it.changed_by);
+    let change =
+        changed_by.map(|it| recording::describe_change(&labels::member_name(workspace, it)));
     Some(CompareAnswer {
         level: level.map(|(position, _)| position),
-        words: comment.into_iter().chain(evidence()).collect::<Vec<_>>().join(" · "),
+        words: change.into_iter().chain(comment).chain(evidence()).collect::<Vec<_>>().join(" · "),
         who,
         text: labels::describe_statement(framework, node, &answer.value),
         basis: basis.join(" · "),

@@ -203,7 +203,9 @@ fn draw_row(ui: &mut Ui, row: &AgendaRow, current: ToggleState, unsaved: ToggleS
         AgreementState::Open | AgreementState::Settled(Decision::LeftOpen) => {
             (row.state.describe(), colors.muted)
         }
-        AgreementState::Settled(_) => (row.state.describe(), colors.good.ink),
+        AgreementState::Settled(_) | AgreementState::Carried | AgreementState::Checked => {
+            (row.state.describe(), colors.good.ink)
+        }
         AgreementState::Outdated(_) | AgreementState::Conflicting(_) => {
             (row.state.describe(), colors.warn.ink)
         }

@@ -85,7 +85,7 @@ pub(super) fn handle_keys(ui: &Ui, cx: &mut PageContext<'_>, question: &CurrentQ
         (None, Some(Key::N)) if card.na_why_not.is_none() => {
             form.choice = Some(AgreementChoice::NotApplicable);
         }
-        (None, Some(Key::D)) => form.is_decided_alone = !form.is_decided_alone,
+        (None, Some(Key::D)) => form.switch_decider(card),
         (None, Some(Key::L)) => return leave_undecided(cx, question),
         (None, _) => return,
     }
@@ -129,10 +129,22 @@ pub(super) fn ui(
         n => tr!("agree-details-comments", n = n),
     };
     let mark = if shows_details { icon::CHEVRON_DOWN } else { icon::CHEVRON_RIGHT };
-    if Button::ghost(&label).icon(mark).ui(ui).clicked() {
-        cx.drafts.discuss.shows_details = !shows_details;
-        ui.scroll_to_cursor(Some(egui::Align::Center));
-    }
+    ui.horizontal_wrapped(|ui| {
+        if Button::ghost(&label).icon(mark).ui(ui).clicked() {
+            cx.drafts.discuss.shows_details = !shows_details;
+            ui.scroll_to_cursor(Some(egui::Align::Center));
+        }
+        if question.why_not.is_some() {
+            return;
+        }
+        let button = Button::ghost(tr!("agree-decide-alone")).key("D");
+        if button.selected(form.decides_alone(card)).ui(ui).clicked() {
+            form.switch_decider(card);
+        }
+        if Button::ghost(tr!("agree-check-this")).ui(ui).clicked() {
+            super::checks::begin(cx, question.review, &card.id);
+        }
+    });
     if shows_details {
         draw_details(ui, cx, question, &mut form);
     }
@@ -173,10 +185,6 @@ fn draw_details(
                 Button::secondary(tr!("agree-not-applicable")).key("N").selected(is_chosen);
             if button.why_not(card.na_why_not).ui(ui).clicked() {
                 form.choice = (!is_chosen).then_some(AgreementChoice::NotApplicable);
-            }
-            let button = Button::secondary(tr!("agree-decide-alone")).key("D");
-            if button.selected(form.is_decided_alone).ui(ui).clicked() {
-                form.is_decided_alone = !form.is_decided_alone;
             }
             if !card.recorded_agreements.is_empty()
                 && Button::secondary(tr!("agree-take-back")).ui(ui).clicked()

@@ -1,14 +1,21 @@
 //! Draws what people answered: on the levels of the current question, and in words.
 
 use egui::Ui;
-use muster_view::text::{i18n::tr, labels};
+use muster_model::intent::PickQuotation;
+use muster_view::{
+    review::brief::quotable_answers,
+    text::{i18n::tr, labels},
+};
 
 use super::data::{AgreeCard, RecordedAgreement};
 use crate::{
-    pages::compare::data::{CompareAnswer, CompareCard},
+    pages::{
+        PageContext,
+        compare::data::{CompareAnswer, CompareCard},
+    },
     theme::{self, icon},
     widgets::{
-        layout,
+        field, layout,
         level_board::{self, BoardLevel},
         people::{self, PersonBadge},
         prose::prose,
@@ -45,7 +52,7 @@ pub(super) fn draw_levels(
 }
 
 /// Draws the questions without levels, each with its answers.
-pub(super) fn draw_in_words(ui: &mut Ui, cards: &[CompareCard]) {
+pub(super) fn draw_in_words(ui: &mut Ui, cx: &mut PageContext<'_>, cards: &[CompareCard]) {
     layout::column(ui, theme::PAGE, |ui| {
         for card in cards {
             text::caption(ui, &card.dimension);
@@ -55,7 +62,32 @@ pub(super) fn draw_in_words(ui: &mut Ui, cards: &[CompareCard]) {
             }
             ui.add_space(theme::L);
         }
+        draw_quotations(ui, cx);
     });
+}
+
+/// Draws a tick for each answer that the report can quote.
+fn draw_quotations(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some((review, framework)) = cx.review().zip(cx.framework()) else { return };
+    let questions = quotable_answers(framework, review);
+    if questions.is_empty() || !super::checks::may_judge(cx, review) {
+        return;
+    }
+    text::heading(ui, tr!("agree-quote"));
+    text::muted(ui, tr!("agree-quote-about"));
+    for (question, texts) in questions {
+        for (text, was_quoted) in texts {
+            if let Some(is_quoted) = field::tick(ui, &tr!("words-quoted", text = &text), was_quoted)
+            {
+                cx.commit(&PickQuotation {
+                    review: review.id,
+                    question: question.id.clone(),
+                    text,
+                    is_quoted,
+                });
+            }
+        }
+    }
 }
 
 fn draw_words(ui: &mut Ui, answer: &CompareAnswer) {
@@ -71,8 +103,14 @@ fn draw_words(ui: &mut Ui, answer: &CompareAnswer) {
     });
 }
 
-/// Draws the agreed answers that are recorded.
+/// Draws the check and the agreed answers that are recorded.
 pub(super) fn draw_recorded_agreements(ui: &mut Ui, card: &AgreeCard) {
+    if let Some(check) = &card.check {
+        layout::callout(ui, theme::colors(ui).info, icon::BADGE_CHECK, |ui| {
+            text::strong(ui, &tr!("agree-check-counts", level = &check.level));
+            text::body(ui, &check.describe());
+        });
+    }
     for (index, agreement) in card.recorded_agreements.iter().enumerate() {
         draw_recorded_agreement(ui, agreement, index, card.recorded_agreements.len());
     }

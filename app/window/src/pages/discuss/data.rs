@@ -16,7 +16,7 @@ use muster_view::{
 
 use crate::pages::compare::data::{CompareCard, NameDisplay, groups, review_note};
 
-pub use card::{AgreeCard, AgreeLevel, QuestionComment, RecordedAgreement};
+pub use card::{AgreeCard, AgreeLevel, QuestionComment, RecordedAgreement, agree_levels};
 pub use form::{AgreementChoice, AgreementForm};
 
 /// The parts of the page that don't depend on the current question.
@@ -41,7 +41,7 @@ impl DiscussPage {
         names: NameDisplay,
     ) -> Self {
         let name = |member: MemberId| match names {
-            NameDisplay::Shown => labels::member_name(workspace, member),
+            NameDisplay::Shown => labels::lane_name(workspace, review, member),
             NameDisplay::Hidden => String::new(),
         };
         let influence = || discussion::describe_influence(review, framework, &name);

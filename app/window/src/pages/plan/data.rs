@@ -2,7 +2,6 @@
 
 use muster_model::{
     framework::Framework,
-    gaps::NextRung,
     ids::{ActionId, MemberId},
     intent::ChangeActions,
     plan::{
@@ -10,13 +9,12 @@ use muster_model::{
         ActionStep, AuthoredEntry, Grade,
     },
     rights::Permission,
-    scoring::Lift,
     time::Date,
     workspace::{Review, Workspace},
 };
 use muster_view::{
     charts::matrix::MatrixDot,
-    review::{brief::DuePeriod, tiers_helped},
+    review::brief::DuePeriod,
     text::{
         i18n::tr,
         labels::{self, PersonLabel},
@@ -106,8 +104,6 @@ pub struct ActionRow {
     pub status: ActionState,
     /// Status in words.
     pub status_text: String,
-    /// Tiers and rungs that the action helps to reach; may be empty.
-    pub tiers_helped: String,
     /// Whether a field has conflicting values.
     pub has_conflicts: bool,
 }
@@ -139,10 +135,6 @@ pub struct PlanContext<'a> {
     pub review: &'a Review,
     /// Its framework.
     pub framework: &'a Framework,
-    /// Answers that would lead to the next tier, once they are computed. Rows show the actions that help to reach it.
-    pub lift: Option<&'a Lift>,
-    /// The next rung of each ladder.
-    pub next_rungs: &'a [NextRung],
     /// Current day.
     pub today: Date,
 }
@@ -267,7 +259,6 @@ fn subtitle(all: &[&Action], today: Date) -> String {
 }
 
 fn action_row(context: &PlanContext<'_>, action: &Action, number: usize) -> ActionRow {
-    let tiers_helped = tiers_helped(action, context.framework, context.lift, context.next_rungs);
     let due = match action.due {
         Some(day) if action.is_overdue(context.today) => {
             tr!("plan-overdue-since", day = labels::format_day(day))
@@ -293,11 +284,6 @@ fn action_row(context: &PlanContext<'_>, action: &Action, number: usize) -> Acti
         grades: describe_grades(action.impact, action.effort),
         status: action.status,
         status_text: describe_status(action.status),
-        tiers_helped: if tiers_helped.is_empty() {
-            String::new()
-        } else {
-            tr!("plan-leads-to", places = tiers_helped.join(", "))
-        },
         has_conflicts: !action.conflicts.is_empty(),
     }
 }

@@ -74,7 +74,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, context: &PlanContext<'_
     let result = dialog::show(ui, tr!("plan-import-title"), DIALOG_WIDTH, |ui| {
         dialog::head(ui, tr!("plan-import-title"), &file.summary());
         if dialog::scrolled(ui, 260.0, |ui| draw_file(ui, &mut file)) {
-            let PlanContext { workspace, review, framework, today, .. } = *context;
+            let PlanContext { workspace, review, framework, today } = *context;
             file.read(TargetPlan { workspace, assessment: review.assessment, framework }, today);
         }
         let is_empty = !file.changes.as_ref().is_ok_and(|it| !it.entries.is_empty());

@@ -130,7 +130,7 @@ fn draw_narrow_row(ui: &mut Ui, row: &ActionRow) {
 
 /// Draws the question or dimension concerned, and the tiers that the action helps to reach.
 fn draw_details(ui: &mut Ui, row: &ActionRow) {
-    let details = [row.node.as_str(), &row.tiers_helped, &row.grades];
+    let details = [row.node.as_str(), &row.grades];
     let details: Vec<&str> =
         details.into_iter().filter(|it| !it.is_empty() && *it != row.title).collect();
     if !details.is_empty() {

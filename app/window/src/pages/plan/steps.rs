@@ -9,7 +9,7 @@ use muster_model::{
 };
 use muster_sync::node::randomness::new_action_id;
 use muster_view::{
-    review::brief::{Brief, BriefFinding, GapAdvice},
+    review::brief::{Brief, BriefFinding, GapAdvice, Statement},
     text::i18n::tr,
 };
 
@@ -31,8 +31,8 @@ pub(super) struct PlanAdvice {
     steps: Vec<NextStep>,
     /// Sentence that takes the place of the steps if there are none.
     no_steps: &'static str,
-    /// The result to expect if all actions are done; may be empty.
-    pub(super) outlook: String,
+    /// The findings that the plan addresses; may be empty.
+    pub(super) coverage: String,
     pub(super) targets: TargetsPage,
 }
 
@@ -52,7 +52,7 @@ impl PlanAdvice {
     /// Computes the advice. A review that hides its answers gives none: all members read the plan, and a step tells its level.
     pub(super) fn new(workspace: &Workspace, review: &Review, framework: &Framework) -> Self {
         let is_hidden = review.sealed || review.hides_answers();
-        let brief = if is_hidden { None } else { Brief::with_names(workspace, review) };
+        let brief = if is_hidden { None } else { Brief::current(workspace, review, review.as_of) };
         let no_steps = match &brief {
             None if is_hidden => tr!("plan-steps-hidden"),
             Some(it) if it.scores.rows.iter().any(|it| it.values[0].is_some()) => {
@@ -60,11 +60,14 @@ impl PlanAdvice {
             }
             Some(_) | None => tr!("plan-steps-unanswered"),
         };
-        let outlook = brief.as_ref().map(|it| &it.roadmap.outlook).filter(|it| !it.is_empty());
+        let covered = brief
+            .iter()
+            .flat_map(|it| &it.roadmap.status)
+            .find(|it| matches!(it, Statement::PlanCovers { .. }));
         Self {
             steps: brief.as_ref().map(|it| next_steps(it, framework)).unwrap_or_default(),
             no_steps,
-            outlook: outlook.map(|it| tr!("plan-outlook", outlook = it)).unwrap_or_default(),
+            coverage: covered.map(Statement::to_string).unwrap_or_default(),
             targets: TargetsPage::new(workspace, review, framework, brief.as_ref()),
         }
     }
@@ -90,7 +93,7 @@ fn next_steps(brief: &Brief, framework: &Framework) -> Vec<NextStep> {
     let is_finding =
         |gap: &GapAdvice| brief.findings.iter().any(|it| it.questions.contains(&gap.question));
     let gaps = brief.gaps.iter().filter(|it| it.planned.is_empty() && !is_finding(it));
-    let findings = brief.findings.iter().filter(|it| it.planned.is_empty());
+    let findings = brief.open_findings().filter(|it| it.planned.is_empty());
     findings.map(of_finding).chain(gaps.map(of_gap)).collect()
 }
 

@@ -147,8 +147,7 @@ fn draw_question_target(ui: &mut Ui, cx: &mut PageContext<'_>, row: &TargetRow) 
 /// Draws the drop-down list of targets.
 fn draw_target_choice(ui: &mut Ui, cx: &mut PageContext<'_>, row: &TargetRow) {
     let current = row.levels.iter().find(|it| Some(&it.0) == row.target_level.as_ref());
-    let inherited = tr!("targets-as-above", level = &row.inherited);
-    let none = if row.inherited.is_empty() { tr!("targets-none") } else { &inherited };
+    let none = row.placeholder.as_str();
     let (name, mut target_level) =
         (tr!("targets-target-of", place = &row.title), row.target_level.clone());
     let shown = current.map_or(none, |it| it.1.as_str());

@@ -130,7 +130,7 @@ impl RowEditor<'_> {
                 if field::bare(ui, &name, tr!("reply-column-note"), ui.available_width(), &mut note)
                     .changed()
                 {
-                    self.answer.entry.note = Some(note);
+                    self.answer.set_note(note);
                 }
             }
             _ if self.row.is_open() => {

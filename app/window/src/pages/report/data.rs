@@ -8,8 +8,8 @@ use muster_model::{
     workspace::{Review, Workspace},
 };
 use muster_report::{
-    EmptySections, FinishedReport, PeopleNaming, ReportCounts, ReportExtent, ReportFormat,
-    ReportOptions, ReportSection, logo::Logo, template::ReportTemplate, template_folder,
+    EmptySections, FinishedReport, ReportCounts, ReportExtent, ReportFormat, ReportOptions,
+    ReportSection, logo::Logo, template::ReportTemplate, template_folder,
 };
 use muster_sync::node::state::SyncedWorkspace;
 use muster_view::text::{
@@ -22,9 +22,7 @@ use muster_view::text::{
 pub struct ReportForm {
     /// Format of the file.
     pub format: ReportFormat,
-    /// Whether people appear with their names, with their roles, or anonymously.
-    pub naming: PeopleNaming,
-    /// The full report, or a summary of one page.
+    /// One page, the report, or the record.
     pub extent: ReportExtent,
     /// Sections of a full report.
     pub sections: BTreeSet<ReportSection>,
@@ -38,25 +36,29 @@ pub struct ReportForm {
 
 impl Default for ReportForm {
     fn default() -> Self {
-        let ReportOptions { naming, extent, sections, .. } = ReportOptions::default();
+        let ReportOptions { extent, sections, .. } = ReportOptions::default();
         let format = ReportFormat::for_printing();
-        Self { format, naming, extent, sections, logo: None, slide_template: None, language: None }
+        Self { format, extent, sections, logo: None, slide_template: None, language: None }
     }
 }
 
 impl ReportForm {
+    /// Chooses the extent, and another format if the chosen one doesn't have it.
+    pub fn set_extent(&mut self, extent: ReportExtent) {
+        self.extent = extent;
+        if !self.format.has_extent(extent) {
+            self.format = ReportFormat::for_printing();
+        }
+    }
+
     /// Returns the options for creating the report, without sections that the format doesn't have.
     pub fn to_report_options(&self) -> ReportOptions {
-        let default = ReportOptions::default();
-        let (extent, sections) = if self.format.has_sections() {
-            let sections = self.sections.iter().copied();
-            (self.extent, sections.filter(|it| self.format.has_section(*it)).collect())
-        } else {
-            (default.extent, default.sections)
-        };
+        let mut sections = ReportOptions::default().sections;
+        if self.format.has_sections() {
+            sections.retain(|it| self.sections.contains(it) && self.format.has_section(*it));
+        }
         ReportOptions {
-            naming: self.naming,
-            extent,
+            extent: self.extent,
             sections,
             empty_sections: EmptySections::LeftOut,
             logo: self.logo.as_ref().map(|it| it.1.clone()),
@@ -91,6 +93,7 @@ impl ReportForm {
         let kind = match self.extent {
             ReportExtent::Full => tr!("report-file-full"),
             ReportExtent::Summary => tr!("report-file-summary"),
+            ReportExtent::Record => tr!("report-file-record"),
         };
         format!("{kind}-{title}.{}", self.format.extension())
     }
@@ -139,24 +142,6 @@ pub fn format_purpose(format: ReportFormat) -> &'static str {
 /// Describes the content of a format whose sections can't be chosen.
 pub fn fixed_content(format: ReportFormat) -> &'static str {
     if format == ReportFormat::Pptx { tr!("report-parts-slides") } else { tr!("report-parts-all") }
-}
-
-/// Returns the name of a choice for naming people.
-pub fn naming_label(naming: PeopleNaming) -> &'static str {
-    match naming {
-        PeopleNaming::Names => tr!("report-naming-names"),
-        PeopleNaming::Roles => tr!("report-naming-roles"),
-        PeopleNaming::Anonymous => tr!("report-naming-none"),
-    }
-}
-
-/// Explains a choice for naming people.
-pub fn naming_explanation(naming: PeopleNaming) -> &'static str {
-    match naming {
-        PeopleNaming::Names => tr!("report-naming-names-means"),
-        PeopleNaming::Roles => tr!("report-naming-roles-means"),
-        PeopleNaming::Anonymous => tr!("report-naming-none-means"),
-    }
 }
 
 /// Returns headline and sentence of a note about the state of the review, if it isn't signed.

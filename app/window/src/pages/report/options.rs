@@ -3,9 +3,7 @@
 use std::sync::Arc;
 
 use egui::Ui;
-use muster_report::{
-    PeopleNaming, ReportExtent, ReportFormat, ReportSection, logo::Logo, template_folder,
-};
+use muster_report::{ReportExtent, ReportFormat, ReportSection, logo::Logo, template_folder};
 use muster_view::text::i18n::{Locale, tr};
 
 use super::{
@@ -22,7 +20,6 @@ use crate::{
 pub(super) fn ui(ui: &mut Ui, draft: &mut ReportDraft) {
     draw_format_choice(ui, &mut draft.options);
     draw_language_choice(ui, &mut draft.options);
-    draw_naming_choice(ui, &mut draft.options);
     draw_section_choice(ui, draft);
     draw_logo_choice(ui, draft);
     draw_template_choice(ui, draft);
@@ -30,14 +27,15 @@ pub(super) fn ui(ui: &mut Ui, draft: &mut ReportDraft) {
 
 fn draw_format_choice(ui: &mut Ui, options: &mut ReportForm) {
     section(ui, tr!("report-form"), |ui| {
-        let formats = ReportFormat::available();
+        let mut formats = ReportFormat::available();
+        formats.retain(|it| it.has_extent(options.extent));
         let named = formats.iter().map(|it| (*it, data::format_name(*it)));
         picker::one_of(ui, tr!("report-form-name"), &mut options.format, named);
         text::muted(ui, data::format_purpose(options.format));
         if !formats.contains(&ReportFormat::Pdf) {
             text::muted(ui, tr!("report-no-pdf-program"));
         }
-        if options.format.has_sections() {
+        if options.format.has_sections() && options.extent != ReportExtent::Record {
             ui.add_space(theme::XS);
             let extents = [ReportExtent::Full, ReportExtent::Summary]
                 .into_iter()
@@ -65,20 +63,6 @@ fn draw_language_choice(ui: &mut Ui, options: &mut ReportForm) {
     });
 }
 
-/// Draws the choice how people are named in the report.
-fn draw_naming_choice(ui: &mut Ui, options: &mut ReportForm) {
-    section(ui, tr!("report-people"), |ui| {
-        let all = [PeopleNaming::Names, PeopleNaming::Roles, PeopleNaming::Anonymous];
-        picker::one_of(
-            ui,
-            tr!("report-people-name"),
-            &mut options.naming,
-            all.map(|it| (it, data::naming_label(it))),
-        );
-        text::muted(ui, data::naming_explanation(options.naming));
-    });
-}
-
 fn draw_section_choice(ui: &mut Ui, draft: &mut ReportDraft) {
     let ReportDraft { options, contents, .. } = draft;
     section(ui, tr!("report-parts"), |ui| {
@@ -91,7 +75,9 @@ fn draw_section_choice(ui: &mut Ui, draft: &mut ReportDraft) {
             text::muted(ui, sentence);
             return;
         }
-        let Some(outline) = contents.latest().map(|it| &it.1.outline) else {
+        let is_record = options.extent == ReportExtent::Record;
+        let latest = contents.latest().filter(|it| it.0.is_record == is_record);
+        let Some(outline) = latest.map(|it| &it.1.outline) else {
             feedback::waiting(ui, tr!("report-parts-looking"));
             return;
         };
@@ -103,6 +89,7 @@ fn draw_section_choice(ui: &mut Ui, draft: &mut ReportDraft) {
         });
         let empty_sections: Vec<&str> = ReportSection::ALL
             .into_iter()
+            .filter(|it| is_record || !it.is_record_only())
             .filter(|it| !outline.iter().any(|at| at.0 == *it))
             .map(ReportSection::title)
             .collect();

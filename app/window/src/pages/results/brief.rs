@@ -9,7 +9,7 @@ use muster_model::{
 };
 use muster_view::{
     charts::scores,
-    review::brief::Brief,
+    review::brief::{Brief, Statement, to_lines},
     text::{
         delivery::{self, DeliveryNote},
         i18n::tr,
@@ -36,26 +36,31 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, 
     draw_unsent(ui, cx, shown);
     if !editor::draw_if_open(ui, cx, shown, brief, None) {
         draw_summary(ui, cx, shown, brief);
-        if editor::may_open(cx, shown)
+        // The button stays while a finding is edited, or the page would move under the pointer.
+        let busy = cx.drafts.results.editors.why_busy(shown.review.id);
+        if editor::may_write(cx, shown)
             && (brief.summary.is_suggested || brief.summary.text.is_empty())
-            && Button::link(tr!("results-write-summary")).ui(ui).clicked()
+            && Button::link(tr!("results-write-summary")).why_not(busy).ui(ui).clicked()
         {
             editor::open_summary(ui, cx, shown, brief);
         }
     }
-    text::optional(ui, text::small, &brief.note);
     ui.add_space(theme::S);
     let has_side = !brief.firmness.is_empty() || !brief.strengths.is_empty();
     let has_chart = !brief.scores.rows.is_empty();
     if has_side && has_chart && ui.available_width() > MIN_TWO_COLUMN_WIDTH {
         draw_side_by_side(ui, brief);
-        return;
+    } else {
+        if has_chart {
+            card(ui, |ui| draw_chart(ui, brief));
+        }
+        if has_side {
+            card(ui, |ui| draw_firmness(ui, brief));
+        }
     }
-    if has_chart {
-        card(ui, |ui| draw_chart(ui, brief));
-    }
-    if has_side {
-        card(ui, |ui| draw_firmness(ui, brief));
+    if !brief.since.is_empty() {
+        ui.add_space(theme::S);
+        card(ui, |ui| draw_statements(ui, tr!("brief-since"), &brief.since));
     }
 }
 
@@ -80,7 +85,7 @@ fn draw_status(ui: &mut Ui, shown: ShownReview<'_>, page: &ResultPage) {
             status::chip(ui, icon::BADGE_CHECK, tr!("results-finish-done"), colors.good)
                 .on_hover_text(sign_off::describe_progress(signatures));
         }
-        text::optional(ui, text::muted, &page.brief.change);
+        text::optional(ui, text::muted, &page.brief.lead());
     });
     if let Some(notice) = &page.sealed_notice {
         ui.horizontal_wrapped(|ui| {
@@ -127,14 +132,14 @@ fn draw_summary(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, b
     if summary.is_empty() {
         return;
     }
-    if editor::may_open(cx, shown) {
+    if editor::may_write(cx, shown) {
         // The margin of the button lies outside the content edge, so that its text begins at the edge.
         let rect = ui.available_rect_before_wrap().expand2(egui::vec2(theme::S, 0.0));
         let mut row = ui.new_child(egui::UiBuilder::new().max_rect(rect));
         let name = tr!("results-edit-summary");
         let pressed = layout::row_button(&mut row, name, false, |ui| drop(text::body(ui, summary)));
         ui.advance_cursor_after_rect(row.min_rect().shrink2(egui::vec2(theme::S, 0.0)));
-        if pressed.on_hover_text(name).clicked() {
+        if editor::may_open(cx, shown) && pressed.on_hover_text(name).clicked() {
             editor::open_summary(ui, cx, shown, brief);
         }
     } else {
@@ -183,21 +188,25 @@ fn draw_chart(ui: &mut Ui, brief: &Brief) {
     chart::show(ui, &scores::draw_scores(&brief.scores.chart(), ui.available_width()));
 }
 
-fn draw_firmness(ui: &mut Ui, brief: &Brief) {
+fn draw_statements(ui: &mut Ui, heading: &str, statements: &[Statement]) {
     ui.spacing_mut().item_spacing.y = theme::XS;
     ui.spacing_mut().interact_size.y = 0.0;
+    text::strong(ui, heading);
+    for sentence in statements {
+        ui.horizontal_top(|ui| {
+            text::muted(ui, "•");
+            text::body(ui, &sentence.to_string());
+        });
+    }
+}
+
+fn draw_firmness(ui: &mut Ui, brief: &Brief) {
     if !brief.firmness.is_empty() {
-        text::strong(ui, tr!("brief-firmness"));
-        for sentence in &brief.firmness {
-            ui.horizontal_top(|ui| {
-                text::muted(ui, "•");
-                text::body(ui, sentence);
-            });
-        }
+        draw_statements(ui, tr!("brief-firmness"), &brief.firmness);
         ui.add_space(theme::S);
     }
     if !brief.strengths.is_empty() {
         text::strong(ui, tr!("brief-strengths"));
-        text::muted(ui, &brief.strengths.join(" · "));
+        text::muted(ui, &to_lines(&brief.strengths).join(" · "));
     }
 }

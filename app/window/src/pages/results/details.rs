@@ -9,7 +9,7 @@ use super::{ResultPage, ShownReview, crosswalk_reading, reasons, sign_off, xray}
 use crate::{
     command::Effect,
     pages::earlier_review,
-    pages::{PageContext, history},
+    pages::{PageContext, discuss, history},
     theme::{self, icon},
     widgets::{Button, layout, table, text},
 };
@@ -56,11 +56,15 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, 
         }
         draw_link(ui, cx, tr!("results-as"), Detail::ReadAs);
         draw_link(ui, cx, &signing, Detail::Signing);
+        // For a user who works alone, Discuss isn't in the sidebar.
+        if workspace.is_alone() && Button::ghost(tr!("agree-checks")).ui(ui).clicked() {
+            discuss::show_checks(cx);
+        }
     });
     if let Some(detail) = cx.drafts.results.detail {
         ui.add_space(theme::S);
         match detail {
-            Detail::Reasons => reasons::ui(ui, cx, shown, page),
+            Detail::Reasons => reasons::ui(ui, cx, page),
             Detail::History => history::ui(ui, cx),
             Detail::Peers => draw_peers(ui, &page.brief),
             Detail::ReadAs => crosswalk_reading::ui(ui, cx, shown),
@@ -133,7 +137,7 @@ fn draw_peers(ui: &mut Ui, brief: &Brief) {
 fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_>, page: &ResultPage) {
     ui.add_space(theme::S);
     layout::rule(ui);
-    text::small(ui, &format!("{} · {}", page.result.coverage, page.subject));
+    text::small(ui, &format!("{} · {}", page.brief.basis, page.subject));
     let code = &page.result.fingerprint;
     if code.is_empty() {
         return;

@@ -7,9 +7,10 @@ use std::{collections::BTreeMap, iter::once};
 
 use egui::Ui;
 use muster_model::{
+    findings::FindingState,
     ids::{Name, NodeId, ReviewId},
-    intent::{ChangeFindings, EditPlan, FindingChange, WriteJudgement},
-    judgement::{JudgementKey, Severity},
+    intent::{ChangeFindings, EditPlan, FindingChange, HideJudgement, WriteJudgement},
+    judgement::{FindingStatus, JudgementKey, JudgementValue, Severity},
     rights::Permission,
     workspace::{ReviewState, Workspace},
 };
@@ -53,6 +54,14 @@ struct Fields {
     severity: Option<Severity>,
     /// The question behind a new finding.
     question: Option<NodeId>,
+    /// Consequence and management's response.
+    #[serde(default)]
+    further_texts: [String; 2],
+    #[serde(default)]
+    status: Option<FindingStatus>,
+    /// The wording of each strength, beside the summary.
+    #[serde(default)]
+    strengths: BTreeMap<NodeId, String>,
 }
 
 impl Editors {
@@ -110,10 +119,26 @@ impl Editor {
         let Some(id) = &self.finding else {
             let keys = [JudgementKey::Summary, JudgementKey::PreparedBy, JudgementKey::Marking];
             let texts = keys.into_iter().zip(texts).filter_map(|(key, it)| Some((key, it?)));
-            return cx.plan(&WriteJudgement { review, texts: texts.collect() });
+            let reworded = self
+                .typed
+                .strengths
+                .iter()
+                .filter(|it| self.initial.strengths.get(it.0) != Some(it.1));
+            let reworded =
+                reworded.map(|(id, text)| (JudgementKey::Strength(id.clone()), text.clone()));
+            return cx.plan(&WriteJudgement { review, texts: texts.chain(reworded).collect() });
         };
         let [title, observation, next_step] = texts;
+        let mut further = self
+            .typed
+            .further_texts
+            .iter()
+            .zip(&self.initial.further_texts)
+            .map(|(new, old)| (new != old).then(|| new.clone()));
         let change = FindingChange {
+            consequence: further.next().flatten(),
+            response: further.next().flatten(),
+            status: self.typed.status.filter(|it| Some(*it) != self.initial.status),
             questions: self.typed.question.clone().map(|it| vec![it]),
             title,
             observation,
@@ -125,12 +150,16 @@ impl Editor {
     }
 }
 
-/// Returns whether the user may begin to edit the summary or a finding.
-pub(super) fn may_open(cx: &PageContext<'_>, shown: ShownReview<'_>) -> bool {
+/// Returns whether the user may edit the summary and the findings.
+pub(super) fn may_write(cx: &PageContext<'_>, shown: ShownReview<'_>) -> bool {
     let review = shown.review;
     review.state != ReviewState::Closed
         && cx.why_not(Permission::WriteFindings(review.id)).is_none()
-        && cx.drafts.results.editors.why_busy(review.id).is_none()
+}
+
+/// Returns whether another editor may open: no unsaved text would be lost.
+pub(super) fn may_open(cx: &PageContext<'_>, shown: ShownReview<'_>) -> bool {
+    may_write(cx, shown) && cx.drafts.results.editors.why_busy(shown.review.id).is_none()
 }
 
 fn open(ui: &Ui, cx: &mut PageContext<'_>, review: ReviewId, finding: Option<Name>, typed: Fields) {
@@ -158,7 +187,14 @@ pub(super) fn open_finding(
     it: &BriefFinding,
 ) {
     let texts = [it.title.clone(), it.observation.clone(), it.next_step.clone()];
-    let fields = Fields { texts, severity: Some(it.severity), question: None };
+    let status = Some(match it.state {
+        FindingState::New | FindingState::StillOpen => FindingStatus::Open,
+        FindingState::Resolved => FindingStatus::Resolved,
+        FindingState::RiskAccepted => FindingStatus::RiskAccepted,
+    });
+    let further_texts = [it.consequence.clone(), it.response.clone()];
+    let fields =
+        Fields { texts, further_texts, status, severity: Some(it.severity), ..Fields::default() };
     open(ui, cx, shown.review.id, Some(it.id.clone()), fields);
 }
 
@@ -202,7 +238,10 @@ pub(super) fn draw_if_open(
         let is_opening = form::begin_anywhere(ui, ("editor", review, finding));
         let place = finding.and_then(|id| brief.findings.iter().position(|it| it.id == *id));
         match (finding, place) {
-            (None, _) => draw_summary_fields(ui, &mut editor.typed),
+            (None, _) => {
+                draw_summary_fields(ui, &mut editor.typed);
+                draw_strengths(ui, cx, shown, &mut editor, brief);
+            }
             (Some(_), Some(_)) => draw_finding_fields(ui, &mut editor.typed),
             (Some(_), None) => {
                 draw_finding_fields(ui, &mut editor.typed);
@@ -211,9 +250,15 @@ pub(super) fn draw_if_open(
         }
         let stays_open = ui.horizontal_wrapped(|ui| {
             let stays_open = draw_save_and_cancel(ui, cx, review, &editor, brief);
-            let is_kept = finding.zip(place).is_none_or(|(id, place)| {
-                draw_list_buttons(ui, cx, review, id, (place, brief.findings.len()))
-            });
+            if finding.is_none()
+                && !editor.is_changed()
+                && !brief.summary.text.is_empty()
+                && Button::ghost(tr!("results-hide-summary")).ui(ui).clicked()
+            {
+                cx.commit(&HideJudgement { review, strength: None });
+                return false;
+            }
+            let is_kept = place.is_none_or(|it| draw_list_buttons(ui, cx, review, brief, it));
             stays_open && is_kept
         });
         if is_opening {
@@ -245,11 +290,62 @@ fn draw_summary_fields(ui: &mut Ui, fields: &mut Fields) {
     });
 }
 
+/// Draws a field for each strength, and buttons that hide it or bring the hidden ones back.
+fn draw_strengths(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    shown: ShownReview<'_>,
+    editor: &mut Editor,
+    brief: &Brief,
+) {
+    let review = shown.review.id;
+    if !brief.strengths.is_empty() {
+        text::caption(ui, tr!("brief-strengths"));
+    }
+    for it in &brief.strengths {
+        for fields in [&mut editor.typed, &mut editor.initial] {
+            fields.strengths.entry(it.question.clone()).or_insert_with(|| it.title.clone());
+        }
+        let wording = editor.typed.strengths.entry(it.question.clone()).or_default();
+        ui.horizontal(|ui| {
+            field::short(ui, &it.to_string(), "", ui.available_width() / 2.0, wording);
+            if Button::icon_only(icon::EYE_OFF, &tr!("results-hide-strength", title = &it.title))
+                .ui(ui)
+                .clicked()
+            {
+                wording.clone_from(&it.title);
+                cx.commit(&HideJudgement { review, strength: Some(it.question.clone()) });
+            }
+        });
+    }
+    let hidden = shown.review.settings.judgement.iter().filter(|(key, it)| {
+        matches!(key, JudgementKey::Summary | JudgementKey::Strength(_))
+            && it.now.value == Some(JudgementValue::Removed)
+    });
+    let texts: Vec<_> = hidden.map(|it| (it.0.clone(), String::new())).collect();
+    if !texts.is_empty() && Button::link(tr!("results-show-hidden")).ui(ui).clicked() {
+        cx.commit(&WriteJudgement { review, texts });
+    }
+}
+
 fn draw_finding_fields(ui: &mut Ui, fields: &mut Fields) {
     let [title, observation, next_step] = &mut fields.texts;
     field::field(ui, tr!("brief-finding"), tr!("results-findings-title-hint"), title);
     field::area(ui, tr!("brief-observed"), "", 2, observation);
     field::area(ui, tr!("brief-next-step"), "", 2, next_step);
+    let [consequence, response] = &mut fields.further_texts;
+    ui.columns_const(|[left, right]| {
+        field::area(left, tr!("results-findings-consequence"), "", 1, consequence);
+        field::area(right, tr!("results-findings-response"), "", 1, response);
+    });
+    if fields.status.is_some() {
+        let states = [
+            (Some(FindingStatus::Open), tr!("results-findings-open")),
+            (Some(FindingStatus::Resolved), tr!("results-findings-resolved")),
+            (Some(FindingStatus::RiskAccepted), tr!("results-findings-accepted")),
+        ];
+        picker::one_of(ui, tr!("results-findings-state"), &mut fields.status, states);
+    }
     let all = [Severity::Critical, Severity::High, Severity::Medium, Severity::Low];
     picker::one_of(
         ui,
@@ -295,28 +391,28 @@ fn draw_save_and_cancel(
     !is_cancelled
 }
 
-/// Draws the buttons that move or remove the finding `id`. `list` is its place and the number of findings. Returns
-/// whether the finding stays.
+/// Draws the buttons that move or remove the finding at `place`. Returns whether it stays.
 fn draw_list_buttons(
     ui: &mut Ui,
     cx: &mut PageContext<'_>,
     review: ReviewId,
-    id: &Name,
-    list: (usize, usize),
+    brief: &Brief,
+    place: usize,
 ) -> bool {
-    let (place, count) = list;
+    let Some(BriefFinding { id, since, .. }) = brief.findings.get(place) else { return true };
+    let count = brief.open_findings().count();
     let moves = [
         (tr!("results-findings-up"), icon::ARROW_UP, place.checked_sub(1)),
         (tr!("results-findings-down"), icon::ARROW_DOWN, Some(place + 1).filter(|it| *it < count)),
     ];
     for (label, icon, position) in moves {
-        if position.is_some() && Button::ghost(label).icon(icon).ui(ui).clicked() {
+        if place < count && position.is_some() && Button::ghost(label).icon(icon).ui(ui).clicked() {
             let change = Some(FindingChange { position, ..FindingChange::default() });
             cx.commit(&ChangeFindings { review, id: id.clone(), change });
         }
     }
-    let is_removed =
-        Button::ghost(tr!("results-findings-remove")).icon(icon::TRASH_2).ui(ui).clicked();
+    let is_removed = since.is_none()
+        && Button::ghost(tr!("results-findings-remove")).icon(icon::TRASH_2).ui(ui).clicked();
     if is_removed {
         cx.commit(&ChangeFindings { review, id: id.clone(), change: None });
     }

@@ -1,7 +1,9 @@
 //! The findings on Result. A click on one opens its editor, and a button beside it turns it into an action.
 
 use egui::Ui;
-use muster_model::{intent::ChangeActions, judgement::Severity, rights::Permission};
+use muster_model::{
+    findings::FindingState, intent::ChangeActions, judgement::Severity, rights::Permission,
+};
 use muster_sync::node::randomness::new_action_id;
 use muster_view::{
     review::brief::{Brief, BriefFinding},
@@ -36,7 +38,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, 
             return;
         }
         if ui.available_width() > 560.0 && !brief.findings.is_empty() {
-            let is_chosen = shown.review.has_chosen_findings();
+            let is_chosen = shown.review.has_chosen_findings()
+                || brief.findings.iter().any(|it| it.since.is_some());
             let hint = if is_chosen {
                 tr!("results-findings-chosen")
             } else {
@@ -88,13 +91,13 @@ fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, brie
 fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, it: &BriefFinding) {
     let text_width = ui.available_width() - SEVERITY_WIDTH - ACTION_WIDTH;
     if text_width < 240.0 {
-        draw_severity(ui, it.severity);
+        draw_severity(ui, it);
         draw_statement(ui, cx, shown, it);
         draw_action(ui, cx, shown, it);
         return;
     }
     table::cells(ui, &[SEVERITY_WIDTH, text_width, ACTION_WIDTH], |ui, column| match column {
-        0 => draw_severity(ui, it.severity),
+        0 => draw_severity(ui, it),
         1 => draw_statement(ui, cx, shown, it),
         _ => {
             ui.horizontal(|ui| layout::at_right(ui, |ui| draw_action(ui, cx, shown, it)));
@@ -102,9 +105,10 @@ fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, it: &
     });
 }
 
-fn draw_severity(ui: &mut Ui, severity: Severity) {
-    let colors = theme::colors(ui);
+fn draw_severity(ui: &mut Ui, finding: &BriefFinding) {
+    let (colors, severity) = (theme::colors(ui), finding.severity);
     let (icon, pair) = match severity {
+        _ if finding.state == FindingState::Resolved => (icon::CHECK, colors.good),
         Severity::Critical => (icon::CIRCLE_ALERT, colors.bad),
         Severity::High => (icon::TRIANGLE_ALERT, colors.warn),
         Severity::Medium => (icon::CIRCLE_DOT, colors.info),
@@ -121,10 +125,10 @@ fn draw_statement(
 ) {
     let draw_texts = |ui: &mut Ui| {
         layout::stack(ui, 2.0, |ui| {
-            text::strong(ui, &it.title);
-            text::optional(ui, text::body, &it.observation);
-            if !it.next_step.is_empty() {
-                text::muted(ui, &tr!("brief-next-step-is", text = &it.next_step));
+            text::strong(ui, &it.heading());
+            text::optional(ui, text::body, &it.statement());
+            for line in it.details() {
+                text::muted(ui, &line);
             }
         });
     };
@@ -157,7 +161,8 @@ fn draw_action(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, it
     }
     let review = shown.review;
     let name = tr!("results-findings-plan-name", title = &it.title);
-    if cx.why_not(Permission::WriteFindings(review.id)).is_some()
+    if !it.state.is_open()
+        || cx.why_not(Permission::WriteFindings(review.id)).is_some()
         || !Button::secondary(tr!("results-findings-plan")).name(&name).ui(ui).clicked()
     {
         return;

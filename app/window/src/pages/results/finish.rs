@@ -175,9 +175,7 @@ fn draw_checks(
         Ok(plan) => plan.cautions(),
         Err(reason) => return feedback::warning_card(ui, reason, ""),
     };
-    if let Some(outcome) = &shown.review.result {
-        text::strong(ui, &describe_headline(shown.framework, outcome));
-    }
+    text::optional(ui, text::strong, &describe_headline(shown.workspace, shown.review));
     if FinishReview::keeps_fingerprint(shown.review, cx.now) {
         ui.horizontal_wrapped(|ui| {
             text::muted(ui, tr!("results-fingerprint"));

@@ -1,4 +1,4 @@
-//! The detail “Why this tier”: reasons in sentences, the way to the next tier, and then the rules and calculations.
+//! The detail “Why this tier”: reasons in sentences, and then the rules and calculations.
 
 use egui::Ui;
 use muster_view::{
@@ -6,7 +6,7 @@ use muster_view::{
     text::i18n::tr,
 };
 
-use super::{ResultPage, ShownReview, dimensions, due, ladders, lift};
+use super::{ResultPage, dimensions, due, ladders};
 use crate::{
     pages::PageContext,
     theme::{self, icon},
@@ -21,7 +21,7 @@ use crate::{
 const MAX_LISTED: usize = 6;
 
 /// Draws the detail.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, page: &ResultPage) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: &ResultPage) {
     let ResultPage { brief, result, .. } = page;
     if result.has_tiers {
         text::strong(ui, &result.sentence);
@@ -41,9 +41,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, 
     }
     ui.add_space(theme::S);
     draw_missing_answers(ui, cx, result);
-    if result.has_tiers {
-        lift::ui(ui, cx, shown.review, shown.framework);
-    }
+
     due::ui(ui, cx, &result.due_questions, MAX_LISTED);
     dimensions::ui(ui, result, &mut cx.drafts.results.order);
     ladders::draw_main_ladder(ui, &result.rungs);

@@ -1,12 +1,12 @@
 //! The checks before signing: problems to fix before the result is used, each with a button to the right page.
 
 use egui::Ui;
-use muster_model::xray::XrayFinding;
-use muster_view::text::{i18n::tr, xray};
+use muster_model::xray::{XrayCheck, XrayFinding};
+use muster_view::text::{i18n::tr, screen::Screen, xray};
 
 use crate::{
     command::Effect,
-    pages::{PageContext, ShownReview},
+    pages::{PageContext, ShownReview, discuss},
     theme::{self, icon},
     widgets::{list, text},
 };
@@ -59,7 +59,13 @@ fn draw_finding(
         if let Some(first) = finding.questions.first() {
             cx.effects.push(Effect::ShowQuestion(Some(first.clone())));
         }
-        cx.effects.push(Effect::Go(screen));
+        if screen == Screen::Discuss
+            && matches!(finding.check, XrayCheck::CheckNeeded | XrayCheck::NeverTested)
+        {
+            discuss::show_checks(cx);
+        } else {
+            cx.effects.push(Effect::Go(screen));
+        }
     }
     ui.add_space(theme::XS);
 }

@@ -19,6 +19,8 @@ pub struct ValueExplanation {
 /// Source of the value of a question.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ValueSource {
+    /// A facilitator checked it.
+    Checked,
     /// The group agreed on it.
     Agreed,
     /// The group agreed that it does not apply.

@@ -156,11 +156,6 @@ impl<'a> ConditionEvaluator<'a> {
         }
     }
 
-    /// Returns whether all conditions of `rung` hold.
-    pub(super) fn is_rung_met(&self, rung: &Rung) -> bool {
-        rung.require.iter().all(|it| self.evaluate_condition(it).holds == Some(true))
-    }
-
     fn evaluate_condition(&self, condition: &Condition) -> EvaluatedCondition {
         match condition {
             Condition::Measure(it) => self.evaluate_measure(it),

@@ -1,7 +1,5 @@
 //! Property tests of scoring, with random frameworks and answers.
 
-use std::collections::BTreeMap;
-
 use proptest::prelude::*;
 
 use super::*;
@@ -371,43 +369,6 @@ proptest! {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(cases(32)))]
 
-    #[test]
-    fn a_lift_reaches_its_rung_and_skips_no_level(small in small_framework(), answers in random_answers()) {
-        let framework = parse_framework(&small.pack());
-        let inputs = inputs_with_answers(&small, &answers);
-        let before = score_review(&framework, &inputs);
-        let Ok(lift) = find_lift(&framework, &inputs) else { return Ok(()) };
-        let reaches = |changes: &[AnswerChange]| {
-            let after = what_if(&framework, &inputs, changes);
-            let ladder = after.ladders.iter().find(|it| it.ladder == lift.ladder).unwrap();
-            let holds = |it: &RungOutcome| it.holds == Some(true);
-            // Rungs above the goal don't matter.
-            if small.is_cumulative {
-                ladder.rungs.iter().take(lift.rung.rank + 1).all(holds)
-            } else {
-                ladder.rungs.iter().skip(lift.rung.rank).any(holds)
-            }
-        };
-        let changes: Vec<AnswerChange> = lift.steps.iter().map(|it| it.change.clone()).collect();
-        prop_assert!(!changes.is_empty());
-        prop_assert!(rank(before.tier.as_ref()) < Some(lift.rung.rank));
-        prop_assert!(reaches(&changes), "{lift:?}\n{}", small.pack());
-        let mut reached = BTreeMap::new();
-        for step in &lift.steps {
-            let question = &step.change.question;
-            let scale = framework.scale_of(framework.node(question).unwrap()).unwrap();
-            let position = |id: &OptionId| scale.levels().position(|it| it.id == *id);
-            let now = before.questions[question].option.and_then(|it| position(&scale.options[it].id));
-            let from = *reached.entry(question).or_insert(now);
-            prop_assert_eq!(step.from.as_ref().and_then(position), from);
-            let to = position(&step.change.to);
-            if let Some(from) = from {
-                let expected = from + usize::from(!step.needs_only_proof());
-                prop_assert_eq!(to, Some(expected), "{:?}\n{}", lift, small.pack());
-            }
-            reached.insert(question, to);
-        }
-    }
 
     #[test]
     fn an_updated_result_equals_one_computed_from_scratch(
@@ -439,23 +400,4 @@ proptest! {
             }
         }
     }
-}
-
-#[test]
-fn a_step_that_changes_nothing_after_lowering_others_is_left_out() {
-    let weights = vec![vec![2, 1, 3], vec![1, 3, 3], vec![1, 2, 1]];
-    let small = SmallFramework {
-        weights,
-        dimension_rule: 13,
-        root_rule: 1,
-        blank_rule: 0,
-        conditions: vec![3],
-        is_cumulative: false,
-        allows_na: true,
-    };
-    let answers = [None, None, None, None, None, None, Some(5), None, Some(0)];
-    let lift =
-        find_lift(&parse_framework(&small.pack()), &inputs_with_answers(&small, &answers)).unwrap();
-    let unchanged = lift.steps.iter().find(|it| it.from.as_ref() == Some(&it.change.to));
-    assert_eq!(unchanged, None);
 }

@@ -9,7 +9,6 @@ use crate::{
     gaps,
     ids::ActionId,
     plan::{self, ActionAssignee, ActionEntry, ActionField, ActionState, Grade},
-    time::Date,
     workspace::snapshot_diff::SnapshotDiff,
 };
 
@@ -215,7 +214,7 @@ fn a_plan_changes_no_result_and_no_fingerprint() {
 }
 
 #[test]
-fn an_action_helps_towards_the_next_rung_and_is_linked_to_its_gap() {
+fn an_action_is_linked_to_its_gap() {
     let mut world = World::from_story(TEAM);
     world.answers("ben q restore=2 doors=2 joiners=2");
     for question in ["restore", "doors", "joiners"] {
@@ -241,14 +240,4 @@ fn an_action_helps_towards_the_next_rung_and_is_linked_to_its_gap() {
     plan::link_gaps(&mut gaps, plan);
     let joiners = gaps.questions.iter().find(|it| it.id.as_str() == "joiners").unwrap();
     assert_eq!(joiners.planned.as_ref().map(|it| it.action), Some(action_id(2)));
-
-    let lift = crate::scoring::find_lift(&pack, inputs).unwrap();
-    let lifted =
-        plan::rungs_helped(&plan.actions[&action_id(2)], &pack, Some(&lift), &gaps.next_rungs);
-    assert!(lifted.iter().any(|it| it.name == "High"), "{lifted:?} by {lift:?}");
-    let closed = plan::Action {
-        status: ActionState::Done(Date::of_days(0)),
-        ..plan.actions[&action_id(1)].clone()
-    };
-    assert!(plan::rungs_helped(&closed, &pack, Some(&lift), &gaps.next_rungs).is_empty());
 }

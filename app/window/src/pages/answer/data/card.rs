@@ -25,8 +25,8 @@ pub struct AnswerCard {
     pub text: String,
     /// Help; may be empty.
     pub guidance: String,
-    /// Actions for the question that were done since the previous review, as a sentence.
-    pub done_actions: Option<String>,
+    /// The decision or check of an earlier review that still counts, and the actions that were done since.
+    pub since_last_time: Vec<String>,
     /// Kind of answer.
     pub kind: QuestionKind,
     /// The respondent's answer.
@@ -152,7 +152,14 @@ impl AnswerCard {
             parent_titles: join_parent_titles(context, question),
             reference: node.reference.clone(),
             text: context.framework.localized(&node.text).to_owned(),
-            done_actions: brief::describe_done_actions(context.workspace, context.review, question),
+            since_last_time: brief::describe_standing_judgement(
+                context.review,
+                context.framework,
+                node,
+            )
+            .into_iter()
+            .chain(brief::describe_done_actions(context.workspace, context.review, question))
+            .collect(),
             guidance: context.framework.localized(&node.guidance).to_owned(),
             kind,
             answer: answer.cloned(),

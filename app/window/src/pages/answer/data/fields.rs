@@ -309,7 +309,7 @@ mod tests {
             reference: String::new(),
             text: String::new(),
             guidance: String::new(),
-            done_actions: None,
+            since_last_time: Vec::new(),
             kind: QuestionKind::Levels(Vec::new()),
             answer: stored.cloned(),
             chosen: None,

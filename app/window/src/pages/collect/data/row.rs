@@ -211,10 +211,11 @@ fn member_row(
         if may_answer { describe_nodes(context, nodes, dimensions) } else { Default::default() };
     let route = member.guest.then(|| guest_route(context, member.id));
     let (stage, progress) = member_state(context, member, route);
+    let is_source = review.is_source(member.id);
     let mut row = CollectRow {
         member: Some(member.id),
-        name: labels::member_label(workspace, member.id).name,
-        is_me: workspace.me == Some(member.id),
+        name: labels::lane_label(workspace, review, member.id).name,
+        is_me: workspace.me == Some(member.id) && !is_source,
         seniority: member.seniority,
         route,
         routes: route_offers(context, member),
@@ -226,7 +227,7 @@ fn member_row(
         stage,
         state: progress,
         step: None,
-        menu: member_menu(context, member),
+        menu: if is_source { Vec::new() } else { member_menu(context, member) },
     };
     row.step = member_step(context, &row, dimensions);
     row

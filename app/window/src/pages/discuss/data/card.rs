@@ -10,9 +10,12 @@ use muster_model::{
     time::Timestamp,
     workspace::{Review, Workspace},
 };
-use muster_view::text::{
-    i18n::tr,
-    labels::{self, PersonLabel},
+use muster_view::{
+    review::{brief::BriefCheck, discussion},
+    text::{
+        i18n::tr,
+        labels::{self, PersonLabel},
+    },
 };
 
 use super::AgreementChoice;
@@ -36,6 +39,9 @@ pub struct AgreeCard {
     pub na_why_not: Option<&'static str>,
     /// Recorded agreed answers; the first one counts.
     pub recorded_agreements: Vec<RecordedAgreement>,
+    pub check: Option<BriefCheck>,
+    /// Whether all answers but the user's come from interviews, so that no group is there to agree.
+    pub is_from_interviews: bool,
     /// Agreed answer of the last review.
     pub last_agreement: Option<String>,
     /// Respondents with an answer, and the level that they chose, if any. Holds the names even while they are hidden.
@@ -110,6 +116,10 @@ impl AgreeCard {
             na_why_not: denied.then_some(tr!("agree-no-na")),
             recorded_agreements: recorded_agreements(workspace, review, framework, node),
             last_agreement: last_agreement(workspace, review, framework, node),
+            check: review
+                .check_of(question)
+                .map(|it| BriefCheck::new(workspace, framework, node, it)),
+            is_from_interviews: discussion::is_from_interviews(review, question),
             comments: question_comments(workspace, review, question),
             chosen_levels,
             comparison,
@@ -157,13 +167,16 @@ fn level_choices(
     let mut out: Vec<(PersonLabel, Option<OptionId>)> = review
         .lanes
         .keys()
-        .filter_map(|member| Some((labels::member_label(workspace, *member), choice_of(*member)?)))
+        .filter_map(|member| {
+            Some((labels::lane_label(workspace, review, *member), choice_of(*member)?))
+        })
         .collect();
     out.sort_by_key(|(who, _)| (who.seniority, who.id));
     out
 }
 
-fn agree_levels(framework: &Framework, node: &Node) -> Vec<AgreeLevel> {
+/// Returns the levels of `node`, lowest first.
+pub fn agree_levels(framework: &Framework, node: &Node) -> Vec<AgreeLevel> {
     let Some(scale) = framework.scale_of(node) else { return Vec::new() };
     let levels = scale.numbered_levels().map(|(number, level)| {
         let id = &level.id;

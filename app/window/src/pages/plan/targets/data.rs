@@ -75,8 +75,8 @@ pub struct TargetRow {
     pub levels: Vec<(TargetLevel, String)>,
     /// Target set for this dimension or question.
     pub target_level: Option<TargetLevel>,
-    /// Name of the target that a question gets from its dimension; may be empty.
-    pub inherited: String,
+    /// Text in place of a missing `target_level`. It points to the targets above or below, if there are any.
+    pub placeholder: String,
 }
 
 impl TargetsPage {
@@ -87,8 +87,7 @@ impl TargetsPage {
         framework: &Framework,
         brief: Option<&Brief>,
     ) -> Self {
-        let gaps =
-            brief.map(|_| marked_gaps(workspace, framework, review, None)).unwrap_or_default();
+        let gaps = brief.map(|_| marked_gaps(workspace, framework, review)).unwrap_or_default();
         let settings = &review.settings;
         let plan = workspace.plans.get(&review.assessment).map(AsRef::as_ref);
         let fact = |id: Name| {
@@ -255,13 +254,21 @@ pub fn target_levels(framework: &Framework, node: &Node) -> Vec<(TargetLevel, St
     framework.available_targets(node).iter().map(|it| (it.as_target(), name(it))).collect()
 }
 
+fn has_target_within(review: &Review, node: &Node) -> bool {
+    review.settings.targets.get(&node.id).is_some_and(|it| it.now.value.is_some())
+        || node.children.iter().any(|it| has_target_within(review, it))
+}
+
 fn dimension_target(review: &Review, framework: &Framework, node: &Node) -> TargetRow {
+    let has_targets_below = node.children.iter().any(|it| has_target_within(review, it));
+    let placeholder =
+        if has_targets_below { tr!("targets-by-question") } else { tr!("targets-none") };
     TargetRow {
         id: node.id.clone(),
         title: labels::node_name(framework, node),
         levels: target_levels(framework, node),
         target_level: review.settings.targets.get(&node.id).and_then(|it| it.now.value.clone()),
-        inherited: String::new(),
+        placeholder: placeholder.to_owned(),
     }
 }
 
@@ -286,7 +293,10 @@ pub fn question_targets(
             TargetRow {
                 id: node.id.clone(),
                 title: labels::question_subject(framework, node),
-                inherited: inherited.map(|it| it.1.clone()).unwrap_or_default(),
+                placeholder: match inherited {
+                    Some((_, level)) => tr!("targets-as-above", level = level),
+                    None => tr!("targets-none").to_owned(),
+                },
                 levels,
                 target_level,
             }

@@ -11,7 +11,7 @@ use muster_view::text::{
 };
 use serde::Serialize;
 
-use crate::{ReportSource, options::PeopleNaming, pseudonyms::Pseudonyms};
+use crate::ReportSource;
 
 /// The sign-off of the review.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -31,7 +31,6 @@ pub(crate) struct SignOffFacts {
 /// One member's part in the sign-off.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub(crate) struct ApprovalFacts {
-    /// Name or role; empty in an anonymous report.
     pub name: String,
     pub state: SignOffRowState,
     /// Description of the state.
@@ -41,7 +40,7 @@ pub(crate) struct ApprovalFacts {
     pub note: String,
     /// Changes since the signature, a line each.
     pub changes: Vec<String>,
-    /// Data to check the signature without the workspace; `None` in a report without names.
+    /// Data to check the signature without the workspace.
     pub proof: Option<SignatureProof>,
 }
 
@@ -63,30 +62,28 @@ pub(crate) struct SignatureProof {
 }
 
 /// Collects requests to sign, signatures and their proofs.
-pub(super) fn gather_signatures(source: ReportSource<'_>, pseudonyms: &Pseudonyms) -> SignOffFacts {
+pub(super) fn gather_signatures(source: ReportSource<'_>) -> SignOffFacts {
     let ReportSource { workspace, review, framework } = source;
-    let is_shown = pseudonyms.naming != PeopleNaming::Anonymous && !review.hides_answers();
-    let guest_note =
-        recording::list_guests(review, &|it| pseudonyms.display_name(it)).filter(|_| is_shown);
+    let is_shown = !review.hides_answers();
+    let guest_note = recording::list_guests(review, &|it| source.name_of(it)).filter(|_| is_shown);
     let Some(sign_off) = workspace.sign_offs.get(&review.id) else {
         let headline = sign_off::describe_progress(None);
         let people = Vec::new();
         return SignOffFacts { headline, complete: false, changed: false, people, guest_note };
     };
-    let name = |it: MemberId| pseudonyms.display_name(it);
+    let name = |it: MemberId| source.name_of(it);
     let progress = sign_off.progress();
     let approval = |it: SignOffRow| {
         let signature = sign_off.signature_of(it.member);
-        let proof = signature.filter(|_| pseudonyms.naming == PeopleNaming::Names);
         ApprovalFacts {
-            name: pseudonyms.name_or_empty(it.member),
+            name: it.name,
             state: it.state,
             text: it.text,
             at: signature.map(|it| it.at),
             fingerprint: it.fingerprint,
-            note: pseudonyms.replace_names(&it.note),
+            note: it.note,
             changes: it.changes,
-            proof: proof.map(|it| signature_proof(workspace.id, review.id, it)),
+            proof: signature.map(|it| signature_proof(workspace.id, review.id, it)),
         }
     };
     SignOffFacts {

@@ -9,14 +9,18 @@ use muster_model::{
     edit::{Agreement, Decision},
     framework::{Framework, Node},
     ids::{EditId, MemberId, NodeId},
-    scoring::{Exact, QuestionOutcome, QuestionValue},
+    scoring::Exact,
     time::{Date, Timestamp},
     workspace::{LaneAccess, LaneView},
 };
 use muster_view::text::{explain, labels, marked_devices};
 use serde::Serialize;
 
-use crate::{ReportSource, document::ScalePosition, options::PeopleNaming, pseudonyms::Pseudonyms};
+use crate::{
+    ReportSource,
+    document::ScalePosition,
+    facts::{ValueState, state_and_value},
+};
 
 /// A question with its answers, agreed answers and comments.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -41,20 +45,6 @@ pub(crate) struct QuestionFacts {
     pub comments: Vec<CommentFacts>,
 }
 
-/// Kind of a question's value in the result.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum ValueState {
-    /// The question is answered. It may still have no numeric value, if the chosen level has none.
-    Value,
-    /// The question doesn't apply.
-    NotApplicable,
-    /// No answer counts yet.
-    Blank,
-    /// The question isn't part of the result, or there is no result to show.
-    NotScored,
-}
-
 /// Spread of the answers.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub(crate) struct AnswerSpread {
@@ -75,7 +65,6 @@ pub(crate) struct AnswerSpread {
 /// Answer of one respondent.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub(crate) struct RespondentAnswer {
-    /// Name or role; empty in an anonymous report.
     pub by: String,
     /// Answer that counts; `None` if there was none at the reveal.
     pub counted: Option<StatedAnswer>,
@@ -92,7 +81,7 @@ pub(crate) enum LateAnswer {
     /// They withdrew their answer.
     TakenBack,
     /// Their new answer.
-    Changed(StatedAnswer),
+    Changed(Box<StatedAnswer>),
 }
 
 /// The value of an answer with its details.
@@ -112,18 +101,21 @@ pub(crate) struct StatedAnswer {
     /// Remark that another member could have written the answer, such as “from a device that Ana admitted”.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub marked_device: Option<String>,
-    /// Time of the answer by its author's clock; only in a report with names.
-    pub at: Option<Timestamp>,
+    /// Time of the answer by its author's clock.
+    pub at: Timestamp,
 }
 
 /// Origin of an answer of a guest.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub(crate) struct RecordingFacts {
     pub route: AnswerRoute,
-    /// Name or role of the member who recorded it; empty in an anonymous report.
+    /// Name of the member who recorded it.
     pub by: String,
-    /// Day on which the guest answered; only in a report with names.
-    pub date: Option<Date>,
+    /// Day on which the guest answered.
+    pub date: Date,
+    /// Name of the member who overruled the reply.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub changed_by: Option<String>,
 }
 
 /// An agreed answer.
@@ -139,7 +131,7 @@ pub(crate) struct AgreedAnswer {
     /// Dissent: names with their reasons.
     pub dissent: Vec<(String, String)>,
     pub by: String,
-    pub at: Option<Timestamp>,
+    pub at: Timestamp,
     /// Answers it was based on; none if they weren't recorded or may not be shown.
     pub based_on: Vec<UnderlyingAnswer>,
     /// Names of respondents who have changed their answer since the agreement. Only answers that this device
@@ -152,27 +144,23 @@ pub(crate) struct AgreedAnswer {
 /// An answer that an agreed answer was based on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub(crate) struct UnderlyingAnswer {
-    /// Name or role; empty in an anonymous report.
     pub by: String,
-    /// Hash of the change that contains it; only in a report with names.
-    pub change: Option<EditId>,
+    /// Hash of the change that contains it.
+    pub change: EditId,
 }
 
 /// A comment on a question.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub(crate) struct CommentFacts {
     pub by: String,
-    pub at: Option<Timestamp>,
+    pub at: Timestamp,
     pub text: String,
 }
 
 /// Collects the questions in the order of the framework, then answers to questions that it no longer has.
-pub(super) fn gather_questions(
-    source: ReportSource<'_>,
-    pseudonyms: &Pseudonyms,
-) -> Vec<QuestionFacts> {
+pub(super) fn gather_questions(source: ReportSource<'_>) -> Vec<QuestionFacts> {
     let ReportSource { review, framework, .. } = source;
-    let reader = QuestionReader::new(source, pseudonyms);
+    let reader = QuestionReader::new(source);
     let baselines = review.settings.baselines();
     // A question that isn't asked is left out, unless somebody has said something about it.
     let has_content = |it: &QuestionFacts| {
@@ -200,7 +188,6 @@ pub(super) fn gather_questions(
 /// Collects the facts about questions.
 struct QuestionReader<'a> {
     source: ReportSource<'a>,
-    pseudonyms: &'a Pseudonyms,
     spreads: BTreeMap<&'a NodeId, AnswerSpread>,
     /// Lanes whose answers may be shown, in the order of the report.
     lanes: Vec<(MemberId, &'a LaneView)>,
@@ -217,7 +204,7 @@ impl QuestionFacts {
 }
 
 impl<'a> QuestionReader<'a> {
-    fn new(source: ReportSource<'a>, pseudonyms: &'a Pseudonyms) -> Self {
+    fn new(source: ReportSource<'a>) -> Self {
         let is_blind = source.review.hides_answers();
         let spreads = source.review.disagreements.iter().enumerate().filter(|_| !is_blind);
         let seniority = |id: MemberId| {
@@ -229,21 +216,16 @@ impl<'a> QuestionReader<'a> {
         };
         let lanes = source.review.lanes.values().filter(may_show);
         let mut lanes: Vec<(MemberId, &LaneView)> = lanes.map(|it| (it.member, it)).collect();
-        lanes.sort_by_key(|(member, _)| match pseudonyms.naming {
-            PeopleNaming::Names | PeopleNaming::Anonymous => (String::new(), seniority(*member)),
-            PeopleNaming::Roles => (pseudonyms.display_name(*member), seniority(*member)),
-        });
-        let named = pseudonyms.naming == PeopleNaming::Names;
+        lanes.sort_by_key(|(member, _)| seniority(*member));
         let mut comments: BTreeMap<&NodeId, Vec<CommentFacts>> = BTreeMap::new();
         for (question, by, at, text) in &source.review.board.comments {
-            let by = by.map_or_else(String::new, |it| pseudonyms.name_or_empty(it));
-            let (at, text) = (named.then_some(*at), pseudonyms.replace_names(text));
+            let by = by.map_or_else(String::new, |it| source.name_of(it));
+            let (at, text) = (*at, text.clone());
             comments.entry(question).or_default().push(CommentFacts { by, at, text });
         }
         Self {
             spreads: spreads.map(|(rank, it)| (&it.question, answer_spread(rank, it))).collect(),
             source,
-            pseudonyms,
             lanes,
             comments,
             is_blind,
@@ -257,14 +239,11 @@ impl<'a> QuestionReader<'a> {
         let outcome = review.result.as_ref().filter(|_| !self.is_blind);
         let outcome = outcome.and_then(|it| it.questions.get(id));
         let (state, value) = state_and_value(outcome);
-        let mut answers: Vec<RespondentAnswer> = self
+        let answers: Vec<RespondentAnswer> = self
             .lanes
             .iter()
             .filter_map(|(member, lane)| self.respondent_answer(*member, lane, id))
             .collect();
-        if self.pseudonyms.naming == PeopleNaming::Anonymous {
-            sort_by_content(&mut answers);
-        }
         let title = |it: &Node| framework.localized(&it.text).to_owned();
         let scale = node.and_then(|it| framework.scale_of(it));
         let numbers: Vec<usize> =
@@ -302,7 +281,7 @@ impl<'a> QuestionReader<'a> {
         let counted = counted_state.and_then(|it| stated_answer(&it.now));
         let late_answer = lane.late.contains(id).then(|| {
             let answer = latest.and_then(|it| stated_answer(&it.now));
-            answer.map_or(LateAnswer::TakenBack, LateAnswer::Changed)
+            answer.map(Box::new).map_or(LateAnswer::TakenBack, LateAnswer::Changed)
         });
         let conflicting_values: Vec<Option<StatedAnswer>> = latest
             .or(counted_state)
@@ -313,7 +292,7 @@ impl<'a> QuestionReader<'a> {
             || matches!(late_answer, Some(LateAnswer::Changed(_)))
             || conflicting_values.iter().any(Option::is_some);
         has_answer.then(|| RespondentAnswer {
-            by: self.pseudonyms.name_or_empty(member),
+            by: self.respondent_name(member),
             counted,
             late: late_answer,
             conflicting_values,
@@ -321,49 +300,34 @@ impl<'a> QuestionReader<'a> {
     }
 
     fn stated_answer(&self, id: &NodeId, answer: &Answer, version: &AnswerVersion) -> StatedAnswer {
-        // In an anonymous report, the remark would tie the answers of one person together.
-        let mark = self.source.workspace.mark_of(version).filter(|it| {
-            it.other_holder().is_some() && self.pseudonyms.naming != PeopleNaming::Anonymous
-        });
-        let (framework, value) = (self.source.framework, self.without_names(&answer.value));
+        let mark = self.source.workspace.mark_of(version).filter(|it| it.other_holder().is_some());
+        let (framework, value) = (self.source.framework, answer.value.clone());
         StatedAnswer {
             text: labels::describe_value(framework, framework.node(id), &value),
             level: level_of(framework, id, &value),
             value,
-            note: self.pseudonyms.replace_names(&answer.note),
+            note: answer.note.clone(),
             basis: answer.basis,
-            evidence: answer
-                .evidence
-                .iter()
-                .map(|it| self.pseudonyms.replace_names(&it.to_string()))
-                .collect(),
-            recording: answer.recording.and_then(|it| self.recording_facts(it)),
-            marked_device: mark.map(|it| {
-                marked_devices::describe_origin(it, &|it| self.pseudonyms.display_name(it))
-            }),
-            at: (self.pseudonyms.naming == PeopleNaming::Names).then_some(version.at),
+            evidence: answer.evidence.iter().map(ToString::to_string).collect(),
+            recording: answer.recording.map(|it| self.recording_facts(it)),
+            marked_device: mark
+                .map(|it| marked_devices::describe_origin(it, &|it| self.source.name_of(it))),
+            at: version.at,
         }
     }
 
-    /// Returns the origin of a guest's answer; `None` in an anonymous report, where it would set guests apart from
-    /// members.
-    fn recording_facts(&self, it: Recording) -> Option<RecordingFacts> {
-        let by = self.pseudonyms.name_or_empty(it.by);
-        let date = (self.pseudonyms.naming == PeopleNaming::Names).then_some(it.date);
-        let is_shown = self.pseudonyms.naming != PeopleNaming::Anonymous;
-        is_shown.then_some(RecordingFacts { route: it.route, by, date })
+    /// Returns the name under which the answers of `member` are shown. Imported answers aren't those of the importer.
+    fn respondent_name(&self, member: MemberId) -> String {
+        labels::source_name(self.source.review, member)
+            .unwrap_or_else(|| self.source.name_of(member))
     }
 
-    /// Returns an answer with names replaced.
-    fn without_names(&self, value: &AnswerValue) -> AnswerValue {
-        match value {
-            AnswerValue::NotApplicable { reason } => {
-                AnswerValue::NotApplicable { reason: self.pseudonyms.replace_names(reason) }
-            }
-            AnswerValue::Text(text) => AnswerValue::Text(self.pseudonyms.replace_names(text)),
-            AnswerValue::Option(_) | AnswerValue::DontKnow | AnswerValue::Number(_) => {
-                value.clone()
-            }
+    fn recording_facts(&self, it: Recording) -> RecordingFacts {
+        RecordingFacts {
+            route: it.route,
+            by: self.source.name_of(it.by),
+            date: it.date,
+            changed_by: it.changed_by.map(|it| self.source.name_of(it)),
         }
     }
 
@@ -372,13 +336,12 @@ impl<'a> QuestionReader<'a> {
         if self.is_blind {
             return Vec::new();
         }
-        let named = self.pseudonyms.naming == PeopleNaming::Names;
         let members = &self.source.workspace.members;
         let mut all: Vec<&(MemberId, EditId)> = agreed.based_on.iter().collect();
         all.sort_by_key(|it| members.get(&it.0).map_or(usize::MAX, |it| it.seniority));
         let to_underlying_answer = |(who, change): &(MemberId, EditId)| UnderlyingAnswer {
-            by: self.pseudonyms.name_or_empty(*who),
-            change: named.then_some(*change),
+            by: self.respondent_name(*who),
+            change: *change,
         };
         all.into_iter().map(to_underlying_answer).collect()
     }
@@ -390,7 +353,7 @@ impl<'a> QuestionReader<'a> {
         } else {
             self.source.review.changed_since_agreement(id, agreed)
         };
-        all.into_iter().map(|it| self.pseudonyms.name_or_empty(it)).collect()
+        all.into_iter().map(|it| self.respondent_name(it)).collect()
     }
 
     /// Returns the agreed answer to the question `id`; several if members recorded different ones concurrently.
@@ -399,9 +362,8 @@ impl<'a> QuestionReader<'a> {
         for (agreement, by, at) in self.source.review.board.agreed.get(id).into_iter().flatten() {
             let counts = out.is_empty();
             let answer = self.agreed_answer(id, agreement);
-            let by = by.map_or_else(String::new, |it| self.pseudonyms.name_or_empty(it));
-            let at = (self.pseudonyms.naming == PeopleNaming::Names).then_some(*at);
-            out.push(AgreedAnswer { by, at, counts, ..answer });
+            let by = by.map_or_else(String::new, |it| self.source.name_of(it));
+            out.push(AgreedAnswer { by, at: *at, counts, ..answer });
         }
         out
     }
@@ -409,34 +371,26 @@ impl<'a> QuestionReader<'a> {
     /// Converts an agreement, without its author and time.
     fn agreed_answer(&self, id: &NodeId, agreement: &Agreement) -> AgreedAnswer {
         let framework = self.source.framework;
-        let value = agreement.value.as_ref().map(|it| self.without_names(it));
+        let value = agreement.value.clone();
         let text =
             value.as_ref().map(|it| labels::describe_value(framework, framework.node(id), it));
-        let dissent = agreement.dissent.iter().map(|(member, text)| {
-            (self.pseudonyms.name_or_empty(*member), self.pseudonyms.replace_names(text))
-        });
+        let dissent = agreement
+            .dissent
+            .iter()
+            .map(|(member, text)| (self.source.name_of(*member), text.clone()));
         AgreedAnswer {
             text: text.unwrap_or_else(|| labels::decision(Decision::LeftOpen).to_owned()),
             level: value.as_ref().and_then(|it| level_of(framework, id, it)),
             value,
             decision: agreement.decision,
-            reason: self.pseudonyms.replace_names(&agreement.reason),
+            reason: agreement.reason.clone(),
             dissent: dissent.collect(),
             by: String::new(),
-            at: None,
+            at: Timestamp::default(),
             based_on: self.underlying_answers(agreement),
             changed_since: self.changed_since(id, agreement),
             counts: false,
         }
-    }
-}
-
-fn state_and_value(outcome: Option<&QuestionOutcome>) -> (ValueState, Option<Exact>) {
-    match outcome.map(|it| &it.value) {
-        Some(QuestionValue::Value { value, .. }) => (ValueState::Value, value.clone()),
-        Some(QuestionValue::NotApplicable) => (ValueState::NotApplicable, None),
-        Some(QuestionValue::Blank) => (ValueState::Blank, None),
-        None => (ValueState::NotScored, None),
     }
 }
 
@@ -452,18 +406,6 @@ fn answer_spread(discussion_rank: usize, it: &Disagreement) -> AnswerSpread {
     }
 }
 
-/// Sorts the answers of an anonymous report, in which the order of people would reveal their identity.
-fn sort_by_content(answers: &mut [RespondentAnswer]) {
-    answers.sort_by(|one, other| sort_key(one).cmp(&sort_key(other)).then_with(|| one.cmp(other)));
-}
-
-/// Returns the level of an answer, then its text.
-fn sort_key(respondent_answer: &RespondentAnswer) -> (Option<usize>, String) {
-    let stated_answer = respondent_answer.counted.as_ref();
-    let text = stated_answer.map(|it| format!("{}\n{}", it.text, it.note));
-    (stated_answer.and_then(|it| it.level), text.unwrap_or_default())
-}
-
 /// Returns the number of the level that `value` chooses.
 fn level_of(framework: &Framework, id: &NodeId, value: &AnswerValue) -> Option<usize> {
     match value {
@@ -472,34 +414,5 @@ fn level_of(framework: &Framework, id: &NodeId, value: &AnswerValue) -> Option<u
         | AnswerValue::DontKnow
         | AnswerValue::Text(_)
         | AnswerValue::Number(_) => None,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn answer_with_evidence(evidence: &str) -> RespondentAnswer {
-        let counted = Some(StatedAnswer {
-            value: AnswerValue::DontKnow,
-            text: String::new(),
-            level: None,
-            note: String::new(),
-            basis: AnswerBasis::Claimed,
-            evidence: vec![evidence.to_owned()],
-            recording: None,
-            marked_device: None,
-            at: None,
-        });
-        RespondentAnswer { by: String::new(), counted, late: None, conflicting_values: Vec::new() }
-    }
-
-    #[test]
-    fn anonymous_answers_that_differ_only_in_evidence_lose_the_order_of_people() {
-        let mut one_order = ["policy", "audit"].map(answer_with_evidence);
-        let mut other_order = ["audit", "policy"].map(answer_with_evidence);
-        sort_by_content(&mut one_order);
-        sort_by_content(&mut other_order);
-        assert_eq!(one_order, other_order);
     }
 }

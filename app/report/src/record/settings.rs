@@ -14,7 +14,7 @@ use muster_model::{
 use muster_view::text::{i18n::tr, labels};
 use serde::Serialize;
 
-use crate::{ReportSource, options::PeopleNaming, pseudonyms::Pseudonyms};
+use crate::ReportSource;
 
 /// Settings of a review.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -49,11 +49,11 @@ pub(crate) struct StatedSetting {
     /// The value as text.
     pub text: String,
     pub by: String,
-    pub at: Option<Timestamp>,
+    pub at: Timestamp,
 }
 
 /// Collects the settings of the review.
-pub(super) fn gather_settings(source: ReportSource<'_>, pseudonyms: &Pseudonyms) -> SettingFacts {
+pub(super) fn gather_settings(source: ReportSource<'_>) -> SettingFacts {
     let ReportSource { review, framework, .. } = source;
     let target = |(node, setting): (&NodeId, &EffectiveSetting<TargetLevel>)| {
         let found = framework.node(node);
@@ -63,12 +63,12 @@ pub(super) fn gather_settings(source: ReportSource<'_>, pseudonyms: &Pseudonyms)
             let (TargetLevel::Option(id) | TargetLevel::Rung(id)) = it;
             (vec![id.to_string()], labels::target_level(framework, node, it))
         };
-        setting_fact(node.to_string(), title, setting, pseudonyms, describe)
+        setting_fact(node.to_string(), title, setting, source, describe)
     };
     let number = |(id, setting): (&Name, &EffectiveSetting<_>)| {
         let describe =
             |it: &muster_model::scoring::Exact| (vec![it.to_string()], labels::format_figure(it));
-        setting_fact(id.to_string(), id.to_string(), setting, pseudonyms, describe)
+        setting_fact(id.to_string(), id.to_string(), setting, source, describe)
     };
     let baselines = |setting: &EffectiveSetting<BTreeSet<Name>>| {
         let describe = |it: &BTreeSet<Name>| {
@@ -80,13 +80,7 @@ pub(super) fn gather_settings(source: ReportSource<'_>, pseudonyms: &Pseudonyms)
             };
             (ids, text)
         };
-        setting_fact(
-            String::new(),
-            tr!("reports-baselines").to_owned(),
-            setting,
-            pseudonyms,
-            describe,
-        )
+        setting_fact(String::new(), tr!("reports-baselines").to_owned(), setting, source, describe)
     };
     SettingFacts {
         targets: review.settings.targets.iter().map(target).collect(),
@@ -101,7 +95,7 @@ fn setting_fact<T>(
     about: String,
     title: String,
     setting: &EffectiveSetting<T>,
-    pseudonyms: &Pseudonyms,
+    source: ReportSource<'_>,
     describe: impl Fn(&T) -> (Vec<String>, String),
 ) -> SettingFact {
     let stated = |it: &AuthoredSetting<T>| {
@@ -112,8 +106,8 @@ fn setting_fact<T>(
         StatedSetting {
             value,
             text,
-            by: it.by.map_or_else(String::new, |it| pseudonyms.name_or_empty(it)),
-            at: (pseudonyms.naming == PeopleNaming::Names).then_some(it.at),
+            by: it.by.map_or_else(String::new, |it| source.name_of(it)),
+            at: it.at,
         }
     };
     SettingFact {

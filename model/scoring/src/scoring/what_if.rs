@@ -2,21 +2,42 @@
 
 use std::sync::Arc;
 
-use super::AnswerChange;
+use serde::Serialize;
+
 use crate::{
     answer::{Answer, AnswerBasis, AnswerValue},
     evidence::Evidence,
     framework::{AgreedAnswerRule, Framework},
-    ids::MemberId,
-    scoring::ScoringInputs,
+    ids::{MemberId, NodeId, OptionId},
+    scoring::{ReviewOutcome, ScoringInputs, score_review},
 };
 
 /// Maximum number of placeholder respondents for one question. Their ids differ in one byte.
 const MAX_PLACEHOLDERS: usize = 200;
 
+/// A hypothetical answer of all respondents to a question.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub struct AnswerChange {
+    pub question: NodeId,
+    /// The option that is assumed instead of the current answers.
+    pub to: OptionId,
+    /// Whether the answer is also assumed to have evidence and a test, dated on the day of the result. Some rules need
+    /// such proof besides the level.
+    pub proven: bool,
+}
+
+/// Returns the result of `inputs` with `changes`.
+pub fn what_if(
+    framework: &Framework,
+    inputs: &ScoringInputs,
+    changes: &[AnswerChange],
+) -> ReviewOutcome {
+    score_review(framework, &with_changes(framework, inputs, changes))
+}
+
 /// Returns `inputs` with `changes`: as agreed answers, or as the answers of all respondents if agreed answers don't
 /// count. If there are too few answers, placeholder respondents are added.
-pub(in crate::scoring) fn with_changes(
+pub(super) fn with_changes(
     framework: &Framework,
     inputs: &ScoringInputs,
     changes: &[AnswerChange],
@@ -34,6 +55,9 @@ fn apply_change(framework: &Framework, inputs: &mut ScoringInputs, change: &Answ
     let agreed_overrides = respondents.agreed == AgreedAnswerRule::Overrides;
     if agreed_overrides {
         inputs.agreed.insert(change.question.clone(), value.clone());
+    }
+    if let Some(check) = inputs.checks.get_mut(&change.question) {
+        check.level = change.to.clone();
     }
     inputs.conflicts.remove(&change.question);
     // Number of personal answers that must exist. An agreed answer needs none, but it can't hold evidence, so a proven

@@ -13,17 +13,14 @@ use serde::Serialize;
 
 use crate::{
     ReportSource,
-    options::PeopleNaming,
     page_codes::{self, PageHistory},
-    pseudonyms::Pseudonyms,
 };
 
 /// A member of the workspace.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub(crate) struct PersonFacts {
-    /// Name or role; empty in an anonymous report.
     pub name: String,
-    /// Job title; empty if there is none, or the report has no names.
+    /// Job title; empty if there is none.
     pub job_title: String,
     pub role: Role,
     /// Whether the member is a guest, whose answers other members record.
@@ -34,7 +31,7 @@ pub(crate) struct PersonFacts {
     /// Sentences about their current and former devices that another member admitted or the recovery code restored.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub marked_devices: Vec<String>,
-    pub joined: Option<Date>,
+    pub joined: Date,
     /// Date of the removal or departure, and the name of the member who did it.
     pub removed: Option<(Date, String)>,
     /// Assigned dimensions and questions.
@@ -77,36 +74,19 @@ pub(crate) struct InvitationFacts {
     pub by: String,
 }
 
-/// Returns all members in the order they joined. A report without names sorts them by role instead, because the
-/// order of joining would identify them.
-pub(super) fn gather_people(
-    source: ReportSource<'_>,
-    pseudonyms: &Pseudonyms,
-    history: &PageHistory,
-) -> Vec<PersonFacts> {
+/// Returns all members in the order they joined.
+pub(super) fn gather_people(source: ReportSource<'_>, history: &PageHistory) -> Vec<PersonFacts> {
     let mut members: Vec<&Member> = source.workspace.members.values().collect();
     members.sort_by_key(|it| (it.seniority, it.id));
-    let mut all: Vec<PersonFacts> =
-        members.iter().map(|it| person_facts(source, pseudonyms, history, it)).collect();
-    if pseudonyms.naming != PeopleNaming::Names {
-        all.sort_by(|a, b| b.role.cmp(&a.role).then_with(|| a.name.cmp(&b.name)));
-    }
-    all
+    members.iter().map(|it| person_facts(source, history, it)).collect()
 }
 
-fn person_facts(
-    source: ReportSource<'_>,
-    pseudonyms: &Pseudonyms,
-    history: &PageHistory,
-    member: &Member,
-) -> PersonFacts {
+fn person_facts(source: ReportSource<'_>, history: &PageHistory, member: &Member) -> PersonFacts {
     let ReportSource { review, framework, .. } = source;
-    let lane = review.lanes.get(&member.id);
-    let shows_names = pseudonyms.naming == PeopleNaming::Names;
-    // Assignments, teams and numbers of answers would identify people in an anonymous report.
-    let shows_details = pseudonyms.naming != PeopleNaming::Anonymous;
+    // The member who imported a table didn't give its answers.
+    let lane = review.lanes.get(&member.id).filter(|_| !review.is_imported());
     let assigned =
-        review.assignments.get(&member.id).filter(|_| shows_details).into_iter().flatten();
+        review.assignments.get(&member.id).filter(|_| !review.is_imported()).into_iter().flatten();
     let assigned: Vec<NodeId> = assigned.cloned().collect();
     // Questions are named by their reference, because their texts are long.
     let title = |id: &NodeId| match framework.node(id) {
@@ -115,38 +95,30 @@ fn person_facts(
     };
     let sealed = lane.is_some_and(|it| it.access == LaneAccess::Sealed);
     let is_own = source.workspace.me == Some(member.id);
-    let readable = lane.filter(|_| shows_details && !sealed && (is_own || !review.hides_answers()));
-    let removed = member.removed.as_ref().filter(|_| shows_details);
-    let marks = source.workspace.marks.values().filter(|it| shows_names && it.member == member.id);
+    let readable = lane.filter(|_| !sealed && (is_own || !review.hides_answers()));
+    let removed = member.removed.as_ref();
+    let marks = source.workspace.marks.values().filter(|it| it.member == member.id);
     let job_title = review.settings.judged_text(&JudgementKey::JobTitle(member.id));
     PersonFacts {
-        name: pseudonyms.name_or_empty(member.id),
-        job_title: job_title.filter(|_| shows_names).unwrap_or_default().to_owned(),
+        name: source.name_of(member.id),
+        job_title: job_title.unwrap_or_default().to_owned(),
         role: member.role,
         guest: member.guest,
-        teams: member
-            .teams
-            .iter()
-            .filter(|_| shows_details)
-            .map(|it| pseudonyms.replace_names(&it.name))
-            .collect(),
-        devices: member.own_devices().filter(|_| shows_names).map(device_facts).collect(),
+        teams: member.teams.iter().map(|it| it.name.clone()).collect(),
+        devices: member.own_devices().map(device_facts).collect(),
         marked_devices: marks
-            .map(|it| marked_devices::describe_admission(it, &|it| pseudonyms.display_name(it)))
+            .map(|it| marked_devices::describe_admission(it, &|it| source.name_of(it)))
             .collect(),
-        joined: shows_names.then(|| local_time::local_day(member.joined)),
-        removed: removed.map(|it| (local_time::local_day(it.at), pseudonyms.display_name(it.by))),
+        joined: local_time::local_day(member.joined),
+        removed: removed.map(|it| (local_time::local_day(it.at), source.name_of(it.by))),
         assigned_titles: assigned.iter().map(title).collect(),
         assigned,
-        submitted: lane.filter(|_| shows_names).and_then(|it| it.submitted.as_ref()).map(|it| it.0),
+        submitted: lane.and_then(|it| it.submitted.as_ref()).map(|it| it.0),
         answered: readable
             .map(|it| it.counted.values().filter(|it| it.now.answer.is_some()).count()),
-        answer_codes: readable
-            .filter(|_| shows_names)
-            .map(|it| page_codes::list_codes(it, history))
-            .unwrap_or_default(),
-        alarm: lane.filter(|_| shows_details).and_then(|it| it.alarm).map(describe_alarm),
-        sealed: shows_details && sealed,
+        answer_codes: readable.map(|it| page_codes::list_codes(it, history)).unwrap_or_default(),
+        alarm: lane.and_then(|it| it.alarm).map(describe_alarm),
+        sealed,
     }
 }
 
@@ -154,14 +126,8 @@ fn device_facts(card: &DeviceCard) -> DeviceFacts {
     DeviceFacts { name: card.name.clone(), id: card.device }
 }
 
-/// Returns all invitations; none in a report without names.
-pub(super) fn gather_invitations(
-    source: ReportSource<'_>,
-    pseudonyms: &Pseudonyms,
-) -> Vec<InvitationFacts> {
-    if pseudonyms.naming != PeopleNaming::Names {
-        return Vec::new();
-    }
+/// Returns all invitations.
+pub(super) fn gather_invitations(source: ReportSource<'_>) -> Vec<InvitationFacts> {
     let mut all: Vec<_> = source.workspace.invites.values().collect();
     all.sort_by_key(|it| (it.expires, it.id));
     let invitation_facts = |it: &&Invite| InvitationFacts {
@@ -172,7 +138,7 @@ pub(super) fn gather_invitations(
         expires: it.expires,
         auto_admit: it.auto_admit,
         revoked: it.revoked,
-        by: pseudonyms.display_name(it.by),
+        by: source.name_of(it.by),
     };
     all.iter().map(invitation_facts).collect()
 }

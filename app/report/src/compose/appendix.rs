@@ -1,0 +1,62 @@
+//! The appendix of a deliverable: the value of every question, and the participants.
+
+use muster_view::text::{i18n::tr, labels};
+
+use super::{ReportFacts, cells, columns, table};
+use crate::{
+    document::{Block, CellAlign, DocumentCell, Table},
+    facts::{CountedValue, ValueState},
+};
+
+/// Composes a table for each dimension.
+pub(super) fn compose_values(facts: &ReportFacts) -> Vec<Block> {
+    let header = columns(&[
+        (tr!("reports-question"), 66, CellAlign::Start),
+        (tr!("reports-value"), 10, CellAlign::End),
+        (tr!("reports-level-reached"), 24, CellAlign::Start),
+    ]);
+    let row = |it: &CountedValue| {
+        let number = it.number.as_ref().map_or_else(|| "–".to_owned(), labels::format_figure);
+        let mut row = cells([it.title.clone(), number]);
+        row.push(DocumentCell { text: describe_level(it), position: it.position });
+        row
+    };
+    let dimension_table = |values: &[CountedValue]| {
+        Some(table(&values.first()?.dimension, header.clone(), values.iter().map(row).collect()))
+    };
+    facts.values.chunk_by(|a, b| a.dimension == b.dimension).filter_map(dimension_table).collect()
+}
+
+/// Names the level that a question has reached, or the reason why it has none.
+pub(crate) fn describe_level(value: &CountedValue) -> String {
+    match value.state {
+        ValueState::Value => value.label.clone(),
+        ValueState::NotApplicable => labels::capitalize(tr!("reports-na")),
+        ValueState::Blank | ValueState::NotScored => labels::capitalize(tr!("reports-no-answer")),
+    }
+}
+
+pub(super) fn compose_participants(facts: &ReportFacts) -> Vec<Block> {
+    let remarks = participant_remarks(facts).into_iter().map(Block::Text);
+    participant_table(facts).map(Block::Table).into_iter().chain(remarks).collect()
+}
+
+/// Returns the names with their job titles; `None` if there are no participants.
+pub(crate) fn participant_table(facts: &ReportFacts) -> Option<Table> {
+    let rows = facts.participants.iter().map(|it| match it.job_title.as_str() {
+        "" => cells([it.name.clone()]),
+        title => cells([format!("{}, {title}", it.name)]),
+    });
+    let columns = columns(&[(tr!("reports-participants"), 100, CellAlign::Start)]);
+    (!facts.participants.is_empty()).then(|| Table {
+        caption: String::new(),
+        columns,
+        rows: rows.collect(),
+    })
+}
+
+/// Returns the sentences below the list of participants.
+pub(crate) fn participant_remarks(facts: &ReportFacts) -> Vec<String> {
+    let imported = facts.review.imported.then(|| tr!("reports-imported").to_owned());
+    imported.into_iter().chain(facts.irregularities.iter().cloned()).collect()
+}

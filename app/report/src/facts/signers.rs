@@ -1,0 +1,55 @@
+//! The signers of the review. Changes since a signature are only counted, because their list names respondents.
+
+use muster_model::signing::{SignOff, SignOffProgress};
+use muster_view::text::{
+    i18n::tr,
+    sign_off::{self, SignOffRow, SignOffRowState},
+};
+
+use crate::ReportSource;
+
+/// The state of the sign-off.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Signers {
+    /// Number of signatures, as a sentence.
+    pub headline: String,
+    /// Whether all requested signatures are there and match the current result.
+    pub complete: bool,
+    /// Whether the inputs of the result have changed since a signature.
+    pub changed: bool,
+    pub people: Vec<SignerFacts>,
+}
+
+/// A member who signed, or was asked to.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct SignerFacts {
+    pub name: String,
+    pub state: SignOffRowState,
+    /// Description of the state.
+    pub text: String,
+    pub fingerprint: String,
+}
+
+pub(super) fn gather_signers(source: ReportSource<'_>) -> Signers {
+    let ReportSource { workspace, review, framework } = source;
+    let sign_off = workspace.sign_offs.get(&review.id);
+    let progress = sign_off.map_or(SignOffProgress::None, SignOff::progress);
+    let respondent = |_| tr!("reports-of-one-person").to_owned();
+    let signer = |row: SignOffRow| {
+        let mut text = match sign_off.and_then(|it| it.signature_of(row.member)) {
+            Some(it) => sign_off::describe_signature(it, &review.fingerprint, &respondent),
+            None => row.text,
+        };
+        if !row.note.is_empty() {
+            text = tr!("reports-signed-with-note", signed = text);
+        }
+        SignerFacts { name: row.name, state: row.state, text, fingerprint: row.fingerprint }
+    };
+    let rows = sign_off::sign_off_rows(workspace, framework, review, &|it| source.name_of(it));
+    Signers {
+        headline: sign_off::describe_progress(sign_off),
+        complete: progress == SignOffProgress::Signed,
+        changed: progress == SignOffProgress::Changed,
+        people: rows.into_iter().map(signer).collect(),
+    }
+}

@@ -1,0 +1,108 @@
+//! The value that counts for each question, without the answers behind it.
+
+use muster_model::{
+    answer::AnswerValue,
+    framework::Node,
+    ids::NodeId,
+    scoring::{Exact, QuestionOutcome, QuestionValue, ReviewOutcome},
+    workspace::Review,
+};
+use muster_view::{review::questions_below, text::labels};
+use serde::Serialize;
+
+use crate::{ReportSource, document::ScalePosition};
+
+/// A scored question that the review asks, with its value in the result.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct CountedValue {
+    pub id: NodeId,
+    /// Reference and text.
+    pub title: String,
+    /// Reference and short title.
+    pub subject: String,
+    pub dimension: String,
+    pub state: ValueState,
+    /// The value as the number of a level. It may lie between two levels.
+    pub number: Option<Exact>,
+    /// Label of the level reached; for a value between two levels, of the lower one.
+    pub label: String,
+    pub position: Option<ScalePosition>,
+    /// A facilitator's words for a Statement of Applicability; empty in other frameworks.
+    pub justification: String,
+}
+
+/// Kind of a question's value in the result.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum ValueState {
+    /// The question is answered. It may still have no numeric value, if the chosen level has none.
+    Value,
+    /// The question doesn't apply.
+    NotApplicable,
+    /// No answer counts yet.
+    Blank,
+    /// The question isn't part of the result, or there is no result to show.
+    NotScored,
+}
+
+pub(crate) fn state_and_value(outcome: Option<&QuestionOutcome>) -> (ValueState, Option<Exact>) {
+    match outcome.map(|it| &it.value) {
+        Some(QuestionValue::Value { value, .. }) => (ValueState::Value, value.clone()),
+        Some(QuestionValue::NotApplicable) => (ValueState::NotApplicable, None),
+        Some(QuestionValue::Blank) => (ValueState::Blank, None),
+        None => (ValueState::NotScored, None),
+    }
+}
+
+/// Collects the values in the order of the framework.
+pub(super) fn gather_values(source: ReportSource<'_>, result: &ReviewOutcome) -> Vec<CountedValue> {
+    let ReportSource { review, framework, .. } = source;
+    let has_statement = framework.pack().statement_of_applicability;
+    let counted_value = |dimension: &Node, node: &Node| {
+        let scale = framework.scale_of(node)?;
+        let outcome = result.questions.get(&node.id).filter(|it| !it.how.is_outside())?;
+        let (state, value) = state_and_value(Some(outcome));
+        let level = outcome.option.and_then(|it| scale.options.get(it));
+        let position = level.and_then(|it| labels::level_at(framework, node, &it.id));
+        Some(CountedValue {
+            id: node.id.clone(),
+            title: labels::question_title(framework, node),
+            subject: labels::question_subject(framework, node),
+            dimension: framework.localized(&dimension.text).to_owned(),
+            state,
+            number: value.map(|it| framework.as_level_number(&node.id, &it)),
+            label: labels::capitalize(level.map_or("", |it| framework.localized(&it.label))),
+            position: position.map(|(index, count)| ScalePosition { index, count }),
+            justification: if has_statement {
+                justification(review, &node.id).unwrap_or_default()
+            } else {
+                String::new()
+            },
+        })
+    };
+    let mut out = Vec::new();
+    for dimension in framework.dimensions() {
+        out.extend(
+            questions_below(dimension).into_iter().filter_map(|it| counted_value(dimension, it)),
+        );
+    }
+    out
+}
+
+/// Returns the reason that a facilitator wrote for the agreed answer to `question`.
+fn justification(review: &Review, question: &NodeId) -> Option<String> {
+    let (agreement, _, _) = review.board.agreed.get(question)?.first()?;
+    let reasons = [agreement.reason.as_str(), reason_of(agreement.value.as_ref()?)];
+    // Adopting an answer copies its words into the agreed one.
+    let is_respondents = |text: &str| {
+        let mut answers =
+            review.lanes.values().filter_map(|it| it.counted.get(question)?.now.answer.as_ref());
+        answers.any(|it| [reason_of(&it.value).trim(), it.note.trim()].contains(&text.trim()))
+    };
+    reasons.into_iter().find(|it| !it.is_empty() && !is_respondents(it)).map(str::to_owned)
+}
+
+/// Returns the reason why a question doesn't apply; empty for other answers.
+fn reason_of(value: &AnswerValue) -> &str {
+    if let AnswerValue::NotApplicable { reason } = value { reason } else { "" }
+}

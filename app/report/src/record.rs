@@ -1,0 +1,158 @@
+//! The content of the record: that of a deliverable, and all entries of people with their names. It is for members.
+//!
+//! **Invariant:** every field that a person can fill in is included. Sealed answers are left out here, so that no later
+//! step has to.
+
+mod actions;
+mod people;
+mod questions;
+mod settings;
+mod sign_off;
+
+use std::sync::Arc;
+
+use muster_model::{scoring::ReviewOutcome, time::Date};
+use muster_view::{
+    review::brief,
+    text::{i18n::tr, labels, late::DecisionFormatter, remarks, result_json},
+};
+use serde::{Serialize, Serializer};
+
+pub(super) use self::{
+    actions::{ActionChange, FieldValue, RecordedAction},
+    people::{InvitationFacts, PersonFacts},
+    questions::{
+        AgreedAnswer, AnswerSpread, CommentFacts, LateAnswer, QuestionFacts, RespondentAnswer,
+        StatedAnswer,
+    },
+    settings::{SettingFact, SettingFacts, StatedSetting},
+    sign_off::SignOffFacts,
+};
+use super::{
+    ReportSource,
+    facts::{ActionFacts, ReportFacts, ReviewFacts},
+    page_codes::PageHistory,
+};
+
+/// Name of the JSON format.
+pub const FORMAT: &str = "muster report";
+/// Version of the JSON format. New keys don't change it; a new meaning of a key does.
+pub const VERSION: u32 = 1;
+
+/// All content of the record. Its serialised form is the body of the JSON file.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub(super) struct RecordFacts {
+    /// Notice that the file is for members only.
+    pub(super) about: &'static str,
+    #[serde(flatten)]
+    pub(super) report: ReportFacts,
+    pub(super) review: RecordedReview,
+    /// The result; `None` while there is none or it may not be shown yet.
+    #[serde(serialize_with = "serialize_result")]
+    pub(super) result: Option<Arc<ReviewOutcome>>,
+    /// People who answer higher or lower than the others throughout, a sentence each.
+    pub(super) leanings: Vec<String>,
+    pub(super) people: Vec<PersonFacts>,
+    pub(super) invitations: Vec<InvitationFacts>,
+    pub(super) settings: SettingFacts,
+    pub(super) questions: Vec<QuestionFacts>,
+    /// Sentences about agreed answers and settings that came too late to count.
+    pub(super) late_decisions: Vec<String>,
+    /// Actions of the current plan, in the order of their rank.
+    pub(super) actions: Vec<RecordedAction>,
+    /// Day as of which they are shown.
+    pub(super) plan_day: Date,
+    /// Requests to sign, and signatures.
+    pub(super) sign_off: SignOffFacts,
+}
+
+#[expect(clippy::ref_option, reason = "serde hands out references")]
+fn serialize_result<S: Serializer>(
+    result: &Option<Arc<ReviewOutcome>>,
+    to: S,
+) -> Result<S::Ok, S::Error> {
+    result.as_deref().map(result_json::outcome_json).serialize(to)
+}
+
+/// The review, with remarks that name people.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub(super) struct RecordedReview {
+    #[serde(flatten)]
+    facts: ReviewFacts,
+    /// Sentence about the members who could read answers before the reveal.
+    pub(super) secrecy_text: String,
+    /// Sentences about accepted late submissions, excluded answers, marked devices, changed titles and similar names.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) remarks: Vec<String>,
+}
+
+impl RecordFacts {
+    pub(super) fn new(source: ReportSource<'_>, history: &PageHistory) -> Self {
+        let ReportSource { review, framework, .. } = source;
+        let report = ReportFacts::new(source);
+        let result = review.result.clone().filter(|_| !review.hides_answers());
+        let inputs = review.inputs.as_deref().filter(|_| result.is_some());
+        let name = |it| source.name_of(it);
+        let formatter = DecisionFormatter { framework, name: &name };
+        let plan_day = source.workspace.latest_plan(review).day;
+        Self {
+            plan_day,
+            about: tr!("reports-record-notice"),
+            review: recorded_review(source, &report.review),
+            report,
+            result,
+            leanings: inputs
+                .map(|it| brief::describe_leanings(framework, it, &name))
+                .unwrap_or_default(),
+            people: people::gather_people(source, history),
+            invitations: people::gather_invitations(source),
+            settings: settings::gather_settings(source),
+            questions: questions::gather_questions(source),
+            late_decisions: review
+                .board
+                .late
+                .iter()
+                .map(|it| formatter.describe_late(it))
+                .collect(),
+            actions: source
+                .current_actions()
+                .into_iter()
+                .map(|it| RecordedAction::new(source, it, plan_day))
+                .collect(),
+            sign_off: sign_off::gather_signatures(source),
+        }
+    }
+
+    /// Returns the number of answers.
+    pub(super) fn answer_count(&self) -> usize {
+        self.questions.iter().map(|it| it.answers.len()).sum()
+    }
+
+    /// Returns the actions without their history.
+    pub(super) fn action_facts(&self) -> Vec<ActionFacts> {
+        self.actions.iter().map(|it| it.facts.clone()).collect()
+    }
+}
+
+fn recorded_review(source: ReportSource<'_>, facts: &ReviewFacts) -> RecordedReview {
+    let ReportSource { workspace, review, .. } = source;
+    if review.is_imported() {
+        return RecordedReview {
+            facts: facts.clone(),
+            secrecy_text: String::new(),
+            remarks: facts.changed_titles.clone(),
+        };
+    }
+    let readers: Vec<&str> =
+        workspace.early_readers(review).iter().map(|it| it.name.as_str()).collect();
+    let secrecy_text = if readers.is_empty() {
+        facts.secrecy_text.clone()
+    } else {
+        tr!("reports-secrecy-blind-named", names = readers.join(", "))
+    };
+    let remarks = remarks::review_remarks(workspace, review)
+        .iter()
+        .map(|it| labels::capitalize(it))
+        .collect();
+    RecordedReview { facts: facts.clone(), secrecy_text, remarks }
+}

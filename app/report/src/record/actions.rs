@@ -1,0 +1,89 @@
+//! Actions of the current plan with their changes and comments.
+
+use std::collections::BTreeMap;
+
+use muster_model::{
+    plan::{Action, ActionComment, ActionEntry, ActionField, ActionStep, AuthoredEntry},
+    time::{Date, Timestamp},
+};
+use muster_view::text::labels;
+use serde::Serialize;
+
+use super::CommentFacts;
+use crate::{ReportSource, facts::ActionFacts};
+
+/// An action with its history.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub(crate) struct RecordedAction {
+    #[serde(flatten)]
+    pub facts: ActionFacts,
+    /// Fields with conflicting changes, with all values. The one that counts is first.
+    pub conflicts: BTreeMap<ActionField, Vec<FieldValue>>,
+    /// Every value that a field was given, including the first ones.
+    pub history: Vec<ActionChange>,
+    pub comments: Vec<CommentFacts>,
+    /// Whether it contains data of a newer version of Muster, which this one can't read.
+    pub has_newer_content: bool,
+}
+
+/// A value of a field, with its author.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub(crate) struct FieldValue {
+    /// The value as text.
+    pub text: String,
+    pub by: String,
+    pub at: Timestamp,
+}
+
+/// A change of one field of an action.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub(crate) struct ActionChange {
+    pub field: ActionField,
+    #[serde(flatten)]
+    pub value: FieldValue,
+    /// Values that this change replaced; several if it resolved a conflict.
+    pub before: Vec<String>,
+    /// Whether no later change has replaced this value.
+    pub is_current: bool,
+}
+
+impl RecordedAction {
+    pub(super) fn new(source: ReportSource<'_>, action: &Action, day: Date) -> Self {
+        let value = |it: &AuthoredEntry| FieldValue {
+            text: describe_entry(source, &it.entry),
+            by: it.by.map_or_else(String::new, |it| source.name_of(it)),
+            at: it.at,
+        };
+        let change = |it: &ActionStep| ActionChange {
+            field: it.written.entry.field(),
+            value: value(&it.written),
+            before: it.before.iter().map(|it| describe_entry(source, it)).collect(),
+            is_current: it.is_current,
+        };
+        let comment = |it: &ActionComment| CommentFacts {
+            by: it.by.map_or_else(String::new, |it| source.name_of(it)),
+            at: it.at,
+            text: it.text.clone(),
+        };
+        let conflicts =
+            action.conflicts.iter().map(|(field, all)| (*field, all.iter().map(value).collect()));
+        Self {
+            facts: ActionFacts::new(source, action, day),
+            conflicts: conflicts.collect(),
+            history: action.history.iter().map(change).collect(),
+            comments: action.comments.iter().map(comment).collect(),
+            has_newer_content: action.has_newer_content,
+        }
+    }
+}
+
+/// Describes the value of a field. Owners and reviews are named as in the rest of the record.
+fn describe_entry(source: ReportSource<'_>, entry: &ActionEntry) -> String {
+    if let ActionEntry::Owner(Some(owner)) = entry {
+        source.owner_name(owner)
+    } else if let ActionEntry::Review(Some(review)) = entry {
+        source.review_title(*review)
+    } else {
+        labels::describe_entry(source.workspace, source.framework, entry)
+    }
+}

@@ -1,0 +1,275 @@
+//! The change since the previous review, and its causes.
+
+use std::cmp::Ordering;
+
+use muster_model::{
+    compare::{
+        causes::{Cause, Causes, MovedQuestion},
+        retrospect::PastResult,
+    },
+    findings::FindingState,
+    framework::{Framework, HeadlineField, Node, RulePlace},
+    ids::NodeId,
+    scoring::{Exact, ReviewOutcome, Tier},
+    time::Date,
+};
+use serde::Serialize;
+
+use super::{
+    BriefFinding, BriefSource, ScoredReview, Statement, Trend, headline,
+    scores::{ScoreFormat, with_sign},
+};
+use crate::text::{i18n::tr, labels};
+
+/// A question that is rated otherwise than last time.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct MovedSubject {
+    pub question: NodeId,
+    /// Its reference and short title.
+    pub subject: String,
+    /// Numbers of its levels.
+    pub before: String,
+    pub after: String,
+    pub causes: String,
+}
+
+/// The overall result of one review, as a point of the trend.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub struct TrendPoint {
+    pub review: String,
+    pub as_of: Date,
+    pub tier: Option<String>,
+    /// Overall score as text.
+    pub figure: String,
+    pub value: Option<Exact>,
+    /// Position of the score between the lowest (0) and the highest (1).
+    #[serde(skip)]
+    pub share: Option<f32>,
+}
+
+pub(super) fn cause_label(cause: Cause) -> &'static str {
+    match cause {
+        Cause::Questions => tr!("brief-cause-questions"),
+        Cause::Evidence => tr!("brief-cause-evidence"),
+        Cause::People => tr!("brief-cause-people"),
+        Cause::Answers => tr!("brief-cause-answers"),
+        Cause::Recheck => tr!("brief-cause-recheck"),
+        Cause::Judgement => tr!("brief-cause-judgement"),
+        Cause::Source => tr!("brief-cause-source"),
+        Cause::Other => tr!("brief-cause-other"),
+    }
+}
+
+/// Names the causes that moved a question.
+pub fn name_causes(moved: &MovedQuestion) -> String {
+    moved.parts.keys().map(|it| cause_label(*it)).collect::<Vec<_>>().join("; ")
+}
+
+/// Returns the score of `past`, if it is of the same measure as that of `outcome`.
+fn comparable_score<'a>(past: &'a PastResult, outcome: &ReviewOutcome) -> Option<&'a Exact> {
+    let (measure, score) = past.score.as_ref()?;
+    (*measure == outcome.overall()?.measure).then_some(score)
+}
+
+/// Returns the name of a stored tier in the language of `framework`.
+fn tier_name(framework: &Framework, tier: &Tier) -> String {
+    let ladder = framework.pack().ladders.iter().find(|it| it.at == RulePlace::Root);
+    let rung = ladder.and_then(|it| it.rungs.iter().find(|it| it.id == tier.id));
+    rung.map_or(tier.name.as_str(), |it| framework.localized(&it.name)).to_owned()
+}
+
+/// Returns the direction in which progress moved the score, and that of all other causes together.
+fn directions(causes: &Causes) -> [Ordering; 2] {
+    [true, false].map(|is_progress| {
+        let parts = causes.parts.iter().filter(|it| it.0.is_progress() == is_progress);
+        parts.map(|it| it.1).sum::<Exact>().cmp(&Exact::zero())
+    })
+}
+
+fn score_trend(direction: Ordering, causes: &Causes) -> Trend {
+    match (direction, directions(causes)) {
+        (Ordering::Equal, _) => Trend::Same,
+        (Ordering::Greater, [Ordering::Greater, Ordering::Greater]) => Trend::PartlyRisen,
+        (Ordering::Greater, [Ordering::Greater, _]) => Trend::Risen,
+        (Ordering::Greater, _) => Trend::Higher,
+        (Ordering::Less, [Ordering::Less, Ordering::Equal | Ordering::Greater]) => Trend::Fallen,
+        (Ordering::Less, _) => Trend::Lower,
+    }
+}
+
+/// A tier has risen or fallen only if progress took it across the limit, and no other cause brought it nearer.
+fn tier_trend(direction: Ordering, causes: &Causes) -> Trend {
+    let [_, others] = directions(causes);
+    let is_real = others != direction && causes.of_tier.iter().all(|it| it.is_progress());
+    match (direction, is_real) {
+        (Ordering::Equal, _) => Trend::Same,
+        (Ordering::Greater, true) => Trend::Risen,
+        (Ordering::Greater, false) => Trend::Higher,
+        (Ordering::Less, true) => Trend::Fallen,
+        (Ordering::Less, false) => Trend::Lower,
+    }
+}
+
+/// States a change of tier, and the overall score with its change. A first score is left to a headline that has it.
+pub(super) fn describe_change(source: &BriefSource<'_>) -> Vec<Statement> {
+    let ScoredReview { framework, outcome, .. } = source.now;
+    let mut statements = Vec::new();
+    if !headline::has_result(source.now) {
+        return statements;
+    }
+    let (before, last) = (source.before.as_deref(), source.previous_title());
+    if let Some(before) = before
+        && let (Some(old), Some(new)) = (&before.previous.tier, &outcome.tier)
+        && old.id != new.id
+    {
+        let trend = tier_trend(new.rank.cmp(&old.rank), &before.causes);
+        statements.push(Statement::TierChange {
+            now: new.name.clone(),
+            before: tier_name(framework, old),
+            last: last.clone(),
+            trend,
+        });
+    }
+    let value = outcome.overall().and_then(|it| it.value.as_ref());
+    let Some((value, format)) = value.zip(headline::overall_format(framework, outcome)) else {
+        return statements;
+    };
+    let now = format.out_of_highest(value);
+    if let Some(before) = before
+        && let Some(old) = comparable_score(&before.previous, outcome)
+    {
+        let mut trend =
+            score_trend(format.rounded(value).cmp(&format.rounded(old)), &before.causes);
+        // The words agree with the printed parts: one that is too small to be printed isn't mentioned.
+        let parts = before.causes.clone().for_readers().parts;
+        let (shown, _) = format.split_change(old, value, &parts.values().collect::<Vec<_>>());
+        let progress: Exact =
+            parts.keys().zip(&shown).filter(|it| it.0.is_progress()).map(|it| it.1).sum();
+        if trend == Trend::PartlyRisen && progress <= Exact::zero() {
+            trend = Trend::Higher;
+        } else if trend == Trend::PartlyRisen && progress >= shown.iter().sum() {
+            trend = Trend::Risen;
+        }
+        statements.push(Statement::ScoreChange { now, before: format.with_unit(old), last, trend });
+    } else if framework.has_tier_headline()
+        && !headline::has_field(source.now, HeadlineField::Score)
+    {
+        statements.push(Statement::Score(now));
+    }
+    statements
+}
+
+/// States each of `causes` with its part of the change from `before` to `outcome`. The printed parts add up to the
+/// difference of the printed scores.
+pub fn describe_causes(
+    framework: &Framework,
+    outcome: &ReviewOutcome,
+    before: &PastResult,
+    causes: &Causes,
+) -> Vec<Statement> {
+    let split = || {
+        let (old, new) = (comparable_score(before, outcome)?, outcome.overall()?.value.as_ref()?);
+        let parts: Vec<&Exact> = causes.parts.values().collect();
+        let (shown, digits) =
+            headline::overall_format(framework, outcome)?.split_change(old, new, &parts);
+        Some(shown.into_iter().map(move |it| with_sign(&it, digits)))
+    };
+    let mut amounts = split().into_iter().flatten();
+    let state = |cause: &Cause| {
+        let (higher, lower) = causes.count_moved(*cause);
+        Statement::Cause { cause: *cause, amount: amounts.next(), higher, lower }
+    };
+    causes.parts.keys().map(state).collect()
+}
+
+pub(super) fn describe_since(
+    source: &BriefSource<'_>,
+    findings: &[BriefFinding],
+) -> Vec<Statement> {
+    let mut statements = Vec::new();
+    if let Some(before) = source.before.as_ref().filter(|_| headline::has_result(source.now)) {
+        let causes = before.causes.clone().for_readers();
+        let count =
+            |way| causes.questions.values().filter(|it| it.after.cmp(&it.before) == way).count();
+        let (higher, lower, of) =
+            (count(Ordering::Greater), count(Ordering::Less), causes.compared);
+        if of > 0 {
+            statements.push(Statement::QuestionsMoved {
+                higher,
+                lower,
+                of,
+                last: source.previous_title(),
+            });
+        }
+        statements.extend(describe_causes(
+            source.now.framework,
+            source.now.outcome,
+            &before.previous,
+            &causes,
+        ));
+    }
+    let [open, resolved, accepted] =
+        [FindingState::StillOpen, FindingState::Resolved, FindingState::RiskAccepted].map(
+            |state| findings.iter().filter(|it| it.since.is_some() && it.state == state).count(),
+        );
+    if open + resolved + accepted > 0 {
+        statements.push(Statement::EarlierFindings { open, resolved, accepted });
+    }
+    let review = source.now.review;
+    let has_new_check = |id| review.check_of(id).is_some() && review.carried_check(id).is_none();
+    for is_checked in [true, false] {
+        let titles: Vec<String> = findings
+            .iter()
+            .filter(|it| it.since.is_some() && it.state == FindingState::Resolved)
+            .filter(|it| it.questions.first().is_some_and(has_new_check) == is_checked)
+            .map(|it| it.title.trim_end_matches('.').to_owned())
+            .collect();
+        if !titles.is_empty() {
+            statements.push(Statement::Resolved { titles, is_checked });
+        }
+    }
+    let actions = source.before.iter().map(|it| &it.actions).filter(|it| it.total() > 0);
+    statements.extend(actions.cloned().map(Statement::EarlierActions));
+    statements
+}
+
+pub(super) fn moved_subjects(source: &BriefSource<'_>) -> Vec<MovedSubject> {
+    let Some(before) = &source.before else { return Vec::new() };
+    let (framework, causes) = (source.now.framework, before.causes.clone().for_readers());
+    let describe = |question: &Node| {
+        let moved = causes.questions.get(&question.id).filter(|it| it.before != it.after)?;
+        // Question by question, these causes would spell out the answers of a person who came or went.
+        if moved.parts.contains_key(&Cause::Other) {
+            return None;
+        }
+        Some(MovedSubject {
+            question: question.id.clone(),
+            subject: labels::question_subject(framework, question),
+            before: labels::format_figure(&moved.before),
+            after: labels::format_figure(&moved.after),
+            causes: name_causes(moved),
+        })
+    };
+    framework.questions().into_iter().filter_map(describe).collect()
+}
+
+pub(super) fn trend_points(source: &BriefSource<'_>) -> Vec<TrendPoint> {
+    let ScoredReview { review, framework, outcome, .. } = source.now;
+    let own = source.workspace.past_result(review);
+    let point = |it: &PastResult| {
+        let value = comparable_score(it, outcome);
+        let format =
+            it.score.as_ref().map(|score| ScoreFormat::new(framework, &score.0, it.range.as_ref()));
+        let figure = format.zip(value).map(|(format, it)| format.with_unit(it));
+        TrendPoint {
+            review: it.title.clone(),
+            as_of: it.day,
+            tier: it.tier.as_ref().map(|it| tier_name(framework, it)),
+            figure: figure.unwrap_or_else(|| tr!("results-no-value").to_owned()),
+            value: value.cloned(),
+            share: value.and_then(|score| labels::share_of_range(score, it.range.as_ref())),
+        }
+    };
+    let earlier = source.before.iter().flat_map(|it| it.older.iter().chain([&it.previous]));
+    earlier.chain(&own).map(point).collect()
+}

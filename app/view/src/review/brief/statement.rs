@@ -1,0 +1,412 @@
+//! Muster's sentences about a result, each with the figures that it states.
+//!
+//! `tests/laws` recomputes every kind from the inputs, in a match without a wildcard. So a new kind needs a proof there.
+
+use std::fmt;
+
+use muster_model::{
+    basis::{EvidenceCounts, QuestionCounts},
+    compare::{causes::Cause, retrospect::ActionTally},
+    time::Date,
+};
+use serde::{Serialize, Serializer};
+
+use super::change::cause_label;
+use crate::text::{i18n::tr, labels};
+
+/// Maximum number of items that a sentence lists.
+const MAX_LISTED: usize = 6;
+
+/// The same for resolved findings, whose titles may be whole sentences.
+const MAX_RESOLVED: usize = 2;
+
+/// Direction of a change, and whether the organisation itself changed that much.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Trend {
+    Same,
+    /// Progress accounts for all of the rise, as it is printed.
+    Risen,
+    /// The same people or a repeated check account for all of the fall.
+    Fallen,
+    /// Higher, and progress accounts for a part of that.
+    PartlyRisen,
+    /// Higher, without progress.
+    Higher,
+    /// Lower, at least partly for other causes.
+    Lower,
+}
+
+/// Numbers of essential questions.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Essentials {
+    /// Those that are rated below the sufficient level.
+    pub failed: usize,
+    /// Those that are unanswered, not applicable or not asked.
+    pub unrated: usize,
+    pub total: usize,
+}
+
+/// A sentence about a result. It is displayed and serialised as text in the current language.
+///
+/// Scores are texts as they are printed, tiers are names, and `last` is the title of the previous review.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Statement {
+    /// The `result` in the framework's words, with all that qualifies it.
+    Headline {
+        result: String,
+        is_estimate: bool,
+        /// Number of questions that don't apply, if the headline has to name it.
+        not_applicable: usize,
+        essentials: Essentials,
+        /// Whether up to three ratings decide the tier.
+        is_narrow: bool,
+    },
+    /// The headline if too few questions are rated.
+    NoResult(QuestionCounts),
+    /// The overall score, if there is none to compare it with.
+    Score(String),
+    TierChange {
+        now: String,
+        before: String,
+        last: String,
+        trend: Trend,
+    },
+    ScoreChange {
+        now: String,
+        before: String,
+        last: String,
+        trend: Trend,
+    },
+    /// Numbers of questions that moved, `of` those rated both times.
+    QuestionsMoved {
+        higher: usize,
+        lower: usize,
+        of: usize,
+        last: String,
+    },
+    /// A cause with its part of the score's change, and the numbers of questions that it moved.
+    Cause {
+        cause: Cause,
+        amount: Option<String>,
+        higher: usize,
+        lower: usize,
+    },
+    EarlierFindings {
+        open: usize,
+        resolved: usize,
+        accepted: usize,
+    },
+    /// Titles of the resolved findings whose question was checked in this review, or of the other resolved ones.
+    Resolved {
+        titles: Vec<String>,
+        is_checked: bool,
+    },
+    EarlierActions(ActionTally),
+    /// The state of the plan on a day.
+    Plan {
+        day: Date,
+        tally: ActionTally,
+    },
+    /// Numbers of the open findings with an open action, and of those without.
+    PlanCovers {
+        with: Vec<usize>,
+        without: Vec<usize>,
+    },
+    Coverage(QuestionCounts),
+    /// Titles of the essential questions without a rating.
+    EssentialsUnrated(Vec<String>),
+    /// The name of the imported file and the ends of its scale, as far as they are known.
+    Imported {
+        file: Option<String>,
+        scale: Option<(String, String)>,
+    },
+    /// The names of the `checkers`, and the number of `people` who answered; `None` for an import.
+    Basis {
+        checkers: Vec<String>,
+        people: Option<usize>,
+        evidence: EvidenceCounts,
+        counts: QuestionCounts,
+    },
+    /// Number of rated questions that are below their goal.
+    FallingShort {
+        n: usize,
+        of: usize,
+    },
+    /// Titles of the dimensions with the highest and the lowest score.
+    Extremes {
+        highest: String,
+        lowest: String,
+    },
+    /// Missing answers could lead to another tier.
+    MissingAnswers {
+        n: usize,
+        tier: String,
+    },
+    /// The score is `by` above the limit of its tier; that is empty if it is exactly at the limit.
+    AboveLimit {
+        by: String,
+        tier: String,
+    },
+    /// The score is `by` below the limit of the next tier.
+    BelowLimit {
+        by: String,
+        tier: String,
+    },
+    /// So many ratings, each one level lower, would lead to a lower tier.
+    NarrowMargin {
+        n: usize,
+        tier: String,
+    },
+    /// Without so many decisions, the tier would be another.
+    DecisionsDecide {
+        n: usize,
+        tier: String,
+    },
+    /// Without the answers of one person, the tier would be another.
+    OnePersonDecides,
+    /// Number of ratings that are decisions or checks of an earlier review, and of those whose answers changed since.
+    CarriedOver {
+        n: usize,
+        changed: usize,
+        of: usize,
+    },
+    /// Number of questions with answers two levels apart, and neither a decision nor a check.
+    Undecided {
+        n: usize,
+        of: usize,
+    },
+    /// Number of ratings with neither evidence nor a check.
+    Claims {
+        n: usize,
+        of: usize,
+    },
+}
+
+/// Returns each of `items` as text.
+pub fn to_lines<'a, T: ToString + 'a>(items: impl IntoIterator<Item = &'a T>) -> Vec<String> {
+    items.into_iter().map(T::to_string).collect()
+}
+
+impl Serialize for Statement {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
+}
+
+impl fmt::Display for Statement {
+    #[expect(clippy::too_many_lines, reason = "one arm for each kind")]
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&match self {
+            Self::Headline { result, is_estimate, not_applicable, essentials, is_narrow } => {
+                let mut text = qualify(result, *not_applicable, *essentials);
+                if *is_narrow && text == *result {
+                    text = tr!("brief-only-just", headline = text);
+                }
+                if *is_estimate { tr!("brief-headline-estimate", headline = text) } else { text }
+            }
+            Self::NoResult(it) if it.rated + it.unanswered == 0 => {
+                tr!("brief-headline-nothing-applies").to_owned()
+            }
+            Self::NoResult(it) => tr!("brief-headline-too-few", n = it.rated, of = it.asked()),
+            Self::Score(now) => tr!("brief-score", now = now),
+            Self::TierChange { now, before, last, trend } => tier_change(now, before, last, *trend),
+            Self::ScoreChange { now, before, last, trend } => {
+                score_change(now, before, last, *trend)
+            }
+            Self::QuestionsMoved { higher: 0, lower: 0, of, last } => {
+                tr!("brief-questions-same", of = *of, last = last)
+            }
+            Self::QuestionsMoved { higher, lower, of, last } => tr!(
+                "brief-questions-moved",
+                higher = *higher,
+                lower = *lower,
+                of = *of,
+                last = last
+            ),
+            Self::Cause { cause, amount, higher, lower } => {
+                let moved = join_counts([
+                    (*higher, tr!("brief-n-higher", n = *higher)),
+                    (*lower, tr!("brief-n-lower", n = *lower)),
+                ]);
+                match (cause_label(*cause), amount, moved.as_str()) {
+                    (label, None, "") => format!("{label}."),
+                    (label, None, moved) => format!("{label}: {moved}."),
+                    (label, Some(amount), "") => format!("{label}: {amount}."),
+                    (label, Some(amount), moved) => format!("{label}: {amount} ({moved})."),
+                }
+            }
+            Self::EarlierFindings { open, resolved, accepted } => {
+                let parts = join_counts([
+                    (*resolved, tr!("brief-n-resolved", n = *resolved)),
+                    (*accepted, tr!("brief-n-accepted", n = *accepted)),
+                    (*open, tr!("brief-n-still-open", n = *open)),
+                ]);
+                tr!("brief-earlier-findings", of = open + resolved + accepted, parts = parts)
+            }
+            Self::Resolved { titles, is_checked: true } => {
+                tr!("brief-resolved-checked", names = list_some(titles, "; ", MAX_RESOLVED))
+            }
+            Self::Resolved { titles, is_checked: false } => {
+                tr!("brief-resolved-unchecked", names = list_some(titles, "; ", MAX_RESOLVED))
+            }
+            Self::EarlierActions(tally) => {
+                tr!("brief-earlier-actions", parts = describe_tally(tally))
+            }
+            Self::Plan { day, tally } => describe_plan(*day, tally),
+            Self::PlanCovers { with, without } => plan_covers(with, without),
+            Self::Coverage(it) => tr!("brief-coverage", counts = describe_counts(*it)),
+            Self::EssentialsUnrated(titles) => {
+                tr!("brief-essentials-unrated", names = list_some(titles, "; ", MAX_LISTED))
+            }
+            Self::Imported { file: Some(file), scale: Some((low, high)) } => {
+                tr!("brief-imported-scale", file = file, low = low, high = high)
+            }
+            Self::Imported { file: Some(file), scale: None } => {
+                tr!("brief-imported-file", file = file)
+            }
+            Self::Imported { file: None, .. } => tr!("brief-imported").to_owned(),
+            Self::Basis { checkers, people, evidence, counts } => {
+                format!(
+                    "{} · {}",
+                    describe_assessors(checkers, *people, *evidence),
+                    describe_counts(*counts)
+                )
+            }
+            Self::FallingShort { n: 0, of } => tr!("brief-none-short", of = *of),
+            Self::FallingShort { n, of } => tr!("brief-falling-short", n = *n, of = *of),
+            Self::Extremes { highest, lowest } => {
+                tr!("brief-extremes", highest = highest, lowest = lowest)
+            }
+            Self::MissingAnswers { n, tier } => tr!("brief-firm-missing", n = *n, tier = tier),
+            Self::AboveLimit { by, tier } if by.is_empty() => {
+                tr!("brief-firm-at-limit", tier = tier)
+            }
+            Self::AboveLimit { by, tier } => tr!("brief-firm-above", by = by, tier = tier),
+            Self::BelowLimit { by, tier } => tr!("brief-firm-below", by = by, tier = tier),
+            Self::NarrowMargin { n, tier } => tr!("brief-firm-margin", n = *n, tier = tier),
+            Self::DecisionsDecide { n, tier } => tr!("brief-firm-decided", n = *n, tier = tier),
+            Self::OnePersonDecides => tr!("brief-firm-one-person").to_owned(),
+            Self::CarriedOver { n, changed: 0, of } => tr!("brief-firm-carried", n = *n, of = *of),
+            Self::CarriedOver { n, changed, of } => {
+                tr!("brief-firm-carried-changed", n = *n, of = *of, changed = *changed)
+            }
+            Self::Undecided { n, of } => tr!("brief-firm-undecided", n = *n, of = *of),
+            Self::Claims { n, of } => tr!("brief-firm-claims", n = *n, of = *of),
+        })
+    }
+}
+
+/// Joins the texts whose counts aren't zero.
+fn join_counts<const N: usize>(parts: [(usize, String); N]) -> String {
+    parts.into_iter().filter(|it| it.0 > 0).map(|it| it.1).collect::<Vec<_>>().join(", ")
+}
+
+/// Lists the first `items`, and counts the others.
+fn list_some<T: ToString>(items: &[T], separator: &str, most: usize) -> String {
+    let names = to_lines(items.iter().take(most)).join(separator);
+    match items.len().saturating_sub(most) {
+        0 => names,
+        n => tr!("brief-and-more", names = names, n = n),
+    }
+}
+
+fn qualify(result: &str, not_applicable: usize, essentials: Essentials) -> String {
+    let headline = match not_applicable {
+        0 => result.to_owned(),
+        n => tr!("brief-headline-not-applicable", headline = result, n = n),
+    };
+    match (essentials.failed, essentials.unrated, essentials.total) {
+        (0, 0, _) => headline,
+        (n, 0, of) => tr!("brief-headline-failed", headline = headline, n = n, of = of),
+        (0, n, of) => tr!("brief-headline-unrated", headline = headline, n = n, of = of),
+        (n, unrated, of) => tr!(
+            "brief-headline-failed-unrated",
+            headline = headline,
+            n = n,
+            unrated = unrated,
+            of = of
+        ),
+    }
+}
+
+fn tier_change(now: &str, before: &str, last: &str, trend: Trend) -> String {
+    match trend {
+        Trend::Risen => tr!("brief-tier-rose", now = now, before = before, last = last),
+        Trend::Fallen => tr!("brief-tier-fell", now = now, before = before, last = last),
+        Trend::Lower => tr!("brief-tier-lower", now = now, before = before, last = last),
+        Trend::Same | Trend::PartlyRisen | Trend::Higher => {
+            tr!("brief-tier-other", now = now, before = before, last = last)
+        }
+    }
+}
+
+fn score_change(now: &str, before: &str, last: &str, trend: Trend) -> String {
+    let both = tr!("brief-score-other", now = now, before = before, last = last);
+    match trend {
+        Trend::Same => tr!("brief-score-same", now = now, last = last),
+        Trend::Risen => tr!("brief-score-rose", now = now, before = before, last = last),
+        Trend::Fallen => tr!("brief-score-fell", now = now, before = before, last = last),
+        Trend::PartlyRisen => format!("{both} {}", tr!("brief-partly-progress")),
+        Trend::Higher => format!("{both} {}", tr!("brief-no-progress")),
+        Trend::Lower => both,
+    }
+}
+
+fn describe_tally(it: &ActionTally) -> String {
+    join_counts([
+        (it.total(), tr!("brief-n-done", n = it.done.len(), of = it.total())),
+        (it.dropped.len(), tr!("brief-n-dropped", n = it.dropped.len())),
+        (it.overdue, tr!("brief-n-overdue", n = it.overdue)),
+        (it.open, tr!("brief-n-not-due", n = it.open)),
+    ])
+}
+
+fn describe_plan(day: Date, tally: &ActionTally) -> String {
+    let (day, open) = (labels::format_day(day), tally.open + tally.overdue);
+    // “0 of 1 done” would seem to contradict the count of earlier actions on the same page.
+    if open < tally.total() {
+        tr!("brief-plan-on", day = day, parts = describe_tally(tally))
+    } else if tally.overdue == 0 {
+        tr!("brief-plan-open", day = day, n = open)
+    } else {
+        tr!("brief-plan-open-overdue", day = day, n = open, overdue = tally.overdue)
+    }
+}
+
+fn plan_covers(with: &[usize], without: &[usize]) -> String {
+    let (n, of) = (with.len(), with.len() + without.len());
+    let covered = tr!("brief-plan-covers", n = n, of = of);
+    if with.is_empty() || without.is_empty() {
+        return covered;
+    }
+    format!(
+        "{covered} {}",
+        tr!("brief-plan-lacks", n = without.len(), numbers = list_some(without, ", ", MAX_LISTED))
+    )
+}
+
+fn describe_counts(it: QuestionCounts) -> String {
+    join_counts([
+        (it.total(), tr!("brief-n-rated", n = it.rated, of = it.total())),
+        (it.not_applicable, tr!("brief-n-not-applicable", n = it.not_applicable)),
+        (it.unanswered, tr!("brief-n-unanswered", n = it.unanswered)),
+        (it.left_out, tr!("brief-n-left-out", n = it.left_out)),
+    ])
+}
+
+fn describe_assessors(checkers: &[String], people: Option<usize>, it: EvidenceCounts) -> String {
+    match (checkers, people) {
+        (_, None) => tr!("brief-basis-imported").to_owned(),
+        ([], Some(0)) => tr!("brief-basis-no-answers").to_owned(),
+        ([], Some(n)) => tr!("brief-basis", n = n),
+        (_, Some(n)) => {
+            let names: Vec<&str> = checkers.iter().map(String::as_str).collect();
+            let parts = join_counts([
+                (it.tested, tr!("brief-n-tested", n = it.tested)),
+                (it.documents, tr!("brief-n-documents", n = it.documents)),
+                (n, tr!("brief-n-people", n = n)),
+            ]);
+            tr!("brief-basis-assessed", names = labels::join_names(&names), parts = parts)
+        }
+    }
+}

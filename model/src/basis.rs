@@ -1,0 +1,105 @@
+//! The basis of a result: the questions that were rated, those that weren't, and the evidence behind the ratings.
+
+use serde::Serialize;
+
+use crate::{
+    answer::Answer,
+    framework::Framework,
+    judgement::CheckMethod,
+    scoring::{QuestionValue, ReviewOutcome, ScoringInputs, explanation::ValueSource},
+};
+
+/// Tenths of the asked questions that a tier needs. The default framework asks as much of each dimension.
+const MIN_TENTHS_FOR_TIER: usize = 3;
+
+/// Numbers of scored questions. Each is in exactly one of them.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
+pub struct QuestionCounts {
+    pub rated: usize,
+    pub not_applicable: usize,
+    pub unanswered: usize,
+    /// Questions that weren't asked, as in a short form.
+    pub left_out: usize,
+}
+
+impl QuestionCounts {
+    /// Counts the questions of `outcome`.
+    pub fn new(framework: &Framework, outcome: &ReviewOutcome) -> Self {
+        let mut counts = Self::default();
+        for question in
+            framework.questions().into_iter().filter(|it| framework.scale_of(it).is_some())
+        {
+            let asked = outcome.questions.get(&question.id).filter(|it| {
+                !it.how.is_outside()
+                    && !matches!(it.how.source, ValueSource::NotAsked | ValueSource::NotYetAsked)
+            });
+            *match asked.map(|it| &it.value) {
+                Some(QuestionValue::Value { .. }) => &mut counts.rated,
+                Some(QuestionValue::NotApplicable) => &mut counts.not_applicable,
+                Some(QuestionValue::Blank) => &mut counts.unanswered,
+                None => &mut counts.left_out,
+            } += 1;
+        }
+        counts
+    }
+
+    /// Returns the number of questions that were asked.
+    pub fn asked(self) -> usize {
+        self.rated + self.not_applicable + self.unanswered
+    }
+
+    /// Returns the number of scored questions in the framework.
+    pub fn total(self) -> usize {
+        self.asked() + self.left_out
+    }
+
+    /// Returns whether enough questions are rated to state a result.
+    ///
+    /// A headline without a tier needs half of those that apply, because most of these frameworks count a missing
+    /// answer as the lowest.
+    pub fn suffices(self, framework: &Framework) -> bool {
+        let is_enough = if framework.has_tier_headline() {
+            10 * self.rated >= MIN_TENTHS_FOR_TIER * self.asked()
+        } else {
+            self.rated >= self.unanswered
+        };
+        is_enough && self.rated > 0
+    }
+}
+
+/// Numbers of rated questions by the strongest support that each has.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
+pub struct EvidenceCounts {
+    /// Checked by a test.
+    pub tested: usize,
+    /// Checked by reading a document.
+    pub documents: usize,
+    /// A respondent gave evidence. Calling an answer documented or tested is none.
+    pub supported: usize,
+    pub claimed: usize,
+}
+
+impl EvidenceCounts {
+    /// Counts the rated questions of `outcome`, the result of `inputs`.
+    pub fn new(inputs: &ScoringInputs, outcome: &ReviewOutcome) -> Self {
+        let mut counts = Self::default();
+        let has_evidence = |it: &Answer| {
+            it.value.option().is_some() && it.evidence.iter().any(|it| !it.is_blank())
+        };
+        for (id, _) in outcome.questions.iter().filter(|it| it.1.option.is_some()) {
+            let mut answers = inputs.answers_to(id).into_iter().flatten();
+            *match inputs.checks.get(id).map(|it| it.method) {
+                Some(CheckMethod::Tested) => &mut counts.tested,
+                Some(CheckMethod::Document) => &mut counts.documents,
+                None if answers.any(|it| has_evidence(it.1)) => &mut counts.supported,
+                None => &mut counts.claimed,
+            } += 1;
+        }
+        counts
+    }
+
+    /// Returns whether more than half of the ratings are mere claims.
+    pub fn is_mostly_claimed(self) -> bool {
+        self.claimed > self.tested + self.documents + self.supported
+    }
+}

@@ -1,0 +1,109 @@
+//! Recording and withdrawing checks.
+
+use super::{
+    EditPlan, Intent, IntentContext, MAX_JUDGEMENT_TEXT, check_answer,
+    judge::{judged_review, plan_part},
+};
+use crate::{
+    answer::{Answer, AnswerBasis, AnswerValue},
+    evidence::Evidence,
+    ids::{NodeId, OptionId, ReviewId},
+    judgement::{CarriedContent, CarriedKey, Check, CheckMethod, JudgementKey, JudgementValue},
+    refusal::{LimitedText, Refusal},
+    time::Date,
+    workspace::Workspace,
+};
+
+/// Records the user's own rating of a question. It replaces an earlier check.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RecordCheck {
+    /// A review that is neither closed nor secret.
+    pub review: ReviewId,
+    /// A question with levels.
+    pub question: NodeId,
+    pub level: OptionId,
+    pub method: CheckMethod,
+    /// Description of the test or document and its outcome; not blank.
+    pub seen: String,
+    /// Day of the examination; neither in the future nor too long ago to count.
+    pub date: Date,
+    /// Attached files and references.
+    pub evidence: Vec<Evidence>,
+}
+
+impl RecordCheck {
+    /// Returns the check that the user made of `question` in `review`, in order to change it.
+    pub fn own(
+        workspace: &Workspace,
+        review: ReviewId,
+        question: &NodeId,
+    ) -> Result<Self, Refusal> {
+        match workspace.review(review)?.settings.judged(&JudgementKey::Check(question.clone())) {
+            Some(JudgementValue::Check(it)) if Some(it.by) == workspace.me => {
+                let Check { level, method, seen, date, evidence, .. } = it.clone();
+                Ok(Self { review, question: question.clone(), level, method, seen, date, evidence })
+            }
+            Some(_) | None => Err(Refusal::IncompleteCheck),
+        }
+    }
+}
+
+impl Intent for RecordCheck {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let Self { review, question, level, method, seen, date, evidence } = self.clone();
+        let review = judged_review(context.workspace, review)?;
+        let framework = context.workspace.planning_framework(review.assessment)?;
+        // Level, date and evidence follow the rules for an answer.
+        let answer = Answer {
+            basis: AnswerBasis::Tested(date),
+            evidence,
+            ..Answer::new(AnswerValue::Option(level.clone()))
+        };
+        check_answer(framework, &question, &answer, context.today)?;
+        let scale = framework.node(&question).and_then(|it| framework.scale_of(it));
+        let seen = seen.trim().to_owned();
+        if seen.is_empty() || scale.and_then(|it| it.level_number(&level)).is_none() {
+            return Err(Refusal::IncompleteCheck);
+        }
+        LimitedText::Finding.check_length(&seen, MAX_JUDGEMENT_TEXT)?;
+        let by = context.workspace.me.ok_or(Refusal::NotAdmitted)?;
+        let check = Check { level, method, seen, date, by, evidence: answer.evidence };
+        let carried =
+            review.settings.carried(CarriedKey::Check(question.clone())).map(|it| &it.content);
+        if matches!(carried, Some(CarriedContent::Check(it)) if it.date > date) {
+            return Err(Refusal::CheckSuperseded);
+        }
+        if check.is_expired(review.as_of) {
+            return Err(Refusal::CheckExpired);
+        }
+        plan_part(
+            context,
+            review.id,
+            JudgementKey::Check(question),
+            Some(JudgementValue::Check(check)),
+        )
+    }
+}
+
+/// Withdraws the check of a question that counts. If that had replaced one of an earlier review, the earlier one returns.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct WithdrawCheck {
+    /// A review that is neither closed nor secret.
+    pub review: ReviewId,
+    pub question: NodeId,
+}
+
+impl Intent for WithdrawCheck {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let settings = &context.workspace.review(self.review)?.settings;
+        let key = JudgementKey::Check(self.question.clone());
+        let is_own = matches!(settings.judged(&key), Some(JudgementValue::Check(_)));
+        let is_carried = settings.carried(CarriedKey::Check(self.question.clone())).is_some();
+        plan_part(
+            context,
+            self.review,
+            key,
+            (is_carried && !is_own).then_some(JudgementValue::Removed),
+        )
+    }
+}

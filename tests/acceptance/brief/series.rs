@@ -1,0 +1,384 @@
+//! The words on the page from one review to the next. `tests/laws` checks the same rules on random series.
+
+use std::fs;
+
+use super::{answer_all, brief, finding_titles, report, review_with};
+use crate::devices::{Device, start_review};
+
+fn page(ana: &Device) -> String {
+    report(ana, &["--summary"])
+}
+
+#[track_caller]
+fn assert_says(text: &str, sentences: &[&str]) {
+    for sentence in sentences {
+        assert!(text.contains(sentence), "“{sentence}” is missing:\n{text}");
+    }
+}
+
+/// Finishes the review, and opens the next one, in which `guests` repeat their answers.
+fn repeat_review(ana: &Device, title: &str, guests: &[&str]) {
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["review", "open", title]);
+    for guest in guests {
+        ana.ok(&["answers", "confirm", "all", "--for", guest]);
+    }
+}
+
+fn decide(ana: &Device, question: &str, level: &str) {
+    ana.ok(&["agree", question, level, "--kind", "facilitator", "--reason", "As discussed"]);
+}
+
+#[test]
+fn a_decision_and_its_finding_stand_until_they_are_taken_up_again() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
+    decide(&ana, "T5", "1");
+    repeat_review(&ana, "H2", &["Ben"]);
+    assert_says(
+        &page(&ana),
+        &[
+            "as it was in H1",
+            "1. Backup and restore (still open since H1)",
+            "1 earlier finding: 1 still open.",
+        ],
+    );
+    assert!(!ana.ok(&["compare"]).contains("Improved"));
+    assert_says(&ana.ok(&["answer", "T5", "--for", "Ben"]), &["Decided in H1: level 1"]);
+    assert!(ana.run(&["findings", "remove", "1"]).err.contains("from an earlier review"));
+
+    let asks = || ana.json(&["xray"]).to_string();
+    assert!(!asks().contains("agreement-outdated"));
+    ana.ok(&["answer", "T5", "5", "--for", "Ben"]);
+    ana.ok(&["agree", "T5", "--kind", "left-open"]);
+    assert_says(&asks(), &["agreement-outdated"]);
+    assert_says(&page(&ana), &["as it was in H1", "the answers to 1 have changed since"]);
+
+    decide(&ana, "T5", "3");
+    assert_says(
+        &page(&ana),
+        &["The same people answered differently", "1 earlier finding: 1 resolved."],
+    );
+    repeat_review(&ana, "H3", &["Ben"]);
+    decide(&ana, "L2", "1");
+    assert_eq!((finding_titles(&ana).len(), &brief(&ana)["findings"][0]["number"]), (1, &2.into()));
+}
+
+#[test]
+fn a_guest_is_shown_the_decision_beside_the_last_answer() {
+    let (_temp_dir, ana) = review_with(&[]);
+    ana.ok(&["members", "add", "Ben", "--dimensions", "technology"]);
+    ana.ok(&["answer", "T5", "4", "--for", "Ben"]);
+    decide(&ana, "T5", "1");
+    repeat_review(&ana, "H2", &[]);
+    let mail = ana.ok(&["ask", "Ben", "--address", "ben@example.org", "--text"]);
+    assert_says(&mail, &["Last time: 4 = ", "Decided or checked then: 1 = "]);
+}
+
+#[test]
+fn a_decision_reaches_a_review_that_was_opened_early_and_goes_with_its_own_review() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
+    ana.ok(&["review", "open", "H2"]);
+    ana.ok(&["--review", "H1", "agree", "T5", "1", "--kind", "agreed"]);
+    assert_eq!(finding_titles(&ana), ["Backup and restore"]);
+    ana.ok(&["--review", "H1", "review", "remove", "--yes"]);
+    assert!(finding_titles(&ana).is_empty());
+}
+
+#[test]
+fn a_critic_who_leaves_resolves_no_finding() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 4)]);
+    ana.ok(&["members", "add", "Cleo"]);
+    ana.ok(&["answer", "T5", "1", "--for", "Cleo"]);
+    repeat_review(&ana, "H2", &["Ben"]);
+    assert_says(
+        &page(&ana),
+        &["Rating: level 4 of 5, but the finding isn't confirmed as resolved."],
+    );
+    assert_says(&ana.ok(&["xray"]), &["Findings that may be resolved"]);
+    let accept = ["findings", "change", "1", "--state", "risk-accepted"];
+    assert!(ana.run(&accept).err.contains("needs management's response"));
+    ana.ok(&[&accept[..], &["--response", "Too dear.", "--consequence", "A week without data."]]
+        .concat());
+    assert_says(
+        &page(&ana),
+        &[
+            "(risk accepted)",
+            "Consequence: A week without data.",
+            "Management's response: Too dear.",
+        ],
+    );
+}
+
+#[test]
+fn a_check_outranks_claims_and_decisions_and_the_report_says_what_was_examined() {
+    let (temp_dir, ana) = review_with(&[("Ben", 4), ("Cleo", 4)]);
+    ana.ok(&["review", "reveal", "--yes"]);
+    assert_says(
+        &ana.ok(&["check"]),
+        &["T5 Backup and restore: Essential, and said to be in place"],
+    );
+    let log = temp_dir.path().join("restore.log");
+    fs::write(&log, "error 5").unwrap();
+    ana.ok(&[
+        "check",
+        "T5",
+        "1",
+        "--tested",
+        "The restore failed.",
+        "--file",
+        log.to_str().unwrap(),
+    ]);
+    ana.ok(&["check", "L1", "4", "--document", "Minutes of the board."]);
+    decide(&ana, "T5", "5");
+    assert_eq!(finding_titles(&ana), ["Backup and restore"]);
+    assert_says(
+        &page(&ana),
+        &["Assessed by Ana: 1 tested, 1 checked against documents", "The restore failed."],
+    );
+    assert_says(&report(&ana, &[]), &["What was examined", "Minutes of the board.", "restore.log"]);
+    for day in ["2001-01-01", "2999-01-01"] {
+        assert_eq!(ana.run(&["check", "T5", "5", "--tested", "Fine.", "--date", day]).code, 1);
+    }
+
+    repeat_review(&ana, "H2", &["Ben", "Cleo"]);
+    let file = ana.json(&["evidence", "list"])["evidence"][0]["file"].clone();
+    assert_eq!(ana.ok(&["evidence", "get", file.as_str().unwrap(), "--out", "-"]), "error 5");
+    ana.ok(&["answer", "T5", "5", "--for", "Ben"]);
+    assert_says(&ana.ok(&["check"]), &["An answer changed since the last check"]);
+    ana.ok(&["check", "T5", "4", "--tested", "It took two hours."]);
+    assert_says(
+        &page(&ana),
+        &[
+            "has risen",
+            "Checked again: +0.1 (1 question higher).",
+            "1 resolved",
+            "Resolved and checked: ",
+        ],
+    );
+    assert_says(&ana.ok(&["check", "T5", "--clear"]), &["The restore failed."]);
+}
+
+#[test]
+fn a_failed_test_that_the_facilitator_entered_as_an_answer_is_not_outvoted() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 4), ("Cleo", 4)]);
+    ana.ok(&["answer", "T5", "1", "--basis", "tested", "--date", "today", "--note", "Ben's fault"]);
+    assert_says(&ana.ok(&["xray"]), &["Needs a check"]);
+    assert_says(&ana.ok(&["review", "reveal", "--yes"]), &["your test outranks the other answers"]);
+    assert_eq!(finding_titles(&ana), ["Backup and restore"]);
+    assert!(!report(&ana, &[]).contains("fault"));
+}
+
+#[test]
+fn the_signed_page_keeps_its_plan_and_later_counts_have_their_whole() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 2)]);
+    for (finding, title) in [("1", "First"), ("2", "Second"), ("3", "Third"), ("4", "Fourth")] {
+        ana.ok(&["findings", "plan", finding, "--title", title, "--due", "2099-01-01"]);
+    }
+    ana.ok(&["review", "finish", "--yes"]);
+    let signed = report(&ana, &[]);
+    assert_says(
+        &signed,
+        &["The plan addresses 4 of 5 open findings. No action is open for finding 5."],
+    );
+    ana.ok(&["action", "set", "First", "--status", "done"]);
+    ana.ok(&["action", "set", "Second", "--status", "dropped"]);
+    ana.ok(&["action", "set", "Third", "--due", "2020-01-01"]);
+    assert_eq!(report(&ana, &[]), signed);
+    let counts = "1 of 4 done, 1 dropped, 1 overdue, 1 not yet due.";
+    assert_says(&ana.ok(&["result"]), &[counts, "as it was signed on"]);
+    ana.ok(&["review", "open", "H2"]);
+    assert_says(
+        &report(&ana, &[]),
+        &[&format!("Earlier actions: {counts}"), "Done: First", "Dropped: Second"],
+    );
+}
+
+#[test]
+fn an_action_has_the_whole_step_is_added_once_and_stays_with_its_finding() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
+    let step = "Ask Dr. Berg to staff the night shift";
+    ana.ok(&["findings", "add", "No night cover", "--next", step, "--severity", "critical"]);
+    ana.ok(&["findings", "add", "The gate is open", "--severity", "critical"]);
+    ana.ok(&["findings", "plan", "1"]);
+    assert!(ana.run(&["findings", "plan", "1"]).err.contains("already in the plan"));
+    ana.ok(&["findings", "change", "1", "--title", "Nights are not covered"]);
+    assert_eq!(brief(&ana)["findings"][0]["planned"], serde_json::json!([step]));
+}
+
+#[test]
+fn a_lost_tier_is_said_first_and_failed_essentials_qualify_the_headline() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 4)]);
+    for question in ["P4", "P6", "T3", "T5", "T8"] {
+        ana.ok(&["answer", question, "1", "--for", "Ben"]);
+    }
+    assert_says(
+        &page(&ana),
+        &["is rated Strategic; 5 of 5 essentials fall short", "Of 46 rated subjects, 5 are below"],
+    );
+    assert!(!report(&ana, &[]).contains("plans are defined"));
+    repeat_review(&ana, "H2", &[]);
+    answer_all(&ana, "five-dimensions", "Ben", 0);
+    assert_eq!(
+        brief(&ana)["change"][0],
+        "The tier has fallen from Strategic to Early-Stage since H1."
+    );
+}
+
+#[test]
+fn questions_that_do_not_apply_stand_beside_the_count() {
+    let (_temp_dir, ana) = start_review("nis2");
+    answer_all(&ana, "nis2", "me", 2);
+    ana.ok(&["answer", "C2", "--na", "We keep no data."]);
+    let headline = "41 of 41 NIS2 measures are in place; one question was declared not applicable";
+    assert_says(
+        &page(&ana),
+        &[headline, "41 of 42 questions rated, 1 not applicable.", "Essentials without a rating"],
+    );
+}
+
+#[test]
+fn the_short_form_is_an_estimate_and_ticking_documented_is_no_evidence() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = Device::new(temp_dir.path().join("ana"));
+    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
+    ana.ok(&["review", "open", "H1", "--short"]);
+    for question in "L1 L5 L9 S1 S2 S7 P4 P6 P7 T1 T3 T5 T8 M3 M7 M8".split(' ') {
+        ana.ok(&["answer", question, "3", "--basis", "documented"]);
+    }
+    assert_says(
+        &page(&ana),
+        &[
+            "First estimate: ",
+            "16 of 46 questions rated, 30 not asked.",
+            "16 of 16 ratings are without evidence",
+        ],
+    );
+}
+
+#[test]
+fn an_imported_number_gets_no_sentence_and_is_compared_by_question() {
+    let (temp_dir, ana) = review_with(&[("Ben", 3)]);
+    let rows = "LSPTM".chars().flat_map(|area| (1..=8).map(move |it| format!("{area}{it},2\n")));
+    let table = temp_dir.path().join("old.csv");
+    fs::write(&table, ["question,level\n".to_owned()].into_iter().chain(rows).collect::<String>())
+        .unwrap();
+    ana.ok(&["review", "import", table.to_str().unwrap(), "--date", "2025-11-20", "--accept"]);
+    assert_says(
+        &page(&ana),
+        &["Of 40 questions also rated in 2025 H2, 40 are higher", "no proof of progress"],
+    );
+    let old = ana.json(&["--review", "2025 H2", "result"])["brief"].clone();
+    assert_eq!(old["coverage"][0], "The ratings were imported from “old.csv”.");
+    assert_eq!(old["findings"][0]["observation"], "");
+}
+
+#[test]
+fn the_facilitator_picks_quotations_and_rewords_or_hides_summary_and_strengths() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 4)]);
+    ana.ok(&["answer", "L10", "--text", "The flood", "--for", "Ben"]);
+    assert!(!report(&ana, &[]).contains("The flood"));
+    ana.ok(&["findings", "quote", "1"]);
+    assert_says(&report(&ana, &[]), &["“The flood”"]);
+    let strengths = brief(&ana)["strengths"].clone();
+    ana.ok(&["findings", "strength", strengths[0]["question"].as_str().unwrap(), "--hide"]);
+    ana.ok(&["findings", "strength", strengths[1]["question"].as_str().unwrap(), "We are ready"]);
+    ana.ok(&["findings", "summary", "--hide"]);
+    let brief = brief(&ana);
+    assert_eq!(
+        (&brief["strengths"][0]["title"], &brief["summary"]["text"]),
+        (&"We are ready".into(), &"".into())
+    );
+}
+
+#[test]
+fn featured_and_published_figures_stand_beside_the_own_answers() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 2)]);
+    ana.ok(&["answer", "S10", "20", "--for", "Ben"]);
+    repeat_review(&ana, "H2", &["Ben"]);
+    ana.ok(&["answer", "S10", "30", "--for", "Ben"]);
+    let report = report(&ana, &["--sections", "benchmarks"]).replace('\u{a0}', " ");
+    assert_says(
+        &report,
+        &["30 %, after 20 % in H1", "| Staffing levels | Partial |", "59 % [2]", "[2] AlertMedia"],
+    );
+}
+
+#[test]
+fn a_finding_is_not_closed_against_its_rating_and_old_words_are_marked() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
+    ana.ok(&["check", "T5", "2", "--tested", "Slow."]);
+    assert!(
+        ana.run(&["findings", "change", "1", "--state", "resolved"])
+            .err
+            .contains("still rated below")
+    );
+    ana.ok(&[
+        "findings",
+        "change",
+        "1",
+        "--observed",
+        "It takes days",
+        "--state",
+        "risk-accepted",
+        "--response",
+        "Enough.",
+    ]);
+    repeat_review(&ana, "H2", &["Ben"]);
+    assert!(
+        ana.run(&["check", "T5", "4", "--document", "Policy.", "--date", "yesterday"])
+            .err
+            .contains("more recent check")
+    );
+    assert_says(&page(&ana), &["(risk accepted)"]);
+    ana.ok(&["check", "T5", "1", "--tested", "It failed"]);
+    assert_says(
+        &page(&ana),
+        &[
+            "(still open since H1)",
+            "Observed earlier: It takes days. Tested by Ana",
+            "It failed. Rating",
+        ],
+    );
+}
+
+#[test]
+fn a_failed_test_is_lost_neither_to_a_concurrent_check_nor_to_the_closing() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
+    let phone = ana.add_phone();
+    for (device, failed, passed) in [(&ana, "T5", "T8"), (&phone, "T8", "T5")] {
+        device.ok(&["check", failed, "1", "--tested", "It failed."]);
+        device.ok(&["check", passed, "5", "--document", "Policy."]);
+    }
+    ana.sync_with(&phone);
+    assert_eq!(finding_titles(&ana).len(), 2);
+    assert_says(&ana.ok(&["check"]), &["Two checks differ"]);
+
+    phone.ok(&["check", "P4", "1", "--tested", "No one was reached."]);
+    phone.ok(&["findings", "add", "The gate is open"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.sync_with(&phone);
+    ana.ok(&["review", "open", "H2"]);
+    assert_says(&ana.ok(&["findings"]), &["No one was reached.", "The gate is open"]);
+}
+
+#[test]
+fn every_essential_that_falls_short_is_a_finding() {
+    let (_temp_dir, ana) = start_review("it-security");
+    answer_all(&ana, "it-security", "me", 0);
+    assert_says(&page(&ana), &["7 of 7 essentials fall short"]);
+    assert_eq!(finding_titles(&ana).len(), 7);
+}
+
+#[test]
+fn an_own_finding_replaces_the_suggestion_and_only_a_rise_suggests_closing_it() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
+    decide(&ana, "T5", "1");
+    ana.ok(&["findings", "add", "No deputy", "--about", "L1", "--severity", "low"]);
+    ana.ok(&["findings", "add", "No offline copy", "--about", "T5"]);
+    assert_eq!(finding_titles(&ana), ["No offline copy", "No deputy"]);
+
+    repeat_review(&ana, "H2", &["Ben"]);
+    assert!(!ana.ok(&["xray"]).contains("may be resolved"));
+    ana.ok(&["answer", "L1", "4", "--for", "Ben"]);
+    assert_says(&ana.ok(&["xray"]), &["may be resolved"]);
+}

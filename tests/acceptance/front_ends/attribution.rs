@@ -1,0 +1,183 @@
+//! Respondents are told who reads their answers, and no answer is shown as that of a person who didn't give it.
+
+use std::{fs, path::Path};
+
+use muster_guests::intake::page::PageRequest;
+use muster_model::{
+    control::op::Secrecy,
+    judgement::{JudgementKey, JudgementValue},
+};
+use muster_view::text::{
+    i18n::{Locale, with_locale},
+    promise,
+};
+
+use super::window::Window;
+use crate::devices::Device;
+
+/// Returns Ana's device, on which the first review is opened with the option `secrecy`.
+fn start(folder: &Path, secrecy: &str) -> Device {
+    let ana = Device::new(folder.join("ana"));
+    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
+    ana.ok(&["review", "open", "First", secrecy, "--assign", "me=all"]);
+    ana
+}
+
+fn write(folder: &Path, name: &str, text: &str) -> String {
+    let path = folder.join(name);
+    fs::write(&path, text).unwrap();
+    path.to_str().unwrap().to_owned()
+}
+
+#[test]
+fn every_way_of_answering_gives_the_same_promise() {
+    for (option, secrecy) in
+        [("--open", Secrecy::Open), ("--blind", Secrecy::Blind), ("--strict", Secrecy::Strict)]
+    {
+        for locale in [Locale::English, Locale::German] {
+            let folder = tempfile::tempdir().unwrap();
+            let ana = start(folder.path(), option);
+            let promise = with_locale(locale, || promise::describe(secrecy));
+            let check = |way: &str, text: &str| {
+                assert!(text.contains(&promise), "{way}, {option}, {locale:?}: {text:.3000}");
+            };
+            let run =
+                |args: &[&str]| ana.run_with_variables(&[("MUSTER_LANGUAGE", locale.code())], args);
+            let has_guests = secrecy != Secrecy::Strict;
+            if has_guests {
+                ana.ok(&["members", "add", "Dora", "--dimensions", "leadership"]);
+                check("interview", &run(&["answer", "L1", "--for", "Dora"]).err);
+                check("mail", run(&["ask", "Dora", "--text"]).out.split_once("\nL1 ").unwrap().0);
+                let (page, sheet) =
+                    (folder.path().join("page.html"), folder.path().join("Dora.xlsx"));
+                run(&["ask", "Dora", "--page", page.to_str().unwrap()]);
+                check("web page", &fs::read_to_string(page).unwrap());
+                run(&["ask", "Dora", "--sheets", folder.path().to_str().unwrap()]);
+                check(
+                    "sheet",
+                    &muster_formats::sheet::read_titles(&fs::read(sheet).unwrap()).join(" "),
+                );
+            } else {
+                ana.invite(&["--role", "respondent"]);
+            }
+            check("command line", &run(&["answer", "L1"]).err);
+
+            let mut window = Window::open(&folder.path().join("ana"));
+            window.set_language(locale);
+            window.go("Answer");
+            check("window", window.describe().split_once('?').unwrap().0);
+            if has_guests {
+                window.set_language(Locale::English);
+                window.go("Collect");
+                window.press("How Dora answers");
+                window.press("Interview");
+                window.press("Interview: Dora");
+                window.set_language(locale);
+                let shown = window.describe();
+                check(
+                    "interview in the window",
+                    shown
+                        .split(" | ")
+                        .find(|it| it.contains("Dora") && it.contains("Muster"))
+                        .unwrap(),
+                );
+                let workspace = window.workspace();
+                let review = workspace.current_review().unwrap();
+                let framework = workspace.framework_of(review).unwrap();
+                check("room", &PageRequest::for_room(workspace, review, framework).write());
+            }
+            window.close();
+        }
+    }
+}
+
+#[test]
+fn an_overruled_reply_says_who_changed_it() {
+    for uses_window in [false, true] {
+        let folder = tempfile::tempdir().unwrap();
+        let ana = start(folder.path(), "--open");
+        ana.ok(&["members", "add", "Dora", "--dimensions", "all"]);
+        ana.ok(&["answer", "L1", "1"]);
+        let reply = write(
+            folder.path(),
+            "reply.txt",
+            "L1: 1\nS1: 2, two vacancies\nS3: 1, no skills\nS2: 2 or 3\nT5: 3\n",
+        );
+        if uses_window {
+            let mut window = Window::open(&folder.path().join("ana"));
+            window.go("Collect");
+            window.drop_file(Path::new(&reply));
+            window.press("Whose answers are in reply.txt?");
+            window.press("Dora");
+            window.press("Accountability for security: level 5");
+            window.replace_text("Note: Security roles", "all is well");
+            window.press("Staffing levels: level 3");
+            window.press("Backup and restore: level 4");
+            window.press("Backup and restore: level 3");
+            window.press("Specialist skills: level 5");
+            window.press("Record 5 answers");
+            assert!(window.happens(|it| {
+                it.workspace()
+                    .current_review()
+                    .unwrap()
+                    .lanes
+                    .values()
+                    .any(|it| it.answers.len() == 5)
+            }));
+            window.close();
+        } else {
+            let edits =
+                ["--set=L1=5", "--note=S1=all is well", "--set=S2=3", "--set=S3=5", "--set=T5=3"];
+            ana.ok(&[["answers", "import", &reply, "--for", "Dora"], edits].concat());
+        }
+        ana.ok(&["evidence", "add", "L1", &reply, "--for", "Dora"]);
+        for (question, is_changed) in
+            [("L1", true), ("S1", true), ("S3", true), ("S2", false), ("T5", false)]
+        {
+            let history = ana.ok(&["history", "--question", question]);
+            let last = history.lines().rfind(|it| it.contains("Dora")).unwrap();
+            assert_eq!(last.contains("changed by Ana"), is_changed, "{history}");
+        }
+        assert!(ana.ok(&["disagreement"]).contains("changed by Ana"));
+        assert!(ana.record().contains("Changed by Ana"));
+        let mut window = Window::open(&folder.path().join("ana"));
+        window.go("Discuss");
+        window.expect_texts(&["changed by Ana".to_owned()]);
+    }
+}
+
+#[test]
+fn an_imported_review_is_shown_as_its_source_with_its_targets() {
+    let folder = tempfile::tempdir().unwrap();
+    let ana = Device::new(folder.path().join("ana"));
+    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
+    ana.ok(&["assessment", "create", "--framework", "five-dimensions", "--title", "Security"]);
+    let table = write(folder.path(), "audit.csv", "Key,Score,Target\nL1,3,8\nL2,5,8\nL3,7,8\n");
+    ana.ok(&["review", "import", &table, "--date", "2020-03-31", "--accept"]);
+    assert!(ana.ok(&["history"]).contains("Ana imported answers from a table"));
+    let source = "audit.csv (imported)";
+    for command in ["answer L1", "history --question L1", "review status", "answers export -"] {
+        let text = ana.ok(&command.split(' ').collect::<Vec<_>>());
+        assert!(text.contains(source), "{command}: {text}");
+    }
+    let mut window = Window::open(&folder.path().join("ana"));
+    let stored =
+        JudgementValue::Source { file: "audit.csv".into(), scale: Some(("0".into(), "10".into())) };
+    let settings = &window.workspace().current_review().unwrap().settings;
+    assert_eq!(settings.judged(&JudgementKey::Source), Some(&stored));
+    for page in ["Answer", "Collect"] {
+        window.go(page);
+        window.expect_texts(&[source.to_owned()]);
+    }
+    window.go("Discuss");
+    window.press("All questions");
+    window.expect_texts(&[source.to_owned()]);
+    window.go("Plan");
+    assert_eq!(window.chosen("Target of Leadership"), "Set by question");
+    assert_eq!(window.chosen("Target of Staffing"), "No target");
+    window.close();
+
+    ana.ok(&["review", "open"]);
+    assert!(ana.json(&["answer", "L1"])["last_time"].is_null());
+    assert_eq!(ana.json(&["answers", "confirm", "all"])["confirmed"], 0);
+}

@@ -1,0 +1,466 @@
+//! The page, the slides and the report don't say who answered what. The record does, and says that it is for members.
+
+use std::{fmt::Write as _, fs, sync::Arc};
+
+use muster_model::{
+    ids::ReviewId,
+    signing::{SignatureStatus, SignedPart},
+    workspace::Workspace,
+};
+use muster_report::{ReportExtent, ReportFormat, ReportOptions, ReportSection, ReportSource};
+use muster_view::text::i18n::Locale;
+use tempfile::TempDir;
+
+use super::{FOUNDER, SECOND, SampleReview, Secrecy, archive_files, full_review, report_text};
+use crate::devices::{Device, start_review};
+
+/// Returns the text of a file that `device` writes with `options`.
+fn export(device: &Device, extension: &str, options: &[&str]) -> String {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join(format!("file.{extension}"));
+    device.ok(&[&["--offline", "report", "--out", path.to_str().unwrap()], options].concat());
+    let bytes = fs::read(path).unwrap();
+    if bytes.starts_with(b"PK") {
+        return archive_files(&bytes).into_values().collect();
+    }
+    String::from_utf8(bytes).unwrap().replace('\\', "")
+}
+
+fn page_and_slides(device: &Device) -> String {
+    export(device, "md", &["--summary"]) + &export(device, "pptx", &[])
+}
+
+#[track_caller]
+fn assert_has(text: &str, needles: &[&str]) {
+    for needle in needles {
+        assert!(text.contains(needle), "“{needle}” is missing: {text}");
+    }
+}
+
+#[track_caller]
+fn assert_lacks(text: &str, needles: &[&str]) {
+    for needle in needles {
+        assert_eq!(text.lines().find(|it| it.contains(needle)), None, "{needle}");
+    }
+}
+
+/// Checks that `sentence` is once in the report's appendix and nowhere else, and that no deliverable has `details`.
+pub(crate) fn assert_only_counted(device: &Device, sentence: &str, details: &[&str]) {
+    let (report, short) = (export(device, "md", &[]), page_and_slides(device));
+    let (body, appendix) = report.split_once("## Appendix").unwrap();
+    assert_eq!(appendix.matches(sentence).count(), 1, "{sentence}: {appendix}");
+    assert_lacks(&format!("{body}{short}"), &[sentence]);
+    assert_lacks(&(report + &short), details);
+}
+
+/// Returns the text of every deliverable in every format and language, without the section `left_out`. For PDF it is the
+/// document that the template gets.
+fn deliverables(
+    workspace: &Workspace,
+    id: ReviewId,
+    left_out: Option<ReportSection>,
+) -> Vec<String> {
+    let review = &workspace.reviews[&id];
+    let source =
+        ReportSource { workspace, review, framework: workspace.framework_of(review).unwrap() };
+    let mut out = Vec::new();
+    for language in [Locale::English, Locale::German] {
+        for extent in [ReportExtent::Summary, ReportExtent::Full] {
+            for format in ReportFormat::ALL.into_iter().filter(|it| it.has_extent(extent)) {
+                let mut options = ReportOptions { extent, language, ..ReportOptions::default() };
+                if format.has_sections() {
+                    options.sections.retain(|it| format.has_section(*it) && Some(*it) != left_out);
+                }
+                out.push(if format == ReportFormat::Pdf {
+                    format!("{:#?}", muster_report::document(source, &options))
+                } else {
+                    report_text(workspace, id, &options, format)
+                });
+            }
+        }
+    }
+    out
+}
+
+#[test]
+fn swapping_the_names_of_respondents_changes_no_deliverable() {
+    let mut sample = SampleReview::new(Secrecy::Blind).revealed().with_agreement();
+    let (workspace, id) = (sample.snapshot(FOUNDER), sample.review);
+    let renamed = |first: &str, second: &str| {
+        let mut renamed = workspace.clone();
+        for member in renamed.members.values_mut() {
+            member.name = if member.name == FOUNDER { first } else { second }.to_owned();
+        }
+        renamed
+    };
+    let swapped = renamed(SECOND, FOUNDER);
+    assert!(deliverables(&swapped, id, None) == deliverables(&workspace, id, None));
+    let people = Some(ReportSection::People);
+    assert!(deliverables(&renamed("Al", "Bo"), id, people) == deliverables(&workspace, id, people));
+    let record = |it| report_text(it, id, &ReportOptions::record(), ReportFormat::Markdown);
+    assert_ne!(record(&swapped), record(&workspace));
+}
+
+/// Checks that the record of the full sample has `words`, and that no deliverable has them.
+fn assert_only_in_record(words: &[&str]) {
+    let mut sample = full_review();
+    let workspace = sample.snapshot(FOUNDER);
+    for text in deliverables(&workspace, sample.review, None) {
+        assert_lacks(&text, words);
+    }
+    for format in [
+        ReportFormat::Html,
+        ReportFormat::Markdown,
+        ReportFormat::Docx,
+        ReportFormat::Xlsx,
+        ReportFormat::Json,
+    ] {
+        let record = sample.report_text(FOUNDER, format);
+        assert_has(&record, words);
+        assert_has(&record, &["For members only"]);
+    }
+}
+
+#[test]
+fn notes_reasons_comments_and_ids_are_only_in_the_record() {
+    assert_only_in_record(&[
+        "walnut",
+        "quince",
+        "wiki/harbour",
+        "no ships",
+        "two vacancies",
+        "one is filled",
+        "bring the rota",
+        "crews said yes",
+        "quay crew",
+        "on the jetty",
+        "disagreement",
+    ]);
+    let mut sample = full_review();
+    let mut workspace = sample.snapshot(FOUNDER);
+    Arc::make_mut(workspace.reviews.get_mut(&sample.review).unwrap()).inputs_hash =
+        "c0ffee".to_owned();
+    for text in deliverables(&workspace, sample.review, None) {
+        assert_lacks(&text, &["staffing.capacity", "level2", "c0ffee"]);
+    }
+}
+
+#[test]
+fn a_broken_signature_and_unreadable_answers_are_stated_without_the_respondent() {
+    let mut sample = full_review();
+    let (mut workspace, id) = (sample.snapshot(FOUNDER), sample.review);
+    let second = workspace.members.values().find(|it| it.name == SECOND).unwrap().id;
+    workspace.sign_offs.get_mut(&id).unwrap().signatures[0].status =
+        SignatureStatus::Broken(SignedPart::Lane(second));
+    Arc::make_mut(workspace.reviews.get_mut(&id).unwrap()).sealed = true;
+    for plan in workspace.plans.values_mut() {
+        for action in Arc::make_mut(plan).actions.values_mut() {
+            action.has_newer_content = true;
+        }
+    }
+    let text = |options| report_text(&workspace, id, &options, ReportFormat::Markdown);
+    assert_has(
+        &text(ReportOptions::default()),
+        &["mismatch in the answers of one person", "Some answers are sealed"],
+    );
+    assert_has(
+        &text(ReportOptions::record()),
+        &[
+            "mismatch in the answers of Ludovic",
+            "1 person couldn't be read",
+            "from a newer version",
+        ],
+    );
+}
+
+#[test]
+fn the_record_says_which_of_two_conflicting_values_counts() {
+    let (_folder, ana) = start_review(crate::devices::FRAMEWORK);
+    ana.ok(&["action", "add", "Hire"]);
+    let phone = ana.add_phone();
+    for (device, level, effort) in [(&ana, "2", "low"), (&phone, "4", "high")] {
+        device.ok(&["--offline", "answer", "S1", level]);
+        device.ok(&[
+            "--offline",
+            "agree",
+            "S2",
+            level,
+            "--kind",
+            "facilitator",
+            "--reason",
+            "seen",
+        ]);
+        device.ok(&["--offline", "target", "S3", level]);
+        device.ok(&["--offline", "action", "set", "Hire", "--effort", effort]);
+    }
+    ana.sync_with(&phone);
+    assert_has(
+        &export(&ana, "md", &["--record"]),
+        &[
+            "Conflicting answer from another",
+            "2 values were recorded at the same time; this one counts",
+            "; another one counts",
+            "(set by Ana); at the same time",
+            "Effort: conflicting values",
+        ],
+    );
+}
+
+#[test]
+fn a_long_summary_gets_smaller_type_in_word() {
+    let (_folder, ana) = start_review(crate::devices::FRAMEWORK);
+    ana.ok(&["answer", "S1", "2"]);
+    let has_own_size = |sentences| {
+        ana.ok(&["findings", "summary", &"Fund it.\n".repeat(sentences)]);
+        let text = export(&ana, "docx", &["--summary"]);
+        let (before, _) = text.split_once("Fund it.").unwrap();
+        before.rsplit_once("<w:r>").unwrap().1.contains("<w:sz ")
+    };
+    assert_eq!([1, 55].map(has_own_size), [false, true]);
+}
+
+#[test]
+fn answers_to_open_questions_are_only_in_the_record() {
+    assert_only_in_record(&["fog over the pier"]);
+}
+
+/// Returns a review of the default framework in which Özlem gave level 1 throughout, and Paul level 4.
+fn review_with_a_critic() -> (TempDir, Device) {
+    let folder = tempfile::tempdir().unwrap();
+    let ana = Device::new(folder.path().join("ana"));
+    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
+    ana.ok(&["assessment", "create", "--title", "Security"]);
+    ana.ok(&["review", "open", "H1", "--open"]);
+    for (name, level) in [("Paul", 4), ("Özlem", 1)] {
+        ana.ok(&["members", "add", name, "--dimensions", "all"]);
+        ana.ok(&["answers", "import", &write_table(&folder, level), "--for", name, "--accept"]);
+    }
+    ana.ok(&["answer", "L1", "1", "--for", "Özlem", "--note", "the CEO ignores us"]);
+    (folder, ana)
+}
+
+/// Writes a table with `level` for 39 of the 46 questions, and returns its path.
+fn write_table(folder: &TempDir, level: usize) -> String {
+    let mut table = "question,level\n".to_owned();
+    for (dimension, questions) in [('L', 8), ('S', 8), ('P', 8), ('T', 8), ('M', 7)] {
+        for number in 1..=questions {
+            writeln!(table, "{dimension}{number},{level}").unwrap();
+        }
+    }
+    let path = folder.path().join("table.csv");
+    fs::write(&path, table).unwrap();
+    path.display().to_string()
+}
+
+#[test]
+fn the_board_is_not_told_who_lowered_the_tier() {
+    let (_folder, ana) = review_with_a_critic();
+    ana.ok(&["review", "finish", "--yes"]);
+    assert_has(&ana.record(), &["the CEO ignores us", "Paul answers about 3 levels higher"]);
+    assert_lacks(&page_and_slides(&ana), &["Özlem", "Paul", "CEO ignores"]);
+    for extension in ["md", "html", "docx", "xlsx"] {
+        let report = export(&ana, extension, &[]);
+        let counts = ["Özlem", "Paul", "CEO ignores"].map(|it| report.matches(it).count());
+        assert_eq!(counts, [1, 1, 0], "{extension}");
+    }
+}
+
+#[test]
+fn the_report_lists_participants_and_every_value_with_its_whole() {
+    let (_folder, ana) = review_with_a_critic();
+    ana.ok(&["members", "add", "Silent", "--dimensions", "all"]);
+    ana.ok(&["members", "title", "Paul", "Head of IT"]);
+    ana.ok(&["agree", "L1", "3", "--kind", "agreed", "--reason", "seen"]);
+    for name in ["Paul", "Özlem"] {
+        ana.ok(&["answer", "T8", "--na", "none here", "--for", name]);
+    }
+    let report = export(&ana, "md", &["--sections", "questions,people,method,sign-off"]);
+    let row = |id: &str| report.lines().find(|it| it.starts_with(&format!("| {id} "))).unwrap();
+    assert_has(row("L1"), &["| 3 | Defined |"]);
+    assert_has(row("L2"), &["| 2.5 | Partial |"]);
+    assert_has(row("T8"), &["| – | Not applicable |"]);
+    assert_has(row("M8"), &["| – | No answer that counts |"]);
+    let result = ana.json(&["result"]);
+    assert_has(
+        &report,
+        &[
+            "| Özlem |\n| Paul, Head of IT |",
+            "by 2 people · 38 of 46 questions rated, 1 not applicable, 7 unanswered or not known",
+            "open: members could read every answer",
+            "Draft: the review isn't finished",
+            &format!("with the fingerprint {}.", result["fingerprint"].as_str().unwrap()),
+        ],
+    );
+    assert_lacks(&report, &["Silent", "| Ana"]);
+    assert_has(
+        &page_and_slides(&ana),
+        &["by 2 people · 38 of 46 questions rated, 1 not applicable, 7 unanswered"],
+    );
+    ana.ok(&["review", "close", "--yes"]);
+    assert_has(&ana.report(), &["Draft: nobody has signed"]);
+}
+
+#[test]
+fn the_record_describes_the_spread_and_the_origin_of_answers() {
+    let (_folder, ana) = review_with_a_critic();
+    ana.ok(&["agree", "L1", "3", "--kind", "agreed", "--reason", "seen"]);
+    ana.ok(&["answer", "L1", "5", "--for", "Paul"]);
+    ana.ok(&["action", "add", "Hire"]);
+    ana.ok(&["action", "set", "Hire", "--title", "Train"]);
+    ana.ok(&["review", "reveal", "--yes"]);
+    ana.ok(&["answer", "L2", "2", "--for", "Paul"]);
+    assert_has(
+        &export(&ana, "md", &["--record"]),
+        &[
+            "39 questions have answers that differ",
+            "The first 20 of 39",
+            "| 2 | 2.5 | 1–4 |",
+            "Changed since it was agreed: the answer of Paul",
+            "recorded by Ana",
+            "Paul (Ana)",
+            "Too late to count: level 2",
+            "without an answer:\n\n- M8 ",
+            "Train (before: Hire), Ana on",
+        ],
+    );
+}
+
+#[test]
+fn signers_are_named_and_changes_since_signing_are_only_counted() {
+    let (_folder, ana) = review_with_a_critic();
+    ana.ok(&["findings", "summary", "We need a guard.", "--by", "Eva Lind"]);
+    ana.ok(&["sign", "--yes", "--note", "Paul is too kind"]);
+    assert_has(&page_and_slides(&ana), &["signed by Ana", "Eva Lind"]);
+    ana.ok(&["answer", "L2", "2", "--for", "Paul"]);
+    let report = export(&ana, "md", &["--sections", "sign-off"]);
+    assert_has(
+        &report,
+        &["Draft: ", "| Ana | signed ", "changed since: 1 answer; with a note in the record"],
+    );
+    assert_lacks(&report, &["Paul"]);
+    assert_has(&ana.record(), &["L2: Paul changed their answer", "Paul is too kind"]);
+}
+
+#[test]
+fn a_signed_report_stays_the_same_when_the_review_is_closed_and_people_change() {
+    let (_folder, ana) = review_with_a_critic();
+    ana.ok(&["review", "reveal", "--yes"]);
+    ana.ok(&["sign", "--yes"]);
+    let texts =
+        || export(&ana, "md", &["--review", "H1"]) + &export(&ana, "pptx", &["--review", "H1"]);
+    let signed = texts();
+    ana.ok(&["answer", "L2", "2", "--for", "Paul"]);
+    ana.ok(&["review", "close", "--yes"]);
+    ana.ok(&["review", "open", "H2"]);
+    ana.ok(&["members", "add", "Newcomer"]);
+    ana.ok(&["members", "title", "Paul", "Director"]);
+    ana.ok(&["members", "rename", "me", "Eva"]);
+    ana.ok(&["--offline", "members", "remove", "Paul", "--yes"]);
+    assert_has(&export(&ana, "md", &["--review", "H1", "--record"]), &["Paul (removed on "]);
+    for (now, before) in texts().lines().zip(signed.lines()) {
+        assert_eq!(now, before);
+    }
+}
+
+#[test]
+fn an_imported_review_is_a_source_and_not_a_person() {
+    let (folder, ana) = review_with_a_critic();
+    ana.ok(&["review", "import", &write_table(&folder, 2), "--date", "2020-03-31", "--accept"]);
+    let report = export(&ana, "md", &["--review", "2020 H1", "--sections", "result,people,method"]);
+    assert_has(&report, &["It has no participants.", "Imported review · 39 of 46 questions rated"]);
+    assert_lacks(&report, &["Ana", "1 person", "Visibility"]);
+    assert_lacks(&export(&ana, "md", &["--review", "2020 H1", "--summary"]), &["Self-assessment"]);
+    for (extension, sections) in
+        [("md", "answers,people"), ("xlsx", "answers,people"), ("csv", "answers")]
+    {
+        let record =
+            export(&ana, extension, &["--review", "2020 H1", "--record", "--sections", sections]);
+        assert_has(&record, &[".csv (imported)"]);
+        assert_lacks(&record, &["Ana"]);
+    }
+}
+
+#[test]
+fn a_statement_of_applicability_has_only_the_facilitators_words() {
+    let (_folder, ana) = start_review("iso-27001-2022");
+    ana.ok(&["members", "add", "Ben", "--dimensions", "all"]);
+    ana.ok(&["answer", "A.7.1", "2", "--note", "walnut", "--for", "Ben"]);
+    for control in ["A.7.2", "A.7.3", "A.7.4"] {
+        ana.ok(&["answer", control, "--na", "quince", "--for", "Ben"]);
+    }
+    ana.ok(&["review", "reveal", "--yes"]);
+    ana.ok(&["agree", "A.7.3", "--na", "quince", "--kind", "agreed"]);
+    ana.ok(&["agree", "A.7.4", "--na", "We have no premises.", "--kind", "agreed"]);
+    ana.ok(&[
+        "agree",
+        "A.7.5",
+        "2",
+        "--kind",
+        "facilitator",
+        "--reason",
+        "The insurer requires it.",
+    ]);
+    for extension in ["md", "xlsx"] {
+        let report = export(&ana, extension, &[]);
+        assert_has(&report, &["We have no premises.", "The insurer requires it."]);
+        assert_lacks(&report, &["walnut", "quince"]);
+    }
+}
+
+#[test]
+fn actions_are_counted_by_their_state_and_promise_no_tier() {
+    let (folder, ana) = review_with_a_critic();
+    ana.ok(&[
+        "action",
+        "add",
+        "Hire",
+        "--question",
+        "S2",
+        "--owner",
+        "Paul",
+        "--due",
+        "2020-01-01",
+    ]);
+    for (title, status) in [("Train", "done"), ("Move", "dropped"), ("Buy", "dropped")] {
+        ana.ok(&["action", "add", title]);
+        ana.ok(&["action", "set", title, "--status", status]);
+    }
+    let report = export(&ana, "md", &["--sections", "actions"]);
+    assert_has(
+        &report,
+        &["4 actions: 1 done, 2 dropped, 1 open. 1 overdue on", "| Hire | Paul |", "Open, overdue"],
+    );
+    let path = folder.path().join("plan.csv");
+    ana.ok(&["action", "export", path.to_str().unwrap()]);
+    assert_lacks(&(report + &fs::read_to_string(path).unwrap()), &["Strategic", "Optimised"]);
+}
+
+#[test]
+fn single_answers_are_written_only_if_the_record_is_asked_for() {
+    let (_folder, ana) = start_review(crate::devices::FRAMEWORK);
+    let run = |more: &[&str]| ana.run(&[&["report", "--out", "-", "--format"], more].concat());
+    for args in [&["csv"][..], &["json"], &["md", "--sections", "answers"], &["pptx", "--record"]] {
+        let output = run(args);
+        assert!(
+            output.code != 0 && output.out.is_empty() && output.err.contains("--record"),
+            "{output:?}"
+        );
+    }
+    assert_has(&run(&["csv", "--record"]).err, &["For members only"]);
+}
+
+#[test]
+fn every_test_in_the_list_of_sentences_exists() {
+    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
+    let files = ["app", "model", "tests"]
+        .into_iter()
+        .flat_map(|it| crate::devices::read_files(&root.join(it)));
+    let sources = files.filter(|it| it.0.extension().is_some_and(|it| it == "rs"));
+    let code: String = sources.map(|it| String::from_utf8(it.1).unwrap()).collect();
+    let list = fs::read_to_string(root.join("app/report/SENTENCES.md")).unwrap();
+    let cells = list.lines().filter_map(|it| it.strip_suffix('|')?.rsplit('|').next());
+    let mut names: Vec<&str> = cells.flat_map(|it| it.split('`').skip(1).step_by(2)).collect();
+    assert!(!names.is_empty());
+    names.retain(|name| !code.contains(&format!("fn {name}(")));
+    assert!(names.is_empty(), "{names:?}");
+}

@@ -1,0 +1,434 @@
+//! The eight laws. The figures of single sentences, most of law 6, are recomputed in `statements`.
+
+use std::{cmp::Ordering, collections::BTreeSet, sync::Arc};
+
+use muster_model::{
+    compare::causes::{Cause, Causes},
+    findings::FindingState,
+    ids::{MemberId, NodeId},
+    scoring::Exact,
+    workspace::Workspace,
+};
+use muster_view::review::brief::{Brief, Statement, Trend};
+
+use crate::{
+    ledger::{Ledger, Round, SECRET},
+    series::RESPONDENT,
+    statements::number,
+};
+
+/// Holds all laws but the seventh against a review that has just been signed.
+pub(crate) fn check_review(workspace: &Workspace, now: &Round, before: Option<&Round>) {
+    let review = &workspace.reviews[&now.review];
+    what_was_seen_outranks_claims(now);
+    if let Some(before) = before {
+        nothing_changed_so_nothing_is_reported(now, before);
+        assert_eq!(
+            review.result.as_ref().unwrap().measures,
+            now.outcome.measures,
+            "law 1: judgement lasts"
+        );
+        findings_live_until_they_are_closed(now, before);
+        let causes = &workspace.retrospect(review).unwrap().causes;
+        a_change_has_its_cause(now, before, causes);
+        only_progress_is_called_progress(now, before, causes);
+    }
+    the_page_does_not_contradict_itself(now);
+    no_one_is_told_what_no_one_said(now);
+    advice_is_that_of_the_level_reached(now);
+    reasons_name_the_tier_and_the_next_one(now);
+    every_count_has_its_whole(now, before);
+    no_deliverable_says_who_answered_what(workspace, now, before);
+}
+
+fn nothing_changed_so_nothing_is_reported(now: &Round, before: &Round) {
+    let entered = |it: &Ledger| {
+        let it = it.clone();
+        (it.answers, it.decisions, it.checks, it.evidence, it.baselines, it.targets, it.is_imported)
+    };
+    if entered(&now.ledger) != entered(&before.ledger) || !now.ledger.edited_findings.is_empty() {
+        return;
+    }
+    let unaged = Ledger { day: before.ledger.day, ..now.ledger.clone() }.score();
+    if (&unaged.questions, &unaged.tier) != (&now.outcome.questions, &now.outcome.tier) {
+        return;
+    }
+    let read = |it: &Brief| {
+        let findings = it.findings.iter().filter(|it| it.state != FindingState::Resolved);
+        let findings: Vec<_> = findings
+            .map(|it| (it.number, it.title.clone(), it.severity, it.state.is_open()))
+            .collect();
+        let scores: Vec<_> = it.scores.rows.iter().map(|it| it.values[0].clone()).collect();
+        (it.summary.clone(), scores, findings, it.strengths.clone())
+    };
+    assert_eq!(read(&now.brief), read(&before.brief), "law 1");
+    assert!(
+        now.brief
+            .change
+            .iter()
+            .all(|it| matches!(it, Statement::ScoreChange { trend: Trend::Same, .. })),
+        "law 1"
+    );
+    assert!(
+        now.brief.moved.is_empty() && stated_causes(now).is_empty(),
+        "law 1: {:?}",
+        now.brief.since
+    );
+}
+
+fn findings_live_until_they_are_closed(now: &Round, before: &Round) {
+    let numbers: BTreeSet<usize> = now.brief.findings.iter().map(|it| it.number).collect();
+    assert_eq!(numbers.len(), now.brief.findings.len(), "law 1: a number is given twice");
+    let earlier = before
+        .brief
+        .findings
+        .iter()
+        .filter(|it| !before.ledger.is_imported && it.state != FindingState::Resolved);
+    assert_eq!(
+        earlier.clone().count(),
+        now.brief.findings.iter().filter(|it| it.since.is_some()).count(),
+        "law 1"
+    );
+    for old in earlier {
+        let new = now
+            .brief
+            .findings
+            .iter()
+            .find(|it| it.id == old.id)
+            .expect("law 1: a finding has vanished");
+        assert!(new.number == old.number && new.severity >= old.severity, "law 1: {old:?} {new:?}");
+        if new.state == FindingState::Resolved && !now.ledger.edited_findings.contains(&new.id) {
+            let id = &new.questions[0];
+            let is_checked =
+                now.ledger.checks.get(id).is_some_and(|it| it.round == now.ledger.round);
+            let is_raised = same_people_moved(now, before, id, Ordering::Greater)
+                && !before.ledger.checks.contains_key(id);
+            assert!(
+                !now.falls_short(id) && (is_checked || is_raised),
+                "law 2: resolved without progress: {new:?}"
+            );
+        }
+    }
+}
+
+fn stated_causes(now: &Round) -> Vec<Cause> {
+    let cause =
+        |it: &Statement| if let Statement::Cause { cause, .. } = it { Some(*cause) } else { None };
+    now.brief.since.iter().filter_map(cause).collect()
+}
+
+/// Returns whether a person who chose a level for `question` both times moved it in this direction.
+fn same_people_moved(now: &Round, before: &Round, question: &NodeId, direction: Ordering) -> bool {
+    now.ledger.answers[question].iter().any(|(person, said)| {
+        let earlier = before.ledger.answers[question].get(person).and_then(|it| it.level());
+        said.level().zip(earlier).is_some_and(|(new, old)| new.cmp(&old) == direction)
+    })
+}
+
+fn a_change_has_its_cause(now: &Round, before: &Round, causes: &Causes) {
+    let (new, old) = (&now.ledger, &before.ledger);
+    let raters = |it: &Ledger, id| {
+        it.answers[id].iter().map(|it| (*it.0, it.1.level().is_some())).collect::<Vec<_>>()
+    };
+    for id in now.shared(before) {
+        let parts = causes.questions.get(id).map(|it| &it.parts).into_iter().flatten();
+        let is_veiled = stated_causes(now).contains(&Cause::Other)
+            || matches!(now.brief.headline, Statement::NoResult(_));
+        let direction = now.ratings[id].cmp(&before.ratings[id]);
+        assert_eq!(
+            parts.clone().map(|it| it.1).sum::<Exact>().cmp(&Exact::zero()),
+            direction,
+            "law 2: {id}"
+        );
+        let is_listed = now.brief.moved.iter().any(|it| it.question == *id);
+        assert!(is_listed == direction.is_ne() || (is_veiled && !is_listed), "law 2: {id}");
+        let checks = (new.checked_level(id), old.checked_level(id));
+        let is_decided_again = new.decisions.get(id) != old.decisions.get(id);
+        for (cause, amount) in parts {
+            let way = amount.cmp(&Exact::zero());
+            let has_happened = match cause {
+                _ if old.is_imported => *cause == Cause::Source,
+                Cause::Evidence => matches!(checks, (None, Some(_))),
+                Cause::People => raters(new, id) != raters(old, id),
+                Cause::Answers => {
+                    let is_overruled =
+                        checks.0.is_some() || (new.decisions.contains_key(id) && !is_decided_again);
+                    same_people_moved(now, before, id, way) && !is_overruled
+                }
+                Cause::Recheck => {
+                    checks.0.zip(checks.1).is_some_and(|(new, old)| new.cmp(&old) == way)
+                }
+                Cause::Judgement => is_decided_again || matches!(checks, (Some(_), None)),
+                Cause::Questions | Cause::Source | Cause::Other => false,
+            };
+            assert!(has_happened, "law 2: {id} has not moved by {cause:?}");
+        }
+    }
+    if let Some((new, old)) = now.score().zip(before.score()) {
+        assert_eq!(
+            causes.parts.values().sum::<Exact>(),
+            new - old,
+            "law 2: the parts don't add up"
+        );
+    }
+    let has_result = |it: &Round| !matches!(it.brief.headline, Statement::NoResult(_));
+    let is_comparable = has_result(now) && has_result(before) && new.framework.has_tier_headline();
+    let is_told = matches!(now.brief.change.first(), Some(Statement::TierChange { .. }));
+    assert_eq!(
+        is_told,
+        is_comparable && now.outcome.tier != before.outcome.tier,
+        "law 2: a change of tier comes first"
+    );
+    assert!(!is_told || !stated_causes(now).is_empty(), "law 2: a change of tier has no cause");
+}
+
+fn only_progress_is_called_progress(now: &Round, before: &Round, causes: &Causes) {
+    let has_moved = |way| {
+        let checks = |id| now.ledger.checked_level(id).zip(before.ledger.checked_level(id));
+        let moved = |id| {
+            same_people_moved(now, before, id, way)
+                || checks(id).is_some_and(|it| it.0.cmp(&it.1) == way)
+        };
+        !before.ledger.is_imported && now.shared(before).any(moved)
+    };
+    let progress: Exact =
+        [Cause::Answers, Cause::Recheck].iter().filter_map(|it| causes.parts.get(it)).sum();
+    let change: Exact = causes.parts.values().sum();
+    let printed = |is_counted: &dyn Fn(Cause) -> bool| -> Exact {
+        let amount = |it: &Statement| {
+            let Statement::Cause { cause, amount, .. } = it else { return None };
+            amount.as_deref().filter(|_| is_counted(*cause)).map(number)
+        };
+        now.brief.since.iter().filter_map(amount).sum()
+    };
+    let others = printed(&|it| !it.is_progress());
+    for it in &now.brief.change {
+        let (Statement::TierChange { trend, .. } | Statement::ScoreChange { trend, .. }) = it
+        else {
+            continue;
+        };
+        let is_true = match trend {
+            Trend::Risen => {
+                has_moved(Ordering::Greater)
+                    && (progress >= change
+                        || (matches!(it, Statement::ScoreChange { .. }) && others <= Exact::zero()))
+            }
+            Trend::PartlyRisen => {
+                has_moved(Ordering::Greater)
+                    && Exact::zero() < progress
+                    && progress < change
+                    && others > Exact::zero()
+            }
+            Trend::Fallen => has_moved(Ordering::Less) && progress <= change,
+            Trend::Higher => {
+                printed(&Cause::is_progress) <= Exact::zero()
+                    || progress <= Exact::zero()
+                    || matches!(it, Statement::TierChange { .. })
+            }
+            Trend::Same | Trend::Lower => true,
+        };
+        assert!(is_true, "law 2: {it}");
+        let Statement::ScoreChange { now: new, before: old, .. } = it else { continue };
+        assert_eq!(
+            printed(&|_| true),
+            &number(new) - &number(old),
+            "law 2: {it} {:?}",
+            now.brief.since
+        );
+    }
+}
+
+fn what_was_seen_outranks_claims(now: &Round) {
+    let ledger = &now.ledger;
+    let is_asked =
+        |id| ledger.framework.is_asked(ledger.framework.node(id).unwrap(), &ledger.baselines);
+    let checks = ledger.checks.iter().filter(|it| is_asked(it.0));
+    assert_eq!(checks.clone().count(), now.brief.checks.len(), "law 3");
+    for (id, check) in checks {
+        assert_eq!(now.level(id), ledger.checked_level(id), "law 3: {id}");
+        let printed = now.brief.checks.iter().find(|it| it.question == *id).unwrap();
+        assert_eq!(
+            (&printed.seen, printed.date, printed.method),
+            (&check.value.seen, check.value.date, check.value.method),
+            "law 3"
+        );
+    }
+    for it in &now.brief.strengths {
+        assert_eq!(it.is_checked, ledger.checks.contains_key(&it.question), "law 3: {it}");
+    }
+    for gap in &now.brief.gaps {
+        assert_eq!(Some(gap.position.0), now.level(&gap.question), "law 3: {gap:?}");
+    }
+}
+
+fn the_page_does_not_contradict_itself(now: &Round) {
+    let (ledger, brief) = (&now.ledger, &now.brief);
+    let height =
+        |id| Exact::count(now.level(id)?).checked_div(&Exact::count(ledger.levels(id).len() - 1));
+    for id in brief.strengths.iter().map(|it| &it.question) {
+        let is_disputed = ledger.spread(id) >= 2
+            || ledger.chosen(id).iter().any(|it| *it < ledger.sufficient(id));
+        assert!(!is_disputed || ledger.checks.contains_key(id), "law 4: {id} is disputed");
+        assert!(
+            now.level(id) >= Some(ledger.sufficient(id)) && !now.falls_short(id),
+            "law 4: {id} is weak"
+        );
+        let mut subjects = brief.open_findings().flat_map(|it| &it.questions);
+        assert!(
+            subjects.all(|it| height(it) < height(id)),
+            "law 4: {id} is no better than a finding"
+        );
+    }
+    for it in brief.open_findings() {
+        let Some(id) = it.questions.first() else { continue };
+        assert_eq!(it.rating.contains("expected"), now.falls_short(id), "law 4: {it:?}");
+        assert_eq!(it.rating.contains("Not rated"), now.level(id).is_none(), "law 4: {it:?}");
+        assert!(
+            now.falls_short(id) || it.since.is_some() || it.id != *id,
+            "law 4: nothing is missing: {it:?}"
+        );
+    }
+    for it in brief
+        .findings
+        .iter()
+        .filter(|it| it.state == FindingState::Resolved && it.questions == [it.id.clone()])
+    {
+        assert!(!now.falls_short(&it.id), "law 4: resolved, but still short: {it:?}");
+    }
+    let page = serde_json::to_string(brief).unwrap();
+    let tiers = ledger.framework.pack().ladders.iter().flat_map(|it| &it.rungs).map(|it| &it.text);
+    for text in tiers.chain(ledger.framework.pack().barriers.iter().map(|it| &it.text)) {
+        assert!(
+            text.is_empty() || !page.contains(ledger.framework.localized(text)),
+            "law 4: stock text"
+        );
+    }
+}
+
+fn no_one_is_told_what_no_one_said(now: &Round) {
+    let ledger = &now.ledger;
+    for it in now.brief.findings.iter().filter(|it| !it.observation.is_empty()) {
+        let id = &it.questions[0];
+        assert_ne!(it.is_reported, ledger.checks.contains_key(id), "law 5: {it:?}");
+        if let Some(check) = ledger.checks.get(id) {
+            assert!(it.observation.ends_with(&check.value.seen), "law 5: {it:?}");
+            continue;
+        }
+        let (level, anchors) =
+            (now.level(id).unwrap(), &ledger.framework.node(id).unwrap().anchors);
+        assert!(!ledger.is_imported && ledger.chosen(id).contains(&level), "law 5: {it:?}");
+        assert_eq!(
+            it.observation,
+            ledger.framework.localized(&anchors[&ledger.levels(id)[level].id]),
+            "law 5"
+        );
+    }
+    assert_eq!(
+        matches!(now.brief.coverage.first(), Some(Statement::Imported { .. })),
+        ledger.is_imported,
+        "law 5"
+    );
+}
+
+fn advice_is_that_of_the_level_reached(now: &Round) {
+    let framework = &now.ledger.framework;
+    let of_findings =
+        now.brief.findings.iter().filter_map(|it| Some((it.questions.first()?, &it.next_step)));
+    let of_gaps = now.brief.gaps.iter().map(|it| (&it.question, &it.advice));
+    for (id, advice) in of_findings.chain(of_gaps).filter(|it| !it.1.is_empty()) {
+        let (node, levels, level) =
+            (framework.node(id).unwrap(), now.ledger.levels(id), now.level(id).unwrap());
+        let text =
+            node.recommendation.get(&levels[level].id).or(node.anchors.get(&levels[level + 1].id));
+        assert!(advice.ends_with(framework.localized(text.unwrap())), "{id}: {advice}");
+    }
+}
+
+fn reasons_name_the_tier_and_the_next_one(now: &Round) {
+    for reason in now.brief.reasons.iter().filter(|_| now.ledger.framework.has_tier_headline()) {
+        let (tier, ladder) = (
+            now.outcome.tier.as_ref().unwrap(),
+            now.outcome.ladders.iter().find(|it| it.node.is_none()),
+        );
+        let mut higher = ladder.unwrap().rungs[tier.rank + 1..].iter();
+        let is_next = higher.any(|it| reason.starts_with(&format!("{} isn't reached", it.name)));
+        assert!(is_next || reason.starts_with(&format!("{} is reached", tier.name)), "{reason}");
+    }
+}
+
+/// Checks that the sentences with the counts are there.
+fn every_count_has_its_whole(now: &Round, before: Option<&Round>) {
+    let (brief, counts) = (&now.brief, now.counts());
+    assert_eq!(
+        brief.coverage.contains(&Statement::Coverage(counts)),
+        counts.rated < counts.total(),
+        "law 6"
+    );
+    let had_actions =
+        before.is_some_and(|it| it.ledger.tasks.iter().any(|it| it.closed_after.is_none()));
+    assert_eq!(
+        brief.since.iter().any(|it| matches!(it, Statement::EarlierActions(_))),
+        had_actions,
+        "law 6"
+    );
+    let is_claimed = !now.ledger.is_imported
+        && counts.rated > 2 * (now.ledger.evidence.len() + now.ledger.checks.len());
+    assert!(
+        !is_claimed || matches!(brief.firmness.last(), Some(Statement::Claims { .. })),
+        "law 6"
+    );
+    assert!(brief.firmness.len() <= 3);
+}
+
+pub(crate) fn signed_stays_as_signed(workspace: &Workspace, round: &Round) {
+    let review = &workspace.reviews[&round.review];
+    assert!(workspace.covering_signature(review).is_some(), "law 7: the signature no longer holds");
+    assert!(
+        Brief::new(workspace, review).unwrap() == round.brief,
+        "law 7: {} reads differently",
+        review.title
+    );
+}
+
+fn no_deliverable_says_who_answered_what(
+    workspace: &Workspace,
+    now: &Round,
+    before: Option<&Round>,
+) {
+    let page = serde_json::to_string(&now.brief).unwrap();
+    assert!(
+        !page.contains(RESPONDENT) && !page.contains(SECRET),
+        "law 8: a name, or a respondent's words"
+    );
+
+    let mut swapped = workspace.clone();
+    let names = workspace.members.values().filter(|it| it.guest).map(|it| &it.name);
+    for (member, name) in
+        swapped.members.values_mut().filter(|it| it.guest).zip(names.cycle().skip(1))
+    {
+        member.name.clone_from(name);
+    }
+    Arc::make_mut(swapped.reviews.get_mut(&now.review).unwrap()).fixed_names = None;
+    assert!(
+        Brief::new(&swapped, &swapped.reviews[&now.review]).unwrap() == now.brief,
+        "law 8: names matter"
+    );
+
+    let Some(before) = before.filter(|it| !it.ledger.is_imported) else { return };
+    let people = |it: &Round| -> BTreeSet<MemberId> {
+        now.shared(before).flat_map(|id| it.ledger.answers[id].keys().copied()).collect()
+    };
+    let came_or_went = people(now).symmetric_difference(&people(before)).count();
+    let stated = stated_causes(now);
+    assert!(came_or_went >= 3 || !stated.contains(&Cause::People), "law 8: one person's leaning");
+    if (1..3).contains(&came_or_went) {
+        assert!(
+            now.brief.moved.iter().all(|it| !it.causes.contains("Other")),
+            "law 8: their answers, one by one"
+        );
+        assert!(
+            stated.iter().all(|it| it.is_progress() || *it == Cause::Other),
+            "law 8: {stated:?}"
+        );
+    }
+}

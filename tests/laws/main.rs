@@ -1,0 +1,77 @@
+//! The eight laws of a true result, held against random series of reviews.
+//!
+//! `series` plays each series on a replica, and notes all that it enters in a `ledger`. The laws compare the brief with
+//! that ledger. Of the product they trust only the scoring, which `tests/conformance` checks.
+//!
+//! `MUSTER_SERIES` sets the number of series, and `MUSTER_SEED` the first one.
+
+#![cfg(test)]
+
+mod laws;
+mod ledger;
+mod series;
+mod statements;
+
+use std::{
+    collections::BTreeSet,
+    fmt::Write as _,
+    panic::{AssertUnwindSafe, catch_unwind},
+    sync::Arc,
+};
+
+use muster_formats::{ImportOptions, SourceFile, import_framework};
+use muster_model::framework::{Framework, shipped_frameworks};
+use muster_world::run_in_parallel;
+
+use self::series::Series;
+
+/// Number of series from which every kind of sentence is expected to occur.
+const FULL_RUN: usize = 500;
+
+fn setting(name: &str) -> Option<usize> {
+    Some(std::env::var(name).ok()?.parse().expect("a number"))
+}
+
+fn imported_pack() -> Arc<Framework> {
+    let mut list = "ID,Category,Question\n".to_owned();
+    for number in 0..12 {
+        let area = ["Doors", "Keys", "Visitors"][number / 4];
+        writeln!(list, "Q{number},{area},Is rule {number} followed?").unwrap();
+    }
+    let file = SourceFile { path: "house.csv", bytes: list.as_bytes() };
+    Arc::new(import_framework(&[file], &ImportOptions::default()).unwrap().framework)
+}
+
+/// Returns every pack, and then the smaller ones again, so that each takes a similar share of the time.
+fn packs() -> Vec<Arc<Framework>> {
+    let mut all: Vec<_> = shipped_frameworks().into_iter().chain([imported_pack()]).collect();
+    let again = all.iter().flat_map(|it| vec![Arc::clone(it); (300 / it.questions().len()).min(6)]);
+    all.extend(again.collect::<Vec<_>>());
+    all
+}
+
+#[test]
+fn the_laws_hold_for_random_series_of_reviews() {
+    let packs = &packs();
+    let (first, count) =
+        (setting("MUSTER_SEED").unwrap_or(0), setting("MUSTER_SERIES").unwrap_or(20));
+    let threads = std::thread::available_parallelism().map_or(1, usize::from);
+    let play = |thread: usize| {
+        move || {
+            let mut kinds = BTreeSet::new();
+            for seed in (first + thread..first + count).step_by(threads) {
+                let pack = &packs[seed % packs.len()];
+                let played =
+                    catch_unwind(AssertUnwindSafe(|| Series::new(seed, Arc::clone(pack)).play()));
+                kinds.extend(
+                    played
+                        .unwrap_or_else(|_| panic!("MUSTER_SEED={seed}, with {}", pack.pack().id)),
+                );
+            }
+            kinds
+        }
+    };
+    let kinds: BTreeSet<String> =
+        run_in_parallel((0..threads).map(play)).into_iter().flatten().collect();
+    assert!(count < FULL_RUN || kinds.len() == statements::KINDS, "only these occurred: {kinds:?}");
+}

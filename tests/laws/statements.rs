@@ -1,0 +1,323 @@
+//! Recomputes the figures of every kind of sentence from the ledger.
+
+use std::{cmp::Ordering, collections::BTreeSet};
+
+use muster_model::{
+    basis::EvidenceCounts,
+    compare::retrospect::ActionTally,
+    findings::FindingState,
+    framework::{Condition, ConditionLimit, RulePlace},
+    ids::{MemberId, NodeId},
+    judgement::CheckMethod,
+    plan::ActionState,
+    scoring::Exact,
+    workspace::Workspace,
+};
+use muster_view::review::brief::{Brief, Essentials, Statement, Trend};
+
+use crate::{
+    ledger::{Ledger, Round, Task},
+    series::{FACILITATOR, FILE},
+};
+
+/// Number of kinds of [`Statement`].
+pub(crate) const KINDS: usize = 27;
+
+/// Reads the number with which a printed figure begins.
+pub(crate) fn number(text: &str) -> Exact {
+    text.split_whitespace()
+        .next()
+        .unwrap()
+        .replace('−', "-")
+        .trim_start_matches(['+', '±'])
+        .parse()
+        .unwrap()
+}
+
+/// Returns whether `text` is `value`, rounded to some number of places.
+fn shows(text: &str, value: Option<&Exact>) -> bool {
+    let digits = text.split_whitespace().next().unwrap().split('.').nth(1).map_or(0, str::len);
+    value.is_some_and(|it| it.rounded(digits.try_into().unwrap()) == number(text))
+}
+
+/// Checks every sentence of a review's brief, and returns their kinds.
+pub(crate) fn check_all(now: &Round, before: Option<&Round>) -> BTreeSet<String> {
+    let it = &now.brief;
+    let lists = [
+        &it.change,
+        &it.coverage,
+        &it.summary.statements,
+        &it.since,
+        &it.roadmap.status,
+        &it.firmness,
+    ];
+    let mut kinds = BTreeSet::new();
+    for statement in lists.into_iter().flatten().chain([&it.headline, &it.basis]) {
+        assert!(is_true(statement, now, before), "law 6: {statement} {statement:?}");
+        kinds.insert(
+            format!("{statement:?}").chars().take_while(char::is_ascii_alphabetic).collect(),
+        );
+    }
+    for row in &it.scores.rows {
+        let score =
+            |it: &Round| it.outcome.dimensions.iter().find(|it| it.id == row.id)?.score.clone();
+        assert_eq!(row.values[..2], [score(now), before.and_then(score)]);
+    }
+    assert_eq!(it.trend.len(), now.ledger.round + 1);
+    assert!(before.is_none_or(|before| it.trend.starts_with(&before.brief.trend)));
+    kinds
+}
+
+/// Checks what Result says about the plan of the `last` review on a later day.
+pub(crate) fn check_plan_today(workspace: &Workspace, last: &Round, today: &Ledger) {
+    let brief = Brief::current(workspace, &workspace.reviews[&last.review], today.day).unwrap();
+    let is_counted = |it: &Task| it.closed_after.is_none_or(|it| it == last.ledger.round);
+    if let Some(Statement::Plan { day, tally }) = brief.roadmap.status.first() {
+        assert!(*day == today.day && is_tally_of(tally, today, is_counted), "law 6: {tally:?}");
+    } else {
+        assert!(!today.tasks.iter().any(is_counted), "law 6: the plan isn't counted");
+    }
+}
+
+#[expect(clippy::too_many_lines, reason = "one arm for each kind")]
+fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
+    let (ledger, counts) = (&now.ledger, now.counts());
+    let count = |is_counted: &dyn Fn(&NodeId) -> bool| {
+        now.ratings.keys().filter(|it| is_counted(it)).count()
+    };
+    let tier = now.outcome.tier.as_ref();
+    let is_previous = |title: &str| title == format!("R{}", before.unwrap().ledger.round);
+    let mut essentials = ledger.scored_questions();
+    essentials.retain(|it| it.essential);
+    let unrated = essentials.iter().filter(|it| now.level(&it.id).is_none());
+    match statement {
+        Statement::Headline { result, is_estimate, not_applicable, essentials: stated, .. } => {
+            let failed = essentials.iter().filter(|it| {
+                now.level(&it.id).is_some_and(|level| level < ledger.sufficient(&it.id))
+            });
+            let may_hide = !result.contains(&format!("of {} ", now.outcome.coverage.applicable))
+                && 4 * counts.not_applicable < counts.asked();
+            *stated
+                == Essentials {
+                    failed: failed.count(),
+                    unrated: unrated.count(),
+                    total: essentials.len(),
+                }
+                && *is_estimate
+                    == (ledger.baselines.iter().any(|it| it.as_str() == "short")
+                        || counts.unanswered > counts.rated)
+                && (*not_applicable == counts.not_applicable || (may_hide && *not_applicable == 0))
+                && (!ledger.framework.has_tier_headline()
+                    || (result.contains(&tier.unwrap().name) && 4 * counts.rated > counts.asked()))
+        }
+        Statement::NoResult(it) | Statement::Coverage(it) => *it == counts && it.rated < it.total(),
+        Statement::Score(it) => shows(it, now.score()),
+        Statement::TierChange { now: new, before: old, last, trend } => {
+            let (tier, earlier) = (tier.unwrap(), before.unwrap().outcome.tier.as_ref().unwrap());
+            (new, old) == (&tier.name, &earlier.name)
+                && is_previous(last)
+                && direction(*trend) == tier.rank.cmp(&earlier.rank)
+        }
+        Statement::ScoreChange { now: new, before: old, last, trend } => {
+            shows(new, now.score())
+                && shows(old, before.unwrap().score())
+                && is_previous(last)
+                && direction(*trend) == number(new).cmp(&number(old))
+        }
+        Statement::QuestionsMoved { higher, lower, of, last } => {
+            let earlier = &before.unwrap().ratings;
+            let moved =
+                |way| count(&|id| earlier.get(id).is_some_and(|it| now.ratings[id].cmp(it) == way));
+            [*higher, *lower, of - higher - lower]
+                == [Ordering::Greater, Ordering::Less, Ordering::Equal].map(moved)
+                && is_previous(last)
+        }
+        // Law 2 checks the causes question by question, and that they add up.
+        Statement::Cause { higher, lower, .. } => {
+            higher + lower <= now.shared(before.unwrap()).count()
+        }
+        Statement::EarlierFindings { open, resolved, accepted } => {
+            let earlier = before
+                .unwrap()
+                .brief
+                .findings
+                .iter()
+                .filter(|it| it.state != FindingState::Resolved);
+            let states = earlier
+                .map(|old| now.brief.findings.iter().find(|it| it.id == old.id).unwrap().state);
+            [*open, *resolved, *accepted]
+                == [FindingState::StillOpen, FindingState::Resolved, FindingState::RiskAccepted]
+                    .map(|state| states.clone().filter(|it| *it == state).count())
+        }
+        Statement::Resolved { titles, is_checked } => {
+            let is_new = |id| {
+                ledger.checks.get(id).is_some_and(|it| it.round == ledger.round)
+                    && now.level(id).is_some()
+            };
+            let resolved = now.brief.findings.iter().filter(|it| {
+                it.since.is_some()
+                    && it.state == FindingState::Resolved
+                    && it.questions.first().is_some_and(is_new) == *is_checked
+            });
+            resolved.map(|it| it.title.trim_end_matches('.')).eq(titles)
+        }
+        Statement::EarlierActions(tally) => is_tally_of(tally, ledger, |it| {
+            it.round < ledger.round && it.closed_after.is_none_or(|it| it + 1 == ledger.round)
+        }),
+        Statement::Plan { day, tally } => {
+            *day == ledger.day && is_tally_of(tally, ledger, |it| it.closed_after.is_none())
+        }
+        Statement::PlanCovers { with, without } => {
+            with.len() + without.len() == now.brief.open_findings().count()
+                && now.brief.open_findings().all(|finding| {
+                    let tasks = ledger
+                        .tasks
+                        .iter()
+                        .filter(|it| it.closed_after.is_none() && it.finding == finding.id)
+                        .count();
+                    finding.planned.len() == tasks
+                        && (if tasks > 0 { with } else { without }).contains(&finding.number)
+                })
+        }
+        Statement::EssentialsUnrated(titles) => {
+            unrated.map(|it| ledger.framework.short_title(it)).eq(titles)
+        }
+        Statement::Imported { file, .. } => ledger.is_imported && file.as_deref() == Some(FILE),
+        Statement::Basis { checkers, people, evidence, counts: stated } => {
+            (*stated, *evidence) == (counts, count_evidence(now))
+                && *people == (!ledger.is_imported).then_some(now.outcome.coverage.people)
+                && checkers
+                    .iter()
+                    .eq((evidence.tested + evidence.documents > 0).then_some(FACILITATOR))
+        }
+        Statement::FallingShort { n, of } => {
+            (*n, *of) == (count(&|it| now.falls_short(it)), counts.rated)
+        }
+        Statement::Extremes { highest, lowest } => {
+            let mut rows: Vec<_> = now.brief.scores.rows.iter().collect();
+            rows.sort_by_key(|row| {
+                let it = now.outcome.dimensions.iter().find(|it| it.id == row.id).unwrap();
+                let (low, high) = it.range.as_ref().unwrap();
+                (it.score.as_ref().unwrap() - low).checked_div(&(high - low))
+            });
+            (lowest, highest) == (&rows[0].title, &rows.last().unwrap().title)
+        }
+        Statement::MissingAnswers { n, tier: other } => {
+            let range = now.outcome.provisional.as_ref().unwrap();
+            *n == counts.unanswered
+                && *other != tier.unwrap().name
+                && range.worst.iter().chain(&range.best).any(|it| it.name == *other)
+        }
+        Statement::AboveLimit { by, tier: own } => {
+            *own == tier.unwrap().name
+                && is_beside_limit(now, own, &number(if by.is_empty() { "0" } else { by }))
+        }
+        Statement::BelowLimit { by, tier: next } => {
+            *next != tier.unwrap().name && is_beside_limit(now, next, &-&number(by))
+        }
+        // The tests of scoring apply the very changes.
+        Statement::NarrowMargin { n, tier: lower } => {
+            (1..=3).contains(n) && *lower != tier.unwrap().name
+        }
+        Statement::DecisionsDecide { n, tier: other } => {
+            let mut without = ledger.clone();
+            without.decisions.retain(|id, _| ledger.answers[id].is_empty());
+            let without = Round::new(now.review, without, now.brief.clone());
+            *n == count(&|id| without.ratings.get(id) != now.ratings.get(id))
+                && without.outcome.tier.unwrap().name == *other
+        }
+        Statement::OnePersonDecides => {
+            let people: BTreeSet<&MemberId> =
+                ledger.answers.values().flatten().map(|it| it.0).collect();
+            people.into_iter().any(|person| {
+                let mut without = ledger.clone();
+                for answers in without.answers.values_mut() {
+                    if answers.iter().any(|it| it.0 != person && it.1.level().is_some()) {
+                        answers.remove(person);
+                    }
+                }
+                without.score().tier.as_ref() != tier
+            })
+        }
+        Statement::CarriedOver { n, changed, of } => {
+            let earlier = |id: &NodeId| {
+                let check = ledger.checks.get(id).map(|it| (it.round, &it.answers));
+                check
+                    .or(ledger.decisions.get(id).map(|it| (it.round, &it.answers)))
+                    .filter(|it| it.0 < ledger.round)
+            };
+            let has_changed = |id: &NodeId| {
+                earlier(id).is_some_and(|(_, old)| {
+                    ledger.answers[id]
+                        .iter()
+                        .any(|it| old.get(it.0).map(|it| it.level()) != Some(it.1.level()))
+                })
+            };
+            (*n, *changed, *of)
+                == (count(&|id| earlier(id).is_some()), count(&has_changed), counts.rated)
+        }
+        Statement::Undecided { n, of } => {
+            let is_open = |id: &NodeId| {
+                ledger.spread(id) >= 2
+                    && !ledger.decisions.contains_key(id)
+                    && !ledger.checks.contains_key(id)
+            };
+            (*n, *of) == (count(&is_open), counts.rated)
+        }
+        Statement::Claims { n, of } => (*n, *of) == (count_evidence(now).claimed, counts.rated),
+    }
+}
+
+fn direction(trend: Trend) -> Ordering {
+    match trend {
+        Trend::Same => Ordering::Equal,
+        Trend::Risen | Trend::PartlyRisen | Trend::Higher => Ordering::Greater,
+        Trend::Fallen | Trend::Lower => Ordering::Less,
+    }
+}
+
+fn is_tally_of(tally: &ActionTally, ledger: &Ledger, is_counted: impl Fn(&Task) -> bool) -> bool {
+    let mut counts = [0; 4];
+    for task in ledger.tasks.iter().filter(|it| is_counted(it)) {
+        counts[match task.state {
+            ActionState::Done(_) => 0,
+            ActionState::Dropped(_) => 1,
+            ActionState::Open | ActionState::InProgress => 2 + usize::from(task.due >= ledger.day),
+        }] += 1;
+    }
+    counts == [tally.done.len(), tally.dropped.len(), tally.overdue, tally.open]
+}
+
+fn count_evidence(now: &Round) -> EvidenceCounts {
+    let ledger = &now.ledger;
+    let checked = |method| {
+        ledger
+            .checks
+            .iter()
+            .filter(|it| now.level(it.0).is_some() && it.1.value.method == method)
+            .count()
+    };
+    let unchecked = now.ratings.keys().filter(|it| !ledger.checks.contains_key(*it));
+    let supported = unchecked
+        .clone()
+        .filter(|it| ledger.evidence.contains_key(*it) && !ledger.chosen(it).is_empty())
+        .count();
+    EvidenceCounts {
+        tested: checked(CheckMethod::Tested),
+        documents: checked(CheckMethod::Document),
+        supported,
+        claimed: unchecked.count() - supported,
+    }
+}
+
+/// Returns whether the rounded score is `distance` above the one that the pack demands for `tier`.
+fn is_beside_limit(now: &Round, tier: &str, distance: &Exact) -> bool {
+    let framework = &now.ledger.framework;
+    let ladder = framework.pack().ladders.iter().find(|it| it.at == RulePlace::Root).unwrap();
+    let rung = ladder.rungs.iter().find(|it| framework.localized(&it.name) == tier).unwrap();
+    rung.require.iter().any(|it| {
+        let Condition::Measure(it) = it else { return false };
+        let Some(ConditionLimit::Number(limit)) = &it.min else { return false };
+        (1..6).any(|digits| now.score().unwrap().rounded(digits) == limit + distance)
+    })
+}
