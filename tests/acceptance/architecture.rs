@@ -258,6 +258,33 @@ fn documentation_has_no_rust_examples() {
     }
 }
 
+/// Returns whether an event ends with a message without placeholders. `call` is the text after `tracing::`.
+fn has_literal_message(call: &str) -> bool {
+    let [fields, message, rest] = call.splitn(3, '"').collect::<Vec<_>>()[..] else { return false };
+    let is_in_call = fields.matches('(').count() == fields.matches(')').count() + 1;
+    is_in_call
+        && !fields.contains(';')
+        && !mentions(fields, "message")
+        && !message.contains('{')
+        && rest.trim_start().starts_with(')')
+}
+
+/// The message is the only text of an event that is copied into the diagnostic log.
+#[test]
+fn messages_of_events_are_literals() {
+    assert!(has_literal_message(r#"warn!(path = %path.display(), "it failed");"#));
+    for call in [r#"warn!("{name} failed")"#, r#"warn!(%message, "it failed")"#, r#"warn; f("a")"#]
+    {
+        assert!(!has_literal_message(call), "{call}");
+    }
+    for Source { path, code, .. } in sources() {
+        if is_product(&path) && !is_in(&path, &["app/system/src/diagnostics"]) {
+            let mut calls = code.split("tracing::").skip(1);
+            assert!(calls.all(has_literal_message), "{path}: put values into fields");
+        }
+    }
+}
+
 #[test]
 fn front_ends_test_no_role() {
     assert!(tests_role("if workspace.my_role() < Some(Role::Facilitator) {"));

@@ -42,6 +42,8 @@ mod delivery;
 #[cfg(test)]
 mod devices;
 #[cfg(test)]
+mod diagnostics;
+#[cfg(test)]
 mod evidence;
 #[cfg(test)]
 mod exchange_log;

@@ -15,6 +15,7 @@ use super::{
     DEFAULT_SIZE, SMALL_SIZES, assert_fits, draw_app,
     fake_node::{self, FakeNode},
     go_to, open_sized, press, press_anywhere, press_key, press_shortcut, shows, type_into,
+    wait_until,
 };
 
 /// Opens a window over `node_state` that keeps its settings in `file`.
@@ -138,4 +139,21 @@ fn after_a_crash_the_window_says_that_the_work_is_safe() {
     let window = draw_app(app, DEFAULT_SIZE);
     let notices = window.query_all_by_label_contains("Your work is safe");
     assert!(notices.count() > 0);
+}
+
+#[test]
+fn a_report_for_support_has_the_log_and_no_name_of_a_workspace() {
+    let dir = tempfile::tempdir().unwrap();
+    fs::write(dir.path().join("diagnostics.log"), "an earlier failure").unwrap();
+    let state = fake_node::several_workspaces();
+    let mut window = open_with_settings(state.clone(), &dir.path().join("window.json"));
+    muster_window::pages::files::save_into(&window.ctx, dir.path());
+    go_to(&mut window, Screen::Settings);
+    press_anywhere(&mut window, "Save a report for support");
+    wait_until(&mut window, |it| {
+        it.query_all_by_label_contains("Report for support saved").count() > 0
+    });
+    let report = fs::read_to_string(dir.path().join("muster-support.txt")).unwrap();
+    assert!(report.contains("an earlier failure") && report.contains("members="), "{report}");
+    assert!(state.workspaces.values().all(|it| !report.contains(&it.workspace.name)), "{report}");
 }

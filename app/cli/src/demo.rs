@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use muster_demo::DemoResult;
+use muster_system::diagnostics;
 use muster_view::text::labels;
 use serde_json::{Value, json};
 
@@ -27,6 +28,7 @@ impl DemoCommand {
     /// Plays the example. Returns the data directory with which the window opens afterwards, if it does.
     pub(super) async fn run(self, out: &mut CliOutput) -> Result<Option<PathBuf>, Failure> {
         let dir = self.folder()?;
+        diagnostics::log_into(&muster_demo::first_data_dir(&dir));
         let mut output = Ok(());
         let mut print_line = |line: &str| {
             if output.is_ok() {

@@ -18,7 +18,7 @@ use muster_sync::{
         state::SyncedWorkspace,
     },
 };
-use muster_system::data_location::DataLocation;
+use muster_system::{data_location::DataLocation, diagnostics};
 use muster_view::text::{
     advice::Advice,
     explain,
@@ -28,7 +28,9 @@ use muster_view::text::{
 };
 use serde_json::{Value, json};
 
-use super::{GlobalOptions, NetworkNeed, failure::Failure, out::CliOutput, session::CliSession};
+use super::{
+    GlobalOptions, NetworkNeed, failure::Failure, files, out::CliOutput, session::CliSession,
+};
 
 /// Check every signature again and rebuild every view; or check a signed report, which needs no workspace
 ///
@@ -128,7 +130,14 @@ const SYNC_REMEDY: &str = "Sync with another device: it sends what is missing he
 /// Besides the workspaces, it checks the display, file dialogs, fonts, PDF, the keychain and the network. The
 /// command changes nothing. It sends nothing either, except to try the relay of a workspace that uses one.
 #[derive(Debug, clap::Args)]
-pub(super) struct DoctorCommand;
+pub(super) struct DoctorCommand {
+    /// Save a report for support: the checks and the diagnostic log, without answers, names or secrets
+    #[arg(long, value_name = "FILE")]
+    report: Option<std::path::PathBuf>,
+    /// Overwrite the file if it exists
+    #[arg(long, requires = "report")]
+    force: bool,
+}
 
 /// Result of one check.
 struct HealthFinding {
@@ -163,6 +172,7 @@ impl DoctorCommand {
         let data_dir = globals.data_dir()?;
         let mut findings =
             vec![good_finding("version", env!("CARGO_PKG_VERSION")), check_writable(&data_dir)];
+        let mut node_state = Arc::default();
         // If the data directory can't be written, that is a finding already, and workspaces can't be opened.
         if findings.iter().all(|it| it.ok) {
             match CliSession::open(globals, NetworkNeed::NoNetwork).await {
@@ -176,15 +186,12 @@ impl DoctorCommand {
                     findings.extend(session.removal_warning().map(|it| {
                         bad_finding("removed", it).with_remedy("Ask an owner for a new ticket")
                     }));
+                    node_state = session.node_state();
                     // The problems of the folders are among the findings.
                     drop(session.close().await);
-                    refreshed?;
+                    findings.extend(refreshed.err().map(|err| unreadable_workspaces(&err.into())));
                 }
-                Err(failure) => {
-                    let advice = failure.advice().unwrap_or_else(|| Advice::new("", ""));
-                    let finding = bad_finding("workspaces", advice.headline);
-                    findings.push(finding.with_remedy(advice.remedy));
-                }
+                Err(failure) => findings.push(unreadable_workspaces(&failure)),
             }
         }
         let missing_scripts = missing_scripts.to_vec();
@@ -193,7 +200,14 @@ impl DoctorCommand {
                 .await
                 .map_err(std::io::Error::other)?,
         );
-        print_findings(&findings, &data_dir, out)
+        let verdict = print_findings(&findings, &data_dir, out);
+        if let Some(path) = &self.report {
+            let checks: Vec<_> = findings.iter().map(|it| (it.mark(), it.subject)).collect();
+            let report = diagnostics::support_report(&data_dir, &node_state, &checks);
+            files::write_file(path, report.as_bytes(), self.force.into())?;
+            out.note(format!("{}: {}", tr!("settings-support-saved"), path.display()))?;
+        }
+        verdict
     }
 }
 
@@ -252,6 +266,11 @@ fn good_finding(subject: &'static str, text: impl Into<String>) -> HealthFinding
 
 fn bad_finding(subject: &'static str, text: impl Into<String>) -> HealthFinding {
     HealthFinding { subject, text: text.into(), ok: false, remedy: String::new() }
+}
+
+fn unreadable_workspaces(failure: &Failure) -> HealthFinding {
+    let advice = failure.advice().unwrap_or_else(|| Advice::new("", ""));
+    bad_finding("workspaces", advice.headline).with_remedy(advice.remedy)
 }
 
 fn check_writable(data_dir: &Path) -> HealthFinding {

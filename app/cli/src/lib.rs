@@ -81,7 +81,10 @@ pub use self::{
     out::{CliOutput, OutputFormat},
     window::{Window, WindowFailure},
 };
-use muster_system::installation;
+use muster_system::{
+    diagnostics::{self, Verbosity},
+    installation,
+};
 use muster_view::text::{advice::english_refusal, screen::Screen};
 
 /// Assess the maturity of a security programme together, offline, without a server.
@@ -102,7 +105,8 @@ pub struct CliArgs {
 }
 
 const AFTER_HELP: &str = "\
-For troubleshooting: `muster log` lists past exchanges, and `muster address` shows where this device can be reached.
+For troubleshooting: `muster log` lists past exchanges, and `muster address` shows where this device can be reached. \
+`muster doctor --report FILE` saves a report for support.
 
 How to name things:
   question   its id, its reference, or a unique suffix of either
@@ -186,7 +190,7 @@ pub struct GlobalOptions {
         help = "File with the passphrase of a protected workspace [env: MUSTER_PASSPHRASE_FILE]"
     )]
     passphrase_file: Option<PathBuf>,
-    /// Print what is exchanged with other devices to standard error
+    /// Print exchanges with other devices and diagnostic details to standard error
     #[arg(short, long, global = true)]
     verbose: bool,
 }
@@ -402,6 +406,7 @@ pub fn main(args: impl Iterator<Item = OsString>, window: &dyn Window) -> ExitCo
             return ExitCode::from(u8::try_from(err.exit_code()).unwrap_or(2));
         }
     };
+    start_diagnostics(&args);
     let format = if args.globals.json { OutputFormat::Json } else { OutputFormat::Text };
     let mut out = CliOutput::standard(format);
     let new_data_dir = args.globals.data_dir().ok().filter(|_| creates_data(args.command.as_ref()));
@@ -410,12 +415,29 @@ pub fn main(args: impl Iterator<Item = OsString>, window: &dyn Window) -> ExitCo
         Err(failure) => {
             let failure =
                 new_data_dir.and_then(|it| files::unwritable_stick(&it)).unwrap_or(failure);
+            if let Some(advice) = failure.advice() {
+                tracing::info!(
+                    code = failure.exit_code(),
+                    err = advice.headline,
+                    "a command failed"
+                );
+            }
             // If the failure can't be printed, the exit code still reports it.
             drop(out.print_failure(&failure));
             failure.exit_code()
         }
     };
     ExitCode::from(code)
+}
+
+fn start_diagnostics(args: &CliArgs) {
+    diagnostics::install(if args.globals.verbose { Verbosity::Verbose } else { Verbosity::Normal });
+    // The example has data directories of its own.
+    if !matches!(args.command, Some(CliCommand::Demo(_)))
+        && let Ok(data_dir) = args.globals.data_dir()
+    {
+        diagnostics::log_into(&data_dir);
+    }
 }
 
 /// Returns whether `command` may be the first to write to the data directory.

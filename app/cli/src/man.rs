@@ -35,6 +35,10 @@ pub(super) fn write_manual(mut muster: Command, shortcuts: &[(String, &str)]) ->
         "Language of the window, and of reports and sheets without --language: en or de.",
     );
     out.item("NO_COLOR", "Help is printed without colours.");
+    out.item(
+        "RUST_LOG",
+        "Diagnostic events to print to standard error, such as debug or muster_sync=trace. They may contain names and paths.",
+    );
     out.text
 }
 

@@ -80,6 +80,11 @@ pub fn has_display() -> bool {
     is_set("WAYLAND_DISPLAY") || is_set("DISPLAY") || cfg!(any(target_os = "macos", windows))
 }
 
+/// Returns the data directory of the facilitator's device, for an example in `dir`.
+pub fn first_data_dir(dir: &Path) -> PathBuf {
+    dir.join(content::PEOPLE[0].folder)
+}
+
 /// Runs the example in `dir`, which must be empty or missing, and reports each step.
 pub async fn play_example(
     dir: &Path,

@@ -3,6 +3,7 @@
 pub mod cloud;
 pub mod data_location;
 pub mod desktop;
+pub mod diagnostics;
 pub mod input_files;
 pub mod installation;
 pub mod keychain;

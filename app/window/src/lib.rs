@@ -107,6 +107,7 @@ pub fn open_window(options: &WindowOptions) -> Result<(), WindowError> {
         Ok(_) => mark_open(&options.node.data_dir),
         Err(_) => LastExit::Closed,
     };
+    tracing::info!(after_crash = last_exit == LastExit::Crashed, "the window opens");
     let result = run_eframe(Box::new(node), options, lock.as_ref().err(), last_exit, &egui_context);
     // A window that never opened hasn't crashed.
     if lock.is_ok() && egui_context.get().is_none() {

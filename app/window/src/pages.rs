@@ -395,6 +395,7 @@ pub fn finish_tasks(cx: &mut PageContext<'_>) {
     }
     join::by_folder::finish_tasks(cx);
     folders::finish_tasks(cx);
+    settings::support::finish_tasks(cx);
     room::continue_room(cx);
     if cx.drafts.recovery_code.poll().error().is_some()
         && let Some(Err(failure)) = cx.drafts.recovery_code.take()

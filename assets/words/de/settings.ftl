@@ -93,3 +93,7 @@ settings-reset-means =
     Aussehen, Sprache, Textgröße, Hinweise und was zu öffentlichen Relays gesagt wurde. Arbeitsbereiche, Schlüssel und
     Namen bleiben, wie sie sind.
 settings-reset-yes = Zurücksetzen
+settings-support = Hilfe bei Fehlern
+settings-support-about = Eine Textdatei mit den letzten Fehlern, ohne Antworten, Namen oder Zugangsdaten. Muster versendet sie nicht.
+settings-support-save = Supportbericht speichern
+settings-support-saved = Supportbericht gespeichert

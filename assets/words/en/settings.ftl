@@ -93,3 +93,7 @@ settings-reset-title = Reset all settings?
 settings-reset-means =
     Resets appearance, language, text size, hints and consent to public relays. Workspaces, keys and names are kept.
 settings-reset-yes = Reset all
+settings-support = Support
+settings-support-about = A text file that lists recent failures, without answers, names or secrets. Muster doesn't send it anywhere.
+settings-support-save = Save a report for support
+settings-support-saved = Report for support saved

@@ -172,6 +172,7 @@ impl NodeActor {
                         // The key is protected by a passphrase, so an unprotected copy is a leftover and must go.
                         dir.remove_plain_key();
                     }
+                    tracing::info!(%err, is_locked, "a workspace was not opened");
                     let locked = is_locked.then(|| dir.workspace());
                     let (path, sentence) =
                         (dir.folder().to_owned(), self.context.describe_error(&err));

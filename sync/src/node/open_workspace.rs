@@ -210,6 +210,11 @@ impl OpenWorkspace {
         open.files.update_references(&open.workspace);
         open.delete_destroyed_files();
         open.synced = Arc::new(open.current_state());
+        tracing::info!(
+            read_only = open.read_only.is_some(),
+            repaired = open.repair_notice.is_some(),
+            "a workspace was opened"
+        );
         Ok(open)
     }
 
@@ -227,8 +232,9 @@ impl OpenWorkspace {
     }
 
     pub(super) fn warn(&self, sentence: impl Into<String>) {
-        let workspace = self.id();
-        self.context.send_event(NodeEvent::Warning { workspace, sentence: sentence.into() });
+        let (workspace, sentence): (_, String) = (self.id(), sentence.into());
+        tracing::warn!(err = sentence, "a workspace reported a problem");
+        self.context.send_event(NodeEvent::Warning { workspace, sentence });
     }
 
     pub(super) fn warn_of(&self, err: &CommandError) {
@@ -251,6 +257,7 @@ impl OpenWorkspace {
 
     /// Stops writing after the disk failed. Stored data stays.
     fn stop_writing(&mut self, err: &StoreError) {
+        tracing::error!(%err, "a workspace became read-only");
         self.read_only = Some(err.to_string());
         self.has_changed = true;
     }

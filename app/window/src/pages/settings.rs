@@ -3,6 +3,9 @@
 pub mod data;
 mod licences;
 mod proxy;
+pub(super) mod support;
+
+use std::path::PathBuf;
 
 use egui::Ui;
 use muster_view::text::{
@@ -10,7 +13,7 @@ use muster_view::text::{
     screen::Screen,
 };
 
-use super::PageContext;
+use super::{PageContext, files::BackgroundTask};
 use crate::{
     command::{Effect, WindowCommand},
     state::settings::SettingChange,
@@ -35,6 +38,8 @@ pub struct SettingsDraft {
     is_resetting: bool,
     /// Lines of the third-party licences, while their dialog is open.
     licences: Option<Vec<String>>,
+    /// The report for support, while it is being saved.
+    support_report: Option<BackgroundTask<(PathBuf, ())>>,
 }
 
 /// Width from which a setting is beside its description. In a narrower window it is below.
@@ -152,6 +157,7 @@ fn draw_control(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
                 licences::open_dialog(cx);
             }
         }
+        SettingKind::Support => support::draw_button(ui, cx),
         SettingKind::Backup => super::safety::draw_button(ui, cx),
         SettingKind::Renderer | SettingKind::Version => {}
     }

@@ -101,6 +101,9 @@ impl ToastList {
     }
 
     fn add(&mut self, kind: ToastKind, text: Advice, offer: ToastOffer, now: f64) {
+        if kind == ToastKind::Error {
+            tracing::warn!(err = text.headline, "the window showed an error");
+        }
         let id = self.next_id;
         self.next_id += 1;
         let seconds = match offer {

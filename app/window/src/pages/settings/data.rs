@@ -38,6 +38,8 @@ pub enum SettingKind {
     Renderer,
     /// Version of the program.
     Version,
+    /// Button that saves a report for support.
+    Support,
     /// Licences of the program and of third-party code.
     Licences,
     /// Button that restores the defaults.
@@ -173,6 +175,7 @@ fn program_lines() -> Vec<SettingLine> {
     lines(&[
         (SettingKind::Renderer, tr!("settings-drawing"), tr!("settings-drawing-about")),
         (SettingKind::Version, tr!("settings-version"), &version),
+        (SettingKind::Support, tr!("settings-support"), tr!("settings-support-about")),
         (SettingKind::Licences, tr!("settings-licences"), tr!("settings-licences-about")),
         (SettingKind::Reset, tr!("settings-reset"), tr!("settings-reset-about")),
     ])
