@@ -10,6 +10,7 @@ pub mod command;
 pub mod exchanges;
 pub mod randomness;
 pub mod state;
+pub mod unfinished;
 
 mod actor;
 mod context;

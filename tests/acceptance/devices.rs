@@ -25,7 +25,7 @@ const LOOPBACK_ONLY: [&str; 2] = ["--bind", "127.0.0.1"];
 /// Output and exit code of a command.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct CommandOutput {
-    /// 0 success, 1 failed, 2 wrong usage, 3 needs a decision of the user.
+    /// 0 success, 1 failed, 2 wrong usage, 3 needs a decision of the user, 4 saved but not complete.
     pub(crate) code: i32,
     pub(crate) out: String,
     pub(crate) err: String,

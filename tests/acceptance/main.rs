@@ -131,3 +131,5 @@ mod successive_reviews;
 mod synchronisation;
 #[cfg(test)]
 mod targets;
+#[cfg(test)]
+mod unfinished_steps;

@@ -3,10 +3,14 @@
 use std::{fs, path::Path};
 
 use egui_kittest::{Harness, kittest::Queryable as _};
-use muster_sync::node::state::NodeState;
+use muster_sync::node::{
+    state::NodeState,
+    unfinished::{StepKind, UnfinishedStep},
+};
 use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
+    command::{Effect, WindowCommand},
     state::settings::WindowSettings,
     theme::{Appearance, Contrast, Motion},
 };
@@ -156,4 +160,29 @@ fn a_report_for_support_has_the_log_and_no_name_of_a_workspace() {
     let report = fs::read_to_string(dir.path().join("muster-support.txt")).unwrap();
     assert!(report.contains("an earlier failure") && report.contains("members="), "{report}");
     assert!(state.workspaces.values().all(|it| !report.contains(&it.workspace.name)), "{report}");
+}
+
+#[test]
+fn a_setting_that_can_not_be_saved_is_reported() {
+    let dir = tempfile::tempdir().unwrap();
+    let file = dir.path().join("window.json");
+    let mut window = open_with_settings(fake_node::several_workspaces(), &file);
+    fs::create_dir(&file).unwrap();
+    window.state_mut().push_effect(Effect::Run(WindowCommand::Dark));
+    window.run_steps(3);
+    assert!(window.query_all_by_label_contains("Your settings can't be saved").count() > 0);
+}
+
+#[test]
+fn an_unfinished_step_is_shown_even_outside_its_workspace() {
+    let mut state = fake_node::several_workspaces();
+    state.unfinished.push(UnfinishedStep {
+        workspace: *state.workspaces.keys().next().unwrap(),
+        kind: StepKind::DeleteDestroyedFiles,
+        path: "requests".into(),
+        cause: "Permission denied".to_owned(),
+    });
+    let (mut window, _) = open_sized(state, DEFAULT_SIZE);
+    go_to(&mut window, Screen::Settings);
+    assert!(window.query_all_by_label_contains("Destroyed content is still on").count() > 0);
 }

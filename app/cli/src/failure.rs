@@ -20,6 +20,8 @@ pub enum Failure {
     Usage(Advice),
     /// The user has to decide first.
     Decision(Advice),
+    /// A change is stored, but a step that follows it has failed. The step is printed when the session ends.
+    Unfinished,
     /// The command failed, and its output explains why.
     AlreadyReported,
     /// The reader of standard output has closed it.
@@ -51,7 +53,7 @@ impl Failure {
         Self::failed(headline, advice::on_io(err))
     }
 
-    /// Returns the exit code: 0 done, 1 failed, 2 invalid arguments, 3 a decision is needed.
+    /// Returns the exit code: 0 done, 1 failed, 2 invalid arguments, 3 a decision is needed, 4 unfinished.
     pub fn exit_code(&self) -> u8 {
         match self {
             // A reader such as `head` closed the pipe on purpose, which is no error.
@@ -59,6 +61,7 @@ impl Failure {
             Self::Command(_) | Self::Failed(_) | Self::AlreadyReported | Self::Output(_) => 1,
             Self::Usage(_) => 2,
             Self::Decision(_) => 3,
+            Self::Unfinished => 4,
         }
     }
 
@@ -80,6 +83,10 @@ impl Failure {
                     remedy,
                 ))
             }
+            Self::Unfinished => Some(Advice::new(
+                "The change is saved, but not complete",
+                "Fix the cause, then check with `muster doctor`",
+            )),
             Self::AlreadyReported | Self::OutputClosed => None,
         }
     }

@@ -25,6 +25,7 @@ use muster_view::text::{
     i18n::tr,
     labels, network_mode,
     safety::{SafetyFinding, WorkspaceSafety},
+    unfinished,
 };
 use serde_json::{Value, json};
 
@@ -308,13 +309,16 @@ fn check_files(synced: &SyncedWorkspace) -> Option<HealthFinding> {
     (!files.is_empty()).then(|| good_finding("files", text))
 }
 
-/// Returns findings about the backups and keys of all workspaces, and about the place of the data folder.
+/// Returns findings about the backups, keys and unfinished steps of all workspaces, and about the place of the data folder.
 fn check_safety(session: &CliSession) -> Vec<HealthFinding> {
     let (location, node_state) = (DataLocation::of(session.data_dir()), session.node_state());
     let in_cloud = location.cloud_service.map(SafetyFinding::InCloud);
     let mut findings = Vec::from_iter(in_cloud.map(|it| {
         good_finding("cloud", it.describe("")).with_remedy(it.outside_remedy().unwrap_or_default())
     }));
+    for advice in node_state.unfinished.iter().map(unfinished::describe_step) {
+        findings.push(bad_finding("unfinished", advice.headline).with_remedy(advice.remedy));
+    }
     for synced in node_state.workspaces.values() {
         let safety = WorkspaceSafety { synced, location: &location };
         for it in safety.findings() {

@@ -4,7 +4,7 @@
 //! and the review that the options name. Without a command, the window opens.
 //!
 //! Exit codes: 0 done · 1 failed, one sentence on standard error, nothing changed · 2 not understood ·
-//! 3 a person has to decide first.
+//! 3 a person has to decide first · 4 the change is saved, but a step that follows it failed.
 
 mod action;
 mod answer;
@@ -85,7 +85,7 @@ use muster_system::{
     diagnostics::{self, Verbosity},
     installation,
 };
-use muster_view::text::{advice::english_refusal, screen::Screen};
+use muster_view::text::{advice::english_refusal, screen::Screen, unfinished};
 
 /// Assess the maturity of a security programme together, offline, without a server.
 ///
@@ -124,7 +124,8 @@ tier_id, provisional {worst, best} or null, coverage {answered, applicable, assi
 every_days, last, overdue}], framework {id, version, hash}, fingerprint, sealed.
 
 Exit codes: 0 done, 1 failed and nothing changed, 2 not understood, 3 a person has to decide first (an import of \
-replies has then saved those that need no decision).
+replies has then saved those that need no decision), 4 saved but not complete (for example, a destroyed file \
+can't be deleted).
 Muster prints no colours of its own; help obeys NO_COLOR.";
 
 /// Network use of a command.
@@ -519,9 +520,17 @@ async fn run_data_command(
 ) -> Result<(), Failure> {
     let session = CliSession::open(globals, command.network_need()).await?;
     let result = run_in_session(command, &session, out).await;
+    let (before, node_state) = (session.initial_state(), session.node().watch_state());
     // The folders are written after an error too. Its message comes last, and decides the exit code.
     let warned = session.close().await.iter().try_for_each(|it| out.note(it));
-    result.and(warned)
+    let after = node_state.borrow().clone();
+    let listed = after.unfinished.iter().try_for_each(|it| out.note(unfinished::step_notice(it)));
+    // Steps that earlier commands left unfinished don't fail this one.
+    let has_failed_step = after.unfinished.iter().any(|it| !before.unfinished.contains(it));
+    if has_failed_step && matches!(result, Ok(()) | Err(Failure::OutputClosed)) {
+        return Err(Failure::Unfinished);
+    }
+    result.and(warned).and(listed)
 }
 
 async fn run_in_session(

@@ -151,6 +151,16 @@ pub(super) fn describe_event(event: &NodeEvent, node_state: &NodeState) -> Strin
                 labels::lower_first(&text.unwrap_or_default())
             )
         }
+        NodeEvent::StepFailed(step) => {
+            format!(
+                "{}: {}",
+                workspace_name(&step.workspace),
+                muster_view::text::unfinished::step_notice(step)
+            )
+        }
+        NodeEvent::DraftNotStored { workspace } => {
+            format!("{}: a draft could not be stored", workspace_name(workspace))
+        }
         NodeEvent::Warning { workspace, sentence } => {
             format!("{}: {sentence}", workspace_name(workspace))
         }

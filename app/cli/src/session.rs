@@ -28,6 +28,7 @@ use muster_sync::node::{
     self, NodeHandle, clock,
     command::NetworkMode,
     state::{NodeState, SyncedWorkspace},
+    unfinished::StepKind,
 };
 use muster_system::{keychain, local_time};
 use muster_view::text::{advice::Advice, caution::describe_caution};
@@ -310,6 +311,23 @@ impl CliSession {
         };
         let node_state = self.node_state();
         node_state.workspaces.values().filter_map(sentence).collect()
+    }
+
+    /// Fails if a step of one of `kinds` is unfinished. A command calls this before it says that data is gone or protected.
+    pub(super) fn require_finished(
+        &self,
+        workspace: WorkspaceId,
+        kinds: &[StepKind],
+    ) -> Result<(), Failure> {
+        let node_state = self.node_state();
+        if node_state
+            .unfinished
+            .iter()
+            .any(|it| it.workspace == workspace && kinds.contains(&it.kind))
+        {
+            return Err(Failure::Unfinished);
+        }
+        Ok(())
     }
 
     /// Returns a warning if another device reported that this one was removed from the workspace.

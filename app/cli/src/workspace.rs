@@ -13,6 +13,7 @@ use muster_sync::{
     node::{
         command::{CommandError, NewRecoveryCode},
         state::{SyncedWorkspace, UnopenedWorkspace},
+        unfinished::StepKind,
     },
 };
 use muster_system::{desktop, keychain};
@@ -220,6 +221,7 @@ async fn protect_key(
     let synced = session.find_workspace(name)?;
     let workspace = synced.workspace.id;
     session.node().protect(workspace, passphrase).await?;
+    session.require_finished(workspace, &[StepKind::DeleteKeyCopy])?;
     let name = &synced.workspace.name;
     if is_protected {
         out.line(format!(
@@ -244,6 +246,7 @@ async fn store_in_keychain(
         let remedy = "Log in to a desktop that has one, or choose a passphrase: --passphrase -";
         Failure::failed(format!("The key file stays as it is: {err}"), remedy)
     })?;
+    session.require_finished(workspace, &[StepKind::DeleteKeyCopy])?;
     out.line(format!(
         "The key file of “{}” opens with a passphrase stored in this computer's keychain",
         synced.workspace.name

@@ -127,6 +127,7 @@ pub fn support_report(
         format!("Unopened workspaces: {} ({locked} locked)", state.unopened.len()),
     ];
     lines.extend(state.workspaces.values().map(|it| describe_workspace(it)));
+    lines.extend(state.unfinished.iter().map(|it| format!("Unfinished: {:?}", it.kind)));
     lines.extend(checks.iter().map(|(verdict, subject)| format!("{verdict}  {subject}")));
     lines.push(match log_file::read_log(data_dir) {
         Ok(log) => format!("\nLog:\n{log}"),

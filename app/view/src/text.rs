@@ -31,5 +31,6 @@ pub mod rich_text;
 pub mod safety;
 pub mod screen;
 pub mod sign_off;
+pub mod unfinished;
 pub mod workspace_language;
 pub mod xray;

@@ -343,7 +343,7 @@ impl App {
             self.run_unseen_frame(ctx);
         }
         i18n::with_locale(self.state.locale(), || self.save_before_closing(ctx));
-        self.save_settings();
+        self.save_settings(ctx.input(|it| it.time));
         self.bridge.stop();
     }
 
@@ -394,10 +394,13 @@ impl App {
         }
     }
 
-    fn save_settings(&mut self) {
+    fn save_settings(&mut self, now: f64) {
         let Some(file) = &self.settings_file else { return };
         if let Err(err) = self.state.settings.write(file) {
-            tracing::warn!(%err, "settings");
+            tracing::warn!(%err, "the settings could not be saved");
+            let (headline, remedy) =
+                (tr!("shell-settings-not-saved"), tr!("shell-not-stored-remedy"));
+            self.state.toasts.show(ToastKind::Warning, headline, remedy, now);
         }
     }
 
@@ -421,7 +424,13 @@ impl App {
                     self.state.toasts.show_in(workspace, ToastKind::Warning, &text, now);
                 }
             }
-            NodeEvent::Received { .. } | NodeEvent::Peer { .. } => {}
+            NodeEvent::DraftNotStored { workspace } => {
+                let text =
+                    Advice::new(tr!("shell-draft-not-stored"), tr!("shell-not-stored-remedy"));
+                self.state.toasts.show_in(workspace, ToastKind::Error, &text, now);
+            }
+            // These are shown from the node's state.
+            NodeEvent::Received { .. } | NodeEvent::Peer { .. } | NodeEvent::StepFailed(_) => {}
         }
     }
 }

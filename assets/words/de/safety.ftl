@@ -65,3 +65,10 @@ safety-done = Fertig
 safety-later = Nicht jetzt
 safety-working = Wird gespeichert…
 safety-open = Sicherung und Schlüssel…
+
+safety-left-destroyed = Vernichtete Inhalte befinden sich noch auf diesem Gerät
+safety-left-key = Eine ungeschützte Kopie des Schlüssels befindet sich noch auf diesem Gerät
+safety-left-drafts = Alte E-Mail-Entwürfe befinden sich noch unverschlüsselt auf diesem Gerät
+safety-left-new-keys = Schlüssel für andere Mitglieder wurden nicht gespeichert; eine Änderung des Zugriffs ist daher unvollständig
+safety-left-delete = Das Löschen ist bei { $path } fehlgeschlagen: { $why }. Schließen Sie Programme, die darauf zugreifen, und prüfen Sie die Berechtigungen. Muster versucht es erneut
+safety-left-write = { $path } kann nicht geschrieben werden: { $why }. Schließen Sie Programme, die darauf zugreifen, und prüfen Sie den freien Speicherplatz. Muster versucht es erneut

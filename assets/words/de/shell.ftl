@@ -103,3 +103,6 @@ shell-find-review = Durchgang
 shell-find-workspace = Arbeitsbereich
 shell-no-match = Keine Treffer
 shell-bell-workspace = In diesem Arbeitsbereich
+shell-draft-not-stored = Ihr ungespeicherter Text kann nicht als Entwurf gesichert werden
+shell-settings-not-saved = Ihre Einstellungen können nicht gespeichert werden
+shell-not-stored-remedy = Die Änderungen gehen beim Beenden verloren. Prüfen Sie den freien Speicherplatz und die Berechtigungen des Datenordners

@@ -65,3 +65,11 @@ safety-done = Done
 safety-later = Not now
 safety-working = Saving…
 safety-open = Backup and key…
+
+# Steps that failed after their change was stored.
+safety-left-destroyed = Destroyed content is still on this device
+safety-left-key = An unprotected copy of the key is still on this device
+safety-left-drafts = Old mail drafts are still on this device, unencrypted
+safety-left-new-keys = Keys for other members haven't been saved, so a change of access is incomplete
+safety-left-delete = Deletion failed at { $path }: { $why }. Close programs that use it and check its permissions. Muster will try again
+safety-left-write = { $path } can't be written: { $why }. Close programs that use it and check the free disk space. Muster will try again

@@ -40,12 +40,13 @@ use super::{
     pending_replies::send_reply,
     snapshot_cache::{self, CachedWorkspace},
     state::{NodeEvent, NodeState, UnopenedWorkspace},
+    unfinished::UnfinishedStep,
     workspace_dir::WorkspaceDir,
 };
 use crate::identity::{Identity, IdentityError};
 
 const TICK: Duration = Duration::from_millis(200);
-/// Ticks between two searches for old mail drafts: a minute.
+/// Ticks between two searches for old mail drafts, and between attempts at unfinished steps: a minute.
 const TICKS_PER_CLEAN_UP: u64 = 300;
 /// Ticks between two looks at the proxy setting, which another process may change.
 const TICKS_PER_PROXY_CHECK: u64 = 10;
@@ -59,6 +60,8 @@ pub(super) struct NodeActor {
     /// Cached snapshots of the workspaces whose logs aren't read yet.
     cached_workspaces: BTreeMap<WorkspaceId, CachedWorkspace>,
     failed_to_open: Vec<UnopenedWorkspace>,
+    /// Failed deletions of key copies and mail drafts. Open workspaces keep their other unfinished steps.
+    unfinished: Vec<UnfinishedStep>,
     /// Requests to join that wait in shared folders.
     folder_requests: Vec<WaitingRequest>,
     /// The proxy setting, as it was last read.
@@ -87,6 +90,7 @@ impl NodeActor {
             open_workspaces: BTreeMap::new(),
             cached_workspaces: BTreeMap::new(),
             failed_to_open: Vec::new(),
+            unfinished: Vec::new(),
             folder_requests: Vec::new(),
             loading_count: 0,
             state_sender,
@@ -168,10 +172,6 @@ impl NodeActor {
                         matches!(err, CommandError::Identity(IdentityError::InKeychain));
                     let is_locked = needs_keychain
                         || matches!(err, CommandError::Identity(IdentityError::Locked));
-                    if is_locked {
-                        // The key is protected by a passphrase, so an unprotected copy is a leftover and must go.
-                        dir.remove_plain_key();
-                    }
                     tracing::info!(%err, is_locked, "a workspace was not opened");
                     let locked = is_locked.then(|| dir.workspace());
                     let (path, sentence) =
@@ -182,8 +182,7 @@ impl NodeActor {
             }
         }
         self.open_workspaces.retain(|_, open| open.dir.log_path().exists());
-        // Likewise, an interrupted join may have left an unprotected copy of an open workspace's key.
-        self.remove_joining_keys();
+        self.remove_key_copies();
         Ok(())
     }
 
@@ -260,6 +259,7 @@ impl NodeActor {
         }
         if ticks.is_multiple_of(TICKS_PER_CLEAN_UP) {
             self.remove_old_mail_drafts();
+            self.retry_unfinished_steps();
         }
         let now = clock::now();
         let was_suspended = clock::was_suspended(self.last_tick, now);
@@ -283,15 +283,22 @@ impl NodeActor {
         let cached = self.cached_workspaces.iter().map(|(id, it)| (*id, Arc::clone(&it.synced)));
         let current = self.open_workspaces.iter().map(|(id, it)| (*id, Arc::clone(&it.synced)));
         let workspaces = cached.chain(current).collect();
+        let of_open = self.open_workspaces.values().flat_map(|it| &it.unfinished);
         let state = NodeState {
             workspaces,
             unopened: self.failed_to_open.clone(),
             proxy: self.proxy.clone(),
             loading_count: self.loading_count,
             pending_joins: self.pending_joins(),
+            unfinished: of_open.chain(&self.unfinished).cloned().collect(),
         };
         if !state.is_same(&self.state_sender.borrow()) {
-            self.state_sender.send_replace(Arc::new(state));
+            let state = Arc::new(state);
+            let previous = self.state_sender.send_replace(Arc::clone(&state));
+            for step in state.unfinished.iter().filter(|it| !previous.unfinished.contains(it)) {
+                step.log();
+                self.context.send_event(NodeEvent::StepFailed(step.clone()));
+            }
         }
     }
 

@@ -9,6 +9,7 @@ mod attachments;
 mod bundles;
 mod connections;
 mod deliveries;
+mod destruction;
 mod exchange_log;
 mod folders;
 mod introductions;
@@ -21,6 +22,8 @@ mod single_exchange;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
+    fmt::Display,
+    path::PathBuf,
     sync::Arc,
 };
 
@@ -46,6 +49,7 @@ use super::{
     pending_replies::PendingReplies,
     snapshot_cache::{LogEnd, PendingSnapshot},
     state::{FileAvailability, NodeEvent, SyncState, SyncedWorkspace},
+    unfinished::{StepKind, UnfinishedStep},
     workspace_dir::WorkspaceDir,
 };
 use crate::{
@@ -155,6 +159,7 @@ pub(super) struct OpenWorkspace {
     read_only: Option<String>,
     repair_notice: Option<String>,
     network_problem: Option<String>,
+    pub(super) unfinished: Vec<UnfinishedStep>,
 }
 
 impl OpenWorkspace {
@@ -202,13 +207,14 @@ impl OpenWorkspace {
             read_only,
             repair_notice,
             network_problem: None,
+            unfinished: Vec::new(),
             context,
         };
         open.read_exchanges();
         open.read_shared_values()?;
         open.read_precautions();
         open.files.update_references(&open.workspace);
-        open.delete_destroyed_files();
+        open.continue_destruction();
         open.synced = Arc::new(open.current_state());
         tracing::info!(
             read_only = open.read_only.is_some(),
@@ -246,6 +252,25 @@ impl OpenWorkspace {
         let earlier = self.repair_notice.take().map(|it| it + "; ").unwrap_or_default();
         self.repair_notice = Some(earlier + notice);
         self.has_changed = true;
+    }
+
+    fn note_unfinished(&mut self, kind: StepKind, path: PathBuf, err: &dyn Display) {
+        self.unfinished.push(UnfinishedStep::new(self.id(), kind, path, err));
+    }
+
+    fn is_unfinished(&self, kind: StepKind) -> bool {
+        self.unfinished.iter().any(|it| it.kind == kind)
+    }
+
+    pub(super) fn retry_unfinished_steps(&mut self) {
+        // Keys are distributed whenever changes are processed.
+        self.has_changed |= self.is_unfinished(StepKind::DistributeKeys);
+        if self.is_unfinished(StepKind::WipeLog) {
+            self.wipe_log();
+        }
+        if self.is_unfinished(StepKind::DeleteDestroyedFiles) {
+            self.delete_destroyed_files();
+        }
     }
 
     pub(super) fn check_writable(&self) -> Result<(), CommandError> {
@@ -476,12 +501,16 @@ impl OpenWorkspace {
     }
 
     /// Returns the snapshot to cache for the next start. `None` if the next start has to read the log anyway: it was
-    /// repaired, is read-only, under a passphrase or unreadable, or another process changed it.
+    /// repaired, is read-only, under a passphrase or unreadable, has unfinished steps, or another process changed it.
     pub(super) fn prepare_snapshot(&mut self) -> Option<PendingSnapshot> {
         // Nothing may be shown before a passphrase is entered. With the keychain, the snapshot speeds up the unlocking.
         let protection = KeyProtection::of_file(&self.dir.key_path()).ok()?;
         let is_protected = protection == KeyProtection::Passphrase;
-        if self.read_only.is_some() || self.repair_notice.is_some() || is_protected {
+        if self.read_only.is_some()
+            || self.repair_notice.is_some()
+            || is_protected
+            || !self.unfinished.is_empty()
+        {
             return None;
         }
         let end = LogEnd::read_end(&self.dir).ok()?;

@@ -16,6 +16,7 @@ use super::{
     command::{DeviceAddress, NetworkMode, ProxyUrl, Relay, RelayStatus, RelayUrl},
     delivery::Delivery,
     exchanges::{ExchangeRecord, Transport},
+    unfinished::UnfinishedStep,
 };
 use crate::{
     files::FileStatus,
@@ -37,6 +38,8 @@ pub struct NodeState {
     pub loading_count: usize,
     /// Requests to join that this device has left in shared folders.
     pub pending_joins: Vec<PendingJoin>,
+    /// Failed steps that the user has to know of.
+    pub unfinished: Vec<UnfinishedStep>,
 }
 
 /// A request to join that waits in a shared folder. The workspace appears by itself once a member has admitted it.
@@ -66,6 +69,7 @@ impl NodeState {
             && self.unopened == previous.unopened
             && self.loading_count == previous.loading_count
             && self.pending_joins == previous.pending_joins
+            && self.unfinished == previous.unfinished
     }
 }
 
@@ -270,6 +274,10 @@ pub enum NodeEvent {
     },
     /// The relay was connected, or there is a new reason why it isn't.
     Relay { workspace: WorkspaceId, status: RelayStatus },
+    /// A step was added to [`NodeState::unfinished`].
+    StepFailed(UnfinishedStep),
+    /// Text that is typed and not saved yet could not be stored as a draft.
+    DraftNotStored { workspace: WorkspaceId },
     /// A warning for the user.
     Warning { workspace: WorkspaceId, sentence: String },
 }

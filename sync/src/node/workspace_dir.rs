@@ -8,6 +8,7 @@ use std::{
 
 use muster_model::{ids::WorkspaceId, time::Timestamp};
 
+use super::unfinished::{StepKind, UnfinishedStep};
 use crate::store::{self, SalvagedLog, disk, folder};
 
 /// Beginning of the name that a conflict copy gets once it is merged.
@@ -120,19 +121,32 @@ impl WorkspaceDir {
         fs::remove_dir_all(&self.folder).or_else(folder::ignore_missing)
     }
 
-    /// Removes files beside the log that may still contain destroyed content: logs that were put aside, files
-    /// that an interrupted process was writing, and requests to guests, which quote their earlier answers.
-    pub(super) fn remove_copies(&self) -> io::Result<()> {
+    /// Removes files beside the log that may still contain destroyed content: logs that were put aside, the cached
+    /// snapshot, files that an interrupted process was writing, and requests to guests, which quote their earlier answers.
+    /// Tries all of them, and returns the failures.
+    pub(super) fn remove_copies(&self) -> Vec<UnfinishedStep> {
         const PREFIXES: [&str; 5] =
-            [MERGED, "log.sqlite.damaged-", "log.sqlite.new-", "shown.new-", "draft.new-"];
-        for entry in fs::read_dir(&self.folder)? {
-            let entry = entry?;
+            [MERGED, "log.sqlite.damaged-", "log.sqlite.new-", "shown", "draft.new-"];
+        let failed = |path, err: io::Error| {
+            UnfinishedStep::new(self.workspace, StepKind::DeleteDestroyedFiles, path, &err)
+        };
+        let entries = match folder::list_entries(&self.folder) {
+            Ok(entries) => entries,
+            Err(err) => return vec![failed(self.folder.clone(), err)],
+        };
+        let mut failures = Vec::new();
+        for entry in entries {
             let name = entry.file_name();
-            if PREFIXES.iter().any(|it| name.to_string_lossy().starts_with(it)) {
-                fs::remove_file(entry.path())?;
-            }
+            let removed = if name == super::REQUESTS_FOLDER {
+                self.remove_mail_drafts()
+            } else if PREFIXES.iter().any(|it| name.to_string_lossy().starts_with(it)) {
+                folder::remove_if_exists(&entry.path())
+            } else {
+                continue;
+            };
+            failures.extend(removed.err().map(|err| failed(entry.path(), err)));
         }
-        self.remove_mail_drafts()
+        failures
     }
 
     pub(super) fn remove_mail_drafts(&self) -> io::Result<()> {
@@ -157,13 +171,9 @@ impl WorkspaceDir {
         self.folder.join("key")
     }
 
-    /// Deletes `key.new`. If removing the passphrase was interrupted, that file holds the unprotected key beside the
-    /// protected one.
-    pub(super) fn remove_plain_key(&self) {
-        let path = self.key_path().with_extension("new");
-        if let Err(err) = folder::remove_if_exists(&path) {
-            tracing::warn!(path = %path.display(), %err, "a key without a passphrase could not be removed");
-        }
+    /// File that holds the unprotected key beside the protected one, if removing the passphrase was interrupted.
+    pub(super) fn new_key_path(&self) -> PathBuf {
+        self.key_path().with_extension("new")
     }
 
     pub(super) fn log_path(&self) -> PathBuf {

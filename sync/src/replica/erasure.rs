@@ -147,9 +147,9 @@ impl Replica {
     }
 
     /// Rewrites the log's file if it may still hold remains of erased content. That fails while another process reads
-    /// the log, and is then left to the next start.
+    /// the log, and is then left to [`Self::finish_erasure`].
     pub(super) fn wipe_erased(&mut self) -> Result<(), StoreError> {
-        if self.store.read_local_value(WIPE_PENDING)?.is_none_or(|it| it != [1]) {
+        if !self.is_wipe_pending()? {
             return Ok(());
         }
         match self.store.wipe_replaced() {
@@ -159,6 +159,20 @@ impl Replica {
                 Ok(())
             }
         }
+    }
+
+    fn is_wipe_pending(&mut self) -> Result<bool, StoreError> {
+        Ok(self.store.read_local_value(WIPE_PENDING)?.is_some_and(|it| it == [1]))
+    }
+
+    /// Erases and wipes the content that earlier attempts have left. Fails if the log's file may still hold any.
+    pub fn finish_erasure(&mut self) -> Result<(), StoreError> {
+        self.erase_destroyed()?;
+        if self.is_wipe_pending()? {
+            self.store.wipe_replaced()?;
+            self.store.set_local_value(WIPE_PENDING, &[0])?;
+        }
+        Ok(())
     }
 
     /// Returns the envelopes that lack content which wasn't destroyed.

@@ -147,6 +147,7 @@ impl Replica {
                 self.rebuild_state()?;
             }
         } else if let Err(err) = self.erase_destroyed() {
+            // The change is stored. `finish_erasure` tries again, and returns the error.
             tracing::warn!(%err, "content that was destroyed is still on the disk");
         }
         done

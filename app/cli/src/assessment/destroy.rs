@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::ArgGroup;
 use muster_model::intent::DestroyAssessment;
 use muster_report::final_export::{FinalExport, FinalExportError, secret_reviews_warning};
+use muster_sync::node::unfinished::StepKind;
 use muster_view::text::{folder, labels};
 use serde_json::json;
 
@@ -77,6 +78,8 @@ impl DestroyCommand {
             None => 0,
         };
         session.commit_confirmed(workspace.id, plan).await?;
+        session
+            .require_finished(workspace.id, &[StepKind::WipeLog, StepKind::DeleteDestroyedFiles])?;
         let reviews = workspace.reviews.values().filter(|it| it.assessment == assessment.id);
         let synced = session.synced_workspace()?;
         out.line(format!(

@@ -47,7 +47,7 @@ impl App {
             }
             Effect::ConfirmPublicRelays => {
                 self.state.settings.public_relays_known = true;
-                self.save_settings();
+                self.save_settings(now);
             }
 
             Effect::Copy(text, what) => {
@@ -70,7 +70,7 @@ impl App {
 
             Effect::ChangeSetting(change) => {
                 self.state.settings.change(change);
-                self.save_settings();
+                self.save_settings(now);
                 // If the language changed, framework texts are translated at the start of the next frame.
                 ctx.request_repaint();
             }
@@ -169,12 +169,12 @@ impl App {
             WindowCommand::NetworkLan => self.set_mode(NetworkMode::Lan, now),
             WindowCommand::NetworkRelay => self.state.overlay = Overlay::OwnRelay,
             WindowCommand::NetworkPublic => self.set_mode(NetworkMode::Public, now),
-            WindowCommand::Larger => self.zoom(1),
-            WindowCommand::Smaller => self.zoom(-1),
-            WindowCommand::NormalSize => self.zoom(0),
-            WindowCommand::FollowSystem => self.set_appearance(Appearance::System),
-            WindowCommand::Light => self.set_appearance(Appearance::Light),
-            WindowCommand::Dark => self.set_appearance(Appearance::Dark),
+            WindowCommand::Larger => self.zoom(1, now),
+            WindowCommand::Smaller => self.zoom(-1, now),
+            WindowCommand::NormalSize => self.zoom(0, now),
+            WindowCommand::FollowSystem => self.set_appearance(Appearance::System, now),
+            WindowCommand::Light => self.set_appearance(Appearance::Light, now),
+            WindowCommand::Dark => self.set_appearance(Appearance::Dark, now),
             WindowCommand::Contrast => {
                 let contrast = &mut self.state.settings.contrast;
                 *contrast = match contrast {
@@ -182,7 +182,7 @@ impl App {
                     Contrast::Normal => Contrast::High,
                 };
                 self.state.overlay = Overlay::None;
-                self.save_settings();
+                self.save_settings(now);
             }
             WindowCommand::ImportReview => self.request_import(ctx),
             WindowCommand::Verify => self.verify(),
@@ -221,14 +221,14 @@ impl App {
         }
     }
 
-    fn zoom(&mut self, steps: i16) {
+    fn zoom(&mut self, steps: i16, now: f64) {
         self.state.settings.zoom_by(steps);
-        self.save_settings();
+        self.save_settings(now);
     }
 
-    fn set_appearance(&mut self, appearance: Appearance) {
+    fn set_appearance(&mut self, appearance: Appearance, now: f64) {
         self.state.settings.appearance = appearance;
         self.state.overlay = Overlay::None;
-        self.save_settings();
+        self.save_settings(now);
     }
 }

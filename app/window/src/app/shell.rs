@@ -9,7 +9,7 @@ mod status;
 
 use egui::{Frame, Id, Margin, Panel, Rect, Stroke, Ui, UiBuilder, Vec2};
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::text::{explain, i18n::tr, labels, screen::Screen};
+use muster_view::text::{explain, i18n::tr, labels, screen::Screen, unfinished};
 
 use crate::{
     command::{Effect, WindowCommand},
@@ -114,6 +114,11 @@ fn draw_banners(ui: &mut Ui, cx: &mut PageContext<'_>) {
         plain(Panel::top("banner")).show(ui, |ui| {
             feedback::banner(ui, &tr!("shell-read-only", why = reason), None);
         });
+    }
+    // One banner at a time: the next step appears once this one is done.
+    if let Some(step) = cx.node_state.unfinished.first() {
+        plain(Panel::top("unfinished"))
+            .show(ui, |ui| feedback::alert(ui, &unfinished::step_notice(step), None));
     }
     let synced = cx.synced_workspace().filter(|_| cx.state.screen.needs_workspace());
     if let Some(text) = synced.and_then(|it| describe_device_removal(it)) {

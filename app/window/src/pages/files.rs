@@ -5,6 +5,7 @@ mod chooser;
 use std::{
     fs,
     io::{self, Read as _},
+    panic::{AssertUnwindSafe, catch_unwind},
     path::{Path, PathBuf},
     sync::mpsc,
     thread,
@@ -226,25 +227,31 @@ fn not_opened(path: &Path, err: &io::Error) -> String {
 const THREAD_NAME: &str = "window task";
 const COPY_PREFIX: &str = "muster-";
 
-/// Runs `work` on a background thread, and wakes the window when it is done.
+/// Runs `work` on a background thread, and wakes the window when it is done. A panic ends the task with an error.
 pub fn run_in_background<T: Send + 'static>(
     ctx: Context,
     work: impl FnOnce() -> TaskOutcome<T> + Send + 'static,
 ) -> BackgroundTask<T> {
     let (sender, receiver) = mpsc::sync_channel(1);
-    start_thread(Box::new(move || {
-        if sender.send(work()).is_ok() {
+    let failure = tr!("files-task-failed");
+    let outcome_sender = sender.clone();
+    let started = start_thread(Box::new(move || {
+        let outcome =
+            catch_unwind(AssertUnwindSafe(work)).unwrap_or_else(|_| Some(Err(failure.to_owned())));
+        if outcome_sender.send(outcome).is_ok() {
             ctx.request_repaint();
         }
     }));
+    if let Err(err) = started {
+        tracing::warn!(%err, "no thread for a background task");
+        drop(sender.send(Some(Err(failure.to_owned()))));
+    }
     BackgroundTask(receiver)
 }
 
 /// Starts the thread of a background task. `work` is boxed, so that this is compiled once for all tasks.
-fn start_thread(work: Box<dyn FnOnce() + Send>) {
-    if let Err(err) = thread::Builder::new().name(THREAD_NAME.to_owned()).spawn(work) {
-        tracing::warn!(%err, "no thread for a background task");
-    }
+fn start_thread(work: Box<dyn FnOnce() + Send>) -> io::Result<()> {
+    thread::Builder::new().name(THREAD_NAME.to_owned()).spawn(work).map(drop)
 }
 
 /// Reads a file of at most 8 MB.

@@ -23,6 +23,7 @@ use crate::{
         open_workspace::OpenWorkspace,
         opening, randomness,
         snapshot_cache::CachedWorkspace,
+        state::NodeEvent,
         workspace_dir::WorkspaceDir,
     },
     replica::WorkspaceFounding,
@@ -174,7 +175,7 @@ impl NodeActor {
         let opened = opening::open_workspace(&dir, identity, saved)?;
         self.open_workspaces.insert(id, OpenWorkspace::new(dir, opened, self.context.clone())?);
         self.failed_to_open.retain(|it| it.locked != Some(id));
-        self.remove_joining_keys();
+        self.remove_key_copies();
         self.start_networks().await;
         Ok(())
     }
@@ -186,6 +187,7 @@ impl NodeActor {
     ) -> Result<(), CommandError> {
         let (dir, key) = self.draft_location(id)?;
         draft::write_draft(&dir, &key, bytes)
+            .inspect_err(|_| self.context.send_event(NodeEvent::DraftNotStored { workspace: id }))
             .map_err(|source| CommandError::DataDir { path: dir.draft_path(), source })
     }
 

@@ -12,10 +12,7 @@ use std::{
     time::Duration,
 };
 
-use muster_model::{
-    ids::{DeviceId, WorkspaceId},
-    refusal::Refusal,
-};
+use muster_model::{ids::WorkspaceId, refusal::Refusal};
 use n0_future::{FuturesUnordered, StreamExt as _};
 
 use super::{NodeActor, request_files::TICKET_EXTENSION};
@@ -38,7 +35,7 @@ use crate::{
         workspace_dir::WorkspaceDir,
     },
     replica::{JoinAnswer, JoinRequest, RestoreError, UNKNOWN_INVITATION},
-    store::{FileLock, folder},
+    store::FileLock,
     ticket::Ticket,
     wire::DisconnectReason,
 };
@@ -179,22 +176,24 @@ impl NodeActor {
         self.context.options.data_dir.join("joining")
     }
 
-    /// Deletes the key files in the joining folder whose identity now belongs to an open workspace. These copies have
-    /// no passphrase, and an interrupted join may leave them behind.
-    pub(super) fn remove_joining_keys(&self) {
-        let Ok(entries) = fs::read_dir(self.joining_folder()) else { return };
-        let devices: BTreeSet<DeviceId> =
-            self.open_workspaces.values().map(|it| it.replica.identity().device_id()).collect();
+    /// Returns the files in the joining folder whose identity now belongs to an open workspace. These keys have no
+    /// passphrase, and an interrupted join may leave them behind.
+    pub(super) fn used_joining_files(&self) -> Vec<(WorkspaceId, PathBuf)> {
+        let Ok(entries) = fs::read_dir(self.joining_folder()) else { return Vec::new() };
+        let mut files = Vec::new();
         for path in entries.filter_map(Result::ok).map(|it| it.path()) {
-            if !Identity::load(&path).is_ok_and(|it| devices.contains(&it.device_id())) {
-                continue;
-            }
-            for path in [path.with_extension(TICKET_EXTENSION), path] {
-                if let Err(err) = folder::remove_if_exists(&path) {
-                    tracing::warn!(path = %path.display(), %err, "a joining key could not be removed");
-                }
+            let Ok(identity) = Identity::load(&path) else { continue };
+            let mut workspaces = self.open_workspaces.values();
+            if let Some(open) =
+                workspaces.find(|it| it.replica.identity().device_id() == identity.device_id())
+            {
+                files.extend([
+                    (open.id(), path.with_extension(TICKET_EXTENSION)),
+                    (open.id(), path),
+                ]);
             }
         }
+        files
     }
 
     pub(super) fn finish_join(&mut self, outcome: JoinOutcome) {
@@ -275,7 +274,7 @@ impl NodeActor {
             let opened = opening::create_workspace(&dir, identity, &[genesis])?;
             entry.insert(OpenWorkspace::new(dir, opened, self.context.clone())?);
         }
-        self.remove_joining_keys();
+        self.remove_key_copies();
         Ok(())
     }
 

@@ -6,11 +6,12 @@ use muster_model::ids::WorkspaceId;
 
 use super::NodeActor;
 use crate::{
-    identity::{Identity, IdentityError},
+    identity::{Identity, IdentityError, KeyProtection},
     node::{
-        clock,
+        REQUESTS_FOLDER, clock,
         command::{CommandError, NewRecoveryCode},
         state::SafetyStep,
+        unfinished::{self, StepKind, UnfinishedStep},
     },
 };
 
@@ -40,16 +41,48 @@ impl NodeActor {
         if let Err(err) = open.note_safety_step(SafetyStep::KeyProtection) {
             tracing::warn!(%err, "the choice of the key's protection can't be stored");
         }
-        self.remove_joining_keys();
+        self.remove_key_copies();
         Ok(())
     }
 
+    /// Deletes the unprotected copies of keys that an interrupted join or change of protection has left.
+    pub(super) fn remove_key_copies(&mut self) {
+        let kind = StepKind::DeleteKeyCopy;
+        self.unfinished.retain(|it| it.kind != kind);
+        let mut protected = self.workspace_dirs().unwrap_or_default();
+        protected.retain(|dir| {
+            KeyProtection::of_file(&dir.key_path()).is_ok_and(|it| it != KeyProtection::Plain)
+        });
+        let mut copies = self.used_joining_files();
+        copies.extend(protected.iter().map(|dir| (dir.workspace(), dir.new_key_path())));
+        for (workspace, path) in copies {
+            let Err(err) = unfinished::delete_file(&path) else { continue };
+            if protected.iter().any(|dir| dir.workspace() == workspace) {
+                self.unfinished.push(UnfinishedStep::new(workspace, kind, path, &err));
+            } else {
+                tracing::warn!(%err, "a copy of an unprotected key could not be removed");
+            }
+        }
+    }
+
     /// Removes mail drafts whose time is over, also those of locked workspaces.
-    pub(super) fn remove_old_mail_drafts(&self) {
+    pub(super) fn remove_old_mail_drafts(&mut self) {
+        let kind = StepKind::DeleteMailDrafts;
+        self.unfinished.retain(|it| it.kind != kind);
         for dir in self.workspace_dirs().unwrap_or_default() {
             if let Err(err) = dir.remove_old_mail_drafts(clock::now()) {
-                tracing::info!(%err, "old mail drafts can't be removed yet");
+                let path = dir.folder().join(REQUESTS_FOLDER);
+                self.unfinished.push(UnfinishedStep::new(dir.workspace(), kind, path, &err));
             }
+        }
+    }
+
+    pub(super) fn retry_unfinished_steps(&mut self) {
+        if self.unfinished.iter().any(|it| it.kind == StepKind::DeleteKeyCopy) {
+            self.remove_key_copies();
+        }
+        for open in self.open_workspaces.values_mut() {
+            open.retry_unfinished_steps();
         }
     }
 

@@ -10,8 +10,8 @@ use muster_model::{ids::EnvelopeId, workspace::warning::EnvelopeFlaw};
 use super::{LinkId, OpenWorkspace};
 use crate::{
     engine::session::SessionInput,
-    node::{clock, snapshot_cache, state::NodeEvent},
-    replica::Replica,
+    node::{clock, state::NodeEvent, unfinished::StepKind},
+    replica::{Replica, WriteError},
     wire::DisconnectReason,
 };
 
@@ -118,10 +118,16 @@ impl OpenWorkspace {
     /// Writes pending automatic operations, such as keys for other members. Then passes each new envelope to all
     /// sessions except the one that delivered it, where it is counted as received.
     fn announce_new_envelopes(&mut self, stored: &StoredEnvelopes) {
-        if self.check_writable().is_ok()
-            && let Err(err) = self.replica.write_due_operations(clock::now())
-        {
-            tracing::warn!(?err, "keys could not be distributed");
+        if self.check_writable().is_ok() {
+            let kind = StepKind::DistributeKeys;
+            self.unfinished.retain(|it| it.kind != kind);
+            match self.replica.write_due_operations(clock::now()) {
+                Ok(_) => {}
+                Err(WriteError::Store(err)) => {
+                    self.note_unfinished(kind, self.dir.log_path(), &err);
+                }
+                Err(err) => tracing::warn!(?err, "an automatic operation was refused"),
+            }
         }
         // These are edits of another process, which has no connection.
         if !self.links.is_empty() {
@@ -159,17 +165,13 @@ impl OpenWorkspace {
     fn update_workspace(&mut self) {
         let destroyed_before = self.workspace.destroyed.len();
         self.update_snapshot();
-        if self.workspace.destroyed.len() > destroyed_before {
-            // Another process may have cached a snapshot before it learned of the destruction.
-            snapshot_cache::remove_file(&self.dir);
-            if let Err(err) = self.dir.remove_copies() {
-                tracing::warn!(%err, "copies of destroyed content could not be removed");
-            }
-        }
         self.refresh_progress();
         self.note_connected_members();
         self.files.update_references(&self.workspace);
-        self.delete_destroyed_files();
+        if self.workspace.destroyed.len() > destroyed_before {
+            self.delete_destroyed_files();
+        }
+        self.continue_destruction();
         self.update_access();
     }
 
@@ -181,24 +183,6 @@ impl OpenWorkspace {
                 Err(err) => self.stop_writing(&err),
             }
             self.snapshot_revision = Some(self.replica.revision());
-        }
-    }
-
-    /// Deletes the attached files of destroyed assessments, if that is still pending. After a failure, the next update
-    /// tries again.
-    pub(super) fn delete_destroyed_files(&mut self) {
-        if self.workspace.destroyed.is_empty()
-            || !self.replica.has_unreferenced_files().unwrap_or(false)
-        {
-            return;
-        }
-        let mut delete = || -> Result<(), Box<dyn std::error::Error>> {
-            self.files.delete_unreferenced()?;
-            self.dir.remove_copies()?;
-            Ok(self.replica.note_files_deleted()?)
-        };
-        if let Err(err) = delete() {
-            tracing::info!(%err, "files of destroyed answers are deleted later");
         }
     }
 }

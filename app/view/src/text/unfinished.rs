@@ -1,0 +1,25 @@
+//! Sentences about steps that failed after their change was stored.
+
+use muster_sync::node::unfinished::{StepKind, UnfinishedStep};
+
+use super::{advice::Advice, i18n::tr};
+
+/// Returns the consequence of the failed `step`, and its remedy.
+pub fn describe_step(step: &UnfinishedStep) -> Advice {
+    let (path, why) = (step.path.display().to_string(), &step.cause);
+    let delete = tr!("safety-left-delete", path = &path, why = why);
+    let write = tr!("safety-left-write", path = &path, why = why);
+    match step.kind {
+        StepKind::WipeLog => Advice::new(tr!("safety-left-destroyed"), write),
+        StepKind::DeleteDestroyedFiles => Advice::new(tr!("safety-left-destroyed"), delete),
+        StepKind::DeleteKeyCopy => Advice::new(tr!("safety-left-key"), delete),
+        StepKind::DeleteMailDrafts => Advice::new(tr!("safety-left-drafts"), delete),
+        StepKind::DistributeKeys => Advice::new(tr!("safety-left-new-keys"), write),
+    }
+}
+
+/// Returns consequence and remedy as one paragraph.
+pub fn step_notice(step: &UnfinishedStep) -> String {
+    let Advice { headline, remedy } = describe_step(step);
+    format!("{headline}. {remedy}.")
+}
