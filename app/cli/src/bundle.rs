@@ -56,11 +56,6 @@ pub(super) enum BundleCommand {
     },
 }
 
-/// Reads the passphrase from standard input, if `option` is given. Its argument can only be `-`.
-fn read_passphrase(option: Option<&String>) -> Result<Option<Passphrase>, Failure> {
-    option.map(|_dash| files::read_passphrase()).transpose()
-}
-
 impl BundleCommand {
     pub(super) async fn run(
         self,
@@ -72,7 +67,7 @@ impl BundleCommand {
                 files::check_can_write(&file, force.into())?;
                 let workspace = &session.synced_workspace()?.workspace;
                 let recipient = recipient.map(|it| find::member(workspace, &it)).transpose()?;
-                let passphrase = read_passphrase(passphrase.as_ref())?;
+                let passphrase = passphrase.map(|_| files::read_new_passphrase()).transpose()?;
                 let access_note = match &passphrase {
                     Some(_) => {
                         "Whoever has the passphrase can open it. Restoring it takes the recovery code too."
@@ -97,7 +92,9 @@ impl BundleCommand {
             }
             Self::Import { file, dry_run, passphrase } => {
                 let bytes = read_bundle(&file)?;
-                let passphrase = read_passphrase(passphrase.as_ref())?;
+                let passphrase = passphrase
+                    .map(|_| files::read_passphrase("Passphrase of the bundle:"))
+                    .transpose()?;
                 let mode = if dry_run { BundleImportMode::DryRun } else { BundleImportMode::Apply };
                 import_bundle(session, bytes, passphrase, mode, out).await
             }

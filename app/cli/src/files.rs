@@ -2,7 +2,7 @@
 
 use std::{
     fs,
-    io::{self, BufRead as _, Read as _, Write as _},
+    io::{self, BufRead as _, IsTerminal as _, Read as _, Write as _},
     path::{MAIN_SEPARATOR, Path, PathBuf},
 };
 
@@ -132,9 +132,39 @@ pub(super) fn parse_stdin_mark(text: &str) -> Result<String, String> {
     }
 }
 
-/// Reads a passphrase from standard input.
-pub(super) fn read_passphrase() -> Result<Passphrase, Failure> {
-    parse_passphrase(&read_stdin(MAX_PASSPHRASE)?)
+/// Asks for a secret on the terminal, without showing it. Returns `None` if standard input is a pipe or a file.
+pub(super) fn prompt_secret(prompt: &str) -> Result<Option<String>, Failure> {
+    if !io::stdin().is_terminal() {
+        return Ok(None);
+    }
+    rpassword::prompt_password(format!("{prompt} ")).map(Some).map_err(|err| {
+        Failure::failed(
+            format!("Nothing was read from the terminal: {err}"),
+            "Try again, or use a pipe",
+        )
+    })
+}
+
+/// Reads a secret of at most `limit` bytes: one hidden line on a terminal, else all of standard input.
+pub(super) fn read_secret(prompt: &str, limit: u64) -> Result<Vec<u8>, Failure> {
+    match prompt_secret(prompt)? {
+        Some(typed) => check_length(typed.into_bytes(), limit, "The input"),
+        None => read_stdin(limit),
+    }
+}
+
+/// Reads an existing passphrase from the terminal or from standard input.
+pub(super) fn read_passphrase(prompt: &str) -> Result<Passphrase, Failure> {
+    parse_passphrase(&read_secret(prompt, MAX_PASSPHRASE)?)
+}
+
+/// Reads a new passphrase. On a terminal it has to be typed twice, because a typing error would lock the user out.
+pub(super) fn read_new_passphrase() -> Result<Passphrase, Failure> {
+    let passphrase = read_secret("New passphrase:", MAX_PASSPHRASE)?;
+    if prompt_secret("Repeat the passphrase:")?.is_some_and(|it| it.as_bytes() != passphrase) {
+        return Err(Failure::failed("The passphrases don't match", "Nothing was changed"));
+    }
+    parse_passphrase(&passphrase)
 }
 
 /// Reads a passphrase from a file.

@@ -179,7 +179,7 @@ pub struct GlobalOptions {
     /// Exchange only with programs on this computer (127.0.0.1)
     #[arg(long, global = true, value_name = "127.0.0.1", value_parser = parse_loopback)]
     bind: Option<IpAddr>,
-    /// Read the passphrase of a protected workspace from standard input
+    /// Ask for the passphrase of a protected workspace, or read it from a pipe
     #[arg(long, global = true, value_name = "-", value_parser = files::parse_stdin_mark)]
     unlock: Option<String>,
     /// File with the passphrase of a protected workspace
@@ -221,7 +221,7 @@ impl GlobalOptions {
     /// Returns the passphrase of protected workspaces, if one was given.
     fn passphrase(&self) -> Result<Option<Passphrase>, Failure> {
         if self.unlock.is_some() {
-            return files::read_passphrase().map(Some);
+            return files::read_passphrase("Passphrase of the workspace:").map(Some);
         }
         let file = self.passphrase_file.clone();
         let file = file.or_else(|| path_from_env("MUSTER_PASSPHRASE_FILE"));

@@ -65,7 +65,7 @@ impl CodeOption {
                     .0
                     .into_owned()
             }
-            None => ask("Recovery code:", out)?,
+            None => ask_for_secret("Recovery code:", out)?,
         };
         RecoverySecret::parse(&text).map_err(|err| {
             Failure::failed(
@@ -76,7 +76,10 @@ impl CodeOption {
     }
 }
 
-fn ask(prompt: &str, out: &mut CliOutput) -> Result<String, Failure> {
+fn ask_for_secret(prompt: &str, out: &mut CliOutput) -> Result<String, Failure> {
+    if let Some(typed) = files::prompt_secret(prompt)? {
+        return Ok(typed);
+    }
     out.note(prompt)?;
     files::read_stdin_line()
 }
@@ -138,11 +141,12 @@ impl RestoreCommand {
                 let (cover, _locked) =
                     BundleCover::parse_cover(bytes).map_err(CommandError::from)?;
                 if cover.lock_kind == LockKind::Passphrase {
-                    *passphrase = Some(Passphrase::new(&ask("Passphrase of the bundle:", out)?));
+                    *passphrase =
+                        Some(Passphrase::new(&ask_for_secret("Passphrase of the bundle:", out)?));
                 }
             }
             RestoreSource::Device { relay_token, .. } if self.token.is_some() => {
-                let token = ask("Token of the relay:", out)?.trim().parse();
+                let token = ask_for_secret("Token of the relay:", out)?.trim().parse();
                 *relay_token = Some(token.map_err(|err| Failure::Usage(advice::on_relay(err)))?);
             }
             RestoreSource::Device { .. } | RestoreSource::DataFolder(_) => {}

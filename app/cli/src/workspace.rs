@@ -154,7 +154,7 @@ impl WorkspaceCommand {
                 if keychain {
                     return store_in_keychain(session, name, out).await;
                 }
-                let passphrase = passphrase.map(|_| files::read_passphrase()).transpose()?;
+                let passphrase = passphrase.map(|_| files::read_new_passphrase()).transpose()?;
                 protect_key(session, name, passphrase, out).await
             }
             Self::Remove { name, yes } => remove_workspace(session, &name, yes.into(), out).await,

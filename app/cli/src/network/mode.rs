@@ -119,7 +119,7 @@ impl NetworkCommand {
         match self.token.as_deref() {
             None => Ok(None),
             Some("-") => {
-                let bytes = files::read_stdin(MAX_TOKEN)?;
+                let bytes = files::read_secret("Token of the relay:", MAX_TOKEN)?;
                 Ok(Some(decode_text(&bytes).0.trim().to_owned()))
             }
             Some(_) => Err(Failure::usage(
@@ -134,7 +134,9 @@ impl NetworkCommand {
 fn parse_proxy(argument: &str) -> Result<Option<ProxyUrl>, Failure> {
     let text = match argument {
         "system" => return Ok(None),
-        "-" => decode_text(&files::read_stdin(MAX_TOKEN)?).0.into_owned(),
+        "-" => decode_text(&files::read_secret("Address of the proxy (hidden):", MAX_TOKEN)?)
+            .0
+            .into_owned(),
         url => url.to_owned(),
     };
     let url: ProxyUrl = text.parse().map_err(|err| Failure::Usage(advice::on_relay(err)))?;
