@@ -1,15 +1,14 @@
 //! Mail drafts as files. Mail programs open them ready to send.
 
-use data_encoding::BASE64;
+use mail_builder::{
+    headers::{address::Address, raw::Raw, text::Text},
+    mime::MimePart,
+};
 
 use super::{mail::AttachedFile, request::RequestText};
 
 /// Type of Excel workbooks.
 const XLSX: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
-/// Separator between the parts of a mail with an attachment. No line of an encoded part begins with it.
-const BOUNDARY: &str = "=_muster";
-/// Maximum number of bytes in an encoded word (RFC 2047), so that a header line has up to 76 characters.
-const MAX_ENCODED_BYTES: usize = 42;
 
 /// Maximum length of a `mailto:` link. Windows and browsers cut longer ones.
 const MAX_LINK: usize = 2000;
@@ -37,37 +36,25 @@ pub struct MailDraft {
 impl MailDraft {
     /// Returns the draft as an `.eml` file. The mail program adds sender and date.
     pub fn to_text(&self) -> String {
+        // `MessageBuilder` would add a date and a message id, which a draft must not have.
+        let mut mail = MimePart::new("text/plain", self.text.body.as_str());
+        if let Some(sheet) = &self.sheet {
+            let file =
+                MimePart::new(XLSX, sheet.bytes.as_slice()).attachment(header_text(&sheet.name));
+            mail = MimePart::new("multipart/mixed", vec![mail, file]);
+        }
         // Outlook and others open a mail with this header as a draft.
-        let mut out = String::from("X-Unsent: 1\r\n");
+        mail.headers.insert(0, ("X-Unsent".into(), Raw::new("1").into()));
         if !self.address.is_empty() {
-            write_line(
-                &mut out,
-                format_args!("To: {} <{}>", header_text(&self.name, "\""), self.address),
-            );
+            let recipient =
+                Address::new_address(Some(header_text(&self.name)), header_text(&self.address));
+            mail = mail.header("To", recipient);
         }
-        write_line(&mut out, format_args!("Subject: {}", header_text(&self.text.subject, "")));
-        write_line(&mut out, format_args!("MIME-Version: 1.0"));
-        let Some(sheet) = &self.sheet else {
-            self.write_body(&mut out);
-            return out;
-        };
-        write_line(
-            &mut out,
-            format_args!("Content-Type: multipart/mixed; boundary=\"{BOUNDARY}\"\r\n"),
-        );
-        write_line(&mut out, format_args!("--{BOUNDARY}"));
-        self.write_body(&mut out);
-        write_line(&mut out, format_args!("--{BOUNDARY}"));
-        let name = header_text(&sheet.name, "\"");
-        write_line(&mut out, format_args!("Content-Type: {XLSX}; name={name}"));
-        write_line(&mut out, format_args!("Content-Disposition: attachment; filename={name}"));
-        write_line(&mut out, format_args!("Content-Transfer-Encoding: base64\r\n"));
-        // 57 bytes give lines of 76 characters.
-        for line in sheet.bytes.chunks(57) {
-            write_line(&mut out, format_args!("{}", BASE64.encode(line)));
-        }
-        write_line(&mut out, format_args!("--{BOUNDARY}--"));
-        out
+        let mut bytes = Vec::new();
+        mail.header("Subject", Text::new(header_text(&self.text.subject)))
+            .header("MIME-Version", Raw::new("1.0"))
+            .write_part(&mut bytes);
+        String::from_utf8_lossy(&bytes).into_owned()
     }
 
     /// Returns a link that opens the mail in programs that can't send a draft file. It carries no attachment.
@@ -78,13 +65,6 @@ impl MailDraft {
             format!("{head}&body={}", percent_encode(&self.text.body.replace('\n', "\r\n")));
         let has_text = whole.len() <= MAX_LINK;
         MailLink { url: if has_text { whole } else { head }, has_text }
-    }
-
-    fn write_body(&self, out: &mut String) {
-        write_line(out, format_args!("Content-Type: text/plain; charset=utf-8"));
-        write_line(out, format_args!("Content-Transfer-Encoding: quoted-printable\r\n"));
-        let body = self.text.body.replace('\n', "\r\n");
-        write_line(out, format_args!("{}", quoted_printable::encode_to_str(body)));
     }
 }
 
@@ -99,34 +79,39 @@ fn percent_encode(text: &str) -> String {
     text.bytes().map(encode).collect()
 }
 
-/// Appends a line with the line break of mails.
-fn write_line(out: &mut String, line: std::fmt::Arguments<'_>) {
-    out.push_str(&line.to_string());
-    out.push_str("\r\n");
-}
-
-/// Returns a text for a header: between `quotes`, or encoded (RFC 2047) if it isn't ASCII.
-fn header_text(text: &str, quotes: &str) -> String {
-    let text: String = text.chars().filter(|it| !it.is_control() && *it != '"').collect();
-    if text.is_ascii() {
-        return format!("{quotes}{text}{quotes}");
-    }
-    let mut words = vec![String::new()];
-    for character in text.chars() {
-        match words.last_mut() {
-            Some(word) if word.len() + character.len_utf8() <= MAX_ENCODED_BYTES => {
-                word.push(character);
-            }
-            Some(_) | None => words.push(character.to_string()),
-        }
-    }
-    let words = words.iter().map(|it| format!("=?UTF-8?B?{}?=", BASE64.encode(it.as_bytes())));
-    words.collect::<Vec<String>>().join("\r\n ")
+/// Removes control characters, so that a text can't begin another header.
+fn header_text(text: &str) -> String {
+    text.replace(char::is_control, "")
 }
 
 #[cfg(test)]
 mod tests {
+    use mailparse::MailHeaderMap as _;
+
     use super::*;
+
+    #[test]
+    fn a_draft_is_read_back_with_its_texts_and_its_sheet() {
+        let subject = ["Überprüfung"; 12].join(" ");
+        let draft = MailDraft {
+            name: "Jörg\r\nBcc: eve".to_owned(),
+            address: "joerg@example.org".to_owned(),
+            text: RequestText {
+                subject: subject.clone(),
+                body: "Guten Tag Jörg,\nbitte antworten Sie.".to_owned(),
+            },
+            sheet: Some(AttachedFile { name: "Jörg.xlsx".to_owned(), bytes: vec![0, 10, 255] }),
+        };
+        let text = draft.to_text();
+        let mail = mailparse::parse_mail(text.as_bytes()).unwrap();
+        let names: Vec<String> = mail.headers.iter().map(mailparse::MailHeader::get_key).collect();
+        assert_eq!(names, ["X-Unsent", "Content-Type", "To", "Subject", "MIME-Version"]);
+        assert_eq!(mail.headers.get_first_value("Subject"), Some(subject));
+        let (body, sheet) = (&mail.subparts[0], &mail.subparts[1]);
+        assert!(body.get_body().unwrap().lines().eq(draft.text.body.lines()), "{text}");
+        assert_eq!(sheet.get_body_raw().unwrap(), [0, 10, 255]);
+        assert_eq!(sheet.get_content_disposition().params["filename"], "Jörg.xlsx");
+    }
 
     #[test]
     fn a_link_has_the_text_only_if_all_of_it_fits() {
