@@ -144,7 +144,7 @@ fn a_hostile_file_gives_one_sentence_and_stores_nothing() {
     let before = ana.json(&["framework", "list"]);
     let big = temp_dir.path().join("big.json");
     fs::File::create(&big).unwrap().set_len(100 << 20).unwrap();
-    let mut paths = vec![big];
+    let mut paths = vec![big, temp_dir.path().to_owned()];
     for (name, bytes) in hostile_files() {
         let path = temp_dir.path().join(name);
         fs::write(&path, bytes).unwrap();
@@ -161,18 +161,19 @@ fn a_hostile_file_gives_one_sentence_and_stores_nothing() {
     }
     expect![[r"
         PLACE/big.json is larger than 32 MiB.  Check that it is the right file.
+        PLACE is a folder.  Import one file, such as a list of questions in CSV or XLSX; OWASP SAMM already comes with Muster.
         cut.json, line 1: a comma or the end of the table is expected: the file ends too early.  This is not JSON; look at commas, quotes and brackets here.
         wide.json, line 1: the file is written in UTF-16.  Save it as UTF-8.
         stray.yaml, line 1: there are bytes here that are not UTF-8 text.  Save the file as UTF-8.
         deep.json, line 1: the file is nested too deeply.  64 levels are the limit; a framework needs about ten.
         deep.yaml, line 1: this is not YAML, at column 256: recursion limit exceeded.  Look at this line and the one above: indentation, quotes, brackets.
-        deep.xml, line 1: the file is nested too deeply.  Take the file as it was published, or its JSON.
+        deep.xml: Muster doesn't read the format XML.  Muster reads its own packs, OSCAL catalogs, NIST CPRT and CISO Assistant libraries as YAML or JSON, and lists as CSV, XLSX, XLS or ODS.
         aliases.yaml, line 6: the file unfolds to more than this program reads.  One million values and 32 MiB of text are the limit; take a smaller part of the source.
-        entities.xml, line 1: the file defines a document type, which OSCAL never does.  Take the file as it was published, or its JSON.
+        entities.xml: Muster doesn't read the format XML.  Muster reads its own packs, OSCAL catalogs, NIST CPRT and CISO Assistant libraries as YAML or JSON, and lists as CSV, XLSX, XLS or ODS.
         twice.csv, line 3: “a” is there twice, first in line 2.  Give each node its own id.
         circle.csv, line 2: “a” is below itself, in a circle.  Correct the parents of the nodes in it.
         book.xlsx: this spreadsheet is damaged: invalid Zip archive: Could not find EOCD.  Open it in a spreadsheet and save it again as .xlsx.
-        letter.pdf: this is a PDF, which has no structure to read.  Muster reads its own packs as YAML or JSON, NIST OSCAL and CPRT, CISO Assistant libraries, OWASP SAMM and DSOMM folders, and lists as CSV, XLSX, XLS or ODS.
+        letter.pdf: this is a PDF, which has no structure to read.  Muster reads its own packs, OSCAL catalogs, NIST CPRT and CISO Assistant libraries as YAML or JSON, and lists as CSV, XLSX, XLS or ODS.
         nothing.json: the file is empty.  Choose another one.
     "]].assert_eq(&output);
     assert!(!ana.dir.join("frameworks").exists());

@@ -484,7 +484,7 @@ fn malformed_frameworks_in_other_formats_are_refused() {
         let check_import = |bytes: &[u8]| {
             let file = || muster_formats::SourceFile { path, bytes };
             let output = muster_formats::import_framework(
-                &[file()],
+                &file(),
                 &muster_formats::ImportOptions::default(),
             );
             let preview = muster_formats::preview_list(&file());

@@ -39,7 +39,7 @@ fn imported_pack() -> Arc<Framework> {
         writeln!(list, "Q{number},{area},Is rule {number} followed?").unwrap();
     }
     let file = SourceFile { path: "house.csv", bytes: list.as_bytes() };
-    Arc::new(import_framework(&[file], &ImportOptions::default()).unwrap().framework)
+    Arc::new(import_framework(&file, &ImportOptions::default()).unwrap().framework)
 }
 
 /// Returns every pack, and then the smaller ones again, so that each takes a similar share of the time.

@@ -286,7 +286,7 @@ fn a_file_without_a_framework_is_refused_with_an_explanation() {
     assert!(imported_frameworks(data_folder.path()).is_empty());
     let empty = tempfile::tempdir().unwrap();
     drop_file(&mut window, empty.path());
-    wait_for(&mut window, "It contains no files");
+    wait_until(&mut window, |it| shows_text(it, "is a folder. Import one file"));
 }
 
 #[test]

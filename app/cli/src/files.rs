@@ -10,7 +10,7 @@ use muster_model::evidence::size_in_words;
 use muster_sync::bundle::Passphrase;
 use muster_system::{
     data_location,
-    input_files::{self, ListingError, is_stream},
+    input_files::{self, is_stream},
     installation, output_files,
 };
 
@@ -190,37 +190,6 @@ fn check_length(bytes: Vec<u8>, limit: u64, name: &str) -> Result<Vec<u8>, Failu
 fn too_large(limit: u64, name: &str) -> Failure {
     let headline = format!("{name} is larger than {}", size_in_words(limit));
     Failure::failed(headline, "Check that it is the right file")
-}
-
-/// Reads the files of a framework, also from folders with everything in them. Returns the path of each file, relative
-/// to the given one, and its content.
-///
-/// Hidden files and links in folders are left out.
-pub(super) fn read_all(
-    paths: &[PathBuf],
-    max_files: usize,
-    max_bytes: usize,
-) -> Result<Vec<(String, Vec<u8>)>, Failure> {
-    let mut found = Vec::new();
-    let mut size = 0_usize;
-    for root in paths {
-        let base = if root.is_dir() { root.as_path() } else { root.parent().unwrap_or(root) };
-        let listing = input_files::list_files(root, max_files.saturating_sub(found.len()));
-        let listing = listing.map_err(|err| match err {
-            ListingError::Unreadable(path, err) => Failure::file("read", &path, &err),
-            ListingError::TooManyFiles => {
-                let headline = format!("{} holds more than {max_files} files", root.display());
-                Failure::failed(headline, "Name the folder of one framework")
-            }
-        })?;
-        for path in listing.files {
-            let remaining = u64::try_from(max_bytes.saturating_sub(size)).unwrap_or(u64::MAX);
-            let bytes = read_file(&path, remaining)?;
-            size = size.saturating_add(bytes.len());
-            found.push((path.strip_prefix(base).unwrap_or(&path).display().to_string(), bytes));
-        }
-    }
-    Ok(found)
 }
 
 /// Whether an existing file may be replaced.

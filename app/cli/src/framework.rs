@@ -388,7 +388,7 @@ fn is_sheet(file: &Path) -> bool {
 /// Reads a sheet as `muster framework import` does.
 fn import_sheet(path: &str, bytes: &[u8]) -> Result<Framework, Vec<String>> {
     let found = muster_formats::import_framework(
-        &[muster_formats::SourceFile { path, bytes }],
+        &muster_formats::SourceFile { path, bytes },
         &muster_formats::ImportOptions::default(),
     );
     let to_texts = |err: ImportError| err.problems().into_iter().map(ToString::to_string).collect();

@@ -5,7 +5,6 @@ frameworks-subtitle =
     Was ein Durchgang fragt und wie er wertet. Jeder Durchgang behält sein Rahmenwerk, wie es zu Beginn war.
 frameworks-import-file = Datei importieren
 frameworks-import-file-hint = Oder auf diese Seite ziehen
-frameworks-import-folder = Ordner importieren
 frameworks-others-fine = Die anderen sind nicht betroffen.
 frameworks-find-none = Kein passendes Rahmenwerk gefunden.
 frameworks-being-read = Importierte Rahmenwerke werden gelesen
@@ -67,7 +66,6 @@ frameworks-column-keep = Daneben aufbewahrt
 frameworks-column-ignore = Weggelassen
 frameworks-no-folder = Es gibt keinen Ordner dafür
 frameworks-import = Rahmenwerk importieren
-frameworks-import-folder-title = Ordner eines Rahmenwerks importieren
 frameworks-kept = { $title } ist jetzt auf diesem Gerät
 frameworks-kept-remedy = Zu Beginn eines Durchgangs steht es zur Wahl
 frameworks-crosswalk = Zuordnungstabelle
@@ -144,9 +142,9 @@ frameworks-names-more = { $what }: { $n } ({ $names } und { $more } weitere)
 
 frameworks-not-read = { $name } lässt sich nicht lesen: { $why }
 frameworks-too-large = { $name } ist insgesamt größer als { $most } MB
-frameworks-too-many = Darin sind mehr als { $n } Dateien
-frameworks-no-file = Darin ist keine Datei
 
 frameworks-format-list = Liste
 frameworks-format-tree = Baum
 frameworks-format-layout = Muster-Tabelle
+frameworks-is-folder = { $name } ist ein Ordner
+frameworks-is-folder-remedy = Importieren Sie eine einzelne Datei, etwa eine Fragenliste als CSV oder XLSX; OWASP SAMM ist in Muster bereits enthalten

@@ -5,7 +5,6 @@ frameworks-subtitle =
     A framework defines a review's questions and scoring. Each review keeps the version it started with.
 frameworks-import-file = Import file
 frameworks-import-file-hint = Or drop one on this page
-frameworks-import-folder = Import folder
 frameworks-others-fine = The others are not affected.
 frameworks-find-none = No framework matches your search.
 frameworks-being-read = Loading imported frameworks
@@ -67,7 +66,6 @@ frameworks-column-keep = Extra data
 frameworks-column-ignore = Ignored
 frameworks-no-folder = There is no folder to save it in
 frameworks-import = Import a framework
-frameworks-import-folder-title = Import a framework folder
 frameworks-kept = { $title } is saved on this device
 frameworks-kept-remedy = You can choose it when you open a review
 frameworks-crosswalk = Crosswalk
@@ -144,9 +142,9 @@ frameworks-names-more = { $what }: { $n } ({ $names } and { $more } more)
 
 frameworks-not-read = { $name } can't be read: { $why }
 frameworks-too-large = { $name } is larger than { $most } MB in total
-frameworks-too-many = It contains more than { $n } files
-frameworks-no-file = It contains no files
 
 frameworks-format-list = list
 frameworks-format-tree = tree
 frameworks-format-layout = Muster spreadsheet
+frameworks-is-folder = { $name } is a folder
+frameworks-is-folder-remedy = Import one file, such as a list of questions in CSV or XLSX; OWASP SAMM already comes with Muster

@@ -38,8 +38,8 @@ fn large_catalog() -> Vec<u8> {
 #[divan::bench(sample_count = 20)]
 fn import_a_catalog_of_1200_controls(bencher: Bencher<'_, '_>) {
     let bytes = large_catalog();
-    let files = [SourceFile { path: "large.json", bytes: &bytes }];
-    bencher.bench(|| black_box(import_framework(&files, &ImportOptions::default()).unwrap()));
+    let file = SourceFile { path: "large.json", bytes: &bytes };
+    bencher.bench(|| black_box(import_framework(&file, &ImportOptions::default()).unwrap()));
 }
 
 fn default_framework() -> Framework {
@@ -54,7 +54,7 @@ fn export_and_import_a_workbook(bencher: Bencher<'_, '_>) {
         let bytes = export::export_xlsx(&framework).unwrap();
         black_box(
             import_framework(
-                &[SourceFile { path: "own.xlsx", bytes: &bytes }],
+                &SourceFile { path: "own.xlsx", bytes: &bytes },
                 &ImportOptions::default(),
             )
             .unwrap(),

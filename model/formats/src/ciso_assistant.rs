@@ -8,7 +8,6 @@
 mod groups;
 mod questions;
 mod scores;
-pub(super) mod workbook;
 
 use muster_model::{
     framework::{

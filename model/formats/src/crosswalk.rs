@@ -32,7 +32,7 @@ const SET_KEYS: [&str; 2] = ["requirement_mapping_set", "requirement_mapping_set
 pub fn read_crosswalks(
     file: &SourceFile<'_>,
 ) -> Result<Option<Vec<ImportedCrosswalk>>, ImportError> {
-    source::check_sizes(std::slice::from_ref(file))?;
+    source::check_size(file)?;
     // A quick search avoids parsing large files without crosswalks. Searching for `SET_KEYS[0]` also finds
     // `SET_KEYS[1]`, its plural.
     let is_candidate = |it: &str| [MUSTER_KEY, SET_KEYS[0]].iter().any(|key| it.contains(key));

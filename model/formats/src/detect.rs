@@ -4,23 +4,19 @@ use muster_model::framework::{Framework, NodeStatus, PackProblem, parse::tree::L
 
 use super::{
     ImportCounts, ImportError, ImportFault, ImportHint, ImportOptions, ImportProblem,
-    ImportedFramework, ListPreview, SkippedItem, SourceFile, SourceFormat, build, ciso_assistant,
-    cprt, delimited, dsomm, layout, list, oscal, outline, samm,
-    source::{self, ParsedFile},
+    ImportedFramework, ListPreview, SkippedItem, SourceFile, SourceFormat, ciso_assistant, cprt,
+    delimited, layout, list, oscal, outline, source,
     table::{self, SourceTable},
     unsupported, workbook,
 };
 
-/// Detects the format of the files and imports them.
+/// Detects the format of a file and imports it.
 pub(super) fn import_detected(
-    files: &[SourceFile<'_>],
+    file: &SourceFile<'_>,
     options: &ImportOptions,
 ) -> Result<ImportedFramework, ImportError> {
     let mut notes = Vec::new();
-    let mut imported = match files {
-        [one] => import_one_file(one, options, &mut notes),
-        many => import_folder(many, options, &mut notes),
-    }?;
+    let mut imported = import_file(file, options, &mut notes)?;
     imported.skipped.append(&mut notes);
     Ok(imported)
 }
@@ -31,11 +27,12 @@ enum SourceNotation {
     Yaml,
     /// Recognised only to be refused by name.
     Toml,
+    /// Recognised only to be refused by name.
     Xml,
     Csv,
 }
 
-fn import_one_file(
+fn import_file(
     file: &SourceFile<'_>,
     options: &ImportOptions,
     notes: &mut Vec<SkippedItem>,
@@ -49,67 +46,11 @@ fn import_one_file(
         SourceNotation::Yaml => import_tree(file, &source::read_yaml(file, notes)?, options),
         SourceNotation::Toml => Err(unknown_format(file, ImportFault::UnsupportedFormat("TOML"))),
         SourceNotation::Csv => import_tables(file, vec![table::read_csv(file)?], options),
-        SourceNotation::Xml if oscal::xml::is_oscal(source::read_text(file)?) => {
-            import_tree(file, &oscal::xml::read_xml(file)?, options)
-        }
         SourceNotation::Xml => Err(foreign_xml(file)),
     }
 }
 
-fn import_folder(
-    files: &[SourceFile<'_>],
-    options: &ImportOptions,
-    notes: &mut Vec<SkippedItem>,
-) -> Result<ImportedFramework, ImportError> {
-    let mut parsed: Vec<ParsedFile<'_>> = Vec::new();
-    let mut skipped_files = 0_usize;
-    for file in files {
-        let read = match detect_notation(source::read_text(file).unwrap_or_default(), file.path) {
-            SourceNotation::Json => source::read_json(file),
-            SourceNotation::Xml if oscal::xml::is_oscal(source::read_text(file)?) => {
-                oscal::xml::read_xml(file)
-            }
-            SourceNotation::Yaml if has_yaml_extension(file.path) => source::read_yaml(file, notes),
-            SourceNotation::Yaml
-            | SourceNotation::Toml
-            | SourceNotation::Xml
-            | SourceNotation::Csv => {
-                skipped_files += 1;
-                continue;
-            }
-        };
-        parsed.push(ParsedFile { file: *file, tree: read? });
-    }
-    let imported = if parsed.iter().any(|it| it.tree.get("profile").is_some()) {
-        oscal::import_profile(&parsed)
-    } else if parsed.iter().any(|it| samm::is_part(&it.tree)) {
-        samm::import_samm(&parsed)
-    } else if parsed.iter().any(|it| dsomm::has_activities(&it.tree)) {
-        dsomm::import_dsomm(&parsed)
-    } else if let [only] = parsed.as_slice() {
-        import_tree(&only.file, &only.tree, options)
-    } else {
-        for file in files {
-            refuse_xlsform(file, table::read_csv(file).ok().as_slice())?;
-        }
-        let first = parsed.first().map_or(SourceFile { path: "", bytes: b"" }, |it| it.file);
-        Err(unknown_format(&first, ImportFault::MixedFiles))
-    }?;
-    if skipped_files > 0 {
-        let what = build::count_text(skipped_files, "file is", "files are")
-            + " left out: neither JSON nor YAML";
-        notes.push(SkippedItem { place: String::new(), what });
-    }
-    Ok(imported)
-}
-
-/// Returns whether a file of a folder is read as YAML. That needs the extension, because any text can look like YAML.
-fn has_yaml_extension(path: &str) -> bool {
-    let extension = path.rsplit('.').next().unwrap_or_default();
-    extension.eq_ignore_ascii_case("yaml") || extension.eq_ignore_ascii_case("yml")
-}
-
-/// Returns the error for XML in an unknown format. Some programs save web pages as .xls.
+/// Returns the error for XML. Some programs save web pages as .xls.
 fn foreign_xml(file: &SourceFile<'_>) -> ImportError {
     let start = file.bytes.get(..2000).unwrap_or(file.bytes);
     let start = String::from_utf8_lossy(start).to_lowercase();
@@ -122,7 +63,10 @@ fn foreign_xml(file: &SourceFile<'_>) -> ImportError {
             ImportHint::ResaveAsXlsx,
         ));
     }
-    unknown_format(file, ImportFault::ForeignXml)
+    if start.contains("csrc.nist.gov/ns/oscal") {
+        return unsupported::refusal(file, "OSCAL XML", ImportHint::UseOscalCatalog);
+    }
+    unknown_format(file, ImportFault::UnsupportedFormat("XML"))
 }
 
 /// Refuses some well-known binary formats, before the file is read as text.
@@ -134,13 +78,6 @@ pub(super) fn refuse_foreign(file: &SourceFile<'_>) -> Result<(), ImportError> {
         _ => return Ok(()),
     };
     Err(unknown_format(file, what))
-}
-
-fn refuse_xlsform(file: &SourceFile<'_>, tables: &[SourceTable]) -> Result<(), ImportError> {
-    if tables.iter().any(unsupported::is_xlsform) {
-        return Err(unknown_format(file, ImportFault::UnsupportedFormat("XLSForm")));
-    }
-    Ok(())
 }
 
 fn detect_notation(text: &str, path: &str) -> SourceNotation {
@@ -185,7 +122,7 @@ pub(super) fn preview_detected(
     } else {
         vec![table::read_csv(file)?]
     };
-    refuse_xlsform(file, &tables)?;
+    unsupported::refuse_tables(file, &tables)?;
     let list = list::choose_sheets(file, tables, options.sheet.as_deref())?;
     list::preview_sheets(&list, options).ok_or_else(|| unknown_format(file, ImportFault::NoTable))
 }
@@ -201,14 +138,7 @@ fn import_tables(
             tree.and_then(|it| import_pack(file, SourceFormat::Layout, Framework::from_tree(&it)));
         return imported.map_err(|err| layout::name_sheets(err, &tables));
     }
-    if ciso_assistant::workbook::is_workbook(&tables) {
-        return ciso_assistant::import_library(
-            file,
-            &ciso_assistant::workbook::library_tree(&tables),
-            options,
-        );
-    }
-    refuse_xlsform(file, &tables)?;
+    unsupported::refuse_tables(file, &tables)?;
     let list = list::choose_sheets(file, tables, options.sheet.as_deref())?;
     list::import_list(file, &list, options)
 }
@@ -224,28 +154,13 @@ fn import_tree(
     if tree.get("catalog").is_some() {
         return oscal::import_catalog(file, tree);
     }
-    if tree.get("profile").is_some() {
-        return oscal::import_profile(&[ParsedFile { file: *file, tree: tree.clone() }]);
-    }
     if cprt::is_export(tree) {
         return cprt::import_cprt(file, tree);
     }
     if ciso_assistant::is_library(tree) {
         return ciso_assistant::import_library(file, tree, options);
     }
-    if unsupported::is_openssf_criteria(tree) {
-        return Err(unknown_format(file, ImportFault::UnsupportedFormat("OpenSSF Best Practices")));
-    }
-    if samm::is_part(tree) {
-        let what = format!(
-            "this is one {} of the OWASP SAMM core model",
-            tree.text_at("type").to_lowercase()
-        );
-        return Err(unknown_format(file, what));
-    }
-    if dsomm::has_activities(tree) {
-        return dsomm::import_dsomm(&[ParsedFile { file: *file, tree: tree.clone() }]);
-    }
+    unsupported::refuse_tree(file, tree)?;
     if outline::is_outline(tree) {
         return outline::import_outline(file, tree);
     }

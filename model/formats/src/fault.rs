@@ -3,18 +3,12 @@
 
 use serde::{Serialize, Serializer};
 
-/// Fault of a file or folder.
+/// Fault of a file.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ImportFault {
-    /// There is nothing to read.
-    #[error("there is no file here")]
-    NoFile,
-    /// The files are too large: their size in MiB.
+    /// The file is too large: its size in MiB.
     #[error("there are {0} MiB here")]
     TooManyBytes(usize),
-    /// There are too many files.
-    #[error("there are {0} files here")]
-    TooManyFiles(usize),
     /// The file is UTF-16, and the format needs UTF-8.
     #[error("the file is written in UTF-16")]
     Utf16,
@@ -76,12 +70,6 @@ pub enum ImportFault {
     /// The CSV file has too many rows or cells.
     #[error("the sheet has more than 200,000 rows or two million cells")]
     LargeCsv,
-    /// The file is XML in another format.
-    #[error("this is XML, but neither an OSCAL catalog nor a profile")]
-    ForeignXml,
-    /// The files don't belong to one framework.
-    #[error("these files are no framework together; import one of them alone")]
-    MixedFiles,
     /// The file is from Excel before 97.
     #[error("this file is from Excel 95 or earlier")]
     OldExcel,
@@ -123,15 +111,9 @@ pub enum ImportFault {
 /// Remedy for a fault.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ImportHint {
-    /// Choose another folder.
-    #[error("choose a folder with the files of a framework")]
-    ChooseFrameworkFolder,
     /// Stay below the limit of the total size.
     #[error("32 MiB are the limit; a framework needs a tenth of that")]
     StayBelowSizeLimit,
-    /// Stay below the limit of the number of files.
-    #[error("2,000 are the limit; choose the folder of the framework itself")]
-    StayBelowFileLimit,
     /// Save it as UTF-8; follows a fault that already mentions the file.
     #[error("save it as UTF-8")]
     SaveItAsUtf8,
@@ -171,10 +153,22 @@ pub enum ImportHint {
     /// Stay below the limits of columns and rows.
     #[error("2,000 columns and 200,000 rows are the limit")]
     StayBelowTableLimits,
+    /// Use an OSCAL catalog in JSON instead of a profile or XML.
+    #[error("import the catalog as JSON; for a baseline, that is its resolved profile catalog")]
+    UseOscalCatalog,
+    /// Use the shipped framework instead of SAMM's own files.
+    #[error("use the framework OWASP SAMM 2, which comes with Muster")]
+    UseShippedSamm,
+    /// Use a list instead of DSOMM's own files.
+    #[error("import its activities as a list in CSV or XLSX, one in each row")]
+    UseActivityList,
+    /// Use a CISO Assistant library instead of the workbook that it is built from.
+    #[error("import the library's YAML file instead")]
+    UseLibraryYaml,
     /// A list of the supported formats.
     #[error(
-        "Muster reads its own packs as YAML or JSON, NIST OSCAL and CPRT, CISO Assistant libraries, OWASP SAMM and \
-         DSOMM folders, and lists as CSV, XLSX, XLS or ODS"
+        "Muster reads its own packs, OSCAL catalogs, NIST CPRT and CISO Assistant libraries as YAML or JSON, and \
+         lists as CSV, XLSX, XLS or ODS"
     )]
     ListSupportedFormats,
     /// A description in English; may be empty.

@@ -1,6 +1,6 @@
 //! Import and export of frameworks, answers, actions and crosswalks in other formats. Callers read and write the files.
 //!
-//! [`import_framework`] detects the format of a file or folder by its content, and returns a checked framework with a
+//! [`import_framework`] detects the format of a file by its content, and returns a checked framework with a
 //! list of everything that wasn't imported.
 //!
 //! **Invariant:** invalid or hostile input never causes a panic or unlimited use of time and memory, only an error with a
@@ -16,7 +16,6 @@ mod crosswalk;
 mod day;
 mod delimited;
 mod detect;
-mod dsomm;
 pub mod export;
 mod fault;
 mod layout;
@@ -24,7 +23,6 @@ mod level_heading;
 mod list;
 mod oscal;
 mod outline;
-mod samm;
 pub mod sheet;
 mod sheet_language;
 pub mod slide_template;
@@ -46,20 +44,18 @@ pub use wording::{FrameworkWithWording, OFFICIAL, WordingError, attach_wording};
 
 use muster_model::framework::{Framework, PackProblem};
 
-/// Largest file or folder read, in bytes.
+/// Largest file read, in bytes.
 pub const MAX_BYTES: usize = 32 << 20;
-/// Maximum number of files in a folder.
-pub const MAX_FILES: usize = 2000;
 
 /// A file to import.
 #[derive(Debug, Clone, Copy)]
 pub struct SourceFile<'a> {
-    /// Path as shown to users, relative to the imported folder.
+    /// Path as shown to users.
     pub path: &'a str,
     pub bytes: &'a [u8],
 }
 
-/// Detected format of a file or folder.
+/// Detected format of a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum SourceFormat {
@@ -67,16 +63,10 @@ pub enum SourceFormat {
     Pack,
     /// NIST OSCAL catalog.
     OscalCatalog,
-    /// NIST OSCAL profile with its catalog.
-    OscalProfile,
     /// NIST CPRT export.
     Cprt,
     /// CISO Assistant library.
     CisoAssistant,
-    /// OWASP SAMM core model, a folder.
-    Samm,
-    /// `DevSecOps` maturity model, a folder.
-    Dsomm,
     /// Spreadsheet in the layout of Muster's own export of a framework.
     Layout,
     /// Any other list of questions, as CSV or XLSX.
@@ -90,11 +80,8 @@ impl fmt::Display for SourceFormat {
         f.write_str(match self {
             Self::Pack => "Muster pack",
             Self::OscalCatalog => "NIST OSCAL catalog",
-            Self::OscalProfile => "NIST OSCAL profile",
             Self::Cprt => "NIST CPRT export",
             Self::CisoAssistant => "CISO Assistant library",
-            Self::Samm => "OWASP SAMM core model",
-            Self::Dsomm => "DevSecOps maturity model",
             Self::Layout => "Muster spreadsheet",
             Self::List => "list",
             Self::Outline => "tree",
@@ -184,7 +171,7 @@ impl fmt::Display for SkippedItem {
 /// Reason why nothing was imported.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ImportError {
-    /// The files are too large.
+    /// The file is too large.
     #[error("{0}")]
     TooLarge(ImportProblem),
     /// The file is damaged or can't be parsed.
@@ -311,17 +298,17 @@ impl fmt::Display for ImportProblem {
     }
 }
 
-/// Reads a framework from one file, or from the files of one folder.
+/// Reads a framework from a file.
 ///
 /// # Errors
 ///
 /// Returns the problems that prevent the import.
 pub fn import_framework(
-    files: &[SourceFile<'_>],
+    file: &SourceFile<'_>,
     options: &ImportOptions,
 ) -> Result<ImportedFramework, ImportError> {
-    source::check_sizes(files)?;
-    detect::import_detected(files, options)
+    source::check_size(file)?;
+    detect::import_detected(file, options)
 }
 
 /// Returns a preview of a list: its columns with their detected roles, and the first rows.
@@ -342,7 +329,7 @@ pub fn preview_list_with(
     file: &SourceFile<'_>,
     options: &ImportOptions,
 ) -> Result<ListPreview, ImportError> {
-    source::check_sizes(std::slice::from_ref(file))?;
+    source::check_size(file)?;
     detect::preview_detected(file, options)
 }
 

@@ -1,23 +1,15 @@
-//! Import of OSCAL, NIST's format for security controls in JSON or XML.
+//! Import of catalogs in OSCAL, NIST's format for security controls.
 //!
-//! A catalog lists controls in groups. A profile selects controls from catalogs or other profiles, and can change them. A
-//! control can have controls below it, such as enhancements. Each becomes a question of its own.
+//! A catalog lists controls in groups. A control can have controls below it, such as enhancements. Each becomes a
+//! question of its own.
 
-mod alter;
 mod markup;
-mod merge;
-mod profile;
 mod prose;
-mod resolve;
-mod selection;
-mod sources;
-pub(super) mod xml;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value, json};
 
-pub(super) use self::profile::import_profile;
 use muster_model::{
     framework::{Node, NodeStatus, parse::tree::LocatedValue},
     ids::ScaleId,
@@ -50,19 +42,11 @@ pub(super) fn import_catalog(
     reader.finish()
 }
 
-/// Controls that a profile selects from a catalog.
-#[derive(Debug)]
-enum ControlSelection {
-    All,
-    Only(BTreeSet<String>),
-}
-
 /// Converts the groups and controls of a catalog to nodes.
 struct CatalogReader<'a> {
     builder: PackBuilder,
     params: OscalParameters<'a>,
     scale: ScaleId,
-    selection: ControlSelection,
     /// Whether subcategories without examples count as withdrawn. In the first edition of NIST's Cybersecurity
     /// Framework 2.0, that is the only sign of a withdrawn subcategory.
     withdrawn_without_example: bool,
@@ -90,7 +74,6 @@ impl<'a> CatalogReader<'a> {
             builder,
             params,
             scale,
-            selection: ControlSelection::All,
             withdrawn_without_example,
             literature_links: 0,
             used_ids,
@@ -98,7 +81,7 @@ impl<'a> CatalogReader<'a> {
         }
     }
 
-    /// Reads title, version and publisher of a catalog or profile.
+    /// Reads title, version and publisher of a catalog.
     fn read_header(&mut self, document: &LocatedValue) {
         let Some(meta) = document.get("metadata") else { return };
         let language = build::language_tag(meta.text_at("language")).unwrap_or("en".to_owned());
@@ -111,14 +94,9 @@ impl<'a> CatalogReader<'a> {
             meta.text_at("version").clone_into(&mut pack.version);
         }
         let prop = |name: &str| meta.list_at("props").iter().find(|it| it.text_at("name") == name);
-        pack.id = if self.builder.format == SourceFormat::OscalProfile {
-            // A profile may repeat the identifier of its catalog, so its title is used.
-            build::pack_id(meta.text_at("title"), "profile")
-        } else {
-            let id = prop("framework-version-identifier").or(prop("framework-identifier"));
-            let id = id.map_or(meta.text_at("title"), |it| it.text_at("value"));
-            build::pack_id(id, "catalog")
-        };
+        let id = prop("framework-version-identifier").or(prop("framework-identifier"));
+        let id = id.map_or(meta.text_at("title"), |it| it.text_at("value"));
+        pack.id = build::pack_id(id, "catalog");
         let organisation = meta.list_at("parties").iter().find(|it| !it.text_at("name").is_empty());
         organisation.map_or("", |it| it.text_at("name")).clone_into(&mut pack.publisher);
         prop("copyright").map_or("", |it| it.text_at("value")).clone_into(&mut pack.copyright);
@@ -128,10 +106,10 @@ impl<'a> CatalogReader<'a> {
     fn read_catalog(&mut self, catalog: &'a LocatedValue) -> Result<(), ImportError> {
         let mut nodes = Vec::new();
         for group in sorted_items(catalog.list_at("groups")) {
-            nodes.extend(self.read_group(group, "")?);
+            nodes.push(self.read_group(group, "")?);
         }
         for control in sorted_items(catalog.list_at("controls")) {
-            nodes.extend(self.read_control(control, "")?);
+            nodes.push(self.read_control(control, "")?);
         }
         self.builder.pack.nodes = nodes;
         Ok(())
@@ -141,24 +119,20 @@ impl<'a> CatalogReader<'a> {
         &mut self,
         group: &'a LocatedValue,
         parent_id: &str,
-    ) -> Result<Option<Node>, ImportError> {
+    ) -> Result<Node, ImportError> {
         let id = self.group_id(group, parent_id);
         let class = group.text_at("class");
         let kind = if class.is_empty() { "group" } else { class };
         let mut node = build::new_node(self.builder.node_id(&id, group.line)?, kind);
         self.read_texts(&mut node, group);
         for inner in sorted_items(group.list_at("groups")) {
-            node.children.extend(self.read_group(inner, &id)?);
+            node.children.push(self.read_group(inner, &id)?);
         }
         for control in sorted_items(group.list_at("controls")) {
-            node.children.extend(self.read_control(control, "")?);
+            node.children.push(self.read_control(control, "")?);
         }
-        let is_selected =
-            matches!(self.selection, ControlSelection::All) || !node.children.is_empty();
-        if is_selected {
-            self.builder.count_kind("group");
-        }
-        Ok(is_selected.then_some(node))
+        self.builder.count_kind("group");
+        Ok(node)
     }
 
     /// Returns a unique id for a group. In OSCAL, groups may have no id, and several may have the same title.
@@ -186,20 +160,13 @@ impl<'a> CatalogReader<'a> {
         &mut self,
         value: &'a LocatedValue,
         parent_kind: &str,
-    ) -> Result<Option<Node>, ImportError> {
+    ) -> Result<Node, ImportError> {
         let class = value.text_at("class");
         let kind = if class.is_empty() { "control" } else { class };
         let mut node =
             build::new_node(self.builder.node_id(value.text_at("id"), value.line)?, kind);
         for inner in sorted_items(value.list_at("controls")) {
-            node.children.extend(self.read_control(inner, kind)?);
-        }
-        let is_selected = match &self.selection {
-            ControlSelection::All => true,
-            ControlSelection::Only(ids) => ids.contains(value.text_at("id")),
-        };
-        if !is_selected && node.children.is_empty() {
-            return Ok(None);
+            node.children.push(self.read_control(inner, kind)?);
         }
         self.builder.add_unique(&node.id, value.line)?;
         self.builder.count_kind("control");
@@ -211,11 +178,11 @@ impl<'a> CatalogReader<'a> {
         // In SP 800-171, a requirement consists of security requirements and is assessed as a whole.
         let is_part = kind == "security_requirement" && parent_kind == "requirement";
         // In the Cybersecurity Framework, a category only groups subcategories.
-        let is_heading = kind == "category" || !is_selected;
+        let is_heading = kind == "category";
         node.assessable = !is_part && !is_heading && node.status == NodeStatus::Live;
         node.scale = node.assessable.then(|| self.scale.clone());
         self.keep_unmapped_fields(&mut node, value);
-        Ok(Some(node))
+        Ok(node)
     }
 
     fn control_status(&self, table: &LocatedValue, node: &Node) -> NodeStatus {
@@ -334,7 +301,7 @@ fn collect_parameters<'a>(
     }
 }
 
-/// Converts to JSON without Markdown, so that the XML and JSON of a catalog give the same value.
+/// Converts to JSON without Markdown.
 fn plain_value(table: &LocatedValue) -> Value {
     fn walk(value: &mut Value, key: &str) {
         match value {

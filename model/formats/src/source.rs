@@ -7,15 +7,9 @@ use muster_model::framework::parse::{
 };
 
 use super::{
-    ImportError, ImportFault, ImportHint, ImportProblem, MAX_BYTES, MAX_FILES, SkippedItem,
-    SourceFile, workbook,
+    ImportError, ImportFault, ImportHint, ImportProblem, MAX_BYTES, SkippedItem, SourceFile,
+    workbook,
 };
-
-/// A file of a folder with its parsed content.
-pub(super) struct ParsedFile<'a> {
-    pub(super) file: SourceFile<'a>,
-    pub(super) tree: LocatedValue,
-}
 
 /// Limits of a tree in an imported file.
 const LIMITS: TreeLimits = TreeLimits {
@@ -24,24 +18,12 @@ const LIMITS: TreeLimits = TreeLimits {
     hint: "one million values and 32 MiB of text are the limit; take a smaller part of the source",
 };
 
-/// Checks the number and size of files before they are parsed.
-pub(super) fn check_sizes(files: &[SourceFile<'_>]) -> Result<(), ImportError> {
-    let Some(first) = files.first() else {
-        return Err(ImportError::Unknown(ImportProblem::new(
-            "",
-            None,
-            ImportFault::NoFile,
-            ImportHint::ChooseFrameworkFolder,
-        )));
-    };
-    let total: usize = files.iter().map(|it| it.bytes.len()).sum();
-    if total > MAX_BYTES {
-        let (what, hint) = (ImportFault::TooManyBytes(total >> 20), ImportHint::StayBelowSizeLimit);
-        return Err(ImportError::TooLarge(ImportProblem::new(first.path, None, what, hint)));
-    }
-    if files.len() > MAX_FILES {
-        let (what, hint) = (ImportFault::TooManyFiles(files.len()), ImportHint::StayBelowFileLimit);
-        return Err(ImportError::TooLarge(ImportProblem::new("", None, what, hint)));
+/// Checks the size of a file before it is parsed.
+pub(super) fn check_size(file: &SourceFile<'_>) -> Result<(), ImportError> {
+    let size = file.bytes.len();
+    if size > MAX_BYTES {
+        let (what, hint) = (ImportFault::TooManyBytes(size >> 20), ImportHint::StayBelowSizeLimit);
+        return Err(ImportError::TooLarge(ImportProblem::new(file.path, None, what, hint)));
     }
     Ok(())
 }

@@ -4,13 +4,11 @@ mod ciso_assistant;
 mod cprt;
 mod crosswalks;
 mod damaged;
-mod folders;
 mod hostile;
 mod list_doubts;
 mod list_shapes;
 mod oscal;
 mod outline;
-mod profiles;
 mod scored;
 mod tables;
 mod unsupported;
@@ -26,13 +24,7 @@ use muster_model::framework::{Node, NodeStatus};
 use super::*;
 
 fn import_text(path: &str, text: &str) -> Result<ImportedFramework, ImportError> {
-    import_framework(&[SourceFile { path, bytes: text.as_bytes() }], &ImportOptions::default())
-}
-
-fn import_texts(files: &[(&str, &str)]) -> Result<ImportedFramework, ImportError> {
-    let files: Vec<SourceFile<'_>> =
-        files.iter().map(|(path, text)| SourceFile { path, bytes: text.as_bytes() }).collect();
-    import_framework(&files, &ImportOptions::default())
+    import_framework(&SourceFile { path, bytes: text.as_bytes() }, &ImportOptions::default())
 }
 
 /// Compares the description of an import.

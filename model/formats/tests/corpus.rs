@@ -7,18 +7,21 @@
 // `.clippy.toml` allows `unwrap` and `panic` in tests. For helper functions, that needs `cfg(test)`.
 #![cfg(test)]
 
-use std::{collections::BTreeMap, fs, io, path::Path};
+use std::{collections::BTreeMap, fs, path::Path};
 
 use muster_formats::{ImportError, ImportOptions, ImportedFramework, SourceFile, export};
 use muster_model::{
-    framework::{Framework, Node, NodeStatus},
+    framework::{
+        Framework, Node, NodeStatus,
+        parse::{tree::LocatedValue, yaml},
+        shipped_framework,
+    },
     scoring::Exact,
 };
 
 /// Expected result of an import.
 struct Expected {
-    /// Files or folders, which are imported together.
-    paths: &'static [&'static str],
+    path: &'static str,
     /// Numbers of items by name. A name is one that [`check_counts`] lists, or else a kind of item as the imported file
     /// calls it, such as `subcategory`.
     counts: &'static [(&'static str, usize)],
@@ -26,48 +29,27 @@ struct Expected {
     error: &'static [&'static str],
 }
 
-/// Describes files that are imported with these numbers of items.
-const fn accepted(
-    paths: &'static [&'static str],
-    counts: &'static [(&'static str, usize)],
-) -> Expected {
-    Expected { paths, counts, error: &[] }
+/// Describes a file that is imported with these numbers of items.
+const fn accepted(path: &'static str, counts: &'static [(&'static str, usize)]) -> Expected {
+    Expected { path, counts, error: &[] }
 }
 
-/// Describes files that hold no framework, with texts that the error must contain.
-const fn refused(paths: &'static [&'static str], error: &'static [&'static str]) -> Expected {
-    Expected { paths, counts: &[], error }
+/// Describes a file that is refused, with texts that the error must contain.
+const fn refused(path: &'static str, error: &'static [&'static str]) -> Expected {
+    Expected { path, counts: &[], error }
 }
 
 // Files that occur more than once below.
 const CSF_JSON: &str = "nist-oscal/NIST_CSF_v2.0_catalog.json";
-const CSF_XML: &str = "nist-oscal/NIST_CSF_v2.0_catalog.xml";
-const SP_800_53: &str = "nist-oscal/NIST_SP-800-53_rev5_catalog-min.json";
-/// A profile: it chooses 149 controls of SP 800-53.
-const LOW_BASELINE: &str = "nist-oscal/NIST_SP-800-53_rev5_LOW-baseline_profile.json";
 const SP_800_171: &str = "nist-cprt/sp_800_171_2_0_0.json";
 const CISO_CSF: &str = "ciso-assistant/nist-csf-2.0.yaml";
 const CISO_SP_800_171: &str = "ciso-assistant/nist-800-171-rev2.yaml";
 const SP_800_171_WEIGHTS: &str = "nist-cprt/sp_800_171_r2_weights.csv";
 const CISO_CMMC: &str = "ciso-assistant/cmmc-2.0.yaml";
 
-/// Counts of the DSOMM model, which can be imported in several ways.
-const DSOMM: &[(&str, usize)] = &[
-    ("dimension", 5),
-    ("subdimension", 19),
-    ("activity", 194),
-    ("level 1", 26),
-    ("level 2", 57),
-    ("level 3", 61),
-    ("level 4", 31),
-    ("level 5", 19),
-    ("nodes", 5 + 19 + 194),
-    ("assessable", 194),
-];
-
 const EXPECTED: &[Expected] = &[
     accepted(
-        &[CSF_JSON],
+        CSF_JSON,
         &[
             ("nodes", 225),
             ("group", 6),
@@ -82,22 +64,9 @@ const EXPECTED: &[Expected] = &[
             ("live category", 22),
         ],
     ),
+    refused("nist-oscal/NIST_CSF_v2.0_catalog.xml", &["OSCAL XML", "as JSON"]),
     accepted(
-        &[CSF_XML],
-        &[
-            ("group", 6),
-            ("control", 219),
-            ("category", 34),
-            ("subcategory", 185),
-            ("assessable", 106),
-            ("example", 363),
-            ("param", 0),
-            ("part", 588),
-            ("live category", 22),
-        ],
-    ),
-    accepted(
-        &[SP_800_53],
+        "nist-oscal/NIST_SP-800-53_rev5_catalog-min.json",
         &[
             ("nodes", 20 + 1189),
             ("group", 20),
@@ -109,10 +78,12 @@ const EXPECTED: &[Expected] = &[
             ("param", 1258),
         ],
     ),
-    accepted(&[LOW_BASELINE, SP_800_53], &[("assessable", 149), ("chosen", 149)]),
-    refused(&[LOW_BASELINE], &["profile", "149"]),
+    refused(
+        "nist-oscal/NIST_SP-800-53_rev5_LOW-baseline_profile.json",
+        &["OSCAL Profile", "resolved"],
+    ),
     accepted(
-        &[SP_800_171],
+        SP_800_171,
         &[
             ("element", 556),
             ("relationship", 330),
@@ -126,11 +97,11 @@ const EXPECTED: &[Expected] = &[
         ],
     ),
     accepted(
-        &["ciso-assistant/cloud-sovereignty-framework.yaml"],
+        "ciso-assistant/cloud-sovereignty-framework.yaml",
         &[("nodes", 8), ("assessable", 8), ("weight", 8)],
     ),
     accepted(
-        &[CISO_CMMC],
+        CISO_CMMC,
         &[
             ("nodes", 124),
             ("assessable", 110),
@@ -141,13 +112,13 @@ const EXPECTED: &[Expected] = &[
             ("choices", 963),
         ],
     ),
-    refused(&["ciso-assistant/critical_risk_matrix_5x5.yaml"], &["1 risk matrix"]),
+    refused("ciso-assistant/critical_risk_matrix_5x5.yaml", &["1 risk matrix"]),
     accepted(
-        &["ciso-assistant/cyfun-small-self-assessment_new.structure.yaml"],
+        "ciso-assistant/cyfun-small-self-assessment_new.structure.yaml",
         &[("nodes", 8), ("assessable", 8), ("without-ref", 8), ("languages", 4)],
     ),
     accepted(
-        &["ciso-assistant/dynamic-questionnaire.yaml"],
+        "ciso-assistant/dynamic-questionnaire.yaml",
         &[
             ("nodes", 14),
             ("assessable", 7),
@@ -165,7 +136,7 @@ const EXPECTED: &[Expected] = &[
         ],
     ),
     accepted(
-        &["ciso-assistant/enisa-sme-cra-maturity.yaml"],
+        "ciso-assistant/enisa-sme-cra-maturity.yaml",
         &[
             ("nodes", 30),
             ("assessable", 25),
@@ -175,7 +146,7 @@ const EXPECTED: &[Expected] = &[
         ],
     ),
     accepted(
-        &["ciso-assistant/essential-eight.yaml"],
+        "ciso-assistant/essential-eight.yaml",
         &[
             ("nodes", 157),
             ("assessable", 149),
@@ -187,18 +158,18 @@ const EXPECTED: &[Expected] = &[
         ],
     ),
     refused(
-        &["ciso-assistant/mapping-nist-csf-2.0-to-iso27001-2022.yaml"],
+        "ciso-assistant/mapping-nist-csf-2.0-to-iso27001-2022.yaml",
         // One set for each direction, with 343 rows each.
         &["2 mapping sets with 686 rows"],
     ),
-    accepted(&[CISO_SP_800_171], &[("nodes", 234), ("assessable", 110), ("without-ref", 124)]),
-    accepted(&[CISO_CSF], &[("nodes", 134), ("assessable", 106), ("languages", 3)]),
+    accepted(CISO_SP_800_171, &[("nodes", 234), ("assessable", 110), ("without-ref", 124)]),
+    accepted(CISO_CSF, &[("nodes", 134), ("assessable", 106), ("languages", 3)]),
     accepted(
-        &["ciso-assistant/test-mixed-scoring.yaml"],
+        "ciso-assistant/test-mixed-scoring.yaml",
         &[("nodes", 3), ("assessable", 2), ("own-scale", 1)],
     ),
     accepted(
-        &["c2m2/c2m2_v2_1.structure.yaml"],
+        "c2m2/c2m2_v2_1.structure.yaml",
         &[
             ("domain", 10),
             ("objective", 43),
@@ -209,40 +180,22 @@ const EXPECTED: &[Expected] = &[
             ("assessable", 356),
         ],
     ),
-    refused(&["c2m2/c2m2_v2_1.ids.json"], &["practices"]),
+    refused("c2m2/c2m2_v2_1.ids.json", &["practices"]),
+    refused("owasp-samm/model/answer_sets/A.yml", &["OWASP SAMM 2"]),
+    refused("dsomm/default/TestAndVerification/Consolidation.yaml", &["DSOMM", "as a list"]),
+    refused("dsomm/meta.yaml", &["progress"]),
+    refused("dsomm/teams.yaml", &["teams"]),
+    refused("openssf/criteria.yml", &["OpenSSF"]),
     accepted(
-        &["owasp-samm/model"],
-        &[
-            ("Function", 5),
-            ("Practice", 15),
-            ("Stream", 30),
-            ("MaturityLevel", 3),
-            ("PracticeLevel", 45),
-            ("Activity", 90),
-            ("Question", 90),
-            ("AnswerSet", 24),
-            ("quality criterion", 295),
-            ("nodes", 5 + 15 + 30 + 90),
-            ("assessable", 90),
-            ("questions", 90),
-        ],
-    ),
-    accepted(&["dsomm/default"], DSOMM),
-    accepted(&["dsomm"], DSOMM),
-    accepted(&["dsomm/meta.yaml", "dsomm/default"], &[("activity", 194), ("progress state", 4)]),
-    refused(&["dsomm/meta.yaml"], &["progress"]),
-    refused(&["dsomm/teams.yaml"], &["teams"]),
-    refused(&["openssf/criteria.yml"], &["OpenSSF"]),
-    accepted(
-        &["cncf/controls_catalog.csv"],
+        "cncf/controls_catalog.csv",
         &[("row", 345), ("column", 8), ("assessable", 345), ("section", 12)],
     ),
     accepted(
-        &["csf-profile/alma-ciso-assessment-2026.csv"],
+        "csf-profile/alma-ciso-assessment-2026.csv",
         &[("row", 106), ("column", 53), ("assessable", 106)],
     ),
     accepted(
-        &[SP_800_171_WEIGHTS],
+        SP_800_171_WEIGHTS,
         &[
             ("row", 110),
             ("assessable", 110),
@@ -255,10 +208,8 @@ const EXPECTED: &[Expected] = &[
 ];
 
 /// Groups of sources whose questions have the same references.
-const SAME_REFERENCES: &[&[&str]] = &[
-    &[CSF_JSON, CSF_XML, CISO_CSF],
-    &[SP_800_171, CISO_SP_800_171, CISO_CMMC, SP_800_171_WEIGHTS],
-];
+const SAME_REFERENCES: &[&[&str]] =
+    &[&[CSF_JSON, CISO_CSF], &[SP_800_171, CISO_SP_800_171, CISO_CMMC, SP_800_171_WEIGHTS]];
 
 #[test]
 fn published_frameworks_are_imported_with_their_known_numbers() {
@@ -266,9 +217,9 @@ fn published_frameworks_are_imported_with_their_known_numbers() {
     let mut failures = Vec::new();
     let mut references: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for expected in EXPECTED {
-        let name = expected.paths[0];
-        let differences = match read_files(Path::new(&folder), expected.paths) {
-            Ok(files) => check_import(expected, &files, references.entry(name).or_default()),
+        let name = expected.path;
+        let differences = match fs::read(Path::new(&folder).join(name)) {
+            Ok(bytes) => check_import(expected, &bytes, references.entry(name).or_default()),
             Err(err) => vec![err.to_string()],
         };
         failures.extend(differences.into_iter().map(|it| format!("{name}: {it}")));
@@ -281,37 +232,47 @@ fn published_frameworks_are_imported_with_their_known_numbers() {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-/// Reads files, and all files in folders. Their paths are relative to `folder`.
-fn read_files(folder: &Path, paths: &[&str]) -> io::Result<Vec<(String, Vec<u8>)>> {
-    let mut files = Vec::new();
-    for path in paths {
-        let mut to_visit = vec![folder.join(path)];
-        while let Some(path) = to_visit.pop() {
-            if path.is_dir() {
-                let mut entries: Vec<_> = fs::read_dir(&path)?
-                    .map(|it| it.map(|it| it.path()))
-                    .collect::<Result<_, _>>()?;
-                entries.sort();
-                to_visit.extend(entries.into_iter().rev());
-            } else {
-                let name = path.strip_prefix(folder).unwrap_or(&path).display().to_string();
-                files.push((name, fs::read(&path)?));
-            }
-        }
+#[test]
+fn the_shipped_samm_has_the_questions_and_values_of_the_published_model() {
+    let folder = std::env::var_os("MUSTER_CORPUS").expect("MUSTER_CORPUS names the folder");
+    let model = Path::new(&folder).join("owasp-samm/model");
+    let answer_sets = read_yaml_files(&model.join("answer_sets"));
+    let mut published = BTreeMap::new();
+    for (name, question) in read_yaml_files(&model.join("questions")) {
+        // The file `G-SM-1-A` has the question `G-SM-A-1`.
+        let mut parts: Vec<&str> = name.split('-').collect();
+        parts.swap(2, 3);
+        let set = answer_sets.values().find(|it| it.text_at("id") == question.text_at("answerSet"));
+        let answers = set.unwrap().list_at("values").iter();
+        let values: Vec<Exact> = answers.map(|it| it.text_at("value").parse().unwrap()).collect();
+        published.insert(parts.join("-"), values);
     }
-    Ok(files)
+    let samm = shipped_framework("owasp-samm-2").unwrap();
+    let mut shipped = BTreeMap::new();
+    for question in samm.questions() {
+        let options = samm.scale_of(question).unwrap().options.iter();
+        let values: Vec<Exact> = options.filter_map(|it| it.value.clone()).collect();
+        shipped.insert(question.id.to_string(), values);
+    }
+    assert_eq!(shipped, published);
 }
 
-/// Imports files, and returns the differences from the expected result. Writes the references of the questions to
+/// Returns the files of a folder by their names without extension.
+fn read_yaml_files(folder: &Path) -> BTreeMap<String, LocatedValue> {
+    let mut files = BTreeMap::new();
+    for entry in fs::read_dir(folder).unwrap() {
+        let path = entry.unwrap().path();
+        let tree = yaml::parse_yaml(&fs::read_to_string(&path).unwrap()).unwrap();
+        files.insert(path.file_stem().unwrap().to_str().unwrap().to_owned(), tree);
+    }
+    files
+}
+
+/// Imports a file, and returns the differences from the expected result. Writes the references of the questions to
 /// `references`.
-fn check_import(
-    expected: &Expected,
-    files: &[(String, Vec<u8>)],
-    references: &mut Vec<String>,
-) -> Vec<String> {
-    let files: Vec<SourceFile<'_>> =
-        files.iter().map(|(path, bytes)| SourceFile { path, bytes }).collect();
-    match (muster_formats::import_framework(&files, &ImportOptions::default()), expected.error) {
+fn check_import(expected: &Expected, bytes: &[u8], references: &mut Vec<String>) -> Vec<String> {
+    let file = SourceFile { path: expected.path, bytes };
+    match (muster_formats::import_framework(&file, &ImportOptions::default()), expected.error) {
         (Ok(imported), []) => {
             *references = question_references(&imported.framework);
             let mut failures = check_counts(expected, &imported);
@@ -372,7 +333,7 @@ fn check_round_trips(framework: &Framework) -> Vec<String> {
         // If the export fails, the empty file is refused below.
         let bytes = bytes.unwrap_or_default();
         match muster_formats::import_framework(
-            &[SourceFile { path, bytes: &bytes }],
+            &SourceFile { path, bytes: &bytes },
             &ImportOptions::default(),
         ) {
             Ok(imported) if imported.framework.pack() == framework.pack() => {}

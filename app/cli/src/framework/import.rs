@@ -32,19 +32,17 @@ const MAX_CELL: usize = 28;
 
 /// Import a framework from another format
 ///
-/// The format is detected from the content: an OSCAL catalog or profile (JSON, XML), an export of NIST CPRT, a library
-/// of CISO Assistant, the folder of OWASP SAMM or DSOMM, a list as CSV, XLSX, XLS or ODS, or a pack. Import a profile
-/// together with its catalog. If the sheet or the header of a list isn't certain, or more than a tenth of its rows would be
-/// left out, Muster shows its proposal and imports nothing (exit code 3).
+/// The format is detected from the content: an OSCAL catalog (JSON), an export of NIST CPRT, a library of CISO Assistant
+/// (YAML), a list as CSV, XLSX, XLS or ODS, or a pack. If the sheet or the header of a list isn't certain, or more than a
+/// tenth of its rows would be left out, Muster shows its proposal and imports nothing (exit code 3).
 ///
 /// A file that relates two frameworks, such as a mapping library of CISO Assistant, is kept as a crosswalk for `muster
 /// result --as`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct ImportCommand {
-    /// File, files that belong together, or folder
-    #[arg(required = true, value_name = "FILE|FOLDER")]
-    paths: Vec<PathBuf>,
-    /// Convert the files and print the result, but import nothing
+    /// The file to read
+    file: PathBuf,
+    /// Convert the file and print the result, but import nothing
     #[arg(long)]
     dry_run: bool,
     /// Whether each implementation group of a CISO Assistant library includes the groups before it
@@ -101,34 +99,29 @@ impl ImportCommand {
     }
 
     pub(super) fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
-        let read =
-            files::read_all(&self.paths, muster_formats::MAX_FILES, muster_formats::MAX_BYTES)?;
-        let source: Vec<muster_formats::SourceFile<'_>> =
-            read.iter().map(|(path, bytes)| muster_formats::SourceFile { path, bytes }).collect();
+        if self.file.is_dir() {
+            let headline = tr!("frameworks-is-folder", name = self.file.display().to_string());
+            return Err(Failure::failed(headline, tr!("frameworks-is-folder-remedy")));
+        }
+        let limit = u64::try_from(muster_formats::MAX_BYTES).unwrap_or(u64::MAX);
+        let bytes = files::read_file(&self.file, limit)?;
+        let name = self.file.file_name().unwrap_or_default().to_string_lossy();
+        let file = &muster_formats::SourceFile { path: &name, bytes: &bytes };
         let options = self.options();
         if self.preview {
-            let [file] = source.as_slice() else {
-                return Err(Failure::usage(
-                    "Only one file can be previewed at a time",
-                    "Name just one",
-                ));
-            };
             let preview = muster_formats::preview_list_with(file, &options)
                 .map_err(|err| refuse_import(&err, out))?;
             return print_preview(&preview, out);
         }
-        if let [file] = source.as_slice()
-            && let Some(found) =
-                muster_formats::read_crosswalks(file).map_err(|err| refuse_import(&err, out))?
+        if let Some(found) =
+            muster_formats::read_crosswalks(file).map_err(|err| refuse_import(&err, out))?
         {
             return self.import_crosswalks(session, &found, out);
         }
-        let found = muster_formats::import_framework(&source, &options)
+        let found = muster_formats::import_framework(file, &options)
             .map_err(|err| refuse_import(&err, out))?;
         print_import(&found, out)?;
-        if let [file] = source.as_slice()
-            && !(found.doubts.is_empty() || self.yes || self.dry_run)
-        {
+        if !(found.doubts.is_empty() || self.yes || self.dry_run) {
             return Err(ask_about_list(file, &options, &found, out)?);
         }
         let with_wording =

@@ -132,7 +132,7 @@ fn every_titled_answer_line_is_read_when_it_is_filled_in() {
     let list = "id,question\nA1,Is the shed locked: every night and also on each public holiday?\nA2,Is A1 checked?\n";
     let file = muster_formats::SourceFile { path: "shed.csv", bytes: list.as_bytes() };
     let imported =
-        muster_formats::import_framework(&[file], &muster_formats::ImportOptions::default());
+        muster_formats::import_framework(&file, &muster_formats::ImportOptions::default());
     for framework in
         framework::shipped_frameworks().into_iter().chain([Arc::new(imported.unwrap().framework)])
     {

@@ -78,15 +78,12 @@ fn update_cards(cx: &mut PageContext<'_>) {
 fn draw_cards(ui: &mut Ui, cx: &mut PageContext<'_>) {
     update_cards(cx);
     let head = PageHead { title: tr!("frameworks-title"), subtitle: tr!("frameworks-subtitle") };
-    let (mut imports_file, mut imports_folder) = (false, false);
+    let mut imports_file = false;
     let why_not = import::why_not(cx);
     let actions = |ui: &mut Ui| {
         let button =
             Button::secondary(tr!("frameworks-import-file")).icon(icon::IMPORT).why_not(why_not);
         imports_file = button.hint(tr!("frameworks-import-file-hint")).ui(ui).clicked();
-        let button =
-            Button::ghost(tr!("frameworks-import-folder")).icon(icon::FOLDER_OPEN).why_not(why_not);
-        imports_folder = button.ui(ui).clicked();
     };
     let cards = std::mem::take(&mut cx.drafts.frameworks.cards);
     layout::page(ui, theme::PAGE, &head, actions, |ui| {
@@ -117,10 +114,6 @@ fn draw_cards(ui: &mut Ui, cx: &mut PageContext<'_>) {
     cx.drafts.frameworks.cards = cards;
     if imports_file {
         import::begin(cx, files::open_with(ui.ctx(), tr!("frameworks-import"), reading::read_path));
-    }
-    if imports_folder {
-        let title = tr!("frameworks-import-folder-title");
-        import::begin(cx, files::open_folder_with(ui.ctx(), title, reading::read_path));
     }
 }
 

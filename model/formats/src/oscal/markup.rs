@@ -1,6 +1,4 @@
 //! Conversion of OSCAL prose from Markdown to plain text.
-//!
-//! OSCAL in JSON has Markdown. Prose from XML is converted to Markdown first, so both give the same text.
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
@@ -26,21 +24,6 @@ fn parser_options(markdown: &str) -> Options {
     let columns = markdown.lines().map(|it| it.matches('|').count()).max().unwrap_or(0);
     let cells = columns.saturating_mul(markdown.matches(['\n', '\r']).count());
     if cells <= markdown.len() { Options::ENABLE_TABLES } else { Options::empty() }
-}
-
-/// Escapes one line of text so that [`strip_markdown`] returns it unchanged.
-pub(super) fn escape_markdown(text: &str) -> String {
-    // Headings, quotes and list items are marked at the start of a line, or after a number there.
-    let block_mark = text.find(|it: char| !it.is_ascii_digit());
-    let mut out = String::with_capacity(text.len());
-    for (offset, symbol) in text.char_indices() {
-        let is_block_mark = Some(offset) == block_mark && "#>+-.)~".contains(symbol);
-        if is_block_mark || "\\*_`[]<&|".contains(symbol) {
-            out.push('\\');
-        }
-        out.push(symbol);
-    }
-    out
 }
 
 /// Plain text that is being written.
@@ -145,7 +128,7 @@ impl PlainText {
 
 #[cfg(test)]
 mod tests {
-    use super::{escape_markdown, strip_markdown};
+    use super::strip_markdown;
 
     #[test]
     fn markdown_loses_its_marks_and_keeps_its_lists() {
@@ -168,15 +151,6 @@ mod tests {
             ("{{ insert: param, a_b_c }}", "{{ insert: param, a_b_c }}"),
         ] {
             assert_eq!(strip_markdown(markdown), text, "{markdown}");
-        }
-    }
-
-    #[test]
-    fn escaped_text_is_unchanged() {
-        let inline = ["C:\\temp\\*.log", "a *b* `c` [d](e)", "\\", "**", "_a_ &amp; <http://a.b>"];
-        let blocks = ["# a", "+ a", "- a", "3) a", "---", "~~~ a", "[a]: b", "> a"];
-        for text in inline.into_iter().chain(blocks) {
-            assert_eq!(strip_markdown(&escape_markdown(text)), text);
         }
     }
 

@@ -17,9 +17,6 @@ const MAX_TEXT: usize = 40_000;
 #[derive(Debug, Default)]
 pub(super) struct OscalParameters<'a> {
     defined: BTreeMap<&'a str, &'a LocatedValue>,
-    /// Values that profiles set for each parameter, by its id. Those of an importing profile come first and take
-    /// precedence.
-    overrides: BTreeMap<&'a str, Vec<&'a LocatedValue>>,
     count: usize,
 }
 
@@ -27,11 +24,6 @@ impl<'a> OscalParameters<'a> {
     pub(super) fn define_parameter(&mut self, param: &'a LocatedValue) {
         self.count += 1;
         self.defined.insert(param.text_at("id"), param);
-    }
-
-    /// Adds a profile's setting of a parameter. Settings of importing profiles have to be added first.
-    pub(super) fn set_parameter(&mut self, id: &'a str, param: &'a LocatedValue) {
-        self.overrides.entry(id).or_default().push(param);
     }
 
     pub(super) fn len(&self) -> usize {
@@ -93,39 +85,23 @@ impl<'a> OscalParameters<'a> {
         if depth > MAX_PARAMETER_DEPTH {
             return "[…]".to_owned();
         }
-        let settings = self.overrides.get(id).into_iter().flatten().copied();
-        let layers: Vec<&LocatedValue> = settings.chain(self.defined.get(id).copied()).collect();
-        for param in &layers {
-            let values = param.text_list("values");
-            if !values.is_empty() {
-                return values.join(", ");
-            }
-            if let Some(select) = param.get("select") {
-                let choices: Vec<String> = select
-                    .text_list("choice")
-                    .iter()
-                    .map(|it| self.fill_parameters(it, depth + 1))
-                    .collect();
-                let allows_several = select.text_at("how-many") == "one-or-more";
-                let instruction = if allows_several { "one or more of" } else { "one of" };
-                return format!("[{instruction}: {}]", choices.join("; "));
-            }
+        let Some(param) = self.defined.get(id) else { return format!("[{id}]") };
+        let values = param.text_list("values");
+        if !values.is_empty() {
+            return values.join(", ");
         }
-        let label =
-            layers.iter().map(|it| strip_markdown(it.text_at("label"))).find(|it| !it.is_empty());
-        let label = label.unwrap_or_else(|| id.to_owned());
-        // A profile may restrict a value without setting it, for example to “at least every 3 years”.
-        let limits =
-            self.overrides.get(id).into_iter().flatten().flat_map(|it| it.list_at("constraints"));
-        let limits: Vec<String> = limits
-            .map(|it| strip_markdown(it.text_at("description")))
-            .filter(|it| !it.is_empty())
-            .collect();
-        if limits.is_empty() {
-            format!("[{label}]")
-        } else {
-            format!("[{label}: {}]", limits.join("; "))
+        if let Some(select) = param.get("select") {
+            let choices: Vec<String> = select
+                .text_list("choice")
+                .iter()
+                .map(|it| self.fill_parameters(it, depth + 1))
+                .collect();
+            let allows_several = select.text_at("how-many") == "one-or-more";
+            let instruction = if allows_several { "one or more of" } else { "one of" };
+            return format!("[{instruction}: {}]", choices.join("; "));
         }
+        let label = strip_markdown(param.text_at("label"));
+        format!("[{}]", if label.is_empty() { id } else { &label })
     }
 }
 

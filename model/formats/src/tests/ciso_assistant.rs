@@ -3,7 +3,7 @@
 use expect_test::expect;
 
 use super::{check, import_text};
-use crate::{GroupMode, ImportOptions, SourceFile, import_framework, workbook};
+use crate::{GroupMode, ImportOptions, SourceFile, import_framework};
 
 /// Beginning of a library, up to the fields of its framework.
 const LIBRARY_HEADER: &str = "
@@ -128,9 +128,9 @@ fn numbered_groups_without_common_requirements_include_the_groups_before() {
         note implementation_groups: each requirement names its lowest group only, and the groups are numbered: a group holds those before it too
     "]],
     );
-    let files = [SourceFile { path: "shed.yaml", bytes: text.as_bytes() }];
+    let file = SourceFile { path: "shed.yaml", bytes: text.as_bytes() };
     let options = ImportOptions { groups: GroupMode::AsWritten, ..ImportOptions::default() };
-    let found = import_framework(&files, &options).unwrap();
+    let found = import_framework(&file, &options).unwrap();
     assert_eq!(found.framework.pack().baselines[&"L2".parse().unwrap()].tags, ["L2"]);
 }
 
@@ -319,64 +319,6 @@ fn several_frameworks_in_one_library_are_refused_by_name() {
         &import_text("two.yaml", &text),
         &expect![[r"
         refused: two.yaml: line 13: this library holds 2 frameworks: Shed, House (keep one of them in a copy of the file, and import that)
-    "]],
-    );
-}
-
-/// Sheets of the workbook from which a library is built. Here, `|` separates cells, and `;` separates lines in a cell.
-fn workbook_sheets() -> Vec<(String, Vec<Vec<String>>)> {
-    let sheets = [
-        (
-            "library_meta",
-            "type|library\nurn|urn:own:library:shed\nlocale|en\nref_id|SHED\nname|Shed\nversion|2\nprovider|The club",
-        ),
-        (
-            "fw_meta",
-            "type|framework\nbase_urn|urn:own:n\nurn|urn:own:framework:shed\nref_id|shed\nname|Shed order\nname[de]|Schuppenordnung\nmin_score|0\nmax_score|2\nscores_definition|levels\nimplementation_groups_definition|groups\nanswers_definition|answers",
-        ),
-        (
-            "fw_content",
-            "assessable|depth|ref_id|name|name[de]|implementation_groups|questions|answer\n|1|1|Tools|Werkzeug||\nx|2|1.1|Tools hang on hooks.||base||\nx|2|||| base , more |How many hooks?|few\n|1||Doors|||\nx|2|2 A|The door closes.||more||",
-        ),
-        ("levels_meta", "type|scores\nname|levels"),
-        (
-            "levels_content",
-            "score|name|description\n0|Untidy|\n1|Half|\n2|Tidy|Nothing lies around",
-        ),
-        ("ig_meta", "type|implementation_groups\nname|groups"),
-        ("ig_content", "ref_id|name\nbase|Base\nmore|More"),
-        ("ans_meta", "type|answers\nname|answers"),
-        (
-            "ans_content",
-            "id|question_type|question_choices|add_score\nfew|unique_choice|None;One;Many|0;1;2",
-        ),
-        ("map_meta", "type|requirement_mapping_set\nname|map"),
-        ("map_content", "source|target\n1|A\n2|B"),
-    ];
-    let cells = |line: &str| line.split('|').map(|it| it.replace(';', "\n")).collect();
-    sheets.map(|(name, text)| (name.to_owned(), text.lines().map(cells).collect())).into()
-}
-
-#[test]
-fn the_workbook_of_a_library_is_read_like_the_library() {
-    let bytes = workbook::write_workbook(&workbook_sheets()).unwrap();
-    let files = [SourceFile { path: "shed.xlsx", bytes: &bytes }];
-    check(
-        &import_framework(&files, &ImportOptions::default()),
-        &expect![[r"
-        CISO Assistant library “shed” 2 by The club; 5 nodes, 3 assessable, 1 questions, 3 choices, 0 withdrawn, 2 groups
-          section urn:own:n:1 | de: Werkzeug | en: Tools
-            ? requirement urn:own:n:1.1 | en: Tools hang on hooks. (score) #base
-            ? requirement urn:own:n:1:1 | en: How many hooks? (score) #base #more
-          section urn:own:n:doors | en: Doors
-            ? requirement urn:own:n:2-a | en: The door closes. (score) #more
-        scale score: 0 1 2
-        baseline base: base
-        baseline more: more
-        measure part Mean
-        measure overall Mean
-        note requirement_mapping_set: 1 mapping set left out
-        note implementation_groups: the groups overlap or are no steps: each is taken as written
     "]],
     );
 }

@@ -1,27 +1,20 @@
 //! Tests of damaged files in every format: cut off, in another encoding, with duplicate ids or circular references.
 //!
-//! Each gives the same framework as the undamaged files, or one error with its place and a hint.
+//! Each gives the same framework as the undamaged file, or one error with its place and a hint.
 
 use expect_test::expect;
 
 use super::*;
 
-/// Name of a format, and a small framework in it: path and text of each file.
-type Sample = (&'static str, Vec<(&'static str, String)>);
+/// Path and text of a file.
+type TextFile = (&'static str, String);
 
-fn file(path: &'static str, text: &str) -> Vec<(&'static str, String)> {
-    vec![(path, text.to_owned())]
-}
-
-fn folder(files: &[(&'static str, &str)]) -> Vec<(&'static str, String)> {
-    files.iter().map(|it| (it.0, it.1.to_owned())).collect()
+fn file(path: &'static str, text: &str) -> TextFile {
+    (path, text.to_owned())
 }
 
 const CATALOG: &str = r#"{"catalog": {"metadata": {"title": "x"}, "controls": [
   {"id": "a", "title": "A", "controls": [{"id": "b", "title": "B"}]}]}}"#;
-const PROFILE: &str = r##"{"profile": {"metadata": {"title": "y"}, "imports": [{"href": "#x",
-  "include-controls": [{"with-ids": ["b"]}]}]}}"##;
-const XML: &str = "<catalog><metadata><title>x</title></metadata>\n<control id=\"a\"><title>A</title></control></catalog>";
 const CPRT: &str = r#"{"response": {"elements": {"elements": [
   {"element_type": "function", "element_identifier": "A", "title": "A", "text": "t"},
   {"element_type": "requirement", "element_identifier": "A.1", "title": "One", "text": "t"}],
@@ -34,46 +27,28 @@ const PACK: &str = r#"{"muster_pack": 1, "id": "o", "version": "1", "title": {"e
   "nodes": [{"id": "d", "kind": "dimension", "children": [
     {"id": "q", "text": {"en": "Q"}, "assessable": true, "scale": "s"}]}]}"#;
 
-fn samples() -> Vec<Sample> {
+/// Returns the name of each format, with a small framework in it.
+fn samples() -> Vec<(&'static str, TextFile)> {
     let pack = Framework::parse(PACK.as_bytes(), "o.json").unwrap();
     let layout = String::from_utf8(export::export_csv(&pack)).unwrap();
     vec![
         ("pack", file("o.json", PACK)),
         ("oscal catalog", file("a.json", CATALOG)),
-        ("oscal xml", file("a.xml", XML)),
-        ("oscal profile", folder(&[("p.json", PROFILE), ("a.json", CATALOG)])),
         ("cprt", file("b.json", CPRT)),
         ("library", file("a.yaml", LIBRARY)),
-        ("samm", folder(&folders::SAMM)),
-        ("dsomm", folder(&[("d.yaml", folders::DSOMM), ("meta.yaml", folders::DSOMM_META)])),
-        ("layout", vec![("e.csv", layout)]),
+        ("layout", ("e.csv", layout)),
         ("list", file("l.csv", LIST)),
     ]
 }
 
-fn import_files(files: &[(&str, Vec<u8>)]) -> Result<ImportedFramework, ImportError> {
-    let files: Vec<SourceFile<'_>> =
-        files.iter().map(|(path, bytes)| SourceFile { path, bytes }).collect();
-    import_framework(&files, &ImportOptions::default())
-}
-
-fn bytes(files: &[(&'static str, String)]) -> Vec<(&'static str, Vec<u8>)> {
-    files.iter().map(|(path, text)| (*path, text.clone().into_bytes())).collect()
-}
-
-/// Imports each sample once for each of its files, with that file damaged. Calls `check_result` with the name of the
-/// format, the path of the damaged file and the result.
+/// Imports each sample after damaging it. Calls `check_result` with the name of the format, the path and the result.
 fn import_damaged(
     damage: impl Fn(&[u8]) -> Vec<u8>,
     mut check_result: impl FnMut(&str, &str, Result<ImportedFramework, ImportError>),
 ) {
-    for (name, files) in samples() {
-        for index in 0..files.len() {
-            let mut files = bytes(&files);
-            files[index].1 = damage(&files[index].1);
-            let path = files[index].0;
-            check_result(name, path, import_files(&files));
-        }
+    for (name, (path, text)) in samples() {
+        let file = SourceFile { path, bytes: &damage(text.as_bytes()) };
+        check_result(name, path, import_framework(&file, &ImportOptions::default()));
     }
 }
 
@@ -87,11 +62,9 @@ fn undamaged_samples_can_be_imported() {
 
 #[test]
 fn a_byte_order_mark_changes_nothing_in_any_format() {
-    for (name, files) in samples() {
-        let plain = import_files(&bytes(&files)).unwrap();
-        let marked: Vec<(&str, Vec<u8>)> =
-            files.iter().map(|it| (it.0, format!("\u{feff}{}", it.1).into_bytes())).collect();
-        let marked = import_files(&marked).unwrap_or_else(|err| panic!("{name}: {err}"));
+    for (name, (path, text)) in samples() {
+        let plain = import_text(path, &text).unwrap();
+        let marked = import_text(path, &format!("\u{feff}{text}")).expect(name);
         assert_eq!(marked.framework.pack().nodes, plain.framework.pack().nodes, "{name}");
         assert_eq!(marked.counts, plain.counts, "{name}");
     }
@@ -138,8 +111,8 @@ fn a_file_that_is_cut_off_gives_a_framework_or_one_error() {
         let cut_off = |it: &[u8]| it[..it.len() * part / 24].to_vec();
         import_damaged(cut_off, |name, path, found| match found {
             Ok(_) => assert!(
-                // These formats are still valid after some lines, or without some files.
-                ["list", "layout", "dsomm", "library", "samm"].contains(&name),
+                // These formats are still valid after some lines.
+                ["list", "layout", "library"].contains(&name),
                 "{name}, {path}: {part} of 24 is no framework"
             ),
             Err(err) => {
@@ -157,32 +130,24 @@ fn a_file_that_is_cut_off_gives_a_framework_or_one_error() {
 fn duplicate_ids_and_cycles_give_one_error_with_file_and_line() {
     let repeat_item = |text: &str, item: &str| text.replacen(item, &format!("{item}, {item}"), 1);
     let repeat_line = |text: &str, line: &str| text.replacen(line, &format!("{line}{line}"), 1);
-    let layout = samples().into_iter().find(|it| it.0 == "layout").unwrap().1.remove(0).1;
+    let layout = samples().into_iter().find(|it| it.0 == "layout").unwrap().1.1;
     let row = layout.lines().find(|it| it.contains(",q,") || it.contains("q,")).unwrap().to_owned();
-    let mut samm = folder(&folders::SAMM);
-    samm.push(("s/again.yml", folders::SAMM[2].1.to_owned()));
-    let mut circular_samm = folder(&folders::SAMM);
-    circular_samm[1].1 = circular_samm[1].1.replace("function: f1", "function: p1");
     let cases = [
         ("pack twice", file("o.json", &PACK.replace("\"id\": \"q\"", "\"id\": \"d\""))),
         ("pack in a circle", file("o.json", &PACK.replace("\"id\": \"q\"", "\"id\": \"q\", \"depends_on\": {\"node\": \"q\", \"options\": [\"yes\"]}"))),
         ("catalog twice", file("a.json", &repeat_item(CATALOG, r#"{"id": "b", "title": "B"}"#))),
-        ("xml twice", file("a.xml", &repeat_line(XML, "<control id=\"a\"><title>A</title></control>"))),
         ("cprt twice", file("b.json", &repeat_item(CPRT, r#"{"element_type": "requirement", "element_identifier": "A.1", "title": "One", "text": "t"}"#))),
         ("cprt in a circle", file("b.json", &repeat_item(CPRT, r#"{"source_element_identifier": "A", "dest_element_identifier": "A.1", "relationship_identifier": "projection"}"#)
             .replacen(r#""source_element_identifier": "A", "dest_element_identifier": "A.1""#, r#""source_element_identifier": "A.1", "dest_element_identifier": "A""#, 1))),
         ("library twice", file("a.yaml", &repeat_line(LIBRARY, "    - {urn: b, parent_urn: a, assessable: true, name: B}\n"))),
         ("library in a circle", file("a.yaml", &LIBRARY.replace("{urn: a,", "{urn: a, parent_urn: b,"))),
-        ("samm twice", samm),
-        ("samm in a circle", circular_samm),
-        ("dsomm in a circle", file("d.yaml", "Y:\n  F:\n    P: &p {uuid: u, level: 1, <<: *p}\n")),
         ("layout twice", file("e.csv", &repeat_line(&layout, &format!("{row}\n")))),
         ("list twice", file("l.csv", &repeat_line(LIST, "b,a,Second?\n"))),
         ("list in a circle", file("l.csv", &LIST.replace("a,,First", "a,b,First"))),
     ];
     let mut described = String::new();
-    for (name, files) in cases {
-        let found = import_files(&bytes(&files));
+    for (name, (path, text)) in cases {
+        let found = import_text(path, &text);
         let result = match &found {
             Ok(found) => {
                 let notes: Vec<String> = found.skipped.iter().map(ToString::to_string).collect();
@@ -196,14 +161,10 @@ fn duplicate_ids_and_cycles_give_one_error_with_file_and_line() {
         pack twice: o.json: line 4: nodes[0].children[0].id: the id “d” is taken already (give each node its own id, for ever)
         pack in a circle: o.json: line 4: nodes[0].children[0].depends_on: this question waits for itself, in a circle (break the circle)
         catalog twice: a.json: line 2: “b” is there twice, first in line 2 (give each node its own id)
-        xml twice: a.xml: line 2: “a” is there twice, first in line 2 (give each node its own id)
         cprt twice: b.json: line 3: “A.1” is there twice, first in line 3 (give each node its own id)
         cprt in a circle: b.json: line 2: “A” is below itself, in a circle (correct the parents of the nodes in it)
         library twice: a.yaml: line 9: “b” is there twice, first in line 8 (give each node its own id)
         library in a circle: a.yaml: line 7: “a” is below itself, in a circle (correct the parents of the nodes in it)
-        samm twice: s/again.yml: line 1: the id “s1” is there twice (take the whole folder of the core model, as it was published)
-        samm in a circle: p/G.yml: line 1: “function” leads nowhere: “p1” (take the whole folder of the core model, as it was published)
-        dsomm in a circle: taken: the steps of progress stand in meta.yaml, which is not here; done or not done is asked; dependsOn: what an activity builds on is kept, but every activity is asked
         layout twice: e.csv: line 17: the node “q” is there twice (give each node its own id)
         list twice: l.csv: line 4: “b” is there twice, first in line 3 (give each node its own id)
         list in a circle: l.csv: line 2: “a” is below itself, in a circle (correct the parents of the nodes in it)
@@ -222,7 +183,7 @@ fn deep_nesting_is_an_error_in_every_notation() {
         ("a.xml", format!("<catalog>{}", "<group>".repeat(5_000))),
     ];
     for (path, text) in files {
-        let err = import_files(&[(path, text.into_bytes())]).expect_err(path).to_string();
+        let err = import_text(path, &text).expect_err(path).to_string();
         assert!(err.contains(path), "{err}");
     }
 }

@@ -8,22 +8,18 @@ use super::*;
 
 /// Imports a file and returns the error.
 fn import_error(path: &str, bytes: &[u8]) -> String {
-    let files = [SourceFile { path, bytes }];
-    import_framework(&files, &ImportOptions::default()).unwrap_err().to_string()
+    let file = SourceFile { path, bytes };
+    import_framework(&file, &ImportOptions::default()).unwrap_err().to_string()
 }
 
 #[test]
-fn too_large_and_too_many_files_are_refused() {
+fn a_file_that_is_too_large_is_refused() {
     let bytes = vec![b'['; MAX_BYTES + 1];
     let err = import_framework(
-        &[SourceFile { path: "big.json", bytes: &bytes }],
+        &SourceFile { path: "big.json", bytes: &bytes },
         &ImportOptions::default(),
     );
     assert!(matches!(err, Err(ImportError::TooLarge(_))), "{err:?}");
-    let file = SourceFile { path: "a", bytes: b"x" };
-    let err = import_framework(&vec![file; MAX_FILES + 1], &ImportOptions::default());
-    assert!(matches!(err, Err(ImportError::TooLarge(_))), "{err:?}");
-    assert!(import_framework(&[], &ImportOptions::default()).is_err());
 }
 
 #[test]
@@ -103,10 +99,8 @@ fn samples() -> Vec<(&'static str, Vec<u8>)> {
     let framework = Framework::parse(own.as_bytes(), "o.json").unwrap();
     vec![
         ("a.json", br#"{"catalog": {"metadata": {"title": "x"}, "controls": [{"id": "a", "title": "A", "parts": [{"name": "statement", "prose": "{{ insert: param, p }}"}]}]}}"#.to_vec()),
-        ("a.xml", b"<catalog><metadata><title>x</title></metadata><control id=\"a\"><title>A</title></control></catalog>".to_vec()),
         ("b.json", br#"{"response": {"elements": {"elements": [{"element_type": "requirement", "element_identifier": "1.1", "title": "Abc", "text": "t"}], "relationships": []}}}"#.to_vec()),
         ("a.yaml", yaml.as_bytes().to_vec()),
-        ("d.yaml", b"Y:\n  F:\n    P: &p {uuid: u, level: 1}\n    Q:\n      <<: *p\n      uuid: v\n".to_vec()),
         ("l.csv", b"id,question,level\na,Why?,1\n".to_vec()),
         ("e.csv", export::export_csv(&framework)),
         ("e.xlsx", export::export_xlsx(&framework).unwrap()),
@@ -117,7 +111,7 @@ fn samples() -> Vec<(&'static str, Vec<u8>)> {
 fn undamaged_samples_can_be_imported() {
     for (path, bytes) in samples() {
         let found =
-            import_framework(&[SourceFile { path, bytes: &bytes }], &ImportOptions::default());
+            import_framework(&SourceFile { path, bytes: &bytes }, &ImportOptions::default());
         assert!(found.is_ok(), "{path}: {found:?}");
     }
 }
@@ -151,7 +145,7 @@ proptest! {
                 }
             }
         }
-        if let Err(err) = import_framework(&[SourceFile { path, bytes: &bytes }], &ImportOptions::default()) {
+        if let Err(err) = import_framework(&SourceFile { path, bytes: &bytes }, &ImportOptions::default()) {
             prop_assert!(!err.main_problem().what.to_string().is_empty()
                     && !err.main_problem().hint.to_string().is_empty(), "{err}");
         }

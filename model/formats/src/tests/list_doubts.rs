@@ -36,7 +36,7 @@ fn a_second_sheet_with_questions_is_a_doubt_until_one_is_chosen() {
     let bytes = workbook::write_workbook(&[sheet("Old"), sheet("New")]).unwrap();
     let doubts = |sheet: Option<String>| {
         let options = ImportOptions { sheet, ..ImportOptions::default() };
-        import_framework(&[SourceFile { path: "a.xlsx", bytes: &bytes }], &options).unwrap().doubts
+        import_framework(&SourceFile { path: "a.xlsx", bytes: &bytes }, &options).unwrap().doubts
     };
     assert_eq!(doubts(None), [ListDoubt::Sheet("Old".to_owned())]);
     assert_eq!(doubts(Some("New".to_owned())), []);

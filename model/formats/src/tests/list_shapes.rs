@@ -91,9 +91,7 @@ fn a_sheet_that_repeats_the_ids_of_a_part_and_has_more_is_proposed() {
         sheet("All", "id,question\nT1,Sharp?\nP1,Swept?"),
     ];
     let bytes = workbook::write_workbook(&sheets).unwrap();
-    let found = import_framework(
-        &[SourceFile { path: "a.xlsx", bytes: &bytes }],
-        &ImportOptions::default(),
-    );
+    let found =
+        import_framework(&SourceFile { path: "a.xlsx", bytes: &bytes }, &ImportOptions::default());
     assert_eq!(found.unwrap().doubts, [ListDoubt::Sheet("All".to_owned())]);
 }

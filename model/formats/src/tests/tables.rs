@@ -64,7 +64,7 @@ fn columns_that_describe_levels_become_the_scale() {
                 Tools,Who mends tools?,Nobody,One of us,A named person\n\
                 Tools,Who counts them?,Nobody,,Everybody\n";
     let file = SourceFile { path: "shed.csv", bytes: text.as_bytes() };
-    let found = import_framework(&[file], &ImportOptions::default()).unwrap().framework;
+    let found = import_framework(&file, &ImportOptions::default()).unwrap().framework;
     let questions = found.questions();
     let names: Vec<&str> = questions.iter().map(|it| it.reference.as_str()).collect();
     assert_eq!(names, ["Q1", "Q2"], "questions without an id have a short reference");
@@ -137,10 +137,10 @@ fn ticks_years_and_numbered_headings_are_not_read_as_levels() {
 fn the_roles_of_columns_can_be_set() {
     let text = "A,B,C\nx,Lock,nights\n";
     let file = SourceFile { path: "list.csv", bytes: text.as_bytes() };
-    let err = import_framework(&[file], &ImportOptions::default());
+    let err = import_framework(&file, &ImportOptions::default());
     assert!(matches!(err, Err(ImportError::Unknown(_))), "{err:?}");
     let roles = Some(vec![ColumnRole::Id, ColumnRole::Text, ColumnRole::Ignore]);
-    let found = import_framework(&[file], &ImportOptions { roles, ..ImportOptions::default() });
+    let found = import_framework(&file, &ImportOptions { roles, ..ImportOptions::default() });
     check(
         &found,
         &expect![[r"
@@ -172,7 +172,7 @@ fn a_list_may_have_ids_and_points_without_texts() {
 
 /// Imports a list. Returns its questions, each with the headings above it, and the notes.
 fn list_questions(path: &str, bytes: &[u8]) -> (Vec<String>, Vec<String>) {
-    let found = import_framework(&[SourceFile { path, bytes }], &ImportOptions::default());
+    let found = import_framework(&SourceFile { path, bytes }, &ImportOptions::default());
     let found = found.unwrap_or_else(|err| panic!("{err}"));
     let mut questions = Vec::new();
     let mut to_visit: Vec<(String, &muster_model::framework::Node)> =
@@ -255,8 +255,8 @@ fn duplicate_ids_and_sheets_of_answers_are_refused() {
     let text = "id,parent,question\na,,One\na,,Two\n";
     let roles = Some(vec![ColumnRole::Id, ColumnRole::Parent, ColumnRole::Text]);
     let file = SourceFile { path: "l.csv", bytes: text.as_bytes() };
-    let err = import_framework(&[file], &ImportOptions { roles, ..ImportOptions::default() })
-        .unwrap_err();
+    let err =
+        import_framework(&file, &ImportOptions { roles, ..ImportOptions::default() }).unwrap_err();
     assert_eq!(
         err.to_string(),
         "l.csv: line 3: “a” is there twice, first in line 2 (give each node its own id)"
@@ -345,7 +345,7 @@ fn all_errors_in_a_workbook_are_listed_with_sheet_and_line() {
     }
     let bytes = book.save_to_buffer().unwrap();
     let file = SourceFile { path: "shed.xlsx", bytes: &bytes };
-    let err = import_framework(&[file], &ImportOptions::default()).unwrap_err();
+    let err = import_framework(&file, &ImportOptions::default()).unwrap_err();
     assert!(err.to_string().contains(", and 2 more problems ("), "{err}");
     let places: Vec<_> = err.problems().iter().map(|it| (it.path.as_str(), it.line)).collect();
     let (pack, questions) = ("shed.xlsx, sheet “Pack”", "shed.xlsx, sheet “Questions”");
@@ -386,7 +386,7 @@ fn check_round_trip(framework: &Framework) {
         ("f.json", framework.canonical_bytes()),
     ] {
         let found =
-            import_framework(&[SourceFile { path, bytes: &bytes }], &ImportOptions::default());
+            import_framework(&SourceFile { path, bytes: &bytes }, &ImportOptions::default());
         let found = found
             .unwrap_or_else(|err| panic!("{path}: {err}\n{}", String::from_utf8_lossy(&bytes)));
         assert_eq!(found.framework.pack(), framework.pack(), "{path}");

@@ -9,8 +9,8 @@ use crate::{ImportOptions, SourceFile, import_framework};
 
 /// Imports a list.
 fn import_list(path: &str, text: &str) -> Framework {
-    let files = [SourceFile { path, bytes: text.as_bytes() }];
-    import_framework(&files, &ImportOptions::default()).unwrap().framework
+    let file = SourceFile { path, bytes: text.as_bytes() };
+    import_framework(&file, &ImportOptions::default()).unwrap().framework
 }
 
 #[test]

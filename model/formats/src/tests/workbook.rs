@@ -21,7 +21,7 @@ fn zip_files(parts: &[(&str, &[u8])]) -> Vec<u8> {
 
 /// Imports a workbook and returns the error.
 fn import_error(bytes: &[u8]) -> ImportError {
-    import_framework(&[SourceFile { path: "book.xlsx", bytes }], &ImportOptions::default())
+    import_framework(&SourceFile { path: "book.xlsx", bytes }, &ImportOptions::default())
         .unwrap_err()
 }
 
@@ -72,7 +72,7 @@ fn a_single_distant_cell_takes_little_memory() {
         parts.iter().map(|it| (it.0.as_str(), it.1.as_bytes())).collect();
     let bytes = zip_files(&parts);
     let found = import_framework(
-        &[SourceFile { path: "book.xlsx", bytes: &bytes }],
+        &SourceFile { path: "book.xlsx", bytes: &bytes },
         &ImportOptions::default(),
     )
     .unwrap();
@@ -85,7 +85,7 @@ fn a_damaged_workbook_is_one_error() {
     for end in (0..book.len()).step_by(book.len() / 40) {
         if let Some(cut) = book.get(..end) {
             import_framework(
-                &[SourceFile { path: "book.xlsx", bytes: cut }],
+                &SourceFile { path: "book.xlsx", bytes: cut },
                 &ImportOptions::default(),
             )
             .unwrap_err();
@@ -94,7 +94,7 @@ fn a_damaged_workbook_is_one_error() {
     // A workbook is recognized by its first bytes, or else by its file name.
     let framework = muster_model::framework::shipped_frameworks().into_iter().next().unwrap();
     let error_text = |path: &str, bytes: &[u8]| {
-        let found = import_framework(&[SourceFile { path, bytes }], &ImportOptions::default());
+        let found = import_framework(&SourceFile { path, bytes }, &ImportOptions::default());
         found.unwrap_err().main_problem().what.to_string()
     };
     let mut garbled = book.clone();
@@ -120,7 +120,7 @@ fn a_damaged_workbook_is_one_error() {
         bytes[position] ^= 0x55;
         // The result may differ, but nothing panics.
         drop(import_framework(
-            &[SourceFile { path: "book.xlsx", bytes: &bytes }],
+            &SourceFile { path: "book.xlsx", bytes: &bytes },
             &ImportOptions::default(),
         ));
     }
@@ -184,13 +184,13 @@ fn the_questionnaire_is_read_and_not_the_longer_list_of_choices() {
     let bytes =
         workbook::write_workbook(&sheets.map(|(name, rows)| (name.to_owned(), rows))).unwrap();
     let file = SourceFile { path: "book.xlsx", bytes: &bytes };
-    let found = import_framework(&[file], &ImportOptions::default()).unwrap();
+    let found = import_framework(&file, &ImportOptions::default()).unwrap();
     assert_eq!((found.counts.assessable, found.counts.kinds["sheet"]), (3, 2));
     let notes: Vec<String> = found.skipped.iter().map(ToString::to_string).collect();
     assert!(notes.iter().any(|it| it.contains("not read: “Lookups”")), "{notes:?}");
     let sheet = Some("Lookups".to_owned());
     let found =
-        import_framework(&[file], &ImportOptions { sheet, ..ImportOptions::default() }).unwrap();
+        import_framework(&file, &ImportOptions { sheet, ..ImportOptions::default() }).unwrap();
     assert_eq!(found.counts.assessable, 40);
 }
 
@@ -201,7 +201,7 @@ fn merged_headings_apply_to_all_rows_and_missing_values_are_errors() {
     let merged = "</sheetData><mergeCells count=\"1\"><mergeCell ref=\"A2:A3\"/></mergeCells>";
     let bytes = altered_workbook(list.clone(), &[("</sheetData>", merged)]);
     let found = import_framework(
-        &[SourceFile { path: "book.xlsx", bytes: &bytes }],
+        &SourceFile { path: "book.xlsx", bytes: &bytes },
         &ImportOptions::default(),
     )
     .unwrap();

@@ -16,9 +16,7 @@ pub fn is_english_only(it: &ImportProblem) -> bool {
 /// Describes a problem as a sentence.
 pub fn import_problem(it: &ImportFault) -> String {
     capitalize(&match it {
-        ImportFault::NoFile => tr_or!("errors-import-no-file", it),
         ImportFault::TooManyBytes(n) => tr_or!("errors-import-too-many-bytes", it, n = *n),
-        ImportFault::TooManyFiles(n) => tr_or!("errors-import-too-many-files", it, n = *n),
         ImportFault::Utf16 => tr_or!("errors-import-utf16", it),
         ImportFault::Empty => tr_or!("errors-import-empty", it),
         ImportFault::NotUtf8 => tr_or!("errors-import-not-utf8", it),
@@ -46,8 +44,6 @@ pub fn import_problem(it: &ImportFault) -> String {
             tr_or!("errors-import-error-cell", it, cell = cell, error = error)
         }
         ImportFault::LargeCsv => tr_or!("errors-import-large-csv", it),
-        ImportFault::ForeignXml => tr_or!("errors-import-foreign-xml", it),
-        ImportFault::MixedFiles => tr_or!("errors-import-mixed-files", it),
         ImportFault::OldExcel => tr_or!("errors-import-old-excel", it),
         ImportFault::Encrypted => tr_or!("errors-import-encrypted", it),
         ImportFault::OtherDocument => tr_or!("errors-import-other-document", it),
@@ -84,11 +80,7 @@ pub fn list_doubt(it: &ListDoubt) -> String {
 /// Describes a remedy as a sentence.
 pub fn import_remedy(it: &ImportHint) -> String {
     capitalize(&match it {
-        ImportHint::ChooseFrameworkFolder => {
-            tr_or!("errors-import-hint-choose-framework-folder", it)
-        }
         ImportHint::StayBelowSizeLimit => tr_or!("errors-import-hint-stay-below-size-limit", it),
-        ImportHint::StayBelowFileLimit => tr_or!("errors-import-hint-stay-below-file-limit", it),
         ImportHint::SaveItAsUtf8 => tr_or!("errors-import-hint-save-it-as-utf8", it),
         ImportHint::SaveFileAsUtf8 => tr_or!("errors-import-hint-save-file-as-utf8", it),
         ImportHint::CloseQuote => tr_or!("errors-import-hint-close-quote", it),
@@ -104,6 +96,10 @@ pub fn import_remedy(it: &ImportHint) -> String {
         ImportHint::StayBelowTableLimits => {
             tr_or!("errors-import-hint-stay-below-table-limits", it)
         }
+        ImportHint::UseOscalCatalog => tr_or!("errors-import-hint-use-oscal-catalog", it),
+        ImportHint::UseShippedSamm => tr_or!("errors-import-hint-use-shipped-samm", it),
+        ImportHint::UseActivityList => tr_or!("errors-import-hint-use-activity-list", it),
+        ImportHint::UseLibraryYaml => tr_or!("errors-import-hint-use-library-yaml", it),
         ImportHint::ListSupportedFormats => tr_or!("errors-import-hint-list-supported-formats", it),
         ImportHint::Other(text) => text.clone(),
     })

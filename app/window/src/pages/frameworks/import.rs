@@ -62,12 +62,12 @@ pub fn why_not<'a>(cx: &PageContext<'a>) -> Option<&'a str> {
     cx.state.read_only.as_deref().or(no_folder)
 }
 
-/// Begins an import with the file or folder that `opening` reads.
+/// Begins an import with the file that `opening` reads.
 pub(super) fn begin(cx: &mut PageContext<'_>, opening: BackgroundTask<ReadingResult>) {
     cx.drafts.frameworks.import = ImportDraft { opening: Some(opening), ..ImportDraft::default() };
 }
 
-/// Reads a file or folder that was dropped on the window.
+/// Reads a file that was dropped on the window.
 pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
     begin(cx, files::run_in_background(ctx.clone(), move || Some(reading::read_path(&path))));
 }
@@ -209,11 +209,8 @@ fn format_name(format: SourceFormat) -> String {
         SourceFormat::Layout => tr!("frameworks-format-layout").to_owned(),
         SourceFormat::Pack
         | SourceFormat::OscalCatalog
-        | SourceFormat::OscalProfile
         | SourceFormat::Cprt
-        | SourceFormat::CisoAssistant
-        | SourceFormat::Samm
-        | SourceFormat::Dsomm => format.to_string(),
+        | SourceFormat::CisoAssistant => format.to_string(),
     }
 }
 
@@ -296,11 +293,11 @@ fn draw_problems(ui: &mut Ui, cx: &mut PageContext<'_>, problems: &[ImportProble
     draw_more_button(ui, cx, problems.len());
 }
 
-/// Parses the same files again with other options.
+/// Parses the same file again with other options.
 fn parse_again(ui: &Ui, cx: &mut PageContext<'_>, result: &ReadingResult, options: ReadingOptions) {
     let draft = &mut cx.drafts.frameworks.import;
     let (name, source) = (result.name.clone(), Arc::clone(&result.source));
-    let work = move || Some(Ok(reading::parse_files(name, source, options)));
+    let work = move || Some(Ok(reading::parse_file(name, source, options)));
     draft.problem = None;
     draft.opening = Some(files::run_in_background(ui.ctx().clone(), work));
 }

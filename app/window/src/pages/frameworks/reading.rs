@@ -1,4 +1,4 @@
-//! Reads the files of an imported framework from the disk, and recognises their format. Runs on background threads.
+//! Reads the file of an imported framework from the disk, and recognises its format. Runs on background threads.
 
 use std::{io, path::Path, sync::Arc};
 
@@ -7,17 +7,15 @@ use muster_formats::{
     ImportProblem, ImportedFramework, ListPreview, SourceFile, SourceFormat, WordingError,
 };
 use muster_model::{crosswalk::Crosswalk, framework::Framework};
-use muster_system::input_files::{self, ListingError};
+use muster_system::input_files;
 use muster_view::{
     library,
     text::{
+        advice,
         i18n::{self, tr, tr_or},
         labels::capitalize,
     },
 };
-
-/// Files of one framework: path relative to the chosen folder, and content.
-pub type FrameworkFiles = Arc<Vec<(String, Vec<u8>)>>;
 
 /// Options for reading a file.
 #[derive(Debug, Clone, Default)]
@@ -37,8 +35,8 @@ pub struct ReadingOptions {
 pub struct ReadingResult {
     /// Name of the file, without its folder.
     pub name: String,
-    /// The files, to be parsed again with other options.
-    pub source: FrameworkFiles,
+    /// Content of the file, to be parsed again with other options.
+    pub source: Arc<[u8]>,
     /// Columns and first rows of a table of questions (CSV or XLSX); `None` for other formats.
     pub preview: Option<ListPreview>,
     /// Content that can be stored, if any.
@@ -86,33 +84,41 @@ impl ImportedItem {
     }
 }
 
-/// Reads the file or folder at `path`.
+/// Reads the file at `path`.
 pub fn read_path(path: &Path) -> Result<ReadingResult, String> {
     let name = path.file_name().map_or_else(String::new, |it| it.to_string_lossy().into_owned());
-    let source = Arc::new(collect_files(path)?);
-    Ok(parse_files(name, source, ReadingOptions::default()))
+    if path.is_dir() {
+        let headline = tr!("frameworks-is-folder", name = &name);
+        return Err(format!("{headline}. {}.", tr!("frameworks-is-folder-remedy")));
+    }
+    let limit = u64::try_from(muster_formats::MAX_BYTES).unwrap_or(u64::MAX);
+    let bytes = input_files::read_file(path, limit).map_err(|err| {
+        if err.kind() == io::ErrorKind::FileTooLarge {
+            tr!("frameworks-too-large", name = &name, most = muster_formats::MAX_BYTES >> 20)
+        } else {
+            tr!("frameworks-not-read", name = &name, why = advice::io_message(&err))
+        }
+    })?;
+    Ok(parse_file(name, bytes.into(), ReadingOptions::default()))
 }
 
 /// Detects the format of `source` and parses it with `options`.
-pub fn parse_files(name: String, source: FrameworkFiles, options: ReadingOptions) -> ReadingResult {
-    let files: Vec<SourceFile<'_>> =
-        source.iter().map(|(path, bytes)| SourceFile { path, bytes }).collect();
+pub fn parse_file(name: String, source: Arc<[u8]>, options: ReadingOptions) -> ReadingResult {
+    let file = SourceFile { path: &name, bytes: &source };
     let import_options = ImportOptions {
         roles: options.roles.clone(),
         groups: options.groups,
         sheet: options.sheet.clone(),
     };
-    let imported = muster_formats::import_framework(&files, &import_options);
+    let imported = muster_formats::import_framework(&file, &import_options);
     let is_list = match &imported {
         Ok(it) => it.format == SourceFormat::List,
         // The format is unknown after an error. A table may be a list that can be imported once the user has chosen
         // other roles for its columns, so it gets a preview, too.
         Err(err) => is_table(&err.main_problem().path),
     };
-    let preview = match files.as_slice() {
-        [one] if is_list => muster_formats::preview_list_with(one, &import_options).ok(),
-        _ => None,
-    };
+    let preview =
+        if is_list { muster_formats::preview_list_with(&file, &import_options).ok() } else { None };
     let mut imported = imported.map(Box::new).map_err(|err| list_problems(&err));
     if let Ok(imported) = &mut imported {
         imported.framework.set_language(i18n::current_locale().code());
@@ -137,14 +143,13 @@ pub fn parse_files(name: String, source: FrameworkFiles, options: ReadingOptions
         Some(translation) => translation.as_ref().ok().map(|it| &it.framework),
         None => imported.as_ref().ok().map(|it| &it.framework),
     };
-    let item = read_crosswalks(&files)
+    let item = read_crosswalks(&file)
         .or_else(|| Some(ImportedItem::Framework(Arc::new(to_store?.clone()))));
     ReadingResult { name, source, preview, item, framework: imported, translation, options }
 }
 
 /// Returns the crosswalks in a file, if it contains crosswalks.
-fn read_crosswalks(files: &[SourceFile<'_>]) -> Option<ImportedItem> {
-    let [file] = files else { return None };
+fn read_crosswalks(file: &SourceFile<'_>) -> Option<ImportedItem> {
     let crosswalks = muster_formats::read_crosswalks(file).ok().flatten()?;
     Some(ImportedItem::Crosswalks(crosswalks.into_iter().map(|it| it.crosswalk).collect()))
 }
@@ -174,44 +179,4 @@ fn list_problems(err: &ImportError) -> Vec<ImportProblem> {
         ImportProblem { what, ..it.clone() }
     };
     err.problems().into_iter().map(as_sentence).collect()
-}
-
-/// Reads a file, or all files below a folder. Hidden files are left out, and links aren't followed.
-fn collect_files(root: &Path) -> Result<Vec<(String, Vec<u8>)>, String> {
-    let folder = if root.is_dir() { root } else { root.parent().unwrap_or(root) };
-    let relative = |path: &Path| path.strip_prefix(folder).unwrap_or(path).display().to_string();
-    let read_error = |path: &Path, err: &io::Error| {
-        tr!(
-            "frameworks-not-read",
-            name = relative(path),
-            why = muster_view::text::advice::io_message(err)
-        )
-    };
-    let listing =
-        input_files::list_files(root, muster_formats::MAX_FILES).map_err(|err| match err {
-            ListingError::Unreadable(path, err) => read_error(&path, &err),
-            ListingError::TooManyFiles => tr!("frameworks-too-many", n = muster_formats::MAX_FILES),
-        })?;
-    let mut contents: Vec<(String, Vec<u8>)> = Vec::new();
-    let mut bytes_left = muster_formats::MAX_BYTES;
-    for path in listing.files {
-        let read = input_files::read_file(&path, u64::try_from(bytes_left).unwrap_or(u64::MAX));
-        let bytes = read.map_err(|err| {
-            if err.kind() == io::ErrorKind::FileTooLarge {
-                tr!(
-                    "frameworks-too-large",
-                    name = relative(root),
-                    most = muster_formats::MAX_BYTES >> 20
-                )
-            } else {
-                read_error(&path, &err)
-            }
-        })?;
-        bytes_left = bytes_left.saturating_sub(bytes.len());
-        contents.push((relative(&path), bytes));
-    }
-    if contents.is_empty() {
-        return Err(tr!("frameworks-no-file").to_owned());
-    }
-    Ok(contents)
 }

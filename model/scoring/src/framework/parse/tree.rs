@@ -87,13 +87,6 @@ impl LocatedValue {
         self.get(key).and_then(Self::items).unwrap_or_default()
     }
 
-    /// Returns the list at `key` mutably.
-    pub fn list_mut(&mut self, key: &str) -> Option<&mut Vec<Self>> {
-        let ValueData::Table(entries) = &mut self.data else { return None };
-        let entry = entries.iter_mut().find(|it| it.key == key)?;
-        if let ValueData::List(items) = &mut entry.value.data { Some(items) } else { None }
-    }
-
     /// Returns the texts of the list at `key`. A single text counts as a list of one.
     pub fn text_list(&self, key: &str) -> Vec<&str> {
         let Some(found) = self.get(key) else { return Vec::new() };

@@ -286,9 +286,7 @@ fn a_headline_leaves_out_the_error_number_of_the_operating_system() {
 fn import_problems_exist_in_both_languages() {
     let x = || text("x");
     let all = [
-        ImportFault::NoFile,
         ImportFault::TooManyBytes(40),
-        ImportFault::TooManyFiles(3000),
         ImportFault::Utf16,
         ImportFault::Empty,
         ImportFault::NotUtf8,
@@ -306,8 +304,6 @@ fn import_problems_exist_in_both_languages() {
         ImportFault::UncomputedFormula(x()),
         ImportFault::ErrorCell { cell: x(), error: x() },
         ImportFault::LargeCsv,
-        ImportFault::ForeignXml,
-        ImportFault::MixedFiles,
         ImportFault::OldExcel,
         ImportFault::Encrypted,
         ImportFault::OtherDocument,
@@ -334,9 +330,7 @@ fn import_problems_exist_in_both_languages() {
 #[test]
 fn import_remedies_exist_in_both_languages() {
     let hints = [
-        ImportHint::ChooseFrameworkFolder,
         ImportHint::StayBelowSizeLimit,
-        ImportHint::StayBelowFileLimit,
         ImportHint::SaveItAsUtf8,
         ImportHint::SaveFileAsUtf8,
         ImportHint::CloseQuote,
@@ -350,6 +344,10 @@ fn import_remedies_exist_in_both_languages() {
         ImportHint::ImportSmallerPart,
         ImportHint::MayBeMalicious,
         ImportHint::StayBelowTableLimits,
+        ImportHint::UseOscalCatalog,
+        ImportHint::UseShippedSamm,
+        ImportHint::UseActivityList,
+        ImportHint::UseLibraryYaml,
         ImportHint::ListSupportedFormats,
     ];
     for it in &hints {
