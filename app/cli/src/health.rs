@@ -7,10 +7,7 @@ mod relay;
 use std::{path::Path, sync::Arc};
 
 use muster_model::workspace::Workspace;
-use muster_report::{
-    ReportError, ReportFormat, ReportOptions, ReportSource, template::ReportTemplate,
-    template_folder,
-};
+use muster_report::template;
 use muster_sync::{
     files::FileStatus,
     node::{
@@ -212,32 +209,13 @@ impl DoctorCommand {
     }
 }
 
-/// Checks the report template in the data directory, if there is one. With a review, trial reports are made too.
+/// Checks the template for slides in the data directory, if there is one.
 fn check_template(session: &CliSession) -> Option<HealthFinding> {
-    let subject = "report template";
-    let folder = template_folder::default_folder(session.data_dir());
-    let error = match template_folder::read_default(session.data_dir()) {
-        Ok(template) => try_template(session, template?)
-            .map(|why| format!("{} can't be used: {why}", folder.display())),
-        Err(err) => Some(err.to_string()),
-    };
-    Some(match error {
-        Some(text) => bad_finding(subject, text).with_remedy("Correct it, or delete the folder"),
-        None => good_finding(subject, format!("reports use {}", folder.display())),
-    })
-}
-
-/// Returns the first error that `template` causes in a report about the current review.
-fn try_template(session: &CliSession, template: ReportTemplate) -> Option<String> {
-    let context = session.context().ok()?;
-    let (review, framework) = (&context.review, &context.framework);
-    let source = ReportSource { workspace: context.workspace(), review, framework };
-    let template = Arc::new(template);
-    let options = ReportOptions { template: Some(Arc::clone(&template)), ..Default::default() };
-    let mut formats = ReportFormat::ALL.into_iter().filter(|it| template.applies_to(*it));
-    formats.find_map(|format| match muster_report::make_report(source, &options, format) {
-        Err(ReportError::Template(why)) => Some(why),
-        Ok(_) | Err(_) => None,
+    let subject = "slide template";
+    let path = template::find_default(session.data_dir())?;
+    Some(match template::read_template(&path) {
+        Ok(_) => good_finding(subject, format!("slides use {}", path.display())),
+        Err(err) => bad_finding(subject, err.to_string()).with_remedy("Correct or delete the file"),
     })
 }
 

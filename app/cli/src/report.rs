@@ -7,9 +7,9 @@ use std::{
 };
 
 use clap::ValueEnum;
+use muster_formats::slide_template::SlideTemplate;
 use muster_report::{
-    EmptySections, ReportError, ReportExtent, ReportFormat, ReportOptions, ReportSection,
-    logo::Logo, template::ReportTemplate, template_folder,
+    EmptySections, ReportExtent, ReportFormat, ReportOptions, ReportSection, logo::Logo, template,
 };
 use muster_system::local_time;
 use muster_view::{
@@ -67,8 +67,8 @@ pub(super) struct ReportCommand {
     #[arg(long, value_enum)]
     format: Option<ReportFormatArgument>,
     /// File to write, or - for standard output
-    #[arg(long, value_name = "FILE|-", required_unless_present = "write_template")]
-    out: Option<PathBuf>,
+    #[arg(long, value_name = "FILE|-")]
+    out: PathBuf,
     /// The record, for members only: everything, with names
     #[arg(long, conflicts_with = "summary")]
     record: bool,
@@ -84,17 +84,12 @@ pub(super) struct ReportCommand {
     /// Your logo for the first page, a PNG or JPEG
     #[arg(long, value_name = "FILE")]
     logo: Option<PathBuf>,
-    /// Your own template: a PowerPoint file whose design the slides use, or a folder with report.typ for PDF,
-    /// report.css for HTML and slides.pptx for PowerPoint, with pictures and fonts [default: the folder `template` in
-    /// the data directory, if it is there]
-    #[arg(long, value_name = "FILE|FOLDER")]
+    /// A PowerPoint file whose design the slides use [default: template/slides.pptx in the data directory, if it is there]
+    #[arg(long, value_name = "FILE")]
     template: Option<PathBuf>,
     /// Use the template that ships with Muster
     #[arg(long, conflicts_with = "template")]
     without_template: bool,
-    /// Write the template that ships with Muster to a folder, where you can change it, and make no report
-    #[arg(long, value_name = "FOLDER", conflicts_with_all = ["out", "template", "without_template"])]
-    write_template: Option<PathBuf>,
     /// Overwrite the file if it exists
     #[arg(long)]
     force: bool,
@@ -106,10 +101,10 @@ impl ReportCommand {
         session: &CliSession,
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
-        let Some(file) = &self.out else { return self.write_template(out) };
+        let file = &self.out;
         let format = self.chosen_format(file)?;
         let options = ReportOptions {
-            template: self.find_template(session)?.map(Arc::new),
+            template: self.read_template(session, format)?.map(Arc::new),
             ..self.options()?
         };
         let to_stdout = file.as_os_str() == "-";
@@ -125,7 +120,7 @@ impl ReportCommand {
         };
         let finished = muster_report::make_signed_report(session.node(), source, &options, format)
             .await
-            .map_err(|err| self.explain_error(session, err))?;
+            .map_err(|err| Failure::Failed(err.advice()))?;
         if let Some(why) = &finished.chart_error {
             out.note(tr!("report-charts-in-words", why = why))?;
         }
@@ -142,12 +137,10 @@ impl ReportCommand {
         }
         files::write_file(file, &bytes, self.force.into())?;
         out.line(format!("{} is in {}: {}", format.name(), file.display(), finished.counts))?;
-        match &options.template {
-            Some(it) if it.applies_to(format) => out.note("It uses your own template.")?,
-            Some(_) if self.template.is_some() => {
-                out.note("Your template has nothing for this format, so Muster's own was used.")?;
-            }
-            Some(_) | None => {}
+        if options.template.is_some() {
+            out.note("It uses your own template.")?;
+        } else if self.template.is_some() {
+            out.note("A template applies only to slides, so it was not used.")?;
         }
         if context.review.hides_answers() {
             out.note(
@@ -161,45 +154,18 @@ impl ReportCommand {
         }))
     }
 
-    /// Explains why the report failed. An error in a template names the template's path.
-    fn explain_error(&self, session: &CliSession, err: ReportError) -> Failure {
-        let ReportError::Template(why) = err else { return Failure::Failed(err.advice()) };
-        let default = || template_folder::default_folder(session.data_dir());
-        let path = self.template.clone().unwrap_or_else(default);
-        Failure::Failed(ReportError::Template(format!("{}: {why}", path.display())).advice())
-    }
-
-    /// Reads the given template, or the one in the data directory.
-    fn find_template(&self, session: &CliSession) -> Result<Option<ReportTemplate>, Failure> {
-        let found = match &self.template {
-            Some(folder) => template_folder::read_template(folder).map(Some),
-            None if self.without_template => Ok(None),
-            None => template_folder::read_default(session.data_dir()),
-        };
-        found.map_err(|err| {
-            let remedy = "`muster report --write-template FOLDER` writes one that works; --without-template goes without";
-            Failure::failed(err.to_string(), remedy)
-        })
-    }
-
-    fn write_template(&self, out: &mut CliOutput) -> Result<(), Failure> {
-        let Some(folder) = &self.write_template else { return Ok(()) };
-        let written = template_folder::write_shipped(folder).map_err(|err| {
-            let headline = tr!(
-                "files-not-written",
-                path = folder.display().to_string(),
-                why = err.to_string()
-            );
-            Failure::failed(headline, "Name a folder that can be written")
-        })?;
-        if written.is_empty() {
-            out.line("A template is there already; it was left alone")?;
+    /// Reads the given template, or the one in the data directory. Only slides have one.
+    fn read_template(
+        &self,
+        session: &CliSession,
+        format: ReportFormat,
+    ) -> Result<Option<SlideTemplate>, Failure> {
+        if format != ReportFormat::Pptx || self.without_template {
+            return Ok(None);
         }
-        for path in &written {
-            out.line(format!("Written: {}", path.display()))?;
-        }
-        out.note("Change them, then: muster report --template FOLDER --out report.pdf")?;
-        out.json(json!({ "written": written }))
+        let path = self.template.clone().or_else(|| template::find_default(session.data_dir()));
+        let read = path.as_deref().map(template::read_template).transpose();
+        read.map_err(|err| Failure::Failed(err.advice()))
     }
 
     fn chosen_format(&self, file: &Path) -> Result<ReportFormat, Failure> {

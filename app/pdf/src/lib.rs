@@ -6,7 +6,7 @@
 //! then the program ends too.
 //!
 //! As a program of its own it isn't needed to build or run the rest of Muster. A report's memory is returned when it
-//! ends, and a user's template that crashes it loses no work.
+//! ends, and a crash loses no work.
 
 use std::{
     collections::BTreeSet,
@@ -27,7 +27,7 @@ pub const VERSION_ARGUMENT: &str = concat!("--for-muster-", env!("CARGO_PKG_VERS
 
 /// Environment variable with the path of the program, if it isn't beside `muster`.
 const PATH_VARIABLE: &str = "MUSTER_PDF";
-/// Time limit for typesetting. A report of 600 pages takes four seconds, but a user's template can compute without end.
+/// Time limit for typesetting. A report of 600 pages takes four seconds.
 const TYPESET_LIMIT: Duration = Duration::from_mins(5);
 /// Time limit for all other calls.
 const SHORT_LIMIT: Duration = Duration::from_secs(30);
@@ -37,9 +37,6 @@ const SHORT_LIMIT: Duration = Duration::from_secs(30);
 pub enum PdfError {
     #[error("the program muster-pdf is not installed")]
     NotInstalled,
-    /// The user's template is invalid or leaves out content.
-    #[error("{0}")]
-    Template(String),
     #[error("{0}")]
     Failed(String),
 }
@@ -66,12 +63,10 @@ pub enum FontSource {
 pub struct TypesetJob {
     /// The template, in the typst language.
     pub source: String,
-    /// The only files that the template can read, by name. The last file with a name counts. Fonts among them are used.
+    /// The only files that the template can read, by name.
     pub files: Vec<(String, ByteBuf)>,
     /// Characters for which installed fonts are used.
     pub installed_characters: BTreeSet<char>,
-    /// Words that the pages must contain if `source` is a user's template; `None` for the shipped one.
-    pub required_words: Option<BTreeSet<String>>,
     /// Text from which the id of the file is derived.
     pub identity: String,
     /// Year, month and day of the document.

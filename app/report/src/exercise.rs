@@ -54,7 +54,7 @@ pub fn write_record(record: &Document, format: RecordFormat) -> Result<Vec<u8>, 
             if let Some(first) = record.sections.first_mut() {
                 first.blocks.insert(0, Block::Headline(record.title.clone()));
             }
-            Ok(super::pdf::write_pdf(&record, None)?.bytes.into_vec())
+            Ok(super::pdf::write_pdf(&record)?.bytes.into_vec())
         }
         RecordFormat::Markdown => Ok(markdown::write_markdown(record)),
     }

@@ -20,7 +20,7 @@ use super::{
 };
 
 /// Writes `document`.
-pub(super) fn write_html(document: &Document, style: &str) -> Vec<u8> {
+pub(super) fn write_html(document: &Document) -> Vec<u8> {
     let mut out = HtmlWriter(String::new());
     let language = i18n::current_locale().code();
     out.write_markup(format_args!(
@@ -32,7 +32,7 @@ pub(super) fn write_html(document: &Document, style: &str) -> Vec<u8> {
     );
     out.text_element("title", "", &format!("{} · {}", document.title, document.subtitle));
     out.0.push_str("<style>\n");
-    out.0.push_str(style);
+    out.0.push_str(include_str!("../../../assets/report/report.css"));
     out.0.push_str("</style>\n</head>\n<body>\n");
     out.title_block(document);
     for section in &document.sections {

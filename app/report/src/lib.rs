@@ -29,7 +29,6 @@ mod record;
 pub mod signed_json;
 mod slides;
 pub mod template;
-pub mod template_folder;
 mod workbook;
 
 use muster_model::{
@@ -74,7 +73,7 @@ pub enum ReportError {
         /// Message of the library.
         why: String,
     },
-    /// The user's template can't be used.
+    /// The template for slides can't be used.
     Template(String),
     /// The node refused to sign the report.
     SigningRefused(CommandError),
@@ -245,8 +244,7 @@ fn write_report(
         }
         (ReportFormat::Html, _) => {
             let document = content.document(options);
-            let style = template::style_sheet(options.template.as_deref());
-            (html::write_html(&document, style), ReportCounts::of_document(&document))
+            (html::write_html(&document), ReportCounts::of_document(&document))
         }
         (ReportFormat::Markdown, _) => {
             let document = content.document(options);
@@ -260,14 +258,17 @@ fn write_report(
         }
         (ReportFormat::Pptx, ReportContent::Deliverable(facts)) => {
             let deck = compose::compose_slides(facts);
-            let template = slides::template::slide_template(options.template.as_deref())?;
+            let template = match options.template.as_deref() {
+                Some(own) => own,
+                None => &slides::template::shipped_template()?,
+            };
             let with_cover = deck.slides.len() + 1;
             let counts = ReportCounts::of_slides(with_cover);
-            (slides::write_slides(&deck, &template)?, counts)
+            (slides::write_slides(&deck, template)?, counts)
         }
         (ReportFormat::Pdf, _) => {
             let document = content.document(options);
-            let pdf = pdf::write_pdf(&document, options.template.as_deref())?;
+            let pdf = pdf::write_pdf(&document)?;
             let pages = Some(pdf.pages);
             (pdf.bytes.into_vec(), ReportCounts { pages, ..ReportCounts::of_document(&document) })
         }

@@ -2,9 +2,10 @@
 
 use std::{collections::BTreeSet, str::FromStr, sync::Arc};
 
+use muster_formats::slide_template::SlideTemplate;
 use muster_view::text::i18n::{Locale, tr};
 
-use super::{logo::Logo, template::ReportTemplate};
+use super::logo::Logo;
 
 /// Options of a report.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -17,8 +18,8 @@ pub struct ReportOptions {
     pub empty_sections: EmptySections,
     /// The user's logo for the first page.
     pub logo: Option<Logo>,
-    /// The user's template, instead of the shipped one.
-    pub template: Option<Arc<ReportTemplate>>,
+    /// The user's template for slides, instead of the shipped one.
+    pub template: Option<Arc<SlideTemplate>>,
     /// Language of the formats for people. Formats for programs are the same in every language.
     pub language: Locale,
 }

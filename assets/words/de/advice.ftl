@@ -4,9 +4,7 @@ advice-report-install-pdf = Installieren Sie das Muster-Paket oder bauen Sie das
 advice-report-pdf-program = Falls MUSTER_PDF gesetzt ist, korrigieren oder entfernen Sie den Wert. Wählen Sie sonst ein anderes Format und melden Sie den Fehler
 advice-report-other = Wählen Sie ein anderes Format und melden Sie den Fehler
 advice-report-no-sections = Wählen Sie für einen Teilbericht PDF, HTML, Word, Markdown oder Excel, oder exportieren Sie den ganzen Bericht
-advice-report-template =
-    Korrigieren Sie die Vorlage oder exportieren Sie den Bericht mit --without-template;
-    `muster report --write-template ORDNER` erzeugt eine gültige Vorlage
+advice-report-template = Korrigieren Sie die Präsentation, oder verwenden Sie stattdessen das Design von Muster
 advice-report-check-json = Nur JSON-Berichte lassen sich prüfen. Bitten Sie um die JSON-Fassung
 advice-report-check-update = Aktualisieren Sie Muster und prüfen Sie erneut
 advice-report-check-ask-again =

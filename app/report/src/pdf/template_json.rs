@@ -1,6 +1,4 @@
 //! The document as JSON, which the typst template reads as `report.json`. Characters that no font has are replaced.
-//!
-//! Users write templates of their own, so a key must keep its name and meaning.
 
 use std::collections::BTreeSet;
 

@@ -222,7 +222,7 @@ fn write_relationships(relationships: &[PartRelationship]) -> Vec<u8> {
 }
 
 /// Writes files into an archive. The same files give the same bytes.
-pub(super) fn write_archive(files: &BTreeMap<String, Vec<u8>>) -> Result<Vec<u8>, ReportError> {
+fn write_archive(files: &BTreeMap<String, Vec<u8>>) -> Result<Vec<u8>, ReportError> {
     let to_error = |err: ZipError| ReportError::Format {
         format: "PowerPoint presentation",
         why: err.to_string(),

@@ -10,10 +10,10 @@ mod preview;
 use std::{path::PathBuf, sync::Arc};
 
 use egui::{ScrollArea, Ui};
+use muster_formats::slide_template::SlideTemplate;
 use muster_model::{ids::ReviewId, rights::Permission, workspace::ReviewState};
 use muster_report::{
     Document, FinishedReport, ReportExtent, ReportFormat, ReportOptions, ReportSection, logo::Logo,
-    template::ReportTemplate,
 };
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
@@ -94,7 +94,7 @@ pub struct ReportDraft {
     /// The dialog that chooses a logo: name of the file, and the logo.
     logo_dialog: Option<BackgroundTask<(String, Logo)>>,
     /// The dialog that chooses a template for slides: name of the file, and the template.
-    template_dialog: Option<BackgroundTask<(String, Arc<ReportTemplate>)>>,
+    template_dialog: Option<BackgroundTask<(String, Arc<SlideTemplate>)>>,
     /// The report that the user asked for. It waits until the names that they typed are saved.
     requested: Option<(ReportForm, Task<Committed>)>,
     /// The report that is being written, with its path.

@@ -2,6 +2,7 @@
 
 use std::{collections::BTreeSet, path::PathBuf, sync::Arc};
 
+use muster_formats::slide_template::SlideTemplate;
 use muster_model::{
     framework::Framework,
     signing::{SignOff, SignOffProgress},
@@ -9,7 +10,7 @@ use muster_model::{
 };
 use muster_report::{
     EmptySections, FinishedReport, ReportCounts, ReportExtent, ReportFormat, ReportOptions,
-    ReportSection, logo::Logo, template::ReportTemplate, template_folder,
+    ReportSection, logo::Logo, template,
 };
 use muster_sync::node::state::SyncedWorkspace;
 use muster_view::text::{
@@ -29,7 +30,7 @@ pub struct ReportForm {
     /// The user's own logo, with the name of its file.
     pub logo: Option<(String, Logo)>,
     /// Presentation that supplies the masters and layouts of the slides, with the name of its file.
-    pub slide_template: Option<(String, Arc<ReportTemplate>)>,
+    pub slide_template: Option<(String, Arc<SlideTemplate>)>,
     /// Language of the report; `None` for the language of the window.
     pub language: Option<Locale>,
 }
@@ -68,9 +69,9 @@ impl ReportForm {
     }
 
     /// Returns the chosen template, if the format uses it.
-    fn slide_template(&self) -> Option<&Arc<ReportTemplate>> {
+    fn slide_template(&self) -> Option<&Arc<SlideTemplate>> {
         let chosen = self.slide_template.as_ref().map(|it| &it.1);
-        chosen.filter(|it| it.applies_to(self.format))
+        chosen.filter(|_| self.format == ReportFormat::Pptx)
     }
 
     /// Returns the language of the report.
@@ -204,9 +205,13 @@ impl ReportInput {
         format: ReportFormat,
     ) -> Result<FinishedReport, String> {
         let mut options = options.clone();
-        if options.template.is_none() {
-            let found = self.data_dir.as_deref().map(template_folder::read_default).transpose();
-            options.template = found.map_err(|err| err.to_string())?.flatten().map(Arc::new);
+        if format == ReportFormat::Pptx
+            && options.template.is_none()
+            && let Some(path) = self.data_dir.as_deref().and_then(template::find_default)
+        {
+            let own =
+                template::read_template(&path).map_err(|err| describe_failure(&err.advice()))?;
+            options.template = Some(Arc::new(own));
         }
         muster_report::make_report(self.source(), &options, format)
             .map_err(|err| describe_failure(&err.advice()))

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use egui::Ui;
-use muster_report::{ReportExtent, ReportFormat, ReportSection, logo::Logo, template_folder};
+use muster_report::{ReportExtent, ReportFormat, ReportSection, logo::Logo, template};
 use muster_view::text::i18n::{Locale, tr};
 
 use super::{
@@ -145,8 +145,7 @@ fn draw_template_choice(ui: &mut Ui, draft: &mut ReportDraft) {
         && draw_file_choice(ui, texts, &mut options.slide_template)
     {
         draft.template_dialog = Some(files::open_with(ui.ctx(), texts[1], |path| {
-            let template =
-                template_folder::read_presentation(path).map_err(|err| err.to_string())?;
+            let template = template::read_template(path).map_err(|err| err.to_string())?;
             let name = path.file_name().unwrap_or_default().to_string_lossy();
             Ok((name.into_owned(), Arc::new(template)))
         }));
