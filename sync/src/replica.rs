@@ -51,7 +51,6 @@ use muster_model::{
     },
     document::SharedDocument,
     ids::{DeviceId, EnvelopeId, KeyId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
-    time::Timestamp,
     workspace::{
         GuestHistory, QuestionHistory, Workspace,
         decisions::PastAgreement,
@@ -568,12 +567,6 @@ impl Replica {
     /// Returns all agreed answers, including replaced ones.
     pub fn agreement_history(&self) -> Vec<PastAgreement> {
         self.state.views.agreement_history()
-    }
-
-    /// Returns the workspace as of `moment`, as far as this device can read it.
-    pub fn snapshot_at(&mut self, moment: Timestamp) -> Workspace {
-        let is_readable = self.lanes_with_keys();
-        self.state.views.at_time(moment).snapshot(&is_readable)
     }
 
     /// Returns the number of envelopes that this device can't decrypt.

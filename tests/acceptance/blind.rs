@@ -171,7 +171,7 @@ fn before_the_reveal_a_result_is_marked_as_based_on_own_answers_only() {
     let team = Team::new(&["--blind"]);
     let ben = &team.ben;
     ben.ok(&["--offline", "answer", "S2", "2"]);
-    for args in [&["result"][..], &["result", "--at", "2100-01-01"], &["findings"], &["gaps"]] {
+    for args in [&["result"][..], &["findings"], &["gaps"]] {
         let output = ben.ok(&[&["--offline"], args].concat());
         assert!(output.contains("computed from your answers only"), "{args:?}: {output}");
         assert!(!output.contains("Fingerprint"), "{args:?}: {output}");

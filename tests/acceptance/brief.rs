@@ -185,7 +185,6 @@ fn the_facilitators_words_are_in_the_report_are_signed_and_are_frozen_by_the_clo
     ana.ok(&["findings", "summary", "All is well."]);
     assert_ne!(ana.json(&["result"])["fingerprint"], signed);
     assert!(ana.ok(&["sign", "--list"]).contains("Changed: the summary"));
-    assert!(ana.ok(&["result", "--at", "signed"]).contains("We ask for a guard."));
 
     ana.ok(&["review", "close", "--yes"]);
     assert!(ana.run(&["findings", "remove", "1"]).err.contains("can't change"));

@@ -258,18 +258,15 @@ fn decisions_made_before_the_closing_arrived_are_listed_as_late() {
 }
 
 #[test]
-fn the_signed_result_can_be_shown_after_later_answers() {
+fn a_signature_keeps_its_fingerprint_after_later_answers() {
     let team = Team::new(&[]);
     let Team { ana, .. } = &team;
-    let output = ana.run(&["result", "--at", "signed"]);
-    assert_eq!(output.code, 2, "{output:?}");
     ana.ok(&["answer", QUESTION, "4"]);
     let signed = ana.json(&["sign", "--yes"]);
     ana.ok(&["answer", QUESTION, "1"]);
-    let at_signing = ana.json(&["result", "--at", "signed"]);
+    let at_signing = &ana.json(&["sign", "--list"])["sign_off"]["people"][0];
     assert_eq!(at_signing["fingerprint"], signed["fingerprint"]);
     assert_ne!(ana.json(&["result"])["fingerprint"], signed["fingerprint"]);
-    assert!(ana.ok(&["result", "--at", "signed"]).starts_with("As signed by Ana:"));
 }
 
 #[test]

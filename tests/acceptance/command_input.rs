@@ -82,8 +82,6 @@ fn a_list_may_have_spaces_after_its_commas() {
     for question in ["S2", "S3"] {
         ana.ok(&["answer", question, "2"]);
     }
-    let what_if = |list| ana.ok(&["result", "--what-if", list]);
-    assert_eq!(what_if("S2=4, S3=4"), what_if("S2=4,S3=4"));
     let file = temp_dir.path().join("gaps.md").display().to_string();
     ana.ok(&["report", "--sections", "gaps, result", "--out", &file]);
     let action = ana.json(&["action", "add", "Fill the rota", "--about", "S2", "--owner", "Ben"]);

@@ -3,7 +3,7 @@
 
 use std::{collections::BTreeSet, fmt::Write as _, fs};
 
-use serde_json::{Value, json};
+use serde_json::Value;
 use tempfile::TempDir;
 
 use crate::devices::{Device, start_review};
@@ -148,7 +148,7 @@ fn empty_and_overlong_texts_are_refused() {
 }
 
 #[test]
-fn suggested_changes_reach_the_next_tier_and_what_if_changes_nothing() {
+fn the_latest_two_reviews_are_compared_by_default() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
@@ -167,13 +167,6 @@ fn suggested_changes_reach_the_next_tier_and_what_if_changes_nothing() {
     let before = ana.json(&["result"]);
     assert_eq!(before["tier"], "Early-Stage", "{before}");
 
-    let assumptions: Vec<String> =
-        rows.lines().skip(1).map(|it| it.replace(",level2", "=level3")).collect();
-    let what_if = ana.json(&["result", "--what-if", &assumptions.join(",")]);
-    assert_eq!(what_if["tier"], "Strategic");
-    assert_eq!(what_if["fingerprint"], "", "an imagined result has no fingerprint");
-    assert_eq!(ana.json(&["result"]), before, "a what-if result changes nothing");
-
     ana.ok(&["review", "close", "--yes"]);
     ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "Ana=all"]);
     ana.ok(&["answers", "import", &sheet]);
@@ -190,9 +183,8 @@ fn suggested_changes_reach_the_next_tier_and_what_if_changes_nothing() {
 }
 
 #[test]
-fn a_team_has_a_result_of_its_own_if_it_is_large_enough() {
+fn teams_that_answer_differently_have_a_perception_gap() {
     let (temp_dir, ana) = answered_review();
-    assert!(ana.run(&["result", "--team"]).err.contains("members team"), "nobody has a team yet");
     ana.ok(&["members", "team", "Ana", "Harbour"]);
     ana.ok(&["members", "team", "Jana", "Office"]);
     let sheet = temp_dir.path().join("team.csv");
@@ -205,76 +197,7 @@ fn a_team_has_a_result_of_its_own_if_it_is_large_enough() {
         ana.ok(&["answers", "import", sheet.to_str().unwrap(), "--for", name]);
         ana.ok(&["members", "team", name, team]);
     }
-    let output = ana.json(&["result", "--team"]);
-    let (harbour, office) = (&output["teams"][0], &output["teams"][1]);
-    assert_eq!(harbour["people"], 5, "{output}");
-    let dimensions = &harbour["result"]["dimensions"];
-    assert_eq!(dimensions[1]["id"], "staffing");
-    assert_eq!(dimensions[1]["score"], "2", "S3 doesn't count: only Ana gave a level");
-    assert_eq!(dimensions[0]["score"], Value::Null, "only Ana answered it");
-    assert_eq!((&office["people"], &office["result"]), (&json!(1), &Value::Null));
-    let output = ana.ok(&["result", "--team"]);
-    assert!(output.contains("fewer than 5 respondents"), "{output}");
-    assert!(output.contains("as not answered: fewer than 5 of the team did"), "{output}");
     assert!(ana.ok(&["disagreement"]).contains("Perception gap: HARBOUR (n 5) and Office (n 1)"));
-
-    ana.ok(&["review", "close", "--yes"]);
-    ana.ok(&["review", "open", "2027 H1", "--open", "--assign", "me=all"]);
-    assert!(ana.run(&["result", "--team"]).err.contains("no answers in this review"));
-}
-
-/// A framework with one question, which decides between two tiers.
-const TWO_TIERS: &str = r#"
-muster_pack: 1
-id: small
-version: "1"
-title: {en: Small}
-languages: [en]
-scales:
-  level:
-    range: ["1", "4"]
-    options:
-      - {id: "1", label: {en: one}, value: "1"}
-      - {id: "4", label: {en: four}, value: "4"}
-respondents: {combine: median, by: person, quorum: 1, agreed: overrides, na: majority}
-measures:
-  - {id: overall, at: root, of: items, op: mean, weight: item, blank: skip, na: exclude}
-ladders:
-  - id: tier
-    at: root
-    mode: cumulative
-    rungs:
-      - {id: low, name: {en: Low}}
-      - {id: high, name: {en: High}, require: [{measure: overall, min: "3"}]}
-nodes:
-  - id: systems
-    kind: dimension
-    text: {en: Systems}
-    children: [{id: restore, text: {en: Backups?}, assessable: true, scale: level}]
-"#;
-
-#[test]
-fn a_team_below_the_tier_of_the_whole_review_sees_the_reason() {
-    let temp_dir = tempfile::tempdir().unwrap();
-    let ana = Device::new(temp_dir.path().join("ana"));
-    let framework = temp_dir.path().join("small.yaml");
-    fs::write(&framework, TWO_TIERS).unwrap();
-    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
-    ana.ok(&["framework", "import", framework.to_str().unwrap()]);
-    ana.ok(&["assessment", "create", "--framework", "small", "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
-    for name in ["Ben", "Cem", "Dora", "Emil", "Fay"] {
-        ana.ok(&["members", "add", name, "--dimensions", "systems"]);
-        ana.ok(&["answer", "restore", "one", "--for", name]);
-        ana.ok(&["members", "team", name, "Harbour"]);
-    }
-    assert!(!ana.ok(&["result", "--team"]).contains("not High yet"), "all have the same tier");
-    ana.ok(&["agree", "restore", "four", "--kind", "agreed"]);
-    let output = ana.ok(&["result", "--team"]);
-    assert!(
-        output.contains("Harbour, not High yet:\n  ") && output.contains("at least 3"),
-        "{output}"
-    );
 }
 
 #[test]

@@ -68,19 +68,13 @@ fn previous_answers_count_only_once_they_are_confirmed_and_a_regression_lowers_t
 }
 
 #[test]
-fn a_closed_review_still_shows_its_result_at_any_moment_after_its_opening() {
+fn a_closed_review_still_shows_its_result_after_the_next_one_is_answered() {
     let (_temp_dir, ana, result) = close_first_review();
     ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     answer_all(&ana, 1);
-    let later = ana.json(&["--review", "2026 H1", "result", "--at", "2099-01-01"]);
+    let later = ana.json(&["--review", "2026 H1", "result"]);
     assert!(result["fingerprint"].is_string(), "{result}");
     assert_eq!((&later["tier"], &later["fingerprint"]), (&result["tier"], &result["fingerprint"]));
-    let output = ana.run(&["--review", "2026 H1", "result", "--at", "2001-01-01"]);
-    assert_eq!(output.code, 1, "{output:?}");
-    assert!(output.err.contains("was not open"), "{output:?}");
-    assert_eq!(ana.run(&["result", "--at", "soon"]).code, 2);
-    let opened = ana.json(&["result", "--at", "opened"]);
-    assert_eq!(opened["coverage"]["answered"], json!(0));
 }
 
 #[test]

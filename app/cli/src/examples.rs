@@ -306,8 +306,6 @@ const EXAMPLES: &CommandExamples = &[
         "result",
         &[
             ("See the result and the reasons", "muster result --explain"),
-            ("See it with other answers", "muster result --what-if S2=4,S6=3"),
-            ("See what was signed", "muster result --at signed"),
             ("See which answers relate to ISO/IEC 27001", "muster result --as iso-27001-2022"),
         ],
     ),

@@ -15,7 +15,6 @@ use muster_model::{
     ids::{Name, NodeId, ReviewId, WorkspaceId},
     plan::{Action, ActionPlan},
     setting::TargetLevel,
-    time::Timestamp,
     workspace::{Assessment, Member, RemovedReview, Review, Workspace},
 };
 use muster_sync::{
@@ -27,7 +26,6 @@ pub(super) use self::devices::{device, device_to_approve, invite, request};
 pub(super) use self::exact::{
     check_full_name, device_to_revoke, member_to_remove, review_for_step,
 };
-use muster_system::local_time;
 use muster_view::{
     review::exercise::scenario_text,
     text::{i18n::tr, labels},
@@ -525,21 +523,6 @@ pub(super) fn respondents(workspace: &Workspace) -> Vec<&Member> {
     let mut all: Vec<&Member> = workspace.members.values().filter(|it| it.may_answer()).collect();
     all.sort_by_key(|it| it.seniority);
     all
-}
-
-/// Finds a point in time: the end of a day, a day and time, or a step of `review`.
-pub(super) fn moment(review: &Review, wanted: &str) -> Result<Timestamp, Failure> {
-    match wanted.trim() {
-        "opened" => Ok(review.opened),
-        "revealed" => review.revealed.ok_or_else(|| {
-            let headline = format!("{} was not revealed yet", review.title);
-            Failure::usage(headline, "`muster history` lists what happened when")
-        }),
-        _ => local_time::parse(wanted).ok_or_else(|| {
-            let remedy = "Write a day (2026-11-21), a day and time (2026-11-21 14:30), opened, revealed or signed";
-            Failure::usage(format!("Unknown point in time: “{wanted}”"), remedy)
-        }),
-    }
 }
 
 #[cfg(test)]

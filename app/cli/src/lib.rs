@@ -610,7 +610,7 @@ impl DataCommand {
             Self::Submit(command) => command.run(session, out).await,
             Self::Agree(command) => command.run(session, out).await,
             Self::Comment(command) => command.run(session, out).await,
-            Self::Result(command) => command.run(session, out).await,
+            Self::Result(command) => command.run(session, out),
             Self::Xray(command) => command.run(session, out),
             Self::Sign(command) => command.run(session, out).await,
             Self::Report(command) => command.run(session, out).await,

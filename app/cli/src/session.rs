@@ -20,7 +20,6 @@ use muster_model::{
     intent::{Caution, EditPlan, Intent, IntentContext, RecordAnswers},
     rights::Permission,
     setting::ReviewSettings,
-    time::Timestamp,
     workspace::{LaneAccess, Review, ReviewState, Workspace},
 };
 use muster_sync::node::command::Committed;
@@ -457,26 +456,6 @@ impl CliSession {
         let reviews = workspace.reviews.values().filter(|it| it.assessment == assessment);
         let review = reviews.max_by_key(|it| it.ordinal).cloned();
         Ok(PlanningContext { synced, assessment, framework, review })
-    }
-
-    /// Returns the review as it was at `moment`, by the times that the authors of changes recorded.
-    pub(super) async fn review_at(
-        &self,
-        current: &ReviewContext,
-        moment: Timestamp,
-    ) -> Result<ReviewContext, Failure> {
-        let workspace = current.workspace().id;
-        let past = self.node.workspace_at(workspace, moment).await?;
-        let review = past.reviews.get(&current.review.id).cloned().ok_or_else(|| {
-            let (title, minute) = (&current.review.title, local_time::format_minute(moment));
-            let headline = format!("{title} was not open at {minute}");
-            Failure::failed(headline, "Name a later moment; `muster history` lists them")
-        })?;
-        let sync = current.synced.sync.clone();
-        let synced =
-            Arc::new(SyncedWorkspace { workspace: past, sync }).with_names_of(&current.review);
-        let framework = Arc::clone(&current.framework);
-        Ok(ReviewContext { synced, review, framework, guest: current.guest.clone() })
     }
 
     /// Returns the name of the workspace given by the user, if any.

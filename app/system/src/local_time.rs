@@ -33,12 +33,6 @@ pub fn format_minute(at: Timestamp) -> String {
     minute_in(&TimeZone::system(), at)
 }
 
-/// Parses a day, or a day and time, and returns its last moment. The text is in the user's time zone, unless it ends
-/// with `Z` or `UTC`.
-pub fn parse(text: &str) -> Option<Timestamp> {
-    parse_in(&TimeZone::system(), text)
-}
-
 fn to_civil(zone: &TimeZone, at: Timestamp) -> Option<DateTime> {
     let ms = i64::try_from(at.0).ok()?;
     Some(zone.to_datetime(jiff::Timestamp::from_millisecond(ms).ok()?))
@@ -64,18 +58,6 @@ fn minute_in(zone: &TimeZone, at: Timestamp) -> String {
         Some(it) => format!("{} {:02}:{:02}", day_in(zone, at), it.hour(), it.minute()),
         None => at.to_string(),
     }
-}
-
-fn parse_in(zone: &TimeZone, text: &str) -> Option<Timestamp> {
-    let text = text.trim();
-    let utc = Timestamp::parse(text)?;
-    if text.ends_with('Z') || text.ends_with("UTC") {
-        return Some(utc);
-    }
-    // The same date and time of day, in the user's time zone.
-    let date_and_time = to_civil(&TimeZone::UTC, utc)?;
-    let local = zone.to_timestamp(date_and_time).ok()?;
-    u64::try_from(local.as_millisecond()).ok().map(Timestamp)
 }
 
 #[cfg(test)]
@@ -105,15 +87,5 @@ mod tests {
             judged_in(&zone, revealed.date(), [opened, revealed].into_iter()).to_string()
         };
         assert_eq!([-8, 0, 13].map(judged), ["2026-12-21", "2026-12-22", "2026-12-22"]);
-    }
-
-    #[test]
-    fn a_printed_time_can_be_parsed_again() {
-        let zone = TimeZone::fixed(tz::offset(-8));
-        let read = |text: &str| parse_in(&zone, text).map(|it| it.to_string());
-        assert_eq!(read("2026-12-21 20:42").as_deref(), Some("2026-12-22 04:42 UTC"));
-        assert_eq!(read("2026-12-22 04:42 UTC").as_deref(), Some("2026-12-22 04:42 UTC"));
-        assert_eq!(read("2026-12-21").as_deref(), Some("2026-12-22 07:59 UTC"));
-        assert_eq!(read("yesterday"), None);
     }
 }

@@ -39,32 +39,3 @@ history-way-new = Neu
 history-way-not-reconfirmed = Nicht neu bestätigt
 history-way-no-longer = Entfällt jetzt
 history-way-removed = Nicht mehr gefragt
-
-history-past = Früherer Stand
-history-past-about =
-    Das Ergebnis zu einem früheren Zeitpunkt, berechnet aus den damaligen Daten. Die Zeiten beruhen auf den Angaben der Geräte.
-history-past-hidden = Vor der Aufdeckung ist keine Antwort anderer zu sehen; darum gibt es noch kein Ergebnis für den Blick zurück.
-history-past-computing = Wird neu berechnet
-history-past-opened = Eröffnet
-history-past-revealed = Aufgedeckt
-history-past-signed = Freigegeben
-history-past-opened-name = Zeigen, wie es bei der Eröffnung war
-history-past-revealed-name = Zeigen, wie es bei der Aufdeckung war
-history-past-signed-name = Zeigen, wie es bei der Freigabe war
-history-past-lost = Was freigegeben wurde, lässt sich hier nicht wiederherstellen
-history-past-lost-remedy = Mit einem Gerät abgleichen, das alles hat. Unter „Ergebnis“ steht, was fehlt.
-history-past-day = Datum, optional mit Uhrzeit
-history-past-day-missing = Geben Sie ein Datum ein, optional mit Uhrzeit (2026-11-21 14:30)
-history-past-show = Zeigen
-history-past-show-name = Ergebnis dieses Zeitpunkts zeigen
-history-past-at = { $review } am { $moment }
-history-past-read-only = nur lesen
-history-past-not-open = Er war noch nicht eröffnet.
-history-past-no-result = Es gab kein Ergebnis, das dieses Gerät berechnen könnte.
-history-past-coverage = { $n ->
-    [one] { $answered } von { $of } Fragen beantwortet von { $n } Person
-   *[other] { $answered } von { $of } Fragen beantwortet von { $n } Personen
-}
-history-past-fingerprint = Fingerabdruck { $code }
-
-history-timeline = Zeitachse

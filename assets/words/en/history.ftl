@@ -39,32 +39,3 @@ history-way-new = New
 history-way-not-reconfirmed = Not re-confirmed
 history-way-no-longer = No longer applies
 history-way-removed = Removed
-
-history-past = As it was
-history-past-about =
-    The result at a point in time, computed from the entries made until then. Times are as reported by the authors.
-history-past-hidden = Answers are hidden until the reveal, so there is no earlier result to show yet.
-history-past-computing = Recomputing
-history-past-opened = Opened
-history-past-revealed = Revealed
-history-past-signed = Signed
-history-past-opened-name = Show it as it was when opened
-history-past-revealed-name = Show it as it was when revealed
-history-past-signed-name = Show it as it was when signed
-history-past-lost = The signed result can't be reconstructed here
-history-past-lost-remedy = Sync with an up-to-date device. Results shows what is missing.
-history-past-day = Date, or date and time
-history-past-day-missing = Enter a date, or a date and time (2026-11-21 14:30)
-history-past-show = Show
-history-past-show-name = Show the result at this time
-history-past-at = { $review } at { $moment }
-history-past-read-only = read-only
-history-past-not-open = It was not open yet.
-history-past-no-result = There was no result that this device could compute.
-history-past-coverage = { $n ->
-    [one] { $answered } of { $of } questions answered by { $n } person
-   *[other] { $answered } of { $of } questions answered by { $n } people
-}
-history-past-fingerprint = Fingerprint { $code }
-
-history-timeline = Timeline

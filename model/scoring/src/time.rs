@@ -25,24 +25,6 @@ impl Timestamp {
     pub fn plus_millis(self, ms: u64) -> Self {
         Self(self.0.saturating_add(ms))
     }
-
-    /// Reads `2026-11-21`, `2026-11-21 14:30` or `2026-11-21T14:30` (with or without `Z` or ` UTC`) as the last moment
-    /// of that day or minute.
-    pub fn parse(text: &str) -> Option<Self> {
-        let text = text.trim();
-        let text = text.strip_suffix(" UTC").or_else(|| text.strip_suffix('Z')).unwrap_or(text);
-        let (day, time) = match text.split_once(['T', ' ']) {
-            Some((day, time)) => (day, Some(time.trim())),
-            None => (text, None),
-        };
-        let days = u64::try_from(day.parse::<Date>().ok()?.days_since_epoch()).ok()?;
-        let midnight = days.checked_mul(DAY_MS)?;
-        let Some(time) = time else { return Some(Self(midnight.checked_add(DAY_MS - 1)?)) };
-        let (hour, minute) = time.split_once(':')?;
-        let (hour, minute): (u64, u64) = (hour.parse().ok()?, minute.parse().ok()?);
-        let is_valid = hour < 24 && minute < 60;
-        is_valid.then(|| Self(midnight.saturating_add((hour * 60 + minute) * 60_000 + 59_999)))
-    }
 }
 
 impl fmt::Display for Timestamp {

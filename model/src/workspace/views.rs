@@ -8,7 +8,7 @@
 //! refused. If new operations alter write permissions, the affected lanes and boards are rebuilt.
 
 mod agreements;
-mod at_time;
+mod ancestors;
 mod authority;
 mod confirmation;
 mod documents;

@@ -10,8 +10,7 @@ use muster_model::{
     edit::{Edit, GuestEdit},
     ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
     intent::{EditPlan, PlannedInvitation},
-    time::Timestamp,
-    workspace::{GuestHistory, QuestionHistory, Workspace, decisions::PastAgreement},
+    workspace::{GuestHistory, QuestionHistory, decisions::PastAgreement},
 };
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
 
@@ -307,18 +306,6 @@ impl NodeHandle {
         workspace: WorkspaceId,
     ) -> Result<Vec<PastAgreement>, CommandError> {
         self.run_in(workspace, |open| Ok(open.replica.agreement_history())).await
-    }
-
-    /// Returns the workspace as it was at `moment`, according to the times that its members' devices claimed.
-    pub async fn workspace_at(
-        &self,
-        workspace: WorkspaceId,
-        moment: Timestamp,
-    ) -> Result<Arc<Workspace>, CommandError> {
-        self.run_in(workspace, move |open| {
-            Ok(open.replica.read_fully(|it| it.snapshot_at(moment))?.into())
-        })
-        .await
     }
 
     /// Returns the requests that facilitators sent, with their secrets and addresses.

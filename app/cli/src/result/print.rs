@@ -3,10 +3,8 @@
 use muster_model::scoring::ReviewOutcome;
 use muster_system::local_time;
 use muster_view::{
-    review::brief::{Brief, describe_outcome, plan_since_signing},
-    review::results::{
-        ConditionResult, FigureTrace, ReviewResult, RuleState, RungResult, TierBadge,
-    },
+    review::brief::{Brief, plan_since_signing},
+    review::results::{FigureTrace, ReviewResult, RungResult, TierBadge},
     text::{explain::describe_alarm, i18n::tr, labels, late, sign_off},
 };
 
@@ -35,25 +33,20 @@ pub(super) struct ResultPrinter<'a> {
 }
 
 impl ResultPrinter<'_> {
-    /// Prints the result. `brief` is `None` if `outcome` is that of assumed answers.
+    /// Prints the result.
     pub(super) fn print(
         &self,
         outcome: &ReviewOutcome,
-        brief: Option<&Brief>,
+        brief: &Brief,
         detail: ResultDetail,
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
         let review = &self.context.review;
         out.line(format!("{} · {}", self.subtitle, labels::review_state(review.state)))?;
         self.partial.iter().try_for_each(|it| out.line(it))?;
-        match brief {
-            Some(it) => super::brief::print_opening(it, out)?,
-            None => {
-                out.line(format!("\n{}", describe_outcome(&self.context.framework, outcome)))?;
-            }
-        }
-        match brief.filter(|_| detail == ResultDetail::Few) {
-            Some(brief) => {
+        super::brief::print_opening(brief, out)?;
+        match detail {
+            ResultDetail::Few => {
                 self.print_coverage(out)?;
                 super::brief::print_body(brief, outcome, out)?;
                 let moved =
@@ -62,22 +55,19 @@ impl ResultPrinter<'_> {
                 self.print_due_items(detail, out)?;
                 out.line("\n`muster result --explain` shows every rule with its numbers.")
             }
-            None => self.print_figures(detail, out),
+            ResultDetail::All => self.print_figures(out),
         }
     }
 
-    /// Prints the figures with two decimal places, and the conditions of the next tier or of all tiers.
-    fn print_figures(&self, detail: ResultDetail, out: &mut CliOutput) -> Result<(), Failure> {
+    /// Prints the figures with two decimal places, and the conditions of all tiers.
+    fn print_figures(&self, out: &mut CliOutput) -> Result<(), Failure> {
         for it in self.result.figures.iter().filter(|it| it.is_overall) {
             out.line(format!("{}: {}", it.title, it.value))?;
         }
         self.print_coverage(out)?;
         self.print_dimensions(out)?;
-        self.print_due_items(detail, out)?;
-        match detail {
-            ResultDetail::All => self.print_explanation(out),
-            ResultDetail::Few => self.print_next_rung(out),
-        }
+        self.print_due_items(ResultDetail::All, out)?;
+        self.print_explanation(out)
     }
 
     fn print_coverage(&self, out: &mut CliOutput) -> Result<(), Failure> {
@@ -175,17 +165,6 @@ impl ResultPrinter<'_> {
         Ok(())
     }
 
-    /// Prints the conditions that the next rung lacks, in a line or two.
-    fn print_next_rung(&self, out: &mut CliOutput) -> Result<(), Failure> {
-        if self.result.undetermined.is_some() {
-            return out.line("\n`muster result --explain` shows every rule with its numbers.");
-        }
-        let Some((rung, missing)) = missing_conditions(&self.result.rungs) else { return Ok(()) };
-        out.line(format!("\nNot {rung} yet:"))?;
-        missing.iter().try_for_each(|it| out.line(format!("  {it}")))?;
-        out.line("`muster result --explain` shows every rule with its numbers.")
-    }
-
     fn print_explanation(&self, out: &mut CliOutput) -> Result<(), Failure> {
         if self.result.has_tiers {
             out.line(format!("\nTier: {}", tier_name(self.result.tier.as_ref())))?;
@@ -249,11 +228,4 @@ fn print_figure(figure: &FigureTrace, out: &mut CliOutput) -> Result<(), Failure
         out.line(format!("  {heading}: {}", items.join(", ")))?;
     }
     Ok(())
-}
-
-/// Returns the name of the rung that prevents a higher tier, and those of its conditions that don't hold.
-pub(super) fn missing_conditions(rungs: &[RungResult]) -> Option<(&str, Vec<String>)> {
-    let rung = rungs.iter().find(|it| it.is_blocking)?;
-    let missing = rung.conditions.iter().filter(|it| it.holds != RuleState::Met);
-    Some((&rung.name, missing.map(ConditionResult::describe).collect()))
 }

@@ -35,7 +35,7 @@ pub use self::{
     examination::{BriefCheck, describe_check_reason, describe_standing_judgement, method_label},
     findings::{BriefFinding, GapAdvice, Strength},
     firmness::{describe_leaning, describe_leanings, doubts_before_signing},
-    headline::{describe_headline, describe_outcome},
+    headline::describe_headline,
     roadmap::{DuePeriod, Roadmap, RoadmapPeriod, describe_done_actions, plan_since_signing},
     scores::{ScoreRow, ScoreTable},
     statement::{Essentials, Statement, Trend, to_lines},

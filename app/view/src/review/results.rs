@@ -239,16 +239,6 @@ pub struct FigureTrace {
 impl ResultsPage {
     /// Builds the page for `review`.
     pub fn new(workspace: &Workspace, review: &Review, framework: &Framework) -> Self {
-        Self::with_outcome(workspace, review, framework, review.result.as_deref())
-    }
-
-    /// Builds the page for `review` with another `outcome`, such as that of assumed answers.
-    pub fn with_outcome(
-        workspace: &Workspace,
-        review: &Review,
-        framework: &Framework,
-        outcome: Option<&ReviewOutcome>,
-    ) -> Self {
         let scope = labels::scope(workspace, review);
         let pack = framework.pack();
         let title = framework.localized(&pack.title);
@@ -257,7 +247,8 @@ impl ResultsPage {
         let parts = [review.title.as_str(), &scope, title, &version, &baselines];
         let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
         let sealed_notice = seal_notice(workspace, review);
-        let result = outcome.map(|it| ReviewResult::new(workspace, review, framework, it));
+        let result =
+            review.result.as_deref().map(|it| ReviewResult::new(workspace, review, framework, it));
         Self { subtitle: parts.join(" · "), selection: baselines, sealed_notice, result }
     }
 }
@@ -410,7 +401,7 @@ fn dimension_result(it: &DimensionOutcome, outcome: &ReviewOutcome) -> Dimension
 }
 
 /// Returns the rungs of the ladder for the overall result, lowest first; none if there is no such ladder.
-pub fn main_rungs(outcome: &ReviewOutcome) -> Vec<RungResult> {
+fn main_rungs(outcome: &ReviewOutcome) -> Vec<RungResult> {
     outcome.ladders.iter().find(|it| it.node.is_none()).map(rung_results).unwrap_or_default()
 }
 

@@ -1,19 +1,7 @@
-//! Parses days and times in the notations that users type.
+//! Parses days in the notations that users type.
 
 pub use muster_formats::parse_day;
-use muster_model::time::{Date, Timestamp};
-use muster_system::local_time;
-
-/// Parses a day, or a day and time, also as the window shows it: `22.12.2026 20:31`. A day means its last moment.
-pub fn parse_moment(text: &str) -> Option<Timestamp> {
-    local_time::parse(text).or_else(|| {
-        let (day, time) = match text.trim().rsplit_once([' ', ',']) {
-            Some((day, time)) if time.contains(':') => (day, time),
-            _ => (text, ""),
-        };
-        local_time::parse(format!("{} {time}", parse_day(day)?).trim())
-    })
-}
+use muster_model::time::Date;
 
 /// Parses a day as [`parse_day`] does, or one relative to `today`: `tomorrow`, `in 2 weeks`, `3 days ago`. A month
 /// means its last day.
@@ -83,19 +71,6 @@ mod tests {
         }
         assert_eq!(parse_relative_day("November 2025", day("2027-01-01")), Some(day("2025-11-30")));
         assert_eq!(parse_day("5/5/2027"), Some(day("2027-05-05")));
-    }
-
-    #[test]
-    fn a_moment_is_parsed_as_the_window_shows_it() {
-        let wanted = local_time::parse("2026-12-22 20:31");
-        assert!(wanted.is_some());
-        for text in ["22.12.2026 20:31", " 22 Dec 2026, 20:31 ", "2026-12-22 20:31"] {
-            assert_eq!(parse_moment(text), wanted, "{text}");
-        }
-        assert_eq!(parse_moment("22.12.2026"), local_time::parse("2026-12-22"));
-        for text in ["20:31", "22.12.2026 25:00", "soon"] {
-            assert_eq!(parse_moment(text), None, "{text}");
-        }
     }
 
     #[test]

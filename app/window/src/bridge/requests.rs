@@ -9,7 +9,6 @@ use muster_model::{
     framework::Framework,
     ids::{AssessmentId, EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
     intent::{EditPlan, PlannedInvitation},
-    time::Timestamp,
     workspace::{GuestHistory, QuestionHistory, Review, Workspace},
 };
 use muster_report::{
@@ -78,7 +77,6 @@ requests! {
     History { workspace: WorkspaceId, review: ReviewId, question: NodeId, of: Option<MemberId> }
         = history -> QuestionHistory;
     ReadGuestHistory { workspace: WorkspaceId } = guest_history -> Arc<GuestHistory>;
-    WorkspaceAt { workspace: WorkspaceId, moment: Timestamp } = workspace_at -> Arc<Workspace>;
     ReadRequestBook { workspace: WorkspaceId } = request_book -> Arc<RequestBook>;
     RecordRequests { workspace: WorkspaceId, review: ReviewId, asked: Vec<AskedMember> }
         = record_requests -> Arc<RequestBook>;

@@ -1,7 +1,4 @@
-//! The detail “What changed” on Result: two reviews compared, the trend, earlier results of a review, and the events of
-//! the workspace.
-
-mod past;
+//! The detail “What changed” on Result: two reviews compared, and the trend.
 
 use egui::Ui;
 use muster_model::{
@@ -15,10 +12,10 @@ use muster_view::{
         comparison::{self, ComparedReview, ComparisonPage, ComparisonRow, ReviewPair},
         results::{ConditionResult, TierBadge, trend::trend_points},
     },
-    text::{i18n::tr, news},
+    text::i18n::tr,
 };
 
-use super::{PageContext, destroy_assessment, page_memo::PageMemo, timeline};
+use super::{PageContext, destroy_assessment, page_memo::PageMemo};
 use crate::{
     theme::{self, icon},
     widgets::{
@@ -40,8 +37,6 @@ pub struct HistoryDraft {
     page: PageMemo<[Option<ReviewId>; 2], ComparisonPage>,
     /// Order of the rows in every table of the comparison.
     order: RowOrder<ComparisonColumn>,
-    /// The earlier result that is shown.
-    past: past::PastDraft,
     trend: PageMemo<ReviewId, Vec<TrendReview>>,
 }
 
@@ -52,8 +47,6 @@ enum ComparisonColumn {
     After,
 }
 
-/// Number of events listed at first.
-const MAX_EVENTS: usize = 12;
 /// Number of questions listed at first in each group.
 const MAX_LISTED: usize = 8;
 
@@ -90,10 +83,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     }
     if let Some(review) = cx.review().filter(|it| !hidden.contains(&it.id)) {
         draw_trend(ui, cx, review);
-        past::ui(ui, cx, workspace, review);
     }
-    let events = workspace.events.iter().filter(|it| news::is_listed(it));
-    section(ui, tr!("history-timeline"), |ui| timeline::ui(ui, workspace, events, MAX_EVENTS));
     destroy_assessment::ui(ui, cx, workspace);
 }
 

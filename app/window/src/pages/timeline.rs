@@ -14,7 +14,7 @@ pub fn ui<'a>(
     max: usize,
 ) {
     let events: Vec<&HistoryLine> = events.rev().collect();
-    list::shortened(ui, tr!("history-timeline"), &events, max, |ui, event| {
+    list::shortened(ui, tr!("details-happened"), &events, max, |ui, event| {
         layout::rule(ui);
         let time = labels::format_moment(event.at);
         let why = event.reject_reason.map(explain::describe_reject_reason);

@@ -3,21 +3,6 @@
 use muster_scoring::time::*;
 
 #[test]
-fn a_typed_time_is_the_end_of_its_day_or_minute() {
-    let parsed = |text: &str| Timestamp::parse(text).map(|it| (it.to_string(), it.0 % 1000));
-    let end = Some(("2026-11-21 23:59 UTC".to_owned(), 999));
-    assert_eq!(parsed("2026-11-21"), end);
-    for text in ["2026-11-21 14:30", "2026-11-21T14:30Z", "2026-11-21 14:30 UTC"] {
-        assert_eq!(parsed(text), Some(("2026-11-21 14:30 UTC".to_owned(), 999)), "{text}");
-    }
-    for text in
-        ["", "yesterday", "2026-11-21 24:00", "2026-11-21 1:2:3", "1969-12-31", "2026-02-30"]
-    {
-        assert_eq!(parsed(text), None, "{text}");
-    }
-}
-
-#[test]
 fn every_day_of_four_centuries_converts_to_a_day_count_and_back() {
     let mut last = Date::new(1800, 1, 1).unwrap().days_since_epoch() - 1;
     for year in 1800..2200 {

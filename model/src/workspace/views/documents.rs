@@ -409,12 +409,6 @@ impl DocumentStore {
         self.streams.get(&stream).map(|it| it.generation).or_else(lazy).unwrap_or(0)
     }
 
-    /// Returns every change that has arrived, in a document or not.
-    pub(super) fn changes(&self) -> impl Iterator<Item = &DocumentChange> {
-        let lazy = self.lazy_lanes.keys().filter_map(move |it| self.stream(*it));
-        self.streams.values().chain(lazy).flat_map(|it| it.changes.values())
-    }
-
     /// Returns every change that has arrived for `stream`, in its document or not.
     pub(super) fn changes_of(&self, stream: StreamId) -> impl Iterator<Item = &DocumentChange> {
         self.stream(stream).into_iter().flat_map(|it| it.changes.values())

@@ -57,12 +57,6 @@ impl LogOrder {
         })
     }
 
-    /// Returns the chains of envelopes of all devices, as far as they are here. If a log forked, one branch follows the
-    /// other, in an order that doesn't depend on the order of arrival.
-    pub(super) fn chains(&self) -> impl Iterator<Item = (DeviceId, Vec<EnvelopeId>)> {
-        self.logs.iter().flat_map(|(device, log)| log.chains().into_iter().map(|it| (*device, it)))
-    }
-
     /// Returns the log of `device` up to `heads`, as far as it is here.
     pub(super) fn log_until(&self, device: DeviceId, heads: &[EnvelopeId]) -> BTreeSet<EnvelopeId> {
         let Some(log) = self.logs.get(&device) else { return BTreeSet::new() };
@@ -77,32 +71,6 @@ impl LogOrder {
         let last_in_trunk = log.trunk.iter().rposition(|it| others.contains(it));
         let trunk = last_in_trunk.and_then(|it| log.trunk.get(..=it)).unwrap_or_default();
         trunk.iter().copied().chain(in_branches).collect()
-    }
-}
-
-impl DeviceLog {
-    fn chains(&self) -> Vec<Vec<EnvelopeId>> {
-        let in_trunk = self.trunk.iter().skip(1).zip(&self.trunk);
-        let in_branches = self.branches.iter().map(|(id, (_, previous))| (id, previous));
-        let previous_of: BTreeMap<&EnvelopeId, &EnvelopeId> = in_trunk.chain(in_branches).collect();
-        let mut firsts: Vec<EnvelopeId> = self.trunk.first().copied().into_iter().collect();
-        let mut next: BTreeMap<&EnvelopeId, Vec<EnvelopeId>> = BTreeMap::new();
-        for (id, previous) in &previous_of {
-            if previous_of.contains_key(previous) || self.trunk.first() == Some(previous) {
-                next.entry(previous).or_default().push(**id);
-            } else {
-                firsts.push(**id);
-            }
-        }
-        let chain = |first: EnvelopeId| {
-            let (mut to_visit, mut chain) = (vec![first], Vec::new());
-            while let Some(envelope) = to_visit.pop() {
-                chain.push(envelope);
-                to_visit.extend(next.get(&envelope).into_iter().flatten().copied());
-            }
-            chain
-        };
-        firsts.into_iter().map(chain).collect()
     }
 }
 
@@ -144,7 +112,6 @@ mod tests {
             prop_assert!(order.contains(AUTHOR, 3, id(5)) && !order.contains(AUTHOR, 4, id(5)));
             prop_assert_eq!(order.log_until(AUTHOR, &[id(6)]), [1, 2, 5, 6].map(id).into());
             prop_assert_eq!(order.log_until(AUTHOR, &[id(3), id(7)]), [1, 2, 3].map(id).into());
-            prop_assert_eq!(order.chains().collect::<Vec<_>>(), [(AUTHOR, [1, 2, 5, 6, 3, 4].map(id).to_vec())]);
         }
     }
 }

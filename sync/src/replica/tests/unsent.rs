@@ -71,16 +71,11 @@ fn edits_survive_a_restart_and_leave_as_one_envelope_for_each_document() {
     let mut ben = reopen(ben);
     assert_eq!((ben.unsent_edits(), all_records(&mut ben).len()), (12, before));
     assert_eq!(ben.snapshot(), shown);
-    let earlier = ben.snapshot_at(NOW.plus_millis(5_000));
-    assert!(
-        shows(&earlier, "note 5") && shows(&earlier, "comment 2") && !shows(&earlier, "comment 12")
-    );
 
     assert!(ben.seal_unsent_edits().unwrap() && !ben.seal_unsent_edits().unwrap());
     let lengths: Vec<usize> = all_records(&mut ben)[before..].iter().map(Vec::len).collect();
     assert_eq!((lengths, ben.unsent_records().unwrap().len()), (vec![490, 490], 0));
     assert_eq!(ben.snapshot(), shown);
-    assert_eq!(ben.snapshot_at(NOW.plus_millis(5_000)), earlier);
     assert_verified(&mut ben);
     sync(&mut ana, &mut ben);
     assert_eq!(count_answers(&mut ana, review), 10);

@@ -26,11 +26,6 @@ pub fn describe_headline(workspace: &Workspace, review: &Review) -> String {
     ScoredReview::new(workspace, review).map(|it| headline(it).to_string()).unwrap_or_default()
 }
 
-/// States the `outcome` of assumed answers, without qualifications.
-pub fn describe_outcome(framework: &Framework, outcome: &ReviewOutcome) -> String {
-    fill_headline(framework, outcome)
-        .unwrap_or_else(|| Statement::NoResult(QuestionCounts::new(framework, outcome)).to_string())
-}
 
 /// Returns whether enough questions are rated for the headline to state a result.
 pub(super) fn has_result(now: ScoredReview<'_>) -> bool {

@@ -311,30 +311,3 @@ fn only_those_asked_and_facilitators_sign_and_only_after_the_reveal() {
     assert_eq!(control.reviews[&review_id("q")].signed.len(), 1);
     assert!(control.reviews[&review_id("r")].signed.is_empty());
 }
-
-#[test]
-fn a_snapshot_at_an_earlier_time_contains_only_changes_written_by_then() {
-    let mut world = World::from_story(TEAM);
-    let (review, owner) = (review_id("q"), member("ben"));
-    for (moment, option) in [(50_000, "3"), (90_000, "1")] {
-        let said = [(node("restore"), answer(option))];
-        let prepared = Lane(world.lane(review, owner)).prepare_edit(Timestamp(moment), &said);
-        world.add_envelope(device("ben"), StreamId::lane(review, owner), &prepared.unwrap());
-    }
-    let mut views = world.views("ben");
-    world.control.sort_by_key(|it| it.body.at);
-    for link in link_in_order(world.control.iter().map(|it| (it.author, it.id))) {
-        views.add_log_link(link);
-    }
-    let now = views.snapshot(&has_every_key);
-    let at = |moment: u64| views.at_time(Timestamp(moment)).snapshot(&has_every_key);
-    let tier = |it: &Workspace| {
-        let result = it.reviews.get(&review_id("q")).and_then(|it| it.result.clone());
-        result.map_or("no result".to_owned(), |it| {
-            it.tier.clone().map_or("-".to_owned(), |it| it.name)
-        })
-    };
-    let described: Vec<String> = [1_000, 40_000, 60_000, 100_000].map(|it| tier(&at(it))).into();
-    assert_eq!(described, ["no result", "-", "High", "Low"]);
-    assert_eq!(at(100_000), now);
-}
