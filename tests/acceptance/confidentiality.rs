@@ -135,7 +135,7 @@ fn network_packets_contain_no_readable_text() {
     ticket.hosts = vec![host];
     ben.run_online(&["join", &ticket.to_string(), "--me", "Peregrine Thistlewood"]);
     let proxy_address = format!("{endpoint}@{}", proxy.address);
-    ben.run_online(&["sync", "--until-idle", "--to", &proxy_address]);
+    ben.run_online(&["sync", "--to", &proxy_address]);
     drop(online);
     let traffic = proxy.traffic();
     let history = ben.ok(&["history", "--question", "staffing.capacity"]);

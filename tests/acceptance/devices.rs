@@ -181,7 +181,7 @@ impl Device {
 
     /// Synchronises with a device that is online.
     pub(crate) fn sync_to(&self, online: &OnlineDevice) {
-        self.run_online(&["sync", "--until-idle", "--to", &online.address]);
+        self.run_online(&["sync", "--to", &online.address]);
     }
 
     /// Adds another device of the same member, called “phone”.

@@ -58,8 +58,7 @@ fn a_removed_member_keeps_their_data_and_receives_nothing_new() {
 
     // Ben gets it neither over the network nor by file.
     let online = ana.serve();
-    let refused =
-        run_online_with_input(ben, "", &["sync", "--until-idle", "--to", &online.address]);
+    let refused = run_online_with_input(ben, "", &["sync", "--to", &online.address]);
     assert!(!can_read(ben, SECRET), "{refused:?}");
     cleo.sync_to(&online);
     drop(online);
@@ -110,7 +109,7 @@ fn a_member_who_lost_all_devices_can_return_and_read_earlier_answers() {
     ana.sync_with(ben);
     phone.ok(&["answer", QUESTION, "5", "--note", "by the thief"]);
     let online = ana.serve();
-    run_online_with_input(&phone, "", &["sync", "--until-idle", "--to", &online.address]);
+    run_online_with_input(&phone, "", &["sync", "--to", &online.address]);
     drop(online);
     assert!(members(ana).contains(&member("Ben", "respondent", 1)));
     assert!(can_read(ana, "on the phone"));

@@ -221,7 +221,7 @@ fn a_member_removed_by_mistake_can_return_on_the_same_device() {
     ben.sync_with(ana);
     ana.ok(&["members", "remove", "Ben", "--yes"]);
     let online = ana.serve();
-    ben.run(&[&LOOPBACK_ONLY[..], &["sync", "--until-idle", "--to", &online.address]].concat());
+    ben.run(&[&LOOPBACK_ONLY[..], &["sync", "--to", &online.address]].concat());
     drop(online);
 
     let ticket = ana.run_online(&["members", "reinvite", "Ben"]).trim().to_owned();

@@ -182,22 +182,19 @@ fn a_german_sheet_can_be_imported_by_the_english_command_line() {
     ana.ok(&["answer", QUESTION, "Teilweise"]);
     ana.ok(&["target", QUESTION, "Gesteuert"]);
     let answer_before = answer(&ana);
-    let targets_before = ana.json(&["target", "list"])["targets"].clone();
     assert_eq!(answer_before["value"], json!({ "option": "level2" }));
     let file = |name: &str| temp_dir.path().join(name).display().to_string();
-    for command in ["answers", "target"] {
-        ana.ok(&[command, "export", &file("de.csv"), "--language", "de", "--force"]);
-        let sheet = fs::read_to_string(file("de.csv")).unwrap();
-        assert!(
-            sheet.starts_with("\"ID\",Reifegrad,") && sheet.contains("Personal"),
-            "{command}: {sheet}"
-        );
-        ana.ok(&[command, "export", &file("de.xlsx"), "--language", "de", "--force"]);
-        let output = ana.json(&[command, "import", &file("de.xlsx")]);
-        assert!(output["same"] == 1 || output["imported"] == 1, "{output}");
-    }
+    ana.ok(&["answers", "export", &file("de.csv"), "--language", "de", "--force"]);
+    let sheet = fs::read_to_string(file("de.csv")).unwrap();
+    assert!(sheet.starts_with("\"ID\",Reifegrad,") && sheet.contains("Personal"), "{sheet}");
+    ana.ok(&["answers", "export", &file("de.xlsx"), "--language", "de", "--force"]);
+    let output = ana.json(&["answers", "import", &file("de.xlsx")]);
+    assert!(output["same"] == 1, "{output}");
     assert_eq!(answer(&ana), answer_before);
-    assert_eq!(ana.json(&["target", "list"])["targets"][0]["target"], targets_before[0]["target"]);
+    assert_eq!(
+        ana.json(&["target", "list"])["targets"][0]["target"],
+        json!({ "option": "level4" })
+    );
 }
 
 #[test]
@@ -250,23 +247,20 @@ fn levels_of_an_imported_list_keep_their_numbers_also_in_sheets_of_guests() {
 fn the_file_extension_decides_the_format() {
     let (temp_dir, ana) = start_review(FRAMEWORK);
     ana.ok(&["answer", QUESTION, "3"]);
-    ana.ok(&["target", QUESTION, "4"]);
     let file = |name: &str| temp_dir.path().join(name).display().to_string();
-    for command in ["answers", "target"] {
-        for (name, begin) in [("a.csv", &b"question,"[..]), ("a.xlsx", b"PK"), ("a.json", b"{")] {
-            ana.ok(&[command, "export", &file(name), "--force"]);
-            assert!(fs::read(file(name)).unwrap().starts_with(begin), "{command} {name}");
-        }
-        assert!(ana.ok(&[command, "export", "-"]).starts_with("question,"));
-        assert!(ana.json(&[command, "export", "-"])["answers"].is_array(), "{command} as JSON");
-        let same = ana.json(&[command, "import", &file("a.xlsx")]);
-        assert!(same["same"] == 1 || same["imported"] == 1, "{same}");
-        let unknown = ana.run(&[command, "export", &file("a.ods")]);
-        assert_eq!(unknown.code, 2);
-        assert!(unknown.err.contains(".csv, .xlsx, .json"), "{}", unknown.err);
-        let wrong = ana.run(&[command, "import", &file("a.json")]);
-        assert_eq!((wrong.code, wrong.err.lines().count()), (1, 2), "{}", wrong.err);
+    for (name, begin) in [("a.csv", &b"question,"[..]), ("a.xlsx", b"PK"), ("a.json", b"{")] {
+        ana.ok(&["answers", "export", &file(name), "--force"]);
+        assert!(fs::read(file(name)).unwrap().starts_with(begin), "{name}");
     }
+    assert!(ana.ok(&["answers", "export", "-"]).starts_with("question,"));
+    assert!(ana.json(&["answers", "export", "-"])["answers"].is_array());
+    let same = ana.json(&["answers", "import", &file("a.xlsx")]);
+    assert!(same["same"] == 1, "{same}");
+    let unknown = ana.run(&["answers", "export", &file("a.ods")]);
+    assert_eq!(unknown.code, 2);
+    assert!(unknown.err.contains(".csv, .xlsx, .json"), "{}", unknown.err);
+    let wrong = ana.run(&["answers", "import", &file("a.json")]);
+    assert_eq!((wrong.code, wrong.err.lines().count()), (1, 2), "{}", wrong.err);
     // A framework as a sheet is shown like any other.
     ana.ok(&["framework", "export", "five-dimensions", &file("five.xlsx")]);
     assert!(ana.ok(&["framework", "show", &file("five.xlsx")]).contains("Dimensions:"));

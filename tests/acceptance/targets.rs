@@ -17,16 +17,7 @@ fn a_current_profile_is_compared_with_a_target_profile() {
     answer_by_sheet(&ana, "nist-csf-2.0");
     ana.ok(&["target", "all", "3"]);
     ana.ok(&["target", "Govern", "adaptive"]);
-    // Targets can be imported from a sheet and exported to one.
-    let sheet = ana.dir.join("profile.csv");
-    let path = sheet.to_str().unwrap();
-    ana.ok(&["target", "export", path]);
-    let text = std::fs::read_to_string(&sheet).unwrap();
-    let row = |id: &str| text.lines().find(|it| it.starts_with(id)).unwrap().to_owned();
-    assert!(row("GV.RM-02").starts_with("GV.RM-02,adaptive,"), "{text}");
-    assert!(row("PR.AA-03").starts_with("PR.AA-03,repeatable,"), "{text}");
-    std::fs::write(&sheet, text.replace("GV.RM-02,adaptive", "GV.RM-02,partial")).unwrap();
-    ana.ok(&["target", "import", path]);
+    ana.ok(&["target", "GV.RM-02", "partial"]);
     let gaps = ana.json(&["gaps", "--all"]);
     let govern = gaps["dimensions"].as_array().unwrap().iter().find(|it| it["id"] == "GV").unwrap();
     assert_eq!(govern["target"], json!("3.5"), "the mean of five categories at 4 and one at 1");

@@ -34,7 +34,7 @@ use super::{
 /// Ask guests by mail or sheet, and remind members who still have to answer
 ///
 /// Guests get their questions and answer by reply. Members get a reminder. Muster never sends a mail: open the drafts
-/// with your mail program, or use --text or --mailto for webmail. More than 20 questions are in an attached Excel sheet. If the review has a due date, a
+/// with your mail program, or use --text for webmail. More than 20 questions are in an attached Excel sheet. If the review has a due date, a
 /// calendar entry is written, too. `muster answers import` imports the replies.
 ///
 /// Each guest's mail, sheet or page contains a secret code. A reply counts as theirs if it has this code and, for a mail,
@@ -62,9 +62,6 @@ pub(super) struct AskCommand {
     /// Print subject and text of each mail, to paste them into a mail program
     #[arg(long, conflicts_with_all = ["sheets", "page"])]
     text: bool,
-    /// Print a mailto: link for each mail; a long text doesn't fit into it
-    #[arg(long, conflicts_with_all = ["sheets", "page"])]
-    mailto: bool,
     #[command(flatten)]
     language: LanguageOption,
     /// Overwrite existing files
@@ -129,7 +126,7 @@ impl AskCommand {
         out.json(json!({ "files": json.collect::<Vec<Value>>() }))
     }
 
-    /// Prints the line of a file that was written, and the text or link of its mail if they are wanted.
+    /// Prints the line of a file that was written, and the text of its mail if it is wanted.
     fn print_file(
         &self,
         file: &OutgoingFile,
@@ -148,18 +145,12 @@ impl AskCommand {
         let note = if no_address { ", without an address" } else { "" };
         out.line(format!("{}  {subject}{note}", path.display()))?;
         let Some(draft) = &file.draft else { return Ok(()) };
-        let link = draft.to_link();
-        if self.mailto {
-            out.line(&link.url)?;
-        }
         if self.text {
             let text = format!(
                 "\nTo: {}\nSubject: {}\n\n{}",
                 draft.address, draft.text.subject, draft.text.body
             );
             text.lines().try_for_each(|it| out.line(it))?;
-        } else if self.mailto && !link.has_text {
-            out.note("The text is too long for the link. Add --text, and paste it into the mail")?;
         }
         Ok(())
     }

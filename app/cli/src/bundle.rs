@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
 use muster_sync::{
-    bundle::{BundleCover, BundleError, LockKind, MAX_BUNDLE, Passphrase, RequestFile},
+    bundle::{BundleCover, BundleError, MAX_BUNDLE, Passphrase, RequestFile},
     node::command::{BundleImportMode, CommandError, ExportedFile, ImportedBundle},
     replica::BundleSummary,
 };
@@ -48,11 +48,6 @@ pub(super) enum BundleCommand {
         /// Passphrase of the bundle, read from standard input
         #[arg(long, value_name = "-", value_parser = files::parse_stdin_mark)]
         passphrase: Option<String>,
-    },
-    /// Describe a bundle without opening it
-    Show {
-        /// The file to read
-        file: PathBuf,
     },
 }
 
@@ -98,7 +93,6 @@ impl BundleCommand {
                 let mode = if dry_run { BundleImportMode::DryRun } else { BundleImportMode::Apply };
                 import_bundle(session, bytes, passphrase, mode, out).await
             }
-            Self::Show { file } => show_bundle(session, &file, out),
         }
     }
 }
@@ -227,25 +221,4 @@ fn describe_import(summary: &BundleSummary, unreadable: usize) -> String {
     add_count(summary.new_files, "attached file", "attached files");
     let all = labels::count(summary.new, "change", "changes");
     if parts.is_empty() { all } else { format!("{} ({all})", parts.join(", ")) }
-}
-
-fn show_bundle(session: &CliSession, file: &Path, out: &mut CliOutput) -> Result<(), Failure> {
-    let bytes = read_bundle(file)?;
-    let (cover, _locked) = BundleCover::parse_cover(&bytes).map_err(CommandError::from)?;
-    let node_state = session.node_state();
-    let known = node_state.workspaces.get(&cover.workspace);
-    let workspace_label = known.map_or_else(
-        || format!("a workspace that is not on this device ({})", cover.workspace.short()),
-        |it| format!("“{}”", it.workspace.name),
-    );
-    let lock = match cover.lock_kind {
-        LockKind::Members => "locked to the devices of its members",
-        LockKind::Passphrase => "locked under a passphrase",
-    };
-    out.line(format!("A bundle of {workspace_label}, made {}, {lock}", cover.created))?;
-    out.json(json!({
-        "workspace": cover.workspace, "known": known.is_some(), "created": cover.created.0,
-        "locked": match cover.lock_kind { LockKind::Members => "members", LockKind::Passphrase => "passphrase" },
-        "bytes": bytes.len(),
-    }))
 }

@@ -31,10 +31,7 @@ use muster_view::text::{
     i18n::tr,
     labels, members, news,
 };
-use qrcode::{
-    EcLevel, QrCode,
-    render::{svg, unicode::Dense1x2},
-};
+use qrcode::{EcLevel, QrCode, render::unicode::Dense1x2};
 use serde_json::json;
 
 use super::{
@@ -97,20 +94,17 @@ pub(super) struct InviteCommand {
     /// Print it as a QR code too
     #[arg(long)]
     qr: bool,
-    /// Write the QR code to this SVG file
-    #[arg(long, value_name = "FILE")]
-    qr_svg: Option<PathBuf>,
     /// Write the ticket to this file
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
-    /// Overwrite existing files
+    /// Overwrite the file if it exists
     #[arg(long)]
     force: bool,
     /// List the invitations instead
-    #[arg(long, conflicts_with_all = ["revoke", "own_device", "qr", "qr_svg", "out"])]
+    #[arg(long, conflicts_with_all = ["revoke", "own_device", "qr", "out"])]
     list: bool,
     /// Revoke an invitation, by its id or the beginning of it
-    #[arg(long, alias = "take-back", value_name = "ID", conflicts_with_all = ["own_device", "qr", "qr_svg", "out"])]
+    #[arg(long, alias = "take-back", value_name = "ID", conflicts_with_all = ["own_device", "qr", "out"])]
     revoke: Option<String>,
 }
 
@@ -135,8 +129,8 @@ impl InviteCommand {
         }
         let workspace = synced.workspace.id;
         let invitation = self.plan_invitation(&synced.workspace)?;
-        // The output files are checked first. Otherwise a valid invitation could be created whose ticket is lost.
-        for path in self.out.iter().chain(&self.qr_svg) {
+        // The output file is checked first. Otherwise a valid invitation could be created whose ticket is lost.
+        if let Some(path) = &self.out {
             files::check_can_write(path, self.force.into())?;
         }
         let needs_network = shared_folder(&synced.sync).is_none();
@@ -198,18 +192,13 @@ impl InviteCommand {
         let too_long = |err: qrcode::types::QrError| {
             Failure::failed(format!("The ticket does not fit a QR code: {err}"), "Use its text")
         };
-        let code = || QrCode::with_error_correction_level(text.as_bytes(), EcLevel::L);
         if let Some(path) = &self.out {
             files::write_file(path, ticket.file_text().as_bytes(), self.force.into())?;
             out.note(tr!("invite-saved", path = path.display().to_string()))?;
         }
-        if let Some(path) = &self.qr_svg {
-            let picture = code().map_err(too_long)?.render::<svg::Color<'_>>().build();
-            files::write_file(path, picture.as_bytes(), self.force.into())?;
-            out.note(format!("The QR code is in {}", path.display()))?;
-        }
         if self.qr && !out.is_json() {
-            out.line(code().map_err(too_long)?.render::<Dense1x2>().build())?;
+            let code = QrCode::with_error_correction_level(text.as_bytes(), EcLevel::L);
+            out.line(code.map_err(too_long)?.render::<Dense1x2>().build())?;
         }
         let (role, needs_approval) = (invitation.role, !invitation.auto_admit);
         let permission = match (self.own_device, needs_approval) {

@@ -35,9 +35,6 @@ const RELAY_TIMEOUT: Duration = Duration::from_secs(10);
 /// is given.
 #[derive(Debug, clap::Args)]
 pub(super) struct SyncCommand {
-    /// Stop when nothing is left to exchange. This is the default; the option exists for older scripts
-    #[arg(long)]
-    until_idle: bool,
     /// Maximum time to wait for others, like 30s or 5m
     #[arg(long = "for", value_name = "TIME", default_value = "30s", value_parser = parse_timeout)]
     timeout_ms: u64,

@@ -1,36 +1,22 @@
-//! `muster target`: target levels of dimensions and questions. In sheets, targets have the same form as answers.
-
-use std::{
-    collections::BTreeMap,
-    path::{Path, PathBuf},
-};
+//! `muster target`: target levels of dimensions and questions.
 
 use clap::Subcommand;
-use muster_formats::sheet::{self, SheetColumns, SheetForm};
-use muster_guests::intake::{describe, preview::AnswerChange};
 use muster_model::{
-    answer::{Answer, AnswerValue},
     framework::Node,
-    ids::{EnvelopeId, NodeId, ReviewId},
+    ids::{EnvelopeId, ReviewId},
     intent::ChangeSettings,
     rights::Permission,
     setting::{EffectiveSetting, Setting, TargetLevel},
-    workspace::Review,
 };
 use muster_view::text::labels;
 use serde_json::{Value, json};
 
 use super::{
     UserConsent,
-    answer::{
-        import::{read_sheet_file, refuse_sheet},
-        sheet::{SheetFile, write_sheet},
-    },
     failure::Failure,
-    files, find,
-    language::LanguageOption,
+    find,
     out::CliOutput,
-    session::{CliSession, PlanningContext, ReviewContext},
+    session::{CliSession, PlanningContext},
 };
 
 /// Set targets for dimensions and questions
@@ -56,30 +42,6 @@ pub(super) struct TargetCommand {
 enum TargetAction {
     /// List the targets with their authors
     List,
-    /// Import targets of questions from a sheet (CSV or XLSX) with the columns question and level
-    ///
-    /// A question that the sheet does not name, or whose level is empty, keeps its target; `muster target QUESTION
-    /// --clear` removes one. Targets that would be replaced are listed; if they may be newer than the sheet, --yes is
-    /// needed.
-    Import {
-        /// The sheet, or - for standard input
-        #[arg(value_name = "FILE|-")]
-        file: PathBuf,
-        /// Replace newer targets, too
-        #[arg(long)]
-        yes: bool,
-    },
-    /// Write the targets of all questions to a sheet that can be imported again (.csv, .xlsx), or to .json
-    Export {
-        /// File to write; the extension sets the format. Or - for standard output: CSV, or JSON with --json
-        #[arg(value_name = "FILE|-")]
-        file: PathBuf,
-        #[command(flatten)]
-        language: LanguageOption,
-        /// Overwrite the file if it exists
-        #[arg(long)]
-        force: bool,
-    },
 }
 
 impl TargetCommand {
@@ -90,19 +52,6 @@ impl TargetCommand {
     ) -> Result<(), Failure> {
         match (self.command, self.place) {
             (Some(TargetAction::List), _) | (None, None) => list_targets(&session.planning()?, out),
-            (Some(TargetAction::Import { file, yes }), _) => {
-                import_targets(session, &session.planning()?, &file, yes.into(), out).await
-            }
-            (Some(TargetAction::Export { file, language, force }), _) => {
-                let context = session.planning()?.context()?;
-                let form = SheetForm {
-                    columns: SheetColumns::Levels,
-                    language: language.sheet_language(),
-                    ..SheetForm::default()
-                };
-                let to = SheetFile { path: &file, form };
-                export_targets(&context.in_language(language), to, force.into(), out)
-            }
             (None, Some(place)) => {
                 let planning = session.planning()?;
                 set_target(session, &planning, &place, self.level.as_deref(), out).await
@@ -225,104 +174,4 @@ fn describe_targets(
 fn review_title(planning: &PlanningContext, since: Option<ReviewId>) -> String {
     let review = since.and_then(|it| planning.workspace().reviews.get(&it));
     review.map_or_else(|| "the beginning".to_owned(), |it| it.title.clone())
-}
-
-async fn import_targets(
-    session: &CliSession,
-    planning: &PlanningContext,
-    file: &Path,
-    consent: UserConsent,
-    out: &mut CliOutput,
-) -> Result<(), Failure> {
-    planning.workspace().may(Permission::SetTargets(planning.review_id()))?;
-    let sheet = match sheet::read_answers(&read_sheet_file(file)?, &planning.framework) {
-        Ok(sheet) => sheet,
-        Err(problems) => return Err(refuse_sheet(&problems, out)?),
-    };
-    for note in &sheet.notes {
-        out.note(format!("Note: {note}"))?;
-    }
-    let mut current = planning.review.as_deref().map(targets_as_answers).unwrap_or_default();
-    let (mut settings, mut same, mut newer) = (Vec::new(), 0_usize, 0_usize);
-    for (question, entry) in sheet.entries {
-        let Some(value) = entry.value.clone() else { continue };
-        let AnswerValue::Option(option) = &value else {
-            let headline = format!("Line {} has no target level", entry.line);
-            let remedy = "Nothing was changed; leave the row empty where there is no target";
-            return Err(Failure::failed(headline, remedy));
-        };
-        let target_level = Some(TargetLevel::Option(option.clone()));
-        let before = current.remove(&question);
-        if before.as_ref().is_some_and(|it| it.value == value) {
-            same += 1;
-            continue;
-        }
-        newer += usize::from(before.is_some() && !entry.is_based_on(before.as_ref()));
-        if before.is_some() {
-            let after = Answer::new(value);
-            let change =
-                AnswerChange { question: question.clone(), before, after, changed_by: None };
-            out.line(format!("  {}", describe::replaced_answer(&planning.framework, &change)))?;
-        }
-        settings.push(Setting::Target { node: question, target_level });
-    }
-    if settings.is_empty() && same == 0 {
-        let remedy = "Fill in the `level` column for questions that have a target";
-        return Err(Failure::failed("The sheet names no target", remedy));
-    }
-    if newer > 0 && consent == UserConsent::Missing {
-        let n = labels::count(newer, "target", "targets");
-        let headline = format!("This replaces {n} that may be newer than the sheet");
-        return Err(Failure::decision(headline, "Use --yes to replace them"));
-    }
-    save_targets(session, planning, settings, same, out).await
-}
-
-/// Saves imported targets. `same` is the number of those that the sheet doesn't change.
-async fn save_targets(
-    session: &CliSession,
-    planning: &PlanningContext,
-    settings: Vec<Setting>,
-    same: usize,
-    out: &mut CliOutput,
-) -> Result<(), Failure> {
-    let n = settings.len();
-    let saved = commit_targets(session, planning, settings).await?;
-    out.line(format!("{} set here, {same} the same", labels::count(n, "target", "targets")))?;
-    if let Some(sentence) = planning.describe_start() {
-        out.line(sentence)?;
-    }
-    out.json(json!({
-        "review": planning.review_id(), "imported": n, "same": same, "saved": saved,
-    }))
-}
-
-/// Returns the target of each question in the form of an answer, because sheets are read and written as answers.
-fn targets_as_answers(review: &Review) -> BTreeMap<NodeId, Answer> {
-    let targets = review.inputs.as_ref().map(|it| it.targets.clone()).unwrap_or_default();
-    let to_answer = |(question, option)| (question, Answer::new(AnswerValue::Option(option)));
-    targets.into_iter().map(to_answer).collect()
-}
-
-fn export_targets(
-    context: &ReviewContext,
-    to: SheetFile<'_>,
-    overwrite: files::Overwrite,
-    out: &mut CliOutput,
-) -> Result<(), Failure> {
-    let file = to.path;
-    let framework = &context.framework;
-    let as_answers = targets_as_answers(&context.review);
-    let mut questions = context.review.questions(framework);
-    questions.retain(|it| it.scale.is_some());
-    let bytes = write_sheet(context, &questions, &as_answers, to, out)?;
-    if file.as_os_str() == "-" {
-        return out.raw(&bytes);
-    }
-    files::write_file(file, &bytes, overwrite)?;
-    let n = labels::count(questions.len(), "question", "questions");
-    let targets = as_answers.len();
-    out.line(format!("{n} are in {}, {targets} with a target", file.display()))?;
-    let file = file.display().to_string();
-    out.json(json!({ "file": file, "questions": questions.len(), "targets": targets }))
 }

@@ -21,7 +21,7 @@ mod row;
 use std::{collections::BTreeMap, fmt};
 
 pub use self::{
-    answer_workbook::{SheetColumns, write_workbook},
+    answer_workbook::write_workbook,
     entry::{AnswerEntry, AnswerSheet, BasisEntry},
     questionnaire::{QuestionnaireTexts, write_questionnaire},
 };
@@ -200,8 +200,6 @@ fn read_rows<'a>(
 /// Options for writing a sheet of answers.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct SheetForm<'a> {
-    /// Columns of a workbook.
-    pub columns: SheetColumns,
     /// Language of headings and fixed words. Texts of the framework are in the framework's preferred language.
     pub language: SheetLanguage,
     /// Respondent to write in each row, if the sheet should name them.

@@ -285,7 +285,7 @@ pub(super) fn respondent_name(context: &ReviewContext) -> Option<&str> {
     guest.or_else(|| context.workspace().own_member().map(|it| it.name.as_str()))
 }
 
-/// Formats of answers and targets by extension.
+/// Formats of answers by extension.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum SheetFormat {
     Csv,
@@ -293,16 +293,16 @@ enum SheetFormat {
     Json,
 }
 
-/// A file to write answers or targets to.
+/// A file to write answers to.
 #[derive(Clone, Copy)]
-pub(crate) struct SheetFile<'a> {
-    pub(crate) path: &'a Path,
-    pub(crate) form: SheetForm<'a>,
+struct SheetFile<'a> {
+    path: &'a Path,
+    form: SheetForm<'a>,
 }
 
 /// Returns a sheet with `answers`, in the format that the extension of the file names. For standard output it is CSV,
 /// or JSON with `--json`.
-pub(crate) fn write_sheet(
+fn write_sheet(
     context: &ReviewContext,
     questions: &[&Node],
     answers: &BTreeMap<NodeId, Answer>,

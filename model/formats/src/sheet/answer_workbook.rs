@@ -25,27 +25,6 @@ const LEVELS: &str = "Levels";
 /// Position of the column with the level.
 const LEVEL_COLUMN: u16 = 3;
 
-/// Selection of columns in a workbook.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub enum SheetColumns {
-    /// All columns of an answer.
-    #[default]
-    Answers,
-    /// Only the level, for targets.
-    Levels,
-}
-
-impl SheetColumns {
-    fn sheet_name(self, language: SheetLanguage) -> &'static str {
-        match (self, language) {
-            (Self::Answers, SheetLanguage::English) => "Answers",
-            (Self::Answers, SheetLanguage::German) => "Antworten",
-            (Self::Levels, SheetLanguage::English) => "Targets",
-            (Self::Levels, SheetLanguage::German) => "Ziele",
-        }
-    }
-}
-
 /// Columns with their names, headings and widths.
 const HEADINGS: [(&str, &str, u16); 13] = [
     ("question", "ID", 16),
@@ -62,9 +41,6 @@ const HEADINGS: [(&str, &str, u16); 13] = [
     ("levels", "Levels", 70),
     (EXPORTED, "State at export", 16),
 ];
-/// Columns of a workbook with only levels.
-const LEVEL_ONLY_COLUMNS: [&str; 6] =
-    ["question", "dimension", "title", "level", "levels", EXPORTED];
 
 /// Writes `questions` with their `answers` as a workbook.
 ///
@@ -77,27 +53,24 @@ pub fn write_workbook(
     answers: &BTreeMap<NodeId, Answer>,
     form: SheetForm<'_>,
 ) -> Result<Vec<u8>, XlsxError> {
-    let SheetForm { columns, language, .. } = form;
+    let language = form.language;
     let mut book = Workbook::new();
     // A fixed creation time, so that equal answers give equal bytes.
     let creation_time = ExcelDateTime::from_ymd(2000, 1, 1)?;
     book.set_properties(&DocProperties::new().set_creation_datetime(&creation_time));
-    let has_column =
-        |column: &str| columns == SheetColumns::Answers || LEVEL_ONLY_COLUMNS.contains(&column);
     let constant_columns = form.constant_columns().map(|(column, _)| match column {
         RESPONDENT => (column, "Respondent", 20),
         _ => (column, "Review", 20),
     });
-    let headings: Vec<(&str, &str, u16)> = HEADINGS
-        .into_iter()
-        .filter(|(name, ..)| has_column(name))
-        .chain(constant_columns)
-        .collect();
+    let headings: Vec<(&str, &str, u16)> = HEADINGS.into_iter().chain(constant_columns).collect();
     let names = question_names(framework);
     let dimensions = dimension_titles(framework);
     let level_lists = LevelLists::new(framework, questions, &[]);
     let sheet = book.add_worksheet();
-    sheet.set_name(columns.sheet_name(language))?;
+    sheet.set_name(match language {
+        SheetLanguage::English => "Answers",
+        SheetLanguage::German => "Antworten",
+    })?;
     let header_format = Format::new().set_bold().set_background_color(0xE6_EBFA).set_text_wrap();
     for (column, (name, heading, width)) in (0..).zip(&headings) {
         sheet.set_column_width(column, *width)?;
@@ -111,7 +84,7 @@ pub fn write_workbook(
     for (line, question) in (1..).zip(questions) {
         let dimension = dimensions.get(&question.id).cloned().unwrap_or_default();
         let cells = cells_of(framework, question, answers.get(&question.id), dimension);
-        let cells = HEADINGS.into_iter().zip(cells).filter(|((name, ..), _)| has_column(name));
+        let cells = HEADINGS.into_iter().zip(cells);
         let cells = cells.map(|((column, ..), text)| match (column, names.get(&question.id)) {
             ("question", Some(name)) => (*name).to_owned(),
             (_, _) => language.translate_cell(column, text),
