@@ -14,6 +14,7 @@ mod gaps;
 mod ids;
 mod level;
 mod map_diff;
+mod pack_reference;
 mod packs;
 mod reviews;
 mod shipped;

@@ -1,0 +1,28 @@
+//! Tests that the example in the reference for authors of packs is scored as described there.
+
+use muster_scoring::{
+    answer::{Answer, AnswerValue},
+    framework::Framework,
+    ids::MemberId,
+    scoring::{ScoringInputs, score_review},
+};
+
+const REFERENCE: &str = include_str!("../../../../assets/frameworks/README.md");
+
+#[test]
+fn the_example_gives_the_described_tiers() {
+    let example = REFERENCE.split("```").find_map(|it| it.strip_prefix("yaml")).unwrap();
+    let framework = Framework::parse(example.as_bytes(), "workshop.yaml").unwrap();
+    let tier = |options: &[&str]| {
+        let mut inputs = ScoringInputs::new("2026-11-21".parse().unwrap());
+        let person = MemberId::from_bytes([7; 16]);
+        for (question, option) in framework.questions().into_iter().zip(options) {
+            let answer = Answer::new(AnswerValue::Option(option.parse().unwrap()));
+            inputs.answers_mut(question.id.clone()).insert(person, answer.into());
+        }
+        score_review(&framework, &inputs).tier.map(|it| it.name)
+    };
+    assert_eq!(tier(&["managed", "managed", "ad-hoc"]).as_deref(), Some("Basic"));
+    assert_eq!(tier(&["managed", "managed", "defined"]).as_deref(), Some("Solid"));
+    assert_eq!(tier(&["managed", "managed"]), None);
+}
