@@ -58,6 +58,11 @@ pub(crate) fn check_all(now: &Round, before: Option<&Round>) -> BTreeSet<String>
             format!("{statement:?}").chars().take_while(char::is_ascii_alphabetic).collect(),
         );
     }
+    for finding in &it.findings {
+        let tasks = now.ledger.tasks.iter().filter(|it| it.finding == finding.id);
+        let done = tasks.filter(|it| matches!(it.state, ActionState::Done(_)));
+        assert_eq!(finding.done.len(), done.count(), "law 6: {finding:?}");
+    }
     for row in &it.scores.rows {
         let score =
             |it: &Round| it.outcome.dimensions.iter().find(|it| it.id == row.id)?.score.clone();
@@ -183,8 +188,10 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
             unrated.map(|it| ledger.framework.short_title(it)).eq(titles)
         }
         Statement::Imported { file, .. } => ledger.is_imported && file.as_deref() == Some(FILE),
-        Statement::Basis { checkers, people, evidence, counts: stated } => {
+        Statement::Basis { checkers, earlier, people, evidence, counts: stated } => {
             (*stated, *evidence) == (counts, count_evidence(now))
+                && *earlier
+                    == count(&|id| ledger.checks.get(id).is_some_and(|it| it.round < ledger.round))
                 && *people == (!ledger.is_imported).then_some(now.outcome.coverage.people)
                 && checkers
                     .iter()

@@ -366,10 +366,16 @@ const EXAMPLES: &CommandExamples = &[
     ),
     (
         "findings change",
-        &[(
-            "Reword the second finding and put it first",
-            "muster findings change 2 --title \"No one is on call\" --place 1",
-        )],
+        &[
+            (
+                "Reword the second finding and put it first",
+                "muster findings change 2 --title \"No one is on call\" --place 1",
+            ),
+            (
+                "Record that management accepts a risk",
+                "muster findings change 1 --state risk-accepted --response \"Until the move\"",
+            ),
+        ],
     ),
     ("findings remove", &[("Take the third finding off the list", "muster findings remove 3")]),
     (

@@ -360,3 +360,5 @@ brief-plan-open-overdue = Stand { $day } { $n ->
     [one] ist eine Maßnahme offen und überfällig
    *[other] sind { $n } Maßnahmen offen, davon { $overdue } überfällig
 }.
+brief-reported-done = Als erledigt gemeldet: { $names }
+brief-n-earlier = davon { $n } in einem früheren Durchgang

@@ -119,9 +119,9 @@ results-seal-part-headline = Ein Teil der Antworten ist versiegelt
 results-seal-early = Als Moderation sehen Sie die Antworten vorab. Behandeln Sie sie bis zur Aufdeckung vertraulich.
 results-finish-result-moved = Der Durchgang ist noch nicht abgeschlossen, weil sich das Ergebnis gerade geändert hat: Ein Nachweis ist inzwischen zu alt, oder ein Test von Ihnen geht jetzt anderen Antworten vor. Sehen Sie es sich an und schließen Sie dann erneut ab.
 results-seal-early-headline = Noch nicht aufgedeckt
-results-coverage = { $n ->
-    [one] { $answered } von { $of } Fragen beantwortet, von { $n } Person
-   *[other] { $answered } von { $of } Fragen beantwortet, von { $n } Personen
+results-coverage = { $answered } der { $of } gestellten und zutreffenden, von { $n } { $n ->
+    [one] Person
+   *[other] Personen
 }
 results-no-value-yet = Es gibt noch keinen Wert
 results-band-stays = { $n ->

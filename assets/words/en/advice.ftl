@@ -5,7 +5,7 @@ advice-report-pdf-program = If MUSTER_PDF is set, correct or unset it. Otherwise
 advice-report-other = Choose another format, and report this problem
 advice-report-no-sections = Choose PDF, HTML, Word, Markdown or Excel for a partial report, or export the whole report
 advice-report-template = Correct the presentation, or go without it to use Muster's own design
-advice-report-check-json = Only JSON reports can be checked. Ask for the JSON version
+advice-report-check-json = Only JSON reports can be checked. They say who answered what, so ask a member to run the check
 advice-report-check-update = Update Muster, then check it again
 advice-report-check-ask-again = Ask the author to send the file again, and compare the fingerprint with them
 

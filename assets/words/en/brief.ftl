@@ -366,3 +366,5 @@ brief-plan-open-overdue = As of { $day }, { $n ->
     [one] one action is open and overdue
    *[other] { $n } actions are open, { $overdue } of them overdue
 }.
+brief-reported-done = Reported as done: { $names }
+brief-n-earlier = { $n } of these in an earlier review

@@ -117,9 +117,9 @@ results-seal-part-headline = Some answers are sealed
 results-seal-early = As a facilitator you see answers early. Keep them confidential until the reveal.
 results-finish-result-moved = The review isn't finished yet, because the result has just changed: some evidence is too old as of today, or a test of yours now outranks other answers. Look at it, then finish again.
 results-seal-early-headline = Not revealed yet
-results-coverage = { $n ->
-    [one] { $answered } of { $of } questions answered, by { $n } person
-   *[other] { $answered } of { $of } questions answered, by { $n } people
+results-coverage = { $answered } of the { $of } that are asked and apply, by { $n } { $n ->
+    [one] person
+   *[other] people
 }
 results-no-value-yet = There is no value yet
 results-band-stays = { $n ->

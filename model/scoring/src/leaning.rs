@@ -22,7 +22,7 @@ pub fn level_position(framework: &Framework, question: &Node, answer: &Answer) -
 /// The answers of one person beside those of the others.
 #[derive(Debug, Clone)]
 pub(crate) struct Standing {
-    /// Whole levels by which they answer higher on average, or lower if negative; `None` below half a level.
+    /// Whole levels by which they answer higher on average, or lower if negative; `None` up to half a level.
     pub(crate) leaning: Option<Exact>,
     /// Sum of the levels by which the mean of each question would move without them.
     pub(crate) influence: Exact,
@@ -36,7 +36,7 @@ struct Differences {
     questions: usize,
 }
 
-/// Returns the people who answer at least half a level higher or lower than the others on average, each with that
+/// Returns the people who answer more than half a level higher or lower than the others on average, each with that
 /// difference rounded to whole levels. Of two people only the higher one is returned.
 pub fn find_leanings(framework: &Framework, inputs: &ScoringInputs) -> BTreeMap<MemberId, Exact> {
     let standings = compare_with_others(framework, inputs).into_iter();
@@ -77,7 +77,10 @@ fn standing(by_others: &BTreeMap<i64, Differences>, people: usize) -> Standing {
     let divide = |sum: i64, by: i64| Exact::whole(sum).checked_div(&Exact::whole(by));
     let sum: Exact = by_others.iter().filter_map(|(others, it)| divide(it.signed, *others)).sum();
     let shared: usize = by_others.values().map(|it| it.questions).sum();
-    let levels = sum.checked_div(&Exact::count(shared)).map(|it| it.rounded(0));
+    // Two of three people who agree are exactly half a level from the mean of the others if the third differs by one.
+    let is_half = [&sum + &sum, -&(&sum + &sum)].contains(&Exact::count(shared));
+    let levels =
+        sum.checked_div(&Exact::count(shared)).filter(|_| !is_half).map(|it| it.rounded(0));
     let is_told =
         |it: &Exact| shared >= MIN_SHARED && !(it.is_zero() || (people == 2 && it.is_negative()));
     let moves =

@@ -382,3 +382,15 @@ fn an_own_finding_replaces_the_suggestion_and_only_a_rise_suggests_closing_it() 
     ana.ok(&["answer", "L1", "4", "--for", "Ben"]);
     assert_says(&ana.ok(&["xray"]), &["may be resolved"]);
 }
+
+#[test]
+fn signed_deliverables_stay_the_same_when_a_person_is_removed() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 2), ("Cy", 2), ("Dora", 3)]);
+    assert!(!ana.ok(&["disagreement"]).contains("Ben answers"));
+    ana.ok(&["findings", "plan", "1", "--owner", "Ben"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    let signed = report(&ana, &[]);
+    assert_says(&signed, &["(Ben)"]);
+    ana.ok(&["members", "remove", "Ben", "--yes"]);
+    assert_eq!(report(&ana, &[]), signed);
+}

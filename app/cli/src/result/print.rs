@@ -77,7 +77,7 @@ impl ResultPrinter<'_> {
         if context.framework.has_tier_headline() {
             result.undetermined.iter().chain(&result.tier_range).try_for_each(|it| out.line(it))?;
         }
-        out.line(format!("Coverage: {}", result.coverage))?;
+        out.line(format!("Questions answered: {}", result.coverage))?;
         if result.unscored > 0 {
             out.line(tr!("results-unscored", n = result.unscored))?;
         }

@@ -206,9 +206,15 @@ impl ComparisonPage {
             changed_conditions: changed_conditions(&comparison),
             dimensions: comparison.dimensions.iter().map(row).collect(),
             groups: group_changes(&comparison, &row),
-            unchanged: tr!("history-same", n = comparison.count_questions(Movement::Unchanged)),
+            unchanged: tr!("history-same", n = count_unchanged(&comparison)),
         }
     }
+}
+
+/// Counts the questions with the same value in both reviews. Those that weren't asked or don't apply have none.
+fn count_unchanged(comparison: &Comparison) -> usize {
+    let unchanged = comparison.questions.iter().filter(|it| it.movement == Movement::Unchanged);
+    unchanged.filter(|it| it.after.is_some()).count()
 }
 
 fn movement_label(movement: Movement, parts: &BTreeMap<Cause, Exact>) -> &'static str {

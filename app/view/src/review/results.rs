@@ -80,7 +80,7 @@ pub struct ReviewResult {
     pub undetermined: Option<String>,
     /// Effect of the missing answers on the tier, as a sentence.
     pub tier_range: Option<String>,
-    /// A text such as “40 of 46 questions answered, by 4 people”.
+    /// A text such as “40 of the 46 that are asked and apply, by 4 people”.
     pub coverage: String,
     /// Number of answered questions, and of those that apply.
     pub answered: (usize, usize),

@@ -132,9 +132,12 @@ pub(super) fn describe_checks(source: &BriefSource<'_>) -> Vec<BriefCheck> {
 
 pub(super) fn describe_basis(source: &BriefSource<'_>) -> Statement {
     let ScoredReview { review, inputs, outcome, .. } = source.now;
-    let checkers: BTreeSet<String> = describe_checks(source).into_iter().map(|it| it.by).collect();
+    let checks = describe_checks(source);
+    let earlier = checks.iter().filter(|it| review.carried_check(&it.question).is_some()).count();
+    let checkers: BTreeSet<String> = checks.into_iter().map(|it| it.by).collect();
     Statement::Basis {
         checkers: checkers.into_iter().collect(),
+        earlier,
         people: (!review.is_imported()).then_some(outcome.coverage.people),
         evidence: EvidenceCounts::new(inputs, outcome),
         counts: source.now.counts(),

@@ -48,6 +48,8 @@ pub struct BriefFinding {
     pub subjects: Vec<String>,
     /// Titles of the open actions that result from it.
     pub planned: Vec<String>,
+    /// Titles of those that are done.
+    pub done: Vec<String>,
     /// The level that an action for it aims at.
     #[serde(skip)]
     aim: Option<OptionId>,
@@ -93,11 +95,13 @@ impl BriefFinding {
         if self.is_observed_earlier { tr!("brief-observed-earlier", text = text) } else { text }
     }
 
-    /// Returns a line each for consequence, next step and response, as far as it has them.
+    /// Returns a line each for consequence, finished actions, next step and response, as far as it has them.
     pub fn details(&self) -> Vec<String> {
         let lines = [
             (!self.consequence.is_empty())
                 .then(|| tr!("brief-consequence-is", text = &self.consequence)),
+            (!self.done.is_empty())
+                .then(|| tr!("brief-reported-done", names = self.done.join("; "))),
             (!self.next_step.is_empty() && self.state.is_open())
                 .then(|| tr!("brief-next-step-is", text = &self.next_step)),
             (!self.response.is_empty()).then(|| tr!("brief-response-is", text = &self.response)),
@@ -251,6 +255,11 @@ pub(super) fn describe_finding(
         questions: finding.questions.clone(),
         subjects: nodes.iter().map(|it| labels::question_subject(framework, it)).collect(),
         planned: action_titles(source, |action| !action.is_closed() && it.is_addressed_by(action)),
+        done: action_titles(source, |action| {
+            action.finding.is_some()
+                && it.is_addressed_by(action)
+                && roadmap::is_done_since(action, None)
+        }),
         aim: standing.and_then(QuestionStanding::next_level).map(|it| it.id.clone()),
     }
 }

@@ -6,7 +6,7 @@ use muster_model::{
     compare::retrospect::{ActionTally, DatedPlan},
     findings::ReviewFinding,
     ids::NodeId,
-    plan::{Action, ActionState},
+    plan::{Action, ActionAssignee, ActionState},
     time::Date,
     workspace::{Review, Workspace},
 };
@@ -69,9 +69,11 @@ pub(super) fn build_roadmap(source: &BriefSource<'_>, findings: &[ReviewFinding]
     let mut periods: BTreeMap<DuePeriod, Vec<String>> = BTreeMap::new();
     for action in &open {
         let text = match &action.owner {
-            Some(owner) => {
-                format!("{} ({})", action.title, labels::action_owner(source.workspace, owner))
+            // The plain name: a mark for former members would change a signed page, and tell the board who left.
+            Some(ActionAssignee::Member(id)) => {
+                format!("{} ({})", action.title, labels::member_name(source.workspace, *id))
             }
+            Some(ActionAssignee::Named(name)) => format!("{} ({name})", action.title),
             None => action.title.clone(),
         };
         periods.entry(DuePeriod::new(action.due, *day)).or_default().push(text);

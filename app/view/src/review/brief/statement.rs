@@ -123,6 +123,8 @@ pub enum Statement {
     /// The names of the `checkers`, and the number of `people` who answered; `None` for an import.
     Basis {
         checkers: Vec<String>,
+        /// Number of checks that were made in an earlier review.
+        earlier: usize,
         people: Option<usize>,
         evidence: EvidenceCounts,
         counts: QuestionCounts,
@@ -265,10 +267,10 @@ impl fmt::Display for Statement {
                 tr!("brief-imported-file", file = file)
             }
             Self::Imported { file: None, .. } => tr!("brief-imported").to_owned(),
-            Self::Basis { checkers, people, evidence, counts } => {
+            Self::Basis { checkers, earlier, people, evidence, counts } => {
                 format!(
                     "{} · {}",
-                    describe_assessors(checkers, *people, *evidence),
+                    describe_assessors(checkers, *earlier, *people, *evidence),
                     describe_counts(*counts)
                 )
             }
@@ -394,7 +396,12 @@ fn describe_counts(it: QuestionCounts) -> String {
     ])
 }
 
-fn describe_assessors(checkers: &[String], people: Option<usize>, it: EvidenceCounts) -> String {
+fn describe_assessors(
+    checkers: &[String],
+    earlier: usize,
+    people: Option<usize>,
+    it: EvidenceCounts,
+) -> String {
     match (checkers, people) {
         (_, None) => tr!("brief-basis-imported").to_owned(),
         ([], Some(0)) => tr!("brief-basis-no-answers").to_owned(),
@@ -404,6 +411,7 @@ fn describe_assessors(checkers: &[String], people: Option<usize>, it: EvidenceCo
             let parts = join_counts([
                 (it.tested, tr!("brief-n-tested", n = it.tested)),
                 (it.documents, tr!("brief-n-documents", n = it.documents)),
+                (earlier, tr!("brief-n-earlier", n = earlier)),
                 (n, tr!("brief-n-people", n = n)),
             ]);
             tr!("brief-basis-assessed", names = labels::join_names(&names), parts = parts)
