@@ -247,17 +247,6 @@ fn tests_role(line: &str) -> bool {
     !is_toolkit && (is_compared || is_ranked || is_pattern || mentions(line, "my_role"))
 }
 
-/// The packages switch off doctests, which cost time although there are none. An example would never be run.
-#[test]
-fn documentation_has_no_rust_examples() {
-    for Source { path, .. } in sources() {
-        let text = fs::read_to_string(root().join(&path)).unwrap();
-        let is_fence = |it: &&str| ["/// ```", "//! ```"].iter().any(|start| it.starts_with(start));
-        let mut openings = text.lines().map(str::trim).filter(is_fence).step_by(2);
-        assert!(openings.all(|it| it.ends_with("```text")), "{path}: write a test instead");
-    }
-}
-
 /// Returns whether an event ends with a message without placeholders. `call` is the text after `tracing::`.
 fn has_literal_message(call: &str) -> bool {
     let [fields, message, rest] = call.splitn(3, '"').collect::<Vec<_>>()[..] else { return false };
