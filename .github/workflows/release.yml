@@ -19,7 +19,7 @@ jobs:
       - uses: actions/setup-python@v5
         with: { python-version: "3.12" }
       - run: rustup toolchain install --profile minimal "$RUSTUP_TOOLCHAIN"
-      - run: .ci/release dist
+      - run: app/packaging/release dist
       - uses: actions/upload-artifact@v4
         with: { name: linux, path: dist/* }
 
@@ -57,7 +57,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: rustup toolchain install --profile minimal --target x86_64-pc-windows-gnu "$RUSTUP_TOOLCHAIN"
-      - run: sudo -E env "PATH=$PATH" "HOME=$HOME" .ci/windows-package dist
+      - run: sudo -E env "PATH=$PATH" "HOME=$HOME" app/packaging/windows-package dist
       - uses: actions/upload-artifact@v4
         with: { name: windows, path: dist/* }
 
@@ -83,15 +83,15 @@ jobs:
           for it in muster muster-pdf; do
             lipo -create target/{aarch64,x86_64}-apple-darwin/release/$it -output $app/MacOS/$it
           done
-          python3 .ci/licences $app/Resources aarch64-apple-darwin
+          python3 app/packaging/licences $app/Resources aarch64-apple-darwin
           mv $app/Resources/sbom.cdx.json dist/muster-macos.cdx.json
           for size in 128 256; do cp assets/desktop/muster-$size.png muster.iconset/icon_${size}x$size.png; done
           iconutil -c icns muster.iconset -o $app/Resources/muster.icns
           # The system ties permissions and the keychain to the id, so it must never change.
-          sed "s/@VERSION@/${GITHUB_REF_NAME#v}/; s/@ID@/io.github.${{ github.repository_owner }}.muster/" .github/Info.plist > $app/Info.plist
+          sed "s/@VERSION@/${GITHUB_REF_NAME#v}/; s/@ID@/io.github.${{ github.repository_owner }}.muster/" app/packaging/Info.plist > $app/Info.plist
           # macOS announces a double-clicked file by an event that the window's library doesn't pass on. An applet takes it.
           opener=$app/Applications/Muster.app
-          mkdir $app/Applications && osacompile -o $opener .github/open-files.applescript
+          mkdir $app/Applications && osacompile -o $opener app/packaging/open-files.applescript
           plutil -replace CFBundleIdentifier -string io.github.${{ github.repository_owner }}.muster.opener $opener/Contents/Info.plist
           plutil -replace LSUIElement -bool true $opener/Contents/Info.plist
           plutil -replace CFBundleDocumentTypes -json '[{"CFBundleTypeName": "Muster file", "CFBundleTypeRole": "Viewer", "LSHandlerRank": "Owner",

@@ -1,5 +1,5 @@
 ; Installer for Windows, for the current user and without administrator rights (NSIS).
-; `.ci/windows-package` defines VERSION, FILES (the folder to install), ICON and OUT.
+; `app/packaging/windows-package` defines VERSION, FILES (the folder to install), ICON and OUT.
 Target amd64-unicode
 Name "Muster"
 OutFile "${OUT}"

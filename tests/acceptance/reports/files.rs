@@ -154,7 +154,7 @@ fn a_name_with_characters_that_the_font_lacks_is_accepted() {
 }
 
 #[test]
-#[ignore = "needs the program muster-pdf: run .ci/pdf"]
+#[ignore = "needs the program muster-pdf: run tests/system/pdf"]
 fn as_pdf_the_summary_is_one_page_in_every_language() {
     let mut sample = full_review();
     let snapshot = sample.snapshot(FOUNDER);
