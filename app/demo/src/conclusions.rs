@@ -1,6 +1,6 @@
 //! The end of the example's main review: agreed answers, checks, targets, summary, findings, actions and the signature.
 //!
-//! The sharpest disagreements stay without an agreed answer and the review isn't closed, so that a user can try both.
+//! Some disagreements stay without an agreed answer and the review isn't closed, so that a user can try both.
 
 use muster_model::{
     edit::Decision,
