@@ -218,7 +218,7 @@ fn modules_use_only_allowed_names() {
 fn page_models_do_not_depend_on_egui() {
     let mut problems = Vec::new();
     for source in sources() {
-        let is_data = source.path.starts_with("app/window/src/pages/")
+        let is_data = source.path.starts_with("app/window/src/")
             && source.path.split('/').any(|it| it == "data.rs" || it == "data");
         if is_data && mentions(&source.code, "egui") {
             problems.push(source.path);

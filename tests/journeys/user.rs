@@ -9,7 +9,7 @@ use egui_kittest::{
 };
 use muster_model::workspace::Workspace;
 use muster_view::text::labels;
-use muster_window::{app::App, pages::files};
+use muster_window::{app::App, files};
 
 use crate::{happens, journeys::open_offline, shows_text, type_into};
 

@@ -237,7 +237,7 @@ fn with_a_real_node_a_bundle_of_this_device_has_nothing_new() {
     let ExportedFile { bytes, envelopes, .. } = task.take_value().unwrap();
     assert!(envelopes > 0);
     let path = folder.path().join("own.bundle");
-    muster_window::pages::files::write_file(&path, &bytes).unwrap();
+    muster_window::files::write_file(&path, &bytes).unwrap();
     drop_file(&mut window, &path);
     wait_for(&mut window, "Bundle contents");
     assert!(shows(&window, "Nothing new"));

@@ -9,7 +9,7 @@ use egui_kittest::Harness;
 use muster_model::{edit::Edit, ids::WorkspaceId};
 use muster_sync::node::{NodeHandle, command::BundleImportMode};
 use muster_view::text::screen::Screen;
-use muster_window::{app::App, pages::files};
+use muster_window::{app::App, files};
 
 use super::{
     drop_file, go_to, press, press_anywhere, shows, shows_text,

@@ -4,7 +4,7 @@ use egui::{Key, Modifiers, OutputCommand, Vec2};
 use egui_kittest::{Harness, kittest::Queryable as _};
 use muster_model::{control::op::Secrecy, workspace::ReviewState};
 use muster_view::text::screen::Screen;
-use muster_window::{app::App, pages::files};
+use muster_window::{app::App, files};
 
 use super::{
     fake_node, happens, open, open_workspace_on, press, press_key, press_shortcut, shows,

@@ -21,7 +21,7 @@ use muster_view::text::{i18n::LanguageSetting, screen::Screen};
 use muster_window::{
     app::App,
     bridge::requests::{AddFolder, ExchangeFolders},
-    pages::files,
+    files,
     task::window_advice,
 };
 

@@ -346,7 +346,7 @@ fn a_bundle_carries_answers_from_one_window_to_the_other() {
         let node = node::start_node(offline_options(&devices.data_dir(PAD))).await.unwrap();
         let ExportedFile { bytes, .. } =
             node.export_bundle(devices.workspace, None, None).await.unwrap();
-        muster_window::pages::files::write_file(&path, &bytes).unwrap();
+        muster_window::files::write_file(&path, &bytes).unwrap();
         node.stop().await;
     });
     let data_dir = devices.data_dir(LAPTOP);

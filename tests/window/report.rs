@@ -9,7 +9,7 @@ use muster_model::{control::op::Secrecy, workspace::ReviewState};
 use muster_sync::node::state::NodeState;
 use muster_view::text::screen::Screen;
 use muster_window::app::App;
-use muster_window::pages::files;
+use muster_window::files;
 
 use super::{
     DEFAULT_SIZE, SMALL_SIZES, assert_fits,

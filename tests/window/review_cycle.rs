@@ -17,7 +17,7 @@ use muster_model::{
 use muster_report::{ReportFormat, signed_json};
 use muster_sync::node::command::NetworkMode;
 use muster_view::text::screen::Screen;
-use muster_window::{app::App, pages::files};
+use muster_window::{app::App, files};
 use tempfile::TempDir;
 use tokio::join;
 

@@ -13,7 +13,7 @@ use muster_model::{
 };
 use muster_sync::node::{command::NetworkMode, state::NodeState};
 use muster_view::text::screen::Screen;
-use muster_window::{app::App, pages::files};
+use muster_window::{app::App, files};
 
 use super::{
     fake_node::{self, FakeNode},

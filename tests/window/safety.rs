@@ -20,7 +20,7 @@ use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
     bridge::{requests::ReadKeptCode, safety::SecureWorkspace},
-    pages::files,
+    files,
 };
 
 use super::{

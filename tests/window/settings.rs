@@ -151,7 +151,7 @@ fn a_report_for_support_has_the_log_and_no_name_of_a_workspace() {
     fs::write(dir.path().join("diagnostics.log"), "an earlier failure").unwrap();
     let state = fake_node::several_workspaces();
     let mut window = open_with_settings(state.clone(), &dir.path().join("window.json"));
-    muster_window::pages::files::save_into(&window.ctx, dir.path());
+    muster_window::files::save_into(&window.ctx, dir.path());
     go_to(&mut window, Screen::Settings);
     press_anywhere(&mut window, "Save a report for support");
     wait_until(&mut window, |it| {

@@ -5,7 +5,7 @@ use std::fs;
 use egui_kittest::Harness;
 use muster_model::{control::op::Secrecy, workspace::ReviewState};
 use muster_view::text::screen::Screen;
-use muster_window::{app::App, pages::files};
+use muster_window::{app::App, files};
 
 use super::{
     SMALL_SIZES, assert_fits, drop_file, fake_node, open, open_sized, open_workspace_on,

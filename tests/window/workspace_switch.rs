@@ -8,7 +8,7 @@ use muster_sync::node::{
     state::{NodeEvent, NodeState, UnopenedWorkspace},
 };
 use muster_view::text::{advice::Advice, screen::Screen};
-use muster_window::{bridge::requests::SyncUntilIdle, pages::files};
+use muster_window::{bridge::requests::SyncUntilIdle, files};
 
 use super::{
     fake_node::workspace_id,

@@ -12,7 +12,6 @@ mod news;
 mod perform;
 mod replies;
 mod review_names;
-mod shell;
 mod shortcuts;
 mod translator;
 mod undo;
@@ -44,8 +43,10 @@ use self::{
 use crate::{
     bridge::NodeBridge,
     command::{Effect, Effects},
+    files::BackgroundTask,
     fonts,
-    pages::{self, PageContext, PageDrafts, dropped_files, files::BackgroundTask},
+    page::PageContext,
+    shell::{self, drafts::PageDrafts, dropped_files, routing},
     state::{WindowState, settings::WindowSettings, toasts::ToastKind},
     theme::{self, ThemeSettings},
     widgets::{dialog, focus, palette::PaletteInput},
@@ -252,7 +253,7 @@ impl App {
             }
         }
         self.handle_replies(ctx, now);
-        pages::finish_tasks(&mut self.page_context());
+        routing::finish_tasks(&mut self.page_context());
         for event in self.bridge.events() {
             self.handle_event(event, now);
         }

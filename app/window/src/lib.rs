@@ -1,11 +1,21 @@
 //! Opens the window: starts the node and the renderer, and returns a clear error if there is no display.
 
+pub mod answer;
 pub mod app;
 pub mod bridge;
+pub mod collect;
 pub mod command;
+pub mod discuss;
+pub mod files;
 pub mod fonts;
+pub mod home;
+pub mod intake;
 pub mod opened_files;
-pub mod pages;
+pub mod page;
+pub mod plan;
+pub mod result;
+pub mod setup;
+pub mod shell;
 pub mod state;
 pub mod task;
 pub mod theme;
@@ -176,7 +186,7 @@ fn run_eframe(
         prepare_context(&ctx);
         // On Linux the desktop shows the dialogs, in a process of its own.
         if !cfg!(target_os = "linux") {
-            pages::files::set_dialog_owner(cc);
+            files::set_dialog_owner(cc);
         }
         let window: Box<dyn eframe::App> = Box::new(EframeWindow {
             app: create_app(&ctx, bridge, options.clone(), read_only.cloned(), last_exit),
@@ -220,7 +230,7 @@ fn prepare_context(ctx: &egui::Context) {
     if let Err(err) = signals::on_end(close_window) {
         tracing::info!(%err, "a signal to end closes the window without saving");
     }
-    pages::new_review::preload_frameworks();
+    setup::new_review::preload_frameworks();
 }
 
 /// Applies the desktop's `theme`, unless the user has chosen one.

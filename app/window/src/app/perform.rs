@@ -8,7 +8,8 @@ use super::{App, replies::ChangeOrigin};
 use crate::{
     bridge::requests::{SetMode, SetRelay, SyncUntilIdle, Verify},
     command::{Effect, WindowCommand},
-    pages::{files, folders},
+    files,
+    setup::folders,
     state::{Overlay, toasts::ToastKind, undo::UndoDirection},
     task::Responder,
     theme::{Appearance, Contrast},

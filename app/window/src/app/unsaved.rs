@@ -7,10 +7,8 @@ use muster_model::ids::WorkspaceId;
 
 use super::App;
 use crate::{
-    bridge::requests::ReadDraft,
-    pages::{answer, settings, unsaved::UnsavedText},
-    state::toasts::ToastKind,
-    task::Task,
+    answer, bridge::requests::ReadDraft, setup::settings, shell::unsaved::UnsavedText,
+    state::toasts::ToastKind, task::Task,
 };
 
 /// Stored drafts of each workspace that was opened.

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use muster_model::ids::WorkspaceId;
 
 use super::App;
-use crate::pages::PageDrafts;
+use crate::shell::drafts::PageDrafts;
 
 /// State of the workspaces that were shown earlier.
 #[derive(Debug, Default)]

@@ -1,0 +1,345 @@
+//! Answer: the user answers their questions, by mouse or keyboard. A level is saved immediately, text after a pause.
+
+mod attached;
+mod choose;
+pub mod data;
+mod draft;
+mod editor;
+mod ending;
+mod head;
+mod keys;
+mod list;
+
+use std::{collections::BTreeSet, sync::Arc};
+
+use egui::{Frame, Margin, Panel, Ui};
+use muster_model::{
+    answer::Answer,
+    ids::{MemberId, NodeId, ReviewId},
+    intent::{GuestSource, RecordAnswers},
+};
+use muster_sync::ticket::verification_words;
+use muster_system::local_time;
+use muster_view::text::{i18n::tr, labels};
+
+use crate::{
+    command::Effect,
+    page::{PageContext, question_list, rights},
+    theme::{self, icon},
+    widgets::{feedback, layout},
+};
+use data::{
+    AnswerCard, AnswerContext, AnswerFields, AnswerFilter, AnswerPage, AnswerPlace, PendingAnswers,
+    SaveTrigger,
+};
+
+pub use attached::{attach_dropped, draw_evidence, poll_file_tasks};
+pub use draft::AnswerDraft;
+
+/// Width of a question with its levels.
+const WIDTH: f32 = 760.0;
+
+/// Pause in typing after which the text is saved, in seconds.
+const SAVE_DELAY: f64 = 2.0;
+
+/// Cache key of the page model: everything that it depends on besides the workspace.
+#[derive(Debug, PartialEq)]
+struct AnswerPageKey {
+    review: ReviewId,
+    guest: Option<MemberId>,
+    filter: Option<AnswerFilter>,
+    flagged: BTreeSet<AnswerPlace>,
+    pending: PendingAnswers,
+    /// The current question, if the filter hides it.
+    hidden_question: Option<NodeId>,
+}
+
+/// A text field of the editor.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum EditorField {
+    /// The comment.
+    Note,
+    Evidence,
+    /// The reason why the question doesn't apply.
+    Reason,
+    /// The answer to an open question.
+    Text,
+    /// The day of the test.
+    Day,
+}
+
+/// Draws Answer.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let node_state = cx.node_state;
+    let now = ui.input(|it| it.time);
+    cx.drafts.answer.confirm_saved(node_state, cx.state.saving, now);
+    let pending = cx.drafts.answer.pending.clone();
+    let (Some(workspace), Some(review)) =
+        (cx.state.workspace(node_state), cx.state.review(node_state))
+    else {
+        return draw_without_review(ui, cx);
+    };
+    let Some(framework) = workspace.framework_of(review) else {
+        let sentence = tr!("answer-on-their-way");
+        return draw_empty_page(ui, cx, sentence);
+    };
+    let guests = workspace.guests_in(review);
+    let guest = cx.drafts.answer.guest.filter(|it| guests.iter().any(|guest| guest.id == *it));
+    cx.drafts.answer.guest = guest;
+    let context = AnswerContext { workspace, review, framework, guest, pending: &pending };
+    if cx.drafts.answer.shown_review.replace(review.id) != Some(review.id) {
+        cx.drafts.answer.is_at_end = ending::comes_first(&context);
+    }
+    let is_at_end = cx.drafts.answer.is_at_end && cx.state.question.is_none();
+    let current = current_question(&context, cx.state.question.as_ref(), &cx.drafts.answer);
+    let current = current.filter(|_| !is_at_end);
+    let Some(page) = cached_page(cx, &context, current.as_ref()) else { return };
+    let page = page.as_ref();
+    let card = current.as_ref().and_then(|it| AnswerCard::new(&context, it));
+    if cx.state.question != current {
+        cx.push_effect(Effect::ShowQuestion(current.clone()));
+    }
+    let read_only = cx.read_only().or(page.why_not.as_deref());
+    let place = card.as_ref().map(|it| context.place(&it.id));
+    let question = card.as_ref().zip(place.as_ref());
+    let question =
+        question.map(|(card, place)| CurrentQuestion { page, card, place, read_only, now });
+    update_draft(ui.ctx(), cx, &context, question.as_ref());
+    if let Some(question) = &question {
+        keys::focus_answer_field(ui.ctx(), question, cx);
+        if let Some(action) = keys::pressed_action(ui.ctx(), cx.state, &question.card.kind) {
+            keys::perform_action(action, question, cx);
+        }
+    }
+    draw_page(ui, cx, page, question.as_ref());
+    save_due_input(ui.ctx(), cx, now);
+}
+
+/// Prepares the draft for this frame, in which `question` may have replaced another one.
+fn update_draft(
+    ctx: &egui::Context,
+    cx: &mut PageContext<'_>,
+    context: &AnswerContext<'_>,
+    question: Option<&CurrentQuestion<'_>>,
+) {
+    let place = question.map(|it| it.place);
+    cx.drafts.answer.attached.place = place.cloned();
+    poll_file_tasks(ctx, cx);
+    // Input for a question that is no longer shown is saved immediately.
+    save_typed(cx, ctx.input(|it| it.time), |it, _| Some(it) != place);
+    let today = local_time::local_day(cx.now);
+    let draft = &mut cx.drafts.answer;
+    let can_edit = question.is_some_and(|it| it.read_only.is_none()) || ctx.text_edit_focused();
+    draft.forget_saved_input(place.filter(|_| can_edit));
+    draft.unsaveable = draft.find_unsaveable(context, today);
+    draft.forget_day_request(question.map(|it| it.card));
+}
+
+/// Saves input whose [`SaveTrigger`] has occurred. If other input waits for a pause in typing, schedules a repaint.
+fn save_due_input(ctx: &egui::Context, cx: &mut PageContext<'_>, now: f64) {
+    save_typed(cx, now, |_, it| match it.save_trigger {
+        SaveTrigger::NextFrame => true,
+        SaveTrigger::PauseSince(typed_at) => now - typed_at >= SAVE_DELAY,
+        SaveTrigger::FurtherInput => false,
+    });
+    let waits_for_pause = |it: &AnswerFields| match it.save_trigger {
+        SaveTrigger::PauseSince(typed_at) => it.dirty && now - typed_at < SAVE_DELAY,
+        SaveTrigger::NextFrame | SaveTrigger::FurtherInput => false,
+    };
+    if cx.drafts.answer.typed.values().any(waits_for_pause) {
+        ctx.request_repaint_after(std::time::Duration::from_secs_f64(SAVE_DELAY));
+    }
+}
+
+/// Returns the page model. It is computed again only if one of its inputs changed.
+fn cached_page(
+    cx: &mut PageContext<'_>,
+    context: &AnswerContext<'_>,
+    current: Option<&NodeId>,
+) -> Option<Arc<AnswerPage>> {
+    let synced = cx.state.synced_workspace(cx.node_state)?;
+    let draft = &mut cx.drafts.answer;
+    let (filter, flagged) = (draft.filter, &draft.flagged);
+    let key = |hidden_question: Option<&NodeId>| AnswerPageKey {
+        review: context.review.id,
+        guest: context.guest,
+        filter,
+        flagged: flagged.clone(),
+        pending: context.pending.clone(),
+        hidden_question: hidden_question.cloned(),
+    };
+    // The plain model is computed first. If its filter hides the current question, a second model includes it.
+    let page = draft
+        .page
+        .get_or_compute(synced, key(None), || AnswerPage::new(context, filter, flagged, None));
+    let is_listed = current.is_none_or(|it| page.questions().contains(&it));
+    if is_listed {
+        return Some(page);
+    }
+    Some(draft.page_with_current.get_or_compute(synced, key(current), || {
+        AnswerPage::new(context, filter, flagged, current)
+    }))
+}
+
+/// The current question with its page model, for the functions that change its answer.
+#[derive(Debug, Clone, Copy)]
+struct CurrentQuestion<'a> {
+    page: &'a AnswerPage,
+    card: &'a AnswerCard,
+    place: &'a AnswerPlace,
+    /// Reason why nothing can be changed, if so.
+    read_only: Option<&'a str>,
+    /// Time of the frame, in seconds since the window was opened.
+    now: f64,
+}
+
+/// Saves typed input, because another page is shown or the window closes.
+pub fn save_and_leave(cx: &mut PageContext<'_>) {
+    let draft = &mut cx.drafts.answer;
+    draft.is_at_end = false;
+    draft.last_shown = None;
+    // An interview ends with the page, so that nobody gives their own answers under another name.
+    if draft.shown_review.take().is_some() && draft.guest.take().is_some() {
+        cx.effects.push(Effect::ShowQuestion(None));
+    }
+    if !draft.typed.is_empty() {
+        // The time only delays `confirm_saved` until a later frame, and that runs only while Answer is shown.
+        let now = 0.0;
+        save_typed(cx, now, |_, it| it.save_trigger != SaveTrigger::FurtherInput);
+        cx.drafts.answer.forget_saved_input(None);
+    }
+}
+
+fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    if let Some(waiting) = cx.workspace().filter(|it| it.me.is_none() && it.device_exit.is_none()) {
+        let words = verification_words(waiting.id, &waiting.device);
+        draw_empty_page(ui, cx, &tr!("answer-awaits-admission", words = words));
+    } else if cx.state.saving == 0 {
+        head::ui(ui, cx, None);
+        rights::draw_no_review(ui, cx, icon::LIST_CHECKS, tr!("answer-no-review"));
+    }
+}
+
+fn draw_empty_page(ui: &mut Ui, cx: &mut PageContext<'_>, sentence: &str) {
+    head::ui(ui, cx, None);
+    layout::empty(ui, icon::LIST_CHECKS, sentence, None);
+}
+
+/// Returns the requested question; else one with unsaved input, the first unanswered one, or the first one.
+fn current_question(
+    context: &AnswerContext<'_>,
+    requested: Option<&NodeId>,
+    draft: &AnswerDraft,
+) -> Option<NodeId> {
+    let is_question = |it: &&NodeId| {
+        context.framework.node(it).is_some_and(muster_model::framework::Node::is_question)
+    };
+    if let Some(requested) = requested.filter(is_question) {
+        return Some(requested.clone());
+    }
+    let mut typed = draft.typed.iter().filter(|(it, fields)| context.contains(it) && fields.dirty);
+    if let Some((place, _)) = typed.next() {
+        return Some(place.question.clone());
+    }
+    let page = AnswerPage::new(context, draft.filter, &draft.flagged, None);
+    let unanswered = page.questions().into_iter().find(|it| context.answer(it).is_none());
+    let first = unanswered.or_else(|| page.questions().first().copied());
+    first.cloned().or_else(|| context.framework.questions().first().map(|it| it.id.clone()))
+}
+
+/// Draws the header, and below it the question or the ending.
+fn draw_page(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    page: &AnswerPage,
+    question: Option<&CurrentQuestion<'_>>,
+) {
+    head::ui(ui, cx, Some(page));
+    let Some(question) = question else {
+        return ending::ui(ui, cx, page);
+    };
+    let shows_list = cx.drafts.answer.shows_list;
+    if shows_list {
+        let has_room = list::has_room(ui);
+        let width = if has_room { question_list::width(ui) } else { ui.available_width() };
+        Panel::left("answer list")
+            .exact_size(width)
+            .resizable(false)
+            .frame(Frame::new().inner_margin(Margin { left: 16, right: 8, top: 12, bottom: 8 }))
+            .show(ui, |ui| {
+                let is_chosen = list::ui(ui, cx, page, &question.card.id);
+                cx.drafts.answer.shows_list = has_room || !is_chosen;
+            });
+        if !has_room {
+            return;
+        }
+    }
+    let is_centred = !shows_list && !cx.state.has_sidebar(cx.node_state);
+    let indent = if is_centred { layout::centring_indent(ui, WIDTH) } else { 0.0 };
+    let draw_question = |ui: &mut Ui, cx: &mut PageContext<'_>| {
+        ui.push_id(&question.card.id, |ui| {
+            layout::indented_column(ui, WIDTH, indent, |ui| {
+                if let Some(source) = &page.source {
+                    feedback::note_card(ui, source, tr!("tables-not-yours"));
+                    ui.add_space(theme::M);
+                } else if let Some(reason) = question.read_only {
+                    feedback::warning_card(ui, tr!("answer-shut"), &labels::capitalize(reason));
+                    ui.add_space(theme::M);
+                } else if let Some(note) = page.phase_note {
+                    feedback::note_card(ui, note, "");
+                    ui.add_space(theme::M);
+                }
+                editor::ui(ui, cx, question);
+            });
+        });
+    };
+    layout::with_footer(ui, cx, draw_question, |ui, cx| {
+        ui.set_max_width(ui.available_width().min(indent + WIDTH));
+        ui.add_space(indent);
+        editor::draw_footer(ui, cx, question);
+    });
+}
+
+/// Saves `answer` in place of the respondent's current one.
+fn save_answer(cx: &mut PageContext<'_>, place: &AnswerPlace, answer: Option<Answer>, now: f64) {
+    cx.drafts.answer.replace_input(place, answer.clone(), now);
+    record_answer(cx, place.clone(), answer);
+}
+
+/// Sends the answer to the node. The user may have gone to another workspace since typing it.
+fn record_answer(cx: &mut PageContext<'_>, place: AnswerPlace, answer: Option<Answer>) {
+    let AnswerPlace { workspace, review, question, guest } = place;
+    let source = guest.map(|it| GuestSource::suggested(it, local_time::local_day(cx.now)));
+    cx.commit_in(workspace, &RecordAnswers { review, source, answers: vec![(question, answer)] });
+}
+
+/// Saves typed input for which `is_due` returns true, if it is valid. Waits while a file is being attached, because
+/// that changes the same answer.
+fn save_typed(
+    cx: &mut PageContext<'_>,
+    now: f64,
+    is_due: impl Fn(&AnswerPlace, &AnswerFields) -> bool,
+) {
+    if cx.state.attaching > 0 || cx.read_only().is_some() {
+        return;
+    }
+    let places: Vec<AnswerPlace> = cx
+        .drafts
+        .answer
+        .typed
+        .iter()
+        .filter(|(place, it)| it.dirty && is_due(place, it))
+        .map(|(place, _)| place.clone())
+        .collect();
+    let today = local_time::local_day(cx.now);
+    for place in places {
+        let draft = &mut cx.drafts.answer;
+        let Some((place, answer)) = draft.take_changed_answer(cx.node_state, &place, today) else {
+            continue;
+        };
+        draft.note_saved(&place, answer.as_ref());
+        draft.pending.insert(place.clone(), answer.clone());
+        draft.sent_at = now;
+        record_answer(cx, place, answer);
+    }
+}

@@ -1,0 +1,150 @@
+//! Actions on the current question that have both a key and a button, such as choosing a level or marking the question
+//! for later.
+
+use muster_model::answer::{Answer, AnswerBasis, AnswerValue};
+use muster_system::local_time;
+use muster_view::text::{i18n::tr, labels};
+
+use super::{
+    CurrentQuestion, EditorField,
+    data::{AnswerFields, SaveTrigger},
+    editor, save_answer,
+};
+use crate::{command::Effect, page::PageContext, state::toasts::ToastKind};
+
+/// Basis of an answer, before the date of a test is known.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum BasisChoice {
+    Claimed,
+    Documented,
+    Tested,
+}
+
+/// Marks the question for later, or removes the mark.
+pub(super) fn toggle_flag(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>) {
+    let flagged = &mut cx.drafts.answer.flagged;
+    if !flagged.remove(question.place) {
+        flagged.insert(question.place.clone());
+    }
+}
+
+/// Chooses the level at `index`.
+pub(super) fn choose_level(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>, index: usize) {
+    if let Some(level) = question.card.level(index) {
+        let option = level.option.clone();
+        save_value(question, cx, AnswerValue::Option(option));
+    }
+}
+
+/// Saves `value` as the answer, with the typed note and evidence.
+pub(super) fn save_value(
+    question: &CurrentQuestion<'_>,
+    cx: &mut PageContext<'_>,
+    value: AnswerValue,
+) {
+    let stored = question.card.answer.as_ref();
+    let fields = editor::current_fields(cx, question);
+    let today = local_time::local_day(cx.now);
+    let is_valid = |it: &Answer| it.future_day(today).is_none();
+    let mut invalid_day = None;
+    let answer =
+        fields.build_answer(value.clone(), None, stored, today).ok().filter(is_valid).or_else(
+            || {
+                // An invalid day doesn't prevent saving the level. It stays in its field.
+                invalid_day = Some(fields.day.clone());
+                let without_day = AnswerFields { day: String::new(), ..fields };
+                without_day.build_answer(value, None, stored, today).ok()
+            },
+        );
+    let Some(answer) = answer else { return };
+    // A document or test supported only the previous level. Tell the user if the basis was reset for that reason.
+    if let Some(stored) =
+        stored.filter(|it| it.basis != answer.basis && answer.basis == AnswerBasis::Claimed)
+    {
+        let basis = labels::describe_basis(stored.basis, &stored.evidence);
+        let headline = tr!("answer-basis-dropped", basis = basis);
+        let remedy = tr!("answer-basis-dropped-remedy").to_owned();
+        cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, remedy));
+    }
+    change_answer(question, cx, answer.clone());
+    if let Some(day) = invalid_day {
+        let typed = AnswerFields { day, dirty: true, ..AnswerFields::new(Some(&answer)) };
+        cx.drafts.answer.typed.insert(question.place.clone(), typed);
+    }
+}
+
+/// Saves `answer` unless it is the current one. If there are conflicting answers, saving the current one settles the
+/// conflict.
+fn change_answer(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>, answer: Answer) {
+    let has_conflict = !question.card.conflicting_answers.is_empty();
+    if !has_conflict && question.card.answer.as_ref() == Some(&answer) {
+        cx.drafts.answer.typed.remove(question.place);
+    } else {
+        save_answer(cx, question.place, Some(answer), question.now);
+    }
+}
+
+/// Opens the field for the reason why the question doesn't apply.
+pub(super) fn choose_not_applicable(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>) {
+    if question.card.na_why_not.is_some() {
+        return;
+    }
+    let mut fields = editor::current_fields(cx, question);
+    if fields.reason.is_none() {
+        fields.reason = Some(String::new());
+        fields.mark_unsaved(SaveTrigger::FurtherInput);
+        cx.drafts.answer.typed.insert(question.place.clone(), fields);
+    }
+    cx.drafts.answer.requested_field = Some(EditorField::Reason);
+}
+
+/// Sets the basis of the answer.
+pub(super) fn choose_basis(
+    question: &CurrentQuestion<'_>,
+    cx: &mut PageContext<'_>,
+    choice: BasisChoice,
+) {
+    let Some(stored) = &question.card.answer else { return };
+    let today = local_time::local_day(cx.now);
+    let basis = match (choice, stored.basis) {
+        (BasisChoice::Claimed, _) => AnswerBasis::Claimed,
+        (BasisChoice::Documented, _) => AnswerBasis::Documented,
+        (BasisChoice::Tested, AnswerBasis::Tested(day)) => AnswerBasis::Tested(day),
+        (BasisChoice::Tested, AnswerBasis::Claimed | AnswerBasis::Documented) => {
+            AnswerBasis::Tested(today)
+        }
+    };
+    // The typed day is left out, because `build_answer` would otherwise change the basis to “tested”.
+    let fields = AnswerFields { day: String::new(), ..editor::current_fields(cx, question) };
+    if let Ok(answer) = fields.build_answer(stored.value.clone(), Some(basis), Some(stored), today)
+    {
+        change_answer(question, cx, answer);
+    }
+    if choice == BasisChoice::Tested {
+        cx.drafts.answer.requested_field = Some(EditorField::Day);
+    }
+}
+
+/// Repeats the answer of the previous review.
+pub(super) fn repeat_previous_answer(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>) {
+    if let Some((_, answer)) = &question.card.previous {
+        change_answer(question, cx, answer.clone());
+    }
+}
+
+/// Settles the conflict of the question with the answer at `index`.
+pub(super) fn keep_conflicting_answer(
+    question: &CurrentQuestion<'_>,
+    cx: &mut PageContext<'_>,
+    index: usize,
+) {
+    let place = question.place;
+    let conflict = cx
+        .workspace()
+        .and_then(|it| it.answer_conflict(place.review, place.guest.or(it.me)?, &place.question));
+    let keep = conflict.and_then(|it| it.keep_value(index));
+    if let (Some(keep), Some(kept)) = (keep, question.card.conflicting_answers.get(index)) {
+        cx.drafts.answer.replace_input(place, kept.answer.clone(), question.now);
+        cx.commit(&keep);
+    }
+}

@@ -1,0 +1,566 @@
+//! Draws the current question with its levels, and the fields for basis, comment and evidence.
+
+use egui::{Event, Key, Response, Ui};
+use muster_model::answer::{AnswerBasis, AnswerValue};
+use muster_system::local_time;
+use muster_view::text::i18n::tr;
+
+use super::{
+    CurrentQuestion, EditorField, attached,
+    choose::{self, BasisChoice},
+    data::{AnswerCard, AnswerFields, FieldProblem, QuestionKind, SaveTrigger},
+    ending, keys, save_answer,
+};
+use crate::{
+    command::{Effect, KeyShortcut},
+    page::PageContext,
+    theme::{self, icon},
+    widgets::{Button, feedback, field, form, layout, level, picker, text},
+};
+
+/// Returns the typed fields of the current question while they are unsaved or still based on the stored answer.
+/// Otherwise returns the fields of the stored answer, which another device may have changed.
+pub(super) fn current_fields(cx: &PageContext<'_>, question: &CurrentQuestion<'_>) -> AnswerFields {
+    let draft = &cx.drafts.answer;
+    let answer = draft.pending.get(question.place).unwrap_or(&question.card.answer);
+    let saved = AnswerFields::new(answer.as_ref());
+    let typed = draft.typed.get(question.place);
+    typed.filter(|it| it.dirty || it.based_on == saved.based_on).cloned().unwrap_or(saved)
+}
+
+/// Draws the current question.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+    let is_first = question.page.questions().first() == Some(&&question.card.id);
+    if is_first && let Some(promise) = &question.page.promise {
+        text::small(ui, promise);
+    }
+    draw_question(ui, cx, question);
+    let shows_details = unfold_details(cx, question);
+    if question.read_only.is_none() {
+        draw_conflict(ui, cx, question);
+    } else {
+        draw_unsaved(ui, cx, question);
+    }
+    let mut fields = current_fields(cx, question);
+    // Input is saved immediately when the user leaves a field.
+    let mut has_left_field = false;
+    // If the review becomes read-only while the user types, the field stays enabled and keeps its text.
+    let has_draft = cx.drafts.answer.typed.contains_key(question.place);
+    ui.add_enabled_ui(question.read_only.is_none() || has_draft, |ui| {
+        has_left_field |= draw_answer_field(ui, cx, question, &mut fields);
+        draw_kept_number(ui, cx, question);
+        // In a window of little height the guidance follows the levels, so that they are visible without scrolling.
+        if layout::has_little_height(ui) {
+            draw_guidance(ui, cx, question.card);
+        }
+        draw_previous_answer(ui, cx, question, &mut fields);
+        has_left_field |= draw_reason(ui, cx, question, &mut fields);
+        if shows_details {
+            ui.add_space(theme::S);
+            has_left_field |= draw_basis(ui, cx, question, &mut fields);
+            has_left_field |= draw_text_fields(ui, cx, question, &mut fields);
+        } else if question.card.is_recurring
+            && question.card.chosen.is_some()
+            && Button::link(tr!("answer-add-day")).icon(icon::CLOCK).ui(ui).clicked()
+        {
+            cx.drafts.answer.ask_day(question.card.id.clone());
+        }
+    });
+    if shows_details {
+        attached::ui(ui, cx, question);
+    }
+    let changed_this_frame = fields != current_fields(cx, question);
+    if changed_this_frame {
+        fields.mark_unsaved(SaveTrigger::PauseSince(question.now));
+        cx.drafts.answer.typed.insert(question.place.clone(), fields.clone());
+    } else if question.read_only.is_none() && ui.ctx().text_edit_focused() {
+        // A field has the focus. This entry keeps it enabled if the review becomes read-only: see `has_draft`.
+        let typed = &mut cx.drafts.answer.typed;
+        typed.entry(question.place.clone()).or_insert_with(|| fields.clone());
+    }
+    if has_left_field {
+        super::save_typed(cx, question.now, |it, _| it == question.place);
+    }
+    if shows_details || fields.dirty {
+        draw_status(ui, cx, question, &fields);
+    }
+}
+
+/// Returns whether note, basis and evidence are shown. Once they are needed, they stay until another question is shown.
+fn unfold_details(cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) -> bool {
+    let fields = current_fields(cx, question);
+    let draft = &mut cx.drafts.answer;
+    let has_proof = question
+        .card
+        .answer
+        .as_ref()
+        .is_some_and(|it| it.basis != AnswerBasis::Claimed || !it.evidence.is_empty());
+    let is_requested = matches!(
+        draft.requested_field,
+        Some(EditorField::Note | EditorField::Evidence | EditorField::Day)
+    );
+    let is_needed = has_proof
+        || is_requested
+        || !(fields.note.is_empty() && fields.evidence.is_empty())
+        || draft.flagged.contains(question.place)
+        || cx.state.attaching > 0;
+    if is_needed {
+        draft.details_of = Some(question.place.clone());
+    }
+    draft.details_of.as_ref() == Some(question.place)
+}
+
+/// Shows typed text that can't be saved any more. It isn't part of the answer, but can be copied.
+fn draw_unsaved(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+    let Some(typed) = cx.drafts.answer.typed.get(question.place).filter(|it| it.dirty) else {
+        return;
+    };
+    let reason = typed.reason.as_deref().unwrap_or_default();
+    let texts = [&typed.text, reason, &typed.note, &typed.evidence];
+    let texts: Vec<&str> = texts.into_iter().map(str::trim).filter(|it| !it.is_empty()).collect();
+    if texts.is_empty() {
+        return;
+    }
+    let text = texts.join("\n");
+    feedback::note_card(ui, tr!("answer-unsaved"), tr!("answer-unsaved-means"));
+    ui.horizontal(|ui| {
+        if Button::secondary(tr!("answer-unsaved-copy")).icon(icon::COPY).ui(ui).clicked() {
+            cx.push_effect(Effect::Copy(text, tr!("answer-unsaved-text")));
+        }
+        if Button::ghost(tr!("answer-unsaved-discard")).ui(ui).clicked() {
+            cx.drafts.answer.typed.remove(question.place);
+        }
+    });
+    ui.add_space(theme::S);
+}
+
+fn draw_question(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+    let card = question.card;
+    ui.spacing_mut().item_spacing.y = theme::XS;
+    ui.horizontal(|ui| {
+        ui.spacing_mut().interact_size.y = 0.0;
+        if !question.page.required.contains(&card.id) {
+            text::caption(ui, tr!("answer-optional"));
+        }
+        ui.scope(|ui| {
+            // Long titles leave room for the reference.
+            ui.set_max_width(ui.available_width() - 96.0);
+            text::small_line(ui, &card.parent_titles);
+        });
+        text::small_line(ui, &card.reference);
+    });
+    if layout::has_little_height(ui) {
+        text::announce(&text::heading(ui, &card.text), &card.text);
+    } else {
+        text::announce(&text::title(ui, &card.text), &card.text);
+        draw_guidance(ui, cx, card);
+    }
+    if !card.evidence.is_empty() {
+        ui.horizontal(|ui| {
+            text::icon(ui, icon::PAPERCLIP);
+            text::small(ui, &card.evidence);
+        });
+    }
+    ui.add_space(theme::XS);
+    ui.spacing_mut().item_spacing.y = theme::S;
+}
+
+fn draw_guidance(ui: &mut Ui, cx: &mut PageContext<'_>, card: &AnswerCard) {
+    for line in &card.since_last_time {
+        text::body(ui, line);
+    }
+    if card.guidance.is_empty() {
+        return;
+    }
+    if card.kind.explains_itself() {
+        let is_shown = &mut cx.drafts.answer.shows_guidance;
+        let mark = if *is_shown { icon::CHEVRON_DOWN } else { icon::CHEVRON_RIGHT };
+        *is_shown ^= Button::link(tr!("answer-how-to-tell")).icon(mark).ui(ui).clicked();
+        if !*is_shown {
+            return;
+        }
+    }
+    text::muted(ui, &card.guidance);
+}
+
+/// Draws the conflicting answers of the user's devices, with a button that keeps one of them.
+fn draw_conflict(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+    if question.card.conflicting_answers.is_empty() {
+        return;
+    }
+    let mut chosen = None;
+    layout::callout(ui, theme::colors(ui).warn, icon::SPLIT, |ui| {
+        let n = question.card.conflicting_answers.len();
+        text::strong(ui, &tr!("answer-values", n = n));
+        text::small(ui, tr!("answer-values-about"));
+        for (index, value) in question.card.conflicting_answers.iter().enumerate() {
+            ui.add_space(theme::XS);
+            ui.horizontal(|ui| {
+                let label =
+                    if index == 0 { tr!("answer-keep-this") } else { tr!("answer-keep-that") };
+                let name = format!("{label}: {}", value.text);
+                if Button::secondary(label).name(&name).ui(ui).clicked() {
+                    chosen = Some(index);
+                }
+                layout::stack(ui, 0.0, |ui| {
+                    text::body(ui, &value.text);
+                    let parts = [value.details.as_str(), value.source.as_str()];
+                    let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
+                    text::small(ui, &parts.join(" · "));
+                });
+            });
+        }
+    });
+    ui.add_space(theme::S);
+    if let Some(index) = chosen {
+        choose::keep_conflicting_answer(question, cx, index);
+    }
+}
+
+/// Draws the levels, or the field of an open question. Returns whether a field lost the focus.
+fn draw_answer_field(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    question: &CurrentQuestion<'_>,
+    fields: &mut AnswerFields,
+) -> bool {
+    match &question.card.kind {
+        QuestionKind::Levels(levels) => {
+            let shown: Vec<level::LevelOption<'_>> = levels
+                .iter()
+                .map(|it| level::LevelOption {
+                    key: &it.key,
+                    label: &it.label,
+                    sentence: &it.sentence,
+                    note: it.note,
+                })
+                .collect();
+            let chosen = question.card.chosen.filter(|_| fields.reason.is_none());
+            let is_editable = question.read_only.is_none();
+            let picked =
+                ui.add_enabled_ui(is_editable, |ui| level::picker(ui, &shown, chosen)).inner;
+            if let Some(index) = picked {
+                fields.reason = None;
+                choose::choose_level(question, cx, index);
+                *fields = current_fields(cx, question);
+            }
+            false
+        }
+        QuestionKind::Text => {
+            let (name, hint) = (tr!("answer-own"), tr!("answer-own-hint"));
+            let has_left = draw_field(ui, cx, EditorField::Text, |ui| {
+                field::area(ui, name, hint, 5, &mut fields.text)
+            });
+            text::small(ui, &tr!("answer-own-keys", keys = KeyShortcut::SUBMIT.text()));
+            has_left
+        }
+        QuestionKind::Percent => {
+            let (name, hint) = (tr!("answer-percent"), tr!("answer-percent-hint"));
+            draw_field(ui, cx, EditorField::Text, |ui| {
+                field::field(ui, name, hint, &mut fields.text)
+            })
+        }
+        QuestionKind::Number => {
+            let name = tr!("answer-number");
+            draw_field(ui, cx, EditorField::Text, |ui| {
+                field::field(ui, name, "2.6", &mut fields.text)
+            })
+        }
+    }
+}
+
+/// Names the saved number while the field holds a number that is refused. The beginning of that number may have been
+/// saved during a pause in typing.
+fn draw_kept_number(ui: &mut Ui, cx: &PageContext<'_>, question: &CurrentQuestion<'_>) {
+    let problem = cx.drafts.answer.unsaveable.get(&question.card.id);
+    let saved = question.card.answer.as_ref().map(|it| &it.value);
+    if let Some(FieldProblem::NotANumber | FieldProblem::NotAPercent) = problem
+        && let Some(AnswerValue::Number(number)) = saved
+    {
+        let headline = tr!("answer-number-kept", number = number);
+        feedback::warning_card(ui, &headline, tr!("answer-number-kept-remedy"));
+    }
+}
+
+/// Draws `field`, and gives it the focus if that was requested. Returns whether it lost the focus.
+///
+/// Tab leads from an answer or a reason to the note. A typed space would press the buttons between them, which replace
+/// the answer. Shift+Tab reaches those buttons.
+fn draw_field(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    field: EditorField,
+    draw: impl FnOnce(&mut Ui) -> Response,
+) -> bool {
+    if cx.drafts.answer.requested_field == Some(field) {
+        form::focus_next_field(ui);
+        cx.drafts.answer.requested_field = None;
+    }
+    let has_left = draw(ui).lost_focus();
+    let is_tab = |it: &Event| matches!(it, Event::Key { key: Key::Tab, pressed: true, modifiers, .. } if !modifiers.any());
+    let is_answer = matches!(field, EditorField::Text | EditorField::Reason);
+    if has_left && is_answer && ui.input(|it| it.events.iter().any(is_tab)) {
+        cx.drafts.answer.requested_field = Some(EditorField::Note);
+    }
+    has_left
+}
+
+/// Draws the button that repeats the answer of the previous review, if there was one.
+fn draw_previous_answer(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    question: &CurrentQuestion<'_>,
+    fields: &mut AnswerFields,
+) {
+    let Some((text, previous)) =
+        question.card.previous.as_ref().filter(|_| question.read_only.is_none())
+    else {
+        return;
+    };
+    let name = tr!("answer-same", last = text);
+    let is_same = question.card.answer.as_ref() == Some(previous);
+    let key = question.card.kind.shortcut("Y");
+    if picker::chip(ui, Some(icon::HISTORY), &name, key, is_same).clicked() {
+        choose::repeat_previous_answer(question, cx);
+        *fields = current_fields(cx, question);
+    }
+}
+
+/// Draws the field for the reason why the question doesn't apply. Returns whether it lost the focus.
+fn draw_reason(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    question: &CurrentQuestion<'_>,
+    fields: &mut AnswerFields,
+) -> bool {
+    let Some(reason) = &mut fields.reason else { return false };
+    ui.add_space(theme::XS);
+    let (name, hint) = (tr!("answer-reason"), tr!("answer-reason-hint"));
+    let has_left_field =
+        draw_field(ui, cx, EditorField::Reason, |ui| field::field(ui, name, hint, reason));
+    if reason.trim().is_empty() {
+        ui.horizontal(|ui| {
+            text::icon_in(ui, icon::CIRCLE_ALERT, 16.0, theme::colors(ui).warn.ink);
+            text::body(ui, FieldProblem::NoReason.describe());
+        });
+    }
+    let is_saved = matches!(
+        question.card.answer.as_ref().map(|it| &it.value),
+        Some(AnswerValue::NotApplicable { .. })
+    );
+    if !is_saved
+        && question.read_only.is_none()
+        && Button::ghost(tr!("answer-applies")).icon(icon::UNDO_2).ui(ui).clicked()
+    {
+        cx.drafts.answer.clear_unsaved_not_applicable(question.place);
+        *fields = current_fields(cx, question);
+    }
+    has_left_field
+}
+
+/// Draws the basis of the answer, with the day of the test. Returns whether the field for the day lost the focus.
+fn draw_basis(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    question: &CurrentQuestion<'_>,
+    fields: &mut AnswerFields,
+) -> bool {
+    let Some(answer) = &question.card.answer else { return false };
+    let current = match answer.basis {
+        AnswerBasis::Claimed => BasisChoice::Claimed,
+        AnswerBasis::Documented => BasisChoice::Documented,
+        AnswerBasis::Tested(_) => BasisChoice::Tested,
+    };
+    let choices = [
+        (BasisChoice::Claimed, tr!("answer-claimed"), "Q"),
+        (BasisChoice::Documented, tr!("answer-documented"), "W"),
+        (BasisChoice::Tested, tr!("answer-tested"), "E"),
+    ];
+    let mut has_left_field = false;
+    text::caption(ui, tr!("answer-how-known"));
+    ui.horizontal_wrapped(|ui| {
+        for (choice, label, key) in choices {
+            let key = question.card.kind.shortcut(key);
+            let is_editable = question.read_only.is_none();
+            let chip = ui.add_enabled_ui(is_editable, |ui| {
+                picker::chip(ui, None, label, key, choice == current)
+            });
+            if chip.inner.clicked() {
+                choose::choose_basis(question, cx, choice);
+                *fields = current_fields(cx, question);
+            }
+        }
+        let is_tested = current == BasisChoice::Tested;
+        if !is_tested && !fields.day.trim().is_empty() {
+            // An unsaved day stays in its field until the question is left, so that it can be corrected.
+            cx.drafts.answer.asks_day_of = Some(question.card.id.clone());
+        }
+        let is_asked = cx.drafts.answer.asks_day_of.as_ref() == Some(&question.card.id);
+        if is_asked || is_tested {
+            let label = if is_asked { tr!("answer-last-done") } else { tr!("answer-tested-on") };
+            text::small(ui, label);
+            let name = tr!("answer-tested-day");
+            has_left_field = draw_field(ui, cx, EditorField::Day, |ui| {
+                field::short(ui, name, "2026-03-31", 110.0, &mut fields.day)
+            });
+        }
+    });
+    ui.add_space(theme::S);
+    has_left_field
+}
+
+/// Draws the fields for comment and evidence. Returns whether one of them lost the focus.
+///
+/// If “not applicable” is chosen and lacks its reason, Escape moves the focus to that field: the answer can't be saved
+/// without a reason.
+fn draw_text_fields(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    question: &CurrentQuestion<'_>,
+    fields: &mut AnswerFields,
+) -> bool {
+    let (name, hint) = (tr!("answer-comment"), question.card.kind.comment_hint());
+    let hint = hint_with_key(hint, "C", &question.card.kind);
+    let note = &mut fields.note;
+    let note_left =
+        draw_field(ui, cx, EditorField::Note, |ui| field::area(ui, name, &hint, 2, note));
+    ui.add_space(theme::XS);
+    let name = tr!("answer-evidence");
+    let hint = hint_with_key(tr!("answer-evidence-hint"), "V", &question.card.kind);
+    let evidence = &mut fields.evidence;
+    let evidence_left =
+        draw_field(ui, cx, EditorField::Evidence, |ui| field::area(ui, name, &hint, 1, evidence));
+    let has_left_field = note_left || evidence_left;
+    let lacks_reason = fields.reason.as_ref().is_some_and(|it| it.trim().is_empty());
+    let is_escape = ui.input(|it| it.key_pressed(Key::Escape));
+    if has_left_field && lacks_reason && is_escape && question.read_only.is_none() {
+        cx.drafts.answer.requested_field = Some(EditorField::Reason);
+    }
+    has_left_field
+}
+
+/// Returns the hint of a field with the key that focuses the field, if the question has single-key shortcuts.
+fn hint_with_key(hint: &str, key: &str, kind: &QuestionKind) -> String {
+    if kind.takes_typed_answer() { hint.to_owned() } else { format!("{hint} ({key})") }
+}
+
+/// Width of the footer below which some of its buttons have only an icon.
+const MIN_WIDTH_WITH_LABELS: f32 = 700.0;
+
+/// Draws the buttons that lead to other questions, and those for answers other than a level.
+pub(super) fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+    let (card, has_room) = (question.card, ui.available_width() >= MIN_WIDTH_WITH_LABELS);
+    let button = |mark, name| {
+        if has_room { Button::secondary(name) } else { Button::icon_only(mark, name) }
+    };
+    let previous = question.page.step(&card.id, -1).filter(|it| *it != card.id);
+    let why_not = previous.is_none().then_some(tr!("answer-first-question"));
+    if button(icon::ARROW_LEFT, tr!("answer-previous")).why_not(why_not).ui(ui).clicked() {
+        keys::go_to_question(cx, previous);
+    }
+    let has_reason = current_fields(cx, question).reason.is_some();
+    let is_dont_know = card.answer.as_ref().is_some_and(|it| it.value == AnswerValue::DontKnow);
+    let dont_know =
+        Button::secondary(tr!("answer-dont-know")).selected(is_dont_know && !has_reason);
+    if dont_know
+        .key(card.kind.shortcut(card.kind.dont_know_key()))
+        .why_not(question.read_only)
+        .ui(ui)
+        .clicked()
+    {
+        choose::save_value(question, cx, AnswerValue::DontKnow);
+    }
+    let not_applicable = Button::secondary(tr!("answer-not-applicable")).selected(has_reason);
+    if not_applicable
+        .key(card.kind.shortcut("N"))
+        .why_not(question.read_only.or(card.na_why_not))
+        .ui(ui)
+        .clicked()
+    {
+        choose::choose_not_applicable(question, cx);
+    }
+    let note =
+        button(icon::MESSAGE_SQUARE_PLUS, tr!("answer-add-note")).key(card.kind.shortcut("C"));
+    if note.why_not(question.read_only).ui(ui).clicked() {
+        cx.drafts.answer.requested_field = Some(EditorField::Note);
+    }
+    layout::at_right(ui, |ui| draw_next(ui, cx, question));
+}
+
+fn draw_next(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+    let is_last = question.page.next(&question.card.id).is_none() && question.read_only.is_none();
+    let label = if is_last { ending::last_step_label(cx) } else { tr!("answer-next") };
+    let is_text = matches!(question.card.kind, QuestionKind::Text);
+    let key = if is_text { KeyShortcut::SUBMIT.text() } else { tr!("help-key-enter").to_owned() };
+    if Button::primary(label).key(&key).ui(ui).clicked() {
+        match find_problem(cx, question).and_then(field_to_correct) {
+            Some(field) => cx.drafts.answer.requested_field = Some(field),
+            None => keys::next_unanswered(question, cx),
+        }
+    }
+}
+
+/// Returns the reason why the input for the current question can't be saved, if there is one.
+fn find_problem(cx: &PageContext<'_>, question: &CurrentQuestion<'_>) -> Option<FieldProblem> {
+    let typed = cx.drafts.answer.typed.get(question.place)?;
+    typed.checked(cx.framework()?, question.card, local_time::local_day(cx.now)).err()
+}
+
+/// Draws whether the answer is saved, and the buttons that mark and withdraw it.
+fn draw_status(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    question: &CurrentQuestion<'_>,
+    fields: &AnswerFields,
+) {
+    let (mark, sentence) = if question.read_only.is_some() && fields.dirty {
+        (icon::CIRCLE_ALERT, tr!("answer-unsaved"))
+    } else {
+        save_status(question.card, fields, find_problem(cx, question))
+    };
+    ui.horizontal_wrapped(|ui| {
+        text::icon(ui, mark);
+        text::small(ui, sentence);
+        if question.read_only.is_some() {
+            return;
+        }
+        let is_flagged = cx.drafts.answer.flagged.contains(question.place);
+        let label = if is_flagged { tr!("answer-marked") } else { tr!("answer-mark") };
+        let flag = Button::ghost(label)
+            .icon(icon::FLAG)
+            .selected(is_flagged)
+            .hint(tr!("answer-mark-hint"));
+        if flag.key(question.card.kind.shortcut("M")).ui(ui).clicked() {
+            choose::toggle_flag(question, cx);
+        }
+        let withdraw = Button::ghost(tr!("answer-take-back")).icon(icon::UNDO_2);
+        if question.card.answer.is_some() && withdraw.ui(ui).clicked() {
+            save_answer(cx, question.place, None, question.now);
+        }
+    });
+}
+
+/// Returns the field to correct before the question is left, if any. A question can be left without an answer.
+fn field_to_correct(problem: FieldProblem) -> Option<EditorField> {
+    match problem {
+        FieldProblem::NoAnswer => None,
+        FieldProblem::NoReason => Some(EditorField::Reason),
+        FieldProblem::NotANumber | FieldProblem::NotAPercent => Some(EditorField::Text),
+        FieldProblem::NotADay | FieldProblem::FutureDay => Some(EditorField::Day),
+    }
+}
+
+/// Returns whether the answer is saved, as an icon and a sentence.
+fn save_status(
+    card: &AnswerCard,
+    fields: &AnswerFields,
+    problem: Option<FieldProblem>,
+) -> (icon::Icon, &'static str) {
+    match problem {
+        Some(problem) => (icon::CIRCLE_ALERT, problem.describe()),
+        None if fields.dirty => (icon::PENCIL, tr!("answer-standing-dirty")),
+        None if card.is_saving => (icon::LOADER, tr!("answer-standing-saving")),
+        None if card.answer.is_some() => (icon::CIRCLE_CHECK, tr!("answer-standing-saved")),
+        None => (icon::CIRCLE_DASHED, tr!("answer-standing-open")),
+    }
+}

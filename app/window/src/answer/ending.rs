@@ -1,0 +1,216 @@
+//! The end of answering: what is still missing, or where the answers are now.
+//!
+//! A person alone goes on to the result, and a facilitator to Collect. Only a respondent stays, because their answers
+//! still have to reach a facilitator.
+
+use egui::Ui;
+use muster_model::{
+    ids::NodeId,
+    intent::SubmitAnswers,
+    workspace::{Member, ReviewState},
+};
+use muster_sync::node::delivery::DeliveryStage;
+use muster_system::local_time;
+use muster_view::{
+    review::navigation::UserPart,
+    text::{delivery, i18n::tr, labels, screen::Screen},
+};
+
+use super::data::{AnswerContext, AnswerPage};
+use crate::{
+    command::Effect,
+    page::{PageContext, ShownReview, answer_check},
+    setup::bundles,
+    theme::{self, icon},
+    widgets::{Button, feedback, form, layout, text},
+};
+
+/// Width of the page.
+const WIDTH: f32 = 560.0;
+
+/// Returns whether the page opens on its ending: for a respondent who has submitted, and for an observer.
+pub(super) fn comes_first(context: &AnswerContext<'_>) -> bool {
+    let has_submitted = context.lane().is_some_and(|it| it.submitted.is_some());
+    let may_answer = context.workspace.own_member().is_some_and(Member::may_answer);
+    let is_done = (has_submitted && context.sealed_note().is_none()) || !may_answer;
+    UserPart::of(context.workspace) == UserPart::TakesPart && is_done
+}
+
+/// Returns the label of the button that follows the last answer.
+pub(super) fn last_step_label(cx: &PageContext<'_>) -> &'static str {
+    match cx.workspace().map(UserPart::of) {
+        _ if cx.drafts.answer.guest.is_some() => tr!("answer-finish-interview"),
+        Some(UserPart::Alone) => tr!("answer-see-result"),
+        Some(UserPart::Leads) => tr!("answer-finish"),
+        Some(UserPart::TakesPart) | None => tr!("answer-send"),
+    }
+}
+
+/// Ends answering if nothing is missing. Otherwise shows what is.
+pub(super) fn finish(cx: &mut PageContext<'_>, now: f64) {
+    // All typed text is saved first, so that a submission includes it.
+    super::save_typed(cx, now, |_, _| true);
+    let Some(ShownReview { workspace, review, framework }) = cx.shown() else {
+        return;
+    };
+    // The last answer may have been given in this frame, after the page model was computed.
+    let draft = &cx.drafts.answer;
+    let context =
+        AnswerContext { workspace, review, framework, guest: draft.guest, pending: &draft.pending };
+    let page = AnswerPage::new(&context, None, &draft.flagged, None);
+    let can_save_all = draft.find_unsaveable(&context, local_time::local_day(cx.now)).is_empty();
+    let is_untouched_interview = draft.guest.is_some() && page.progress.answered == 0;
+    if page.why_not.is_some()
+        || (can_save_all && (page.progress.unanswered() == 0 || is_untouched_interview))
+    {
+        go_on(cx, &page);
+    } else {
+        show(cx);
+    }
+}
+
+fn show(cx: &mut PageContext<'_>) {
+    cx.drafts.answer.is_at_end = true;
+    cx.push_effect(Effect::ShowQuestion(None));
+}
+
+/// Returns the submission that is still to be made. A person alone makes none.
+fn submission(cx: &PageContext<'_>, page: &AnswerPage) -> Option<SubmitAnswers> {
+    let is_needed = !page.is_submitted && UserPart::of(cx.workspace()?) != UserPart::Alone;
+    is_needed.then_some(SubmitAnswers { review: cx.review()?.id, guest: cx.drafts.answer.guest })
+}
+
+/// Submits the answers where others wait for them, and goes to the next step.
+fn go_on(cx: &mut PageContext<'_>, page: &AnswerPage) {
+    let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
+    if let Some(submit) = submission(cx, page).filter(|it| cx.plan(it).is_ok()) {
+        cx.commit(&submit);
+    }
+    show(cx);
+    match UserPart::of(workspace) {
+        UserPart::Leads if review.state == ReviewState::Open => {
+            cx.push_effect(Effect::Go(Screen::Collect));
+        }
+        UserPart::Alone | UserPart::Leads => cx.push_effect(Effect::Go(Screen::Result)),
+        UserPart::TakesPart => {}
+    }
+}
+
+/// Draws the ending.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
+    if page.lines.is_empty() && !cx.drafts.answer.is_at_end {
+        layout::empty(ui, icon::LIST_CHECKS, tr!("answer-no-question"), None);
+        return;
+    }
+    let (indent, above) = (layout::centring_indent(ui, WIDTH), ui.available_height() * 0.18);
+    layout::indented_column(ui, WIDTH, indent, |ui| {
+        ui.add_space(above);
+        form::begin(ui, "ending");
+        let is_respondent =
+            cx.workspace().is_some_and(|it| UserPart::of(it) == UserPart::TakesPart);
+        let has_no_more_to_send = page.is_submitted || page.why_not.is_some();
+        if let Some(question) = cx.drafts.answer.unsaveable.keys().next().cloned() {
+            draw_unsaveable(ui, cx, question);
+        } else if cx.state.saving > 0 {
+            feedback::waiting(ui, tr!("answer-standing-saving"));
+        } else if is_respondent && has_no_more_to_send {
+            draw_delivery(ui, cx, page);
+        } else {
+            draw_missing(ui, cx, page);
+        }
+        ui.add_space(theme::XL);
+        if let Some(note) = page.promise.as_ref().filter(|_| is_respondent) {
+            text::small(ui, note);
+        }
+        answer_check::draw_own(ui, cx);
+    });
+}
+
+fn draw_message(ui: &mut Ui, headline: &str, sentence: &str) {
+    text::announce(&text::display(ui, headline), headline);
+    text::body(ui, sentence);
+    ui.add_space(theme::M);
+}
+
+fn return_to(cx: &mut PageContext<'_>, question: Option<&NodeId>) {
+    cx.drafts.answer.is_at_end = false;
+    cx.push_effect(Effect::ShowQuestion(question.cloned()));
+}
+
+/// Names input that can't be saved yet, such as “not applicable” without a reason.
+fn draw_unsaveable(ui: &mut Ui, cx: &mut PageContext<'_>, first: NodeId) {
+    let Some(framework) = cx.framework() else { return };
+    let questions = cx.drafts.answer.unsaveable.keys().filter_map(|it| framework.node(it));
+    let names: Vec<&str> = questions.map(|it| framework.short_title(it)).collect();
+    let sentence = tr!("answer-sum-unsaveable-means", names = labels::join_names(&names));
+    draw_message(ui, &tr!("answer-sum-unsaveable", n = names.len()), &sentence);
+    if Button::primary(tr!("answer-show-unsaveable")).ui(ui).clicked() {
+        cx.drafts.answer.is_at_end = false;
+        cx.push_effect(Effect::ShowQuestion(Some(first)));
+    }
+}
+
+/// Draws the choice between the unanswered questions and going on without them.
+fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
+    let n = page.progress.unanswered();
+    if n == 0 {
+        draw_message(ui, tr!("answer-all-answered"), tr!("answer-can-change"));
+        if Button::primary(last_step_label(cx)).ui(ui).clicked() {
+            go_on(cx, page);
+        }
+        return;
+    }
+    draw_message(ui, &tr!("answer-missing", n = n), tr!("answer-missing-means"));
+    ui.horizontal_wrapped(|ui| {
+        ui.spacing_mut().interact_size.y = theme::FIELD;
+        if Button::primary(&tr!("answer-missing-show", n = n)).ui(ui).clicked() {
+            cx.drafts.answer.filter = None;
+            return_to(cx, page.first_missing());
+        }
+        let label = tr!("answer-missing-skip", step = last_step_label(cx));
+        let why_not = submission(cx, page).and_then(|it| cx.plan(&it).err());
+        if Button::secondary(&label).why_not(why_not.as_deref()).ui(ui).clicked() {
+            go_on(cx, page);
+        }
+    });
+}
+
+/// Draws where a respondent's answers are, with the button that saves them in a file if that helps.
+fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
+    let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
+    let (note, is_open) =
+        (delivery::describe_delivery(synced, review), review.state == ReviewState::Open);
+    match &note {
+        Some(note) => draw_message(ui, &note.headline, &note.sentence),
+        None if is_open => {
+            let sentence = page.why_not.as_deref().unwrap_or(tr!("answer-can-change"));
+            draw_message(ui, tr!("answer-collecting"), sentence);
+        }
+        None => draw_message(ui, tr!("answer-collected"), tr!("answer-collected-means")),
+    }
+    ui.horizontal_wrapped(|ui| {
+        ui.spacing_mut().interact_size.y = theme::FIELD;
+        if let Some(file) = note.and_then(|it| it.file) {
+            if Button::primary(&file.label).ignores_enter().ui(ui).clicked() {
+                bundles::save_for(cx, file.recipient);
+            }
+            let stage = synced.sync.deliveries.get(&review.id).map(|it| it.stage);
+            if stage == Some(DeliveryStage::InBundle)
+                && Button::secondary(tr!("delivery-import")).ui(ui).clicked()
+            {
+                bundles::choose_bundle(ui.ctx(), cx);
+            }
+        } else if !is_open && Button::primary(tr!("answer-see-result")).ui(ui).clicked() {
+            cx.push_effect(Effect::Go(Screen::Result));
+        }
+        let label = if is_open && page.why_not.is_none() {
+            tr!("answer-change")
+        } else {
+            tr!("answer-read")
+        };
+        if Button::secondary(label).ui(ui).clicked() {
+            cx.drafts.answer.shows_list = true;
+            return_to(cx, page.questions().first().copied());
+        }
+    });
+}

@@ -1,0 +1,81 @@
+//! The header of Answer: whose answers these are, the progress, and the buttons for the list and the ending.
+
+use egui::{Frame, Margin, Panel, Ui};
+use muster_view::text::{i18n::tr, labels, screen::Screen};
+
+use super::{data::AnswerPage, ending};
+use crate::{
+    page::PageContext,
+    shell::menus,
+    theme::{self, icon},
+    widgets::{Button, layout, progress, sidebar_item, status, text},
+};
+
+/// Width of the header below which it leaves out details.
+const MIN_WIDTH_WITH_DETAILS: f32 = 700.0;
+
+/// Draws the header. Without `page` there is nothing to answer.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: Option<&AnswerPage>) {
+    let margin = Margin::symmetric(24, if layout::has_little_height(ui) { 4 } else { 12 });
+    let panel = Panel::top("answer head").show_separator_line(false).resizable(false);
+    let head = panel.frame(Frame::new().inner_margin(margin)).show(ui, |ui| {
+        let has_room = ui.available_width() >= MIN_WIDTH_WITH_DETAILS;
+        ui.horizontal(|ui| {
+            ui.set_min_height(theme::FIELD);
+            ui.scope(|ui| {
+                ui.set_max_width(ui.available_width() * if has_room { 0.55 } else { 0.4 });
+                draw_title(ui, cx);
+                if let Some(page) = page.filter(|_| has_room) {
+                    text::small_line(ui, &page.scope);
+                }
+            });
+            if let Some(page) = page {
+                layout::at_right(ui, |ui| draw_buttons(ui, cx, page));
+            }
+        });
+    });
+    if let Some(progress) = page.map(|it| it.progress) {
+        let name = tr!("answer-progress");
+        progress::below(ui, head.response.rect, name, progress.answered, progress.total);
+    }
+}
+
+fn draw_title(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some(workspace) = cx.workspace() else { return };
+    if let Some(guest) = cx.drafts.answer.guest {
+        let name = labels::member_label(workspace, guest).name;
+        let label = tr!("answer-for-guest", name = &name);
+        status::chip(ui, icon::USERS, &label, theme::colors(ui).warn)
+            .on_hover_text(tr!("answer-for-guest-means", name = &name));
+    } else if cx.state.has_sidebar(cx.node_state) {
+        text::heading(ui, Screen::Answer.title());
+    } else {
+        let name = tr!("shell-workspace-menu");
+        let button = sidebar_item::menu_button(ui, &workspace.name, name, theme::strong());
+        menus::draw_workspace_menu(&button, cx);
+    }
+}
+
+fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
+    if cx.drafts.answer.is_at_end && cx.state.question.is_none() {
+        return;
+    }
+    let is_wide = ui.ctx().content_rect().width() >= theme::NARROW;
+    if is_wide {
+        let count = tr!("answer-count", n = page.progress.answered, of = page.progress.total);
+        text::small_line(ui, &count);
+    }
+    let draft = &mut cx.drafts.answer;
+    let name = tr!("answer-list");
+    let list = if is_wide { Button::secondary(name) } else { Button::icon_only(icon::LIST, name) };
+    draft.shows_list ^= list.selected(draft.shows_list).key("F").ui(ui).clicked();
+    let label =
+        if draft.guest.is_some() { tr!("answer-end-interview") } else { tr!("answer-done") };
+    let may_stop = draft.guest.is_some()
+        || draft.shows_list
+        || page.progress.is_complete()
+        || page.is_submitted;
+    if may_stop && Button::secondary(label).ui(ui).clicked() {
+        ending::finish(cx, ui.input(|it| it.time));
+    }
+}

@@ -1,0 +1,254 @@
+//! Collect: one table of the people in a review, with the way in which each answers, their dimensions, their state and
+//! their next step.
+
+pub mod action;
+pub(crate) mod add;
+pub mod ask;
+pub mod data;
+pub mod devices;
+mod ending;
+pub mod invite;
+mod people_table;
+pub mod room;
+
+use std::{collections::BTreeMap, sync::Arc};
+
+use egui::{Frame, Margin, Ui};
+use muster_model::{
+    ids::{MemberId, NodeId, ReviewId},
+    rights::Permission,
+    workspace::{ReviewState, Workspace},
+};
+use muster_sync::{
+    node::state::SyncedWorkspace, request_book::RequestBook, ticket::verification_words,
+};
+use muster_view::text::{i18n::tr, screen::Screen};
+
+use crate::{
+    bridge::requests::ReadRequestBook,
+    intake::reply_check,
+    page::{PageContext, answer_check, memo::PageMemo, rights},
+    task::Task,
+    theme::{self, icon},
+    widgets::{Button, layout, popup, table::RowOrder, text},
+};
+use action::{CollectAction, Offer};
+use data::CollectPage;
+
+pub use ending::CollectDialog;
+
+/// Width of the page below which its parts stand below each other.
+const NARROW_PAGE: f32 = 800.0;
+
+/// Open dialogs and unsaved changes on Collect, and its page model.
+#[derive(Debug, Default)]
+pub struct CollectDraft {
+    /// The open confirmation.
+    pub dialog: CollectDialog,
+    add: add::AddDraft,
+    requests: KnownRequests,
+    /// Assignments that aren't saved yet: whether a dimension is assigned to a member.
+    pending: BTreeMap<(MemberId, NodeId), bool>,
+    /// Time of the frame with the last of them, in seconds since the window was opened.
+    sent_at: f64,
+    order: RowOrder<people_table::PeopleColumn>,
+    /// Keyed by the review, the minute and the version of the requests.
+    page: PageMemo<(ReviewId, u64, u64), CollectPage>,
+}
+
+/// The requests to guests. They aren't part of the snapshot, so they are read again whenever it changes.
+#[derive(Debug, Default)]
+struct KnownRequests {
+    book: Option<Arc<RequestBook>>,
+    /// Number of books that were received.
+    version: u64,
+    reading: Task<Arc<RequestBook>>,
+    /// The snapshot for which they were last read.
+    read_for: Option<Arc<Workspace>>,
+}
+
+impl CollectDraft {
+    /// Shows the requests of `book`, which is newer than the one that was read.
+    pub(crate) fn show_requests(&mut self, book: Arc<RequestBook>) {
+        self.requests.book = Some(book);
+        self.requests.version += 1;
+    }
+
+    /// Closes the dialog that adds people, because their invitations are made.
+    pub(crate) fn finish_adding(&mut self) {
+        self.add.close();
+    }
+}
+
+/// Draws Collect.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some(synced) = cx.synced_workspace() else { return };
+    let (Some(review), Some(framework), Some(_)) =
+        (cx.review(), cx.framework(), synced.workspace.me)
+    else {
+        return draw_without_review(ui, cx, &synced.workspace);
+    };
+    update_requests(ui, cx, synced);
+    let (now, draft) = (cx.now, &mut cx.drafts.collect);
+    if cx.state.saving == 0 && ui.input(|it| it.time) > draft.sent_at {
+        draft.pending.clear();
+    }
+    let (workspace, book) = (synced.workspace.as_ref(), draft.requests.book.as_deref());
+    let context = data::CollectContext { synced, workspace, review, framework, book, now };
+    let key = (review.id, now.0 / 60_000, draft.requests.version);
+    let page = draft.page.get_or_compute(synced, key, || CollectPage::new(&context));
+
+    let mut chosen = None;
+    layout::column(ui, theme::WIDE, |ui| {
+        draw_header(ui, cx, &page, &mut chosen);
+        devices::draw_requests(ui, cx, &page.requests);
+        answer_check::draw_lost_changes(ui, cx, &page.lost);
+        answer_check::draw_alarms(ui, &page.answer_check);
+        reply_check::draw_waiting(ui, cx);
+        people_table::ui(ui, cx, &page, &mut chosen);
+        ui.add_space(theme::S);
+        for sentence in &page.remarks {
+            text::muted(ui, sentence);
+        }
+        answer_check::draw_notes(ui, &page.answer_check);
+        ui.add_space(theme::S);
+        if page.takes_replies {
+            draw_other_ways(ui, cx, &page, &mut chosen);
+            ui.add_space(theme::S);
+        }
+        if page.has_colleagues && review.state != ReviewState::Closed {
+            invite::way::draw_summary(ui, cx, synced);
+        }
+    });
+    if let Some(action) = chosen {
+        action::perform(ui.ctx(), cx, &page, action);
+    }
+    if page.takes_replies {
+        ask::receive_pasted(ui.ctx(), cx);
+    }
+    ending::ui(ui, cx, &page);
+    devices::member_actions::ui(ui, cx);
+}
+
+fn update_requests(ui: &Ui, cx: &mut PageContext<'_>, synced: &SyncedWorkspace) {
+    if let Some(Ok(book)) = cx.drafts.collect.requests.reading.take() {
+        cx.drafts.collect.show_requests(book);
+    }
+    let (workspace, requests) = (&synced.workspace, &cx.drafts.collect.requests);
+    let is_current = requests.read_for.as_ref().is_some_and(|it| Arc::ptr_eq(it, workspace));
+    let is_needed = workspace.members.values().any(|it| it.guest)
+        && workspace.may(Permission::ImportReplies).is_ok();
+    if is_needed && !is_current && !requests.reading.is_running() {
+        cx.drafts.collect.requests.reading = cx.call(ReadRequestBook { workspace: workspace.id });
+        cx.drafts.collect.requests.read_for = Some(Arc::clone(workspace));
+        ui.ctx().request_repaint();
+    }
+}
+
+/// Says why there is no table: the device isn't a member's, or there is no review on it.
+fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
+    let sentence = if workspace.device_exit.is_some() {
+        Some(tr!("overview-out").to_owned())
+    } else if workspace.me.is_none() {
+        Some(tr!(
+            "collect-not-admitted",
+            words = verification_words(workspace.id, &workspace.device)
+        ))
+    } else {
+        (!workspace.reviews.is_empty()).then(|| tr!("collect-no-framework").to_owned())
+    };
+    layout::column(ui, theme::WIDE, |ui| {
+        devices::draw_requests(ui, cx, &devices::data::join_requests(workspace));
+        if let Some(sentence) = sentence {
+            layout::empty(ui, icon::USERS, &sentence, None);
+        } else {
+            rights::draw_no_review(ui, cx, icon::USERS, tr!("collect-no-review"));
+        }
+        if cx.why_not(Permission::AddGuest).is_none()
+            && ui.vertical_centered(|ui| Button::ghost(tr!("collect-add")).ui(ui).clicked()).inner
+        {
+            cx.drafts.collect.add.open();
+        }
+    });
+}
+
+fn draw_header(
+    ui: &mut Ui,
+    cx: &PageContext<'_>,
+    page: &CollectPage,
+    chosen: &mut Option<CollectAction>,
+) {
+    let read_only = cx.read_only();
+    layout::title_with_controls(ui, Screen::Collect.title(), |ui| {
+        draw_menu(ui, tr!("collect-more"), &page.menu, read_only, chosen);
+        for offer in &page.buttons {
+            offer.draw(ui, Button::secondary(&offer.label), read_only, chosen);
+        }
+        if let Some(offer) = &page.next {
+            offer.draw(ui, Button::primary(&offer.label).ignores_enter(), read_only, chosen);
+        }
+    });
+    ui.horizontal_wrapped(|ui| {
+        text::muted(ui, &page.subtitle);
+        if let Some(offer) = &page.due {
+            offer.draw(ui, Button::link(&offer.label), read_only, chosen);
+        }
+    });
+    ui.add_space(theme::S);
+}
+
+/// Draws a button with three dots that opens a menu of `offers`, if there are any.
+fn draw_menu(
+    ui: &mut Ui,
+    name: &str,
+    offers: &[Offer],
+    read_only: Option<&str>,
+    chosen: &mut Option<CollectAction>,
+) {
+    if offers.is_empty() {
+        return;
+    }
+    let button = Button::icon_only(icon::ELLIPSIS, name).why_not(read_only).ui(ui);
+    popup::show(&button, |ui| {
+        for offer in offers {
+            offer.draw_entry(ui, "", chosen);
+        }
+    });
+}
+
+/// Draws the place for replies, and the offer to let phones answer.
+fn draw_other_ways(
+    ui: &mut Ui,
+    cx: &PageContext<'_>,
+    page: &CollectPage,
+    chosen: &mut Option<CollectAction>,
+) {
+    let mut draw_box = |ui: &mut Ui, width: f32, sentence: &str, offer: Offer| {
+        let frame = Frame::new()
+            .stroke(egui::Stroke::new(1.0, theme::colors(ui).line))
+            .corner_radius(theme::CORNER_CARD)
+            .inner_margin(Margin::symmetric(16, 12));
+        frame.show(ui, |ui| {
+            ui.set_width(width - frame.total_margin().sum().x);
+            ui.horizontal_wrapped(|ui| {
+                text::muted(ui, sentence);
+                offer.draw(ui, Button::link(&offer.label), cx.read_only(), chosen);
+            });
+        });
+    };
+    let replies = Offer::new(tr!("collect-choose-files"), CollectAction::ChooseReply);
+    let phones = Offer::new(tr!("collect-phones"), CollectAction::Go(Screen::Room));
+    let width = ui.available_width();
+    if !page.takes_phones {
+        draw_box(ui, width, tr!("collect-drop"), replies);
+    } else if width < NARROW_PAGE {
+        draw_box(ui, width, tr!("collect-drop"), replies);
+        draw_box(ui, width, tr!("collect-meeting"), phones);
+    } else {
+        ui.horizontal_top(|ui| {
+            let width = width - ui.spacing().item_spacing.x;
+            draw_box(ui, width * 0.58, tr!("collect-drop"), replies);
+            draw_box(ui, width * 0.42, tr!("collect-meeting"), phones);
+        });
+    }
+}

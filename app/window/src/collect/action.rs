@@ -1,0 +1,182 @@
+//! Everything that the user can do on Collect, and the code that does it.
+
+use egui::{Context, Ui};
+use muster_model::{
+    answer::AnswerRoute,
+    control::op::RenameTarget,
+    ids::{InviteId, MemberId, NodeId},
+    intent::{Assign, RevokeInvitation},
+    workspace::{Review, Workspace},
+};
+use muster_sync::request_book::AskedMember;
+use muster_view::text::{labels, screen::Screen};
+
+use super::{CollectDialog, add, data::CollectPage};
+use crate::{
+    bridge::requests::RecordRequests,
+    collect::{
+        ask::{self, data::RequestMedium},
+        devices::member_actions::data::MemberAction,
+        invite,
+    },
+    command::Effect,
+    page::PageContext,
+    setup::{bundles, join_file},
+    shell::correct,
+    widgets::{Button, picker},
+};
+
+/// An action on Collect.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum CollectAction {
+    AddPeople,
+    /// Asks before the reveal.
+    EndCollecting,
+    EditReview,
+    /// Goes to a page, which starts at its first open task.
+    Go(Screen),
+    /// Goes to the questions of this guest, or to the user's own.
+    Answer(Option<MemberId>),
+    /// Writes requests or reminders to these members.
+    Ask(RequestMedium, Vec<MemberId>),
+    ChooseReply,
+    ChooseReplyFolder,
+    /// Chooses a file with a request to join.
+    ChooseJoinRequest,
+    /// Sets the way in which a guest answers.
+    SetRoute(MemberId, AnswerRoute),
+    /// Revokes an invitation, and adds its recipient as a guest who answers in this way.
+    ReplaceInvitation(InviteId, AnswerRoute),
+    /// Assigns dimensions to a member, or takes them away.
+    Assign {
+        member: MemberId,
+        dimensions: Vec<NodeId>,
+        is_assigned: bool,
+    },
+    SendAgain(InviteId),
+    Revoke(InviteId),
+    AcceptLate(MemberId),
+    ClearAnswers(MemberId),
+    Rename(MemberId),
+    /// Saves a file with the changes that a member lacks.
+    SaveFileFor(MemberId),
+    Member(MemberAction),
+}
+
+/// An action with the label of its button or menu entry.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Offer {
+    pub label: String,
+    pub action: CollectAction,
+}
+
+impl Offer {
+    /// Creates an offer.
+    pub fn new(label: impl Into<String>, action: CollectAction) -> Self {
+        Self { label: label.into(), action }
+    }
+
+    /// Draws `button`, which chooses the action. In a read-only workspace it can only lead to another page.
+    pub(super) fn draw(
+        &self,
+        ui: &mut Ui,
+        button: Button<'_>,
+        read_only: Option<&str>,
+        chosen: &mut Option<CollectAction>,
+    ) {
+        let only_navigates = matches!(self.action, CollectAction::Go(_) | CollectAction::Answer(_));
+        if button.why_not(if only_navigates { None } else { read_only }).ui(ui).clicked() {
+            *chosen = Some(self.action.clone());
+        }
+    }
+
+    /// Draws an entry of a menu. It is marked if its label is `current`.
+    pub(super) fn draw_entry(
+        &self,
+        ui: &mut Ui,
+        current: &str,
+        chosen: &mut Option<CollectAction>,
+    ) {
+        if picker::list_entry(ui, self.label == current, &self.label).clicked()
+            && self.label != current
+        {
+            *chosen = Some(self.action.clone());
+        }
+    }
+}
+
+/// Carries out `action`, or opens its dialog.
+pub(super) fn perform(
+    ctx: &Context,
+    cx: &mut PageContext<'_>,
+    page: &CollectPage,
+    action: CollectAction,
+) {
+    let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
+    match action {
+        CollectAction::AddPeople => cx.drafts.collect.add.open(),
+        CollectAction::EndCollecting => cx.drafts.collect.dialog = CollectDialog::End,
+        CollectAction::EditReview => correct::open_review_dialog(cx),
+        CollectAction::Go(screen) => {
+            cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(screen)]);
+        }
+        CollectAction::Answer(guest) => {
+            cx.drafts.answer.show_answers_of(guest);
+            cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(Screen::Answer)]);
+        }
+        CollectAction::Ask(medium, members) => ask::begin(cx, medium, members),
+        CollectAction::ChooseReply => ask::choose_reply(ctx, cx),
+        CollectAction::ChooseReplyFolder => ask::choose_reply_folder(ctx, cx),
+        CollectAction::ChooseJoinRequest => join_file::choose_request(ctx, cx),
+        CollectAction::SetRoute(member, route) => {
+            let asked =
+                vec![AskedMember { member, address: None, route: Some(route), is_sent: false }];
+            let request = RecordRequests { workspace: workspace.id, review: review.id, asked };
+            cx.drafts.collect.requests.reading = cx.call(request);
+        }
+        CollectAction::ReplaceInvitation(id, route) => add::replace_invitation(cx, id, route),
+        CollectAction::Assign { member, dimensions, is_assigned } => {
+            assign_all_explicitly(cx, workspace, review, page);
+            let draft = &mut cx.drafts.collect;
+            draft.sent_at = ctx.input(|it| it.time);
+            draft.pending.extend(dimensions.iter().map(|it| ((member, it.clone()), is_assigned)));
+            let (add, remove) =
+                if is_assigned { (dimensions, Vec::new()) } else { (Vec::new(), dimensions) };
+            cx.commit(&Assign { review: review.id, member, add, remove });
+        }
+        CollectAction::SendAgain(id) => invite::send_again(cx, id),
+        CollectAction::Revoke(id) => cx.commit(&RevokeInvitation(id)),
+        CollectAction::AcceptLate(member) => {
+            cx.drafts.collect.dialog = CollectDialog::AcceptLate(member);
+        }
+        CollectAction::ClearAnswers(member) => correct::open_clearing_dialog(cx, member),
+        CollectAction::Rename(member) => {
+            let name = labels::member_label(workspace, member).name;
+            correct::open_name_dialog(cx, workspace.id, RenameTarget::Member(member), &name);
+        }
+        CollectAction::SaveFileFor(member) => bundles::save_for(cx, Some(member)),
+        CollectAction::Member(action) => cx.drafts.devices.member_actions.open(action),
+    }
+    ctx.request_repaint();
+}
+
+/// In a review without assignments every member is asked everything. Writes that down, because the first assignment
+/// would otherwise leave the others without questions.
+fn assign_all_explicitly(
+    cx: &mut PageContext<'_>,
+    workspace: &Workspace,
+    review: &Review,
+    page: &CollectPage,
+) {
+    if !review.assignments.is_empty() || !cx.drafts.collect.pending.is_empty() {
+        return;
+    }
+    for member in workspace
+        .members
+        .values()
+        .filter(|it| workspace.may_be_assigned(it.id, review.secrecy).is_ok())
+    {
+        let add = page.dimensions.iter().map(|it| it.0.clone()).collect();
+        cx.commit(&Assign { review: review.id, member: member.id, add, remove: Vec::new() });
+    }
+}

@@ -1,0 +1,363 @@
+//! The dialog that adds people from a list. Those who answer in Muster are invited; the others become guests.
+
+mod list;
+
+use std::collections::BTreeSet;
+
+use egui::Ui;
+use muster_model::{
+    answer::AnswerRoute,
+    control::op::Role,
+    ids::{InviteId, NodeId, ReviewId},
+    intent::{AddGuest, Assign, CreateTicket, EditPlan, Invitee, RevokeInvitation},
+    names::is_same_name,
+    refusal::{NamedItem, Refusal},
+    rights::Permission,
+    workspace::Workspace,
+};
+use muster_sync::{node::command::Committed, request_book::AskedMember};
+use muster_view::text::{i18n::tr, labels, refusal};
+
+use super::data::{GUEST_ROUTES, route_label};
+use crate::{
+    bridge::requests::RecordRequests,
+    collect::invite::{
+        self,
+        data::{Recipient, WantedInvitation, describe_rights, plan_ticket},
+    },
+    page::{PageContext, names},
+    task::Task,
+    theme::{self, icon},
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        field, picker, text,
+    },
+};
+
+/// Choices for the validity of an invitation, in days.
+const DAYS: [u64; 4] = [1, 7, 30, 90];
+const DAY_MS: u64 = 86_400_000;
+/// Roles that can be given, the usual one first.
+const ROLES: [Role; 4] = [Role::Respondent, Role::Facilitator, Role::Owner, Role::Observer];
+/// Height of the dialog without the part that scrolls.
+const HEIGHT_AROUND_FORM: f32 = 220.0;
+
+/// The dialog, and the guests that it is adding.
+#[derive(Debug, Default)]
+pub(super) struct AddDraft {
+    form: Option<AddForm>,
+    /// Guests whose address and route are recorded as soon as they are members.
+    adding: Vec<NewGuest>,
+}
+
+/// Input of the dialog.
+#[derive(Debug)]
+struct AddForm {
+    list: String,
+    /// The way in which the people answer; `None` for Muster.
+    route: Option<AnswerRoute>,
+    /// Dimensions that they don't answer.
+    left_out: BTreeSet<NodeId>,
+    shows_more: bool,
+    role: Role,
+    /// Number of people who can join with each invitation, as typed.
+    uses: String,
+    days: u64,
+}
+
+#[derive(Debug)]
+struct NewGuest {
+    person: Recipient,
+    route: AnswerRoute,
+    review: ReviewId,
+    written: Task<Committed>,
+}
+
+/// The changes that the input describes.
+enum Additions {
+    Invitations(Vec<WantedInvitation>),
+    Guests(AnswerRoute, Vec<(Recipient, EditPlan)>),
+}
+
+impl AddDraft {
+    pub(super) fn open(&mut self) {
+        self.form = Some(AddForm {
+            list: String::new(),
+            route: None,
+            left_out: BTreeSet::new(),
+            shows_more: false,
+            role: Role::Respondent,
+            uses: "1".to_owned(),
+            days: CreateTicket::DEFAULT_DAYS,
+        });
+    }
+
+    pub(super) fn close(&mut self) {
+        self.form = None;
+    }
+}
+
+/// Draws the dialog while it is open. It keeps its input, hidden, until the invitations are made.
+pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    record_routes(ui, cx);
+    if cx.drafts.invite.is_open() {
+        if cx.drafts.collect.add.form.is_some() {
+            dialog::mark_unsaved_text(ui);
+        }
+        return;
+    }
+    let Some(workspace) = cx.workspace() else { return };
+    let Some(mut form) = cx.drafts.collect.add.form.take() else { return };
+    let result = dialog::show(ui, tr!("collect-add"), 580.0, |ui| {
+        dialog::head(ui, tr!("collect-add"), "");
+        let additions =
+            dialog::scrolled(ui, HEIGHT_AROUND_FORM, |ui| draw_form(ui, cx, workspace, &mut form));
+        if let Some(reason) = additions.as_ref().err().filter(|_| !form.list.trim().is_empty()) {
+            text::small(ui, reason);
+        }
+        let label =
+            if form.route.is_none() { tr!("collect-add-invite") } else { tr!("collect-add-now") };
+        let confirm = Button::primary(label).why_not(additions.as_ref().err().map(String::as_str));
+        let is_confirmed = dialog::confirm(ui, confirm)?;
+        Some(if is_confirmed { additions.ok() } else { None })
+    });
+    if matches!(result, DialogResult::With(Some(_))) {
+        names::save(cx);
+    }
+    match result {
+        DialogResult::Open => cx.drafts.collect.add.form = Some(form),
+        DialogResult::Dismissed | DialogResult::With(None) => {}
+        DialogResult::With(Some(Additions::Invitations(wanted))) => {
+            cx.drafts.collect.add.form = Some(form);
+            invite::begin(cx, wanted);
+        }
+        DialogResult::With(Some(Additions::Guests(route, guests))) => {
+            if route == AnswerRoute::Interview {
+                become_interviewer(cx, workspace);
+            }
+            for (person, plan) in guests {
+                add_guest(cx, person, route, plan);
+            }
+        }
+    }
+}
+
+/// Draws the fields. Returns the changes that they describe, or the reason why there are none.
+fn draw_form(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    workspace: &Workspace,
+    form: &mut AddForm,
+) -> Result<Additions, String> {
+    field::area(ui, tr!("collect-add-list"), tr!("collect-add-list-hint"), 4, &mut form.list);
+    let people = list::parse_people(&form.list);
+    let found: Vec<&str> = people.iter().map(|it| it.name.as_str()).collect();
+    if found.is_empty() {
+        text::small(ui, tr!("collect-add-list-about"));
+    } else {
+        text::small_line(ui, &tr!("collect-add-found", n = found.len(), names = found.join(" · ")));
+    }
+    ui.add_space(theme::S);
+    draw_route_choice(ui, cx, form);
+    ui.add_space(theme::S);
+    let missing_name = names::draw_fields(ui, cx);
+    draw_options(ui, workspace, form);
+    let additions = plan_additions(cx, workspace, form, &people);
+    if let Ok(Additions::Invitations(wanted)) = &additions
+        && let Some(first) = wanted.first().filter(|_| form.shows_more)
+    {
+        text::small(ui, &describe_rights(workspace, &first.terms));
+    }
+    missing_name.map_or(additions, |it| Err(it.to_owned()))
+}
+
+fn draw_route_choice(ui: &mut Ui, cx: &PageContext<'_>, form: &mut AddForm) {
+    // Without a review there is nothing to ask, so people can only be invited.
+    let Some(review) = cx.review() else { return };
+    if let Some(reason) = cx.why_not(Permission::AskGuests(review.id)) {
+        form.route = None;
+        text::small(ui, &format!("{reason}."));
+        return;
+    }
+    let routes = [None].into_iter().chain(GUEST_ROUTES.map(Some)).map(|it| (it, route_label(it)));
+    text::caption(ui, tr!("collect-add-way"));
+    picker::one_of(ui, tr!("collect-add-way"), &mut form.route, routes);
+    let meaning = match form.route {
+        None => tr!("collect-by-muster-means"),
+        Some(AnswerRoute::Mail) => tr!("collect-by-mail-means"),
+        Some(AnswerRoute::Sheet) => tr!("collect-by-sheet-means"),
+        Some(AnswerRoute::WebPage) => tr!("collect-by-page-means"),
+        Some(AnswerRoute::Interview | AnswerRoute::Room) => tr!("collect-by-interview-means"),
+    };
+    text::small(ui, meaning);
+}
+
+/// Draws the dimensions and the terms of invitations, behind “More”.
+fn draw_options(ui: &mut Ui, workspace: &Workspace, form: &mut AddForm) {
+    let dimensions = workspace.dimensions_for_newcomer();
+    if dimensions.is_empty() && form.route.is_some() {
+        return;
+    }
+    let icon = if form.shows_more { icon::CHEVRON_DOWN } else { icon::CHEVRON_RIGHT };
+    form.shows_more ^= Button::link(tr!("collect-add-more")).icon(icon).ui(ui).clicked();
+    if !form.shows_more {
+        return;
+    }
+    if !dimensions.is_empty() {
+        text::caption(ui, tr!("overview-dimensions"));
+        ui.horizontal_wrapped(|ui| {
+            draw_dimension_chips(ui, workspace, dimensions, &mut form.left_out);
+        });
+    }
+    if form.route.is_some() {
+        return;
+    }
+    let roles = ROLES.into_iter().filter(|it| workspace.may(Permission::Invite(*it)).is_ok());
+    text::caption(ui, tr!("collect-add-role"));
+    picker::one_of(
+        ui,
+        tr!("collect-add-role"),
+        &mut form.role,
+        roles.map(|it| (it, labels::role(it))),
+    );
+    text::small(ui, labels::role_means(form.role));
+    text::caption(ui, tr!("invite-good-for"));
+    let names = DAYS.map(|it| tr!("invite-days", n = it));
+    let days = DAYS.into_iter().zip(names.iter().map(String::as_str));
+    picker::one_of(ui, tr!("invite-good-for"), &mut form.days, days);
+    field::field(ui, tr!("invite-uses"), "1", &mut form.uses);
+}
+
+fn draw_dimension_chips(
+    ui: &mut Ui,
+    workspace: &Workspace,
+    mut offered: Vec<NodeId>,
+    left_out: &mut BTreeSet<NodeId>,
+) {
+    for framework in workspace.open_frameworks() {
+        for dimension in framework.dimensions() {
+            // Several reviews may have the same dimension.
+            let Some(index) = offered.iter().position(|it| *it == dimension.id) else { continue };
+            let id = offered.remove(index);
+            let is_chosen = !left_out.contains(&id);
+            let icon = if is_chosen { icon::CHECK } else { icon::PLUS };
+            let chip =
+                picker::chip(ui, Some(icon), framework.localized(&dimension.text), "", is_chosen);
+            if chip.clicked() && !left_out.remove(&id) {
+                left_out.insert(id);
+            }
+        }
+    }
+}
+
+fn plan_additions(
+    cx: &PageContext<'_>,
+    workspace: &Workspace,
+    form: &AddForm,
+    people: &[Recipient],
+) -> Result<Additions, String> {
+    if let Some(reason) = cx.read_only().or(people.is_empty().then_some(tr!("collect-add-first"))) {
+        return Err(reason.to_owned());
+    }
+    let mut taken: Vec<&str> = workspace
+        .members
+        .values()
+        .filter(|it| it.removed.is_none())
+        .map(|it| it.name.as_str())
+        .collect();
+    let mut repeated = Vec::new();
+    for person in people {
+        if taken.iter().any(|it| is_same_name(it, &person.name)) {
+            repeated.push(person.name.as_str());
+        }
+        taken.push(&person.name);
+    }
+    match repeated.as_slice() {
+        [] => {}
+        [name] => return Err(refusal::headline(&Refusal::name_taken(NamedItem::Member, name))),
+        names => return Err(tr!("collect-add-taken", names = labels::join_names(names))),
+    }
+    let Some(route) = form.route else {
+        let mut ticket = CreateTicket::suggested(workspace, Invitee::NewMember(form.role));
+        ticket.dimensions.retain(|it| !form.left_out.contains(it));
+        // Text that isn't a number is refused like no uses.
+        (ticket.uses, ticket.valid_ms) =
+            (form.uses.trim().parse().unwrap_or(0), form.days * DAY_MS);
+        let plan = |person: &Recipient| {
+            let terms = plan_ticket(
+                workspace,
+                &CreateTicket { note: person.name.clone(), ..ticket.clone() },
+                cx.now,
+            )?;
+            Ok(WantedInvitation { recipient: person.clone(), terms, replaces: None })
+        };
+        return people.iter().map(plan).collect::<Result<_, _>>().map(Additions::Invitations);
+    };
+    let plan = |person: &Recipient| {
+        let mut guest = AddGuest::suggested(workspace, &person.name);
+        guest.dimensions.retain(|it| !form.left_out.contains(it));
+        Ok((person.clone(), cx.plan(&guest)?))
+    };
+    people.iter().map(plan).collect::<Result<_, _>>().map(|it| Additions::Guests(route, it))
+}
+
+/// Takes the user's own questions away if they begin with interviews: an assessor isn't one of the respondents. Their
+/// row offers to assign the questions again.
+fn become_interviewer(cx: &mut PageContext<'_>, workspace: &Workspace) {
+    let (Some(review), Some(member)) = (cx.review(), workspace.me) else { return };
+    let has_answers = review.lanes.get(&member).is_some_and(|it| !it.answers.is_empty());
+    if let Some(own) =
+        review.assignments.get(&member).filter(|_| workspace.is_alone() && !has_answers)
+    {
+        let remove = own.iter().cloned().collect();
+        cx.commit(&Assign { review: review.id, member, add: Vec::new(), remove });
+    }
+}
+
+fn add_guest(cx: &mut PageContext<'_>, person: Recipient, route: AnswerRoute, plan: EditPlan) {
+    let Some(review) = cx.review().map(|it| it.id) else { return };
+    let written = cx.commit_task(plan);
+    cx.drafts.collect.add.adding.push(NewGuest { person, route, review, written });
+}
+
+/// Adds the recipient of an invitation as a guest who answers by `route`, and revokes the invitation.
+pub(super) fn replace_invitation(cx: &mut PageContext<'_>, id: InviteId, route: AnswerRoute) {
+    let Some(invite) = cx.workspace().and_then(|it| it.invites.get(&id)) else { return };
+    let guest = AddGuest { name: invite.note.clone(), dimensions: invite.dimensions.clone() };
+    // Committing a refused intent shows the reason.
+    let Ok(plan) = cx.plan(&guest) else { return cx.commit(&guest) };
+    let person = Recipient { name: guest.name, address: cx.drafts.invite.address_of(id) };
+    add_guest(cx, person, route, plan);
+    cx.commit(&RevokeInvitation(id));
+}
+
+/// Records address and route of the new guests, once all of them are written.
+fn record_routes(ui: &Ui, cx: &mut PageContext<'_>) {
+    let adding = &mut cx.drafts.collect.add.adding;
+    if adding.iter_mut().any(|it| it.written.poll().is_running()) {
+        return;
+    }
+    let guests = std::mem::take(adding);
+    let (Some(workspace), Some(first)) = (cx.workspace(), guests.first()) else { return };
+    let mut asked = Vec::new();
+    for NewGuest { person, route, written, .. } in &guests {
+        let mut members = workspace.members.values().filter(|it| it.guest && it.removed.is_none());
+        if let Some(failure) = written.error() {
+            cx.show_failure(failure.clone());
+        } else if let Some(member) = members.find(|it| is_same_name(&it.name, &person.name)) {
+            let address = (!person.address.is_empty()).then(|| person.address.clone());
+            asked.push(AskedMember {
+                member: member.id,
+                address,
+                route: Some(*route),
+                is_sent: false,
+            });
+        }
+    }
+    if !asked.is_empty() {
+        let request = RecordRequests { workspace: workspace.id, review: first.review, asked };
+        cx.drafts.collect.requests.reading = cx.call(request);
+        ui.ctx().request_repaint();
+    }
+}

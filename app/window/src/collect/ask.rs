@@ -1,0 +1,174 @@
+//! Dialog with two tasks: it writes mails that ask members for their answers, and it reads the replies, which
+//! `reply_check` then shows.
+//!
+//! The user sends the mails with a mail program, and later imports the replies or drops them on the window. The
+//! dialog also writes sheets and the web page for guests.
+
+pub mod data;
+mod mails;
+mod replies;
+
+use std::{path::PathBuf, sync::Arc};
+
+use egui::{Context, ScrollArea, Ui};
+use muster_guests::intake::ReceivedFiles;
+use muster_model::ids::MemberId;
+use muster_sync::request_book::RequestBook;
+use muster_view::{file_kind::FileKind, text::i18n::tr};
+
+use crate::{
+    files::BackgroundTask,
+    intake::earlier_review,
+    page::PageContext,
+    shell::dropped_files,
+    task::Task,
+    theme,
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        feedback,
+    },
+};
+use data::{AskRow, DroppedReplies, RequestMedium, WrittenRequests};
+
+pub use mails::begin;
+pub use replies::{
+    accepts_dropped, choose_reply, choose_reply_folder, open_reply, receive_pasted, receive_replies,
+};
+
+/// Width of the dialogs.
+const DIALOG_WIDTH: f32 = 560.0;
+
+/// The dialog, while it is open.
+#[derive(Debug, Default)]
+pub struct AskDraft {
+    stage: AskStage,
+    /// The requests to guests, as the node last read or recorded them.
+    book: Task<Arc<RequestBook>>,
+    /// The words with which the mails begin, while they are edited. They outlast a dialog that is closed.
+    opening: Option<String>,
+}
+
+/// Step of the dialog: first those of asking, then those of receiving replies.
+#[derive(Debug, Default)]
+enum AskStage {
+    #[default]
+    Closed,
+    /// The members who are asked, with their addresses.
+    Choosing(Vec<AskRow>),
+    /// Mails, sheets or the web page are being written.
+    Writing(BackgroundTask<WrittenRequests>),
+    /// The files are ready to be sent.
+    Written(WrittenRequests),
+    /// The user chooses a file or folder with replies.
+    Picking(BackgroundTask<PathBuf>),
+    /// Replies were opened with Muster. They are read as soon as a workspace is shown.
+    Opened(Vec<PathBuf>),
+    /// The node's results are awaited.
+    Waiting(AskStep),
+    /// Replies are being read.
+    Reading(BackgroundTask<ReceivedFiles>, DroppedReplies),
+    /// The user chooses the review that replies without a code answer.
+    ChoosingReview(DroppedReplies),
+    Failed(String),
+}
+
+/// A step that needs the requests to guests, with their codes and addresses.
+#[derive(Debug)]
+enum AskStep {
+    /// Looks up the addresses of these members.
+    Choose(RequestMedium, Vec<MemberId>),
+    /// Records the mails to these members, after their opening.
+    Record(Vec<AskRow>),
+    /// Writes the files for these members.
+    Write(RequestMedium, Vec<AskRow>),
+    Read(DroppedReplies),
+}
+
+/// Draws the dialog, whatever page is shown.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    cx.drafts.ask.book.poll();
+    let stage = std::mem::take(&mut cx.drafts.ask.stage);
+    cx.drafts.ask.stage = match stage {
+        AskStage::Closed => AskStage::Closed,
+        AskStage::Choosing(rows) => mails::draw_choice(ui, cx, rows),
+        AskStage::Writing(pending) => match pending.result() {
+            None => AskStage::Writing(pending),
+            Some(None) => AskStage::Closed,
+            Some(Some(Ok(mails))) => AskStage::Written(mails),
+            Some(Some(Err(sentence))) => AskStage::Failed(sentence),
+        },
+        AskStage::Written(mails) => mails::draw_written(ui, cx, mails),
+        AskStage::Picking(pending) => match pending.result() {
+            None => AskStage::Picking(pending),
+            Some(None) => AskStage::Closed,
+            Some(Some(Ok(path)))
+                if dropped_files::is_table(&path) && earlier_review::is_offered(cx) =>
+            {
+                earlier_review::read_dropped(ui.ctx(), cx, path);
+                AskStage::Closed
+            }
+            Some(Some(Ok(path))) if FileKind::of(&path).is_some() => {
+                dropped_files::open_file(ui.ctx(), cx, path);
+                AskStage::Closed
+            }
+            Some(Some(Ok(path))) => replies::request_inputs(ui.ctx(), cx, vec![path], None),
+            Some(Some(Err(sentence))) => AskStage::Failed(sentence),
+        },
+        AskStage::Opened(paths) => replies::request_inputs(ui.ctx(), cx, paths, None),
+        AskStage::Waiting(step) => continue_with(ui.ctx(), cx, step),
+        AskStage::Reading(pending, dropped) => match pending.result() {
+            None => AskStage::Reading(pending, dropped),
+            Some(None) => AskStage::Closed,
+            Some(Some(Ok(received))) => replies::show_replies(ui.ctx(), cx, received, dropped),
+            Some(Some(Err(sentence))) => AskStage::Failed(sentence),
+        },
+        AskStage::ChoosingReview(dropped) => replies::draw_review_choice(ui, cx, dropped),
+        AskStage::Failed(sentence) => draw_failure(ui, sentence),
+    };
+}
+
+/// Takes `step` once the node has sent the requests to guests.
+fn continue_with(ctx: &Context, cx: &mut PageContext<'_>, step: AskStep) -> AskStage {
+    let requested = &cx.drafts.ask.book;
+    if let Some(error) = requested.error() {
+        return AskStage::Failed(error.headline.clone());
+    }
+    let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else {
+        return AskStage::Failed(tr!("ask-no-open-review").to_owned());
+    };
+    let Some(book) = requested.value().map(Arc::clone) else { return AskStage::Waiting(step) };
+    match step {
+        AskStep::Choose(medium, members) => {
+            let mut rows = data::rows_to_ask(workspace, review, &book);
+            rows.retain(|it| members.contains(&it.member));
+            ctx.request_repaint();
+            mails::confirm_addresses(cx, medium, rows, &book)
+        }
+        AskStep::Record(rows) => {
+            cx.drafts.ask.opening = None;
+            ctx.request_repaint();
+            mails::record_requests(cx, RequestMedium::Mails, rows)
+        }
+        AskStep::Write(medium, rows) => mails::write_requests(ctx, cx, medium, rows, book),
+        AskStep::Read(dropped) => replies::read_replies(ctx, cx, dropped, book),
+    }
+}
+
+/// Draws a list that scrolls, so that the buttons below stay in sight.
+fn draw_list(ui: &mut Ui, add: impl FnOnce(&mut Ui)) {
+    let available = (ui.ctx().content_rect().height() - 340.0).max(120.0);
+    let area = ScrollArea::vertical().max_height(available).auto_shrink([false, true]);
+    area.show(ui, |ui| {
+        ui.spacing_mut().item_spacing.y = theme::XS;
+        add(ui);
+    });
+}
+
+fn draw_failure(ui: &mut Ui, sentence: String) -> AskStage {
+    let result = dialog::show(ui, tr!("ask-title"), DIALOG_WIDTH, |ui| {
+        feedback::error_card(ui, &sentence, "", None);
+        dialog::buttons(ui, |ui| Button::secondary(tr!("ask-close")).ui(ui).clicked().then_some(()))
+    });
+    if result == DialogResult::Open { AskStage::Failed(sentence) } else { AskStage::Closed }
+}

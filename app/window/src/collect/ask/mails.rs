@@ -1,0 +1,225 @@
+//! Mails that ask members for their answers: choosing the recipients' addresses, and listing the written drafts.
+
+use std::sync::Arc;
+
+use egui::{Context, OpenUrl, Ui};
+use muster_guests::intake::{mail_draft::MailDraft, request};
+use muster_model::ids::MemberId;
+use muster_sync::request_book::{AskedMember, RequestBook};
+use muster_view::text::i18n::tr;
+
+use super::{
+    AskStage, AskStep, DIALOG_WIDTH,
+    data::{self, AskRow, RequestMedium, WrittenFile, WrittenRequests},
+    draw_list,
+};
+use crate::{
+    bridge::requests::{ReadRequestBook, RecordOpening, RecordRequests},
+    command::Effect,
+    files,
+    page::PageContext,
+    state::toasts::ToastKind,
+    theme::{self, icon},
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        feedback, field, text,
+    },
+};
+
+/// Begins to write requests to those of `members` who still have to answer.
+pub fn begin(cx: &mut PageContext<'_>, medium: RequestMedium, members: Vec<MemberId>) {
+    let Some(workspace) = cx.workspace().map(|it| it.id) else { return };
+    cx.drafts.ask.book = cx.call(ReadRequestBook { workspace });
+    cx.drafts.ask.stage = AskStage::Waiting(AskStep::Choose(medium, members));
+}
+
+/// Asks for the addresses of `rows` if one is unknown. A single address is always shown, so that it can be corrected.
+pub(super) fn confirm_addresses(
+    cx: &mut PageContext<'_>,
+    medium: RequestMedium,
+    rows: Vec<AskRow>,
+    book: &RequestBook,
+) -> AskStage {
+    if medium == RequestMedium::Mails
+        && (rows.len() <= 1 || book.has_unreadable || rows.iter().any(|it| it.address.is_empty()))
+    {
+        AskStage::Choosing(rows)
+    } else {
+        record_requests(cx, medium, rows)
+    }
+}
+
+/// Draws the members who can be asked, each with a field for their address, and the opening of the mails.
+pub(super) fn draw_choice(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    mut rows: Vec<AskRow>,
+) -> AskStage {
+    let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else {
+        return AskStage::Closed;
+    };
+    let Some(book) = cx.drafts.ask.book.value().map(Arc::clone) else { return AskStage::Closed };
+    let default = request::default_opening(workspace, review);
+    let kept = book.opening().unwrap_or(&default);
+    let mut opening = cx.drafts.ask.opening.take().unwrap_or_else(|| kept.to_owned());
+    let no_rows = rows.is_empty().then_some(tr!("ask-nobody"));
+    let result = dialog::show(ui, tr!("ask-title"), DIALOG_WIDTH, |ui| {
+        dialog::head(ui, tr!("ask-title"), no_rows.unwrap_or(tr!("ask-about")));
+        draw_list(ui, |ui| {
+            if book.has_unreadable {
+                feedback::note_card(ui, tr!("ask-older-requests"), "");
+            }
+            for row in &mut rows {
+                text::strong(ui, &row.name);
+                ui.horizontal(|ui| {
+                    let name = tr!("ask-address-of", name = &row.name);
+                    field::short(ui, &name, tr!("ask-address"), 260.0, &mut row.address);
+                    text::small(ui, &row.unanswered_label);
+                });
+            }
+            if no_rows.is_none() {
+                ui.add_space(theme::S);
+                field::area(ui, tr!("ask-opening"), "", 5, &mut opening);
+                text::small(ui, tr!("ask-opening-about"));
+            }
+        });
+        let wrong_address = data::wrong_address(&rows);
+        let why_not = no_rows.or(wrong_address.as_deref());
+        dialog::buttons(ui, |ui| {
+            let is_confirmed = Button::primary(tr!("ask-write"))
+                .icon(icon::MAIL)
+                .why_not(why_not)
+                .ui(ui)
+                .clicked();
+            let is_closed = Button::secondary(tr!("ask-close")).ui(ui).clicked();
+            (is_confirmed || is_closed).then_some(is_confirmed)
+        })
+    });
+    cx.drafts.ask.opening = (opening != kept).then(|| opening.clone());
+    match result {
+        DialogResult::Open => AskStage::Choosing(rows),
+        DialogResult::With(true) if opening != kept => {
+            cx.drafts.ask.book =
+                cx.call(RecordOpening { workspace: workspace.id, review: review.id, opening });
+            AskStage::Waiting(AskStep::Record(rows))
+        }
+        DialogResult::With(true) => record_requests(cx, RequestMedium::Mails, rows),
+        DialogResult::Dismissed | DialogResult::With(false) => AskStage::Closed,
+    }
+}
+
+/// Lets the node record the requests to `rows` with their addresses. The files are written afterwards.
+pub(super) fn record_requests(
+    cx: &mut PageContext<'_>,
+    medium: RequestMedium,
+    rows: Vec<AskRow>,
+) -> AskStage {
+    let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else {
+        return AskStage::Closed;
+    };
+    let asked = rows.iter().map(|it| AskedMember {
+        member: it.member,
+        address: Some(it.address.clone()),
+        route: None,
+        is_sent: true,
+    });
+    let (workspace, review) = (workspace.id, review.id);
+    cx.drafts.ask.book = cx.call(RecordRequests { workspace, review, asked: asked.collect() });
+    AskStage::Waiting(AskStep::Write(medium, rows))
+}
+
+/// Begins to write the files for the requests to `rows`, which `book` contains.
+pub(super) fn write_requests(
+    ctx: &Context,
+    cx: &mut PageContext<'_>,
+    medium: RequestMedium,
+    rows: Vec<AskRow>,
+    book: Arc<RequestBook>,
+) -> AskStage {
+    let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else {
+        return AskStage::Closed;
+    };
+    let (workspace, review) = (Arc::clone(&synced.workspace), review.id);
+    cx.drafts.collect.show_requests(Arc::clone(&book));
+    let (recorded, now) = (data::RecordedRequests { workspace, review, rows, book }, cx.now);
+    AskStage::Writing(match medium {
+        RequestMedium::Mails => {
+            let folder = cx.state.workspace_folder().unwrap_or_default();
+            files::run_in_background(ctx.clone(), move || Some(recorded.write_mails(&folder, now)))
+        }
+        RequestMedium::Sheets => {
+            files::open_folder_with(ctx, tr!("ask-folder"), move |it| recorded.write_sheets(it))
+        }
+        RequestMedium::Page => {
+            files::open_folder_with(ctx, tr!("ask-folder"), move |it| recorded.write_page(it))
+        }
+    })
+}
+
+/// Draws the files that were written, with buttons that open them.
+pub(super) fn draw_written(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    written: WrittenRequests,
+) -> AskStage {
+    let result = dialog::show(ui, written.title, DIALOG_WIDTH, |ui| {
+        dialog::head(ui, written.title, written.about);
+        draw_list(ui, |ui| {
+            for file in &written.files {
+                draw_file(ui, cx, file);
+            }
+        });
+        dialog::buttons(ui, |ui| {
+            let shows_folder =
+                Button::primary(tr!("files-show")).icon(icon::FOLDER_OPEN).ui(ui).clicked();
+            if let Some(first) = written.files.first().filter(|_| shows_folder) {
+                cx.push_effect(Effect::ShowInFolder(first.path.clone()));
+            }
+            let is_closed = Button::secondary(tr!("ask-close")).ui(ui).clicked();
+            let edits =
+                !written.rows.is_empty() && Button::ghost(tr!("ask-edit-opening")).ui(ui).clicked();
+            (is_closed || edits).then_some(edits)
+        })
+    });
+    match result {
+        DialogResult::Open => AskStage::Written(written),
+        DialogResult::With(true) => AskStage::Choosing(written.rows),
+        DialogResult::Dismissed | DialogResult::With(false) => AskStage::Closed,
+    }
+}
+
+/// Draws a file with the ways to send it.
+fn draw_file(ui: &mut Ui, cx: &mut PageContext<'_>, file: &WrittenFile) {
+    ui.horizontal_wrapped(|ui| {
+        let name = tr!("ask-open", name = &file.name);
+        if Button::ghost(tr!("files-open")).name(&name).ui(ui).clicked() {
+            cx.push_effect(Effect::OpenFile(file.path.clone()));
+        }
+        if let Some(draft) = &file.draft {
+            let name = tr!("ask-new-mail-to", name = &draft.name);
+            if Button::ghost(tr!("ask-new-mail")).name(&name).ui(ui).clicked() {
+                open_new_mail(ui.ctx(), cx, draft);
+            }
+            let name = tr!("ask-copy-for", name = &draft.name);
+            if Button::ghost(tr!("ask-copy")).name(&name).ui(ui).clicked() {
+                cx.push_effect(Effect::Copy(draft.text.body.clone(), tr!("ask-copied")));
+            }
+        }
+        text::body(ui, &file.name);
+    });
+    if let Some(sheet) = file.draft.as_ref().and_then(|it| it.sheet.as_ref()) {
+        text::small(ui, &tr!("ask-attach-sheet", name = &sheet.name));
+    }
+}
+
+/// Opens a new mail in the user's mail program. A text that the link can't carry is copied.
+fn open_new_mail(ctx: &Context, cx: &mut PageContext<'_>, draft: &MailDraft) {
+    let link = draft.to_link();
+    if !link.has_text {
+        ctx.copy_text(draft.text.body.clone());
+        let (headline, remedy) = (tr!("ask-paste").to_owned(), tr!("ask-paste-about").to_owned());
+        cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, remedy));
+    }
+    ctx.open_url(OpenUrl::same_tab(link.url));
+}

@@ -1,0 +1,290 @@
+//! Model of Collect: its rows, and the next step of the review.
+
+mod row;
+
+use muster_model::{
+    control::op::Secrecy,
+    framework::Framework,
+    ids::{MemberId, NodeId},
+    rights::Permission,
+    time::Timestamp,
+    workspace::{Review, ReviewState, Workspace},
+};
+use muster_sync::{node::state::SyncedWorkspace, request_book::RequestBook};
+use muster_system::local_time;
+use muster_view::text::{i18n::tr, labels, refusal, screen::Screen};
+
+use super::action::{CollectAction, Offer};
+use crate::{
+    collect::{
+        ask::data::RequestMedium,
+        devices::data::{JoinRequestRow, join_requests},
+    },
+    discuss::undecided_count,
+    page::answer_check::{AnswerCheck, LostChanges, lost_changes},
+};
+
+pub use row::{CollectRow, GUEST_ROUTES, RowStage, route_label};
+
+/// Largest number of dimensions that a remark names.
+const MAX_NAMED: usize = 4;
+
+/// Everything that the page is computed from.
+#[derive(Debug, Clone, Copy)]
+pub struct CollectContext<'a> {
+    pub synced: &'a SyncedWorkspace,
+    pub workspace: &'a Workspace,
+    pub review: &'a Review,
+    pub framework: &'a Framework,
+    /// The requests to guests, once they are read.
+    pub book: Option<&'a RequestBook>,
+    pub now: Timestamp,
+}
+
+/// The page.
+#[derive(Debug, Clone, PartialEq)]
+pub struct CollectPage {
+    /// Due date, and the people who can read the answers.
+    pub subtitle: String,
+    /// The link that changes the due date.
+    pub due: Option<Offer>,
+    /// The next step; `None` while the user can only wait.
+    pub next: Option<Offer>,
+    /// Further buttons of the header.
+    pub buttons: Vec<Offer>,
+    /// Rare actions.
+    pub menu: Vec<Offer>,
+    /// Members, then invited people, then the user.
+    pub rows: Vec<CollectRow>,
+    /// Id and title of the dimensions with questions in this review.
+    pub dimensions: Vec<(NodeId, String)>,
+    /// Sentences about dimensions with one respondent or none.
+    pub remarks: Vec<String>,
+    pub requests: Vec<JoinRequestRow>,
+    pub answer_check: AnswerCheck,
+    /// Changes of the user that no longer count.
+    pub lost: Vec<LostChanges>,
+    /// Whether the user can import replies.
+    pub takes_replies: bool,
+    /// Whether the user can let phones answer.
+    pub takes_phones: bool,
+    /// Whether another person uses Muster or is invited to.
+    pub has_colleagues: bool,
+}
+
+impl CollectContext<'_> {
+    fn may(&self, permission: Permission) -> bool {
+        self.workspace.may(permission).is_ok()
+    }
+
+    fn is_collecting(&self) -> bool {
+        self.review.state == ReviewState::Open
+    }
+
+    fn is_overdue(&self) -> bool {
+        self.review.due.is_some_and(|it| it < local_time::local_day(self.now))
+    }
+
+    fn dimensions(&self) -> Vec<(NodeId, String)> {
+        let baselines = self.review.settings.baselines();
+        let asked = self.framework.dimensions().iter().filter(|dimension| {
+            let questions = muster_view::review::questions_below(dimension);
+            questions.iter().any(|it| self.framework.is_asked(it, &baselines))
+        });
+        asked.map(|it| (it.id.clone(), self.framework.localized(&it.text).to_owned())).collect()
+    }
+
+    fn subtitle(&self) -> String {
+        let review = self.review;
+        let state = match (review.state, review.secrecy) {
+            (ReviewState::Open, Secrecy::Open) => tr!("collect-state-visible"),
+            (ReviewState::Open, Secrecy::Blind) => tr!("collect-state-blind"),
+            (ReviewState::Open, Secrecy::Strict) => tr!("collect-state-strict"),
+            (ReviewState::Revealed, _) => tr!("collect-state-ended"),
+            (ReviewState::Closed, _) => tr!("collect-state-closed"),
+        };
+        let date = match review.due.map(labels::format_day) {
+            _ if !self.is_collecting() => {
+                let next = self.workspace.next_review(review, local_time::local_day(self.now));
+                next.map(labels::describe_next_review)
+            }
+            Some(day) if self.is_overdue() => Some(tr!("collect-was-due", day = day)),
+            Some(day) => Some(tr!("collect-due", day = day)),
+            None => None,
+        };
+        date.map_or_else(|| state.to_owned(), |it| format!("{state} · {it}"))
+    }
+}
+
+impl CollectPage {
+    /// Collects the content of the page.
+    pub fn new(context: &CollectContext<'_>) -> Self {
+        let CollectContext { workspace, review, .. } = *context;
+        let dimensions = context.dimensions();
+        let rows = row::rows(context, &dimensions);
+        let next = next_step(context, &rows);
+        let mut buttons = Vec::new();
+        if context.is_collecting() && context.may(Permission::AddGuest) {
+            buttons.push(Offer::new(tr!("collect-add"), CollectAction::AddPeople));
+        }
+        if context.may(Permission::Reveal(review.id)) && !workspace.is_alone() {
+            buttons.push(Offer::new(ending_label(review), CollectAction::EndCollecting));
+        }
+        if context.is_collecting() && rows.iter().all(|it| it.is_me) {
+            buttons.extend(own_step(context, &rows));
+        }
+        buttons.retain(|it| Some(it) != next.as_ref());
+        let due =
+            if review.due.is_some() { tr!("collect-due-change") } else { tr!("collect-due-set") };
+        let may_set_due = context.is_collecting() && context.may(Permission::SetDue(review.id));
+        Self {
+            subtitle: context.subtitle(),
+            due: may_set_due.then(|| Offer::new(due, CollectAction::EditReview)),
+            next,
+            buttons,
+            menu: menu(context, &rows),
+            remarks: remarks(context, &rows, &dimensions),
+            requests: join_requests(workspace),
+            answer_check: AnswerCheck::new(workspace, review),
+            lost: lost_changes(workspace),
+            takes_replies: context.may(Permission::ImportReplies)
+                && review.state != ReviewState::Closed
+                && review.secrecy != Secrecy::Strict,
+            takes_phones: context.may(Permission::AskGuests(review.id)),
+            has_colleagues: rows.iter().any(|it| !it.is_me && it.route.is_none()),
+            rows,
+            dimensions,
+        }
+    }
+}
+
+/// Returns the label of the button that reveals the answers. A review that was closed while secret has ended already.
+pub fn ending_label(review: &Review) -> &'static str {
+    if review.state == ReviewState::Closed {
+        tr!("collect-show-answers")
+    } else {
+        tr!("collect-end")
+    }
+}
+
+/// Returns the step after collecting: the discussion, or the result if nothing is left to discuss.
+pub fn step_after_collecting(review: &Review) -> (String, Screen) {
+    let n = undecided_count(review);
+    if n == 0 {
+        (tr!("overview-result").to_owned(), Screen::Result)
+    } else {
+        (tr!("collect-discuss", n = n), Screen::Discuss)
+    }
+}
+
+fn members_where(rows: &[CollectRow], is_wanted: impl Fn(&CollectRow) -> bool) -> Vec<MemberId> {
+    rows.iter().filter(|it| is_wanted(it)).filter_map(|it| it.member).collect()
+}
+
+/// Returns the offer to remind all who were asked and aren't done, if there are any.
+fn reminder(rows: &[CollectRow]) -> Option<Offer> {
+    let members = members_where(rows, |it| it.stage == RowStage::Waiting && it.gets_mail());
+    let label = tr!("collect-remind-all", n = members.len());
+    (!members.is_empty())
+        .then(|| Offer::new(label, CollectAction::Ask(RequestMedium::Mails, members)))
+}
+
+/// Returns the step to the user's own questions, unless they are done.
+fn own_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer> {
+    let me = rows.iter().find(|it| it.is_me && it.stage.is_missing())?.member?;
+    let has_begun = context.review.lanes.get(&me).is_some_and(|it| !it.answers.is_empty());
+    let label = if has_begun { tr!("collect-answer-on") } else { tr!("collect-answer-mine") };
+    Some(Offer::new(label, CollectAction::Answer(None)))
+}
+
+/// Returns the most urgent step. Asking comes before the user's own work, so that the others can answer meanwhile.
+fn next_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer> {
+    if !context.is_collecting() {
+        let (label, screen) = step_after_collecting(context.review);
+        return Some(Offer::new(label, CollectAction::Go(screen)));
+    }
+    let own = own_step(context, rows);
+    if !context.may(Permission::Reveal(context.review.id)) {
+        return own;
+    }
+    if rows.iter().all(|it| it.is_me) {
+        return Some(Offer::new(tr!("collect-add"), CollectAction::AddPeople));
+    }
+    let unasked = members_where(rows, |it| it.stage == RowStage::NotAsked && it.gets_mail());
+    if !unasked.is_empty() {
+        let label = tr!("collect-ask-all", n = unasked.len());
+        return Some(Offer::new(label, CollectAction::Ask(RequestMedium::Mails, unasked)));
+    }
+    if own.is_some() {
+        return own;
+    }
+    if let Some(row) = rows.iter().find(|it| it.stage.is_missing() && it.is_interviewed()) {
+        let label = tr!("collect-interview-with", name = &row.name);
+        return Some(Offer::new(label, CollectAction::Answer(row.member)));
+    }
+    if rows.iter().any(|it| it.stage.is_missing()) {
+        return if context.is_overdue() { reminder(rows) } else { None };
+    }
+    let has_answers = rows.iter().any(|it| it.stage == RowStage::Done);
+    has_answers.then(|| Offer::new(tr!("collect-end"), CollectAction::EndCollecting))
+}
+
+fn menu(context: &CollectContext<'_>, rows: &[CollectRow]) -> Vec<Offer> {
+    let (mut menu, review) = (Vec::new(), context.review.id);
+    if !context.is_collecting() && context.may(Permission::AddGuest) {
+        menu.push(Offer::new(tr!("collect-add"), CollectAction::AddPeople));
+    }
+    if context.may(Permission::Ask(review)) {
+        menu.extend(reminder(rows));
+    }
+    if context.may(Permission::AskGuests(review)) {
+        let guests = members_where(rows, |it| it.stage.is_missing() && it.route.is_some());
+        if !guests.is_empty() {
+            menu.push(Offer::new(
+                tr!("ask-write-sheets"),
+                CollectAction::Ask(RequestMedium::Sheets, guests),
+            ));
+        }
+        menu.push(Offer::new(
+            tr!("ask-write-page"),
+            CollectAction::Ask(RequestMedium::Page, Vec::new()),
+        ));
+    }
+    if context.may(Permission::ImportReplies) && context.review.state != ReviewState::Closed {
+        menu.push(Offer::new(tr!("ask-import-folder"), CollectAction::ChooseReplyFolder));
+        menu.push(Offer::new(tr!("join-file-open"), CollectAction::ChooseJoinRequest));
+    }
+    menu
+}
+
+/// Names the dimensions that have one respondent or none, while that can still be changed.
+fn remarks(
+    context: &CollectContext<'_>,
+    rows: &[CollectRow],
+    dimensions: &[(NodeId, String)],
+) -> Vec<String> {
+    if !context.is_collecting() {
+        return Vec::new();
+    }
+    if let Err(refused) = context.workspace.may(Permission::CloseReview(context.review.id)) {
+        return vec![format!("{}.", refusal::headline(&refused))];
+    }
+    if rows.iter().all(|it| it.is_me) {
+        return vec![tr!("collect-alone").to_owned()];
+    }
+    let titles_with = |respondents: usize| {
+        let count = |id: &NodeId| rows.iter().filter(|it| it.assigned.contains(id)).count();
+        let found = dimensions.iter().filter(|it| count(&it.0) == respondents);
+        let titles: Vec<&str> = found.map(|it| it.1.as_str()).collect();
+        match titles.len() {
+            0 => None,
+            1..=MAX_NAMED => Some(labels::join_names(&titles)),
+            n => Some(tr!("collect-dimension-count", n = n)),
+        }
+    };
+    let without = titles_with(0).map(|it| tr!("collect-nobody-for", titles = it));
+    without
+        .into_iter()
+        .chain(titles_with(1).map(|it| tr!("collect-one-for", titles = it)))
+        .collect()
+}

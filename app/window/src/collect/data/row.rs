@@ -1,0 +1,387 @@
+//! A row of Collect: a member or an invited person, with their state and their next step.
+
+use std::collections::BTreeSet;
+
+use muster_guests::intake::request::questions_for;
+use muster_model::{
+    answer::AnswerRoute,
+    control::op::RenameTarget,
+    ids::{MemberId, NodeId},
+    intent::ClearAnswers,
+    progress::Progress,
+    rights::Permission,
+    workspace::{Invite, Member, OwnAnswersAccess, amendments::LateRemedy},
+};
+use muster_system::local_time;
+use muster_view::{
+    review::participation::shows_progress,
+    text::{i18n::tr, labels},
+};
+
+use super::CollectContext;
+use crate::{
+    collect::{
+        action::{CollectAction, Offer},
+        ask::data::RequestMedium,
+        devices::member_actions::data::MemberAction,
+    },
+    state::sync_status::format_ago,
+};
+
+/// The ways that can be chosen for a person without Muster.
+pub const GUEST_ROUTES: [AnswerRoute; 4] =
+    [AnswerRoute::Mail, AnswerRoute::Sheet, AnswerRoute::WebPage, AnswerRoute::Interview];
+
+/// Largest number of assigned dimensions that are listed by name.
+const MAX_NAMED: usize = 3;
+
+/// Stage of a person in the review, in the order in which they are sorted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum RowStage {
+    /// They may answer, but have no questions.
+    Unassigned,
+    /// They haven't been sent their questions, or their invitation has expired.
+    NotAsked,
+    Invited,
+    Waiting,
+    /// Their answers came after the end of collecting, and can be accepted.
+    Late,
+    Done,
+    /// They don't answer in this review.
+    Absent,
+}
+
+impl RowStage {
+    /// Returns whether the review still waits for the person's answers.
+    pub fn is_missing(self) -> bool {
+        matches!(self, Self::NotAsked | Self::Invited | Self::Waiting)
+    }
+}
+
+/// A member or an invited person.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct CollectRow {
+    /// `None` for an invitation.
+    pub member: Option<MemberId>,
+    pub name: String,
+    pub is_me: bool,
+    /// Number that decides the person's colour.
+    pub seniority: usize,
+    /// The way in which a guest answers; `None` for Muster.
+    pub route: Option<AnswerRoute>,
+    /// The ways to choose from; empty if it can't be changed.
+    pub routes: Vec<Offer>,
+    /// The whole dimensions that they answer.
+    pub assigned: BTreeSet<NodeId>,
+    /// Their dimensions, in words.
+    pub dimensions: String,
+    /// Whether the user can change their dimensions.
+    pub can_assign: bool,
+    pub stage: RowStage,
+    /// The stage in words, with the number of answers if the user may know it.
+    pub state: String,
+    pub step: Option<Offer>,
+    pub menu: Vec<Offer>,
+}
+
+impl CollectRow {
+    /// Returns whether the person is asked and reminded by mail.
+    pub fn gets_mail(&self) -> bool {
+        !self.is_me && matches!(self.route, None | Some(AnswerRoute::Mail | AnswerRoute::Sheet))
+    }
+
+    /// Returns whether the user records the person's answers in a conversation.
+    pub fn is_interviewed(&self) -> bool {
+        self.route == Some(AnswerRoute::Interview)
+    }
+}
+
+/// Returns the name of a way to answer; `None` stands for Muster.
+pub fn route_label(route: Option<AnswerRoute>) -> &'static str {
+    match route {
+        None => tr!("collect-by-muster"),
+        Some(AnswerRoute::Mail) => tr!("collect-by-mail"),
+        Some(AnswerRoute::Sheet) => tr!("collect-by-sheet"),
+        Some(AnswerRoute::WebPage) => tr!("collect-by-page"),
+        Some(AnswerRoute::Interview) => tr!("collect-by-interview"),
+        Some(AnswerRoute::Room) => tr!("collect-by-phone"),
+    }
+}
+
+/// Returns the rows: members, then invited people, then the user. Former members are listed if they took part.
+pub(super) fn rows(
+    context: &CollectContext<'_>,
+    dimensions: &[(NodeId, String)],
+) -> Vec<CollectRow> {
+    let CollectContext { workspace, review, .. } = *context;
+    let takes_part = |it: &&Member| it.removed.is_none() || review.lanes.contains_key(&it.id);
+    let members = workspace.members.values().filter(takes_part);
+    let mut rows: Vec<CollectRow> = members.map(|it| member_row(context, it, dimensions)).collect();
+    let is_awaited = |it: &&Invite| {
+        context.is_collecting()
+            && it.member.is_none()
+            && !it.revoked
+            && it.uses_left > 0
+            && it.expires > review.opened
+    };
+    let mut invites: Vec<&Invite> = workspace.invites.values().filter(is_awaited).collect();
+    invites.sort_by_key(|it| &it.note);
+    let numbered = invites.into_iter().zip(workspace.members.len()..);
+    rows.extend(numbered.map(|(it, seniority)| CollectRow {
+        seniority,
+        ..invitation_row(context, it, dimensions)
+    }));
+    rows.sort_by_key(|it| (it.is_me, it.seniority));
+    rows
+}
+
+/// Returns the whole dimensions among `nodes`, and all of `nodes` in words.
+fn describe_nodes<'a>(
+    context: &CollectContext<'_>,
+    nodes: impl Iterator<Item = &'a NodeId>,
+    dimensions: &[(NodeId, String)],
+) -> (BTreeSet<NodeId>, String) {
+    let (nodes, framework): (BTreeSet<&NodeId>, _) = (nodes.collect(), context.framework);
+    let asks_all = context.review.assignments.is_empty();
+    let whole: Vec<_> = dimensions.iter().filter(|it| asks_all || nodes.contains(&it.0)).collect();
+    let parts =
+        nodes.iter().filter(|id| framework.dimensions().iter().all(|it| it.id != ***id)).count();
+    let text = match (whole.len(), parts) {
+        (0, 0) => tr!("collect-dimensions-none").to_owned(),
+        (n, _) if n == dimensions.len() => tr!("collect-dimensions-all").to_owned(),
+        (..=MAX_NAMED, 0) => whole.iter().map(|it| it.1.as_str()).collect::<Vec<_>>().join(", "),
+        (n, 0) => tr!("collect-dimension-count", n = n),
+        (_, 1..) => tr!("collect-dimensions-parts").to_owned(),
+    };
+    (whole.into_iter().map(|it| it.0.clone()).collect(), text)
+}
+
+fn invitation_row(
+    context: &CollectContext<'_>,
+    invite: &Invite,
+    dimensions: &[(NodeId, String)],
+) -> CollectRow {
+    let (assigned, in_words) = describe_nodes(context, invite.dimensions.iter(), dimensions);
+    let day = labels::format_day(local_time::local_day(invite.expires));
+    let (stage, progress) = if invite.expires <= context.now {
+        (RowStage::NotAsked, tr!("collect-invitation-expired").to_owned())
+    } else {
+        (RowStage::Invited, tr!("collect-invited", n = invite.uses_left, day = day))
+    };
+    let may_revoke = context.may(Permission::RevokeInvitation(invite.id));
+    let is_personal = !invite.note.is_empty() && invite.uses_left == 1;
+    let mut routes = Vec::new();
+    if may_revoke && is_personal && context.may(Permission::AskGuests(context.review.id)) {
+        let replace =
+            |it| Offer::new(route_label(Some(it)), CollectAction::ReplaceInvitation(invite.id, it));
+        routes.extend(GUEST_ROUTES.map(replace));
+    }
+    let revoke = Offer::new(tr!("collect-revoke"), CollectAction::Revoke(invite.id));
+    CollectRow {
+        member: None,
+        name: if invite.note.is_empty() {
+            tr!("collect-unnamed").to_owned()
+        } else {
+            invite.note.clone()
+        },
+        is_me: false,
+        seniority: 0,
+        route: None,
+        routes,
+        assigned,
+        dimensions: in_words,
+        can_assign: false,
+        stage,
+        state: progress,
+        step: may_revoke
+            .then(|| Offer::new(tr!("collect-send-again"), CollectAction::SendAgain(invite.id))),
+        menu: if may_revoke { vec![revoke] } else { Vec::new() },
+    }
+}
+
+fn member_row(
+    context: &CollectContext<'_>,
+    member: &Member,
+    dimensions: &[(NodeId, String)],
+) -> CollectRow {
+    let CollectContext { workspace, review, .. } = *context;
+    let may_answer = workspace.may_be_assigned(member.id, review.secrecy).is_ok();
+    let nodes = review.assignments.get(&member.id).into_iter().flatten();
+    let (assigned, in_words) =
+        if may_answer { describe_nodes(context, nodes, dimensions) } else { Default::default() };
+    let route = member.guest.then(|| guest_route(context, member.id));
+    let (stage, progress) = member_state(context, member, route);
+    let is_source = review.is_source(member.id);
+    let mut row = CollectRow {
+        member: Some(member.id),
+        name: labels::lane_label(workspace, review, member.id).name,
+        is_me: workspace.me == Some(member.id) && !is_source,
+        seniority: member.seniority,
+        route,
+        routes: route_offers(context, member),
+        assigned,
+        dimensions: in_words,
+        can_assign: may_answer
+            && context.is_collecting()
+            && context.may(Permission::Assign(review.id)),
+        stage,
+        state: progress,
+        step: None,
+        menu: if is_source { Vec::new() } else { member_menu(context, member) },
+    };
+    row.step = member_step(context, &row, dimensions);
+    row
+}
+
+/// Returns the way that was chosen for a guest, or else the one by which they answered or were asked.
+fn guest_route(context: &CollectContext<'_>, guest: MemberId) -> AnswerRoute {
+    let answers = context.review.lanes.get(&guest).into_iter().flat_map(|it| it.answers.values());
+    let recorded =
+        answers.filter_map(|it| it.now.answer.as_ref()?.recording).map(|it| it.route).next();
+    let was_asked =
+        context.book.is_some_and(|book| book.requests().iter().any(|it| it.member == Some(guest)));
+    let usual = if was_asked { AnswerRoute::Mail } else { AnswerRoute::Interview };
+    context.book.and_then(|it| it.route(guest)).or(recorded).unwrap_or(usual)
+}
+
+fn route_offers(context: &CollectContext<'_>, member: &Member) -> Vec<Offer> {
+    if !member.guest
+        || member.removed.is_some()
+        || !context.may(Permission::AskGuests(context.review.id))
+    {
+        return Vec::new();
+    }
+    let invite = MemberAction::InviteBack(member.id);
+    let muster = context
+        .may(invite.permission())
+        .then(|| Offer::new(route_label(None), CollectAction::Member(invite)));
+    let others = GUEST_ROUTES
+        .map(|it| Offer::new(route_label(Some(it)), CollectAction::SetRoute(member.id, it)));
+    muster.into_iter().chain(others).collect()
+}
+
+fn with_count(state: &str, Progress { answered, total }: Progress) -> String {
+    if total == 0 {
+        state.to_owned()
+    } else {
+        tr!("collect-count", state = state, answered = answered, total = total)
+    }
+}
+
+fn member_state(
+    context: &CollectContext<'_>,
+    member: &Member,
+    route: Option<AnswerRoute>,
+) -> (RowStage, String) {
+    let CollectContext { workspace, review, framework, .. } = *context;
+    let (lane, is_me) = (review.lanes.get(&member.id), workspace.me == Some(member.id));
+    let questions = questions_for(review, framework, member.id);
+    let progress =
+        Progress::count(framework, &questions, |it| review.answer_of(member.id, it).is_some());
+    let is_known = lane.is_none_or(|it| shows_progress(workspace, review, it));
+    let counted = |word: &str| if is_known { with_count(word, progress) } else { word.to_owned() };
+    let has_lost =
+        is_me && workspace.own_sealed_answers.get(&review.id) == Some(&OwnAnswersAccess::Lost);
+    let is_submitted = lane.is_some_and(|it| it.submitted.is_some());
+    // A guest, or a user who works alone, has nothing to submit.
+    let is_awaited = workspace.awaited_members(review).contains(&member.id);
+    let is_done = !has_lost && (is_submitted || (progress.is_complete() && !is_awaited));
+    let is_remote =
+        matches!(route, Some(AnswerRoute::Mail | AnswerRoute::Sheet | AnswerRoute::WebPage));
+    let unassigned =
+        || review.unassigned_respondents().into_iter().find(|it| it.member == member.id)?.answers;
+    if workspace.late_remedy(review, member.id) == Some(LateRemedy::Accept) {
+        (RowStage::Late, tr!("collect-late").to_owned())
+    } else if is_done {
+        let word = match route {
+            None if !is_me => tr!("collect-delivered"),
+            Some(_) if is_remote => tr!("collect-replied"),
+            None | Some(_) => tr!("collect-done"),
+        };
+        (RowStage::Done, counted(word))
+    } else if workspace.may_be_assigned(member.id, review.secrecy).is_err() {
+        (RowStage::Absent, tr!("collect-absent").to_owned())
+    } else if let Some(n) = unassigned() {
+        (RowStage::Waiting, tr!("overview-unassigned-counts", n = n))
+    } else if progress.total == 0 {
+        (RowStage::Unassigned, tr!("collect-no-questions").to_owned())
+    } else if !is_known {
+        (RowStage::Waiting, tr!("collect-not-delivered").to_owned())
+    } else if !context.is_collecting() {
+        (RowStage::Waiting, counted(tr!("collect-unfinished")))
+    } else if progress.answered > 0 {
+        (
+            RowStage::Waiting,
+            counted(if is_remote { tr!("collect-replied") } else { tr!("collect-answering") }),
+        )
+    } else if !is_remote {
+        (RowStage::Waiting, tr!("collect-not-begun").to_owned())
+    } else if let Some(sent) = context.book.and_then(|it| it.last_sent(review.id, member.id)) {
+        (RowStage::Waiting, tr!("collect-asked", ago = format_ago(sent, context.now)))
+    } else {
+        (RowStage::NotAsked, tr!("collect-not-asked").to_owned())
+    }
+}
+
+fn member_step(
+    context: &CollectContext<'_>,
+    row: &CollectRow,
+    dimensions: &[(NodeId, String)],
+) -> Option<Offer> {
+    let member = row.member?;
+    if row.stage == RowStage::Late {
+        return Some(Offer::new(tr!("collect-accept"), CollectAction::AcceptLate(member)));
+    }
+    if row.stage == RowStage::Unassigned && row.can_assign {
+        let dimensions = dimensions.iter().map(|it| it.0.clone()).collect();
+        let action = CollectAction::Assign { member, dimensions, is_assigned: true };
+        return Some(Offer::new(tr!("collect-assign-all"), action));
+    }
+    if !row.stage.is_missing() || !context.is_collecting() {
+        return None;
+    }
+    if row.is_me {
+        return Some(Offer::new(tr!("collect-answer"), CollectAction::Answer(None)));
+    }
+    context.workspace.may(Permission::Ask(context.review.id)).ok()?;
+    let ask = |label, medium| Offer::new(label, CollectAction::Ask(medium, vec![member]));
+    Some(match row.route {
+        Some(AnswerRoute::Interview | AnswerRoute::Room) => {
+            Offer::new(tr!("collect-interview"), CollectAction::Answer(Some(member)))
+        }
+        Some(AnswerRoute::WebPage) => ask(tr!("collect-save-page"), RequestMedium::Page),
+        Some(_) if row.stage == RowStage::NotAsked => ask(tr!("collect-ask"), RequestMedium::Mails),
+        Some(_) | None => ask(tr!("collect-remind"), RequestMedium::Mails),
+    })
+}
+
+fn member_menu(context: &CollectContext<'_>, member: &Member) -> Vec<Offer> {
+    let CollectContext { workspace, review, synced, .. } = *context;
+    let (id, is_me) = (member.id, workspace.me == Some(member.id));
+    let mut menu = Vec::new();
+    if member.guest && context.may(Permission::Answer(review.id, Some(id))) {
+        menu.push(Offer::new(tr!("collect-record"), CollectAction::Answer(Some(id))));
+    }
+    if !synced.sync.has_automatic_way() && !is_me && member.own_devices().next().is_some() {
+        menu.push(Offer::new(tr!("collect-save-file"), CollectAction::SaveFileFor(id)));
+    }
+    let clear = ClearAnswers { review: review.id, guest: (!is_me).then_some(id) };
+    if clear.questions(workspace).is_ok_and(|it| !it.is_empty()) {
+        let label = if is_me {
+            tr!("correct-clear").to_owned()
+        } else {
+            tr!("correct-clear-guest", name = &member.name)
+        };
+        menu.push(Offer::new(label, CollectAction::ClearAnswers(id)));
+    }
+    if context.may(Permission::Rename(RenameTarget::Member(id))) {
+        menu.push(Offer::new(tr!("correct-member"), CollectAction::Rename(id)));
+    }
+    let role = (!member.guest).then_some(MemberAction::ChangeRole(id));
+    for action in role.into_iter().chain([MemberAction::Remove(id)]) {
+        if !is_me && context.may(action.permission()) {
+            menu.push(Offer::new(action.label(workspace), CollectAction::Member(action)));
+        }
+    }
+    menu
+}

@@ -1,0 +1,141 @@
+//! Confirmations on Collect: the end of collecting, which reveals the answers, and accepting late answers.
+
+use egui::Ui;
+use muster_model::{
+    control::op::Secrecy,
+    ids::MemberId,
+    intent::{AcceptLate, Reveal},
+    rights::Permission,
+    workspace::{Review, ReviewState},
+};
+use muster_sync::node::command::Committed;
+use muster_view::text::{i18n::tr, labels};
+
+use super::data::{self, CollectPage, RowStage};
+use crate::{
+    command::Effect,
+    page::{PageContext, cautions},
+    task::Task,
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        feedback, text,
+    },
+};
+
+/// An open confirmation on Collect.
+#[derive(Debug, Default)]
+pub enum CollectDialog {
+    #[default]
+    Closed,
+    /// Asks before the end of collecting.
+    End,
+    /// The reveal is being written. The next page is shown afterwards.
+    Ending(Task<Committed>),
+    /// Asks before the late answers of this member are accepted.
+    AcceptLate(MemberId),
+}
+
+/// Draws the confirmation that is open, if one is.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: &CollectPage) {
+    let Some(review) = cx.review() else { return };
+    cx.drafts.collect.dialog = match std::mem::take(&mut cx.drafts.collect.dialog) {
+        CollectDialog::Closed => CollectDialog::Closed,
+        CollectDialog::End => draw_end_dialog(ui, cx, page, review),
+        CollectDialog::Ending(task) => leave_when_written(cx, task),
+        CollectDialog::AcceptLate(member) => {
+            draw_accept_dialog(ui, cx, page, AcceptLate { review: review.id, member })
+        }
+    };
+}
+
+fn draw_end_dialog(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    page: &CollectPage,
+    review: &Review,
+) -> CollectDialog {
+    // The dialog closes if another facilitator was quicker, or another review is shown.
+    let Some(workspace) = cx.workspace().filter(|it| it.may(Permission::Reveal(review.id)).is_ok())
+    else {
+        return CollectDialog::Closed;
+    };
+    let plan = cx.plan(&Reveal { review: review.id });
+    let title = format!("{}?", data::ending_label(review));
+    let (meaning, confirm) = match (review.state, review.secrecy) {
+        (ReviewState::Closed, _) => (tr!("overview-reveal-means"), tr!("collect-show-now")),
+        (_, Secrecy::Open) => (tr!("overview-end-means"), tr!("overview-end-now")),
+        (_, Secrecy::Blind | Secrecy::Strict) => {
+            (tr!("collect-end-means"), tr!("overview-end-now"))
+        }
+    };
+    let result = dialog::show(ui, &title, 500.0, |ui| {
+        dialog::head(ui, &title, meaning);
+        if review.state == ReviewState::Open {
+            draw_participation(ui, cx, page, review);
+        }
+        match &plan {
+            Ok(plan) => cautions::draw_lines(ui, workspace, plan.cautions()),
+            Err(reason) => drop(text::small(ui, reason)),
+        }
+        let button = Button::primary(confirm)
+            .ignores_enter()
+            .why_not(plan.as_ref().err().map(String::as_str));
+        dialog::confirm(ui, button)
+    });
+    match (result, plan) {
+        (DialogResult::Open, _) => CollectDialog::End,
+        (DialogResult::With(true), Ok(plan)) => CollectDialog::Ending(cx.commit_task(plan)),
+        (DialogResult::With(_) | DialogResult::Dismissed, _) => CollectDialog::Closed,
+    }
+}
+
+/// Draws the number of people who are done, and names those whom the cautions of the reveal don't know of.
+fn draw_participation(ui: &mut Ui, cx: &PageContext<'_>, page: &CollectPage, review: &Review) {
+    let done = page.rows.iter().filter(|it| it.stage == RowStage::Done).count();
+    let missing: Vec<_> = page.rows.iter().filter(|it| it.stage.is_missing()).collect();
+    text::body(ui, &tr!("collect-are-done", n = done, total = done + missing.len()));
+    let quorum = cx.framework().and_then(|it| usize::try_from(it.pack().respondents.quorum).ok());
+    if let Some(n) = quorum.filter(|it| *it > done.max(1)) {
+        text::body(ui, &tr!("overview-not-enough", n = n));
+    }
+    let awaited = cx.workspace().map(|it| it.awaited_members(review)).unwrap_or_default();
+    let others = missing.iter().filter(|row| row.member.is_none_or(|it| !awaited.contains(&it)));
+    let names: Vec<&str> = others.map(|it| it.name.as_str()).collect();
+    if !names.is_empty() {
+        feedback::warning_card(ui, &tr!("collect-missing", names = labels::join_names(&names)), "");
+    }
+}
+
+fn leave_when_written(cx: &mut PageContext<'_>, mut task: Task<Committed>) -> CollectDialog {
+    match task.take() {
+        None => return CollectDialog::Ending(task),
+        Some(Err(failure)) => cx.show_failure(failure),
+        Some(Ok(_)) => {
+            if let Some(review) = cx.review() {
+                let (_, screen) = data::step_after_collecting(review);
+                cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(screen)]);
+            }
+        }
+    }
+    CollectDialog::Closed
+}
+
+fn draw_accept_dialog(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    page: &CollectPage,
+    accept: AcceptLate,
+) -> CollectDialog {
+    let Some((_, name)) = page.answer_check.acceptable.iter().find(|it| it.0 == accept.member)
+    else {
+        return CollectDialog::Closed;
+    };
+    let texts = [
+        &tr!("overview-accept-late", name = name),
+        tr!("overview-accept-late-means"),
+        tr!("overview-accept-late-now"),
+    ];
+    let stays_open = cautions::confirm(ui, cx, texts, &accept);
+    if stays_open { CollectDialog::AcceptLate(accept.member) } else { CollectDialog::Closed }
+}

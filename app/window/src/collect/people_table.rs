@@ -1,0 +1,276 @@
+//! The table of people on Collect. On a narrow page each person takes two lines.
+
+use egui::{Align, Frame, Layout, Margin, Role, Stroke, Ui, UiBuilder, Vec2, WidgetInfo};
+use muster_model::ids::{MemberId, NodeId};
+use muster_view::text::i18n::tr;
+
+use super::{
+    NARROW_PAGE,
+    action::CollectAction,
+    data::{CollectPage, CollectRow, RowStage, route_label},
+    draw_menu,
+};
+use crate::{
+    page::PageContext,
+    theme::{self, icon},
+    widgets::{
+        Button, field, layout,
+        people::{self, PersonBadge},
+        popup, status, table, text,
+    },
+};
+
+/// Number of people above which the table has a filter.
+const MAX_WITHOUT_FILTER: usize = 12;
+/// Width of the column with the way of answering.
+const ROUTE_WIDTH: f32 = 112.0;
+/// Width of the column with the next step and the menu.
+const STEP_WIDTH: f32 = 176.0;
+/// Diameter of a person's circle.
+const AVATAR_SIZE: f32 = 24.0;
+
+/// A column that the people can be sorted by.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum PeopleColumn {
+    Person,
+    State,
+}
+
+/// Widths of the columns that share the remaining room.
+#[derive(Debug, Clone, Copy)]
+struct ColumnWidths {
+    person: f32,
+    dimensions: f32,
+    state: f32,
+    has_two_lines: bool,
+}
+
+impl ColumnWidths {
+    fn new(width: f32) -> Self {
+        if width < NARROW_PAGE {
+            let rest = width - ROUTE_WIDTH;
+            Self {
+                person: width - STEP_WIDTH,
+                dimensions: rest * 0.42,
+                state: rest * 0.58,
+                has_two_lines: true,
+            }
+        } else {
+            let rest = width - ROUTE_WIDTH - STEP_WIDTH;
+            Self {
+                person: rest * 0.31,
+                dimensions: rest * 0.31,
+                state: rest * 0.38,
+                has_two_lines: false,
+            }
+        }
+    }
+}
+
+/// Draws the table. A control that is pressed sets `chosen`.
+pub(super) fn ui(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    page: &CollectPage,
+    chosen: &mut Option<CollectAction>,
+) {
+    if page.rows.len() > MAX_WITHOUT_FILTER {
+        cx.drafts.filter.ui(ui, 240.0);
+    }
+    let (words, order) = (cx.drafts.filter.words(), cx.drafts.collect.order);
+    let matches = |it: &&CollectRow| {
+        words.are_in([&it.name, route_label(it.route), &it.dimensions, &it.state])
+    };
+    let mut rows: Vec<&CollectRow> = page.rows.iter().filter(matches).collect();
+    match order.column() {
+        Some(PeopleColumn::Person) => {
+            order.sort_by_key(&mut rows, |it| Some(it.name.to_lowercase()));
+        }
+        Some(PeopleColumn::State) => order.sort_by_key(&mut rows, |it| Some(it.stage)),
+        None => {}
+    }
+    let colors = theme::colors(ui);
+    let frame = Frame::new()
+        .fill(colors.card)
+        .stroke(Stroke::new(1.0, colors.line))
+        .corner_radius(theme::CORNER_CARD)
+        .inner_margin(Margin::symmetric(12, 6));
+    let shown = frame.show(ui, |ui| {
+        ui.set_width(ui.available_width());
+        ui.spacing_mut().item_spacing.y = theme::XS + 1.0;
+        let widths = ColumnWidths::new(ui.available_width());
+        draw_headings(ui, cx, widths);
+        if rows.is_empty() {
+            text::muted(ui, tr!("shell-no-match"));
+        }
+        for row in rows {
+            layout::rule(ui);
+            let drawn = ui.push_id(row.seniority, |ui| draw_row(ui, cx, page, row, widths));
+            table::set_role(&drawn.response, Role::Row);
+            *chosen = drawn.inner.or(chosen.take());
+        }
+    });
+    table::set_role(&shown.response, Role::Table);
+}
+
+fn draw_line(ui: &mut Ui, cells: impl FnOnce(&mut Ui)) {
+    ui.horizontal(|ui| {
+        ui.spacing_mut().item_spacing.x = 0.0;
+        cells(ui);
+    });
+}
+
+/// Draws a cell of exactly `width`, which includes the gap to the next one.
+fn draw_cell(ui: &mut Ui, width: f32, content: impl FnOnce(&mut Ui)) {
+    let (_, mut rect) = ui.allocate_space(Vec2::new(width, theme::ROW));
+    rect.max.x -= theme::M;
+    let mut cell =
+        ui.new_child(UiBuilder::new().max_rect(rect).layout(Layout::left_to_right(Align::Center)));
+    cell.spacing_mut().item_spacing.x = theme::S;
+    content(&mut cell);
+}
+
+fn draw_headings(ui: &mut Ui, cx: &mut PageContext<'_>, widths: ColumnWidths) {
+    let order = &mut cx.drafts.collect.order;
+    draw_line(ui, |ui| {
+        draw_cell(ui, widths.person, |ui| {
+            table::heading(ui, order, PeopleColumn::Person, tr!("collect-person"));
+        });
+        if !widths.has_two_lines {
+            draw_cell(ui, ROUTE_WIDTH, |ui| drop(text::caption(ui, tr!("collect-answers-by"))));
+            draw_cell(ui, widths.dimensions, |ui| {
+                drop(text::caption(ui, tr!("overview-dimensions")));
+            });
+            draw_cell(ui, widths.state, |ui| {
+                table::heading(ui, order, PeopleColumn::State, tr!("collect-state"));
+            });
+        }
+    });
+}
+
+fn draw_row(
+    ui: &mut Ui,
+    cx: &PageContext<'_>,
+    page: &CollectPage,
+    row: &CollectRow,
+    widths: ColumnWidths,
+) -> Option<CollectAction> {
+    let (mut changed, mut pressed, read_only) = (None, None, cx.read_only());
+    let mut draw_details = |ui: &mut Ui| {
+        draw_cell(ui, ROUTE_WIDTH, |ui| draw_route(ui, row, read_only, &mut changed));
+        draw_cell(ui, widths.dimensions, |ui| match row.member {
+            Some(member) if row.can_assign && read_only.is_none() => {
+                let name = tr!("collect-dimensions-of", name = &row.name);
+                popup::show(&popup::value_button(ui, &name, &row.dimensions), |ui| {
+                    changed = draw_dimension_ticks(ui, cx, &page.dimensions, row, member);
+                });
+            }
+            Some(_) | None => drop(text::body_line(ui, &row.dimensions)),
+        });
+        draw_cell(ui, widths.state, |ui| draw_state(ui, row));
+    };
+    draw_line(ui, |ui| {
+        draw_cell(ui, widths.person, |ui| {
+            let name =
+                if row.is_me { tr!("people-me", name = &row.name) } else { row.name.clone() };
+            people::avatar(ui, PersonBadge { name: &name, seniority: row.seniority }, AVATAR_SIZE);
+            text::body_line(ui, &name);
+        });
+        if !widths.has_two_lines {
+            draw_details(ui);
+        }
+        layout::at_right(ui, |ui| {
+            ui.spacing_mut().item_spacing.x = theme::XS;
+            if let Some(offer) = &row.step {
+                let name = format!("{}: {}", offer.label, row.name);
+                offer.draw(
+                    ui,
+                    Button::secondary(&offer.label).name(&name),
+                    read_only,
+                    &mut pressed,
+                );
+            }
+            if row.menu.is_empty() {
+                ui.allocate_space(Vec2::splat(theme::ROW));
+            }
+            draw_menu(
+                ui,
+                &tr!("collect-more-for", name = &row.name),
+                &row.menu,
+                read_only,
+                &mut pressed,
+            );
+        });
+    });
+    if widths.has_two_lines {
+        draw_line(ui, draw_details);
+    }
+    changed.or(pressed)
+}
+
+fn draw_route(
+    ui: &mut Ui,
+    row: &CollectRow,
+    read_only: Option<&str>,
+    chosen: &mut Option<CollectAction>,
+) {
+    let current = route_label(row.route);
+    if row.routes.is_empty() || read_only.is_some() {
+        text::body_line(ui, current);
+        return;
+    }
+    popup::show(
+        &popup::value_button(ui, &tr!("collect-way-of", name = &row.name), current),
+        |ui| {
+            for offer in &row.routes {
+                offer.draw_entry(ui, current, chosen);
+            }
+        },
+    );
+}
+
+/// Draws a tick box for each dimension, and an entry for all of them. Returns the change that the user made.
+fn draw_dimension_ticks(
+    ui: &mut Ui,
+    cx: &PageContext<'_>,
+    dimensions: &[(NodeId, String)],
+    row: &CollectRow,
+    member: MemberId,
+) -> Option<CollectAction> {
+    let (mut change, mut has_all) = (None, true);
+    for (id, title) in dimensions {
+        let pending = cx.drafts.collect.pending.get(&(member, id.clone()));
+        let mut is_assigned = pending.copied().unwrap_or_else(|| row.assigned.contains(id));
+        has_all &= is_assigned;
+        let tick = field::bare_tick(ui, &mut is_assigned, title);
+        let name = format!("{}: {title}", row.name);
+        tick.widget_info(|| WidgetInfo::selected(Role::CheckBox, true, is_assigned, &name));
+        if tick.changed() {
+            change =
+                Some(CollectAction::Assign { member, dimensions: vec![id.clone()], is_assigned });
+        }
+    }
+    let label = if has_all { tr!("collect-tick-none") } else { tr!("collect-tick-all") };
+    if Button::ghost(label).ui(ui).clicked() {
+        let dimensions = dimensions.iter().map(|it| it.0.clone()).collect();
+        change = Some(CollectAction::Assign { member, dimensions, is_assigned: !has_all });
+    }
+    change
+}
+
+fn draw_state(ui: &mut Ui, row: &CollectRow) {
+    let colors = theme::colors(ui);
+    let (icon, pair) = match row.stage {
+        RowStage::Done => (icon::CHECK, colors.good),
+        RowStage::Waiting => (icon::CLOCK, colors.info),
+        RowStage::Invited => (icon::MAIL, colors.info),
+        RowStage::Absent => (icon::MINUS, colors.info),
+        RowStage::Unassigned if row.is_me => (icon::MINUS, colors.info),
+        RowStage::Unassigned | RowStage::NotAsked | RowStage::Late => {
+            (icon::CIRCLE_ALERT, colors.warn)
+        }
+    };
+    // The chip shortens its text to the room that it finds, and adds its icon.
+    ui.set_max_width(ui.available_width() - theme::XL);
+    status::chip(ui, icon, &row.state, pair).on_hover_text(&row.state);
+}

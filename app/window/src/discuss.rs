@@ -1,0 +1,311 @@
+//! Discuss: the questions that are worth a talk, one at a time, with the people on the levels that they chose.
+//!
+//! Further tabs show all questions, checks, the answers in words, and the differences between teams.
+//!
+//! No level is preselected. Unsaved input stays until it is recorded or discarded.
+
+mod agenda;
+mod agreement_form;
+mod answers;
+pub mod checks;
+pub mod conflicts;
+pub mod data;
+pub mod grid;
+
+use std::{collections::BTreeMap, sync::Arc};
+
+use egui::{Frame, Key, Margin, Ui};
+use muster_model::{
+    framework::Framework,
+    ids::{NodeId, ReviewId, WorkspaceId},
+    intent::AgreeOnUnanimous,
+    rights::Permission,
+    workspace::{Review, ReviewState},
+};
+use muster_sync::node::state::SyncedWorkspace;
+use muster_view::{
+    review::discussion,
+    text::{i18n::tr, screen::Screen},
+};
+
+use self::grid::data::{GridFilter, NameDisplay};
+use crate::{
+    command::Effect,
+    page::{PageContext, keys, memo::PageMemo, question_list::QuestionScroll, rights},
+    theme::{self, icon},
+    widgets::{Button, dialog, layout, picker, text},
+};
+use data::{Agenda, AgreeCard, AgreePlace, AgreementForm, DiscussPage};
+
+/// Choices and input on Discuss.
+#[derive(Debug, Default)]
+pub struct DiscussDraft {
+    tab: DiscussTab,
+    pub(crate) checks: checks::ChecksDraft,
+    forms: BTreeMap<AgreePlace, AgreementForm>,
+    comments: BTreeMap<AgreePlace, String>,
+    /// Whether the field for the reason gets the focus, because the choice that was just made needs one.
+    asks_for_reason: bool,
+    /// Whether all answers and the comments are shown below the levels.
+    shows_details: bool,
+    /// Whether the dialog that records all unanimous answers is open.
+    is_recording_all: bool,
+    page: PageMemo<(ReviewId, NameDisplay), DiscussPage>,
+    agenda: PageMemo<(ReviewId, Option<NodeId>), Agenda>,
+    card: PageMemo<(ReviewId, NodeId, NameDisplay), Option<AgreeCard>>,
+    scroll: QuestionScroll,
+    /// Order of the questions when the page was opened. It stays until the page is left, so that a recorded agreed
+    /// answer doesn't move its question.
+    order: Option<(ReviewId, Vec<NodeId>)>,
+    /// The question that another page showed last. Discuss doesn't begin with it, because nobody asked for it here.
+    left_over: Option<NodeId>,
+}
+
+/// A part of the page.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+enum DiscussTab {
+    #[default]
+    ToDecide,
+    AllQuestions,
+    Checks,
+    InWords,
+    Teams,
+}
+
+/// Values by review and question.
+type ByQuestion<T> = Vec<(ReviewId, NodeId, T)>;
+
+impl DiscussDraft {
+    /// Returns to the first tab and forgets the order of the questions, because another page shows `question`.
+    pub fn leave(&mut self, question: Option<&NodeId>) {
+        if self.order.take().is_some() {
+            self.agenda = PageMemo::default();
+        }
+        self.tab = DiscussTab::ToDecide;
+        self.left_over = question.cloned();
+    }
+
+    /// Returns the agreed answers and comments of `workspace` that were entered and aren't recorded yet.
+    pub fn unsaved(
+        &self,
+        workspace: WorkspaceId,
+    ) -> (ByQuestion<AgreementForm>, ByQuestion<String>) {
+        (unsaved_entries(&self.forms, workspace), unsaved_entries(&self.comments, workspace))
+    }
+
+    /// Restores input of an earlier session, unless the same field has new input.
+    pub fn restore(
+        &mut self,
+        workspace: WorkspaceId,
+        forms: ByQuestion<AgreementForm>,
+        comments: ByQuestion<String>,
+    ) {
+        for (review, question, form) in forms {
+            self.forms.entry(AgreePlace { workspace, review, question }).or_insert(form);
+        }
+        for (review, question, text) in comments {
+            let place = AgreePlace { workspace, review, question };
+            let comment = self.comments.entry(place).or_default();
+            if comment.is_empty() {
+                *comment = text;
+            }
+        }
+    }
+}
+
+fn unsaved_entries<T: Clone + Default + PartialEq>(
+    entries: &BTreeMap<AgreePlace, T>,
+    workspace: WorkspaceId,
+) -> ByQuestion<T> {
+    let unsaved =
+        entries.iter().filter(|(place, it)| place.workspace == workspace && **it != T::default());
+    unsaved.map(|(place, it)| (place.review, place.question.clone(), it.clone())).collect()
+}
+
+/// Returns the number of questions that the group still has to decide.
+pub fn undecided_count(review: &Review) -> usize {
+    if review.state == ReviewState::Closed {
+        return 0;
+    }
+    discussion::agenda(review).iter().filter(|it| it.1.is_pending()).count()
+}
+
+/// Shows `question` with its levels.
+pub(crate) fn show_question(cx: &mut PageContext<'_>, question: &NodeId) {
+    cx.drafts.discuss.tab = DiscussTab::ToDecide;
+    cx.drafts.filter.clear();
+    cx.push_effect(Effect::ShowQuestion(Some(question.clone())));
+}
+
+/// Goes to the checks.
+pub(crate) fn show_checks(cx: &mut PageContext<'_>) {
+    cx.drafts.discuss.checks.is_requested = true;
+    cx.push_effect(Effect::Go(Screen::Discuss));
+}
+
+/// Draws Discuss.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    handle_keys(ui, cx);
+    if std::mem::take(&mut cx.drafts.discuss.checks.is_requested) {
+        cx.drafts.discuss.tab = DiscussTab::Checks;
+    }
+    let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else {
+        return rights::draw_no_review(ui, cx, icon::HANDSHAKE, tr!("agree-no-review"));
+    };
+    let Some(framework) = cx.framework() else {
+        layout::empty(ui, icon::HANDSHAKE, tr!("agree-on-their-way"), None);
+        return;
+    };
+    if let Some(notice) = grid::data::blind_phase_notice(&synced.workspace, review) {
+        let can_end = cx.why_not(Permission::Reveal(review.id)).is_none();
+        let next = if can_end { Screen::Collect } else { Screen::Answer };
+        if layout::empty(ui, icon::EYE_OFF, notice, Some(next.go_title())) {
+            cx.push_effect(Effect::Go(next));
+        }
+        return;
+    }
+    let names = cx.drafts.grid.names();
+    let compute = || DiscussPage::new(&synced.workspace, review, framework, names);
+    let page = cx.drafts.discuss.page.get_or_compute(synced, (review.id, names), compute);
+    let agenda = cached_agenda(cx, synced, review, framework);
+    draw_head(ui, cx, &page);
+    match cx.drafts.discuss.tab {
+        DiscussTab::ToDecide => agenda::ui(ui, cx, synced, &agenda),
+        DiscussTab::AllQuestions => grid::ui(ui, cx, synced, GridFilter::All),
+        DiscussTab::InWords => answers::draw_in_words(ui, cx, &page.in_words),
+        DiscussTab::Checks => checks::ui(ui, cx, synced),
+        DiscussTab::Teams => grid::ui(ui, cx, synced, GridFilter::Groups),
+    }
+}
+
+/// Returns the agenda. It is computed again only if one of its inputs changed.
+fn cached_agenda(
+    cx: &mut PageContext<'_>,
+    synced: &Arc<SyncedWorkspace>,
+    review: &Review,
+    framework: &Framework,
+) -> Arc<Agenda> {
+    let DiscussDraft { agenda, order, left_over, tab, .. } = &mut cx.drafts.discuss;
+    let left_over = left_over.take();
+    let question = cx.state.question.as_ref().filter(|it| Some(*it) != left_over.as_ref());
+    let agenda = agenda.get_or_compute(synced, (review.id, question.cloned()), || {
+        let kept = order.take().filter(|it| it.0 == review.id).map(|it| it.1);
+        let kept = kept.unwrap_or_else(|| Agenda::order(review));
+        let agenda = Agenda::new(review, framework, question, &kept);
+        *order = Some((review.id, kept));
+        agenda
+    });
+    if *tab == DiscussTab::ToDecide && agenda.current != cx.state.question {
+        cx.push_effect(Effect::ShowQuestion(agenda.current.clone()));
+    }
+    agenda
+}
+
+fn handle_keys(ui: &Ui, cx: &mut PageContext<'_>) {
+    let is_full_screen = cx.state.is_full_screen();
+    let all = [Key::H, Key::F, Key::Escape];
+    let keys = all.get(..if is_full_screen { 3 } else { 2 }).unwrap_or_default();
+    match keys::pressed_key(ui.ctx(), cx.state, keys) {
+        Some(Key::H) => cx.drafts.grid.hides_names = !cx.drafts.grid.hides_names,
+        Some(_) => cx.push_effect(Effect::SetFullScreen(!is_full_screen)),
+        None => {}
+    }
+}
+
+/// Draws title, tabs and the line on who leans. In full screen the question takes their place.
+fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_>, page: &DiscussPage) {
+    if cx.state.is_full_screen() && cx.drafts.discuss.tab == DiscussTab::ToDecide {
+        return ui.add_space(theme::S);
+    }
+    let top = if layout::has_little_height(ui) { 8 } else { 24 };
+    Frame::new().inner_margin(Margin { left: 24, right: 24, top, bottom: 8 }).show(ui, |ui| {
+        if cx.drafts.discuss.tab == DiscussTab::ToDecide {
+            ui.set_max_width(ui.available_width().min(theme::WIDE));
+        }
+        ui.horizontal_wrapped(|ui| {
+            ui.horizontal(|ui| text::title(ui, Screen::Discuss.title()));
+            draw_tabs(ui, cx, page);
+            if ui.available_size_before_wrap().x < view_buttons_width(ui) {
+                return draw_view_buttons(ui, cx);
+            }
+            layout::at_right(ui, |ui| draw_view_buttons(ui, cx));
+        });
+        if !page.remark.is_empty() && !layout::has_little_height(ui) {
+            text::muted(ui, &page.remark);
+        }
+    });
+}
+
+fn draw_tabs(ui: &mut Ui, cx: &mut PageContext<'_>, page: &DiscussPage) {
+    let to_decide = tr!("agree-to-decide", n = page.undecided);
+    let mut tabs = vec![
+        (DiscussTab::ToDecide, to_decide.as_str()),
+        (DiscussTab::AllQuestions, tr!("agree-all")),
+        (DiscussTab::Checks, tr!("agree-checks")),
+    ];
+    if !page.in_words.is_empty() {
+        tabs.push((DiscussTab::InWords, tr!("agree-in-their-words")));
+    }
+    if page.has_teams {
+        tabs.push((DiscussTab::Teams, tr!("compare-between")));
+    }
+    if picker::one_of(ui, tr!("agree-which"), &mut cx.drafts.discuss.tab, tabs) {
+        cx.drafts.filter.clear();
+        // A question that was only looked at in the grid doesn't join the agenda.
+        cx.push_effect(Effect::ShowQuestion(None));
+    }
+}
+
+/// Returns the most room that [`draw_view_buttons`] takes.
+fn view_buttons_width(ui: &Ui) -> f32 {
+    picker::chip_width(ui, None, tr!("agree-full-screen"), "") + 3.0 * theme::XL
+}
+
+/// Draws the buttons for the names and the full screen.
+fn draw_view_buttons(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let hides_names = cx.drafts.grid.hides_names;
+    let (eye, name) = if hides_names {
+        (icon::EYE_OFF, tr!("agree-show-names"))
+    } else {
+        (icon::EYE, tr!("agree-hide-names"))
+    };
+    if Button::icon_only(eye, name).key("H").selected(hides_names).ui(ui).clicked() {
+        cx.drafts.grid.hides_names = !hides_names;
+    }
+    let is_full_screen = cx.state.is_full_screen();
+    let button = if is_full_screen {
+        Button::icon_only(icon::X, tr!("agree-leave-full-screen"))
+    } else {
+        Button::secondary(tr!("agree-full-screen")).hint(tr!("agree-full-screen-hint"))
+    };
+    if button.key("F").ui(ui).clicked() {
+        cx.push_effect(Effect::SetFullScreen(!is_full_screen));
+    }
+}
+
+/// Offers to record the `n` unanimous answers as agreed answers in one step.
+pub(crate) fn draw_unanimous_button(ui: &mut Ui, cx: &mut PageContext<'_>, n: usize) {
+    let Some(review) = cx.review() else { return };
+    if n == 0 || cx.why_not(Permission::Agree(review.id)).is_some() {
+        cx.drafts.discuss.is_recording_all = false;
+        return;
+    }
+    if Button::ghost(tr!("agree-record-title")).ui(ui).clicked() {
+        cx.drafts.discuss.is_recording_all = true;
+    }
+    if !cx.drafts.discuss.is_recording_all {
+        return;
+    }
+    let result = dialog::show(ui, tr!("agree-record-ask"), 460.0, |ui| {
+        dialog::head(ui, tr!("agree-record-ask"), &tr!("agree-record-about", n = n));
+        dialog::choice(
+            ui,
+            Button::secondary(tr!("agree-not-yet")),
+            Button::primary(tr!("agree-record-now")),
+        )
+    });
+    cx.drafts.discuss.is_recording_all = result == dialog::DialogResult::Open;
+    if result == dialog::DialogResult::With(true) {
+        cx.commit(&AgreeOnUnanimous(review.id));
+    }
+}

@@ -1,0 +1,145 @@
+//! Draws what people answered: on the levels of the current question, and in words.
+
+use egui::Ui;
+use muster_model::intent::PickQuotation;
+use muster_view::{
+    review::brief::quotable_answers,
+    text::{i18n::tr, labels},
+};
+
+use super::data::{AgreeCard, RecordedAgreement};
+use crate::{
+    discuss::grid::data::{GridAnswer, GridCard},
+    page::PageContext,
+    theme::{self, icon},
+    widgets::{
+        field, layout,
+        level_board::{self, BoardLevel},
+        people::{self, PersonBadge},
+        prose::prose,
+        status, text,
+    },
+};
+
+fn badge(answer: &GridAnswer) -> PersonBadge<'_> {
+    PersonBadge { name: &answer.who.name, seniority: answer.who.seniority }
+}
+
+/// Draws the levels with their people, within `height` if possible. Returns the one that was pressed.
+pub(super) fn draw_levels(
+    ui: &mut Ui,
+    card: &AgreeCard,
+    chosen: Option<usize>,
+    height: f32,
+) -> Option<usize> {
+    let answers = &card.comparison.answers;
+    let levels = card.levels.iter().enumerate().map(|(position, it)| {
+        let here = answers.iter().filter(|it| it.level == Some(position));
+        let people = here.map(|it| (badge(it), it.words.as_str())).collect();
+        BoardLevel { key: &it.key, label: &it.label, sentence: &it.sentence, people }
+    });
+    let without_level = answers.iter().filter(|it| it.level.is_none()).map(|it| {
+        let name = if it.who.name.is_empty() { tr!("compare-somebody") } else { &it.who.name };
+        format!("{name}: {}", it.text)
+    });
+    let without_level = without_level.collect::<Vec<_>>().join(" · ");
+    let height = if without_level.is_empty() { height } else { height - theme::XL };
+    let pressed = level_board::show(ui, &levels.collect::<Vec<_>>(), chosen, height);
+    text::optional(ui, text::small_line, &without_level);
+    pressed
+}
+
+/// Draws the questions without levels, each with its answers.
+pub(super) fn draw_in_words(ui: &mut Ui, cx: &mut PageContext<'_>, cards: &[GridCard]) {
+    layout::column(ui, theme::PAGE, |ui| {
+        for card in cards {
+            text::caption(ui, &card.dimension);
+            text::heading(ui, &card.text);
+            for answer in &card.answers {
+                draw_words(ui, answer);
+            }
+            ui.add_space(theme::L);
+        }
+        draw_quotations(ui, cx);
+    });
+}
+
+/// Draws a tick for each answer that the report can quote.
+fn draw_quotations(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some((review, framework)) = cx.review().zip(cx.framework()) else { return };
+    let questions = quotable_answers(framework, review);
+    if questions.is_empty() || !super::checks::may_judge(cx, review) {
+        return;
+    }
+    text::heading(ui, tr!("agree-quote"));
+    text::muted(ui, tr!("agree-quote-about"));
+    for (question, texts) in questions {
+        for (text, was_quoted) in texts {
+            if let Some(is_quoted) = field::tick(ui, &tr!("words-quoted", text = &text), was_quoted)
+            {
+                cx.commit(&PickQuotation {
+                    review: review.id,
+                    question: question.id.clone(),
+                    text,
+                    is_quoted,
+                });
+            }
+        }
+    }
+}
+
+fn draw_words(ui: &mut Ui, answer: &GridAnswer) {
+    ui.horizontal_top(|ui| {
+        people::avatar(ui, badge(answer), 24.0);
+        layout::stack(ui, 2.0, |ui| {
+            prose(ui, &answer.text);
+            if !answer.note.is_empty() {
+                prose(ui, &answer.note);
+            }
+            text::small(ui, &answer.who.name);
+        });
+    });
+}
+
+/// Draws the check and the agreed answers that are recorded.
+pub(super) fn draw_recorded_agreements(ui: &mut Ui, card: &AgreeCard) {
+    if let Some(check) = &card.check {
+        layout::callout(ui, theme::colors(ui).info, icon::BADGE_CHECK, |ui| {
+            text::strong(ui, &tr!("agree-check-counts", level = &check.level));
+            text::body(ui, &check.describe());
+        });
+    }
+    for (index, agreement) in card.recorded_agreements.iter().enumerate() {
+        draw_recorded_agreement(ui, agreement, index, card.recorded_agreements.len());
+    }
+}
+
+/// Draws the agreed answer at `index`. If `count` is above 1, the answers conflict, and only the first one is scored.
+fn draw_recorded_agreement(ui: &mut Ui, recorded: &RecordedAgreement, index: usize, count: usize) {
+    let colors = theme::colors(ui);
+    let is_undisputed = count == 1 && recorded.changed_since.is_empty();
+    let (pair, mark) =
+        if is_undisputed { (colors.good, icon::HANDSHAKE) } else { (colors.warn, icon::SPLIT) };
+    layout::callout(ui, pair, mark, |ui| {
+        ui.spacing_mut().item_spacing.y = 2.0;
+        text::strong(ui, &recorded.agreement);
+        if count > 1 {
+            let sentence = if index == 0 { tr!("agree-rival-first") } else { tr!("agree-rival") };
+            text::small(ui, sentence);
+        }
+        text::optional(ui, text::body, &recorded.reason);
+        for (who, why) in &recorded.dissent {
+            let line = if why.is_empty() {
+                tr!("agree-dissent-of", who = who)
+            } else {
+                tr!("agree-dissent-why", who = who, why = why)
+            };
+            text::body(ui, &line);
+        }
+        text::small(ui, &tr!("agree-recorded-by", who = &recorded.by));
+        if !recorded.changed_since.is_empty() {
+            let line = tr!("agree-moved", who = labels::capitalize(&recorded.changed_since));
+            status::chip(ui, icon::ROTATE_CCW, &line, colors.warn);
+        }
+    });
+}

@@ -1,0 +1,332 @@
+//! The tab “Checks”: questions that deserve a check, the form for one, and those that are recorded.
+
+use std::{collections::BTreeMap, sync::Arc};
+
+use egui::Ui;
+use muster_model::{
+    checks::CheckReason,
+    evidence::MAX_FILE,
+    framework::Node,
+    ids::{NodeId, OptionId, ReviewId},
+    intent::{EditPlan, RecordCheck, WithdrawCheck},
+    judgement::{Check, CheckMethod},
+    refusal::Refusal,
+    rights::Permission,
+    workspace::{Review, ReviewState, Workspace},
+};
+use muster_sync::node::{
+    command::{AttachedFile, AttachedTo, Committed},
+    state::SyncedWorkspace,
+};
+use muster_system::local_time;
+use muster_view::{
+    review::brief::{BriefCheck, describe_check_reason, method_label},
+    text::{advice::Advice, day::parse_relative_day, i18n::tr, labels, refusal},
+};
+use serde::{Deserialize, Serialize};
+
+use super::data::AgreePlace;
+use crate::{
+    answer,
+    command::Effect,
+    files::{self, BackgroundTask, FileContent},
+    page::{PageContext, ShownReview, day_field, memo::PageMemo},
+    task::Task,
+    theme::{self, icon},
+    widgets::{Button, card, field, layout, picker, table, text},
+};
+
+/// Width of the column with the button of a suggestion.
+const BUTTON_WIDTH: f32 = 110.0;
+
+/// Input and running tasks of the tab.
+#[derive(Debug, Default)]
+pub struct ChecksDraft {
+    /// Whether Discuss switches to this tab when it is drawn next.
+    pub(super) is_requested: bool,
+    /// The open form of each review. It stays until its check is on disk, or the user cancels.
+    forms: BTreeMap<ReviewId, CheckForm>,
+    saving: Option<(ReviewId, Task<Committed>)>,
+    /// A file that is being chosen for a check.
+    chosen_file: Option<(AgreePlace, BackgroundTask<FileContent>)>,
+    suggested: PageMemo<ReviewId, Vec<(NodeId, CheckReason)>>,
+}
+
+/// Input for a check. No level is preselected for a new one.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CheckForm {
+    question: NodeId,
+    level: Option<OptionId>,
+    method: CheckMethod,
+    seen: String,
+    day: String,
+}
+
+impl ChecksDraft {
+    /// Returns the forms with text for the reviews of `workspace`.
+    pub fn unsaved(&self, workspace: &Workspace) -> Vec<(ReviewId, CheckForm)> {
+        let forms = self
+            .forms
+            .iter()
+            .filter(|it| workspace.reviews.contains_key(it.0) && !it.1.seen.is_empty());
+        forms.map(|(id, it)| (*id, it.clone())).collect()
+    }
+
+    /// Restores the output of [`Self::unsaved`], except for reviews that have a form already.
+    pub fn restore(&mut self, forms: Vec<(ReviewId, CheckForm)>) {
+        for (review, form) in forms {
+            self.forms.entry(review).or_insert(form);
+        }
+    }
+}
+
+impl CheckForm {
+    fn plan(&self, cx: &PageContext<'_>, shown: ShownReview<'_>) -> Result<EditPlan, String> {
+        let (Self { question, level, method, seen, day }, review) = (self.clone(), shown.review.id);
+        let level = level.ok_or_else(|| refusal::headline(&Refusal::IncompleteCheck))?;
+        let date = parse_relative_day(&day, local_time::local_day(cx.now))
+            .ok_or(tr!("words-day-wrong"))?;
+        let evidence = RecordCheck::own(shown.workspace, review, &question)
+            .map(|it| it.evidence)
+            .unwrap_or_default();
+        cx.plan(&RecordCheck { review, question, level, method, seen, date, evidence })
+    }
+}
+
+/// Returns whether the user may change checks and quotations.
+pub(super) fn may_judge(cx: &PageContext<'_>, review: &Review) -> bool {
+    review.state != ReviewState::Closed
+        && cx.why_not(Permission::WriteFindings(review.id)).is_none()
+}
+
+/// Shows the form for `question`, or the one in which the user has typed already.
+pub(super) fn begin(cx: &mut PageContext<'_>, review: &Review, question: &NodeId) {
+    let own = cx.workspace().and_then(|it| RecordCheck::own(it, review.id, question).ok());
+    let (level, method, seen, date) = match own {
+        Some(it) => (Some(it.level), it.method, it.seen, it.date),
+        None => (None, CheckMethod::default(), String::new(), local_time::local_day(cx.now)),
+    };
+    let form = CheckForm {
+        question: question.clone(),
+        level,
+        method,
+        seen,
+        day: labels::format_day(date),
+    };
+    let forms = &mut cx.drafts.discuss.checks.forms;
+    if forms.get(&review.id).is_none_or(|it| it.seen.is_empty()) {
+        forms.insert(review.id, form);
+    }
+    cx.drafts.discuss.tab = super::DiscussTab::Checks;
+}
+
+/// Draws the tab.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &Arc<SyncedWorkspace>) {
+    let Some(shown) = cx.shown() else { return };
+    let ShownReview { review, framework, .. } = shown;
+    answer::poll_file_tasks(ui.ctx(), cx);
+    if let Some(form) = cx.drafts.discuss.checks.forms.get(&review.id).cloned() {
+        return draw_form(ui, cx, shown, form);
+    }
+    let compute = || review.suggested_checks(framework);
+    let suggested = cx.drafts.discuss.checks.suggested.get_or_compute(synced, review.id, compute);
+    layout::column(ui, theme::PAGE, |ui| {
+        text::muted(ui, tr!("agree-checks-about"));
+        let questions = review.questions(framework);
+        if may_judge(cx, review) {
+            let (mut chosen, name) = (None, tr!("agree-checks-choose"));
+            let scored = questions.iter().filter(|it| it.scale.is_some());
+            let entries =
+                || scored.map(|it| (Some(&it.id), labels::question_subject(framework, it)));
+            picker::select(
+                ui,
+                name,
+                420.0,
+                picker::Selection { value: &mut chosen, shown: name },
+                entries,
+            );
+            if let Some(question) = chosen {
+                begin(cx, review, question);
+            }
+        } else if review.state != ReviewState::Closed {
+            text::optional(
+                ui,
+                text::small,
+                &cx.why_not(Permission::WriteFindings(review.id)).unwrap_or_default(),
+            );
+        }
+        let checks: Vec<_> =
+            questions.iter().filter_map(|it| Some((*it, review.check_of(&it.id)?))).collect();
+        if checks.is_empty() {
+            text::body(ui, tr!("agree-checks-none"));
+        }
+        for (question, check) in checks {
+            ui.push_id(&question.id, |ui| {
+                card(ui, |ui| draw_check(ui, cx, shown, question, check))
+            });
+        }
+        if may_judge(cx, review) && !suggested.is_empty() {
+            draw_suggestions(ui, cx, shown, &suggested);
+        }
+    });
+}
+
+fn draw_suggestions(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    shown: ShownReview<'_>,
+    all: &[(NodeId, CheckReason)],
+) {
+    ui.add_space(theme::S);
+    text::heading(ui, tr!("agree-checks-suggested"));
+    let half = (ui.available_width() - BUTTON_WIDTH) / 2.0;
+    for (id, reason) in all {
+        let title = shown.framework.node(id).map_or("", |it| shown.framework.short_title(it));
+        layout::rule(ui);
+        table::row(ui, &[half, half, BUTTON_WIDTH], |row| {
+            row.text(text::strong, title);
+            row.text(text::muted, describe_check_reason(*reason));
+            row.cell(|ui| {
+                let name = tr!("agree-check-name", title = title);
+                if Button::secondary(tr!("agree-check")).name(&name).ui(ui).clicked() {
+                    begin(cx, shown.review, id);
+                }
+            });
+        });
+    }
+}
+
+fn draw_check(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    shown: ShownReview<'_>,
+    question: &Node,
+    check: &Check,
+) {
+    let ShownReview { workspace, review, framework } = shown;
+    let described = BriefCheck::new(workspace, framework, question, check);
+    text::strong(ui, &format!("{}: {}", framework.short_title(question), described.level));
+    text::body(ui, &described.describe());
+    let own =
+        RecordCheck::own(workspace, review.id, &question.id).ok().filter(|_| may_judge(cx, review));
+    for (piece, name) in check.evidence.iter().zip(&described.evidence) {
+        ui.horizontal_wrapped(|ui| {
+            answer::draw_evidence(ui, cx, check.by, piece);
+            if let Some(mut changed) = own.clone()
+                && Button::icon_only(icon::TRASH_2, &tr!("answer-take-out", file = name))
+                    .ui(ui)
+                    .clicked()
+            {
+                changed.evidence.retain(|it| it != piece);
+                cx.commit(&changed);
+            }
+        });
+    }
+    if !may_judge(cx, review) {
+        return;
+    }
+    ui.horizontal_wrapped(|ui| {
+        let label = if own.is_some() { tr!("agree-check-edit") } else { tr!("agree-check-again") };
+        if Button::secondary(label).ui(ui).clicked() {
+            begin(cx, review, &question.id);
+        }
+        if own.is_some()
+            && Button::ghost(tr!("answer-attach")).icon(icon::PAPERCLIP).ui(ui).clicked()
+        {
+            let chosen = files::open_with(ui.ctx(), tr!("answer-attach"), |it| {
+                files::read_within(it, MAX_FILE)
+            });
+            let place = AgreePlace {
+                workspace: workspace.id,
+                review: review.id,
+                question: question.id.clone(),
+            };
+            cx.drafts.discuss.checks.chosen_file = Some((place, chosen));
+        }
+        if Button::ghost(tr!("agree-check-withdraw")).ui(ui).clicked() {
+            cx.commit(&WithdrawCheck { review: review.id, question: question.id.clone() });
+        }
+    });
+}
+
+fn draw_form(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, mut form: CheckForm) {
+    let (review, plan) = (shown.review.id, form.plan(cx, shown));
+    let mut is_cancelled = false;
+    let content = |ui: &mut Ui, cx: &mut PageContext<'_>| {
+        layout::column(ui, theme::PAGE, |ui| draw_fields(ui, cx, shown, &mut form));
+    };
+    layout::with_footer(ui, cx, content, |ui, cx| {
+        let why_not = plan.as_ref().err().map(String::as_str);
+        if Button::primary(tr!("agree-check-save")).why_not(why_not).ui(ui).clicked()
+            && let Ok(plan) = &plan
+        {
+            is_cancelled = plan.is_empty();
+            cx.drafts.discuss.checks.saving =
+                (!plan.is_empty()).then(|| (review, cx.commit_task(plan.clone())));
+        }
+        is_cancelled |= Button::secondary(tr!("widgets-cancel")).ui(ui).clicked();
+        text::optional(ui, text::small_line, why_not.unwrap_or_default());
+    });
+    let forms = &mut cx.drafts.discuss.checks.forms;
+    if is_cancelled {
+        forms.remove(&review)
+    } else {
+        forms.insert(review, form)
+    };
+}
+
+fn draw_fields(ui: &mut Ui, cx: &PageContext<'_>, shown: ShownReview<'_>, form: &mut CheckForm) {
+    let framework = shown.framework;
+    let Some(question) = framework.node(&form.question) else { return };
+    text::heading(ui, framework.localized(&question.text));
+    let methods = [CheckMethod::Tested, CheckMethod::Document].map(|it| (it, method_label(it)));
+    picker::one_of(ui, tr!("agree-check-method"), &mut form.method, methods);
+    ui.columns_const(|[left, right]| {
+        field::area(left, tr!("agree-check-seen"), tr!("agree-check-seen-hint"), 2, &mut form.seen);
+        day_field::draw_past_field(
+            right,
+            tr!("agree-check-day"),
+            &mut form.day,
+            local_time::local_day(cx.now),
+        );
+    });
+    for level in super::data::agree_levels(framework, question) {
+        let is_chosen = form.level.as_ref() == Some(&level.option);
+        if picker::option(ui, &format!("{} {}", level.key, level.label), &level.sentence, is_chosen)
+        {
+            form.level = Some(level.option);
+        }
+    }
+}
+
+/// Closes the form once its check is on disk, and attaches a chosen file.
+pub fn finish_tasks(cx: &mut PageContext<'_>) {
+    if let Some((review, mut task)) = cx.drafts.discuss.checks.saving.take() {
+        match task.take() {
+            None => cx.drafts.discuss.checks.saving = Some((review, task)),
+            Some(Ok(_)) => drop(cx.drafts.discuss.checks.forms.remove(&review)),
+            Some(Err(failure)) => cx.show_failure(failure),
+        }
+    }
+    let Some((place, task)) = cx.drafts.discuss.checks.chosen_file.take() else { return };
+    match task.result() {
+        None => cx.drafts.discuss.checks.chosen_file = Some((place, task)),
+        Some(None) => {}
+        Some(Some(Err(sentence))) => {
+            cx.show_failure(Advice::new(sentence, tr!("answer-not-attached")));
+        }
+        Some(Some(Ok(FileContent { name, bytes }))) => {
+            let AgreePlace { workspace, review, question } = place;
+            let file = AttachedFile {
+                review,
+                to: AttachedTo::Check,
+                question,
+                name,
+                bytes,
+                kind: String::new(),
+                date: None,
+            };
+            cx.push_effect(Effect::Attach(workspace, file));
+        }
+    }
+}

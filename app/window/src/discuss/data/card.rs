@@ -1,0 +1,268 @@
+//! Model of the current question on Discuss: its levels, the respondents' answers, the recorded agreed answers and the
+//! comments.
+
+use muster_model::{
+    answer::AnswerValue,
+    edit::Decision,
+    framework::{Framework, Node, Permission},
+    ids::{MemberId, NodeId, OptionId},
+    scoring::QuestionValue,
+    time::Timestamp,
+    workspace::{Review, Workspace},
+};
+use muster_view::{
+    review::{brief::BriefCheck, discussion},
+    text::{
+        i18n::tr,
+        labels::{self, PersonLabel},
+    },
+};
+
+use super::AgreementChoice;
+use crate::discuss::grid::data::{GridCard, NameDisplay};
+
+/// The current question with everything that the group needs to agree.
+#[derive(Debug, Clone, PartialEq)]
+pub struct AgreeCard {
+    pub id: NodeId,
+    /// Its dimension, and its level in the last review.
+    pub context: String,
+    /// The question, without its reference.
+    pub text: String,
+    /// The agreed answer that counts, if it is a level.
+    pub agreed_level: Option<OptionId>,
+    /// All answers, as the grid shows them.
+    pub comparison: GridCard,
+    /// Its levels, lowest first.
+    pub levels: Vec<AgreeLevel>,
+    /// Reason why “not applicable” can't be agreed on, if so.
+    pub na_why_not: Option<&'static str>,
+    /// Recorded agreed answers; the first one counts.
+    pub recorded_agreements: Vec<RecordedAgreement>,
+    pub check: Option<BriefCheck>,
+    /// Whether all answers but the user's come from interviews, so that no group is there to agree.
+    pub is_from_interviews: bool,
+    /// Agreed answer of the last review.
+    pub last_agreement: Option<String>,
+    /// Respondents with an answer, and the level that they chose, if any. Holds the names even while they are hidden.
+    pub chosen_levels: Vec<(PersonLabel, Option<OptionId>)>,
+    pub comments: Vec<QuestionComment>,
+}
+
+/// One level.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AgreeLevel {
+    /// Id of the level.
+    pub option: OptionId,
+    /// Its number, which is also the key that chooses it.
+    pub key: String,
+    pub label: String,
+    /// Meaning of the level for this question; may be empty.
+    pub sentence: String,
+}
+
+/// A recorded agreed answer.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RecordedAgreement {
+    /// Answer and kind of decision as text: “Level 3, Defined · majority with dissent”.
+    pub agreement: String,
+    /// Reason; may be empty.
+    pub reason: String,
+    /// Author, and the time according to the author's clock.
+    pub by: String,
+    /// Dissent: names with their reasons.
+    pub dissent: Vec<(String, String)>,
+    /// Names of respondents who have changed their answer since; empty for none.
+    pub changed_since: String,
+}
+
+/// A comment.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct QuestionComment {
+    /// Author, and the time according to the author's clock.
+    pub by: String,
+    pub text: String,
+}
+
+impl AgreeCard {
+    /// Computes the card of `question`.
+    pub fn new(
+        workspace: &Workspace,
+        review: &Review,
+        framework: &Framework,
+        question: &NodeId,
+        names: NameDisplay,
+    ) -> Option<Self> {
+        let node = framework.node(question)?;
+        let scale = framework.scale_of(node)?;
+        let comparison = GridCard::of_all(workspace, review, question, names)?;
+        let agreed = review.board.agreed.get(question).and_then(|it| it.first());
+        let chosen_levels = level_choices(workspace, review, question);
+        let denied = scale.na == Permission::Deny;
+        Some(Self {
+            id: question.clone(),
+            levels: agree_levels(framework, node),
+            context: match last_level(workspace, review, question) {
+                Some(level) => {
+                    tr!("agree-context", dimension = &comparison.dimension, level = level)
+                }
+                None => comparison.dimension.clone(),
+            },
+            text: framework.localized(&node.text).to_owned(),
+            agreed_level: match agreed.and_then(|it| it.0.value.as_ref()) {
+                Some(AnswerValue::Option(level)) => Some(level.clone()),
+                Some(_) | None => None,
+            },
+            na_why_not: denied.then_some(tr!("agree-no-na")),
+            recorded_agreements: recorded_agreements(workspace, review, framework, node),
+            last_agreement: last_agreement(workspace, review, framework, node),
+            check: review
+                .check_of(question)
+                .map(|it| BriefCheck::new(workspace, framework, node, it)),
+            is_from_interviews: discussion::is_from_interviews(review, question),
+            comments: question_comments(workspace, review, question),
+            chosen_levels,
+            comparison,
+        })
+    }
+
+    /// Returns the respondents who can dissent from `agreed`: those who chose another level or none. If the question
+    /// doesn't apply, only those who chose a level can dissent.
+    pub fn dissenters(&self, agreed: &AgreementChoice) -> Vec<&PersonLabel> {
+        let agreed_level = match agreed {
+            AgreementChoice::Level(option) => Some(option),
+            AgreementChoice::NotApplicable => None,
+        };
+        let differ = self.chosen_levels.iter().filter(|(_, level)| level.as_ref() != agreed_level);
+        differ.map(|(who, _)| who).collect()
+    }
+}
+
+/// Returns the level of `question` in the previous result, as a number.
+fn last_level(workspace: &Workspace, review: &Review, question: &NodeId) -> Option<String> {
+    let before = workspace.previous_result(review).filter(|it| !it.is_secret())?;
+    let outcome = before.result.as_ref()?.questions.get(question)?;
+    let QuestionValue::Value { value: Some(value), .. } = &outcome.value else { return None };
+    let framework = workspace.framework_of(before)?;
+    let number = framework.scale_of(framework.node(question)?)?.number_of_value(value)?;
+    Some(labels::format_figure(&number))
+}
+
+fn level_choices(
+    workspace: &Workspace,
+    review: &Review,
+    question: &NodeId,
+) -> Vec<(PersonLabel, Option<OptionId>)> {
+    // `None`: the member hasn't answered. `Some(None)`: their answer isn't a level, such as “don't know”.
+    let choice_of = |member: MemberId| {
+        let stated = review.lanes.get(&member)?.counted.get(question)?;
+        match &stated.now.answer.as_ref()?.value {
+            AnswerValue::Option(option) => Some(Some(option.clone())),
+            AnswerValue::NotApplicable { .. }
+            | AnswerValue::DontKnow
+            | AnswerValue::Text(_)
+            | AnswerValue::Number(_) => Some(None),
+        }
+    };
+    let mut out: Vec<(PersonLabel, Option<OptionId>)> = review
+        .lanes
+        .keys()
+        .filter_map(|member| {
+            Some((labels::lane_label(workspace, review, *member), choice_of(*member)?))
+        })
+        .collect();
+    out.sort_by_key(|(who, _)| (who.seniority, who.id));
+    out
+}
+
+/// Returns the levels of `node`, lowest first.
+pub fn agree_levels(framework: &Framework, node: &Node) -> Vec<AgreeLevel> {
+    let Some(scale) = framework.scale_of(node) else { return Vec::new() };
+    let levels = scale.numbered_levels().map(|(number, level)| {
+        let id = &level.id;
+        AgreeLevel {
+            option: id.clone(),
+            key: number.to_string(),
+            label: labels::option_label(framework, node, id).to_owned(),
+            sentence: node.anchors.get(id).map_or("", |it| framework.localized(it)).to_owned(),
+        }
+    });
+    levels.collect()
+}
+
+fn recorded_agreements(
+    workspace: &Workspace,
+    review: &Review,
+    framework: &Framework,
+    node: &Node,
+) -> Vec<RecordedAgreement> {
+    let name = |member: MemberId| labels::member_label(workspace, member).name;
+    let all = review.board.agreed.get(&node.id).map_or(&[][..], Vec::as_slice);
+    let agreements = all.iter().map(|(agreed, by, at)| {
+        let changed_since: Vec<String> =
+            review.changed_since_agreement(&node.id, agreed).into_iter().map(name).collect();
+        let changed_since: Vec<&str> = changed_since.iter().map(String::as_str).collect();
+        RecordedAgreement {
+            agreement: describe_agreement(framework, node, agreed.value.as_ref(), agreed.decision),
+            reason: agreed.reason.clone(),
+            by: author_and_date(workspace, *by, *at),
+            dissent: agreed.dissent.iter().map(|(who, it)| (name(*who), it.clone())).collect(),
+            changed_since: if changed_since.is_empty() {
+                String::new()
+            } else {
+                labels::join_names(&changed_since)
+            },
+        }
+    });
+    agreements.collect()
+}
+
+fn author_and_date(workspace: &Workspace, by: Option<MemberId>, at: Timestamp) -> String {
+    let who = by.map_or_else(
+        || tr!("agree-somebody").to_owned(),
+        |it| labels::member_label(workspace, it).name,
+    );
+    format!("{who}, {}", labels::format_moment(at))
+}
+
+fn describe_agreement(
+    framework: &Framework,
+    node: &Node,
+    value: Option<&AnswerValue>,
+    decision: Decision,
+) -> String {
+    let kind = labels::decision(decision);
+    match value {
+        Some(value) => format!(
+            "{} · {kind}",
+            labels::capitalize(&labels::describe_statement(framework, node, value))
+        ),
+        None => labels::capitalize(kind),
+    }
+}
+
+fn last_agreement(
+    workspace: &Workspace,
+    review: &Review,
+    framework: &Framework,
+    node: &Node,
+) -> Option<String> {
+    let previous_review = workspace.review_before(review)?;
+    let (agreed, _, _) = previous_review.board.agreed.get(&node.id)?.first()?;
+    let agreement = describe_agreement(framework, node, agreed.value.as_ref(), agreed.decision);
+    Some(format!("{}: {agreement}", previous_review.title))
+}
+
+fn question_comments(
+    workspace: &Workspace,
+    review: &Review,
+    question: &NodeId,
+) -> Vec<QuestionComment> {
+    let comments = review.board.comments.iter().filter(|(of, ..)| of == question);
+    comments
+        .map(|(_, by, at, text)| QuestionComment {
+            by: author_and_date(workspace, *by, *at),
+            text: text.clone(),
+        })
+        .collect()
+}

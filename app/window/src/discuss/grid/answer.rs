@@ -1,0 +1,44 @@
+//! Draws one person's answer.
+
+use egui::Ui;
+use muster_view::text::{
+    i18n::tr,
+    labels::{self, PersonLabel},
+};
+
+use super::data::GridAnswer;
+use crate::{
+    theme::icon,
+    widgets::{
+        layout,
+        people::{self, PersonBadge},
+        prose::prose,
+        text,
+    },
+};
+
+/// Draws the answer of one person.
+pub(super) fn draw_answer(ui: &mut Ui, answer: &GridAnswer) {
+    layout::rule(ui);
+    ui.horizontal_top(|ui| {
+        let PersonLabel { name, seniority, .. } = &answer.who;
+        if name.is_empty() {
+            text::icon(ui, icon::CIRCLE_USER);
+        } else {
+            people::avatar(ui, PersonBadge { name, seniority: *seniority }, 24.0);
+        }
+        layout::stack(ui, 2.0, |ui| {
+            text::strong(ui, &labels::capitalize(&answer.text));
+            if !answer.note.is_empty() {
+                prose(ui, &answer.note);
+            }
+            let who = if name.is_empty() { tr!("compare-somebody") } else { name };
+            let line = if answer.late {
+                tr!("compare-late", who = who, known = &answer.basis)
+            } else {
+                format!("{who} · {}", answer.basis)
+            };
+            text::small(ui, &line);
+        });
+    });
+}

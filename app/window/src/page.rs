@@ -1,0 +1,230 @@
+//! The context that a page is drawn with, and parts that several pages share, such as `filter`. Each page computes its
+//! content in `data.rs`, without drawing, and then draws it.
+//!
+//! Conventions of all pages:
+//! - A *draft* (`…Draft`) is the state that a page keeps between frames: unsaved input, choices and caches.
+//! - A page changes nothing else directly. It queues an [`Effect`], which the window performs after the frame.
+//! - A page that needs a reply of the node keeps the [`Task`] from [`PageContext::call`] in its draft.
+//! - `why_not` is the reason why a control is disabled; `None` enables the control.
+
+pub mod answer_check;
+pub mod cautions;
+pub mod day_field;
+pub mod filter;
+pub mod keys;
+pub mod memo;
+pub mod names;
+pub mod question_list;
+pub mod rights;
+pub(crate) mod table_mapping;
+
+use std::sync::Arc;
+
+use muster_model::{
+    framework::Framework,
+    ids::{NodeId, WorkspaceId},
+    intent::{EditPlan, Intent, IntentContext},
+    plan::ActionPlan,
+    rights::Permission,
+    time::Timestamp,
+    workspace::{Review, Workspace},
+};
+use muster_sync::node::{
+    command::{CommandError, Committed},
+    state::{NodeState, SyncedWorkspace},
+};
+use muster_system::local_time;
+use muster_view::text::{advice::Advice, i18n::tr, refusal, screen::Screen};
+
+use crate::{
+    bridge::{Call, Request},
+    command::{Effect, Effects},
+    shell::drafts::PageDrafts,
+    state::{WindowState, settings::SettingChange, toasts::ToastKind},
+    task::{Task, window_advice},
+};
+
+/// Everything a page needs to draw itself, and the list that takes its requests.
+#[derive(Debug)]
+pub struct PageContext<'a> {
+    /// State published by the node.
+    pub node_state: &'a NodeState,
+    /// State of the window.
+    pub state: &'a WindowState,
+    /// State that the pages keep between frames, such as unsaved input.
+    pub drafts: &'a mut PageDrafts,
+    /// Effects to perform after this frame.
+    pub effects: &'a mut Effects,
+    /// Current time.
+    pub now: Timestamp,
+}
+
+/// The review shown, with its workspace and framework.
+#[derive(Debug, Clone, Copy)]
+pub struct ShownReview<'a> {
+    pub workspace: &'a Workspace,
+    pub review: &'a Arc<Review>,
+    pub framework: &'a Arc<Framework>,
+}
+
+impl<'a> ShownReview<'a> {
+    /// Returns the plan of its assessment, if there is one.
+    pub fn plan(self) -> Option<&'a ActionPlan> {
+        self.workspace.plans.get(&self.review.assessment).map(AsRef::as_ref)
+    }
+}
+
+impl<'a> PageContext<'a> {
+    /// Returns the review shown, unless there is none or its framework hasn't arrived.
+    pub fn shown(&self) -> Option<ShownReview<'a>> {
+        Some(ShownReview {
+            workspace: self.workspace()?,
+            review: self.review()?,
+            framework: self.framework()?,
+        })
+    }
+
+    /// Returns the current workspace with its sync status.
+    pub fn synced_workspace(&self) -> Option<&'a Arc<SyncedWorkspace>> {
+        self.state.synced_workspace(self.node_state)
+    }
+
+    /// Returns the workspace shown.
+    pub fn workspace(&self) -> Option<&'a Workspace> {
+        self.state.workspace(self.node_state)
+    }
+
+    /// Returns the review shown.
+    pub fn review(&self) -> Option<&'a Arc<Review>> {
+        self.state.review(self.node_state)
+    }
+
+    /// Returns the framework of the review shown.
+    pub fn framework(&self) -> Option<&'a Arc<Framework>> {
+        self.state.framework(self.node_state)
+    }
+
+    /// Returns the reason why the current workspace is read-only, if it is.
+    pub fn read_only(&self) -> Option<&'a str> {
+        let for_all_workspaces = self.state.read_only.as_deref();
+        for_all_workspaces.or_else(|| self.synced_workspace()?.sync.read_only.as_deref())
+    }
+
+    /// Queues an effect.
+    pub fn push_effect(&mut self, effect: Effect) {
+        self.effects.push(effect);
+    }
+
+    /// Shows `err` as a message.
+    pub fn show_error(&mut self, err: &CommandError) {
+        self.show_failure(window_advice(err));
+    }
+
+    /// Shows a message that something is done.
+    pub fn show_done(&mut self, headline: impl Into<String>) {
+        self.push_effect(Effect::ShowMessage(ToastKind::Done, headline.into(), String::new()));
+    }
+
+    /// Shows a warning as a message.
+    pub fn show_warning(&mut self, headline: &str, remedy: &str) {
+        self.push_effect(Effect::ShowMessage(
+            ToastKind::Warning,
+            headline.to_owned(),
+            remedy.to_owned(),
+        ));
+    }
+
+    /// Remembers the names of this person and device, to suggest them for the next workspace.
+    pub fn remember_names(&mut self, me: &str, device: &str) {
+        let (me, device) = (me.to_owned(), device.to_owned());
+        self.push_effect(Effect::ChangeSetting(SettingChange::Names { me, device }));
+    }
+
+    /// Shows `question` on Answer.
+    pub fn go_to_answer(&mut self, question: &NodeId) {
+        self.effects
+            .extend([Effect::ShowQuestion(Some(question.clone())), Effect::Go(Screen::Answer)]);
+    }
+
+    /// Shows a failed request as a message.
+    pub fn show_failure(&mut self, failure: Advice) {
+        let Advice { headline, remedy } = failure;
+        self.push_effect(Effect::ShowMessage(ToastKind::Error, headline, remedy));
+    }
+
+    /// Returns the reason why the user can't do something in the workspace shown, for a disabled control.
+    pub fn why_not(&self, permission: Permission) -> Option<String> {
+        let refused = self.workspace()?.may(permission).err().map(|it| refusal::headline(&it));
+        self.read_only().map(str::to_owned).or(refused)
+    }
+
+    /// Plans an intent in the workspace shown. The error is the reason for a disabled control.
+    pub fn plan(&self, intent: &dyn Intent) -> Result<EditPlan, String> {
+        if let Some(reason) = self.read_only() {
+            return Err(reason.to_owned());
+        }
+        let workspace = self.workspace().ok_or(tr!("command-why-workspace-first"))?;
+        self.plan_in(workspace, intent)
+    }
+
+    /// Plans an intent in `workspace`, which needn't be the one shown.
+    pub fn plan_in(&self, workspace: &Workspace, intent: &dyn Intent) -> Result<EditPlan, String> {
+        intent.plan(&self.intent_context(workspace)).map_err(|it| refusal::headline(&it))
+    }
+
+    /// Returns the context for planning an intent in `workspace` now.
+    pub fn intent_context<'w>(&self, workspace: &'w Workspace) -> IntentContext<'w> {
+        IntentContext { workspace, now: self.now, today: local_time::local_day(self.now) }
+    }
+
+    /// Carries out an intent in the workspace shown. A refusal is shown as a message; cautions open a dialog first.
+    pub fn commit(&mut self, intent: &dyn Intent) {
+        match self.plan(intent) {
+            Ok(plan) if plan.cautions().is_empty() => self.commit_confirmed(plan),
+            Ok(plan) => self.drafts.cautions.0 = Some(plan),
+            Err(reason) => self.show_warning(tr!("shell-no-change"), &reason),
+        }
+    }
+
+    /// Carries out an intent without cautions in a workspace that needn't be shown any more.
+    pub fn commit_in(&mut self, id: WorkspaceId, intent: &dyn Intent) {
+        if self.state.workspace == Some(id) {
+            return self.commit(intent);
+        }
+        let Some(synced) = self.node_state.workspaces.get(&id) else { return };
+        match intent.plan(&self.intent_context(&synced.workspace)) {
+            Ok(plan) => self.push_effect(Effect::CommitIn(id, plan)),
+            Err(refusal) => self.show_error(&refusal.into()),
+        }
+    }
+
+    /// Writes a plan whose cautions the page has shown.
+    pub fn commit_confirmed(&mut self, plan: EditPlan) {
+        if !plan.is_empty() {
+            self.push_effect(Effect::Commit(plan));
+        }
+    }
+
+    /// Writes a plan whose cautions the page has shown, for a page that waits until it is on disk. The page shows a
+    /// failure; if it has dropped the task, a message does.
+    #[must_use]
+    pub fn commit_task(&mut self, plan: EditPlan) -> Task<Committed> {
+        let (task, responder) = Task::start();
+        self.push_effect(Effect::CommitAndRespond(plan, responder));
+        task
+    }
+
+    /// Sends a request to the node after this frame.
+    #[must_use]
+    pub fn call<R: Request>(&mut self, request: R) -> Task<R::Reply> {
+        let (call, task) = Call::start(request);
+        self.push_effect(Effect::Call(call));
+        task
+    }
+
+    /// Sends a request to the node after this frame. Only a failure is shown, as a message.
+    pub fn send(&mut self, request: impl Request<Reply = ()>) {
+        let task = self.call(request);
+        self.push_effect(Effect::ReportFailure(task));
+    }
+}

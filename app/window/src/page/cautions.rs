@@ -1,0 +1,69 @@
+//! Cautions of a plan: as lines in a page's own dialog, or in a dialog of their own.
+
+use egui::Ui;
+use muster_model::{
+    intent::{Caution, EditPlan, Intent},
+    workspace::Workspace,
+};
+use muster_view::text::{caution::describe_caution, i18n::tr};
+
+use super::PageContext;
+use crate::widgets::{
+    Button,
+    dialog::{self, DialogResult},
+    feedback, text,
+};
+
+/// A plan that waits until the user has accepted its cautions.
+#[derive(Debug, Default)]
+pub struct CautionsDraft(pub(crate) Option<EditPlan>);
+
+/// Draws each caution with its consequence.
+pub(crate) fn draw_lines(ui: &mut Ui, workspace: &Workspace, cautions: &[Caution]) {
+    for caution in cautions {
+        let advice = describe_caution(workspace, caution);
+        feedback::warning_card(ui, &advice.headline, &advice.remedy);
+    }
+}
+
+/// Draws a dialog with the cautions or the refusal of `intent`, and commits it once the user presses the button `label`.
+/// Returns whether the dialog stays open.
+pub(crate) fn confirm(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    [title, meaning, label]: [&str; 3],
+    intent: &dyn Intent,
+) -> bool {
+    let Some(workspace) = cx.workspace() else { return false };
+    let plan = cx.plan(intent);
+    let result = dialog::show(ui, title, 500.0, |ui| {
+        dialog::head(ui, title, meaning);
+
+        match &plan {
+            Ok(plan) => draw_lines(ui, workspace, plan.cautions()),
+            Err(reason) => drop(text::small(ui, reason)),
+        }
+        let button = Button::danger(label).why_not(plan.as_ref().err().map(String::as_str));
+        dialog::confirm(ui, button)
+    });
+    if let (DialogResult::With(true), Ok(plan)) = (&result, plan) {
+        cx.commit_confirmed(plan);
+    }
+    result == DialogResult::Open
+}
+
+/// Draws the dialog while a plan waits.
+pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some((workspace, plan)) = cx.workspace().zip(cx.drafts.cautions.0.take()) else { return };
+    let result = dialog::show(ui, tr!("caution-title"), 500.0, |ui| {
+        dialog::head(ui, tr!("caution-title"), "");
+        draw_lines(ui, workspace, plan.cautions());
+        let confirm = Button::danger(tr!("caution-confirm"));
+        dialog::confirm(ui, confirm)
+    });
+    match result {
+        DialogResult::Open => cx.drafts.cautions.0 = Some(plan),
+        DialogResult::With(true) => cx.commit_confirmed(plan),
+        DialogResult::Dismissed | DialogResult::With(false) => {}
+    }
+}

@@ -1,0 +1,97 @@
+//! Exports the plan to a file.
+
+use std::path::PathBuf;
+
+use egui::Ui;
+use muster_report::actions::{self, PlanFormat};
+use muster_system::local_time;
+use muster_view::text::i18n::tr;
+
+use crate::{
+    command::Effects,
+    files::{self, BackgroundTask},
+    page::PageContext,
+    result::share::data::describe_failure,
+    theme::{self, icon},
+    widgets::{Button, feedback, text},
+};
+
+/// The running export, and the result of the last one.
+#[derive(Debug, Default)]
+pub(super) struct PlanExportDraft {
+    /// Path of the file, and number of actions in it.
+    running: Option<BackgroundTask<(PathBuf, usize)>>,
+    /// Path and number of actions of the last export, or the reason why it failed.
+    result: Option<Result<(PathBuf, usize), String>>,
+}
+
+/// Draws the available formats, and the result of the last export.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let draft = &mut cx.drafts.plan.export;
+    draft.result = files::finish(&mut draft.running).or(draft.result.take());
+    let mut chosen = None;
+    let sentence = tr!("plan-hand-out-about");
+    text::muted(ui, sentence);
+    let busy = draft.running.is_some().then_some(tr!("plan-being-written"));
+    ui.horizontal_wrapped(|ui| {
+        for (format, label) in [
+            (PlanFormat::Csv, tr!("plan-form-csv")),
+            (PlanFormat::Xlsx, tr!("plan-form-xlsx")),
+            (PlanFormat::Ics, tr!("plan-form-ics")),
+            (PlanFormat::Poam, tr!("plan-form-poam")),
+        ] {
+            let name = tr!("plan-save-as", word = label);
+            let button = Button::secondary(label).icon(icon::DOWNLOAD).name(&name);
+            if button.why_not(busy).ui(ui).clicked() {
+                chosen = Some(format);
+            }
+        }
+    });
+    ui.add_space(theme::XS);
+    draw_result(ui, draft, cx.effects);
+    if let Some(format) = chosen {
+        start_export(ui, cx, format);
+    }
+}
+
+fn draw_result(ui: &mut Ui, draft: &PlanExportDraft, effects: &mut Effects) {
+    match &draft.result {
+        Some(Ok((path, actions))) => {
+            let sentence = tr!("plan-read-again", n = *actions);
+            let headline = tr!("plan-saved-as", path = path.display().to_string());
+            feedback::done_card(ui, &headline, &sentence, |ui| {
+                files::draw_saved_file_actions(ui, effects, path);
+            });
+        }
+        Some(Err(reason)) => {
+            feedback::error_card(ui, tr!("plan-not-saved"), reason, None);
+        }
+        None => {}
+    }
+}
+
+/// Asks for a path and writes the plan there.
+fn start_export(ui: &Ui, cx: &mut PageContext<'_>, format: PlanFormat) {
+    let (Some(synced), Some(review), Some(framework)) =
+        (cx.synced_workspace(), cx.review(), cx.framework())
+    else {
+        return;
+    };
+    let (synced, review, framework) = (synced.clone(), review.clone(), framework.clone());
+    let today = local_time::local_day(cx.now);
+    let write = move || {
+        let source = muster_report::ReportSource {
+            workspace: &synced.workspace,
+            review: &review,
+            framework: &framework,
+        };
+        let file = actions::make_plan_file(source, format, today)
+            .map_err(|err| describe_failure(&err.advice()))?;
+        Ok((file.bytes, file.actions))
+    };
+    let draft = &mut cx.drafts.plan.export;
+    draft.result = None;
+    // Not translated: the name of a file.
+    let name = format!("plan.{}", format.extension());
+    draft.running = Some(files::save_with(ui.ctx(), &name, write));
+}

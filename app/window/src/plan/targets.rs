@@ -1,0 +1,313 @@
+//! Targets on Plan: those of the dimensions beside their chart, and behind “More” those of the questions, the gaps to
+//! them, and the settings that decide which questions are asked.
+
+pub mod data;
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    iter::once,
+};
+
+use egui::{Rect, Ui, UiBuilder, Vec2};
+use muster_model::{
+    framework::Framework,
+    ids::{Name, NodeId, ReviewId},
+    intent::ChangeSettings,
+    rights::Permission,
+    scoring::Exact,
+    setting::Setting,
+};
+use muster_view::{
+    charts::scores::draw_tall_scores,
+    review::shortfalls::{NextRungCard, QuestionShortfall},
+    text::{i18n::tr, number::parse_typed_number},
+};
+
+use crate::{
+    command::Effect,
+    page::PageContext,
+    theme::{self, icon},
+    widgets::{
+        Button, card, chart, dialog, feedback, field, form,
+        layout::{self, section},
+        list, picker, table, text,
+    },
+};
+use data::{CountedFact, TargetRow, TargetsPage};
+
+/// Input and expanded dimensions.
+#[derive(Debug, Default)]
+pub(super) struct TargetsDraft {
+    /// Typed values of the numbers that the score needs besides the answers.
+    facts: BTreeMap<(ReviewId, Name), String>,
+    /// Dimensions that are expanded to show their questions.
+    expanded: BTreeSet<NodeId>,
+}
+
+/// Number of questions below their target that are listed at first.
+const MAX_LISTED: usize = 12;
+/// Largest number of questions named below the next rung of a ladder.
+const MAX_RUNG_QUESTIONS: usize = 24;
+/// Width of the drop-down list of targets.
+const TARGET_WIDTH: f32 = 150.0;
+
+/// Draws the chart of scores and targets, with the choice of the target at the end of each row.
+pub(super) fn draw_chart(ui: &mut Ui, cx: &mut PageContext<'_>, page: &TargetsPage) {
+    text::heading(ui, tr!("targets-targets"));
+    for conflict in &page.conflicting_values {
+        feedback::warning_card(ui, tr!("targets-torn"), conflict);
+    }
+    let why_not = cx.why_not(Permission::SetTargets(cx.review().map(|it| it.id)));
+    let width = ui.available_width() - TARGET_WIDTH - theme::S;
+    let (scene, middles) = draw_tall_scores(&page.chart, width, theme::ROW + 6.0);
+    let corner = chart::show(ui, &scene).rect.right_top();
+
+    for (row, middle) in page.dimensions.iter().zip(middles) {
+        let from = corner + Vec2::new(theme::S, middle - theme::ROW / 2.0);
+        let place = Rect::from_min_size(from, Vec2::new(TARGET_WIDTH, theme::ROW));
+        let mut cell = ui.new_child(UiBuilder::new().max_rect(place));
+        if why_not.is_some() {
+            cell.disable();
+        }
+        draw_target_choice(&mut cell, cx, row);
+    }
+    if let Some(reason) = &why_not {
+        text::small(ui, reason);
+    }
+}
+
+/// Draws the targets of the questions, the questions below them, and what the next tier needs.
+pub(super) fn draw_details(ui: &mut Ui, cx: &mut PageContext<'_>, page: &TargetsPage) {
+    let Some((review, framework)) = cx.review().zip(cx.framework()) else { return };
+    let why_not = cx.why_not(Permission::SetTargets(Some(review.id)));
+
+    for dimension in framework.dimensions() {
+        let expanded = &mut cx.drafts.plan.targets.expanded;
+        let title = framework.short_title(dimension);
+        let is_expanded = expanded.contains(&dimension.id);
+        let mark = if is_expanded { icon::CHEVRON_DOWN } else { icon::CHEVRON_RIGHT };
+        let name = format!("{}: {title}", tr!("targets-per-question"));
+        if Button::ghost(title).icon(mark).name(&name).ui(ui).clicked()
+            && !expanded.remove(&dimension.id)
+        {
+            expanded.insert(dimension.id.clone());
+        }
+        if is_expanded {
+            ui.add_enabled_ui(why_not.is_none(), |ui| {
+                for question in data::question_targets(review, framework, dimension) {
+                    draw_question_target(ui, cx, &question);
+                }
+            });
+        }
+    }
+    draw_questions(ui, cx, page);
+    draw_next_rungs(ui, cx, framework, &page.next_rungs);
+}
+
+/// Draws the baselines and the counted numbers.
+pub(super) fn draw_asked(ui: &mut Ui, cx: &mut PageContext<'_>, page: &TargetsPage) {
+    let Some(review) = cx.review().map(|it| it.id) else { return };
+    let why_not = cx.why_not(Permission::SetBaselines(Some(review)));
+    if let Some(reason) = &why_not {
+        text::muted(ui, reason);
+    }
+
+    ui.add_enabled_ui(why_not.is_none(), |ui| {
+        draw_baselines(ui, cx, page);
+        if !page.facts.is_empty() {
+            ui.add_space(theme::L);
+            text::heading(ui, tr!("targets-counted"));
+            text::muted(ui, tr!("targets-counted-about"));
+        }
+        for fact in &page.facts {
+            draw_fact(ui, cx, review, fact);
+        }
+    });
+}
+
+fn change_setting(cx: &mut PageContext<'_>, setting: Setting) {
+    let Some(review) = cx.review() else { return };
+    cx.commit(&ChangeSettings {
+        assessment: review.assessment,
+        review: Some(review.id),
+        settings: vec![setting],
+    });
+}
+
+fn draw_question_target(ui: &mut Ui, cx: &mut PageContext<'_>, row: &TargetRow) {
+    let (indent, target_width) = (theme::XL + theme::M, TARGET_WIDTH + theme::M);
+    let title_width = (ui.available_width() - target_width - indent).clamp(120.0, 420.0);
+    table::row(ui, &[indent, title_width, target_width], |cells| {
+        cells.cell(|_| {});
+        cells.text(text::body, &row.title);
+        cells.cell(|ui| draw_target_choice(ui, cx, row));
+    });
+}
+
+/// Draws the drop-down list of targets.
+fn draw_target_choice(ui: &mut Ui, cx: &mut PageContext<'_>, row: &TargetRow) {
+    let current = row.levels.iter().find(|it| Some(&it.0) == row.target_level.as_ref());
+    let none = row.placeholder.as_str();
+    let (name, mut target_level) =
+        (tr!("targets-target-of", place = &row.title), row.target_level.clone());
+    let shown = current.map_or(none, |it| it.1.as_str());
+    let levels = row.levels.iter().map(|(level, name)| (Some(level.clone()), name.clone()));
+    ui.push_id(row.id.as_str(), |ui| {
+        let selection = picker::Selection { value: &mut target_level, shown };
+        picker::select(ui, &name, TARGET_WIDTH, selection, || {
+            once((None, none.to_owned())).chain(levels)
+        });
+    });
+    if target_level != row.target_level {
+        change_setting(cx, Setting::Target { node: row.id.clone(), target_level });
+    }
+}
+
+/// Draws the questions below their target.
+fn draw_questions(ui: &mut Ui, cx: &mut PageContext<'_>, page: &TargetsPage) {
+    let has_targets =
+        page.dimensions.iter().any(|it| it.target_level.is_some()) || !page.questions.is_empty();
+    if !has_targets && page.unlisted_summary.is_empty() {
+        return;
+    }
+    let words = cx.drafts.filter.words();
+    let matches = |it: &&QuestionShortfall| words.are_in([&it.title, &it.planned, &it.meaning]);
+    let matching: Vec<&QuestionShortfall> = page.questions.iter().filter(matches).collect();
+    section(ui, tr!("targets-short"), |ui| {
+        if !page.questions.is_empty() {
+            cx.drafts.filter.ui(ui, 200.0);
+        }
+        if page.questions.is_empty() {
+            text::muted(ui, tr!("targets-none-short"));
+        } else if matching.is_empty() {
+            text::muted(ui, tr!("shell-no-match"));
+        }
+        list::shortened(ui, tr!("targets-short"), &matching, MAX_LISTED, |ui, question| {
+            draw_question(ui, cx, question);
+        });
+        text::optional(ui, text::muted, &page.unlisted_summary);
+    });
+}
+
+/// Draws a question below its target. It leads to Answer.
+fn draw_question(ui: &mut Ui, cx: &mut PageContext<'_>, question: &QuestionShortfall) {
+    let name = tr!(
+        "targets-row",
+        question = &question.title,
+        now = &question.current,
+        target = &question.target
+    );
+    let pressed = layout::row_button(ui, &name, false, |ui| {
+        layout::stack(ui, 2.0, |ui| {
+            text::body(ui, &question.title);
+            let (current, target, gap) = (&question.current, &question.target, &question.gap);
+            let sentence = if gap.is_empty() {
+                tr!("targets-now-aims", now = current, target = target)
+            } else {
+                tr!("targets-now-aims-gap", now = current, target = target, gap = gap)
+            };
+            text::small(ui, &sentence);
+            for line in [&question.meaning, &question.planned] {
+                text::optional(ui, text::small, line);
+            }
+        });
+    });
+    if pressed.clicked() {
+        cx.go_to_answer(&question.id);
+    }
+}
+
+/// Draws the next rung of each ladder with its unmet conditions.
+fn draw_next_rungs(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    framework: &Framework,
+    next_rungs: &[NextRungCard],
+) {
+    if next_rungs.is_empty() {
+        return;
+    }
+    section(ui, tr!("targets-next"), |ui| {
+        for rung in next_rungs {
+            card(ui, |ui| {
+                text::strong(ui, &rung.title);
+                text::optional(ui, text::muted, &rung.meaning);
+                for condition in &rung.unmet_conditions {
+                    text::body(ui, condition);
+                }
+                ui.horizontal_wrapped(|ui| draw_rung_questions(ui, cx, framework, rung));
+            });
+            ui.add_space(theme::XS);
+        }
+    });
+}
+
+/// Draws buttons for the first questions that a rung needs.
+fn draw_rung_questions(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    framework: &Framework,
+    next_rung: &NextRungCard,
+) {
+    for (id, name) in next_rung.questions.iter().take(MAX_RUNG_QUESTIONS) {
+        let name = framework.node(id).map_or(name.as_str(), |it| framework.short_title(it));
+        if Button::ghost(name).hint(tr!("targets-go-to-question")).ui(ui).clicked() {
+            cx.go_to_answer(id);
+        }
+    }
+    let hidden = next_rung.questions.len().saturating_sub(MAX_RUNG_QUESTIONS);
+    if hidden > 0 {
+        text::small(ui, &tr!("targets-and-more", more = hidden));
+    }
+}
+
+/// Draws the baselines, which select the questions of the review.
+fn draw_baselines(ui: &mut Ui, cx: &mut PageContext<'_>, page: &TargetsPage) {
+    if page.baselines.is_empty() {
+        return;
+    }
+    let chosen = page.baselines.iter().filter(|it| it.is_chosen);
+    let mut chosen: BTreeSet<Name> = chosen.map(|it| it.id.clone()).collect();
+    for baseline in &page.baselines {
+        let label = format!("{} ({})", baseline.title, baseline.question_count);
+        if let Some(is_chosen) = field::tick(ui, &label, baseline.is_chosen) {
+            if is_chosen {
+                chosen.insert(baseline.id.clone());
+            } else {
+                chosen.remove(&baseline.id);
+            }
+            change_setting(cx, Setting::Baselines(chosen.clone()));
+            let sentence = cx.framework().map(|it| data::describe_asked(it, &chosen));
+            cx.push_effect(Effect::ShowUndoable(
+                tr!("shell-asked-changed"),
+                sentence.unwrap_or_default(),
+            ));
+        }
+    }
+    text::small(ui, &page.asked_questions);
+}
+
+fn draw_fact(ui: &mut Ui, cx: &mut PageContext<'_>, review: ReviewId, fact: &CountedFact) {
+    let typed = cx.drafts.plan.targets.facts.entry((review, fact.id.clone()));
+    let typed = typed.or_insert_with(|| fact.number.clone());
+    let field = field::field(ui, &fact.title, tr!("targets-number-hint"), typed);
+    let text = typed.trim().to_owned();
+    if text != fact.number {
+        dialog::mark_unsaved_text(ui);
+    }
+    // Stored numbers and fractions are never ambiguous.
+    let is_exact = text == fact.number || text.contains('/');
+    let number = if is_exact { text.parse::<Exact>().ok() } else { parse_typed_number(&text) };
+    if number.is_none() && !text.is_empty() {
+        let remedy = tr!("targets-no-number-remedy");
+        feedback::error_card(ui, tr!("targets-no-number"), remedy, None);
+        return;
+    }
+    let is_entered = form::is_entered(ui, &field);
+    let unchanged = (text == fact.number).then_some(tr!("targets-noted-already"));
+    let name = tr!("targets-note-of", fact = &fact.title);
+    let save = Button::secondary(tr!("targets-note")).name(&name).why_not(unchanged);
+    if (save.ui(ui).clicked() || is_entered) && unchanged.is_none() {
+        change_setting(cx, Setting::Fact { id: fact.id.clone(), number });
+    }
+}

@@ -1,0 +1,220 @@
+//! Result: the brief with its summary and findings, details that fold out below it, and the dialogs that share the
+//! result and finish the review.
+
+mod brief;
+pub mod changes;
+pub mod crosswalk_reading;
+pub mod destroy_assessment;
+mod details;
+mod dimensions;
+pub mod due;
+pub mod editor;
+mod findings;
+mod finish;
+mod ladders;
+mod reasons;
+pub mod share;
+pub mod sign_off;
+pub mod sites;
+pub mod xray;
+
+use egui::Ui;
+use muster_model::{
+    ids::ReviewId, rights::Permission, time::Date, workspace::ReviewState, xray::XrayFinding,
+};
+use muster_system::local_time;
+use muster_view::{
+    review::{
+        brief::{Brief, plan_since_signing, to_lines},
+        results::{ResultsPage, ReviewResult, SealNotice},
+    },
+    text::{i18n::tr, screen::Screen},
+};
+
+use crate::{
+    command::Effect,
+    page::{PageContext, ShownReview, answer_check, memo::PageMemo, rights},
+    theme::{self, icon},
+    widgets::{Button, layout, table::RowOrder, text},
+};
+
+pub use self::details::Detail;
+
+/// Expanded sections, input and caches of Result.
+#[derive(Debug, Default)]
+pub struct ResultDraft {
+    /// The detail that is folded out.
+    detail: Option<Detail>,
+    /// Whether the page has yet to scroll to that detail.
+    scrolls_to_detail: bool,
+    /// The summary or finding that is being written.
+    pub(crate) editors: editor::Editors,
+    finish: finish::FinishDialog,
+    /// Order of the dimensions.
+    order: RowOrder<dimensions::DimensionColumn>,
+    /// Whether all findings are listed.
+    shows_all_findings: bool,
+    /// Input for signing the result.
+    sign_off: sign_off::SignOffDraft,
+    /// Findings of the checks before signing.
+    xray: PageMemo<(ReviewId, Date), Vec<XrayFinding>>,
+    /// Another framework that the result is mapped to.
+    crosswalk: crosswalk_reading::CrosswalkDraft,
+    page: PageMemo<(ReviewId, Date), Option<ResultPage>>,
+}
+
+impl ResultDraft {
+    /// Folds `detail` out, and scrolls to it.
+    pub fn show_detail(&mut self, detail: Detail) {
+        (self.detail, self.scrolls_to_detail) = (Some(detail), true);
+    }
+
+    /// Returns whether a dialog that ends the review is open.
+    pub(crate) fn is_finishing(&self) -> bool {
+        !matches!(self.finish, finish::FinishDialog::Closed)
+    }
+}
+
+/// Content of the page.
+#[derive(Debug)]
+struct ResultPage {
+    brief: Brief,
+    /// Rules and calculations behind the brief.
+    result: ReviewResult,
+    /// Review, scope and framework.
+    subject: String,
+    sealed_notice: Option<SealNotice>,
+    /// The state of the plan today; may be empty.
+    plan_status: String,
+}
+
+impl ResultPage {
+    /// Returns `None` while there are no answers.
+    fn new(shown: ShownReview<'_>, today: Date) -> Option<Self> {
+        let ShownReview { workspace, review, framework } = shown;
+        let ResultsPage { subtitle, sealed_notice, result, .. } =
+            ResultsPage::new(workspace, review, framework);
+        let (brief, mut result) = (Brief::current(workspace, review, today)?, result?);
+        // A score has the same digits in the chart and in the table.
+        for dimension in &mut result.dimensions {
+            let row = brief.scores.rows.iter().find(|it| it.title == dimension.title);
+            if let Some(row) = row.filter(|it| !it.texts[0].is_empty()) {
+                dimension.score.clone_from(&row.texts[0]);
+            }
+        }
+        let has_answers = !review.respondents().is_empty() || result.answered.0 > 0;
+        let mut plan_status = to_lines(&brief.roadmap.status);
+        plan_status.extend(plan_since_signing(workspace, review, today));
+        has_answers.then_some(Self {
+            brief,
+            result,
+            plan_status: plan_status.join(" "),
+            subject: subtitle,
+            sealed_notice,
+        })
+    }
+}
+
+/// Draws Result.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some((shown, synced)) = cx.shown().zip(cx.synced_workspace()) else {
+        return layout::column(ui, theme::WIDE, |ui| draw_without_review(ui, cx));
+    };
+    let ShownReview { workspace, review, .. } = shown;
+    // Before the reveal, a respondent would see their own answers as the result.
+    let is_hidden = !workspace.shows_result(review) || (review.hides_answers() && review.sealed);
+    let today = local_time::local_day(cx.now);
+    let page = cx
+        .drafts
+        .result
+        .page
+        .get_or_compute(synced, (review.id, today), || ResultPage::new(shown, today));
+    let page = page.as_ref().as_ref().filter(|_| !is_hidden);
+    layout::column(ui, theme::WIDE, |ui| {
+        answer_check::draw_warnings(ui, cx);
+        if let Some(page) = page {
+            layout::title_with_controls(ui, &page.brief.headline.to_string(), |ui| {
+                draw_actions(ui, cx, shown);
+            });
+            brief::ui(ui, cx, shown, page);
+            findings::ui(ui, cx, shown, &page.brief);
+            text::optional(ui, text::muted, &page.plan_status);
+            details::ui(ui, cx, shown, page);
+            return;
+        }
+        layout::title_with_controls(ui, Screen::Result.title(), |ui| {
+            finish::draw_button(ui, cx, shown, None);
+        });
+        brief::draw_unsent(ui, cx, shown);
+        let may_collect = workspace.may(Permission::Reveal(review.id)).is_ok();
+        let (sentence, next) = match (is_hidden, may_collect) {
+            (true, true) => {
+                (tr!("results-waiting"), Some((tr!("results-collect"), Screen::Collect)))
+            }
+            (true, false) => (tr!("results-waiting"), None),
+            (false, _) => {
+                let next = (tr!("results-answer-questions"), Screen::Answer);
+                let may_answer = workspace.may(Permission::Answer(review.id, None)).is_ok();
+                (tr!("results-nothing-yet"), may_answer.then_some(next))
+            }
+        };
+        let is_pressed = layout::empty(ui, icon::SHIELD_CHECK, sentence, next.map(|it| it.0));
+        if let (true, Some((_, screen))) = (is_pressed, next) {
+            cx.push_effect(Effect::Go(screen));
+        }
+        details::draw_import_link(ui, cx);
+        details::draw_history_only(ui, cx);
+    });
+    share::ui(ui, cx);
+    finish::ui(ui, cx, shown);
+    sign_off::draw_dialog(ui, cx, shown);
+}
+
+fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    text::title(ui, Screen::Result.title());
+    if cx.review().is_some() {
+        layout::empty(ui, icon::SHIELD_CHECK, tr!("results-no-framework"), None);
+    } else {
+        rights::draw_no_review(ui, cx, icon::SHIELD_CHECK, tr!("results-no-review"));
+    }
+    details::draw_import_link(ui, cx);
+    details::draw_history_only(ui, cx);
+}
+
+/// Draws the buttons beside the headline.
+fn draw_actions(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
+    let ShownReview { workspace, review, .. } = shown;
+    let why_not = cx.drafts.result.editors.why_busy(review.id);
+    if sign_off::is_awaited(shown) {
+        sign_off::draw_button(ui, cx, shown);
+    }
+    finish::draw_button(ui, cx, shown, why_not);
+    let is_latest = workspace.current_reviews().iter().any(|it| it.id == review.id);
+    if review.state == ReviewState::Closed
+        && is_latest
+        && cx.why_not(Permission::OpenReview).is_none()
+        && Button::secondary(tr!("results-next-review")).ui(ui).clicked()
+    {
+        cx.push_effect(Effect::Go(Screen::NewReview));
+    }
+    // A report has no result while other people's answers are hidden, so the next step is to end collecting.
+    if review.hides_answers() {
+        if Button::primary(tr!("results-collect")).ignores_enter().ui(ui).clicked() {
+            cx.push_effect(Effect::Go(Screen::Collect));
+        }
+    } else if Button::primary(tr!("results-share-title"))
+        .ignores_enter()
+        .why_not(why_not)
+        .ui(ui)
+        .clicked()
+    {
+        cx.drafts.share.open();
+    }
+}
+
+/// Opens the dialog that finishes the review shown.
+pub(crate) fn begin_finishing(cx: &mut PageContext<'_>) {
+    if let Some((workspace, review)) = cx.workspace().zip(cx.review()) {
+        cx.drafts.result.finish = finish::FinishDialog::new(workspace, review);
+    }
+}

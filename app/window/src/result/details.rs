@@ -1,0 +1,154 @@
+//! The links at the bottom of Result, each of which folds out a detail, and the footer with the fingerprint.
+
+use egui::{Align, Ui, style::ScrollAnimation};
+use muster_model::{workspace::ReviewState, xray::run_checks};
+use muster_system::local_time;
+use muster_view::{review::brief::Brief, text::i18n::tr};
+
+use super::{ResultPage, ShownReview, crosswalk_reading, reasons, sign_off, xray};
+use crate::{
+    command::Effect,
+    discuss,
+    intake::earlier_review,
+    page::PageContext,
+    result::changes,
+    theme::{self, icon},
+    widgets::{Button, layout, table, text},
+};
+
+/// A part of Result that folds out.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Detail {
+    /// Reasons, rules and calculations.
+    Reasons,
+    /// Trend, comparison, past moments and events.
+    History,
+    /// Published figures beside the own answers.
+    Peers,
+    /// The answers by the categories of another framework.
+    ReadAs,
+    /// Checks and signatures.
+    Signing,
+}
+
+/// Draws the links, the detail that is folded out, and the footer.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, page: &ResultPage) {
+    let ShownReview { workspace, review, framework } = shown;
+    let today = local_time::local_day(cx.now);
+    let Some(synced) = cx.synced_workspace() else { return };
+    let check = || run_checks(workspace, framework, review, today);
+    let findings = cx.drafts.result.xray.get_or_compute(synced, (review.id, today), check);
+    let signing = match review.state {
+        ReviewState::Closed => tr!("results-signatures").to_owned(),
+        ReviewState::Open | ReviewState::Revealed => {
+            tr!("results-before-signing", n = findings.len())
+        }
+    };
+    let why = if page.result.has_tiers { tr!("results-why-tier") } else { tr!("results-why") };
+    ui.add_space(theme::S);
+    let links = ui.horizontal_wrapped(|ui| {
+        ui.spacing_mut().item_spacing.x = 0.0;
+        draw_link(ui, cx, why, Detail::Reasons);
+        draw_link(ui, cx, tr!("results-changes"), Detail::History);
+        if workspace.review_before(review).is_none() && !review.is_imported() {
+            draw_import_link(ui, cx);
+        }
+        if !page.brief.peers.is_empty() {
+            draw_link(ui, cx, tr!("report-section-benchmarks"), Detail::Peers);
+        }
+        draw_link(ui, cx, tr!("results-as"), Detail::ReadAs);
+        draw_link(ui, cx, &signing, Detail::Signing);
+        // For a user who works alone, Discuss isn't in the sidebar.
+        if workspace.is_alone() && Button::ghost(tr!("agree-checks")).ui(ui).clicked() {
+            discuss::show_checks(cx);
+        }
+    });
+    if let Some(detail) = cx.drafts.result.detail {
+        ui.add_space(theme::S);
+        match detail {
+            Detail::Reasons => reasons::ui(ui, cx, page),
+            Detail::History => changes::ui(ui, cx),
+            Detail::Peers => draw_peers(ui, &page.brief),
+            Detail::ReadAs => crosswalk_reading::ui(ui, cx, shown),
+            Detail::Signing => {
+                xray::ui(ui, cx, shown, &findings);
+                sign_off::ui(ui, cx, shown);
+            }
+        }
+    }
+    draw_footer(ui, cx, page);
+    scroll_to_links(ui, cx, links.response.rect);
+}
+
+/// Draws the link to the history, and the history if it is folded out, on a page without a result.
+pub(super) fn draw_history_only(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    ui.add_space(theme::XL);
+    let link =
+        ui.vertical_centered(|ui| draw_link(ui, cx, tr!("results-changes"), Detail::History));
+    if cx.drafts.result.detail == Some(Detail::History) {
+        changes::ui(ui, cx);
+    }
+    scroll_to_links(ui, cx, link.response.rect);
+}
+
+/// Offers to import an earlier review, which gives the result a trend.
+pub(super) fn draw_import_link(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    if earlier_review::is_offered(cx) && Button::ghost(tr!("tables-title")).ui(ui).clicked() {
+        earlier_review::choose_file(ui.ctx(), cx);
+    }
+}
+
+fn draw_link(ui: &mut Ui, cx: &mut PageContext<'_>, label: &str, detail: Detail) {
+    let draft = &mut cx.drafts.result;
+    let is_open = draft.detail == Some(detail);
+    let chevron = if is_open { icon::CHEVRON_DOWN } else { icon::CHEVRON_RIGHT };
+    let link = Button::ghost(label).icon(chevron).selected(is_open).ui(ui);
+    ui.ctx().accesskit_node_builder(link.id, |it| it.set_expanded(is_open));
+    if link.clicked() {
+        if is_open { draft.detail = None } else { draft.show_detail(detail) }
+    }
+}
+
+/// Scrolls the links to the top of the window, once after a detail was folded out.
+fn scroll_to_links(ui: &Ui, cx: &mut PageContext<'_>, links: egui::Rect) {
+    if !ui.ctx().will_discard() && std::mem::take(&mut cx.drafts.result.scrolls_to_detail) {
+        let rect = links.expand2(egui::vec2(0.0, theme::L));
+        ui.scroll_to_rect_animation(rect, Some(Align::TOP), ScrollAnimation::none());
+    }
+}
+
+fn draw_peers(ui: &mut Ui, brief: &Brief) {
+    text::muted(ui, tr!("results-peers-about"));
+    let width = ui.available_width();
+    for peer in &brief.peers {
+        layout::rule(ui);
+        table::row(ui, &[width * 0.34, width * 0.66], |row| {
+            row.cell(|ui| {
+                text::strong(ui, &peer.subject);
+                text::muted(ui, &format!("{}: {}", tr!("brief-our-answer"), peer.own));
+            });
+            row.text(text::body, &peer.figures.join("\n"));
+        });
+    }
+    for (number, source) in (1..).zip(&brief.peer_sources) {
+        text::small(ui, &format!("[{number}] {source}"));
+    }
+}
+
+/// Draws what the result rests on, and its fingerprint.
+fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_>, page: &ResultPage) {
+    ui.add_space(theme::S);
+    layout::rule(ui);
+    text::small(ui, &format!("{} · {}", page.brief.basis, page.subject));
+    let code = &page.result.fingerprint;
+    if code.is_empty() {
+        return;
+    }
+    ui.horizontal_wrapped(|ui| {
+        text::small(ui, tr!("results-fingerprint")).on_hover_text(tr!("results-fingerprint-means"));
+        text::small(ui, code).on_hover_text(tr!("results-fingerprint-means"));
+        if Button::icon_only(icon::COPY, tr!("results-copy-fingerprint")).ui(ui).clicked() {
+            cx.push_effect(Effect::Copy(code.clone(), tr!("results-the-fingerprint")));
+        }
+    });
+}

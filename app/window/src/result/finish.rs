@@ -1,0 +1,214 @@
+//! The dialog that checks, signs and closes a review, and the one that closes it without a signature.
+
+use egui::Ui;
+use muster_model::{
+    ids::ReviewId,
+    intent::{CloseReview, EditPlan, FinishReview, Reveal},
+    rights::Permission,
+    workspace::{Review, ReviewState, Workspace},
+};
+use muster_sync::node::command::Committed;
+use muster_view::{
+    review::brief::describe_headline,
+    text::{caution::describe_caution, i18n::tr},
+};
+
+use super::ShownReview;
+use crate::{
+    command::Effect,
+    page::{PageContext, cautions, names},
+    task::Task,
+    theme::{self, icon},
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        feedback, field, layout, text,
+    },
+};
+
+/// The dialog that is open.
+#[derive(Debug, Default)]
+pub(super) enum FinishDialog {
+    #[default]
+    Closed,
+    /// Finishing, with the request once the user has confirmed it.
+    Finish(FinishReview, Task<Committed>),
+    /// Closing without a signature.
+    CloseUnsigned(ReviewId),
+    /// Revealing a review that was closed while it was secret, so that it can be signed.
+    Reveal(ReviewId),
+}
+
+impl FinishDialog {
+    pub(super) fn new(workspace: &Workspace, review: &Review) -> Self {
+        Self::Finish(FinishReview::suggested(workspace, review), Task::Idle)
+    }
+}
+
+/// A button of the dialog.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Choice {
+    Finish,
+    CloseUnsigned,
+    Cancel,
+}
+
+/// Draws the button that finishes the review, or reveals one that was closed while it was secret, if the user may.
+pub(super) fn draw_button(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    shown: ShownReview<'_>,
+    why_not: Option<&str>,
+) {
+    let review = shown.review;
+    if review.state == ReviewState::Closed
+        && cx.why_not(Permission::Reveal(review.id)).is_none()
+        && Button::secondary(tr!("results-finish-reveal")).ui(ui).clicked()
+    {
+        cx.drafts.result.finish = FinishDialog::Reveal(review.id);
+    }
+    let button =
+        Button::secondary(tr!("results-finish-review")).why_not(cx.read_only().or(why_not));
+    if shown.workspace.may(Permission::CloseReview(shown.review.id)).is_ok()
+        && button.ui(ui).clicked()
+    {
+        super::begin_finishing(cx);
+    }
+}
+
+/// Draws the dialog while it is open.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
+    let is_running = shown.review.state != ReviewState::Closed;
+    cx.drafts.result.finish = match std::mem::take(&mut cx.drafts.result.finish) {
+        // A note stays readable if another facilitator was quicker.
+        FinishDialog::Finish(intent, task)
+            if intent.review == shown.review.id
+                && (is_running || (matches!(task, Task::Idle) && !intent.note.is_empty())) =>
+        {
+            draw_finishing(ui, cx, shown, intent, task)
+        }
+        FinishDialog::CloseUnsigned(review) if review == shown.review.id && is_running => {
+            let texts = [
+                tr!("results-finish-unsigned-title"),
+                tr!("results-finish-unsigned-means"),
+                tr!("results-finish-unsigned-now"),
+            ];
+            let stays = cautions::confirm(ui, cx, texts, &CloseReview { review });
+            if stays { FinishDialog::CloseUnsigned(review) } else { FinishDialog::Closed }
+        }
+        FinishDialog::Reveal(review) if review == shown.review.id => {
+            let texts = [
+                tr!("results-finish-reveal-title"),
+                tr!("results-finish-reveal-means"),
+                tr!("results-finish-reveal-now"),
+            ];
+            let stays = cautions::confirm(ui, cx, texts, &Reveal { review });
+            if stays { FinishDialog::Reveal(review) } else { FinishDialog::Closed }
+        }
+        FinishDialog::Closed
+        | FinishDialog::Finish(..)
+        | FinishDialog::CloseUnsigned(_)
+        | FinishDialog::Reveal(_) => FinishDialog::Closed,
+    };
+}
+
+/// Draws the dialog for finishing, and returns its next state.
+fn draw_finishing(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    shown: ShownReview<'_>,
+    mut intent: FinishReview,
+    mut task: Task<Committed>,
+) -> FinishDialog {
+    task.poll();
+    let (plan, title) =
+        (cx.plan(&intent), tr!("results-finish-title", review = &shown.review.title));
+    let result = dialog::show(ui, tr!("results-finish-dialog"), 580.0, |ui| {
+        let has_others = shown.workspace.members.values().filter(|it| !it.guest).count() > 1;
+        let meaning =
+            if has_others { tr!("results-finish-means-team") } else { tr!("results-finish-means") };
+        dialog::head(ui, &title, meaning);
+        let missing_name = dialog::scrolled(ui, 250.0, |ui| {
+            // The scope keeps the ids of the fields below, and so their focus, when the plan changes.
+            ui.scope(|ui| draw_checks(ui, cx, shown, &plan, &task));
+            ui.add_space(theme::XS);
+            let why_not = names::draw_fields(ui, cx);
+            let (label, hint) = (tr!("results-dialog-note"), tr!("results-dialog-note-hint"));
+            field::field(ui, label, hint, &mut intent.note);
+            why_not
+        });
+        let why_not = plan.as_ref().err().map(String::as_str).or(missing_name);
+        draw_buttons(ui, why_not.or(task.is_running().then_some(tr!("results-finish-running"))))
+    });
+    match result {
+        DialogResult::Open => FinishDialog::Finish(intent, task),
+        DialogResult::With(Choice::Finish) => {
+            names::save(cx);
+            // Another review that still runs would otherwise take its place.
+            cx.push_effect(Effect::ShowReview(intent.review));
+            // The note may have changed in this frame.
+            let task = cx.plan(&intent).map_or(Task::Idle, |it| cx.commit_task(it));
+            FinishDialog::Finish(intent, task)
+        }
+        DialogResult::With(Choice::CloseUnsigned) => {
+            names::save(cx);
+            FinishDialog::CloseUnsigned(intent.review)
+        }
+        DialogResult::With(Choice::Cancel) | DialogResult::Dismissed => FinishDialog::Closed,
+    }
+}
+
+/// Draws the result to sign, and the cautions in one list.
+fn draw_checks(
+    ui: &mut Ui,
+    cx: &PageContext<'_>,
+    shown: ShownReview<'_>,
+    plan: &Result<EditPlan, String>,
+    task: &Task<Committed>,
+) {
+    match task {
+        Task::Done(Ok(_)) => feedback::warning_card(ui, tr!("results-finish-result-moved"), ""),
+        Task::Done(Err(it)) => drop(feedback::error_card(ui, &it.headline, &it.remedy, None)),
+        Task::Idle | Task::Running(_) => {}
+    }
+    let cautions = match plan {
+        Ok(plan) => plan.cautions(),
+        Err(reason) => return feedback::warning_card(ui, reason, ""),
+    };
+    text::optional(ui, text::strong, &describe_headline(shown.workspace, shown.review));
+    if FinishReview::keeps_fingerprint(shown.review, cx.now) {
+        ui.horizontal_wrapped(|ui| {
+            text::muted(ui, tr!("results-fingerprint"));
+            text::code(ui, &shown.review.fingerprint);
+        });
+    } else {
+        text::muted(ui, tr!("results-finish-fingerprint-later"));
+    }
+    if cautions.is_empty() {
+        text::muted(ui, tr!("results-dialog-xray-none"));
+        return;
+    }
+    layout::quoted(ui, |ui| {
+        ui.spacing_mut().item_spacing.y = theme::XS;
+        for caution in cautions {
+            let advice = describe_caution(shown.workspace, caution);
+            ui.horizontal_top(|ui| {
+                text::icon_in(ui, icon::TRIANGLE_ALERT, 16.0, theme::colors(ui).warn.ink);
+                ui.vertical(|ui| {
+                    text::strong(ui, &advice.headline);
+                    for line in advice.remedy.lines() {
+                        text::muted(ui, line);
+                    }
+                });
+            });
+        }
+    });
+}
+
+fn draw_buttons(ui: &mut Ui, why_not: Option<&str>) -> Option<Choice> {
+    let is_unsigned = Button::link(tr!("results-finish-unsigned")).ui(ui).clicked();
+    let finish = Button::primary(tr!("results-finish-now")).ignores_enter().why_not(why_not);
+    let choice =
+        dialog::confirm(ui, finish).map(|it| if it { Choice::Finish } else { Choice::Cancel });
+    choice.or(is_unsigned.then_some(Choice::CloseUnsigned))
+}

@@ -1,0 +1,346 @@
+//! The dialog Share on Result: a preview of the page for the board, the usual files in one click each, and all other
+//! formats and options behind “More”.
+//!
+//! The record, which names people, has an entry of its own.
+
+pub mod data;
+mod options;
+mod preview;
+
+use std::{path::PathBuf, sync::Arc};
+
+use egui::{ScrollArea, Ui};
+use muster_formats::slide_template::SlideTemplate;
+use muster_model::{ids::ReviewId, rights::Permission, workspace::ReviewState};
+use muster_report::{
+    Document, FinishedReport, ReportExtent, ReportFormat, ReportOptions, ReportSection, logo::Logo,
+};
+use muster_sync::node::command::Committed;
+use muster_system::local_time;
+use muster_view::{
+    review::brief::plan_since_signing,
+    text::{
+        advice::Advice,
+        i18n::{self, Locale, tr},
+    },
+};
+
+use crate::{
+    bridge::requests::MakeSignedReport,
+    command::Effects,
+    files::{self, BackgroundTask},
+    page::{PageContext, memo::BackgroundMemo, names},
+    result,
+    task::Task,
+    theme::{self, icon},
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        feedback, layout, text,
+    },
+};
+use data::{ReportForm, ReportInput};
+
+/// Width of the column with the buttons.
+const BUTTONS_WIDTH: f32 = 264.0;
+/// Width of the dialog from which the preview is beside the buttons.
+const MIN_TWO_COLUMN_WIDTH: f32 = 600.0;
+
+/// Content of the reports of a review.
+#[derive(Debug)]
+struct Contents {
+    /// Sections of a full report, each with a description of its content.
+    outline: Vec<(ReportSection, String)>,
+    /// The page for the board.
+    page: Document,
+}
+
+/// Inputs of the contents. They are computed again only if these change.
+#[derive(Debug, Clone, PartialEq)]
+struct ContentsKey {
+    input: ReportInput,
+    /// Whether the outline is that of the record.
+    is_record: bool,
+    /// Language of the window, and that of the report.
+    locales: [Locale; 2],
+}
+
+/// The part of the dialog beside its buttons.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum ShareView {
+    Preview,
+    Options,
+}
+
+/// A button that closes the dialog.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Exit {
+    Close,
+    Finish,
+}
+
+/// Chosen options, and the work on background threads.
+#[derive(Debug, Default)]
+pub struct ShareDraft {
+    /// `None` while the dialog is closed.
+    view: Option<ShareView>,
+    /// The review for whose finishing the user left the dialog. It opens again once that is done.
+    finishing: Option<ReviewId>,
+    options: ReportForm,
+    contents: BackgroundMemo<ContentsKey, Contents>,
+    /// The dialog that chooses a logo: name of the file, and the logo.
+    logo_dialog: Option<BackgroundTask<(String, Logo)>>,
+    /// The dialog that chooses a template for slides: name of the file, and the template.
+    template_dialog: Option<BackgroundTask<(String, Arc<SlideTemplate>)>>,
+    /// The report that the user asked for. It waits until the names that they typed are saved.
+    requested: Option<(ReportForm, Task<Committed>)>,
+    /// The report that is being written, with its path.
+    running_export: Option<BackgroundTask<(PathBuf, FinishedReport)>>,
+    /// Result of the last export, or the reason why a chosen file can't be used.
+    result: Option<Result<(PathBuf, FinishedReport), String>>,
+}
+
+/// Draws the dialog while it is open.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some(((synced, review), framework)) =
+        cx.synced_workspace().zip(cx.review()).zip(cx.framework())
+    else {
+        return;
+    };
+    let input = ReportInput {
+        workspace: synced.clone(),
+        review: review.clone(),
+        framework: framework.clone(),
+        data_dir: cx.state.data_dir.clone(),
+    };
+    cx.drafts.share.store_results();
+    if cx.drafts.share.finishing.take() == Some(review.id) {
+        if review.state == ReviewState::Closed {
+            cx.drafts.share.open();
+        } else if cx.drafts.result.is_finishing() {
+            cx.drafts.share.finishing = Some(review.id);
+        }
+    }
+    if cx.drafts.share.view.is_some() {
+        cx.drafts.share.update_contents(ui, &input);
+        let result =
+            dialog::show(ui, tr!("results-share-dialog"), 880.0, |ui| draw_dialog(ui, cx, &input));
+        if result != DialogResult::Open {
+            cx.drafts.share.view = None;
+        }
+        if result == DialogResult::With(Exit::Finish) {
+            cx.drafts.share.finishing = Some(review.id);
+            result::begin_finishing(cx);
+        }
+    } else if let Some(Err(reason)) = cx.drafts.share.result.take() {
+        cx.show_failure(Advice::new(tr!("report-not-saved"), reason));
+    }
+    if let Some((form, mut naming)) = cx.drafts.share.requested.take() {
+        match naming.take() {
+            None if naming.is_running() => cx.drafts.share.requested = Some((form, naming)),
+            Some(Err(failure)) => {
+                cx.drafts.share.result = Some(Err(data::describe_failure(&failure)));
+            }
+            None | Some(Ok(_)) => start_export(ui, cx, &form, input),
+        }
+    }
+}
+
+fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, input: &ReportInput) -> Option<Exit> {
+    let mut exit = None;
+    text::title(ui, tr!("results-share-dialog"));
+    let height = (ui.ctx().content_rect().height() - 190.0).clamp(100.0, 640.0);
+    let area = || ScrollArea::vertical().max_height(height).min_scrolled_height(height);
+    if ui.available_width() < MIN_TWO_COLUMN_WIDTH {
+        area().id_salt("all").show(ui, |ui| {
+            exit = draw_buttons(ui, cx, input);
+            draw_view(ui, &mut cx.drafts.share, input);
+        });
+    } else {
+        ui.horizontal_top(|ui| {
+            ui.vertical(|ui| {
+                ui.set_width(BUTTONS_WIDTH);
+                exit = area().id_salt("buttons").show(ui, |ui| draw_buttons(ui, cx, input)).inner;
+            });
+            ui.add_space(theme::S);
+            ui.vertical(|ui| {
+                area()
+                    .id_salt("view")
+                    .auto_shrink(false)
+                    .show(ui, |ui| draw_view(ui, &mut cx.drafts.share, input));
+            });
+        });
+    }
+    exit.or(dialog::only_button(ui, Button::secondary(tr!("results-share-close")))
+        .map(|()| Exit::Close))
+}
+
+fn draw_view(ui: &mut Ui, draft: &mut ShareDraft, input: &ReportInput) {
+    if draft.view == Some(ShareView::Options) {
+        return options::ui(ui, draft);
+    }
+    match draft.contents.latest().filter(|it| it.0.input.review.id == input.review.id) {
+        Some((_, contents)) => preview::ui(ui, &contents.page),
+        None => drop(feedback::waiting(ui, tr!("report-parts-looking"))),
+    }
+}
+
+/// Draws the missing names, the buttons that save a file, and the state of the last one.
+fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_>, input: &ReportInput) -> Option<Exit> {
+    let missing_name = ui.scope(|ui| names::draw_fields(ui, cx)).inner;
+    text::optional(ui, text::small, missing_name.unwrap_or_default());
+    let draft = &mut cx.drafts.share;
+    let is_writing = draft.running_export.is_some() || draft.requested.is_some();
+    let why_not = missing_name.or(is_writing.then_some(tr!("report-being-written")));
+    if let Some(form) = draw_file_choice(ui, draft, why_not) {
+        let naming = names::save_with_task(cx);
+        cx.drafts.share.requested = Some((form, naming));
+    }
+    ui.add_space(theme::S);
+    draw_export_state(ui, &cx.drafts.share, cx.effects);
+    let moved = plan_since_signing(
+        &input.workspace.workspace,
+        &input.review,
+        local_time::local_day(cx.now),
+    );
+    text::optional(ui, text::muted, &moved.unwrap_or_default());
+    let (headline, sentence) = data::review_note(&input.workspace.workspace, &input.review)?;
+    layout::rule(ui);
+    text::strong(ui, headline);
+    text::muted(ui, sentence);
+    let may_finish = cx.why_not(Permission::CloseReview(input.review.id)).is_none();
+    (may_finish && Button::secondary(tr!("results-share-finish")).ui(ui).clicked())
+        .then_some(Exit::Finish)
+}
+
+/// Draws the buttons that save a file, and returns the options of the one that was pressed.
+fn draw_file_choice(
+    ui: &mut Ui,
+    draft: &mut ShareDraft,
+    why_not: Option<&str>,
+) -> Option<ReportForm> {
+    let options = &draft.options;
+    if draft.view == Some(ShareView::Options) {
+        let label = if options.extent == ReportExtent::Record {
+            text::strong(ui, tr!("report-record"));
+            text::muted(ui, tr!("report-record-means"));
+            tr!("report-record-save")
+        } else {
+            tr!("report-save")
+        };
+        let save = Button::primary(label).wide().why_not(why_not.or(options.why_not()));
+        let chosen = save.ui(ui).clicked().then(|| options.clone());
+        if Button::ghost(tr!("results-share-back")).icon(icon::ARROW_LEFT).ui(ui).clicked() {
+            draft.open();
+        }
+        return chosen;
+    }
+    let mut chosen = None;
+    let printable = ReportFormat::for_printing();
+    for (button, format, extent) in [
+        (Button::primary(tr!("results-share-page")), printable, ReportExtent::Summary),
+        (Button::secondary(tr!("results-share-report")), printable, ReportExtent::Full),
+        (Button::secondary(tr!("results-share-slides")), ReportFormat::Pptx, ReportExtent::Full),
+    ] {
+        if button.wide().hint(data::format_name(format)).why_not(why_not).ui(ui).clicked() {
+            let sections = ReportForm::default().sections;
+            chosen = Some(ReportForm { format, extent, sections, ..options.clone() });
+        }
+    }
+    text::small(ui, tr!("results-share-names"));
+    for (label, extent) in [
+        (tr!("results-share-more"), ReportExtent::Full),
+        (tr!("report-record"), ReportExtent::Record),
+    ] {
+        if Button::ghost(label).icon(icon::CHEVRON_RIGHT).ui(ui).clicked() {
+            draft.options.set_extent(extent);
+            draft.view = Some(ShareView::Options);
+        }
+    }
+    chosen
+}
+
+impl ShareDraft {
+    /// Opens the dialog, with the preview.
+    pub fn open(&mut self) {
+        self.view = Some(ShareView::Preview);
+    }
+
+    /// Stores the results of background threads.
+    fn store_results(&mut self) {
+        self.result = files::finish(&mut self.running_export).or(self.result.take());
+        match files::finish(&mut self.logo_dialog) {
+            Some(Ok(logo)) => self.options.logo = Some(logo),
+            Some(Err(reason)) => self.result = Some(Err(reason)),
+            None => {}
+        }
+        match files::finish(&mut self.template_dialog) {
+            Some(Ok(template)) => self.options.slide_template = Some(template),
+            Some(Err(reason)) => self.result = Some(Err(reason)),
+            None => {}
+        }
+    }
+
+    /// Computes the contents on a background thread if their inputs have changed.
+    fn update_contents(&mut self, ui: &Ui, input: &ReportInput) {
+        let (locale, language) = (i18n::current_locale(), self.options.report_language());
+        let is_record = self.options.extent == ReportExtent::Record;
+        let key = ContentsKey { input: input.clone(), is_record, locales: [locale, language] };
+
+        let extent = if is_record { ReportExtent::Record } else { ReportExtent::Full };
+        let full = ReportOptions { extent, language: locale, ..ReportOptions::default() };
+        let page = ReportOptions { extent: ReportExtent::Summary, language, ..full.clone() };
+        let input = input.clone();
+        self.contents.update(ui.ctx(), key, move || {
+            let outline = i18n::with_locale(locale, || input.document(&full).outline());
+            Contents { outline, page: input.document(&page) }
+        });
+    }
+}
+
+/// Asks for a path, then creates and writes the report on a background thread.
+fn start_export(ui: &Ui, cx: &mut PageContext<'_>, form: &ReportForm, input: ReportInput) {
+    let (options, format) = (form.to_report_options(), form.format);
+    let name = form.file_name(&input.review);
+    // Only the node has the key to sign with.
+    let signed = format.is_signed().then(|| {
+        let ReportInput { workspace, review, framework, .. } = input.clone();
+        let (workspace, options) = (Arc::clone(&workspace.workspace), options.clone());
+        cx.call(MakeSignedReport { workspace, review, framework, options, format })
+    });
+    let create = move || {
+        let mut report = match signed {
+            Some(task) => task.wait().map_err(|it| data::describe_failure(&it))?,
+            None => input.create_report(&options, format)?,
+        };
+        Ok((std::mem::take(&mut report.bytes), report))
+    };
+    cx.drafts.share.result = None;
+    cx.drafts.share.running_export = Some(files::save_with(ui.ctx(), &name, create));
+}
+
+fn draw_export_state(ui: &mut Ui, draft: &ShareDraft, effects: &mut Effects) {
+    if draft.running_export.is_some() {
+        ui.horizontal_wrapped(|ui| feedback::waiting(ui, tr!("report-being-written")));
+        ui.add_space(theme::XS);
+    }
+    match &draft.result {
+        Some(Ok((path, report))) => {
+            let mut sentence = tr!("report-whole", counts = data::describe_counts(&report.counts));
+            if let Some(why) = &report.chart_error {
+                sentence.push(' ');
+                sentence.push_str(&tr!("report-charts-in-words", why = why));
+            }
+            let headline = tr!("report-saved", path = path.display().to_string());
+            text::strong(ui, &headline);
+            text::small(ui, &sentence);
+            ui.horizontal_wrapped(|ui| files::draw_saved_file_actions(ui, effects, path));
+            ui.add_space(theme::XS);
+        }
+        Some(Err(reason)) => {
+            feedback::error_card(ui, tr!("report-not-saved"), reason, None);
+            ui.add_space(theme::XS);
+        }
+        None => {}
+    }
+}

@@ -1,0 +1,202 @@
+//! The sign-off on Result: signatures with the changes since then, requests to sign, and the dialog for signing.
+
+pub mod data;
+
+use egui::Ui;
+use muster_model::{
+    ids::ReviewId,
+    intent::{AskToSign, EditPlan, SignOff},
+    rights::Permission,
+    signing::{self, SignOffProgress},
+};
+use muster_view::text::{i18n::tr, sign_off::SignOffRowState};
+
+use super::ShownReview;
+use crate::{
+    page::{PageContext, cautions},
+    theme::{self, icon},
+    widgets::{Button, card, dialog, field, layout, people, prose, text},
+};
+use data::{SignOffPanel, SignatoryRow};
+
+/// Input for the sign-off.
+#[derive(Debug, Default)]
+pub struct SignOffDraft {
+    /// The signature with its note, while the dialog is open.
+    signing: Option<SignOff>,
+    /// Whether the members who can be asked to sign are listed.
+    is_choosing: bool,
+}
+
+/// Largest number of changes that are listed.
+const MAX_LISTED: usize = 8;
+
+/// Returns whether the user is asked to sign the review, and can do so now.
+pub(super) fn is_awaited(shown: ShownReview<'_>) -> bool {
+    let ShownReview { workspace, review, .. } = shown;
+    let mut waiting =
+        workspace.sign_offs.get(&review.id).into_iter().flat_map(signing::SignOff::waiting_members);
+    !review.is_secret() && waiting.any(|it| workspace.me == Some(it))
+}
+
+/// Draws the button that opens the dialog for signing.
+pub(super) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
+    let why_not = cx.why_not(Permission::SignOff(shown.review.id));
+    let button = Button::secondary(tr!("results-sign")).name(tr!("results-sign-name"));
+    if button.why_not(why_not.as_deref()).ui(ui).clicked() {
+        cx.drafts.result.sign_off.signing = Some(SignOff::suggested(shown.workspace, shown.review));
+    }
+    text::optional(ui, text::small, why_not.as_deref().unwrap_or_default());
+}
+
+/// Draws the section.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
+    if shown.workspace.is_alone() && shown.review.is_secret() {
+        return;
+    }
+    let panel = SignOffPanel::new(shown.workspace, shown.review, shown.framework);
+    let (review, read_only) = (shown.review.id, cx.read_only());
+    let is_choosing = cx.drafts.result.sign_off.is_choosing;
+    card(ui, |ui| {
+        draw_headline(ui, &panel);
+        ui.horizontal_wrapped(|ui| {
+            // A secret review is signed by finishing it. A member who is asked has the button beside the headline.
+            if !shown.review.is_secret() && !is_awaited(shown) {
+                draw_button(ui, cx, shown);
+            }
+            let ask = Button::secondary(tr!("results-ask-name")).selected(is_choosing);
+            if panel.can_ask && read_only.is_none() && ask.ui(ui).clicked() {
+                cx.drafts.result.sign_off.is_choosing = !is_choosing;
+            }
+        });
+        if is_choosing && panel.can_ask {
+            draw_member_choice(ui, cx, review, &panel);
+        }
+        for row in &panel.rows {
+            ui.add_space(theme::XS);
+            layout::rule(ui);
+            draw_member(ui, cx, review, row);
+        }
+    });
+}
+
+fn draw_headline(ui: &mut Ui, panel: &SignOffPanel) {
+    let colors = theme::colors(ui);
+    let (icon, pair) = match panel.progress {
+        SignOffProgress::None | SignOffProgress::Waiting { .. } => {
+            (icon::CIRCLE_DASHED, colors.info)
+        }
+        SignOffProgress::Signed => (icon::BADGE_CHECK, colors.good),
+        SignOffProgress::Changed => (icon::TRIANGLE_ALERT, colors.warn),
+    };
+    ui.horizontal_wrapped(|ui| {
+        text::icon_in(ui, icon, 18.0, pair.ink);
+        text::strong(ui, &panel.headline);
+    });
+    if panel.rows.is_empty() {
+        text::muted(ui, tr!("results-sign-off-means"));
+    }
+}
+
+/// Draws a button for each member who can be asked to sign.
+fn draw_member_choice(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    review: ReviewId,
+    panel: &SignOffPanel,
+) {
+    ui.add_space(theme::XS);
+    if panel.not_asked.is_empty() {
+        text::muted(ui, tr!("results-ask-all"));
+        return;
+    }
+    text::caption(ui, tr!("results-ask-who"));
+    ui.horizontal_wrapped(|ui| {
+        for (member, name) in &panel.not_asked {
+            let label = tr!("results-ask-whom", name = name);
+            if Button::secondary(name).icon(icon::PLUS).name(&label).ui(ui).clicked() {
+                cx.commit(&AskToSign { review, add: vec![*member], remove: Vec::new() });
+            }
+        }
+    });
+}
+
+/// Draws the signature of a member, or the request to sign.
+fn draw_member(ui: &mut Ui, cx: &mut PageContext<'_>, review: ReviewId, row: &SignatoryRow) {
+    let colors = theme::colors(ui);
+    let (icon, ink, state) = match row.state {
+        SignOffRowState::Asked => (icon::CIRCLE_DASHED, colors.muted, tr!("results-mark-asked")),
+        SignOffRowState::Signed => {
+            (icon::CIRCLE_CHECK, colors.good.ink, tr!("results-mark-signed"))
+        }
+        SignOffRowState::Changed | SignOffRowState::Unchecked => {
+            (icon::TRIANGLE_ALERT, colors.warn.ink, tr!("results-mark-changed"))
+        }
+        SignOffRowState::Broken => (icon::CIRCLE_X, colors.bad.ink, tr!("results-mark-broken")),
+    };
+    let badge = people::PersonBadge { name: &row.person.name, seniority: row.person.seniority };
+    people::row(ui, badge, &row.text, |ui| {
+        text::icon_in(ui, icon, 16.0, ink).on_hover_text(state);
+        if row.can_withdraw && cx.read_only().is_none() {
+            let label = tr!("results-unask", name = &row.person.name);
+            if Button::icon_only(icon::X, &label).ui(ui).clicked() {
+                cx.commit(&AskToSign { review, add: Vec::new(), remove: vec![row.person.id] });
+            }
+        }
+    });
+    // Not translated: a widget id.
+    ui.indent(("signature", row.person.id), |ui| {
+        text::optional(ui, text::small, &row.fingerprint);
+        if prose::has_formatting(ui, &row.note) {
+            prose::prose(ui, &row.note);
+        } else if !row.note.is_empty() {
+            text::body(ui, &tr!("results-note-quoted", note = &row.note));
+        }
+        for change in row.changes.iter().take(MAX_LISTED) {
+            text::small(ui, change);
+        }
+        let hidden = row.changes.len().saturating_sub(MAX_LISTED);
+        if hidden > 0 {
+            text::small(ui, &tr!("results-and-more", n = hidden));
+        }
+    });
+}
+
+/// Draws the dialog for signing, while it is open.
+pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
+    let signing = cx.drafts.result.sign_off.signing.take();
+    let Some(mut signing) = signing.filter(|it| it.review == shown.review.id) else { return };
+    let plan = cx.plan(&signing);
+    let panel = SignOffPanel::new(shown.workspace, shown.review, shown.framework);
+    let result = dialog::show(ui, tr!("results-dialog"), 540.0, |ui| {
+        let sentence = tr!("results-dialog-about");
+        dialog::head(ui, tr!("results-dialog-head"), sentence);
+        text::strong(ui, &panel.subject);
+        text::big_code(ui, &panel.fingerprint);
+        text::small(ui, tr!("results-dialog-same"));
+        ui.add_space(theme::XS);
+        // The scope keeps the id of the field below, and so its focus, when the plan changes.
+        ui.scope(|ui| match plan.as_ref().map(EditPlan::cautions) {
+            Ok([]) => drop(text::muted(ui, tr!("results-dialog-xray-none"))),
+            Ok(all) => cautions::draw_lines(ui, shown.workspace, all),
+            Err(reason) => drop(text::muted(ui, reason)),
+        });
+        ui.add_space(theme::XS);
+        field::field(
+            ui,
+            tr!("results-dialog-note"),
+            tr!("results-dialog-note-hint"),
+            &mut signing.note,
+        );
+        let sign = Button::primary(tr!("results-dialog-yes")).icon(icon::PENCIL);
+        dialog::confirm(ui, sign.why_not(plan.as_ref().err().map(String::as_str)))
+    });
+    match result {
+        dialog::DialogResult::Open => cx.drafts.result.sign_off.signing = Some(signing),
+        dialog::DialogResult::Dismissed | dialog::DialogResult::With(false) => {}
+        // The note may have changed in this frame.
+        dialog::DialogResult::With(true) => {
+            cx.commit_confirmed(cx.plan(&signing).unwrap_or_default());
+        }
+    }
+}

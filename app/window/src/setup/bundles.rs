@@ -1,0 +1,104 @@
+//! Dialogs that export a bundle (a file with changes for other members' devices), or preview and import one.
+
+pub mod data;
+mod export;
+mod import;
+
+use egui::Ui;
+use muster_model::ids::WorkspaceId;
+use muster_sync::{
+    node::command::{ExportedFile, ImportedBundle},
+    replica::BundleSummary,
+};
+use muster_view::text::{advice::Advice, i18n::tr};
+
+use crate::{
+    files::BackgroundTask,
+    page::PageContext,
+    task::Task,
+    theme,
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        feedback, text,
+    },
+};
+use data::LockedBundle;
+use export::{PackedFile, PackedPurpose};
+use import::IncomingBundle;
+
+pub use export::{begin_export, save_for};
+pub use import::{choose_bundle, preview_bundle};
+
+/// Width of the dialogs.
+const DIALOG_WIDTH: f32 = 500.0;
+
+/// The dialog, while it is open.
+#[derive(Debug, Default)]
+pub struct BundleDraft {
+    stage: BundleStage,
+}
+
+/// Step of the dialog: first those of an export, then those of an import.
+#[derive(Debug, Default)]
+enum BundleStage {
+    #[default]
+    Closed,
+    /// The content of a bundle is being chosen.
+    Choosing(data::BundleForm),
+    /// The node packs a file.
+    Packing(PackedPurpose, Task<ExportedFile>),
+    /// The file is packed, but not saved yet.
+    Packed(PackedFile),
+    /// A bundle is being read from the disk.
+    Opening(BackgroundTask<LockedBundle>),
+    /// The user types the passphrase. Holds the reason if the last one was wrong.
+    Locked(IncomingBundle, Option<Advice>),
+    /// The node computes a preview.
+    Previewing(IncomingBundle, Task<ImportedBundle>),
+    /// The preview is shown. Nothing is changed yet.
+    Previewed(IncomingBundle, BundleSummary),
+    /// The bundle is being imported.
+    Importing(Task<ImportedBundle>),
+    /// The bundle was imported.
+    Imported(WorkspaceId, BundleSummary),
+    /// The bundle could not be packed, read or imported. Nothing has changed.
+    Failed(Advice),
+}
+
+/// Draws the dialog, whatever page is shown.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let stage = std::mem::take(&mut cx.drafts.bundles.stage);
+    cx.drafts.bundles.stage = match stage {
+        BundleStage::Closed => BundleStage::Closed,
+        BundleStage::Choosing(export) => export::draw_export_dialog(ui, cx, export),
+        BundleStage::Packing(purpose, task) => export::draw_packing(ui, purpose, task),
+        BundleStage::Packed(packed) => export::draw_packed_file(ui, cx, packed),
+        BundleStage::Opening(opening) => import::poll_opening(cx, opening),
+        BundleStage::Locked(incoming, problem) => {
+            import::draw_passphrase_dialog(ui, cx, incoming, problem)
+        }
+        BundleStage::Previewing(incoming, task) => {
+            import::draw_preview_progress(ui, incoming, task)
+        }
+        BundleStage::Previewed(incoming, summary) => {
+            import::draw_preview_dialog(ui, cx, incoming, summary)
+        }
+        BundleStage::Importing(task) => import::draw_import_progress(ui, task),
+        BundleStage::Imported(workspace, summary) => {
+            import::draw_import_result(ui, cx, workspace, summary)
+        }
+        BundleStage::Failed(problem) => draw_failure(ui, problem),
+    };
+}
+
+fn draw_failure(ui: &mut Ui, problem: Advice) -> BundleStage {
+    let result = dialog::show(ui, tr!("bundles-bundle"), DIALOG_WIDTH, |ui| {
+        dialog::head(ui, tr!("bundles-cant"), "");
+        feedback::error_card(ui, &problem.headline, &problem.remedy, None);
+        ui.add_space(theme::XS);
+        text::muted(ui, tr!("bundles-nothing-changed"));
+        dialog::only_button(ui, Button::secondary(tr!("bundles-close")))
+    });
+    if result == DialogResult::Open { BundleStage::Failed(problem) } else { BundleStage::Closed }
+}

@@ -1,0 +1,315 @@
+//! Folders of a workspace: their section on Devices and exchange, choosing one on any page, and the warning about a shared
+//! folder that doesn't work.
+
+use std::path::PathBuf;
+
+use egui::{Context, Ui};
+use muster_model::workspace::Workspace;
+use muster_sync::{
+    folder::{FolderKind, FolderProblem},
+    node::{
+        command::FolderSummary,
+        state::{FolderStatus, SyncedWorkspace},
+    },
+};
+use muster_view::text::{advice::Advice, folder, i18n::tr};
+
+use super::safety;
+use crate::{
+    bridge::requests::{AddFolder, ExchangeFolders, RemoveFolder},
+    command::Effect,
+    files::{self, BackgroundTask},
+    page::PageContext,
+    state::sync_status,
+    task::Task,
+    theme::{self, icon},
+    widgets::{
+        Button, card,
+        dialog::{self, DialogResult},
+        feedback, layout, section, status, text,
+    },
+};
+
+/// Most skipped files that are listed for one folder.
+const MAX_SKIPPED: usize = 20;
+
+/// Work on the folders of the workspace shown.
+#[derive(Debug, Default)]
+pub struct FoldersDraft {
+    new_folder: Option<NewFolder>,
+    /// The exchange with all folders that the user began.
+    exchange: Task<FolderSummary>,
+    /// Folder to remove, while the dialog asks for confirmation.
+    removing: Option<PathBuf>,
+}
+
+/// A folder that is being chosen or added.
+#[derive(Debug)]
+struct NewFolder {
+    kind: FolderKind,
+    /// A missing folder that this one takes the place of.
+    replaces: Option<PathBuf>,
+    step: AddStep,
+}
+
+#[derive(Debug)]
+enum AddStep {
+    Choosing(BackgroundTask<PathBuf>),
+    Adding(PathBuf, Task<FolderSummary>),
+}
+
+impl FoldersDraft {
+    /// Returns a sentence about the work in progress, if there is any.
+    pub fn progress(&self) -> Option<String> {
+        match self.new_folder.as_ref().map(|it| &it.step) {
+            Some(AddStep::Choosing(_)) => Some(tr!("people-folder-choosing").to_owned()),
+            Some(AddStep::Adding(path, _)) => {
+                Some(tr!("people-folder-adding", name = folder::name(path)))
+            }
+            None if self.exchange.is_running() => Some(tr!("people-folder-syncing").to_owned()),
+            None => None,
+        }
+    }
+}
+
+/// Asks for a shared folder, and adds it to the workspace shown.
+pub fn choose_shared(ctx: &Context, cx: &mut PageContext<'_>) {
+    choose(ctx, cx, FolderKind::Shared, None);
+}
+
+fn choose(ctx: &Context, cx: &mut PageContext<'_>, kind: FolderKind, replaces: Option<PathBuf>) {
+    let title = match kind {
+        FolderKind::Shared => tr!("people-folder-choose-shared"),
+        FolderKind::Backup => tr!("people-folder-choose-backup"),
+    };
+    let step = AddStep::Choosing(files::open_folder_with(ctx, title, |it| Ok(it.to_owned())));
+    cx.drafts.folders.new_folder = Some(NewFolder { kind, replaces, step });
+}
+
+/// Reads and writes all folders of the workspace shown, if it has any. The result is shown as a message.
+pub fn exchange_now(cx: &mut PageContext<'_>) {
+    let Some(synced) = cx.synced_workspace() else { return };
+    if !synced.sync.folders.is_empty() {
+        cx.drafts.folders.exchange = cx.call(ExchangeFolders { workspace: synced.workspace.id });
+    }
+}
+
+/// Adds a folder once it is chosen, and reports work that has ended.
+pub(crate) fn finish_tasks(cx: &mut PageContext<'_>) {
+    let Some(synced) = cx.synced_workspace() else { return };
+    if let Some(new_folder) = cx.drafts.folders.new_folder.take() {
+        cx.drafts.folders.new_folder = continue_adding(cx, &synced.workspace, new_folder);
+    }
+    match cx.drafts.folders.exchange.take() {
+        None => {}
+        Some(Err(failure)) => cx.show_failure(failure),
+        Some(Ok(summary)) => report_exchange(cx, &synced.sync.folders, &summary),
+    }
+}
+
+/// Takes the next step with `new_folder`. Returns it unless the work has ended.
+fn continue_adding(
+    cx: &mut PageContext<'_>,
+    workspace: &Workspace,
+    mut new_folder: NewFolder,
+) -> Option<NewFolder> {
+    let (workspace, kind) = (workspace.id, new_folder.kind);
+    match &mut new_folder.step {
+        AddStep::Choosing(choosing) => {
+            let Some(outcome) = choosing.result() else { return Some(new_folder) };
+            let path = outcome?.ok()?;
+            let task = cx.call(AddFolder { workspace, path: path.clone(), kind });
+            Some(NewFolder { step: AddStep::Adding(path, task), ..new_folder })
+        }
+        AddStep::Adding(path, task) => {
+            match task.take() {
+                None => return Some(new_folder),
+                Some(Err(failure)) => cx.show_failure(failure),
+                Some(Ok(_)) => {
+                    cx.show_done(tr!("people-folder-added", name = folder::name(path)));
+                    if let Some(path) = new_folder.replaces.filter(|it| it != path) {
+                        cx.send(RemoveFolder { workspace, path });
+                    }
+                }
+            }
+            None
+        }
+    }
+}
+
+/// Shows the problem of each folder, and the numbers of changes if any folder works.
+fn report_exchange(cx: &mut PageContext<'_>, folders: &[FolderStatus], summary: &FolderSummary) {
+    for problem in folders.iter().filter_map(describe_problem) {
+        cx.show_failure(problem);
+    }
+    if folders.iter().any(|it| it.problem.is_none()) {
+        cx.show_done(match (summary.received, summary.sent) {
+            (0, 0) => tr!("people-folder-nothing-new").to_owned(),
+            (received, sent) => tr!("people-folder-moved", n = received, sent = sent),
+        });
+    }
+}
+
+fn describe_problem(status: &FolderStatus) -> Option<Advice> {
+    Some(folder::on_problem(&status.path, status.problem.as_ref()?))
+}
+
+/// Returns a shared folder that has stopped working. A slow one usually recovers by itself, and isn't returned.
+pub fn broken_shared_folder(synced: &SyncedWorkspace) -> Option<&FolderStatus> {
+    let is_broken = |it: &&FolderStatus| {
+        it.kind == FolderKind::Shared
+            && it.problem.as_ref().is_some_and(|it| *it != FolderProblem::TooSlow)
+    };
+    synced.sync.folders.iter().find(is_broken)
+}
+
+/// Draws the problem of a folder across the top of the window, with the button that fixes it.
+pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_>, status: &FolderStatus) {
+    let Some(Advice { headline, remedy }) = describe_problem(status) else { return };
+    let fix = fix_label(cx, status);
+    if feedback::alert(ui, &format!("{headline}. {remedy}"), fix) {
+        fix_problem(ui.ctx(), cx, status);
+    }
+}
+
+/// Draws the problem of a folder, if it has one, with the button that fixes it.
+fn draw_problem(ui: &mut Ui, cx: &mut PageContext<'_>, status: &FolderStatus) {
+    let Some(Advice { headline, remedy }) = describe_problem(status) else { return };
+    if feedback::error_card(ui, &headline, &remedy, fix_label(cx, status)) {
+        fix_problem(ui.ctx(), cx, status);
+    }
+}
+
+/// Returns the label of the button that fixes the problem of a folder; `None` while it can't be pressed.
+fn fix_label(cx: &PageContext<'_>, status: &FolderStatus) -> Option<&'static str> {
+    if why_not(cx).is_some() {
+        None
+    } else if status.problem == Some(FolderProblem::Missing) {
+        Some(tr!("people-folder-locate"))
+    } else {
+        Some(tr!("people-folder-retry"))
+    }
+}
+
+fn fix_problem(ctx: &Context, cx: &mut PageContext<'_>, status: &FolderStatus) {
+    if status.problem == Some(FolderProblem::Missing) {
+        choose(ctx, cx, status.kind, Some(status.path.clone()));
+    } else {
+        exchange_now(cx);
+    }
+}
+
+/// Returns the reason why the folders can't be changed now, if there is one.
+pub fn why_not(cx: &PageContext<'_>) -> Option<String> {
+    cx.read_only().map(str::to_owned).or_else(|| cx.drafts.folders.progress())
+}
+
+/// Draws the section that lists the folders.
+pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &SyncedWorkspace) {
+    section(ui, tr!("people-folders"), |ui| {
+        if folder::shared_folder(&synced.sync).is_none() {
+            text::muted(ui, tr!("people-folders-about"));
+            ui.add_space(theme::XS);
+        }
+        for status in &synced.sync.folders {
+            card(ui, |ui| draw_folder(ui, cx, &synced.workspace, status));
+            ui.add_space(theme::XS);
+        }
+        draw_add_buttons(ui, cx);
+        if let Some(sentence) = cx.drafts.folders.progress() {
+            feedback::waiting(ui, &sentence);
+        }
+    });
+    draw_removal_dialog(ui, cx, synced);
+}
+
+fn draw_add_buttons(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let why_not = why_not(cx);
+    ui.horizontal_wrapped(|ui| {
+        let add = Button::secondary(tr!("people-folder-add-shared")).icon(icon::FOLDER_PLUS);
+        if add.why_not(why_not.as_deref()).ui(ui).clicked() {
+            choose_shared(ui.ctx(), cx);
+        }
+        safety::draw_button(ui, cx);
+    });
+}
+
+fn draw_folder(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    workspace: &Workspace,
+    status: &FolderStatus,
+) {
+    let name = folder::name(&status.path);
+    let controls = |ui: &mut Ui| {
+        let label = tr!("people-folder-remove-name", name = &name);
+        let why_not = why_not(cx);
+        if Button::icon_only(icon::X, &label).why_not(why_not.as_deref()).ui(ui).clicked() {
+            cx.drafts.folders.removing = Some(status.path.clone());
+        }
+        let label = tr!("people-folder-show-name", name = &name);
+        if Button::icon_only(icon::FOLDER_OPEN, &label).ui(ui).clicked() {
+            cx.push_effect(Effect::ShowInFolder(status.path.clone()));
+        }
+        let (icon, kind) = match status.kind {
+            FolderKind::Shared => (icon::USERS, tr!("people-folder-shared")),
+            FolderKind::Backup => (icon::LIFE_BUOY, tr!("people-folder-backup")),
+        };
+        status::chip(ui, icon, kind, theme::colors(ui).info);
+    };
+    layout::row_with_controls(ui, controls, |ui| {
+        text::icon(ui, icon::FOLDER);
+        text::strong(ui, &name);
+    });
+    text::small(ui, &status.path.display().to_string());
+    if status.problem.is_some() {
+        draw_problem(ui, cx, status);
+    } else {
+        let format_time = |at| sync_status::format_ago(at, cx.now);
+        text::body(ui, &folder::describe_state(workspace, status, format_time));
+        if let Some([sentence, message]) = folder::describe_missing_users(workspace, status) {
+            ui.horizontal_wrapped(|ui| {
+                text::muted(ui, &sentence);
+                if Button::link(tr!("people-folder-copy-steps")).ui(ui).clicked() {
+                    cx.push_effect(Effect::Copy(message, tr!("people-folder-steps")));
+                }
+            });
+        }
+    }
+    draw_skipped_files(ui, status);
+}
+
+fn draw_skipped_files(ui: &mut Ui, status: &FolderStatus) {
+    if status.skipped.is_empty() {
+        return;
+    }
+    ui.add_space(theme::XS);
+    text::caption(ui, &tr!("people-folder-skipped", n = status.skipped.len()));
+    for file in status.skipped.iter().take(MAX_SKIPPED) {
+        text::small(ui, &folder::describe_skipped(file));
+    }
+    let more = status.skipped.len().saturating_sub(MAX_SKIPPED);
+    if more > 0 {
+        text::small(ui, &tr!("people-folder-skipped-more", n = more));
+    }
+}
+
+fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &SyncedWorkspace) {
+    let Some(path) = cx.drafts.folders.removing.take() else { return };
+    let Some(status) = synced.sync.folders.iter().find(|it| it.path == path) else { return };
+    let title = tr!("people-folder-remove-title", name = folder::name(&path));
+    let consequence = match status.kind {
+        FolderKind::Shared => tr!("people-folder-remove-shared"),
+        FolderKind::Backup => tr!("people-folder-remove-backup"),
+    };
+    let result = dialog::show(ui, &title, 480.0, |ui| {
+        dialog::head(ui, &title, consequence);
+        let remove = Button::danger(tr!("people-folder-remove"));
+        dialog::confirm(ui, remove)
+    });
+    match result {
+        DialogResult::Open => cx.drafts.folders.removing = Some(path),
+        DialogResult::With(true) => cx.send(RemoveFolder { workspace: synced.workspace.id, path }),
+        DialogResult::With(false) | DialogResult::Dismissed => {}
+    }
+}

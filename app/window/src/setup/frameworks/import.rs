@@ -1,0 +1,359 @@
+//! Imports a framework: shows what was recognised in a file, lets the user correct the roles of columns, and stores the
+//! framework.
+
+mod options;
+
+use std::{path::PathBuf, sync::Arc};
+
+use egui::{Context, Ui};
+use muster_formats::{ColumnRole, ImportProblem, ImportedFramework, ListPreview, SourceFormat};
+use muster_model::crosswalk::Crosswalk;
+use muster_view::text::{
+    explain,
+    i18n::{self, Locale, tr},
+    labels,
+};
+
+use super::{
+    data,
+    reading::{self, ImportedItem, ReadingOptions, ReadingResult},
+};
+use crate::{
+    command::Effect,
+    files::{self, BackgroundTask},
+    page::PageContext,
+    state::toasts::ToastKind,
+    theme::{self, icon},
+    widgets::{
+        Button, card, feedback,
+        layout::{self, PageHead, section},
+        picker, table, text,
+    },
+};
+
+/// Number of notes and problems listed at first.
+const MAX_LISTED: usize = 8;
+
+/// State of the import.
+#[derive(Debug, Default)]
+pub struct ImportDraft {
+    /// The file that is being chosen or read.
+    opening: Option<BackgroundTask<ReadingResult>>,
+    /// Content of the file that was read last.
+    result: Option<ReadingResult>,
+    /// Reason why the last file couldn't be read or stored.
+    problem: Option<String>,
+    /// The framework that is being stored.
+    storing: Option<BackgroundTask<ImportedItem>>,
+    shows_all_notes: bool,
+}
+
+/// Returns whether an import is open.
+pub fn is_open(cx: &PageContext<'_>) -> bool {
+    let it = &cx.drafts.frameworks.import;
+    it.opening.is_some() || it.result.is_some() || it.problem.is_some()
+}
+
+/// Returns the reason why nothing can be imported, if there is one.
+pub fn why_not<'a>(cx: &PageContext<'a>) -> Option<&'a str> {
+    let no_folder = cx.state.data_dir.is_none().then_some(tr!("frameworks-no-folder"));
+    cx.state.read_only.as_deref().or(no_folder)
+}
+
+/// Begins an import with the file that `opening` reads.
+pub(super) fn begin(cx: &mut PageContext<'_>, opening: BackgroundTask<ReadingResult>) {
+    cx.drafts.frameworks.import = ImportDraft { opening: Some(opening), ..ImportDraft::default() };
+}
+
+/// Reads a file that was dropped on the window.
+pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
+    begin(cx, files::run_in_background(ctx.clone(), move || Some(reading::read_path(&path))));
+}
+
+/// Collects the results of background threads: a file that was read, or a framework that was stored.
+fn update_draft(cx: &mut PageContext<'_>) {
+    let draft = &mut cx.drafts.frameworks.import;
+    match files::finish(&mut draft.opening) {
+        None => {}
+        Some(Err(sentence)) => draft.problem = Some(sentence),
+        Some(Ok(result)) => draft.result = Some(result),
+    }
+    match files::finish(&mut draft.storing) {
+        None => {}
+        Some(Err(sentence)) => draft.problem = Some(sentence),
+        Some(Ok(item)) => {
+            *draft = ImportDraft::default();
+            cx.drafts.packs.read_again();
+            let (title, remedy) = item.describe();
+            let headline = tr!("frameworks-kept", title = title);
+            cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, remedy.to_owned()));
+        }
+    }
+}
+
+/// Draws the import.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    update_draft(cx);
+    let name = cx.drafts.frameworks.import.result.as_ref().map(|it| it.name.clone());
+    let head = PageHead {
+        title: tr!("frameworks-import"),
+        subtitle: name.as_deref().unwrap_or(tr!("frameworks-import-subtitle")),
+    };
+    let mut goes_back = false;
+    let actions = |ui: &mut Ui| {
+        goes_back = Button::ghost(tr!("frameworks-all")).icon(icon::ARROW_LEFT).ui(ui).clicked();
+    };
+    layout::page(ui, theme::PAGE, &head, actions, |ui| {
+        if let Some(sentence) = &cx.drafts.frameworks.import.problem {
+            let sentence = labels::capitalize(sentence);
+            feedback::error_card(ui, &sentence, tr!("frameworks-nothing-stored"), None);
+            ui.add_space(theme::S);
+        }
+        if cx.drafts.frameworks.import.opening.is_some() {
+            feedback::waiting(ui, tr!("frameworks-reading"));
+        }
+        let Some(result) = cx.drafts.frameworks.import.result.take() else { return };
+        draw_result(ui, cx, &result);
+        cx.drafts.frameworks.import.result = Some(result);
+    });
+    if goes_back {
+        cx.drafts.frameworks.import = ImportDraft::default();
+    }
+}
+
+fn draw_result(ui: &mut Ui, cx: &mut PageContext<'_>, result: &ReadingResult) {
+    if let Some(ImportedItem::Crosswalks(all)) = &result.item {
+        for it in all {
+            draw_crosswalk(ui, it);
+        }
+        return draw_store_button(ui, cx, result);
+    }
+    match &result.framework {
+        Ok(imported) => {
+            draw_summary(ui, imported);
+            ui.add_space(theme::S);
+            if !imported.doubts.is_empty() {
+                let doubts: Vec<String> = imported.doubts.iter().map(explain::list_doubt).collect();
+                feedback::warning_card(ui, &doubts.join(". "), tr!("frameworks-doubt-remedy"));
+                ui.add_space(theme::S);
+            }
+            options::ui(ui, cx, result, imported);
+            draw_store_button(ui, cx, result);
+            draw_notes(ui, cx, imported);
+        }
+        Err(problems) => draw_problems(ui, cx, problems),
+    }
+    if let Some(preview) = &result.preview {
+        let sheet = draw_sheets(ui, preview).map(|it| (Some(it), None));
+        let roles = draw_columns(ui, preview).map(|it| (result.options.sheet.clone(), Some(it)));
+        if let Some((sheet, roles)) = sheet.or(roles) {
+            parse_again(ui, cx, result, ReadingOptions { roles, sheet, ..result.options.clone() });
+        }
+    }
+    if let Ok(imported) = &result.framework {
+        section(ui, tr!("frameworks-first-questions"), |ui| {
+            for question in imported.framework.questions().into_iter().take(5) {
+                text::body(ui, &labels::question_title(&imported.framework, question));
+            }
+        });
+    }
+}
+
+/// Draws a summary of an imported crosswalk: a list of the related questions of two frameworks.
+fn draw_crosswalk(ui: &mut Ui, crosswalk: &Crosswalk) {
+    card(ui, |ui| {
+        ui.spacing_mut().item_spacing.y = theme::XS;
+        let [from, to] = crosswalk.names();
+        text::caption(ui, &tr!("frameworks-found", what = tr!("frameworks-crosswalk")));
+        text::heading(ui, &tr!("frameworks-crosswalk-between", from = from, to = to));
+        text::body(ui, &tr!("frameworks-crosswalk-relations", n = crosswalk.rows.len()));
+        text::small(ui, &crosswalk.source);
+    });
+    ui.add_space(theme::S);
+}
+
+/// Draws title, size, content and copyright of the imported framework.
+fn draw_summary(ui: &mut Ui, imported: &ImportedFramework) {
+    let framework = &imported.framework;
+    let counts = &imported.counts;
+    let more = [
+        (counts.assessable, tr!("frameworks-found-assessable", n = counts.assessable)),
+        (counts.questions, tr!("frameworks-found-questions", n = counts.questions)),
+        (counts.choices, tr!("frameworks-found-choices", n = counts.choices)),
+        (counts.withdrawn, tr!("frameworks-found-withdrawn", n = counts.withdrawn)),
+        (counts.groups, tr!("frameworks-found-groups", n = counts.groups)),
+    ];
+    let mut parts = vec![tr!("frameworks-found-parts", n = counts.nodes)];
+    parts.extend(more.into_iter().filter(|(n, _)| *n > 0).map(|(_, text)| text));
+    card(ui, |ui| {
+        ui.spacing_mut().item_spacing.y = theme::XS;
+        text::caption(ui, &tr!("frameworks-found", what = format_name(imported.format)));
+        text::heading(ui, framework.localized(&framework.pack().title));
+        text::body(ui, &data::describe_size(framework));
+        text::small(ui, &parts.join(" · "));
+        let copyright = match imported.copyright.trim() {
+            "" => tr!("frameworks-copyright-none"),
+            it => &tr!("frameworks-copyright", copyright = it),
+        };
+        egui::ScrollArea::vertical().max_height(64.0).show(ui, |ui| text::small(ui, copyright));
+    });
+}
+
+/// Returns the name of a file format.
+fn format_name(format: SourceFormat) -> String {
+    match format {
+        SourceFormat::List => tr!("frameworks-format-list").to_owned(),
+        SourceFormat::Outline => tr!("frameworks-format-tree").to_owned(),
+        SourceFormat::Layout => tr!("frameworks-format-layout").to_owned(),
+        SourceFormat::Pack
+        | SourceFormat::OscalCatalog
+        | SourceFormat::Cprt
+        | SourceFormat::CisoAssistant => format.to_string(),
+    }
+}
+
+/// Draws the button that stores the framework on this device.
+fn draw_store_button(ui: &mut Ui, cx: &mut PageContext<'_>, result: &ReadingResult) {
+    let Some(item) = &result.item else { return };
+    let why_not = why_not(cx);
+    let draft = &mut cx.drafts.frameworks.import;
+    let is_storing = draft.storing.is_some().then_some(tr!("frameworks-writing"));
+    let is_reading = draft.opening.is_some().then_some(tr!("frameworks-reading"));
+    let has_doubts = result.framework.as_ref().is_ok_and(|it| !it.doubts.is_empty());
+    let label = if has_doubts { tr!("frameworks-keep-anyway") } else { tr!("frameworks-keep") };
+    let button = Button::primary(label).icon(icon::SAVE);
+    if !button.why_not(why_not.or(is_storing).or(is_reading)).ui(ui).clicked() {
+        return;
+    }
+    let folder = cx.state.workspace_folder().or_else(|| cx.state.data_dir.clone());
+    let Some(folder) = folder else { return };
+    let item = item.clone();
+    let work = move || {
+        let stored = item.store(&folder).map(|()| item);
+        let to_sentence = |err: std::io::Error| {
+            tr!("frameworks-not-written", why = muster_view::text::advice::io_message(&err))
+        };
+        Some(stored.map_err(to_sentence))
+    };
+    draft.storing = Some(files::run_in_background(ui.ctx().clone(), work));
+}
+
+fn draw_notes(ui: &mut Ui, cx: &mut PageContext<'_>, imported: &ImportedFramework) {
+    if imported.skipped.is_empty() {
+        return;
+    }
+    let title = tr!("frameworks-notes", n = imported.skipped.len());
+    section(ui, &title, |ui| {
+        draw_english_note(ui);
+        let shows_all = cx.drafts.frameworks.import.shows_all_notes;
+        let most = if shows_all { imported.skipped.len() } else { MAX_LISTED };
+        for it in imported.skipped.iter().take(most) {
+            ui.horizontal_top(|ui| {
+                text::icon(ui, icon::INFO);
+                text::body(ui, &labels::capitalize(&it.to_string()));
+            });
+        }
+        draw_more_button(ui, cx, imported.skipped.len());
+    });
+}
+
+/// Draws the button that shows the rest of a list with `count` entries.
+fn draw_more_button(ui: &mut Ui, cx: &mut PageContext<'_>, count: usize) {
+    let shows_all = &mut cx.drafts.frameworks.import.shows_all_notes;
+    if !*shows_all && count > MAX_LISTED {
+        *shows_all =
+            Button::ghost(&tr!("frameworks-more", n = count - MAX_LISTED)).ui(ui).clicked();
+    }
+}
+
+fn draw_problems(ui: &mut Ui, cx: &mut PageContext<'_>, problems: &[ImportProblem]) {
+    let headline = tr!("frameworks-problems", n = problems.len());
+    feedback::error_card(ui, &headline, tr!("frameworks-nothing-stored"), None);
+    if problems.iter().any(explain::is_english_only) {
+        draw_english_note(ui);
+    }
+    ui.add_space(theme::S);
+    let shows_all = cx.drafts.frameworks.import.shows_all_notes;
+    let most = if shows_all { problems.len() } else { MAX_LISTED };
+    for it in problems.iter().take(most) {
+        let place = match it.line {
+            Some(line) => tr!("frameworks-line", path = &it.path, line = line.to_string()),
+            None => it.path.clone(),
+        };
+        card(ui, |ui| {
+            ui.spacing_mut().item_spacing.y = 2.0;
+            text::caption(ui, &place);
+            text::strong(ui, &explain::import_problem(&it.what));
+            text::body(ui, &explain::import_remedy(&it.hint));
+        });
+        ui.add_space(theme::XS);
+    }
+    draw_more_button(ui, cx, problems.len());
+}
+
+/// Parses the same file again with other options.
+fn parse_again(ui: &Ui, cx: &mut PageContext<'_>, result: &ReadingResult, options: ReadingOptions) {
+    let draft = &mut cx.drafts.frameworks.import;
+    let (name, source) = (result.name.clone(), Arc::clone(&result.source));
+    let work = move || Some(Ok(reading::parse_file(name, source, options)));
+    draft.problem = None;
+    draft.opening = Some(files::run_in_background(ui.ctx().clone(), work));
+}
+
+/// Draws the choice of the sheet, if the workbook has several. Returns the one that the user has just chosen.
+fn draw_sheets(ui: &mut Ui, preview: &ListPreview) -> Option<String> {
+    let (mut sheet, all) =
+        (preview.sheet.clone(), preview.sheets.iter().map(|it| (it.clone(), it.clone())));
+    (preview.sheets.len() > 1 && picker::row(ui, tr!("tables-sheet"), &mut sheet, all))
+        .then_some(sheet)
+}
+
+/// Draws the columns of a list, each with its role and examples of its content. Returns the roles if one was changed.
+fn draw_columns(ui: &mut Ui, preview: &ListPreview) -> Option<Vec<ColumnRole>> {
+    let mut roles = preview.roles.clone();
+    section(ui, &tr!("frameworks-columns", n = preview.total), |ui| {
+        for (index, (name, value)) in preview.header.iter().zip(&mut roles).enumerate() {
+            let cells = preview.rows.iter().filter_map(|it| it.get(index)).map(|it| it.trim());
+            let samples: Vec<&str> = cells.filter(|it| !it.is_empty()).take(3).collect();
+            let title = if name.is_empty() {
+                tr!("frameworks-column", n = index + 1)
+            } else {
+                name.clone()
+            };
+            let (rest, all) = (ui.available_width() - 220.0, explain::column_roles());
+            let shown = all.iter().find(|it| it.0 == *value).map_or("", |it| it.1);
+            layout::rule(ui);
+            ui.push_id(index, |ui| {
+                table::cells(ui, &[rest * 0.34, rest * 0.66, 220.0], |ui, nth| match nth {
+                    0 => drop(text::strong(ui, &title)),
+                    1 => drop(text::small_line(
+                        ui,
+                        &samples.join(" · ").replace(['\n', '\r', '\t'], " "),
+                    )),
+                    _ => {
+                        let name = tr!("frameworks-column-for", column = &title);
+                        let options = || all.map(|it| (it.0, it.1.to_owned()));
+                        picker::select(
+                            ui,
+                            &name,
+                            220.0,
+                            picker::Selection { value, shown },
+                            options,
+                        );
+                    }
+                });
+            });
+        }
+    });
+    (roles != preview.roles).then_some(roles)
+}
+
+/// Draws a note that the following texts are only available in English, if the window has another language.
+fn draw_english_note(ui: &mut Ui) {
+    match i18n::current_locale() {
+        Locale::English => {}
+        Locale::German | Locale::Pseudo => {
+            text::caption(ui, tr!("words-only-english"));
+        }
+    }
+}

@@ -1,0 +1,255 @@
+//! New review: one page that starts a review with the defaults. Other choices are behind “More”.
+
+mod choices;
+pub mod data;
+mod migration;
+
+use std::{collections::BTreeMap, sync::Arc, thread};
+
+use egui::Ui;
+use muster_model::{
+    framework::{Framework, shipped_frameworks},
+    ids::{ReviewId, WorkspaceId},
+    intent::{ChangeSettings, EditPlan, RemoveReview},
+    rights::Permission,
+    setting::Setting,
+    workspace::Workspace,
+};
+use muster_sync::node::command::Committed;
+use muster_system::local_time;
+use muster_view::{
+    review::defaults,
+    text::{i18n::tr, screen::Screen},
+};
+
+use crate::{
+    command::Effect,
+    intake::earlier_review,
+    page::{PageContext, cautions},
+    task::Task,
+    theme::{self, icon},
+    widgets::{
+        Button, card, feedback, field, form,
+        layout::{self, PageHead},
+        text,
+    },
+};
+use data::{
+    NewReviewForm, NewReviewPage,
+    migration::{MigrationKey, MigrationPreview},
+};
+
+pub use defaults::QuestionSet;
+
+/// Width of the fields for title and due date.
+const FIELD_WIDTH: f32 = 320.0;
+
+/// Input on New review.
+#[derive(Debug, Default)]
+pub struct NewReviewDraft {
+    /// Choices that differ from the defaults.
+    forms: BTreeMap<WorkspaceId, NewReviewForm>,
+    /// The commit that opens a review.
+    opening: Option<(WorkspaceId, Task<Committed>)>,
+    /// Preview of the chosen migration, with the inputs it was computed from.
+    migration: Option<(MigrationKey, MigrationPreview)>,
+    /// Whether all frameworks are listed under “More”.
+    lists_frameworks: bool,
+    /// Whether the user has said that others will take part, although none is added yet.
+    pub(crate) asks_others: bool,
+}
+
+impl NewReviewDraft {
+    /// Returns the form of `workspace`, if the user has entered something.
+    pub fn unsaved(&self, workspace: WorkspaceId) -> Option<NewReviewForm> {
+        self.forms.get(&workspace).filter(|it| it.is_begun()).cloned()
+    }
+
+    /// Restores a form, unless the user has entered something since.
+    pub fn restore(&mut self, workspace: WorkspaceId, form: NewReviewForm) {
+        if self.unsaved(workspace).is_none() {
+            self.forms.insert(workspace, form);
+        }
+    }
+
+    fn form(&mut self, workspace: &Workspace) -> &mut NewReviewForm {
+        self.forms.entry(workspace.id).or_default()
+    }
+}
+
+/// Parses the shipped frameworks on a separate thread, so that no frame waits for them.
+pub fn preload_frameworks() {
+    // Not translated: the name of a thread.
+    let reader = thread::Builder::new().name("frameworks".to_owned());
+    if let Err(err) = reader.spawn(|| drop(shipped_frameworks())) {
+        tracing::debug!(%err, "frameworks are read when they are shown");
+    }
+}
+
+/// Opens a review of the default framework with all defaults in the workspace shown. The page doesn't change.
+pub fn open_default(cx: &mut PageContext<'_>, questions: QuestionSet) {
+    let Some((workspace, framework)) = cx.workspace().zip(defaults::framework()) else { return };
+    let assessment = defaults::new_assessment(workspace, framework, questions);
+    cx.commit(&defaults::review(workspace, assessment, local_time::local_day(cx.now)));
+}
+
+/// Shows the page with `framework` chosen.
+pub fn begin_with(cx: &mut PageContext<'_>, framework: &Arc<Framework>) {
+    let Some(workspace) = cx.workspace() else { return };
+    let form = cx.drafts.new_review.form(workspace);
+    form.choose_framework(framework);
+    form.shows_more = true;
+    cx.push_effect(Effect::Go(Screen::NewReview));
+}
+
+/// Draws New review.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some(workspace) = cx.workspace() else { return };
+    cx.drafts.packs.update(ui.ctx(), cx.state.library_folders());
+    let (available, today) = (cx.drafts.packs.all(), local_time::local_day(cx.now));
+    let page =
+        NewReviewPage::new(workspace, &available, cx.drafts.new_review.form(workspace), today);
+    let last = data::last_review(workspace);
+    let head = match last {
+        Some(_) => PageHead { title: tr!("new-review-next"), subtitle: "" },
+        None => {
+            PageHead { title: tr!("new-review-first"), subtitle: tr!("new-review-first-about") }
+        }
+    };
+    let page = match (cx.why_not(Permission::OpenReview), page) {
+        (None, Some(page)) => page,
+        (why_not, _) => {
+            let reason = why_not.as_deref().unwrap_or(tr!("new-review-no-framework"));
+            let content = |ui: &mut Ui| feedback::note_card(ui, tr!("new-review-cant"), reason);
+            return layout::plain_page(ui, theme::PAGE, &head, content);
+        }
+    };
+    let plan = if page.is_due_valid {
+        cx.plan(&page.intent)
+    } else {
+        Err(tr!("new-review-due-wrong").to_owned())
+    };
+    let content = |ui: &mut Ui, cx: &mut PageContext<'_>| {
+        layout::column(ui, theme::PAGE, |ui| {
+            layout::header(ui, &head, |_| {});
+            form::begin(ui, "new review");
+            draw_refusal(ui, workspace, &cx.drafts.new_review);
+            let shows_more = cx.drafts.new_review.form(workspace).shows_more;
+            if last.is_none() && !shows_more {
+                choices::draw_frameworks(ui, cx, workspace, &page);
+            } else {
+                draw_summary(ui, cx.drafts.new_review.form(workspace), &page);
+            }
+            cautions::draw_lines(ui, workspace, plan.as_ref().map_or(&[], EditPlan::cautions));
+            if shows_more {
+                choices::ui(ui, cx, workspace, &page);
+            }
+        });
+    };
+    layout::with_footer(ui, cx, content, |ui, cx| draw_footer(ui, cx, workspace, &plan));
+}
+
+/// Draws the title, and what the review will be like.
+fn draw_summary(ui: &mut Ui, form: &mut NewReviewForm, page: &NewReviewPage) {
+    card(ui, |ui| {
+        let (label, default) = (tr!("new-review-review-title"), &page.default_title);
+        let mut title = form.title.clone().unwrap_or_else(|| default.clone());
+        let add = |ui: &mut Ui| field::short(ui, label, default, FIELD_WIDTH, &mut title);
+        if field::labelled(ui, label, add).changed() {
+            form.title = Some(title);
+        }
+        ui.add_space(theme::S);
+        if let Some(last) = &page.same_as {
+            text::strong(ui, &tr!("new-review-same", title = last));
+        }
+        text::body(ui, &page.summary);
+        for note in &page.notes {
+            text::muted(ui, note);
+        }
+    });
+    ui.add_space(theme::L);
+}
+
+/// Draws the error of the last attempt to open the review.
+fn draw_refusal(ui: &mut Ui, workspace: &Workspace, draft: &NewReviewDraft) {
+    if let Some((id, task)) = &draft.opening
+        && *id == workspace.id
+        && let Some(error) = task.error()
+    {
+        let headline = tr!("new-review-not-opened", why = &error.headline);
+        feedback::error_card(ui, &headline, &error.remedy, None);
+        ui.add_space(theme::S);
+    }
+}
+
+/// Draws the buttons, and the reason why the review can't be started.
+fn draw_footer(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    workspace: &Workspace,
+    plan: &Result<EditPlan, String>,
+) {
+    let is_opening = cx.drafts.new_review.opening.as_ref().is_some_and(|it| it.1.is_running());
+    let problem = plan.as_ref().err().map(String::as_str);
+    let why_not = if is_opening { Some(tr!("new-review-being-opened")) } else { problem };
+    let starts = Button::primary(tr!("new-review-open")).why_not(why_not).ui(ui).clicked();
+    let form = cx.drafts.new_review.form(workspace);
+    let more = if form.shows_more {
+        Button::secondary(tr!("new-review-less")).icon(icon::CHEVRON_UP)
+    } else {
+        Button::secondary(tr!("new-review-options")).icon(icon::CHEVRON_DOWN)
+    };
+    if more.ui(ui).clicked() {
+        form.shows_more = !form.shows_more;
+    }
+    if earlier_review::is_offered(cx) && Button::ghost(tr!("tables-title")).ui(ui).clicked() {
+        earlier_review::choose_file(ui.ctx(), cx);
+    }
+    if is_opening {
+        feedback::waiting(ui, tr!("new-review-being-opened"));
+    } else if let Some(problem) = problem {
+        let problem = egui::RichText::new(problem).color(theme::colors(ui).bad.ink);
+        ui.add(egui::Label::new(problem).wrap());
+    }
+    if starts && let Ok(plan) = plan {
+        cx.drafts.new_review.opening = Some((workspace.id, cx.commit_task(plan.clone())));
+    }
+}
+
+/// Reports when the review is open. Called in every frame.
+pub fn continue_opening(cx: &mut PageContext<'_>) {
+    let Some((id, task)) = &mut cx.drafts.new_review.opening else { return };
+    let (id, Some(committed)) = (*id, task.take_value()) else { return };
+    cx.drafts.new_review.opening = None;
+    let form = cx.drafts.new_review.forms.remove(&id).unwrap_or_default();
+    if let Some(synced) = cx.node_state.workspaces.get(&id)
+        && let Some(review) = defaults::opened_review(&synced.workspace, &committed.envelopes)
+    {
+        finish_opening(cx, &synced.workspace, review, form);
+    }
+}
+
+/// Applies the chosen questions to a review of an existing assessment, and shows the review if this page is still shown.
+fn finish_opening(
+    cx: &mut PageContext<'_>,
+    workspace: &Workspace,
+    id: ReviewId,
+    form: NewReviewForm,
+) {
+    let Some(review) = workspace.reviews.get(&id) else { return };
+    if let Some(baselines) = form.baselines.filter(|it| *it != review.settings.baselines()) {
+        let (assessment, settings) = (review.assessment, vec![Setting::Baselines(baselines)]);
+        cx.commit_in(workspace.id, &ChangeSettings { assessment, review: Some(id), settings });
+    }
+    if let Some(review) = defaults::abandoned_review(workspace, review) {
+        cx.commit_in(workspace.id, &RemoveReview { review });
+    }
+    if cx.state.workspace == Some(workspace.id) && cx.state.screen == Screen::NewReview {
+        let asks_others = std::mem::take(&mut cx.drafts.new_review.asks_others);
+        let next =
+            if workspace.is_alone() && !asks_others { Screen::Answer } else { Screen::Collect };
+        cx.push_effect(Effect::ShowReview(id));
+        cx.push_effect(Effect::Go(next));
+    }
+    cx.show_done(tr!("new-review-is-open", title = &review.title));
+}

@@ -1,0 +1,122 @@
+//! A recovery code in a dialog, with the buttons that print, save and copy it.
+
+use std::path::{Path, PathBuf};
+
+use egui::{Context, Ui};
+use muster_sync::{identity::RecoverySecret, node::state::SyncedWorkspace};
+use muster_view::text::{i18n::tr, safety};
+use tempfile::TempDir;
+
+use crate::{
+    command::{Effect, Effects},
+    files::{self, BackgroundTask},
+    state::toasts::ToastKind,
+    theme::icon,
+    widgets::{Button, feedback, layout, text},
+};
+
+// Not translated: names of files.
+const CODE_FILE: &str = "muster-recovery-code.txt";
+const PAGE_FILE: &str = "muster-recovery-code.html";
+
+/// A recovery code with the places in which it must not be saved.
+#[derive(Clone, Copy)]
+#[expect(missing_debug_implementations, reason = "the code must not reach a log")]
+pub struct ShownCode<'a> {
+    pub code: &'a str,
+    /// The workspace that it restores.
+    pub synced: Option<&'a SyncedWorkspace>,
+    /// A backup folder that is chosen, and not added yet.
+    pub new_folder: Option<&'a Path>,
+}
+
+impl ShownCode<'_> {
+    fn workspace_name(&self) -> &str {
+        self.synced.map_or("", |it| &it.workspace.name)
+    }
+
+    fn save(&self, ctx: &Context) -> BackgroundTask<PathBuf> {
+        let added = self.synced.iter().flat_map(|it| &it.sync.folders).map(|it| it.path.as_path());
+        let folders: Vec<PathBuf> = added.chain(self.new_folder).map(Path::to_owned).collect();
+        let text = RecoverySecret::file_text(self.code, self.workspace_name());
+        files::save_checked(ctx, CODE_FILE, text.into_bytes(), move |path| {
+            safety::check_code_file(path, folders.iter().map(PathBuf::as_path))
+                .map_err(|it| it.headline)
+        })
+    }
+
+    /// Returns a web page that opens the browser's print dialog.
+    fn to_page(self) -> String {
+        let title = tr!("safety-code-page-title", name = self.workspace_name());
+        let (about, code) = (tr!("safety-code-page-about"), self.code);
+        // Not translated: markup.
+        let title = title.replace('&', "&amp;").replace('<', "&lt;");
+        format!(
+            "<!doctype html><meta charset=utf-8><title>{title}</title>\
+             <body onload=print() style='font-family:sans-serif'><h2>{title}</h2>\
+             <p style='font:1.6em monospace'>{code}</p><p>{about}</p>"
+        )
+    }
+}
+
+/// Copies of a recovery code that the user asked for.
+#[derive(Debug, Default)]
+pub struct CodeCopies {
+    saving: Option<BackgroundTask<PathBuf>>,
+    /// The file that holds the code, or the reason why it wasn't written.
+    saved: Option<Result<PathBuf, String>>,
+    printing: Option<BackgroundTask<(TempDir, PathBuf)>>,
+    /// Folder of the page that is printed. It is deleted with this value, when the dialog closes.
+    page_folder: Option<TempDir>,
+}
+
+impl CodeCopies {
+    /// Returns the file in which the user saved the code last.
+    pub fn saved_file(&self) -> Option<&Path> {
+        self.saved.as_ref()?.as_deref().ok()
+    }
+
+    /// Draws the code and its buttons.
+    pub fn ui(&mut self, ui: &mut Ui, effects: &mut Effects, shown: ShownCode<'_>) {
+        self.poll(effects);
+        layout::card(ui, |ui| {
+            text::big_code(ui, shown.code);
+        });
+        ui.horizontal_wrapped(|ui| {
+            if Button::secondary(tr!("safety-code-print")).icon(icon::FILE_TEXT).ui(ui).clicked() {
+                let page = shown.to_page().into_bytes();
+                self.printing = Some(files::copy_read_only(ui.ctx(), PAGE_FILE, page));
+            }
+            if Button::secondary(tr!("shell-recovery-save")).icon(icon::SAVE).ui(ui).clicked() {
+                self.saving = Some(shown.save(ui.ctx()));
+            }
+            if Button::secondary(tr!("shell-copy")).icon(icon::COPY).ui(ui).clicked() {
+                effects.push(Effect::Copy(shown.code.to_owned(), tr!("shell-recovery-dialog")));
+            }
+        });
+        match &self.saved {
+            Some(Ok(path)) => {
+                let headline = tr!("shell-recovery-saved", path = path.display().to_string());
+                feedback::note_card(ui, &headline, tr!("shell-recovery-saved-means"));
+            }
+            Some(Err(sentence)) => {
+                feedback::error_card(ui, sentence, tr!("safety-code-in-folder-remedy"), None);
+            }
+            None => {}
+        }
+    }
+
+    fn poll(&mut self, effects: &mut Effects) {
+        self.saved = files::finish(&mut self.saving).or(self.saved.take());
+        match files::finish(&mut self.printing) {
+            Some(Ok((folder, page))) => {
+                self.page_folder = Some(folder);
+                effects.push(Effect::OpenFile(page));
+            }
+            Some(Err(sentence)) => {
+                effects.push(Effect::ShowMessage(ToastKind::Error, sentence, String::new()));
+            }
+            None => {}
+        }
+    }
+}

@@ -1,0 +1,289 @@
+//! The dialog with the recovery code, the backup folder and the protection of the key, and the button in the status line
+//! that opens it. It opens by itself once, when there is first something to lose.
+
+mod data;
+
+use std::path::{Path, PathBuf};
+
+use egui::{Context, Ui};
+use muster_sync::{
+    identity::{KeyProtection, RecoverySecret},
+    node::state::SafetyStep,
+};
+use muster_view::text::{
+    advice::Advice,
+    i18n::tr,
+    safety::{self, SafetyFinding, WorkspaceSafety},
+    screen::Screen,
+};
+
+use self::data::SafetyForm;
+use super::recovery_code::{CodeCopies, ShownCode};
+use crate::{
+    bridge::{
+        requests::{NoteSafetyStep, ReadKeptCode},
+        safety::MoveKeyToKeychain,
+    },
+    command::Effects,
+    files::{self, BackgroundTask},
+    page::PageContext,
+    state::Overlay,
+    task::Task,
+    theme::{self, icon},
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        feedback, field, layout, picker,
+        sidebar_item::{self, StatusItem},
+        text,
+    },
+};
+
+/// Most findings that the status line names. The dialog has the others.
+const MAX_LABELS: usize = 2;
+
+/// The dialog, and the steps that were begun for the workspace in this session.
+#[derive(Debug, Default)]
+pub struct SafetyDraft {
+    dialog: Option<SafetyDialog>,
+    /// Whether the dialog was opened. The node stores that too, but replies only later.
+    has_asked: bool,
+    /// The automatic move of the key. A failure isn't reported: the status line says that the key is unprotected.
+    moving_key: Option<Task<()>>,
+    /// The user's choices while they are carried out. They go on if the dialog is closed.
+    securing: Task<Option<Advice>>,
+}
+
+#[derive(Debug)]
+struct SafetyDialog {
+    form: SafetyForm,
+    code: Task<Option<RecoverySecret>>,
+    copies: CodeCopies,
+    /// The search for a cloud folder, or the user's choice of a folder.
+    choosing: Option<BackgroundTask<PathBuf>>,
+    /// Reason why the last attempt failed.
+    problem: Option<Advice>,
+}
+
+/// Returns the safety of the workspace shown, unless it is the example, which is no loss.
+fn shown_safety<'a>(cx: &PageContext<'a>) -> Option<WorkspaceSafety<'a>> {
+    let synced = cx.synced_workspace().filter(|it| !muster_demo::is_example(&it.workspace.name))?;
+    Some(WorkspaceSafety { synced, location: &cx.state.location })
+}
+
+/// Returns whether the dialog can be opened.
+pub fn is_offered(cx: &PageContext<'_>) -> bool {
+    shown_safety(cx).is_some() && cx.read_only().is_none()
+}
+
+/// Opens the dialog for the workspace shown.
+pub fn open(ctx: &Context, cx: &mut PageContext<'_>) {
+    let Some(safety) = shown_safety(cx) else { return };
+    let workspace = safety.synced.workspace.id;
+    if safety.is_due(SafetyStep::Dialog) {
+        cx.drafts.safety.has_asked = true;
+        cx.send(NoteSafetyStep { workspace, step: SafetyStep::Dialog });
+    }
+    let keeps_code = safety.synced.sync.safety.keeps_recovery_code;
+    let code = if keeps_code { cx.call(ReadKeptCode { workspace }) } else { Task::Idle };
+    let search = safety.location.cloud_search.clone();
+    let find = move || search.find_folder().map(|it| Ok(it.path));
+    let choosing = safety.needs_backup().then(|| files::run_in_background(ctx.clone(), find));
+    let (form, copies) = (SafetyForm::new(safety), CodeCopies::default());
+    cx.drafts.safety.dialog = Some(SafetyDialog { form, code, copies, choosing, problem: None });
+}
+
+/// Draws a button that opens the dialog.
+pub fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let no_workspace = shown_safety(cx).is_none().then_some(tr!("command-why-workspace-first"));
+    let button = Button::secondary(tr!("safety-open")).icon(icon::LIFE_BUOY);
+    if button.why_not(cx.read_only().or(no_workspace)).ui(ui).clicked() {
+        open(ui.ctx(), cx);
+    }
+}
+
+/// Draws the findings in the status line, as a button that opens the dialog.
+pub fn draw_status(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some(safety) = shown_safety(cx) else { return };
+    let findings = safety.status();
+    let Some(first) = findings.first() else { return };
+    let mut labels: Vec<String> = findings.iter().map(SafetyFinding::label).collect();
+    labels.dedup();
+    labels.truncate(MAX_LABELS);
+    let label = labels.join(" · ");
+    let name = &safety.synced.workspace.name;
+    let sentences: Vec<String> = findings.iter().map(|it| it.describe(name)).collect();
+    let hint = sentences.join("\n");
+    let mark = if findings.iter().any(SafetyFinding::is_warning) {
+        icon::TRIANGLE_ALERT
+    } else if matches!(first, SafetyFinding::BackedUp(_)) {
+        icon::SHIELD_CHECK
+    } else {
+        icon::CLOCK
+    };
+    let is_narrow = ui.ctx().content_rect().width() < theme::NARROW;
+    let item = StatusItem { icon: mark, label: &label, hint: &hint, narrow: is_narrow };
+    if sidebar_item::status(ui, &item).clicked() && cx.read_only().is_none() {
+        open(ui.ctx(), cx);
+    }
+}
+
+/// Moves the key into the keychain when that is due, and reports the outcome of the dialog.
+pub(crate) fn finish_tasks(cx: &mut PageContext<'_>) {
+    let Some(safety) = shown_safety(cx) else { return };
+    let draft = &mut cx.drafts.safety;
+    match (draft.securing.take(), &mut draft.dialog) {
+        (None, _) => {}
+        (Some(Err(failure)), Some(dialog)) => dialog.problem = Some(failure),
+        (Some(Err(failure)), None) => cx.show_failure(failure),
+        (Some(Ok(key_problem)), _) => {
+            let has_new_folder = draft.dialog.take().is_some_and(|it| it.form.folder.is_some());
+            let mut findings = safety.findings().into_iter();
+            let backed_up = findings.rfind(|it| matches!(it, SafetyFinding::BackedUp(_)));
+            if let Some(finding) = backed_up.filter(|_| has_new_folder) {
+                cx.show_done(finding.describe(&safety.synced.workspace.name));
+            }
+            if let Some(Advice { headline, remedy }) = key_problem {
+                cx.show_warning(&headline, &remedy);
+            }
+        }
+    }
+    let draft = &cx.drafts.safety;
+    let is_idle = draft.moving_key.is_none() && draft.dialog.is_none();
+    if is_idle && cx.read_only().is_none() && safety.is_due(SafetyStep::KeyProtection) {
+        let workspace = safety.synced.workspace.id;
+        cx.drafts.safety.moving_key = Some(cx.call(MoveKeyToKeychain { workspace }));
+    }
+}
+
+/// Returns whether a dialog would interrupt the user, or show the code to a guest or on a projector.
+fn is_bad_moment(screen: Screen, ctx: &Context, cx: &PageContext<'_>) -> bool {
+    let is_working = matches!(
+        screen,
+        Screen::Answer | Screen::Discuss | Screen::Exercise | Screen::NewReview | Screen::Room
+    );
+    is_working
+        || !screen.needs_workspace()
+        || cx.state.overlay != Overlay::None
+        || cx.drafts.recovery_code.value().is_some()
+        || cx.drafts.invite.is_open()
+        || ctx.text_edit_focused()
+        || dialog::is_any_open(ctx)
+}
+
+/// Draws the dialog if it is open, and opens it when that is due.
+pub(crate) fn ui(screen: Screen, ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some(safety) = shown_safety(cx) else { return };
+    let draft = &cx.drafts.safety;
+    let may_ask = !draft.has_asked && draft.dialog.is_none() && cx.read_only().is_none();
+    if may_ask && safety.is_due(SafetyStep::Dialog) && !is_bad_moment(screen, ui.ctx(), cx) {
+        open(ui.ctx(), cx);
+    }
+    let Some(mut open) = cx.drafts.safety.dialog.take() else { return };
+    open.poll();
+    let waiting = cx.drafts.safety.securing.is_running().then(|| tr!("safety-working").to_owned());
+    let result = dialog::show(ui, tr!("safety-title"), 560.0, |ui| {
+        dialog::head(
+            ui,
+            tr!("safety-title"),
+            &tr!("safety-about", name = &safety.synced.workspace.name),
+        );
+        dialog::scrolled(ui, 200.0, |ui| open.draw_sections(ui, cx.effects, safety));
+        feedback::failure(ui, open.problem.as_ref().or(open.code.error()));
+        let why_not = waiting.or_else(|| open.form.why_not(safety));
+        let label =
+            if open.form.folder.is_some() { tr!("safety-start") } else { tr!("safety-done") };
+        let confirm = Button::primary(label).ignores_enter().why_not(why_not.as_deref());
+        dialog::choice(ui, Button::secondary(tr!("safety-later")), confirm)
+    });
+    match result {
+        DialogResult::Open => {}
+        DialogResult::With(true) => {
+            let check = |file| safety::check_code_file(file, open.form.folder.as_deref());
+            open.problem =
+                open.copies.saved_file().filter(|it| it.exists()).and_then(|it| check(it).err());
+            if open.problem.is_none() {
+                cx.drafts.safety.securing =
+                    cx.call(open.form.to_request(safety.synced.workspace.id));
+            }
+        }
+        DialogResult::With(false) | DialogResult::Dismissed => return,
+    }
+    cx.drafts.safety.dialog = Some(open);
+}
+
+impl SafetyDialog {
+    fn poll(&mut self) {
+        self.code.poll();
+        self.form.folder =
+            files::finish(&mut self.choosing).and_then(Result::ok).or(self.form.folder.take());
+    }
+
+    fn draw_sections(&mut self, ui: &mut Ui, effects: &mut Effects, safety: WorkspaceSafety<'_>) {
+        if let Some(Some(code)) = self.code.value() {
+            text::strong(ui, tr!("safety-code-title"));
+            text::small(ui, tr!("safety-code-about"));
+            let (synced, new_folder) = (Some(safety.synced), self.form.folder.as_deref());
+            self.copies.ui(ui, effects, ShownCode { code: &code.to_text(), synced, new_folder });
+            let ticked = field::tick(ui, tr!("safety-code-confirm"), self.form.has_code);
+            self.form.has_code = ticked.unwrap_or(self.form.has_code);
+            layout::rule(ui);
+        }
+        self.draw_folder(ui, safety);
+        if let Some(chosen) = self.form.key {
+            layout::rule(ui);
+            self.draw_key(ui, chosen, safety);
+        }
+    }
+
+    fn draw_folder(&mut self, ui: &mut Ui, safety: WorkspaceSafety<'_>) {
+        text::strong(ui, tr!("safety-folder-title"));
+        text::small(ui, tr!("safety-folder-about"));
+        for finding in safety.findings() {
+            let sentence = finding.describe(&safety.synced.workspace.name);
+            match finding.outside_remedy() {
+                Some(remedy) => feedback::warning_card(ui, &sentence, remedy),
+                None if !finding.is_warning() => drop(text::body(ui, &sentence)),
+                // The other sections and the choice below remove these warnings.
+                None => {}
+            }
+        }
+        if let Some(folder) = &self.form.folder {
+            text::code(ui, &folder.display().to_string());
+        }
+        ui.horizontal_wrapped(|ui| {
+            let has_one = self.form.folder.is_some() || safety.has_backup_folder();
+            let label =
+                if has_one { tr!("safety-folder-other") } else { tr!("safety-folder-choose") };
+            if Button::secondary(label).icon(icon::FOLDER_OPEN).ui(ui).clicked() {
+                let (title, keep) = (tr!("safety-folder-title"), |it: &Path| Ok(it.to_owned()));
+                self.choosing = Some(files::open_folder_with(ui.ctx(), title, keep));
+            }
+            if self.form.folder.is_some()
+                && Button::ghost(tr!("safety-folder-none")).ui(ui).clicked()
+            {
+                self.form.folder = None;
+            }
+        });
+    }
+
+    fn draw_key(&mut self, ui: &mut Ui, chosen: KeyProtection, safety: WorkspaceSafety<'_>) {
+        text::strong(ui, tr!("safety-key-title"));
+        let options = data::key_options(safety.location.kind);
+        let names: Vec<&str> = options.iter().map(|it| it.1).collect();
+        let index = options.iter().position(|it| it.0 == chosen);
+        let pressed =
+            ui.horizontal(|ui| picker::segmented(ui, tr!("safety-key-title"), &names, index));
+        if let Some((protection, _, about)) = pressed.inner.or(index).and_then(|it| options.get(it))
+        {
+            self.form.key = Some(*protection);
+            text::small(ui, about);
+        }
+        if self.form.key == Some(KeyProtection::Passphrase) {
+            let hint =
+                tr!("safety-passphrase-short", n = muster_sync::bundle::Passphrase::SHORTEST);
+            field::secret(ui, tr!("safety-passphrase-new"), &hint, &mut self.form.passphrase);
+            field::secret(ui, tr!("safety-passphrase-again"), "", &mut self.form.repeated);
+        }
+    }
+}

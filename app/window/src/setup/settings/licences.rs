@@ -1,0 +1,45 @@
+//! Dialog with the licences of third-party code. Only packages contain their file.
+
+use egui::{Label, RichText, ScrollArea, TextStyle, Ui};
+use muster_system::installation;
+use muster_view::text::i18n::tr;
+
+use crate::{
+    page::PageContext,
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+    },
+};
+
+/// Opens the dialog, or shows a message if the file is missing.
+pub(super) fn open_dialog(cx: &mut PageContext<'_>) {
+    let text = installation::read_licences();
+    cx.drafts.settings.licences = text.map(|it| it.lines().map(str::to_owned).collect());
+    if cx.drafts.settings.licences.is_none() {
+        cx.show_warning(tr!("settings-licences-none"), tr!("settings-licences-none-remedy"));
+    }
+}
+
+/// Draws the dialog if it is open. The text has thousands of lines, so only the visible ones are laid out.
+pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some(lines) = &cx.drafts.settings.licences else { return };
+    let height = (ui.ctx().content_rect().height() - 240.0).clamp(120.0, 560.0);
+    let result = dialog::show(ui, tr!("settings-licences"), 780.0, |ui| {
+        dialog::head(ui, tr!("settings-licences"), tr!("settings-licences-about"));
+        ui.scope(|ui| {
+            ui.spacing_mut().item_spacing.y = 0.0;
+            let row_height = ui.text_style_height(&TextStyle::Monospace);
+            let area = ScrollArea::both().max_height(height).min_scrolled_height(height);
+            area.auto_shrink(false).show_rows(ui, row_height, lines.len(), |ui, rows| {
+                for line in lines.get(rows).unwrap_or_default() {
+                    ui.add(Label::new(RichText::new(line).monospace()).extend());
+                }
+            });
+        });
+        dialog::only_button(ui, Button::secondary(tr!("shell-close")))
+    });
+    if result != DialogResult::Open {
+        cx.drafts.settings.licences = None;
+    }
+}

@@ -1,0 +1,35 @@
+//! Saves the report for support.
+
+use egui::Ui;
+use muster_sync::node::state::NodeState;
+use muster_system::diagnostics;
+use muster_view::text::{advice::Advice, i18n::tr};
+
+use crate::{command::Effect, files, page::PageContext, theme::icon, widgets::Button};
+
+// Not translated: the report is in English.
+const FILE_NAME: &str = "muster-support.txt";
+
+pub(super) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some(data_dir) = &cx.state.data_dir else { return };
+    let busy = cx.drafts.settings.support_report.is_some().then_some(tr!("bundles-being-saved"));
+    let button = Button::secondary(tr!("settings-support-save")).icon(icon::SAVE).why_not(busy);
+    if button.ui(ui).clicked() {
+        let (data_dir, state) = (data_dir.clone(), NodeState::clone(cx.node_state));
+        let make =
+            move || Ok((diagnostics::support_report(&data_dir, &state, &[]).into_bytes(), ()));
+        cx.drafts.settings.support_report = Some(files::save_with(ui.ctx(), FILE_NAME, make));
+    }
+}
+
+/// Shows the outcome, even if the user has left the page.
+pub(crate) fn finish_tasks(cx: &mut PageContext<'_>) {
+    match files::finish(&mut cx.drafts.settings.support_report) {
+        Some(Ok((path, ()))) => {
+            let headline = tr!("settings-support-saved").to_owned();
+            cx.push_effect(Effect::ShowSavedFile(path, headline, String::new()));
+        }
+        Some(Err(why)) => cx.show_failure(Advice::new(why, tr!("bundles-another-place"))),
+        None => {}
+    }
+}

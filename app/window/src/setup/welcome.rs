@@ -1,0 +1,203 @@
+//! The first start: one button to the first question, and the other ways to begin.
+
+pub(crate) mod restore;
+
+use egui::{Event, Label, RichText, Ui};
+use muster_model::ids::WorkspaceId;
+use muster_view::text::{i18n::tr, labels::capitalize, screen::Screen};
+
+use super::{
+    join::data::is_ticket,
+    new_review::{self, QuestionSet},
+};
+use crate::{
+    bridge::requests::{CreateExample, CreateWorkspace, Progress},
+    command::Effect,
+    page::{PageContext, names},
+    task::Task,
+    theme,
+    widgets::{Button, feedback, form, layout, text},
+};
+
+pub use restore::RestoreDraft;
+
+/// Width of the page.
+const WIDTH: f32 = 660.0;
+/// Height of its content, for placing it in the window.
+const HEIGHT: f32 = 520.0;
+
+/// A way to begin in a new workspace.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+enum Beginning {
+    /// Answer the short form of the default framework.
+    #[default]
+    Alone,
+    /// Choose a framework, then add people.
+    WithOthers,
+    /// Choose a framework, then answer.
+    OtherFramework,
+}
+
+/// Requests that were made on this page.
+#[derive(Debug, Default)]
+pub struct WelcomeDraft {
+    beginning: Beginning,
+    creating: Task<WorkspaceId>,
+    /// The new workspace, until the window shows it.
+    created: Option<WorkspaceId>,
+    /// Restoring of a workspace. It goes on if its dialog is closed.
+    restoring: Task<WorkspaceId>,
+    example: Task<WorkspaceId>,
+    /// Latest step of creating the example.
+    example_progress: Progress,
+}
+
+/// Draws the page.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    take_pasted_invitation(ui, cx);
+    if cx.drafts.welcome.created.is_some() {
+        ui.ctx().request_repaint();
+    }
+    let (indent, above) =
+        (layout::centring_indent(ui, WIDTH), (ui.available_height() - HEIGHT) / 2.0);
+    layout::indented_column(ui, WIDTH, indent, |ui| {
+        ui.add_space(above.max(0.0));
+        ui.vertical_centered(|ui| draw_main_way(ui, cx));
+        ui.add_space(theme::XL);
+        draw_other_ways(ui, cx);
+        ui.add_space(theme::L);
+        draw_example_progress(ui, cx);
+        ui.vertical_centered(|ui| {
+            ui.add(Label::new(RichText::new(tr!("welcome-stays-here")).small().weak()));
+            restore::draw_button(ui, cx);
+        });
+    });
+    restore::ui(ui, cx);
+}
+
+/// Goes to Join if an invitation is pasted.
+fn take_pasted_invitation(ui: &Ui, cx: &mut PageContext<'_>) {
+    let pasted = |event: &Event| {
+        let Event::Paste(text) = event else { return None };
+        text.split_whitespace().any(is_ticket).then(|| text.clone())
+    };
+    if let Some(text) = ui.input(|it| it.events.iter().find_map(pasted)) {
+        cx.drafts.join.text = text;
+        cx.push_effect(Effect::Go(Screen::Join));
+    }
+}
+
+/// Opens the workspace that was created or restored, or the example.
+pub(crate) fn finish_tasks(cx: &mut PageContext<'_>) {
+    let (draft, shown) = (&mut cx.drafts.welcome, cx.state.workspace);
+    if let Some(workspace) = draft.creating.take_value() {
+        draft.created = Some(workspace);
+        // The page stays until the review is being opened.
+        cx.effects.extend([Effect::Open(workspace), Effect::Go(Screen::Welcome)]);
+    } else if draft.created.take().is_some_and(|it| Some(it) == shown) {
+        let beginning = draft.beginning;
+        if beginning == Beginning::Alone {
+            new_review::open_default(cx, QuestionSet::Short);
+            cx.push_effect(Effect::Go(Screen::Answer));
+        } else {
+            cx.drafts.new_review.asks_others = beginning == Beginning::WithOthers;
+            cx.push_effect(Effect::Go(Screen::NewReview));
+        }
+    }
+    if let Some(example) = cx.drafts.welcome.example.take_value() {
+        cx.push_effect(Effect::Open(example));
+    }
+    restore::finish_restoring(cx);
+}
+
+fn draw_main_way(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let ink = theme::colors(ui).ink;
+    ui.add(Label::new(RichText::new(tr!("welcome-title")).text_style(theme::display()).color(ink)));
+    ui.add(Label::new(RichText::new(tr!("welcome-about")).size(16.0).weak()));
+    ui.add_space(theme::L);
+    form::begin(ui, "welcome");
+    let why_not = cx.state.read_only.as_deref();
+    if Button::primary(tr!("welcome-start")).large().why_not(why_not).ui(ui).clicked() {
+        begin(cx, Beginning::Alone);
+    }
+    if Button::ghost(tr!("welcome-other-framework")).why_not(why_not).ui(ui).clicked() {
+        begin(cx, Beginning::OtherFramework);
+    }
+    feedback::failure(ui, cx.drafts.welcome.creating.error());
+}
+
+/// Creates a workspace. Names that aren't known yet get a placeholder.
+fn begin(cx: &mut PageContext<'_>, beginning: Beginning) {
+    if let Some(reason) = &cx.state.read_only {
+        return cx.show_warning(tr!("shell-no-change"), &capitalize(reason));
+    }
+    if cx.drafts.welcome.creating.is_running() || cx.drafts.welcome.created.is_some() {
+        return;
+    }
+    let known = &cx.state.settings.me;
+    let request = CreateWorkspace {
+        name: names::unused_placeholder(cx.node_state),
+        me: if known.is_empty() { tr!("welcome-me-default") } else { known }.to_owned(),
+        device: cx.state.settings.device_name(),
+    };
+    cx.drafts.welcome.beginning = beginning;
+    cx.drafts.welcome.creating = cx.call(request);
+}
+
+/// Draws the buttons for a review with others, for joining one, and for the example.
+fn draw_other_ways(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    ui.columns_const(|[left, middle, right]| {
+        if draw_choice(left, tr!("welcome-others"), tr!("welcome-others-about")) {
+            begin(cx, Beginning::WithOthers);
+        }
+        if draw_choice(middle, tr!("welcome-join"), tr!("welcome-join-about")) {
+            cx.push_effect(Effect::Go(Screen::Join));
+        }
+        let opens_example = draw_choice(right, tr!("welcome-look"), tr!("welcome-look-about"));
+        if opens_example && let Some(reason) = &cx.state.read_only {
+            cx.show_warning(tr!("welcome-look-not-here"), &capitalize(reason));
+        } else if opens_example && !cx.drafts.welcome.example.is_running() {
+            open_example(cx);
+        }
+    });
+}
+
+/// Opens the example workspace, and creates it if there is none.
+fn open_example(cx: &mut PageContext<'_>) {
+    let mut workspaces = cx.node_state.workspaces.values().map(|it| &it.workspace);
+    if let Some(existing) = workspaces.find(|it| muster_demo::is_example(&it.name)) {
+        return cx.push_effect(Effect::Open(existing.id));
+    }
+    let progress = Progress::default();
+    cx.drafts.welcome.example_progress = progress.clone();
+    cx.drafts.welcome.example = cx.call(CreateExample { progress });
+}
+
+/// Draws the progress of creating the example.
+fn draw_example_progress(ui: &mut Ui, cx: &PageContext<'_>) {
+    match &cx.drafts.welcome.example {
+        Task::Idle | Task::Done(Ok(_)) => {}
+        Task::Running(_) => {
+            ui.add_space(theme::S);
+            feedback::waiting(ui, tr!("welcome-example-being-made"));
+            ui.horizontal(|ui| {
+                ui.add_space(theme::XL + 2.0);
+                text::small(ui, &cx.drafts.welcome.example_progress.step());
+            });
+        }
+        Task::Done(Err(error)) => {
+            feedback::error_card(ui, &error.headline, &error.remedy, None);
+        }
+    }
+}
+
+/// Draws one of the other ways to begin. Returns whether it was pressed.
+fn draw_choice(ui: &mut Ui, title: &str, sentence: &str) -> bool {
+    layout::card_button(ui, title, |ui| {
+        ui.set_min_height(58.0);
+        ui.spacing_mut().item_spacing.y = theme::XS;
+        text::strong(ui, title);
+        text::small(ui, sentence);
+    })
+    .clicked()
+}

@@ -1,0 +1,217 @@
+//! Dialog that restores a workspace with the recovery code: from a backup or shared folder, a bundle, a copy of a data
+//! folder, or a colleague's device.
+
+use std::path::{Path, PathBuf};
+
+use egui::Ui;
+use muster_sync::{
+    bundle::{LockKind, Passphrase},
+    identity::RecoverySecret,
+    node::{
+        command::{DeviceAddress, RestoreRequest, RestoreSource},
+        state::SyncedWorkspace,
+    },
+};
+use muster_view::text::{advice, i18n::tr, restore::RestoreSummary};
+
+use crate::{
+    bridge::requests::Restore,
+    command::Effect,
+    files::{self, BackgroundTask},
+    page::PageContext,
+    setup::bundles::data::{LockedBundle, read_bundle_file},
+    state::toasts::ToastKind,
+    theme::{self, icon},
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        feedback, field, text,
+    },
+};
+
+/// Input of the dialog.
+#[derive(Debug, Default)]
+pub struct RestoreDraft {
+    opening: Option<BackgroundTask<Backup>>,
+    /// The chosen backup, or the reason why it can't be read.
+    backup: Option<Result<Backup, String>>,
+    /// Address of a colleague's device. It is used if no backup is chosen.
+    address: String,
+    /// Passphrase of the bundle, or token of the relay in the address.
+    secret: String,
+    code: String,
+    /// Name of the user, if there are several owners.
+    owner: String,
+}
+
+#[derive(Debug)]
+enum Backup {
+    Bundle(LockedBundle),
+    Folder(PathBuf),
+}
+
+impl RestoreDraft {
+    fn parse_address(&self) -> Result<DeviceAddress, String> {
+        match self.address.trim() {
+            "" => Err(tr!("welcome-restore-choose-first").to_owned()),
+            text => text.parse().map_err(|err| advice::headlines::address_headline(&err)),
+        }
+    }
+
+    /// Returns the recovery code, or a sentence about missing or invalid input.
+    fn check(&self) -> Result<RecoverySecret, String> {
+        if !matches!(self.backup, Some(Ok(_))) {
+            self.parse_address()?;
+        }
+        if self.code.trim().is_empty() {
+            return Err(tr!("people-code-first").to_owned());
+        }
+        RecoverySecret::parse(&self.code)
+            .map_err(|err| advice::headlines::recovery_headline(err).to_owned())
+    }
+
+    fn to_request(&self, device: String) -> Option<RestoreRequest> {
+        let source = match &self.backup {
+            Some(Ok(Backup::Bundle(bundle))) => {
+                let passphrase = has_passphrase(bundle).then(|| Passphrase::new(&self.secret));
+                RestoreSource::Bundle { bytes: bundle.bytes.clone(), passphrase }
+            }
+            Some(Ok(Backup::Folder(path))) => RestoreSource::DataFolder(path.clone()),
+            Some(Err(_)) | None => RestoreSource::Device {
+                address: self.parse_address().ok()?,
+                relay_token: self.secret.trim().parse().ok(),
+            },
+        };
+        let owner = Some(self.owner.trim().to_owned()).filter(|it| !it.is_empty());
+        Some(RestoreRequest { source, code: self.check().ok()?, owner, device })
+    }
+}
+
+fn has_passphrase(bundle: &LockedBundle) -> bool {
+    bundle.cover.lock_kind == LockKind::Passphrase
+}
+
+/// Draws the button that opens the dialog.
+pub(crate) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let button = Button::ghost(tr!("welcome-restore")).icon(icon::LIFE_BUOY);
+    if button.why_not(cx.state.read_only.as_deref()).ui(ui).clicked() {
+        cx.drafts.restore = Some(RestoreDraft::default());
+    }
+}
+
+/// Draws the dialog, if it is open.
+pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some(draft) = &mut cx.drafts.restore else { return };
+    draft.backup = files::finish(&mut draft.opening).or(draft.backup.take());
+    let request = &cx.drafts.welcome.restoring;
+    let result = dialog::show(ui, tr!("welcome-restore"), 540.0, |ui| {
+        dialog::head(ui, tr!("welcome-restore"), tr!("welcome-restore-about"));
+        draw_source(ui, draft);
+        field::field(ui, tr!("people-code"), tr!("people-code-hint"), &mut draft.code);
+        field::field(
+            ui,
+            tr!("welcome-restore-owner"),
+            tr!("welcome-restore-owner-hint"),
+            &mut draft.owner,
+        );
+        let problem = draft.check().err();
+        if let Some(problem) = problem.as_ref().filter(|_| !draft.code.trim().is_empty()) {
+            text::small(ui, problem);
+        }
+        feedback::failure(ui, request.error());
+        let waiting = request.is_running().then_some(tr!("welcome-restoring"));
+        if let Some(sentence) = waiting {
+            feedback::waiting(ui, sentence);
+        }
+        let restore = Button::primary(tr!("welcome-restore-button"));
+        dialog::confirm(ui, restore.why_not(waiting.or(problem.as_deref())))
+    });
+    match result {
+        DialogResult::Open => {}
+        DialogResult::With(true) => {
+            if let Some(request) = draft.to_request(cx.state.settings.device_name()) {
+                cx.drafts.welcome.restoring = cx.call(Restore { request });
+            }
+        }
+        DialogResult::Dismissed | DialogResult::With(false) => {
+            cx.drafts.restore = None;
+            // The dialog has shown a failure already.
+            drop(cx.drafts.welcome.restoring.take());
+        }
+    }
+}
+
+/// Closes the dialog and opens the workspace once it is restored. A failure becomes a message if the dialog is closed.
+pub(super) fn finish_restoring(cx: &mut PageContext<'_>) {
+    if let Some(workspace) = cx.drafts.welcome.restoring.take_value() {
+        cx.drafts.restore = None;
+        cx.push_effect(Effect::Open(workspace));
+        let synced = cx.node_state.workspaces.get(&workspace);
+        // The earlier device is listed at once where it can be revoked.
+        cx.drafts.devices.open = synced.and_then(|it| it.workspace.me);
+        let text = synced.map(|it| describe_restored(it)).unwrap_or_default();
+        cx.push_effect(Effect::ShowMessage(
+            ToastKind::Done,
+            tr!("welcome-restored").to_owned(),
+            text,
+        ));
+    } else if cx.drafts.restore.is_none()
+        && let Some(Err(failure)) = cx.drafts.welcome.restoring.take()
+    {
+        cx.show_failure(failure);
+    }
+}
+
+/// Describes a restored workspace and the next steps.
+fn describe_restored(synced: &SyncedWorkspace) -> String {
+    let summary = RestoreSummary::new(synced);
+    let mut sentences = summary.sentences();
+    let next = if summary.has_colleagues {
+        tr!("welcome-restored-next")
+    } else {
+        tr!("welcome-restored-next-alone")
+    };
+    sentences.extend((!summary.is_incomplete).then(|| next.to_owned()));
+    sentences.join(". ")
+}
+
+/// Draws the buttons that choose a backup, and the fields that the chosen source needs.
+fn draw_source(ui: &mut Ui, draft: &mut RestoreDraft) {
+    ui.horizontal(|ui| {
+        let (file, folder) = (tr!("welcome-restore-file"), tr!("welcome-restore-folder"));
+        if Button::secondary(folder).icon(icon::FOLDER_OPEN).ui(ui).clicked() {
+            let choose = |it: &Path| Ok(Backup::Folder(it.to_owned()));
+            draft.opening = Some(files::open_folder_with(ui.ctx(), folder, choose));
+        }
+        if Button::secondary(file).icon(icon::PACKAGE).ui(ui).clicked() {
+            draft.opening = Some(files::open_with(ui.ctx(), file, |it| {
+                read_bundle_file(it).map(Backup::Bundle)
+            }));
+        }
+    });
+    ui.add_space(theme::XS);
+    match &draft.backup {
+        Some(Ok(Backup::Bundle(bundle))) => {
+            text::strong(ui, &bundle.name);
+            if has_passphrase(bundle) {
+                field::secret(ui, tr!("welcome-restore-passphrase"), "", &mut draft.secret);
+            }
+            return;
+        }
+        Some(Ok(Backup::Folder(path))) => {
+            text::strong(ui, &path.display().to_string());
+            return;
+        }
+        Some(Err(sentence)) => drop(feedback::error_card(ui, sentence, "", None)),
+        None => {}
+    }
+    field::field(
+        ui,
+        tr!("welcome-restore-address"),
+        tr!("welcome-restore-address-hint"),
+        &mut draft.address,
+    );
+    if draft.parse_address().is_ok_and(|it| it.relay.is_some()) {
+        field::secret(ui, tr!("welcome-restore-token"), "", &mut draft.secret);
+    }
+}

@@ -1,0 +1,205 @@
+//! Draws everything around a page: the sidebar, banners, the details panel, overlays and messages.
+
+pub mod correct;
+pub mod details;
+pub mod drafts;
+pub mod dropped_files;
+pub mod early_reading;
+mod guide;
+pub mod menus;
+mod network;
+mod overlays;
+pub mod routing;
+mod search;
+mod sidebar;
+mod status;
+pub mod timeline;
+pub mod unsaved;
+
+use egui::{Frame, Id, Margin, Panel, Rect, Stroke, Ui, UiBuilder, Vec2};
+use muster_sync::node::state::SyncedWorkspace;
+use muster_view::text::{explain, i18n::tr, labels, screen::Screen, unfinished};
+
+use crate::{
+    command::{Effect, WindowCommand},
+    files, home,
+    page::PageContext,
+    setup::folders,
+    state::toasts::ToastOffer,
+    theme::{self, icon},
+    widgets::{
+        Button, feedback, layout,
+        palette::PaletteInput,
+        toast::{self, Toast, ToastAction},
+    },
+};
+
+/// Draws the whole window.
+///
+/// The page is drawn first, so that Tab leads into it first; the sidebar follows.
+pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, palette_input: &mut PaletteInput) {
+    let window = ui.max_rect();
+    if cx.state.is_full_screen() {
+        ui.painter().rect_filled(window, 0.0, theme::colors(ui).page);
+        draw_within(ui, Id::unique("page"), window, |ui| routing::ui(cx.state.screen, ui, cx));
+        overlays::ui(ui, cx, palette_input);
+        return draw_toasts(ui, cx);
+    }
+    if cx.state.has_sidebar(cx.node_state) {
+        draw_with_sidebar(ui, cx, window);
+    } else if cx.state.screen == Screen::Answer {
+        draw_within(ui, Id::unique("page"), window, |ui| draw_page(ui, cx));
+    } else {
+        let (bar, page) = window.split_top_bottom_at_y(window.top() + theme::TOP_BAR);
+        ui.painter().rect_filled(bar, 0.0, theme::colors(ui).page);
+        draw_within(ui, Id::unique("page"), page, |ui| draw_page(ui, cx));
+        draw_within(ui, Id::unique("top bar"), bar.shrink(theme::S), |ui| draw_top_bar(ui, cx));
+    }
+    overlays::ui(ui, cx, palette_input);
+    files::draw_path_dialog(ui);
+    draw_toasts(ui, cx);
+}
+
+fn draw_with_sidebar(ui: &mut Ui, cx: &mut PageContext<'_>, window: Rect) {
+    let (sidebar_width, width) = if window.width() < theme::NARROW {
+        (sidebar::SidebarWidth::Narrow, theme::SIDEBAR_NARROW)
+    } else {
+        (sidebar::SidebarWidth::Wide, theme::SIDEBAR)
+    };
+    let (sidebar, page) = window.split_left_right_at_x(window.left() + width);
+    draw_within(ui, Id::unique("page"), page, |ui| draw_page(ui, cx));
+    let colors = theme::colors(ui);
+    ui.painter().rect_filled(sidebar, 0.0, colors.side);
+    ui.painter().vline(sidebar.right() - 0.5, sidebar.y_range(), Stroke::new(1.0, colors.line));
+    draw_within(ui, Id::unique("sidebar"), sidebar.shrink2(Vec2::new(theme::S, theme::M)), |ui| {
+        sidebar::ui(ui, cx, sidebar_width);
+    });
+}
+
+/// Draws the way back and the tools, on pages outside a workspace.
+fn draw_top_bar(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let is_first_start = cx.node_state.workspaces.is_empty() && cx.node_state.unopened.is_empty();
+    let start = if is_first_start { Screen::Welcome } else { Screen::Home };
+    ui.horizontal(|ui| {
+        let back = Button::ghost(tr!("shell-back")).icon(icon::ARROW_LEFT);
+        if cx.state.screen != start && back.ui(ui).clicked() {
+            cx.push_effect(cx.state.workspace.map_or(Effect::Go(start), Effect::Open));
+        }
+        layout::at_right(ui, |ui| sidebar::draw_tools(ui, cx));
+    });
+}
+
+/// Draws `content` into the part `rect` of the window.
+fn draw_within(ui: &mut Ui, id: Id, rect: Rect, content: impl FnOnce(&mut Ui)) {
+    ui.scope_builder(UiBuilder::new().id_salt(id).max_rect(rect), |ui| {
+        // Leaves room for the focus ring.
+        ui.set_clip_rect(rect.expand(theme::XS).intersect(ui.clip_rect()));
+        content(ui);
+    });
+}
+
+/// Draws the page with its banners and the details panel.
+fn draw_page(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let colors = theme::colors(ui);
+    let side = Frame::new().fill(colors.side);
+    draw_banners(ui, cx);
+    if cx.state.details && cx.state.screen.needs_workspace() {
+        Panel::right("details")
+            .default_size(300.0)
+            .size_range(240.0..=420.0)
+            .frame(side.inner_margin(Margin::same(16)))
+            .show(ui, |ui| details::ui(cx.state.screen, ui, cx));
+    }
+    draw_example_notice(ui, cx);
+    egui::CentralPanel::default().frame(Frame::new().fill(colors.page)).show(ui, |ui| {
+        routing::ui(cx.state.screen, ui, cx);
+    });
+    dropped_files::draw_drop_hint(ui, cx);
+}
+
+/// Draws notices about the whole window or workspace.
+fn draw_banners(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let plain =
+        |panel: Panel| panel.frame(Frame::new()).show_separator_line(false).resizable(false);
+    if let Some(reason) = cx.state.read_only.clone() {
+        plain(Panel::top("banner")).show(ui, |ui| {
+            feedback::banner(ui, &tr!("shell-read-only", why = reason), None);
+        });
+    }
+    // One banner at a time: the next step appears once this one is done.
+    if let Some(step) = cx.node_state.unfinished.first() {
+        plain(Panel::top("unfinished"))
+            .show(ui, |ui| feedback::alert(ui, &unfinished::step_notice(step), None));
+    }
+    let synced = cx.synced_workspace().filter(|_| cx.state.screen.needs_workspace());
+    if let Some(text) = synced.and_then(|it| describe_device_removal(it)) {
+        plain(Panel::top("out")).show(ui, |ui| feedback::banner(ui, &text, None));
+    } else if let Some(folder) = synced.and_then(|it| folders::broken_shared_folder(it))
+        // Devices and exchange shows the problem in its list of folders.
+        && cx.state.screen != Screen::People
+    {
+        plain(Panel::top("folder")).show(ui, |ui| folders::draw_banner(ui, cx, folder));
+    }
+}
+
+/// Returns a notice if the control history or a peer reports that this device was removed from the workspace.
+fn describe_device_removal(synced: &SyncedWorkspace) -> Option<String> {
+    let workspace = &synced.workspace;
+    if let Some(exit) = &workspace.device_exit {
+        let why = labels::capitalize(&explain::describe_removal(exit));
+        return Some(tr!("shell-out", why = why));
+    }
+    let device = labels::device_name(workspace, Some(synced.removal_reporter()?));
+    Some(tr!("shell-removed", device = device))
+}
+
+/// Draws a notice on Result that this is the example workspace, with a button that removes it.
+fn draw_example_notice(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some(workspace) = cx.workspace() else { return };
+    if cx.state.screen != Screen::Result || !muster_demo::is_example(&workspace.name) {
+        return;
+    }
+    let example = workspace.id;
+    let text = tr!("shell-example");
+    let frame = Frame::new();
+    Panel::top("example").frame(frame).show_separator_line(false).resizable(false).show(ui, |ui| {
+        if feedback::notice(ui, text, Some(tr!("shell-example-remove"))) {
+            home::ask_to_remove(cx, example);
+        }
+    });
+}
+
+/// Draws the messages at the edge of the window and performs the actions that were clicked in them.
+fn draw_toasts(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let messages = cx.state.toasts.visible();
+    // For a saved file, button 0 shows its folder and button 1 opens it. The `match` at the end relies on this order.
+    let (open, show_folder) = (tr!("files-open"), tr!("files-show"));
+    let (folder_and_file, folder) = ([show_folder, open], [show_folder]);
+    let undo = [WindowCommand::Undo.label().title];
+    let toasts: Vec<Toast<'_>> = messages
+        .into_iter()
+        .map(|it| Toast {
+            id: it.id,
+            tone: it.kind,
+            headline: &it.headline,
+            remedy: &it.remedy,
+            offers: match &it.offer {
+                ToastOffer::File(path) if files::can_open(path) => &folder_and_file,
+                ToastOffer::File(_) => &folder,
+                ToastOffer::Undo => &undo,
+                ToastOffer::Nothing => &[],
+            },
+        })
+        .collect();
+    let Some(pressed) = toast::stack(ui, &toasts) else { return };
+    let (ToastAction::Close(id) | ToastAction::Offer(id, _)) = pressed;
+    let message = cx.state.toasts.visible().into_iter().find(|it| it.id == id);
+    let offer = message.map(|it| it.offer.clone()).unwrap_or_default();
+    cx.effects.extend(match (pressed, offer) {
+        (ToastAction::Close(id), _) => Some(Effect::CloseToast(id)),
+        (ToastAction::Offer(_, 0), ToastOffer::File(path)) => Some(Effect::ShowInFolder(path)),
+        (ToastAction::Offer(..), ToastOffer::File(path)) => Some(Effect::OpenFile(path)),
+        (ToastAction::Offer(..), ToastOffer::Undo) => Some(Effect::Run(WindowCommand::Undo)),
+        (ToastAction::Offer(..), ToastOffer::Nothing) => None,
+    });
+}

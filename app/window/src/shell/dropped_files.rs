@@ -1,0 +1,172 @@
+//! Handles files that are dropped on the window or opened with Muster.
+//!
+//! Bundles, request files and tickets are accepted on every page. The meaning of other files depends on the page:
+//! evidence on Answer, a framework on Home, Frameworks and New review, site cards on Sites, actions on Plan, and
+//! replies of guests or an earlier review on most other pages.
+
+use std::path::{Path, PathBuf};
+
+use egui::Ui;
+use muster_view::{
+    file_kind::FileKind,
+    text::{i18n::tr, screen::Screen},
+};
+
+use crate::{
+    answer,
+    collect::ask,
+    command::Effect,
+    files,
+    intake::earlier_review,
+    page::PageContext,
+    plan,
+    result::sites,
+    setup::{bundles, frameworks, join_file},
+    theme,
+    widgets::text,
+};
+
+/// Handles files that were dropped on the page `screen`.
+pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut PageContext<'_>) {
+    if ui.input(|it| it.raw.dropped_files.is_empty()) {
+        return;
+    }
+    let dropped = ui.ctx().input_mut(|it| std::mem::take(&mut it.raw.dropped_files));
+    let paths: Vec<PathBuf> = dropped.iter().map(|it| it.path().to_owned()).collect();
+    let Some(path) = paths.first().cloned() else { return };
+    if ask::accepts_dropped(screen, &paths) {
+        return if !is_table(&path) || paths.len() > 1 {
+            ask::receive_replies(ui.ctx(), cx, paths);
+        } else if screen == Screen::Plan {
+            plan::import::begin(ui.ctx(), cx, Some(path));
+        } else {
+            read_answers(ui.ctx(), cx, path);
+        };
+    }
+    if sites::accepts_dropped(screen, &paths) {
+        return sites::import_dropped(cx, paths);
+    }
+    // Not translated: file extensions.
+    match (screen, extension_of(&path).as_deref()) {
+        _ if FileKind::of(&path).is_some() => open_file(ui.ctx(), cx, path),
+        (Screen::Home, _) => open_file(ui.ctx(), cx, path),
+        (Screen::Frameworks | Screen::NewReview, _) => import_framework(ui.ctx(), cx, path),
+        (Screen::Join, _) | (Screen::Welcome, Some("txt")) => open_ticket(ui.ctx(), cx, path),
+        (Screen::Answer, _) => answer::attach_dropped(ui.ctx(), cx, path),
+        (
+            Screen::Welcome
+            | Screen::Collect
+            | Screen::Discuss
+            | Screen::Conflicts
+            | Screen::Result
+            | Screen::Sites
+            | Screen::Plan
+            | Screen::Exercise
+            | Screen::People
+            | Screen::Room
+            | Screen::Settings,
+            _,
+        ) => {
+            warn_unusable_file(cx, &path, screen);
+        }
+    }
+    if dropped.len() > 1 {
+        let n = dropped.len() - 1;
+        let headline = tr!("dropped-only-first", n = n);
+        cx.show_warning(&headline, tr!("dropped-one-by-one"));
+    }
+}
+
+pub(crate) fn is_table(path: &Path) -> bool {
+    // Not translated: file extensions.
+    matches!(extension_of(path).as_deref(), Some("xlsx" | "xlsm" | "xls" | "ods" | "csv"))
+}
+
+/// Reads a table of answers: an earlier review or a reply.
+pub(crate) fn read_answers(ctx: &egui::Context, cx: &mut PageContext<'_>, path: PathBuf) {
+    if earlier_review::is_offered(cx) {
+        earlier_review::read_dropped(ctx, cx, path);
+    } else {
+        ask::receive_replies(ctx, cx, vec![path]);
+    }
+}
+
+/// Opens a file according to its extension, regardless of the page shown.
+pub fn open_file(ctx: &egui::Context, cx: &mut PageContext<'_>, path: PathBuf) {
+    // Not translated: file extensions.
+    match (FileKind::of(&path), extension_of(&path).as_deref()) {
+        (Some(FileKind::Bundle), _) => bundles::preview_bundle(ctx, cx, path),
+        (Some(FileKind::Request), _) => join_file::answer_dropped(ctx, cx, path),
+        (Some(FileKind::Ticket), _) | (None, Some("txt")) => open_ticket(ctx, cx, path),
+        // The user has to choose the workspace first, and then drop the card on the page Sites.
+        (Some(FileKind::Card), _) => warn_unusable_file(cx, &path, Screen::Sites),
+        (None, Some("eml" | "msg" | "mbox")) => ask::open_reply(ctx, cx, path),
+        (None, _) => import_framework(ctx, cx, path),
+    }
+}
+
+/// Opens the import of a framework for the file at `path`.
+pub fn import_framework(ctx: &egui::Context, cx: &mut PageContext<'_>, path: PathBuf) {
+    if let Some(reason) = frameworks::import::why_not(cx) {
+        return cx.show_warning(reason, "");
+    }
+    frameworks::import::read_dropped(ctx, cx, path);
+    cx.push_effect(Effect::Go(Screen::Frameworks));
+}
+
+fn open_ticket(ctx: &egui::Context, cx: &mut PageContext<'_>, path: PathBuf) {
+    cx.drafts.join.opening = Some(files::read_dropped(ctx, path));
+    cx.push_effect(Effect::Go(Screen::Join));
+}
+
+fn extension_of(path: &Path) -> Option<String> {
+    path.extension().map(|it| it.to_string_lossy().to_lowercase())
+}
+
+/// Warns that the file at `path` can't be used here, and names the kinds of files that `screen` accepts.
+fn warn_unusable_file(cx: &mut PageContext<'_>, path: &Path, screen: Screen) {
+    let name = path.file_name().map(|it| it.to_string_lossy().into_owned());
+    let headline = tr!("dropped-no-use", name = name.unwrap_or_default());
+    cx.show_warning(&headline, accepted_files(screen));
+}
+
+/// Returns a sentence about the files that can be dropped on `screen`.
+pub fn accepted_files(screen: Screen) -> &'static str {
+    match screen {
+        Screen::Answer => tr!("dropped-takes-answer"),
+        Screen::Sites => tr!("dropped-takes-sites"),
+        Screen::Join => tr!("dropped-takes-join"),
+        Screen::Welcome => tr!("dropped-takes-welcome"),
+        Screen::Home => tr!("dropped-takes-home"),
+        Screen::Frameworks | Screen::NewReview => tr!("dropped-takes-frameworks"),
+        Screen::Plan => tr!("dropped-takes-plan"),
+        Screen::Collect
+        | Screen::Discuss
+        | Screen::Conflicts
+        | Screen::Result
+        | Screen::Exercise
+        | Screen::People
+        | Screen::Room
+        | Screen::Settings => tr!("dropped-takes-bundle"),
+    }
+}
+
+/// Draws a hint about the accepted files while a file is held over the window.
+pub fn draw_drop_hint(ui: &Ui, cx: &PageContext<'_>) {
+    if ui.input(|it| it.raw.hovered_files.is_empty()) {
+        return;
+    }
+    let colors = theme::colors(ui);
+    let place = egui::Area::new(egui::Id::unique("file over the window"))
+        .order(egui::Order::Foreground)
+        .anchor(egui::Align2::CENTER_CENTER, egui::Vec2::ZERO)
+        .interactable(false);
+    place.show(ui.ctx(), |ui| {
+        let frame = egui::Frame::popup(ui.style()).inner_margin(theme::XL);
+        frame.stroke(egui::Stroke::new(2.0, colors.accent)).show(ui, |ui| {
+            ui.set_max_width(360.0);
+            text::heading(ui, tr!("dropped-let-go"));
+            text::muted(ui, accepted_files(cx.state.screen));
+        });
+    });
+}

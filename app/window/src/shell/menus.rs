@@ -1,0 +1,113 @@
+//! The menus of the workspace and of the review. They hold everything that isn't a step of a review.
+
+use std::cmp::Reverse;
+
+use egui::{Popup, Response, ScrollArea, TextWrapMode, Ui};
+use muster_model::{control::op::RenameTarget, rights::Permission, workspace::Review};
+use muster_view::review::navigation::UserPart;
+use muster_view::text::{i18n::tr, screen::Screen};
+
+use super::correct;
+use crate::{
+    command::{Effect, WindowCommand},
+    intake::earlier_review,
+    page::PageContext,
+    setup::{bundles, safety},
+    theme,
+    widgets::{layout, picker},
+};
+
+/// Width of a menu.
+const WIDTH: f32 = 280.0;
+/// Most other workspaces in the menu. The page of all workspaces has the rest.
+const MAX_WORKSPACES: usize = 8;
+
+/// Draws the menu of the workspace below `button` while it is open.
+pub fn draw_workspace_menu(button: &Response, cx: &mut PageContext<'_>) {
+    let Some(workspace) = cx.workspace() else { return };
+    show_menu(button, |ui| {
+        let all = cx.node_state.workspaces.values().map(|it| &it.workspace);
+        for other in all.filter(|it| it.id != workspace.id).take(MAX_WORKSPACES) {
+            if picker::list_entry(ui, false, &other.name).clicked() {
+                cx.push_effect(Effect::Open(other.id));
+            }
+        }
+        for screen in [Screen::Home, Screen::Welcome, Screen::Join] {
+            draw_command(ui, cx, WindowCommand::Go(screen));
+        }
+        layout::rule(ui);
+        draw_command(ui, cx, WindowCommand::Go(Screen::People));
+        if !workspace.is_alone()
+            && cx.read_only().is_none()
+            && picker::list_entry(ui, false, tr!("delivery-import")).clicked()
+        {
+            bundles::choose_bundle(ui.ctx(), cx);
+        }
+        if safety::is_offered(cx) && picker::list_entry(ui, false, tr!("safety-open")).clicked() {
+            safety::open(ui.ctx(), cx);
+        }
+        if UserPart::of(workspace) != UserPart::TakesPart {
+            draw_command(ui, cx, WindowCommand::Go(Screen::Frameworks));
+            draw_command(ui, cx, WindowCommand::Go(Screen::Sites));
+        }
+        let may_rename = cx.why_not(Permission::Rename(RenameTarget::Workspace)).is_none();
+        if may_rename && picker::list_entry(ui, false, tr!("correct-workspace")).clicked() {
+            correct::open_name_dialog(cx, workspace.id, RenameTarget::Workspace, &workspace.name);
+        }
+        layout::rule(ui);
+        draw_command(ui, cx, WindowCommand::Messages);
+        draw_command(ui, cx, WindowCommand::Help);
+        draw_command(ui, cx, WindowCommand::Go(Screen::Settings));
+    });
+}
+
+/// Draws the menu of the review below `button` while it is open.
+pub fn draw_review_menu(button: &Response, cx: &mut PageContext<'_>) {
+    let (Some(workspace), Some(shown)) = (cx.workspace(), cx.review()) else { return };
+    show_menu(button, |ui| {
+        let mut reviews: Vec<&Review> = workspace.reviews.values().map(AsRef::as_ref).collect();
+        reviews.sort_by_key(|it| Reverse(it.ordinal));
+        let has_several_series = workspace.latest_assessments().len() > 1;
+        for review in reviews {
+            let mut title = workspace.distinct_title(review);
+            if review.is_imported() {
+                title = tr!("tables-imported", title = title);
+            }
+            if let Some(framework) = workspace.framework_of(review).filter(|_| has_several_series) {
+                title = format!("{title} · {}", framework.localized(&framework.pack().title));
+            }
+            let entry = picker::list_entry(ui, review.id == shown.id, &title);
+            if entry.accessible_name(tr!("shell-show-review", title = &title)).clicked() {
+                cx.push_effect(Effect::ShowReview(review.id));
+            }
+        }
+        if cx.why_not(Permission::OpenReview).is_none() {
+            layout::rule(ui);
+            draw_command(ui, cx, WindowCommand::Go(Screen::NewReview));
+            if picker::list_entry(ui, false, tr!("tables-title")).clicked() {
+                earlier_review::choose_file(ui.ctx(), cx);
+            }
+        }
+        let may_correct = cx.why_not(Permission::Rename(RenameTarget::Review(shown.id))).is_none();
+        if may_correct && picker::list_entry(ui, false, tr!("correct-review")).clicked() {
+            correct::open_review_dialog(cx);
+        }
+    });
+}
+
+fn show_menu(button: &Response, entries: impl FnOnce(&mut Ui)) {
+    Popup::menu(button).show(|ui| {
+        ui.set_width(WIDTH);
+        ui.style_mut().wrap_mode = Some(TextWrapMode::Truncate);
+        ui.spacing_mut().item_spacing.y = 2.0;
+        ui.spacing_mut().button_padding.x = theme::S;
+        let height = ui.ctx().content_rect().height() - button.rect.bottom() - theme::XL;
+        ScrollArea::vertical().max_height(height).min_scrolled_height(height).show(ui, entries);
+    });
+}
+
+fn draw_command(ui: &mut Ui, cx: &mut PageContext<'_>, command: WindowCommand) {
+    if picker::list_entry(ui, false, command.label().title).clicked() {
+        cx.push_effect(Effect::Run(command));
+    }
+}

@@ -1,0 +1,148 @@
+//! The sidebar: the menus of workspace and review, the pages that the user is offered, the status and the tools.
+
+use egui::{Frame, Panel, ScrollArea, TextStyle, Ui};
+use muster_model::{
+    progress::Progress,
+    workspace::{Review, ReviewState, Workspace},
+};
+use muster_view::review::navigation::{self, UserPart};
+use muster_view::text::{i18n::tr, screen::Screen};
+
+use super::status;
+use crate::{
+    command::{Effect, WindowCommand},
+    discuss,
+    page::PageContext,
+    shell::menus,
+    theme::{self, icon},
+    widgets::{Button, layout, sidebar_item},
+};
+
+/// Width of the sidebar: with or without labels.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum SidebarWidth {
+    /// Labels.
+    Wide,
+    /// Icons only.
+    Narrow,
+}
+
+/// Draws the sidebar.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, width: SidebarWidth) {
+    let Some(workspace) = cx.workspace() else { return };
+    ui.spacing_mut().item_spacing.y = 2.0;
+    draw_menus(ui, cx, workspace, width);
+    let foot = Panel::bottom("sidebar foot").frame(Frame::new()).show_separator_line(false);
+    foot.resizable(false).show(ui, |ui| {
+        status::ui(ui, cx, width);
+        ui.add_space(theme::XS);
+        match width {
+            SidebarWidth::Wide => drop(ui.horizontal(|ui| draw_tools(ui, cx))),
+            // The menu of the workspace has these too.
+            SidebarWidth::Narrow if layout::has_little_height(ui) => {}
+            SidebarWidth::Narrow => drop(ui.vertical_centered(|ui| draw_tools(ui, cx))),
+        }
+        // Leaves room for the focus ring.
+        ui.add_space(3.0);
+    });
+    ScrollArea::vertical().auto_shrink([false, false]).show(ui, |ui| {
+        let review = cx.review().map(AsRef::as_ref);
+        for (index, screen) in navigation::offered_pages(workspace, review).iter().enumerate() {
+            if *screen == Screen::Answer && index > 0 {
+                ui.add_space(theme::L);
+            }
+            draw_item(ui, cx, *screen, screen.title(), width);
+        }
+        if UserPart::of(workspace) == UserPart::Alone && review.is_some() {
+            ui.add_space(theme::L);
+            draw_item(ui, cx, Screen::Collect, tr!("shell-ask-others"), width);
+        }
+        if cx.state.has_conflicts() || cx.state.screen == Screen::Conflicts {
+            draw_item(ui, cx, Screen::Conflicts, Screen::Conflicts.title(), width);
+        }
+    });
+}
+
+fn draw_menus(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace, width: SidebarWidth) {
+    let button = |ui: &mut Ui, icon, label: &str, name, style| match width {
+        SidebarWidth::Wide => sidebar_item::menu_button(ui, label, name, style),
+        SidebarWidth::Narrow => {
+            ui.vertical_centered(|ui| Button::icon_only(icon, name).hint(label).ui(ui)).inner
+        }
+    };
+    let name = tr!("shell-workspace-menu");
+    menus::draw_workspace_menu(
+        &button(ui, icon::BUILDING_2, &workspace.name, name, theme::strong()),
+        cx,
+    );
+    if let Some(review) = cx.review() {
+        let (title, name) = (workspace.distinct_title(review), tr!("shell-review-menu"));
+        menus::draw_review_menu(&button(ui, icon::CALENDAR, &title, name, TextStyle::Body), cx);
+    }
+    ui.add_space(theme::M);
+}
+
+/// Draws the entry of a page with its label.
+fn draw_item(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    screen: Screen,
+    label: &str,
+    width: SidebarWidth,
+) {
+    let command = WindowCommand::Go(screen);
+    let badge = cx.workspace().zip(cx.review()).and_then(|(it, review)| badge(screen, it, review));
+    let is_interview = cx.state.screen == Screen::Answer && cx.drafts.answer.is_interview();
+    let item = sidebar_item::SidebarItem {
+        icon: command.label().icon,
+        label,
+        badge: &badge.unwrap_or_default(),
+        keys: &command.label().shortcut(),
+        is_selected: screen == if is_interview { Screen::Collect } else { cx.state.screen },
+        why_not: command.why_not(cx.state, cx.node_state),
+        narrow: width == SidebarWidth::Narrow,
+    };
+    if sidebar_item::show(ui, &item).clicked() {
+        if screen == Screen::Answer && (is_interview || cx.state.screen == Screen::Discuss) {
+            cx.drafts.answer.show_answers_of(None);
+            cx.push_effect(Effect::ShowQuestion(None));
+        }
+        cx.effects.push(Effect::Run(command));
+    }
+}
+
+/// Returns the state of the step that `screen` is about, in a few words.
+fn badge(screen: Screen, workspace: &Workspace, review: &Review) -> Option<String> {
+    let count = |Progress { answered, total }| {
+        (total > 0).then(|| tr!("shell-count", n = answered, of = total))
+    };
+    if screen == Screen::Answer {
+        count(navigation::own_progress(workspace, review))
+    } else if screen == Screen::Collect && !workspace.is_alone() {
+        (review.state != ReviewState::Open).then(|| tr!("shell-step-done").to_owned())
+    } else if screen == Screen::Discuss && review.state == ReviewState::Revealed {
+        Some(match discuss::undecided_count(review) {
+            0 => tr!("shell-step-done").to_owned(),
+            n => tr!("shell-step-left", n = n),
+        })
+    } else {
+        None
+    }
+}
+
+/// Draws the buttons for palette, messages, help and settings.
+pub(super) fn draw_tools(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let settings = WindowCommand::Go(Screen::Settings);
+    for command in [WindowCommand::Palette, WindowCommand::Messages, WindowCommand::Help, settings]
+    {
+        let label = command.label();
+        let keys = label.shortcut();
+        let has_unread = command == WindowCommand::Messages && cx.state.toasts.unread() > 0;
+        let icon = if has_unread { icon::BELL_DOT } else { label.icon };
+        let is_selected = command == settings && cx.state.screen == Screen::Settings;
+        let button = Button::icon_only(icon, label.title).key(&keys).selected(is_selected);
+        if button.ui(ui).clicked() {
+            cx.effects.push(Effect::Run(command));
+        }
+    }
+}

@@ -1,0 +1,93 @@
+//! Unsaved input of all pages, as it is stored on this device between sessions.
+
+use std::sync::Arc;
+
+use muster_guests::intake::ReceivedResponse;
+use muster_model::{
+    ids::{NodeId, ReviewId, WorkspaceId},
+    workspace::Workspace,
+};
+use serde::{Deserialize, Serialize};
+
+use crate::{answer, discuss, plan, setup::new_review, shell::drafts::PageDrafts};
+
+/// Unsaved input of one workspace.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct UnsavedText {
+    /// Answers on Answer.
+    answers: Vec<(answer::data::AnswerPlace, answer::data::AnswerFields)>,
+    /// Agreed answers on Discuss.
+    agreements: Vec<(ReviewId, NodeId, discuss::data::AgreementForm)>,
+    /// Checks on Discuss.
+    checks: Vec<(ReviewId, discuss::checks::CheckForm)>,
+    /// Comments on questions on Discuss.
+    comments: Vec<(ReviewId, NodeId, String)>,
+    /// The summary or a finding on Result.
+    judgements: Vec<(ReviewId, crate::result::editor::Editor)>,
+    /// Replies of guests that aren't settled yet. The command line shares them, see [`muster_guests::intake::open_replies`].
+    replies: Vec<Arc<ReceivedResponse>>,
+    /// The form on Plan.
+    action: Option<plan::form::ActionForm>,
+    /// The form on New review.
+    review: Option<new_review::data::NewReviewForm>,
+}
+
+impl UnsavedText {
+    /// Reads the output of [`Self::bytes`]. Input stored by another version in an unknown format is dropped.
+    pub fn read(bytes: &[u8]) -> Self {
+        serde_json::from_slice(bytes).unwrap_or_default()
+    }
+
+    /// Returns the input as it is stored; empty if nothing is unsaved.
+    pub fn bytes(&self) -> Vec<u8> {
+        if *self == Self::default() {
+            return Vec::new();
+        }
+        serde_json::to_vec(self).unwrap_or_default()
+    }
+}
+
+impl PageDrafts {
+    /// Returns the unsaved input for `workspace`, without input for removed reviews.
+    pub fn unsaved(&self, workspace: &Workspace) -> UnsavedText {
+        let (agreements, comments) = self.discuss.unsaved(workspace.id);
+        let mut unsaved = UnsavedText {
+            answers: self.answer.unsaved(workspace.id),
+            agreements,
+            comments,
+            checks: self.discuss.checks.unsaved(workspace),
+            judgements: self.result.editors.unsaved(workspace),
+            replies: self.replies.unsaved(workspace),
+            action: self.plan.unsaved(workspace.id),
+            review: self.new_review.unsaved(workspace.id),
+        };
+        let exists = |review: &ReviewId| workspace.reviews.contains_key(review);
+        unsaved.answers.retain(|(place, _)| exists(&place.review));
+        unsaved.agreements.retain(|(review, _, _)| exists(review));
+        unsaved.comments.retain(|(review, _, _)| exists(review));
+        unsaved
+    }
+
+    /// Takes over the replies in `draft`, which the command line may have changed since the window stored `stored`.
+    pub fn follow_replies(&mut self, stored: &mut UnsavedText, draft: &[u8]) {
+        let replies = UnsavedText::read(draft).replies;
+        self.replies.follow(&stored.replies, &replies);
+        stored.replies = replies;
+    }
+
+    /// Restores unsaved input for `workspace`. Fields in which the user has typed since stay as they are.
+    pub fn restore(&mut self, workspace: WorkspaceId, unsaved: UnsavedText) {
+        self.replies.restore(unsaved.replies);
+        self.answer.restore(unsaved.answers);
+        self.result.editors.restore(unsaved.judgements);
+        self.discuss.checks.restore(unsaved.checks);
+        self.discuss.restore(workspace, unsaved.agreements, unsaved.comments);
+        if let Some(form) = unsaved.action {
+            self.plan.restore(workspace, form);
+        }
+        if let Some(form) = unsaved.review {
+            self.new_review.restore(workspace, form);
+        }
+    }
+}
