@@ -227,6 +227,76 @@ fn page_models_do_not_depend_on_egui() {
     assert!(problems.is_empty(), "{problems:?} name egui");
 }
 
+/// The pages of the window. Each is a top-level module with its dialogs.
+const PAGES: &[&str] =
+    &["home", "answer", "collect", "discuss", "result", "plan", "setup", "intake"];
+
+/// The modules of the window that connect the pages.
+const ABOVE_PAGES: &[&str] = &["app", "shell"];
+
+/// Returns the first name of `path`, or of each path in it if it is a group in braces.
+fn first_names(path: &str) -> Vec<&str> {
+    let Some(group) = path.strip_prefix('{') else {
+        return path
+            .split(|it: char| !it.is_alphanumeric() && !"_*".contains(it))
+            .take(1)
+            .collect();
+    };
+    let (mut names, mut depth) = (Vec::new(), 0);
+    for piece in group.split_inclusive(',') {
+        if depth == 0 {
+            names.extend(first_names(piece.trim_start()));
+        }
+        for mark in piece.chars() {
+            match mark {
+                '{' => depth += 1,
+                '}' if depth == 0 => return names,
+                '}' => depth -= 1,
+                _ => {}
+            }
+        }
+    }
+    names
+}
+
+/// Returns the names that `code`, a module at `depth` below the root of its crate, takes from that root.
+fn names_from_root(code: &str, depth: usize) -> Vec<&str> {
+    let upwards = "super::".repeat(depth);
+    let paths = code.split("crate::").skip(1).chain(code.split(upwards.as_str()).skip(1));
+    paths.flat_map(first_names).collect()
+}
+
+/// The modules below the pages may not import a page either, so they can't re-export one.
+#[test]
+fn only_the_shell_imports_pages() {
+    let example =
+        "use crate::{a::{b, c}, d}; use super::e; super::super::f::g(h, i); use crate::*;";
+    assert_eq!(names_from_root(example, 2), ["a", "d", "*", "f"]);
+    let modules = top_level_modules("app/window");
+    assert!(PAGES.iter().chain(ABOVE_PAGES).all(|it| modules.contains(*it)));
+    let mut problems = Vec::new();
+    for (path, code) in front_end_code() {
+        let Some(file) = path.strip_prefix("app/window/src/") else { continue };
+        let own = file.split(['/', '.']).next().unwrap();
+        if own == "lib" || ABOVE_PAGES.contains(&own) {
+            continue;
+        }
+        for name in names_from_root(&code, file.split('/').count()) {
+            // The context of a page holds the drafts of all pages.
+            if (file, name) == ("page.rs", "shell") {
+                continue;
+            }
+            let is_shared =
+                modules.contains(name) && !PAGES.contains(&name) && !ABOVE_PAGES.contains(&name);
+            let is_constant = !name.contains(|it: char| it.is_lowercase() || it == '*');
+            if name != own && !is_shared && !is_constant {
+                problems.push(format!("{path} imports {name}"));
+            }
+        }
+    }
+    assert!(problems.is_empty(), "use a `Route`, or move it to `page`:\n{}", problems.join("\n"));
+}
+
 /// Returns the product code of the packages under `app`, without unit tests.
 fn front_end_code() -> Vec<(String, String)> {
     let sources =

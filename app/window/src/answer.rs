@@ -24,7 +24,7 @@ use muster_view::text::{i18n::tr, labels};
 
 use crate::{
     command::Effect,
-    page::{PageContext, question_list, rights},
+    page::{PageContext, evidence, question_list, rights},
     theme::{self, icon},
     widgets::{feedback, layout},
 };
@@ -33,7 +33,7 @@ use data::{
     SaveTrigger,
 };
 
-pub use attached::{attach_dropped, draw_evidence, poll_file_tasks};
+pub use attached::attach_dropped;
 pub use draft::AnswerDraft;
 
 /// Width of a question with its levels.
@@ -124,7 +124,8 @@ fn update_draft(
 ) {
     let place = question.map(|it| it.place);
     cx.drafts.answer.attached.place = place.cloned();
-    poll_file_tasks(ctx, cx);
+    attached::attach_chosen_file(cx);
+    evidence::poll_file_tasks(ctx, cx);
     // Input for a question that is no longer shown is saved immediately.
     save_typed(cx, ctx.input(|it| it.time), |it, _| Some(it) != place);
     let today = local_time::local_day(cx.now);

@@ -26,8 +26,7 @@ use muster_view::text::{i18n::tr, screen::Screen};
 
 use crate::{
     bridge::requests::ReadRequestBook,
-    intake::reply_check,
-    page::{PageContext, answer_check, memo::PageMemo, rights},
+    page::{PageContext, answer_check, join_requests::join_requests, memo::PageMemo, rights},
     task::Task,
     theme::{self, icon},
     widgets::{Button, layout, popup, table::RowOrder, text},
@@ -80,8 +79,21 @@ impl CollectDraft {
     }
 }
 
+/// Work outside Collect that its controls wait for.
+#[derive(Debug, Clone, Copy)]
+pub struct SyncActivity {
+    /// Whether an exchange over the network is running.
+    pub on_network: bool,
+    /// Whether a folder is being chosen, added or exchanged with.
+    pub in_folders: bool,
+}
+
 /// Draws Collect.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    draw_waiting_replies: impl FnOnce(&mut Ui, &mut PageContext<'_>),
+) {
     let Some(synced) = cx.synced_workspace() else { return };
     let (Some(review), Some(framework), Some(_)) =
         (cx.review(), cx.framework(), synced.workspace.me)
@@ -104,7 +116,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         devices::draw_requests(ui, cx, &page.requests);
         answer_check::draw_lost_changes(ui, cx, &page.lost);
         answer_check::draw_alarms(ui, &page.answer_check);
-        reply_check::draw_waiting(ui, cx);
+        draw_waiting_replies(ui, cx);
         people_table::ui(ui, cx, &page, &mut chosen);
         ui.add_space(theme::S);
         for sentence in &page.remarks {
@@ -158,7 +170,7 @@ fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Worksp
         (!workspace.reviews.is_empty()).then(|| tr!("collect-no-framework").to_owned())
     };
     layout::column(ui, theme::WIDE, |ui| {
-        devices::draw_requests(ui, cx, &devices::data::join_requests(workspace));
+        devices::draw_requests(ui, cx, &join_requests(workspace));
         if let Some(sentence) = sentence {
             layout::empty(ui, icon::USERS, &sentence, None);
         } else {

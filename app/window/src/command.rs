@@ -19,6 +19,7 @@ use muster_view::text::{i18n::tr, screen::Screen};
 
 use crate::{
     bridge::AnyCall,
+    route::Route,
     state::{
         WindowState,
         settings::{MAX_TEXT_PERCENT, MIN_TEXT_PERCENT, SettingChange},
@@ -53,6 +54,8 @@ pub enum Effect {
     Run(WindowCommand),
     /// Goes to a page unconditionally. In contrast, [`WindowCommand::Go`] first checks whether the page is disabled.
     Go(Screen),
+    /// Opens a dialog or a place on another page.
+    Route(Route),
     /// Opens a workspace.
     Open(WorkspaceId),
     /// Shows another review of the workspace.

@@ -20,13 +20,10 @@ use muster_model::{
     ids::{NodeId, ReviewId, WorkspaceId},
     intent::AgreeOnUnanimous,
     rights::Permission,
-    workspace::{Review, ReviewState},
+    workspace::Review,
 };
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::{
-    review::discussion,
-    text::{i18n::tr, screen::Screen},
-};
+use muster_view::text::{i18n::tr, screen::Screen};
 
 use self::grid::data::{GridFilter, NameDisplay};
 use crate::{
@@ -120,14 +117,6 @@ fn unsaved_entries<T: Clone + Default + PartialEq>(
     let unsaved =
         entries.iter().filter(|(place, it)| place.workspace == workspace && **it != T::default());
     unsaved.map(|(place, it)| (place.review, place.question.clone(), it.clone())).collect()
-}
-
-/// Returns the number of questions that the group still has to decide.
-pub fn undecided_count(review: &Review) -> usize {
-    if review.state == ReviewState::Closed {
-        return 0;
-    }
-    discussion::agenda(review).iter().filter(|it| it.1.is_pending()).count()
 }
 
 /// Shows `question` with its levels.

@@ -15,7 +15,10 @@ use egui::{Context, Ui};
 use muster_system::{desktop, input_files, output_files};
 use muster_view::{
     file_kind::FileKind,
-    text::{advice, i18n::tr},
+    text::{
+        advice::{self, Advice},
+        i18n::tr,
+    },
 };
 use tempfile::TempDir;
 
@@ -174,6 +177,22 @@ pub fn is_document(name: &str) -> bool {
 
     let extension = Path::new(name).extension().map(|it| it.to_string_lossy().to_lowercase());
     extension.is_some_and(|it| documents.contains(&it.as_str()))
+}
+
+/// Returns whether `path` has the extension of a spreadsheet or a CSV file.
+pub(crate) fn is_table(path: &Path) -> bool {
+    // Not translated: file extensions.
+    matches!(extension_of(path).as_deref(), Some("xlsx" | "xlsm" | "xls" | "ods" | "csv"))
+}
+
+/// Returns the extension of `path` in lower case.
+pub(crate) fn extension_of(path: &Path) -> Option<String> {
+    path.extension().map(|it| it.to_string_lossy().to_lowercase())
+}
+
+/// Returns the reason why a file couldn't be made or read, with its remedy.
+pub fn describe_failure(advice: &Advice) -> String {
+    format!("{}. {}", advice.headline, advice.remedy)
 }
 
 /// Writes a read-only copy into a temporary folder, to be opened by another program.

@@ -14,8 +14,7 @@ use crate::{
     },
     command::Effect,
     page::PageContext,
-    setup::welcome::restore,
-    shell::correct,
+    route::Route,
     theme::{self, ColorPair, icon},
     widgets::{
         Button,
@@ -44,7 +43,11 @@ pub fn ask_to_remove(cx: &mut PageContext<'_>, workspace: WorkspaceId) {
 }
 
 /// Draws Home.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    draw_restore_button: impl FnOnce(&mut Ui, &mut PageContext<'_>),
+) {
     let home = HomePage::new(cx.node_state, cx.now);
     let head = PageHead { title: tr!("home-title"), subtitle: tr!("home-about") };
     let mut effects = Vec::new();
@@ -94,10 +97,9 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             }
             ui.add_space(theme::XS);
         }
-        restore::draw_button(ui, cx);
+        draw_restore_button(ui, cx);
     });
     cx.effects.extend(effects);
-    restore::ui(ui, cx);
     draw_removal_dialog(ui, cx, &home);
     draw_unlock_dialog(ui, cx, &home);
 }
@@ -252,7 +254,7 @@ fn draw_workspace(ui: &mut Ui, cx: &mut PageContext<'_>, card: &WorkspaceCard) {
     if removing {
         cx.drafts.home.removing = Some(card.id);
     } else if renaming {
-        correct::open_name_dialog(cx, card.id, RenameTarget::Workspace, &card.name);
+        cx.route(Route::Rename(card.id, RenameTarget::Workspace, card.name.clone()));
     } else if opened {
         cx.push_effect(Effect::Open(card.id));
     }

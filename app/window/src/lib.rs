@@ -14,6 +14,7 @@ pub mod opened_files;
 pub mod page;
 pub mod plan;
 pub mod result;
+pub mod route;
 pub mod setup;
 pub mod shell;
 pub mod state;

@@ -4,16 +4,24 @@
 //! Conventions of all pages:
 //! - A *draft* (`…Draft`) is the state that a page keeps between frames: unsaved input, choices and caches.
 //! - A page changes nothing else directly. It queues an [`Effect`], which the window performs after the frame.
+//! - A page imports no other page. It opens their dialogs with a [`Route`]. If it shows a section of another page, the
+//!   shell passes in the function that draws it.
 //! - A page that needs a reply of the node keeps the [`Task`] from [`PageContext::call`] in its draft.
 //! - `why_not` is the reason why a control is disabled; `None` enables the control.
 
+pub mod agenda;
 pub mod answer_check;
 pub mod cautions;
 pub mod day_field;
+pub mod early_reading;
+pub mod evidence;
 pub mod filter;
+pub mod join_requests;
 pub mod keys;
 pub mod memo;
+pub mod menus;
 pub mod names;
+pub mod packs;
 pub mod question_list;
 pub mod rights;
 pub(crate) mod table_mapping;
@@ -39,6 +47,7 @@ use muster_view::text::{advice::Advice, i18n::tr, refusal, screen::Screen};
 use crate::{
     bridge::{Call, Request},
     command::{Effect, Effects},
+    route::Route,
     shell::drafts::PageDrafts,
     state::{WindowState, settings::SettingChange, toasts::ToastKind},
     task::{Task, window_advice},
@@ -113,6 +122,11 @@ impl<'a> PageContext<'a> {
     /// Queues an effect.
     pub fn push_effect(&mut self, effect: Effect) {
         self.effects.push(effect);
+    }
+
+    /// Opens a dialog or a place on another page after this frame.
+    pub fn route(&mut self, route: Route) {
+        self.push_effect(Effect::Route(route));
     }
 
     /// Shows `err` as a message.

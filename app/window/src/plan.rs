@@ -35,7 +35,6 @@ use muster_view::{
 use crate::{
     command::Effect,
     page::{PageContext, ShownReview, keys, memo::PageMemo},
-    shell::drafts::PageDrafts,
     theme::{self, icon},
     widgets::{
         Button, chart, feedback,
@@ -205,7 +204,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             let head = PageHead { title: tr!("plan-title"), subtitle: subtitle.trim() };
             layout::header(ui, &head, |ui| draw_head_buttons(ui, cx, &advice, rights));
             draw_steps_and_targets(ui, cx, &context, &advice);
-            requests = draw_actions(ui, cx.drafts, &page, &context, rights);
+            requests = draw_actions(ui, cx, &page, &context, rights);
         });
     });
     if let Some(action) = requests.open.and_then(|it| context.action(it)) {
@@ -324,7 +323,7 @@ fn draw_steps_and_targets(
 
 fn draw_actions(
     ui: &mut Ui,
-    drafts: &mut PageDrafts,
+    cx: &mut PageContext<'_>,
     page: &PlanPage,
     context: &PlanContext<'_>,
     rights: PlanRights<'_>,
@@ -341,32 +340,32 @@ fn draw_actions(
         text::muted(ui, tr!("plan-nothing"));
         return requests;
     }
-    draw_controls(ui, drafts);
+    draw_controls(ui, cx);
     if page.rows.is_empty() {
-        draw_no_match(ui, drafts);
-    } else if drafts.plan.view == PlanView::Board {
+        draw_no_match(ui, cx);
+    } else if cx.drafts.plan.view == PlanView::Board {
         board::ui(ui, context, page, rights, &mut requests);
     } else {
-        if drafts.plan.view == PlanView::Matrix {
+        if cx.drafts.plan.view == PlanView::Matrix {
             draw_matrix(ui, page);
         }
-        list::ui(ui, page, &mut drafts.plan.order, &mut requests);
+        list::ui(ui, page, &mut cx.drafts.plan.order, &mut requests);
     }
     requests
 }
 
 /// Draws a note that no action matches the filter.
-fn draw_no_match(ui: &mut Ui, drafts: &mut PageDrafts) {
+fn draw_no_match(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let sentence = tr!("plan-none-fits");
     if layout::empty(ui, icon::FUNNEL, sentence, Some(tr!("plan-show-all"))) {
-        drafts.plan.filter =
+        cx.drafts.plan.filter =
             ActionFilter { selection: ActionSelection::All, ..ActionFilter::default() };
-        drafts.filter.clear();
+        cx.drafts.filter.clear();
     }
 }
 
-fn draw_controls(ui: &mut Ui, drafts: &mut PageDrafts) {
-    let PageDrafts { plan: draft, filter, .. } = drafts;
+fn draw_controls(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let (draft, filter) = (&mut cx.drafts.plan, &mut cx.drafts.filter);
     ui.horizontal_wrapped(|ui| {
         let selections = ActionSelection::ALL.map(|it| (it, it.label()));
         picker::one_of(ui, tr!("plan-which"), &mut draft.filter.selection, selections);
@@ -392,5 +391,14 @@ fn draw_matrix(ui: &mut Ui, page: &PlanPage) {
     chart::show(ui, &matrix::draw_matrix(tr!("plan-matrix"), &page.dots, width));
     if page.ungraded > 0 {
         text::small(ui, &tr!("plan-ungraded", n = page.ungraded));
+    }
+}
+
+/// Opens the form of an action in the workspace shown.
+pub(crate) fn open_action(cx: &mut PageContext<'_>, action: ActionId) {
+    let plans = cx.workspace().map(|it| it.plans.values());
+    let action = plans.into_iter().flatten().find_map(|it| it.actions.get(&action));
+    if let (Some(workspace), Some(action)) = (cx.state.workspace, action) {
+        cx.drafts.plan.open(workspace, action);
     }
 }

@@ -20,7 +20,7 @@ use super::data::{AnswerContext, AnswerPage};
 use crate::{
     command::Effect,
     page::{PageContext, ShownReview, answer_check},
-    setup::bundles,
+    route::Route,
     theme::{self, icon},
     widgets::{Button, feedback, form, layout, text},
 };
@@ -192,13 +192,13 @@ fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
         ui.spacing_mut().interact_size.y = theme::FIELD;
         if let Some(file) = note.and_then(|it| it.file) {
             if Button::primary(&file.label).ignores_enter().ui(ui).clicked() {
-                bundles::save_for(cx, file.recipient);
+                cx.route(Route::SaveBundleFor(file.recipient));
             }
             let stage = synced.sync.deliveries.get(&review.id).map(|it| it.stage);
             if stage == Some(DeliveryStage::InBundle)
                 && Button::secondary(tr!("delivery-import")).ui(ui).clicked()
             {
-                bundles::choose_bundle(ui.ctx(), cx);
+                cx.route(Route::ChooseBundle);
             }
         } else if !is_open && Button::primary(tr!("answer-see-result")).ui(ui).clicked() {
             cx.push_effect(Effect::Go(Screen::Result));

@@ -5,8 +5,7 @@ use muster_view::text::{i18n::tr, labels, screen::Screen};
 
 use super::{data::AnswerPage, ending};
 use crate::{
-    page::PageContext,
-    shell::menus,
+    page::{PageContext, menus},
     theme::{self, icon},
     widgets::{Button, layout, progress, sidebar_item, status, text},
 };

@@ -56,6 +56,9 @@ pub(super) fn ui(
             AnswerLine::Dimension { .. } => None,
         });
         filter::open_first_match(ui, cx, first);
+        if first.is_some() {
+            cx.drafts.answer.focus_answer();
+        }
     }
     if lines.is_empty() {
         text::muted(ui, tr!("shell-no-match"));

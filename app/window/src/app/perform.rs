@@ -9,7 +9,9 @@ use crate::{
     bridge::requests::{SetMode, SetRelay, SyncUntilIdle, Verify},
     command::{Effect, WindowCommand},
     files,
+    route::Route,
     setup::folders,
+    shell::routing,
     state::{Overlay, toasts::ToastKind, undo::UndoDirection},
     task::Responder,
     theme::{Appearance, Contrast},
@@ -33,6 +35,7 @@ impl App {
             Effect::ReportFailure(task) => self.pending.unattended.push(task),
             Effect::Run(command) => self.run(ctx, command, now),
             Effect::Go(screen) => self.state.go(screen),
+            Effect::Route(route) => self.follow_route(ctx, route),
             Effect::Open(workspace) => self.state.open(workspace),
             Effect::ShowReview(review) => {
                 self.state.review = Some(review);
@@ -75,6 +78,15 @@ impl App {
                 // If the language changed, framework texts are translated at the start of the next frame.
                 ctx.request_repaint();
             }
+        }
+    }
+
+    /// Passes `route` to its page, and performs that page's effects at once, so that the next frame shows all of it.
+    fn follow_route(&mut self, ctx: &egui::Context, route: Route) {
+        let queued = self.effects.len();
+        routing::follow(ctx, &mut self.page_context(), route);
+        for effect in self.effects.split_off(queued) {
+            self.perform(ctx, effect);
         }
     }
 

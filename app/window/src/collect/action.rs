@@ -21,8 +21,7 @@ use crate::{
     },
     command::Effect,
     page::PageContext,
-    setup::{bundles, join_file},
-    shell::correct,
+    route::Route,
     widgets::{Button, picker},
 };
 
@@ -116,18 +115,18 @@ pub(super) fn perform(
     match action {
         CollectAction::AddPeople => cx.drafts.collect.add.open(),
         CollectAction::EndCollecting => cx.drafts.collect.dialog = CollectDialog::End,
-        CollectAction::EditReview => correct::open_review_dialog(cx),
+        CollectAction::EditReview => cx.route(Route::EditReview),
         CollectAction::Go(screen) => {
             cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(screen)]);
         }
         CollectAction::Answer(guest) => {
-            cx.drafts.answer.show_answers_of(guest);
+            cx.route(Route::AnswersOf(guest));
             cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(Screen::Answer)]);
         }
         CollectAction::Ask(medium, members) => ask::begin(cx, medium, members),
         CollectAction::ChooseReply => ask::choose_reply(ctx, cx),
         CollectAction::ChooseReplyFolder => ask::choose_reply_folder(ctx, cx),
-        CollectAction::ChooseJoinRequest => join_file::choose_request(ctx, cx),
+        CollectAction::ChooseJoinRequest => cx.route(Route::ChooseJoinRequest),
         CollectAction::SetRoute(member, route) => {
             let asked =
                 vec![AskedMember { member, address: None, route: Some(route), is_sent: false }];
@@ -149,12 +148,12 @@ pub(super) fn perform(
         CollectAction::AcceptLate(member) => {
             cx.drafts.collect.dialog = CollectDialog::AcceptLate(member);
         }
-        CollectAction::ClearAnswers(member) => correct::open_clearing_dialog(cx, member),
+        CollectAction::ClearAnswers(member) => cx.route(Route::ClearAnswers(member)),
         CollectAction::Rename(member) => {
             let name = labels::member_label(workspace, member).name;
-            correct::open_name_dialog(cx, workspace.id, RenameTarget::Member(member), &name);
+            cx.route(Route::Rename(workspace.id, RenameTarget::Member(member), name));
         }
-        CollectAction::SaveFileFor(member) => bundles::save_for(cx, Some(member)),
+        CollectAction::SaveFileFor(member) => cx.route(Route::SaveBundleFor(Some(member))),
         CollectAction::Member(action) => cx.drafts.devices.member_actions.open(action),
     }
     ctx.request_repaint();

@@ -17,10 +17,9 @@ use muster_sync::request_book::RequestBook;
 use muster_view::{file_kind::FileKind, text::i18n::tr};
 
 use crate::{
-    files::BackgroundTask,
-    intake::earlier_review,
-    page::PageContext,
-    shell::dropped_files,
+    files::{self, BackgroundTask},
+    page::{PageContext, rights},
+    route::Route,
     task::Task,
     theme,
     widgets::{
@@ -102,14 +101,12 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         AskStage::Picking(pending) => match pending.result() {
             None => AskStage::Picking(pending),
             Some(None) => AskStage::Closed,
-            Some(Some(Ok(path)))
-                if dropped_files::is_table(&path) && earlier_review::is_offered(cx) =>
-            {
-                earlier_review::read_dropped(ui.ctx(), cx, path);
+            Some(Some(Ok(path))) if files::is_table(&path) && rights::may_import_review(cx) => {
+                cx.route(Route::ReadTable(path));
                 AskStage::Closed
             }
             Some(Some(Ok(path))) if FileKind::of(&path).is_some() => {
-                dropped_files::open_file(ui.ctx(), cx, path);
+                cx.route(Route::ReadFile(path));
                 AskStage::Closed
             }
             Some(Some(Ok(path))) => replies::request_inputs(ui.ctx(), cx, vec![path], None),

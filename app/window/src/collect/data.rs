@@ -16,12 +16,12 @@ use muster_view::text::{i18n::tr, labels, refusal, screen::Screen};
 
 use super::action::{CollectAction, Offer};
 use crate::{
-    collect::{
-        ask::data::RequestMedium,
-        devices::data::{JoinRequestRow, join_requests},
+    collect::ask::data::RequestMedium,
+    page::{
+        agenda::undecided_count,
+        answer_check::{AnswerCheck, LostChanges, lost_changes},
+        join_requests::{JoinRequestRow, join_requests},
     },
-    discuss::undecided_count,
-    page::answer_check::{AnswerCheck, LostChanges, lost_changes},
 };
 
 pub use row::{CollectRow, GUEST_ROUTES, RowStage, route_label};

@@ -20,12 +20,15 @@ use muster_view::text::{
     screen::Screen,
 };
 
-use super::invite::{self, data::InvitationRow};
+use super::{
+    SyncActivity,
+    invite::{self, data::InvitationRow},
+};
 use crate::{
     bridge::requests::Dial,
     command::{Effect, WindowCommand},
-    page::PageContext,
-    setup::{bundles, folders, join_file},
+    page::{PageContext, join_requests::JoinRequestRow},
+    route::Route,
     theme::{
         self,
         icon::{self, Icon},
@@ -36,7 +39,7 @@ use crate::{
         list, text,
     },
 };
-use data::{DevicesPage, JoinRequestRow, PersonRow};
+use data::{DevicesPage, PersonRow};
 
 pub use data::DevicesDraft;
 
@@ -44,12 +47,17 @@ pub use data::DevicesDraft;
 const MAX_WITHOUT_FILTER: usize = 6;
 
 /// Draws Devices and exchange.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    activity: SyncActivity,
+    draw_folders: impl FnOnce(&mut Ui, &mut PageContext<'_>),
+) {
     let Some(synced) = cx.synced_workspace() else { return };
     let page = DevicesPage::new(synced, cx.now);
     let head = PageHead { title: tr!("people-title"), subtitle: tr!("people-subtitle") };
     let (mut syncs, mut adds_device) = (false, false);
-    let is_syncing = cx.drafts.exchange.is_running() || cx.drafts.folders.progress().is_some();
+    let is_syncing = activity.on_network || activity.in_folders;
     let syncing = is_syncing.then_some(tr!("people-under-way"));
     let why_not_sync = WindowCommand::SyncNow.why_not(cx.state, cx.node_state).or(syncing);
     let read_only = cx.read_only();
@@ -75,7 +83,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         {
             cx.push_effect(Effect::Go(Screen::Conflicts));
         }
-        folders::ui(ui, cx, synced);
+        draw_folders(ui, cx);
         draw_network(ui, cx, &page);
         draw_people(ui, cx, &page);
         draw_file_exchange(ui, cx);
@@ -308,17 +316,17 @@ fn draw_file_exchange(ui: &mut Ui, cx: &mut PageContext<'_>) {
         ui.horizontal_wrapped(|ui| {
             let button = Button::secondary(tr!("people-write-bundle")).icon(icon::UPLOAD);
             if button.hint(tr!("people-write-bundle-hint")).ui(ui).clicked() {
-                bundles::begin_export(cx);
+                cx.route(Route::ExportBundle);
             }
             let read_only = cx.read_only();
             let button = Button::secondary(tr!("people-take-in")).icon(icon::DOWNLOAD);
             let button = button.hint(tr!("people-take-in-hint")).why_not(read_only);
             if button.ui(ui).clicked() {
-                bundles::choose_bundle(ui.ctx(), cx);
+                cx.route(Route::ChooseBundle);
             }
             let button = Button::secondary(tr!("join-file-open")).icon(icon::USER_PLUS);
             if button.hint(tr!("people-take-in-hint")).why_not(read_only).ui(ui).clicked() {
-                join_file::choose_request(ui.ctx(), cx);
+                cx.route(Route::ChooseJoinRequest);
             }
         });
     });

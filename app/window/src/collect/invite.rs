@@ -19,6 +19,7 @@ use muster_view::{
     text::{advice::Advice, i18n::tr},
 };
 
+use super::SyncActivity;
 use crate::{
     bridge::requests::MakeTicket,
     command::Effect,
@@ -120,10 +121,10 @@ pub(crate) fn send_again(cx: &mut PageContext<'_>, id: InviteId) {
 }
 
 /// Draws the dialog that is open, whatever page is shown.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, activity: SyncActivity) {
     let Some(synced) = cx.synced_workspace() else { return };
     finish_files(cx);
-    if !way::ask_if_needed(ui, cx, synced) {
+    if !way::ask_if_needed(ui, cx, synced, activity) {
         return;
     }
     for wanted in std::mem::take(&mut cx.drafts.invite.wanted) {

@@ -27,10 +27,9 @@ use serde::{Deserialize, Serialize};
 
 use super::data::AgreePlace;
 use crate::{
-    answer,
     command::Effect,
     files::{self, BackgroundTask, FileContent},
-    page::{PageContext, ShownReview, day_field, memo::PageMemo},
+    page::{PageContext, ShownReview, day_field, evidence, memo::PageMemo},
     task::Task,
     theme::{self, icon},
     widgets::{Button, card, field, layout, picker, table, text},
@@ -124,7 +123,7 @@ pub(super) fn begin(cx: &mut PageContext<'_>, review: &Review, question: &NodeId
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &Arc<SyncedWorkspace>) {
     let Some(shown) = cx.shown() else { return };
     let ShownReview { review, framework, .. } = shown;
-    answer::poll_file_tasks(ui.ctx(), cx);
+    evidence::poll_file_tasks(ui.ctx(), cx);
     if let Some(form) = cx.drafts.discuss.checks.forms.get(&review.id).cloned() {
         return draw_form(ui, cx, shown, form);
     }
@@ -211,7 +210,7 @@ fn draw_check(
         RecordCheck::own(workspace, review.id, &question.id).ok().filter(|_| may_judge(cx, review));
     for (piece, name) in check.evidence.iter().zip(&described.evidence) {
         ui.horizontal_wrapped(|ui| {
-            answer::draw_evidence(ui, cx, check.by, piece);
+            evidence::ui(ui, cx, check.by, piece);
             if let Some(mut changed) = own.clone()
                 && Button::icon_only(icon::TRASH_2, &tr!("answer-take-out", file = name))
                     .ui(ui)

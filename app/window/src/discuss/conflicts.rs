@@ -5,7 +5,7 @@
 pub mod data;
 
 use egui::Ui;
-use muster_model::ids::{ActionId, MemberId};
+use muster_model::ids::MemberId;
 use muster_view::{
     review::conflicts::{ConflictCase, ConflictPlace, ConflictValue},
     text::{i18n::tr, screen::Screen},
@@ -14,6 +14,7 @@ use muster_view::{
 use crate::{
     command::{Effect, KeyShortcut, WindowCommand},
     page::PageContext,
+    route::Route,
     theme::{self, icon},
     widgets::{
         Button, card,
@@ -120,22 +121,13 @@ fn rewrite_value(cx: &mut PageContext<'_>, case: &ConflictCase) {
         ConflictPlace::Answer(review, question, member) => {
             let workspace = cx.workspace();
             let is_guest = |it: &MemberId| workspace.is_some_and(|all| all.is_guest(*it));
-            cx.drafts.answer.show_answers_of(member.filter(is_guest));
+            cx.route(Route::AnswersOf(member.filter(is_guest)));
             cx.push_effect(Effect::ShowReview(review));
             cx.push_effect(Effect::ShowQuestion(Some(question)));
         }
-        ConflictPlace::Action(action, _) => open_action(cx, action),
+        ConflictPlace::Action(action, _) => cx.route(Route::EditAction(action)),
     }
     cx.push_effect(Effect::Run(WindowCommand::Go(case.page)));
-}
-
-/// Opens the form of an action, to write a new value.
-fn open_action(cx: &mut PageContext<'_>, action: ActionId) {
-    let plans = cx.workspace().map(|it| it.plans.values());
-    let action = plans.into_iter().flatten().find_map(|it| it.actions.get(&action));
-    if let (Some(workspace), Some(action)) = (cx.state.workspace, action) {
-        cx.drafts.plan.open(workspace, action);
-    }
 }
 
 /// Draws the number of postponed conflicts, with the button that lists them again.

@@ -14,7 +14,10 @@ use muster_view::{
     text::{i18n::tr, labels},
 };
 
-use crate::discuss::grid::data::{GridCard, NameDisplay, groups, review_note};
+use crate::{
+    discuss::grid::data::{GridCard, NameDisplay, groups, review_note},
+    page::agenda::undecided_count,
+};
 
 pub use card::{AgreeCard, AgreeLevel, QuestionComment, RecordedAgreement, agree_levels};
 pub use form::{AgreementChoice, AgreementForm};
@@ -53,7 +56,7 @@ impl DiscussPage {
         let teams = review.inputs.as_deref().map(|it| groups::group_choices(it, names));
         Self {
             remark: review_note(review).map_or_else(influence, str::to_owned),
-            undecided: super::undecided_count(review),
+            undecided: undecided_count(review),
             in_words: cards.filter(|it| !it.answers.is_empty()).collect(),
             has_teams: teams.is_some_and(|it| !it.is_empty()),
         }

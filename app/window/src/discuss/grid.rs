@@ -28,7 +28,7 @@ use crate::{
         memo::PageMemo,
         question_list::{QuestionRows, QuestionScroll},
     },
-    plan,
+    route::Route,
     theme::{self, icon},
     widgets::{
         Button, ToggleState, focus, level,
@@ -437,6 +437,6 @@ pub(crate) fn draw_action_button(ui: &mut Ui, cx: &mut PageContext<'_>, question
     let why_not = cx.why_not(Permission::ChangePlan);
     let button = Button::ghost(tr!("compare-act")).icon(icon::ROUTE);
     if button.why_not(why_not.as_deref()).ui(ui).clicked() {
-        plan::begin_action(cx, ActionOrigin::Disagreement(question.clone()));
+        cx.route(Route::NewAction(ActionOrigin::Disagreement(question.clone())));
     }
 }

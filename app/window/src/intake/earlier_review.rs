@@ -9,7 +9,7 @@ use muster_formats::{
     sheet,
 };
 use muster_guests::intake::{self, table_rows};
-use muster_model::{intent::EditPlan, rights::Permission, workspace::ReviewState};
+use muster_model::{intent::EditPlan, workspace::ReviewState};
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
 use muster_view::{
@@ -25,14 +25,13 @@ use muster_view::{
 
 use super::reply_check::{self, row::RowTable};
 use crate::{
-    collect::ask,
     command::Effect,
     files::{self, BackgroundTask},
     page::{
         PageContext, day_field,
         table_mapping::{self, DIALOG_WIDTH, LIST_WIDTH, WIDE_LIST, draw_grid, draw_list},
     },
-    shell::dropped_files,
+    route::Route,
     state::toasts::ToastKind,
     task::Task,
     widgets::{
@@ -78,11 +77,6 @@ struct ImportForm {
     date: String,
     title: String,
     saving: Task<Committed>,
-}
-
-/// Returns whether the user may import an earlier review.
-pub fn is_offered(cx: &PageContext<'_>) -> bool {
-    cx.workspace().is_some() && cx.why_not(Permission::OpenReview).is_none()
 }
 
 /// Returns a function that reads a file in the background.
@@ -137,7 +131,7 @@ pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
     cx.drafts.earlier_review.reading = Some(task);
 }
 
-fn receive_file(ctx: &Context, cx: &mut PageContext<'_>) {
+fn receive_file(cx: &mut PageContext<'_>) {
     let draft = &mut cx.drafts.earlier_review;
     let Some(outcome) = draft.reading.as_ref().and_then(BackgroundTask::result) else { return };
     draft.reading = None;
@@ -148,7 +142,7 @@ fn receive_file(ctx: &Context, cx: &mut PageContext<'_>) {
             draft.form = Some(ImportForm { import, path, is_expanded: false, date, title, saving });
         }
         Some(Ok(ReadFile::Unknown(table))) => draft.unknown = Some(table),
-        Some(Ok(ReadFile::Reply(path))) => ask::receive_replies(ctx, cx, vec![path]),
+        Some(Ok(ReadFile::Reply(path))) => cx.route(Route::ReadReplies(path)),
         Some(Err(sentence)) => {
             let headline = tr!("tables-not-imported").to_owned();
             cx.push_effect(Effect::ShowMessage(ToastKind::Warning, headline, sentence));
@@ -161,7 +155,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     if std::mem::take(&mut cx.drafts.earlier_review.is_requested) {
         choose_file(ui.ctx(), cx);
     }
-    receive_file(ui.ctx(), cx);
+    receive_file(cx);
     draw_unknown(ui, cx);
     let Some(mut form) = cx.drafts.earlier_review.form.take() else { return };
     form.saving.poll();
@@ -206,7 +200,7 @@ fn draw_unknown(ui: &mut Ui, cx: &mut PageContext<'_>) {
         dialog::confirm(ui, Button::primary(tr!("tables-import-questions")))
     }) {
         DialogResult::Open => cx.drafts.earlier_review.unknown = Some(table),
-        DialogResult::With(true) => dropped_files::import_framework(ui.ctx(), cx, table.path),
+        DialogResult::With(true) => cx.route(Route::ImportFramework(table.path)),
         DialogResult::With(false) | DialogResult::Dismissed => {}
     }
 }
@@ -217,7 +211,7 @@ fn draw_other_use(ui: &mut Ui, cx: &mut PageContext<'_>, form: &ImportForm) -> b
     if import.reading.is_mostly_foreign() {
         text::body(ui, tr!("tables-own-framework"));
         if Button::link(tr!("tables-import-questions")).ui(ui).clicked() {
-            dropped_files::import_framework(ui.ctx(), cx, path.clone());
+            cx.route(Route::ImportFramework(path.clone()));
             return true;
         }
     }

@@ -23,7 +23,6 @@ use tempfile::TempDir;
 
 use crate::{
     bridge::requests::ReadGuestHistory,
-    collect::ask,
     command::Effect,
     files::BackgroundTask,
     page::PageContext,
@@ -288,7 +287,6 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         });
     };
     layout::with_footer(ui, cx, content, |ui, cx| draw_footer(ui, cx, &preview));
-    ask::receive_pasted(ui.ctx(), cx);
     if cx.drafts.replies.preview.is_none() {
         ui.ctx().request_repaint();
     }

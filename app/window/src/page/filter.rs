@@ -47,10 +47,7 @@ impl FilterDraft {
 /// don't answer a question that isn't listed.
 pub fn open_first_match(ui: &Ui, cx: &mut PageContext<'_>, first: Option<&NodeId>) {
     match first {
-        Some(question) => {
-            cx.push_effect(Effect::ShowQuestion(Some(question.clone())));
-            cx.drafts.answer.focus_answer();
-        }
+        Some(question) => cx.push_effect(Effect::ShowQuestion(Some(question.clone()))),
         None => ui.memory_mut(|it| it.request_focus(filter::id())),
     }
 }

@@ -1,8 +1,8 @@
-//! Reasons why the user's role doesn't allow something. Pages show them beside the disabled control.
+//! Checks of what the user may do, for controls that several pages offer.
 
 use egui::Ui;
 use muster_model::{refusal::Refusal, rights::Permission};
-use muster_view::text::{i18n::tr, refusal, screen::Screen};
+use muster_view::text::{i18n::tr, refusal, safety::WorkspaceSafety, screen::Screen};
 
 use super::PageContext;
 use crate::{command::Effect, theme::icon::Icon, widgets::layout};
@@ -19,4 +19,20 @@ pub fn draw_no_review(ui: &mut Ui, cx: &mut PageContext<'_>, icon: Icon, sentenc
     } else if layout::empty(ui, icon, sentence, Some(tr!("rights-review-open"))) {
         cx.push_effect(Effect::Go(Screen::NewReview));
     }
+}
+
+/// Returns whether the user may import an earlier review.
+pub fn may_import_review(cx: &PageContext<'_>) -> bool {
+    cx.workspace().is_some() && cx.why_not(Permission::OpenReview).is_none()
+}
+
+/// Returns whether the dialog about backup and key can be opened.
+pub fn may_open_safety(cx: &PageContext<'_>) -> bool {
+    shown_safety(cx).is_some() && cx.read_only().is_none()
+}
+
+/// Returns the safety of the workspace shown, unless it is the example, which is no loss.
+pub fn shown_safety<'a>(cx: &PageContext<'a>) -> Option<WorkspaceSafety<'a>> {
+    let synced = cx.synced_workspace().filter(|it| !muster_demo::is_example(&it.workspace.name))?;
+    Some(WorkspaceSafety { synced, location: &cx.state.location })
 }

@@ -9,9 +9,8 @@ use muster_view::text::i18n::tr;
 
 use crate::{
     command::Effects,
-    files::{self, BackgroundTask},
+    files::{self, BackgroundTask, describe_failure},
     page::PageContext,
-    result::share::data::describe_failure,
     theme::{self, icon},
     widgets::{Button, feedback, text},
 };

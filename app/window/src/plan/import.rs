@@ -23,7 +23,7 @@ use crate::{
         PageContext,
         table_mapping::{self, DIALOG_WIDTH, LIST_WIDTH, draw_grid, draw_list},
     },
-    shell::dropped_files,
+    route::Route,
     widgets::{
         Button,
         dialog::{self, DialogResult},
@@ -68,7 +68,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, context: &PlanContext<'_
     match files::finish(&mut cx.drafts.plan.import.reading) {
         None => {}
         Some(Ok(Ok(file))) => cx.drafts.plan.import.file = Some(file),
-        Some(Ok(Err(path))) => dropped_files::read_answers(ui.ctx(), cx, path),
+        Some(Ok(Err(path))) => cx.route(Route::ReadTable(path)),
         Some(Err(sentence)) => cx.show_warning(tr!("tables-not-imported"), &sentence),
     }
     let Some(mut file) = cx.drafts.plan.import.file.take() else { return };

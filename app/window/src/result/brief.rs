@@ -20,7 +20,7 @@ use muster_view::{
 use super::{Detail, ResultPage, ShownReview, editor};
 use crate::{
     page::PageContext,
-    setup::bundles,
+    route::Route,
     theme::{self, icon},
     widgets::{Button, card, chart, layout, status, text},
 };
@@ -109,14 +109,14 @@ pub(super) fn draw_unsent(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownRev
         text::strong(ui, &format!("{headline}."));
         text::body(ui, &sentence);
         if Button::secondary(&file.label).ui(ui).clicked() {
-            bundles::save_for(cx, file.recipient);
+            cx.route(Route::SaveBundleFor(file.recipient));
         }
         // A request to sign that comes first saves a file.
         let sign_off = shown.workspace.sign_offs.get(&shown.review.id);
         let may_ask = cx.why_not(Permission::AskToSign(shown.review.id)).is_none();
         if sign_off.is_some_and(|it| it.waiting_members().next().is_some()) {
             if Button::link(tr!("delivery-import")).ui(ui).clicked() {
-                bundles::choose_bundle(ui.ctx(), cx);
+                cx.route(Route::ChooseBundle);
             }
         } else if may_ask
             && sign_off.is_some_and(|it| it.asked.is_empty())

@@ -8,10 +8,9 @@ use muster_view::{review::brief::Brief, text::i18n::tr};
 use super::{ResultPage, ShownReview, crosswalk_reading, reasons, sign_off, xray};
 use crate::{
     command::Effect,
-    discuss,
-    intake::earlier_review,
-    page::PageContext,
+    page::{PageContext, rights},
     result::changes,
+    route::Route,
     theme::{self, icon},
     widgets::{Button, layout, table, text},
 };
@@ -60,7 +59,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, 
         draw_link(ui, cx, &signing, Detail::Signing);
         // For a user who works alone, Discuss isn't in the sidebar.
         if workspace.is_alone() && Button::ghost(tr!("agree-checks")).ui(ui).clicked() {
-            discuss::show_checks(cx);
+            cx.route(Route::Checks);
         }
     });
     if let Some(detail) = cx.drafts.result.detail {
@@ -93,8 +92,8 @@ pub(super) fn draw_history_only(ui: &mut Ui, cx: &mut PageContext<'_>) {
 
 /// Offers to import an earlier review, which gives the result a trend.
 pub(super) fn draw_import_link(ui: &mut Ui, cx: &mut PageContext<'_>) {
-    if earlier_review::is_offered(cx) && Button::ghost(tr!("tables-title")).ui(ui).clicked() {
-        earlier_review::choose_file(ui.ctx(), cx);
+    if rights::may_import_review(cx) && Button::ghost(tr!("tables-title")).ui(ui).clicked() {
+        cx.route(Route::ChooseEarlierReview);
     }
 }
 

@@ -5,6 +5,7 @@ use muster_view::{review::results::DueQuestion, text::i18n::tr};
 
 use crate::{
     page::PageContext,
+    route::Route,
     theme::icon,
     widgets::{layout::section, list, text},
 };
@@ -37,7 +38,7 @@ fn draw_group(
                 text::small(ui, &it.description);
             });
             if pressed.clicked() {
-                cx.drafts.answer.ask_day(it.id.clone());
+                cx.route(Route::TestDay(it.id.clone()));
                 cx.go_to_answer(&it.id);
             }
         });

@@ -139,7 +139,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         match naming.take() {
             None if naming.is_running() => cx.drafts.share.requested = Some((form, naming)),
             Some(Err(failure)) => {
-                cx.drafts.share.result = Some(Err(data::describe_failure(&failure)));
+                cx.drafts.share.result = Some(Err(files::describe_failure(&failure)));
             }
             None | Some(Ok(_)) => start_export(ui, cx, &form, input),
         }
@@ -310,7 +310,7 @@ fn start_export(ui: &Ui, cx: &mut PageContext<'_>, form: &ReportForm, input: Rep
     });
     let create = move || {
         let mut report = match signed {
-            Some(task) => task.wait().map_err(|it| data::describe_failure(&it))?,
+            Some(task) => task.wait().map_err(|it| files::describe_failure(&it))?,
             None => input.create_report(&options, format)?,
         };
         Ok((std::mem::take(&mut report.bytes), report))

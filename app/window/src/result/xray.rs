@@ -6,8 +6,8 @@ use muster_view::text::{i18n::tr, screen::Screen, xray};
 
 use crate::{
     command::Effect,
-    discuss,
     page::{PageContext, ShownReview},
+    route::Route,
     theme::{self, icon},
     widgets::{list, text},
 };
@@ -63,7 +63,7 @@ fn draw_finding(
         if screen == Screen::Discuss
             && matches!(finding.check, XrayCheck::CheckNeeded | XrayCheck::NeverTested)
         {
-            discuss::show_checks(cx);
+            cx.route(Route::Checks);
         } else {
             cx.effects.push(Effect::Go(screen));
         }

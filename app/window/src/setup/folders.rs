@@ -205,7 +205,8 @@ pub fn why_not(cx: &PageContext<'_>) -> Option<String> {
 }
 
 /// Draws the section that lists the folders.
-pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &SyncedWorkspace) {
+pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some(synced) = cx.synced_workspace() else { return };
     section(ui, tr!("people-folders"), |ui| {
         if folder::shared_folder(&synced.sync).is_none() {
             text::muted(ui, tr!("people-folders-about"));

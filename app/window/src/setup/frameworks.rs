@@ -2,7 +2,6 @@
 
 pub mod data;
 pub mod import;
-pub mod packs;
 pub mod reading;
 
 use std::collections::BTreeSet;

@@ -16,7 +16,7 @@ use crate::{
     command::Effect,
     files,
     page::PageContext,
-    shell::dropped_files,
+    route::Route,
     task::Task,
     theme::{self, icon},
     widgets::{
@@ -79,7 +79,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 fn read_opened_file(ctx: &egui::Context, cx: &mut PageContext<'_>) {
     if let Some(Ok(path)) = files::finish(&mut cx.drafts.join.choosing) {
         if FileKind::of(&path).is_some() {
-            dropped_files::open_file(ctx, cx, path);
+            cx.route(Route::ReadFile(path));
         } else {
             cx.drafts.join.opening = Some(files::read_dropped(ctx, path));
         }

@@ -15,10 +15,9 @@ use muster_view::{
 
 use crate::{
     bridge::requests::{AnswerRequestFile, WriteRequestFile},
-    collect::devices::data::join_requests,
     command::Effect,
     files::{self, BackgroundTask, FileContent, FileSaving},
-    page::PageContext,
+    page::{PageContext, join_requests::join_requests},
     task::Task,
     theme::icon,
     widgets::{

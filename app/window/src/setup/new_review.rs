@@ -24,8 +24,8 @@ use muster_view::{
 
 use crate::{
     command::Effect,
-    intake::earlier_review,
-    page::{PageContext, cautions},
+    page::{PageContext, cautions, rights},
+    route::Route,
     task::Task,
     theme::{self, icon},
     widgets::{
@@ -202,8 +202,8 @@ fn draw_footer(
     if more.ui(ui).clicked() {
         form.shows_more = !form.shows_more;
     }
-    if earlier_review::is_offered(cx) && Button::ghost(tr!("tables-title")).ui(ui).clicked() {
-        earlier_review::choose_file(ui.ctx(), cx);
+    if rights::may_import_review(cx) && Button::ghost(tr!("tables-title")).ui(ui).clicked() {
+        cx.route(Route::ChooseEarlierReview);
     }
     if is_opening {
         feedback::waiting(ui, tr!("new-review-being-opened"));

@@ -26,7 +26,7 @@ use crate::{
     },
     command::Effects,
     files::{self, BackgroundTask},
-    page::PageContext,
+    page::{PageContext, rights::shown_safety},
     state::Overlay,
     task::Task,
     theme::{self, icon},
@@ -63,17 +63,6 @@ struct SafetyDialog {
     choosing: Option<BackgroundTask<PathBuf>>,
     /// Reason why the last attempt failed.
     problem: Option<Advice>,
-}
-
-/// Returns the safety of the workspace shown, unless it is the example, which is no loss.
-fn shown_safety<'a>(cx: &PageContext<'a>) -> Option<WorkspaceSafety<'a>> {
-    let synced = cx.synced_workspace().filter(|it| !muster_demo::is_example(&it.workspace.name))?;
-    Some(WorkspaceSafety { synced, location: &cx.state.location })
-}
-
-/// Returns whether the dialog can be opened.
-pub fn is_offered(cx: &PageContext<'_>) -> bool {
-    shown_safety(cx).is_some() && cx.read_only().is_none()
 }
 
 /// Opens the dialog for the workspace shown.
@@ -165,20 +154,23 @@ fn is_bad_moment(screen: Screen, ctx: &Context, cx: &PageContext<'_>) -> bool {
     is_working
         || !screen.needs_workspace()
         || cx.state.overlay != Overlay::None
-        || cx.drafts.recovery_code.value().is_some()
-        || cx.drafts.invite.is_open()
         || ctx.text_edit_focused()
         || dialog::is_any_open(ctx)
 }
 
-/// Draws the dialog if it is open, and opens it when that is due.
-pub(crate) fn ui(screen: Screen, ui: &mut Ui, cx: &mut PageContext<'_>) {
+/// Opens the dialog when that is due.
+pub(crate) fn open_if_due(screen: Screen, ctx: &Context, cx: &mut PageContext<'_>) {
     let Some(safety) = shown_safety(cx) else { return };
     let draft = &cx.drafts.safety;
     let may_ask = !draft.has_asked && draft.dialog.is_none() && cx.read_only().is_none();
-    if may_ask && safety.is_due(SafetyStep::Dialog) && !is_bad_moment(screen, ui.ctx(), cx) {
-        open(ui.ctx(), cx);
+    if may_ask && safety.is_due(SafetyStep::Dialog) && !is_bad_moment(screen, ctx, cx) {
+        open(ctx, cx);
     }
+}
+
+/// Draws the dialog if it is open.
+pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some(safety) = shown_safety(cx) else { return };
     let Some(mut open) = cx.drafts.safety.dialog.take() else { return };
     open.poll();
     let waiting = cx.drafts.safety.securing.is_running().then(|| tr!("safety-working").to_owned());

@@ -5,14 +5,14 @@ use std::mem::swap;
 use muster_sync::node::command::{NewRecoveryCode, SyncSummary, VerifyReport};
 use muster_view::text::guide::Guide;
 
-use super::{correct, details, early_reading};
+use super::{correct, details};
 use crate::{
     answer,
     collect::{self, ask, devices, invite, room},
     discuss::{self, conflicts, grid},
     home,
     intake::{earlier_review, reply_check},
-    page::{cautions, filter, names},
+    page::{cautions, early_reading, evidence, filter, names, packs},
     plan::{self, exercise},
     result::{self, changes, destroy_assessment, share, sites},
     setup::{
@@ -39,6 +39,8 @@ pub struct PageDrafts {
     pub safety: safety::SafetyDraft,
     /// Names that replace the placeholders of the first start.
     pub names: names::NamesDraft,
+    /// Attached files that are being opened or saved.
+    pub evidence: evidence::EvidenceDraft,
     /// On Home.
     pub home: home::HomeDraft,
     /// On Answer.
@@ -76,7 +78,7 @@ pub struct PageDrafts {
     /// On Frameworks.
     pub frameworks: frameworks::FrameworksDraft,
     /// The frameworks on this device.
-    pub packs: frameworks::packs::FrameworkPacks,
+    pub packs: packs::FrameworkPacks,
     /// On Devices and exchange.
     pub devices: devices::DevicesDraft,
     /// Folders that are being chosen, added, read or removed.
@@ -120,6 +122,7 @@ impl PageDrafts {
         swap(&mut self.restore, &mut other.restore);
         swap(&mut self.recovery_code, &mut other.recovery_code);
         swap(&mut self.recovery_file, &mut other.recovery_file);
+        swap(&mut self.evidence, &mut other.evidence);
         swap(&mut self.home, &mut other.home);
         swap(&mut self.join, &mut other.join);
         swap(&mut self.join_file, &mut other.join_file);

@@ -16,9 +16,9 @@ use crate::{
     answer,
     collect::ask,
     command::Effect,
-    files,
+    files::{self, extension_of, is_table},
     intake::earlier_review,
-    page::PageContext,
+    page::{PageContext, rights},
     plan,
     result::sites,
     setup::{bundles, frameworks, join_file},
@@ -77,14 +77,9 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut PageContext<'_>) {
     }
 }
 
-pub(crate) fn is_table(path: &Path) -> bool {
-    // Not translated: file extensions.
-    matches!(extension_of(path).as_deref(), Some("xlsx" | "xlsm" | "xls" | "ods" | "csv"))
-}
-
 /// Reads a table of answers: an earlier review or a reply.
 pub(crate) fn read_answers(ctx: &egui::Context, cx: &mut PageContext<'_>, path: PathBuf) {
-    if earlier_review::is_offered(cx) {
+    if rights::may_import_review(cx) {
         earlier_review::read_dropped(ctx, cx, path);
     } else {
         ask::receive_replies(ctx, cx, vec![path]);
@@ -117,10 +112,6 @@ pub fn import_framework(ctx: &egui::Context, cx: &mut PageContext<'_>, path: Pat
 fn open_ticket(ctx: &egui::Context, cx: &mut PageContext<'_>, path: PathBuf) {
     cx.drafts.join.opening = Some(files::read_dropped(ctx, path));
     cx.push_effect(Effect::Go(Screen::Join));
-}
-
-fn extension_of(path: &Path) -> Option<String> {
-    path.extension().map(|it| it.to_string_lossy().to_lowercase())
 }
 
 /// Warns that the file at `path` can't be used here, and names the kinds of files that `screen` accepts.

@@ -11,9 +11,7 @@ use muster_view::text::{i18n::tr, screen::Screen};
 use super::status;
 use crate::{
     command::{Effect, WindowCommand},
-    discuss,
-    page::PageContext,
-    shell::menus,
+    page::{PageContext, agenda::undecided_count, menus},
     theme::{self, icon},
     widgets::{Button, layout, sidebar_item},
 };
@@ -121,7 +119,7 @@ fn badge(screen: Screen, workspace: &Workspace, review: &Review) -> Option<Strin
     } else if screen == Screen::Collect && !workspace.is_alone() {
         (review.state != ReviewState::Open).then(|| tr!("shell-step-done").to_owned())
     } else if screen == Screen::Discuss && review.state == ReviewState::Revealed {
-        Some(match discuss::undecided_count(review) {
+        Some(match undecided_count(review) {
             0 => tr!("shell-step-done").to_owned(),
             n => tr!("shell-step-left", n = n),
         })

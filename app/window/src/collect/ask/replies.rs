@@ -19,8 +19,8 @@ use crate::{
     bridge::requests::ReadRequestBook,
     command::Effect,
     files,
-    intake::reply_check,
     page::PageContext,
+    route::Route,
     state::toasts::ToastKind,
     widgets::{
         Button,
@@ -162,7 +162,7 @@ pub(super) fn show_replies(
     for response in &mut received.responses {
         response.is_review_named = true;
     }
-    reply_check::show(cx, received.responses, problems);
+    cx.route(Route::PreviewReplies(received.responses, problems));
     AskStage::Closed
 }
 

@@ -27,12 +27,15 @@ use muster_view::text::{
     i18n::tr,
     labels::{self, PersonLabel},
     marked_devices,
-    members::{describe_online, describe_presence, describe_request, peers, transport_label},
+    members::{describe_online, describe_presence, peers, transport_label},
     refusal, remarks,
 };
 
 use super::member_actions::data::MemberAction;
-use crate::state::sync_status;
+use crate::{
+    page::join_requests::{JoinRequestRow, join_requests},
+    state::sync_status,
+};
 
 /// Input on Devices and exchange.
 #[derive(Debug, Default)]
@@ -143,21 +146,6 @@ pub enum ReceivedState {
     Guest,
     /// They are no longer a member.
     Removed,
-}
-
-/// A join request.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct JoinRequestRow {
-    /// Device that asks to join.
-    pub device: DeviceId,
-    /// Name of the person.
-    pub name: String,
-    /// Requested role, and the way the request arrived.
-    pub description: String,
-    /// Verification words to compare with the person.
-    pub words: String,
-    /// Reason why the user can't decide, if so.
-    pub why_not: Option<String>,
 }
 
 /// An exchange, as the log shows it.
@@ -387,18 +375,6 @@ pub fn why_unreachable(sync: &SyncState) -> Option<&'static str> {
             is_local_only.then_some(tr!("people-unreachable-none"))
         }
     }
-}
-
-/// Returns the join requests that wait for a decision.
-pub fn join_requests(workspace: &Workspace) -> Vec<JoinRequestRow> {
-    let all = workspace.requests.values().map(|it| JoinRequestRow {
-        device: it.card.device,
-        name: workspace.requester_name(it).to_owned(),
-        description: describe_request(workspace, it),
-        words: ticket::verification_words(workspace.id, &it.card.device),
-        why_not: why_not(workspace, Permission::DecideRequest(it.card.device)),
-    });
-    all.collect()
 }
 
 /// Returns the reason why the user doesn't have `permission`, if so.

@@ -16,12 +16,13 @@ use muster_sync::{identity::RecoverySecret, node::command::SyncSummary};
 use muster_view::text::{advice, i18n::tr, labels};
 
 use crate::{
-    bridge::requests::{Recover, ReplaceRecoveryCode, SyncBeforeRemoval},
+    bridge::requests::{Recover, SyncBeforeRemoval},
     collect::invite::{
         self,
         data::{WantedInvitation, plan_ticket},
     },
     page::{PageContext, cautions},
+    route::Route,
     task::Task,
     theme::{self, icon},
     widgets::{Button, dialog, feedback, field, layout, text},
@@ -150,7 +151,7 @@ fn send_request(cx: &mut PageContext<'_>, workspace: WorkspaceId, request: Membe
             invite::begin(cx, wanted.into_iter().collect());
         }
         MemberRequest::NewCode => {
-            cx.drafts.recovery_code = cx.call(ReplaceRecoveryCode { workspace });
+            cx.route(Route::ReplaceRecoveryCode(workspace));
         }
         MemberRequest::UseCode(code) => cx.send(Recover { workspace, code }),
     }

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     page::PageContext,
-    shell::correct,
+    route::Route,
     theme::{self, icon},
     widgets::{
         Button, layout,
@@ -57,7 +57,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, person: &PersonRow) {
 /// Opens the dialog that corrects a name in the workspace shown.
 fn open_rename_dialog(cx: &mut PageContext<'_>, of: RenameTarget, name: &str) {
     if let Some(workspace) = cx.state.workspace {
-        correct::open_name_dialog(cx, workspace, of, name);
+        cx.route(Route::Rename(workspace, of, name.to_owned()));
     }
 }
 

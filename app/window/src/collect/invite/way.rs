@@ -5,10 +5,10 @@ use muster_sync::node::{command::NetworkMode, state::SyncedWorkspace};
 use muster_view::text::{folder, i18n::tr, network_mode, screen::Screen};
 
 use crate::{
-    collect::devices,
+    collect::{SyncActivity, devices},
     command::Effect,
     page::PageContext,
-    setup::folders,
+    route::Route,
     state::Overlay,
     theme::{
         self,
@@ -65,13 +65,14 @@ pub(super) fn ask_if_needed(
     ui: &mut Ui,
     cx: &mut PageContext<'_>,
     synced: &SyncedWorkspace,
+    activity: SyncActivity,
 ) -> bool {
     let (question, sync) = (cx.drafts.invite.way, &synced.sync);
     if cx.drafts.invite.wanted.is_empty() && question != WayQuestion::Reopened {
         return true;
     }
     // A ticket that is made now wouldn't name the folder or relay that is being chosen in another dialog.
-    if cx.drafts.folders.progress().is_some() || cx.state.overlay != Overlay::None {
+    if activity.in_folders || cx.state.overlay != Overlay::None {
         return false;
     }
     if question.is_open(synced) {
@@ -123,7 +124,7 @@ fn draw_question(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &SyncedWorkspace
         DialogResult::With(Some(way)) => way,
     };
     match way {
-        Way::Folder => folders::choose_shared(ui.ctx(), cx),
+        Way::Folder => cx.route(Route::ChooseSharedFolder),
         Way::Network(mode) => {
             cx.drafts.invite.way = WayQuestion::AnsweredWithNetwork;
             cx.push_effect(Effect::SetMode(mode));

@@ -33,6 +33,7 @@ use crate::{
     command::Effect,
     files::{self, BackgroundTask},
     page::{PageContext, ShownReview},
+    route::Route,
     theme::{self, icon},
     widgets::{Button, feedback, field, layout::section, text},
 };
@@ -151,7 +152,7 @@ fn draw_tried_answers(
             });
             let name = tr!("exercise-tried-change", question = it.title.as_str());
             if Button::icon_only(icon::PENCIL, &name).ui(ui).clicked() {
-                cx.drafts.answer.show_answers_of(it.guest);
+                cx.route(Route::AnswersOf(it.guest));
                 cx.go_to_answer(&it.question);
             }
         });

@@ -13,10 +13,9 @@ use muster_report::{
     ReportSection, logo::Logo, template,
 };
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::text::{
-    advice::Advice,
-    i18n::{self, Locale, tr},
-};
+use muster_view::text::i18n::{self, Locale, tr};
+
+use crate::files::describe_failure;
 
 /// Options chosen by the user.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -216,9 +215,4 @@ impl ReportInput {
         muster_report::make_report(self.source(), &options, format)
             .map_err(|err| describe_failure(&err.advice()))
     }
-}
-
-/// Returns the reason why no report was made, with its remedy.
-pub fn describe_failure(advice: &Advice) -> String {
-    format!("{}. {}", advice.headline, advice.remedy)
 }

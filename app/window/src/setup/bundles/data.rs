@@ -8,7 +8,7 @@ use muster_sync::{
 };
 use muster_view::text::{advice, i18n::tr, labels};
 
-use crate::{files::FileContent, result::share::data::describe_failure};
+use crate::files::{FileContent, describe_failure};
 
 /// Form for exporting a bundle.
 #[derive(Debug)]

@@ -15,7 +15,7 @@ use muster_view::text::{
     labels,
 };
 
-use super::packs::FrameworkPacks;
+use crate::page::packs::FrameworkPacks;
 
 /// Origin of a framework.
 #[derive(Debug, Clone, PartialEq, Eq)]

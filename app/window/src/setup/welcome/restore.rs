@@ -19,6 +19,7 @@ use crate::{
     command::Effect,
     files::{self, BackgroundTask},
     page::PageContext,
+    route::Route,
     setup::bundles::data::{LockedBundle, read_bundle_file},
     state::toasts::ToastKind,
     theme::{self, icon},
@@ -148,7 +149,9 @@ pub(super) fn finish_restoring(cx: &mut PageContext<'_>) {
         cx.push_effect(Effect::Open(workspace));
         let synced = cx.node_state.workspaces.get(&workspace);
         // The earlier device is listed at once where it can be revoked.
-        cx.drafts.devices.open = synced.and_then(|it| it.workspace.me);
+        if let Some(me) = synced.and_then(|it| it.workspace.me) {
+            cx.route(Route::DevicesOf(me));
+        }
         let text = synced.map(|it| describe_restored(it)).unwrap_or_default();
         cx.push_effect(Effect::ShowMessage(
             ToastKind::Done,

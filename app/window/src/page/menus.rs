@@ -7,12 +7,11 @@ use muster_model::{control::op::RenameTarget, rights::Permission, workspace::Rev
 use muster_view::review::navigation::UserPart;
 use muster_view::text::{i18n::tr, screen::Screen};
 
-use super::correct;
+use super::rights;
 use crate::{
     command::{Effect, WindowCommand},
-    intake::earlier_review,
     page::PageContext,
-    setup::{bundles, safety},
+    route::Route,
     theme,
     widgets::{layout, picker},
 };
@@ -41,10 +40,12 @@ pub fn draw_workspace_menu(button: &Response, cx: &mut PageContext<'_>) {
             && cx.read_only().is_none()
             && picker::list_entry(ui, false, tr!("delivery-import")).clicked()
         {
-            bundles::choose_bundle(ui.ctx(), cx);
+            cx.route(Route::ChooseBundle);
         }
-        if safety::is_offered(cx) && picker::list_entry(ui, false, tr!("safety-open")).clicked() {
-            safety::open(ui.ctx(), cx);
+        if rights::may_open_safety(cx)
+            && picker::list_entry(ui, false, tr!("safety-open")).clicked()
+        {
+            cx.route(Route::Safety);
         }
         if UserPart::of(workspace) != UserPart::TakesPart {
             draw_command(ui, cx, WindowCommand::Go(Screen::Frameworks));
@@ -52,7 +53,7 @@ pub fn draw_workspace_menu(button: &Response, cx: &mut PageContext<'_>) {
         }
         let may_rename = cx.why_not(Permission::Rename(RenameTarget::Workspace)).is_none();
         if may_rename && picker::list_entry(ui, false, tr!("correct-workspace")).clicked() {
-            correct::open_name_dialog(cx, workspace.id, RenameTarget::Workspace, &workspace.name);
+            cx.route(Route::Rename(workspace.id, RenameTarget::Workspace, workspace.name.clone()));
         }
         layout::rule(ui);
         draw_command(ui, cx, WindowCommand::Messages);
@@ -85,12 +86,12 @@ pub fn draw_review_menu(button: &Response, cx: &mut PageContext<'_>) {
             layout::rule(ui);
             draw_command(ui, cx, WindowCommand::Go(Screen::NewReview));
             if picker::list_entry(ui, false, tr!("tables-title")).clicked() {
-                earlier_review::choose_file(ui.ctx(), cx);
+                cx.route(Route::ChooseEarlierReview);
             }
         }
         let may_correct = cx.why_not(Permission::Rename(RenameTarget::Review(shown.id))).is_none();
         if may_correct && picker::list_entry(ui, false, tr!("correct-review")).clicked() {
-            correct::open_review_dialog(cx);
+            cx.route(Route::EditReview);
         }
     });
 }

@@ -1,0 +1,12 @@
+//! The size of the agenda of Discuss, which Collect and the sidebar show too.
+
+use muster_model::workspace::{Review, ReviewState};
+use muster_view::review::discussion;
+
+/// Returns the number of questions that the group still has to decide.
+pub fn undecided_count(review: &Review) -> usize {
+    if review.state == ReviewState::Closed {
+        return 0;
+    }
+    discussion::agenda(review).iter().filter(|it| it.1.is_pending()).count()
+}

@@ -1,0 +1,149 @@
+//! A file or link that is attached as evidence, with the buttons that open the file or save a copy.
+
+use std::path::PathBuf;
+
+use egui::{Context, Ui};
+use muster_model::{
+    evidence::{Evidence, EvidenceContent},
+    ids::{FileId, MemberId},
+};
+use muster_sync::node::{command::OpenedFile, state::SyncedWorkspace};
+use muster_view::text::{advice::Advice, file_status, i18n::tr};
+use tempfile::TempDir;
+
+use super::PageContext;
+use crate::{
+    bridge::requests::OpenFile,
+    command::Effect,
+    files::{self, BackgroundTask},
+    task::Task,
+    theme::icon,
+    widgets::{Button, text},
+};
+
+/// Attached files that are being opened or saved.
+#[derive(Debug, Default)]
+pub struct EvidenceDraft {
+    /// A copy of an attached file that is being saved where the user chose.
+    saving: Option<BackgroundTask<PathBuf>>,
+    /// An attached file that the node reads.
+    reading: Task<OpenedFile>,
+    /// Whether the file requested from the node is opened after it arrives; otherwise a copy is saved.
+    opens_file: bool,
+    /// A temporary copy that is being written: its folder and path.
+    opening: Option<BackgroundTask<(TempDir, PathBuf)>>,
+    /// Folders with copies that other programs have open. They are deleted when the window is closed.
+    open_copies: Vec<TempDir>,
+}
+
+/// An attached file or link.
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct AttachmentRow {
+    text: String,
+    /// Status of the file; empty for a link.
+    status: String,
+    /// Id of the file, if its content is on this device; `None` for a link or a missing file.
+    file_id: Option<FileId>,
+    /// Whether it is a document that another program can open.
+    is_document: bool,
+    /// Address of a link.
+    link: Option<String>,
+}
+
+fn attachment_row(synced: &SyncedWorkspace, by: MemberId, piece: &Evidence) -> AttachmentRow {
+    let text = file_status::describe_evidence(piece);
+    let without_file = |link| AttachmentRow {
+        text: text.clone(),
+        status: String::new(),
+        file_id: None,
+        is_document: false,
+        link,
+    };
+    match piece.content() {
+        EvidenceContent::File(file) => {
+            let status = file_status::describe_file_status(synced, file.id, by);
+            let file_id = status.is_here.then_some(file.id);
+            let is_document = files::is_document(&file.name);
+            AttachmentRow { status: status.sentence, file_id, is_document, ..without_file(None) }
+        }
+        EvidenceContent::Link(link) => without_file(Some(link)),
+        EvidenceContent::Words(_) | EvidenceContent::Newer => without_file(None),
+    }
+}
+
+/// Draws a `piece` of evidence that `by` attached. The page has to call [`poll_file_tasks`].
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, by: MemberId, piece: &Evidence) {
+    if let Some(synced) = cx.synced_workspace() {
+        draw_name_and_buttons(ui, cx, &attachment_row(synced, by, piece));
+    }
+}
+
+fn draw_name_and_buttons(ui: &mut Ui, cx: &mut PageContext<'_>, row: &AttachmentRow) {
+    text::icon(ui, if row.link.is_some() { icon::LINK } else { icon::PAPERCLIP });
+    match &row.link {
+        Some(link) => drop(ui.hyperlink_to(&row.text, link)),
+        None => drop(text::body(ui, &row.text)),
+    }
+    let is_missing_file = !row.status.is_empty() && row.file_id.is_none();
+    if is_missing_file {
+        text::small(ui, &row.status);
+    }
+    let draft = &cx.drafts.evidence;
+    let is_busy = draft.saving.is_some() || draft.reading.is_running();
+    let why_not = is_busy.then_some(tr!("answer-saving-another"));
+    if let (Some(file), Some(workspace)) = (row.file_id, cx.workspace().map(|it| it.id)) {
+        let name = tr!("answer-open-file", file = &row.text);
+        let open = Button::ghost(tr!("files-open")).name(&name).why_not(why_not);
+        let opens_file = row.is_document && open.ui(ui).clicked();
+        let name = tr!("answer-save-copy", file = &row.text);
+        let saves_file = Button::icon_only(icon::SAVE, &name).why_not(why_not).ui(ui).clicked();
+        if opens_file || saves_file {
+            cx.drafts.evidence.opens_file = opens_file;
+            cx.drafts.evidence.reading = cx.call(OpenFile { workspace, file });
+        }
+    }
+}
+
+/// Opens or saves the files that the node returned. Called in every frame.
+pub fn poll_file_tasks(ctx: &Context, cx: &mut PageContext<'_>) {
+    start_opening_or_saving(ctx, cx);
+    open_copied_file(cx);
+    announce_saved_file(cx);
+}
+
+fn start_opening_or_saving(ctx: &Context, cx: &mut PageContext<'_>) {
+    let draft = &mut cx.drafts.evidence;
+    match draft.reading.take() {
+        None => {}
+        Some(Ok(OpenedFile { name, bytes })) if draft.opens_file => {
+            draft.opening = Some(files::copy_read_only(ctx, &name, bytes));
+        }
+        Some(Ok(OpenedFile { name, bytes })) => {
+            draft.saving = Some(files::save_foreign(ctx, &name, bytes));
+        }
+        Some(Err(failure)) => cx.show_failure(failure),
+    }
+}
+
+fn open_copied_file(cx: &mut PageContext<'_>) {
+    match files::finish(&mut cx.drafts.evidence.opening) {
+        None => {}
+        Some(Ok((folder, path))) => {
+            cx.drafts.evidence.open_copies.push(folder);
+            cx.push_effect(Effect::OpenFile(path));
+        }
+        Some(Err(sentence)) => cx.show_failure(Advice::new(sentence, "")),
+    }
+}
+
+fn announce_saved_file(cx: &mut PageContext<'_>) {
+    match files::finish(&mut cx.drafts.evidence.saving) {
+        None => {}
+        Some(Ok(path)) => {
+            let headline = tr!("answer-saved", file = path.display().to_string());
+            let sentence = tr!("answer-not-sealed").to_owned();
+            cx.push_effect(Effect::ShowSavedFile(path, headline, sentence));
+        }
+        Some(Err(sentence)) => cx.show_failure(Advice::new(sentence, tr!("answer-another-place"))),
+    }
+}

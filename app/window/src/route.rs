@@ -1,0 +1,59 @@
+//! Requests from one page to another. A page never calls another: it queues a [`Route`], and the shell passes it on.
+
+use std::path::PathBuf;
+
+use muster_guests::intake::ReceivedResponse;
+use muster_model::{
+    control::op::RenameTarget,
+    ids::{ActionId, MemberId, NodeId, WorkspaceId},
+    plan::ActionOrigin,
+};
+
+/// A dialog or a place on another page, with the data that it is opened with.
+#[derive(Debug)]
+pub enum Route {
+    /// Selects the answers of a guest on Answer, or else the user's own.
+    AnswersOf(Option<MemberId>),
+    /// Makes Answer ask for the day on which this question was tested.
+    TestDay(NodeId),
+    /// Unfolds a member's row on Devices and exchange.
+    DevicesOf(MemberId),
+    /// Goes to the checks on Discuss.
+    Checks,
+    /// Opens the form for a new action above the page shown.
+    NewAction(ActionOrigin),
+    /// Opens the form of an action on Plan.
+    EditAction(ActionId),
+    /// Opens the dialog that corrects a name, starting from the current one.
+    Rename(WorkspaceId, RenameTarget, String),
+    /// Opens the dialog that corrects the review shown.
+    EditReview,
+    /// Opens the dialog that clears a member's answers in the review shown.
+    ClearAnswers(MemberId),
+    /// Opens the dialog about backup and key.
+    Safety,
+    /// Replaces the recovery code, and shows the new one.
+    ReplaceRecoveryCode(WorkspaceId),
+    /// Asks for a shared folder, and adds it.
+    ChooseSharedFolder,
+    /// Asks for a request file, and answers it.
+    ChooseJoinRequest,
+    /// Asks for a bundle, and previews it.
+    ChooseBundle,
+    /// Opens the dialog that exports a bundle.
+    ExportBundle,
+    /// Saves a bundle with the changes that a member lacks, or else with all.
+    SaveBundleFor(Option<MemberId>),
+    /// Asks for a table with an earlier review, and previews it.
+    ChooseEarlierReview,
+    /// Passes a file to the page that reads files with its extension.
+    ReadFile(PathBuf),
+    /// Reads a table of answers: an earlier review or a reply.
+    ReadTable(PathBuf),
+    /// Reads a file with replies.
+    ReadReplies(PathBuf),
+    /// Opens the import of a framework.
+    ImportFramework(PathBuf),
+    /// Previews replies, with a sentence about each file that couldn't be read.
+    PreviewReplies(Vec<ReceivedResponse>, Vec<String>),
+}
