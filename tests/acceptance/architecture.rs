@@ -282,10 +282,6 @@ fn only_the_shell_imports_pages() {
             continue;
         }
         for name in names_from_root(&code, file.split('/').count()) {
-            // The context of a page holds the drafts of all pages.
-            if (file, name) == ("page.rs", "shell") {
-                continue;
-            }
             let is_shared =
                 modules.contains(name) && !PAGES.contains(&name) && !ABOVE_PAGES.contains(&name);
             let is_constant = !name.contains(|it: char| it.is_lowercase() || it == '*');

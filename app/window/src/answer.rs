@@ -69,11 +69,11 @@ enum EditorField {
 }
 
 /// Draws Answer.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
     let node_state = cx.node_state;
     let now = ui.input(|it| it.time);
-    cx.drafts.answer.confirm_saved(node_state, cx.state.saving, now);
-    let pending = cx.drafts.answer.pending.clone();
+    cx.drafts.confirm_saved(node_state, cx.state.saving, now);
+    let pending = cx.drafts.pending.clone();
     let (Some(workspace), Some(review)) =
         (cx.state.workspace(node_state), cx.state.review(node_state))
     else {
@@ -84,14 +84,14 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         return draw_empty_page(ui, cx, sentence);
     };
     let guests = workspace.guests_in(review);
-    let guest = cx.drafts.answer.guest.filter(|it| guests.iter().any(|guest| guest.id == *it));
-    cx.drafts.answer.guest = guest;
+    let guest = cx.drafts.guest.filter(|it| guests.iter().any(|guest| guest.id == *it));
+    cx.drafts.guest = guest;
     let context = AnswerContext { workspace, review, framework, guest, pending: &pending };
-    if cx.drafts.answer.shown_review.replace(review.id) != Some(review.id) {
-        cx.drafts.answer.is_at_end = ending::comes_first(&context);
+    if cx.drafts.shown_review.replace(review.id) != Some(review.id) {
+        cx.drafts.is_at_end = ending::comes_first(&context);
     }
-    let is_at_end = cx.drafts.answer.is_at_end && cx.state.question.is_none();
-    let current = current_question(&context, cx.state.question.as_ref(), &cx.drafts.answer);
+    let is_at_end = cx.drafts.is_at_end && cx.state.question.is_none();
+    let current = current_question(&context, cx.state.question.as_ref(), cx.drafts);
     let current = current.filter(|_| !is_at_end);
     let Some(page) = cached_page(cx, &context, current.as_ref()) else { return };
     let page = page.as_ref();
@@ -118,18 +118,18 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 /// Prepares the draft for this frame, in which `question` may have replaced another one.
 fn update_draft(
     ctx: &egui::Context,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     context: &AnswerContext<'_>,
     question: Option<&CurrentQuestion<'_>>,
 ) {
     let place = question.map(|it| it.place);
-    cx.drafts.answer.attached.place = place.cloned();
+    cx.drafts.attached.place = place.cloned();
     attached::attach_chosen_file(cx);
     evidence::poll_file_tasks(ctx, cx);
     // Input for a question that is no longer shown is saved immediately.
     save_typed(cx, ctx.input(|it| it.time), |it, _| Some(it) != place);
     let today = local_time::local_day(cx.now);
-    let draft = &mut cx.drafts.answer;
+    let draft = &mut *cx.drafts;
     let can_edit = question.is_some_and(|it| it.read_only.is_none()) || ctx.text_edit_focused();
     draft.forget_saved_input(place.filter(|_| can_edit));
     draft.unsaveable = draft.find_unsaveable(context, today);
@@ -137,7 +137,7 @@ fn update_draft(
 }
 
 /// Saves input whose [`SaveTrigger`] has occurred. If other input waits for a pause in typing, schedules a repaint.
-fn save_due_input(ctx: &egui::Context, cx: &mut PageContext<'_>, now: f64) {
+fn save_due_input(ctx: &egui::Context, cx: &mut PageContext<'_, AnswerDraft>, now: f64) {
     save_typed(cx, now, |_, it| match it.save_trigger {
         SaveTrigger::NextFrame => true,
         SaveTrigger::PauseSince(typed_at) => now - typed_at >= SAVE_DELAY,
@@ -147,19 +147,19 @@ fn save_due_input(ctx: &egui::Context, cx: &mut PageContext<'_>, now: f64) {
         SaveTrigger::PauseSince(typed_at) => it.dirty && now - typed_at < SAVE_DELAY,
         SaveTrigger::NextFrame | SaveTrigger::FurtherInput => false,
     };
-    if cx.drafts.answer.typed.values().any(waits_for_pause) {
+    if cx.drafts.typed.values().any(waits_for_pause) {
         ctx.request_repaint_after(std::time::Duration::from_secs_f64(SAVE_DELAY));
     }
 }
 
 /// Returns the page model. It is computed again only if one of its inputs changed.
 fn cached_page(
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     context: &AnswerContext<'_>,
     current: Option<&NodeId>,
 ) -> Option<Arc<AnswerPage>> {
     let synced = cx.state.synced_workspace(cx.node_state)?;
-    let draft = &mut cx.drafts.answer;
+    let draft = &mut *cx.drafts;
     let (filter, flagged) = (draft.filter, &draft.flagged);
     let key = |hidden_question: Option<&NodeId>| AnswerPageKey {
         review: context.review.id,
@@ -195,8 +195,8 @@ struct CurrentQuestion<'a> {
 }
 
 /// Saves typed input, because another page is shown or the window closes.
-pub fn save_and_leave(cx: &mut PageContext<'_>) {
-    let draft = &mut cx.drafts.answer;
+pub fn save_and_leave(cx: &mut PageContext<'_, AnswerDraft>) {
+    let draft = &mut *cx.drafts;
     draft.is_at_end = false;
     draft.last_shown = None;
     // An interview ends with the page, so that nobody gives their own answers under another name.
@@ -207,11 +207,11 @@ pub fn save_and_leave(cx: &mut PageContext<'_>) {
         // The time only delays `confirm_saved` until a later frame, and that runs only while Answer is shown.
         let now = 0.0;
         save_typed(cx, now, |_, it| it.save_trigger != SaveTrigger::FurtherInput);
-        cx.drafts.answer.forget_saved_input(None);
+        cx.drafts.forget_saved_input(None);
     }
 }
 
-fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
     if let Some(waiting) = cx.workspace().filter(|it| it.me.is_none() && it.device_exit.is_none()) {
         let words = verification_words(waiting.id, &waiting.device);
         draw_empty_page(ui, cx, &tr!("answer-awaits-admission", words = words));
@@ -221,7 +221,7 @@ fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_>) {
     }
 }
 
-fn draw_empty_page(ui: &mut Ui, cx: &mut PageContext<'_>, sentence: &str) {
+fn draw_empty_page(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, sentence: &str) {
     head::ui(ui, cx, None);
     layout::empty(ui, icon::LIST_CHECKS, sentence, None);
 }
@@ -251,7 +251,7 @@ fn current_question(
 /// Draws the header, and below it the question or the ending.
 fn draw_page(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     page: &AnswerPage,
     question: Option<&CurrentQuestion<'_>>,
 ) {
@@ -259,7 +259,7 @@ fn draw_page(
     let Some(question) = question else {
         return ending::ui(ui, cx, page);
     };
-    let shows_list = cx.drafts.answer.shows_list;
+    let shows_list = cx.drafts.shows_list;
     if shows_list {
         let has_room = list::has_room(ui);
         let width = if has_room { question_list::width(ui) } else { ui.available_width() };
@@ -269,7 +269,7 @@ fn draw_page(
             .frame(Frame::new().inner_margin(Margin { left: 16, right: 8, top: 12, bottom: 8 }))
             .show(ui, |ui| {
                 let is_chosen = list::ui(ui, cx, page, &question.card.id);
-                cx.drafts.answer.shows_list = has_room || !is_chosen;
+                cx.drafts.shows_list = has_room || !is_chosen;
             });
         if !has_room {
             return;
@@ -277,7 +277,7 @@ fn draw_page(
     }
     let is_centred = !shows_list && !cx.state.has_sidebar(cx.node_state);
     let indent = if is_centred { layout::centring_indent(ui, WIDTH) } else { 0.0 };
-    let draw_question = |ui: &mut Ui, cx: &mut PageContext<'_>| {
+    let draw_question = |ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>| {
         ui.push_id(&question.card.id, |ui| {
             layout::indented_column(ui, WIDTH, indent, |ui| {
                 if let Some(source) = &page.source {
@@ -302,13 +302,22 @@ fn draw_page(
 }
 
 /// Saves `answer` in place of the respondent's current one.
-fn save_answer(cx: &mut PageContext<'_>, place: &AnswerPlace, answer: Option<Answer>, now: f64) {
-    cx.drafts.answer.replace_input(place, answer.clone(), now);
+fn save_answer(
+    cx: &mut PageContext<'_, AnswerDraft>,
+    place: &AnswerPlace,
+    answer: Option<Answer>,
+    now: f64,
+) {
+    cx.drafts.replace_input(place, answer.clone(), now);
     record_answer(cx, place.clone(), answer);
 }
 
 /// Sends the answer to the node. The user may have gone to another workspace since typing it.
-fn record_answer(cx: &mut PageContext<'_>, place: AnswerPlace, answer: Option<Answer>) {
+fn record_answer(
+    cx: &mut PageContext<'_, AnswerDraft>,
+    place: AnswerPlace,
+    answer: Option<Answer>,
+) {
     let AnswerPlace { workspace, review, question, guest } = place;
     let source = guest.map(|it| GuestSource::suggested(it, local_time::local_day(cx.now)));
     cx.commit_in(workspace, &RecordAnswers { review, source, answers: vec![(question, answer)] });
@@ -317,7 +326,7 @@ fn record_answer(cx: &mut PageContext<'_>, place: AnswerPlace, answer: Option<An
 /// Saves typed input for which `is_due` returns true, if it is valid. Waits while a file is being attached, because
 /// that changes the same answer.
 fn save_typed(
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     now: f64,
     is_due: impl Fn(&AnswerPlace, &AnswerFields) -> bool,
 ) {
@@ -326,7 +335,6 @@ fn save_typed(
     }
     let places: Vec<AnswerPlace> = cx
         .drafts
-        .answer
         .typed
         .iter()
         .filter(|(place, it)| it.dirty && is_due(place, it))
@@ -334,7 +342,7 @@ fn save_typed(
         .collect();
     let today = local_time::local_day(cx.now);
     for place in places {
-        let draft = &mut cx.drafts.answer;
+        let draft = &mut *cx.drafts;
         let Some((place, answer)) = draft.take_changed_answer(cx.node_state, &place, today) else {
             continue;
         };

@@ -45,8 +45,12 @@ use crate::{
     command::{Effect, Effects},
     files::BackgroundTask,
     fonts,
-    page::PageContext,
-    shell::{self, drafts::PageDrafts, dropped_files, routing},
+    page::SharedDrafts,
+    shell::{
+        self,
+        drafts::{PageDrafts, ShellContext},
+        dropped_files, routing,
+    },
     state::{WindowState, settings::WindowSettings, toasts::ToastKind},
     theme::{self, ThemeSettings},
     widgets::{dialog, focus, palette::PaletteInput},
@@ -67,6 +71,7 @@ pub struct App {
     review_names: ReviewNames,
     state: WindowState,
     drafts: PageDrafts,
+    shared: SharedDrafts,
     palette_input: PaletteInput,
     effects: Effects,
     input: InputQueue,
@@ -140,6 +145,7 @@ impl App {
             review_names: ReviewNames::default(),
             state,
             drafts: PageDrafts::default(),
+            shared: SharedDrafts::default(),
             palette_input: PaletteInput::default(),
             effects: Effects::new(),
             input: InputQueue::default(),
@@ -284,9 +290,9 @@ impl App {
     }
 
     /// Returns the context for work of the pages outside a frame.
-    fn page_context(&mut self) -> PageContext<'_> {
-        let Self { node_state, state, drafts, effects, bridge, .. } = self;
-        PageContext { node_state, state, drafts, effects, now: bridge.now() }
+    fn page_context(&mut self) -> ShellContext<'_> {
+        let Self { node_state, state, drafts, shared, effects, bridge, .. } = self;
+        ShellContext { node_state, state, drafts, shared, effects, now: bridge.now() }
     }
 
     /// Shows a message about each file that another program couldn't open.
@@ -316,10 +322,11 @@ impl App {
         shortcuts::handle_keys(ui.ctx(), &self.state, &self.node_state, &mut self.effects);
         focus::scroll_to_focus(ui.ctx());
         let node_state = self.review_names.apply(&self.node_state, &self.state);
-        let mut cx = PageContext {
+        let mut cx = ShellContext {
             node_state: &node_state,
             state: &self.state,
             drafts: &mut self.drafts,
+            shared: &mut self.shared,
             effects: &mut self.effects,
             now: self.bridge.now(),
         };

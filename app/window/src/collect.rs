@@ -39,6 +39,21 @@ pub use ending::CollectDialog;
 /// Width of the page below which its parts stand below each other.
 const NARROW_PAGE: f32 = 800.0;
 
+/// State of Collect, and of the pages and dialogs that belong to it.
+#[derive(Debug, Default)]
+pub struct Drafts {
+    /// On Collect.
+    pub page: CollectDraft,
+    /// Requests by mail, and the replies to them.
+    pub ask: ask::AskDraft,
+    /// Invitations, which any page can make.
+    pub invite: invite::InviteDraft,
+    /// On Devices and exchange.
+    pub devices: devices::DevicesDraft,
+    /// On the page for meetings in which guests answer on their phones.
+    pub room: room::RoomDraft,
+}
+
 /// Open dialogs and unsaved changes on Collect, and its page model.
 #[derive(Debug, Default)]
 pub struct CollectDraft {
@@ -91,8 +106,8 @@ pub struct SyncActivity {
 /// Draws Collect.
 pub fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
-    draw_waiting_replies: impl FnOnce(&mut Ui, &mut PageContext<'_>),
+    cx: &mut PageContext<'_, Drafts>,
+    draw_waiting_replies: impl FnOnce(&mut Ui, &mut PageContext<'_, Drafts>),
 ) {
     let Some(synced) = cx.synced_workspace() else { return };
     let (Some(review), Some(framework), Some(_)) =
@@ -101,7 +116,7 @@ pub fn ui(
         return draw_without_review(ui, cx, &synced.workspace);
     };
     update_requests(ui, cx, synced);
-    let (now, draft) = (cx.now, &mut cx.drafts.collect);
+    let (now, draft) = (cx.now, &mut cx.drafts.page);
     if cx.state.saving == 0 && ui.input(|it| it.time) > draft.sent_at {
         draft.pending.clear();
     }
@@ -142,23 +157,23 @@ pub fn ui(
     devices::member_actions::ui(ui, cx);
 }
 
-fn update_requests(ui: &Ui, cx: &mut PageContext<'_>, synced: &SyncedWorkspace) {
-    if let Some(Ok(book)) = cx.drafts.collect.requests.reading.take() {
-        cx.drafts.collect.show_requests(book);
+fn update_requests(ui: &Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
+    if let Some(Ok(book)) = cx.drafts.page.requests.reading.take() {
+        cx.drafts.page.show_requests(book);
     }
-    let (workspace, requests) = (&synced.workspace, &cx.drafts.collect.requests);
+    let (workspace, requests) = (&synced.workspace, &cx.drafts.page.requests);
     let is_current = requests.read_for.as_ref().is_some_and(|it| Arc::ptr_eq(it, workspace));
     let is_needed = workspace.members.values().any(|it| it.guest)
         && workspace.may(Permission::ImportReplies).is_ok();
     if is_needed && !is_current && !requests.reading.is_running() {
-        cx.drafts.collect.requests.reading = cx.call(ReadRequestBook { workspace: workspace.id });
-        cx.drafts.collect.requests.read_for = Some(Arc::clone(workspace));
+        cx.drafts.page.requests.reading = cx.call(ReadRequestBook { workspace: workspace.id });
+        cx.drafts.page.requests.read_for = Some(Arc::clone(workspace));
         ui.ctx().request_repaint();
     }
 }
 
 /// Says why there is no table: the device isn't a member's, or there is no review on it.
-fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
+fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let sentence = if workspace.device_exit.is_some() {
         Some(tr!("overview-out").to_owned())
     } else if workspace.me.is_none() {
@@ -179,14 +194,14 @@ fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Worksp
         if cx.why_not(Permission::AddGuest).is_none()
             && ui.vertical_centered(|ui| Button::ghost(tr!("collect-add")).ui(ui).clicked()).inner
         {
-            cx.drafts.collect.add.open();
+            cx.drafts.page.add.open();
         }
     });
 }
 
 fn draw_header(
     ui: &mut Ui,
-    cx: &PageContext<'_>,
+    cx: &PageContext<'_, Drafts>,
     page: &CollectPage,
     chosen: &mut Option<CollectAction>,
 ) {
@@ -231,7 +246,7 @@ fn draw_menu(
 /// Draws the place for replies, and the offer to let phones answer.
 fn draw_other_ways(
     ui: &mut Ui,
-    cx: &PageContext<'_>,
+    cx: &PageContext<'_, Drafts>,
     page: &CollectPage,
     chosen: &mut Option<CollectAction>,
 ) {

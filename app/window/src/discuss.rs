@@ -34,6 +34,17 @@ use crate::{
 };
 use data::{Agenda, AgreeCard, AgreePlace, AgreementForm, DiscussPage};
 
+/// State of Discuss, and of the pages and dialogs that belong to it.
+#[derive(Debug, Default)]
+pub struct Drafts {
+    /// On Discuss.
+    pub page: DiscussDraft,
+    /// In the grid of all questions on Discuss.
+    pub grid: grid::GridDraft,
+    /// On Conflicts.
+    pub conflicts: conflicts::ConflictsDraft,
+}
+
 /// Choices and input on Discuss.
 #[derive(Debug, Default)]
 pub struct DiscussDraft {
@@ -120,23 +131,23 @@ fn unsaved_entries<T: Clone + Default + PartialEq>(
 }
 
 /// Shows `question` with its levels.
-pub(crate) fn show_question(cx: &mut PageContext<'_>, question: &NodeId) {
-    cx.drafts.discuss.tab = DiscussTab::ToDecide;
-    cx.drafts.filter.clear();
+pub(crate) fn show_question(cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
+    cx.drafts.page.tab = DiscussTab::ToDecide;
+    cx.shared.filter.clear();
     cx.push_effect(Effect::ShowQuestion(Some(question.clone())));
 }
 
 /// Goes to the checks.
-pub(crate) fn show_checks(cx: &mut PageContext<'_>) {
-    cx.drafts.discuss.checks.is_requested = true;
+pub(crate) fn show_checks(cx: &mut PageContext<'_, Drafts>) {
+    cx.drafts.page.checks.is_requested = true;
     cx.push_effect(Effect::Go(Screen::Discuss));
 }
 
 /// Draws Discuss.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     handle_keys(ui, cx);
-    if std::mem::take(&mut cx.drafts.discuss.checks.is_requested) {
-        cx.drafts.discuss.tab = DiscussTab::Checks;
+    if std::mem::take(&mut cx.drafts.page.checks.is_requested) {
+        cx.drafts.page.tab = DiscussTab::Checks;
     }
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else {
         return rights::draw_no_review(ui, cx, icon::HANDSHAKE, tr!("agree-no-review"));
@@ -155,10 +166,10 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     }
     let names = cx.drafts.grid.names();
     let compute = || DiscussPage::new(&synced.workspace, review, framework, names);
-    let page = cx.drafts.discuss.page.get_or_compute(synced, (review.id, names), compute);
+    let page = cx.drafts.page.page.get_or_compute(synced, (review.id, names), compute);
     let agenda = cached_agenda(cx, synced, review, framework);
     draw_head(ui, cx, &page);
-    match cx.drafts.discuss.tab {
+    match cx.drafts.page.tab {
         DiscussTab::ToDecide => agenda::ui(ui, cx, synced, &agenda),
         DiscussTab::AllQuestions => grid::ui(ui, cx, synced, GridFilter::All),
         DiscussTab::InWords => answers::draw_in_words(ui, cx, &page.in_words),
@@ -169,12 +180,12 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 
 /// Returns the agenda. It is computed again only if one of its inputs changed.
 fn cached_agenda(
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     synced: &Arc<SyncedWorkspace>,
     review: &Review,
     framework: &Framework,
 ) -> Arc<Agenda> {
-    let DiscussDraft { agenda, order, left_over, tab, .. } = &mut cx.drafts.discuss;
+    let DiscussDraft { agenda, order, left_over, tab, .. } = &mut cx.drafts.page;
     let left_over = left_over.take();
     let question = cx.state.question.as_ref().filter(|it| Some(*it) != left_over.as_ref());
     let agenda = agenda.get_or_compute(synced, (review.id, question.cloned()), || {
@@ -190,7 +201,7 @@ fn cached_agenda(
     agenda
 }
 
-fn handle_keys(ui: &Ui, cx: &mut PageContext<'_>) {
+fn handle_keys(ui: &Ui, cx: &mut PageContext<'_, Drafts>) {
     let is_full_screen = cx.state.is_full_screen();
     let all = [Key::H, Key::F, Key::Escape];
     let keys = all.get(..if is_full_screen { 3 } else { 2 }).unwrap_or_default();
@@ -202,13 +213,13 @@ fn handle_keys(ui: &Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Draws title, tabs and the line on who leans. In full screen the question takes their place.
-fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_>, page: &DiscussPage) {
-    if cx.state.is_full_screen() && cx.drafts.discuss.tab == DiscussTab::ToDecide {
+fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) {
+    if cx.state.is_full_screen() && cx.drafts.page.tab == DiscussTab::ToDecide {
         return ui.add_space(theme::S);
     }
     let top = if layout::has_little_height(ui) { 8 } else { 24 };
     Frame::new().inner_margin(Margin { left: 24, right: 24, top, bottom: 8 }).show(ui, |ui| {
-        if cx.drafts.discuss.tab == DiscussTab::ToDecide {
+        if cx.drafts.page.tab == DiscussTab::ToDecide {
             ui.set_max_width(ui.available_width().min(theme::WIDE));
         }
         ui.horizontal_wrapped(|ui| {
@@ -225,7 +236,7 @@ fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_>, page: &DiscussPage) {
     });
 }
 
-fn draw_tabs(ui: &mut Ui, cx: &mut PageContext<'_>, page: &DiscussPage) {
+fn draw_tabs(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) {
     let to_decide = tr!("agree-to-decide", n = page.undecided);
     let mut tabs = vec![
         (DiscussTab::ToDecide, to_decide.as_str()),
@@ -238,8 +249,8 @@ fn draw_tabs(ui: &mut Ui, cx: &mut PageContext<'_>, page: &DiscussPage) {
     if page.has_teams {
         tabs.push((DiscussTab::Teams, tr!("compare-between")));
     }
-    if picker::one_of(ui, tr!("agree-which"), &mut cx.drafts.discuss.tab, tabs) {
-        cx.drafts.filter.clear();
+    if picker::one_of(ui, tr!("agree-which"), &mut cx.drafts.page.tab, tabs) {
+        cx.shared.filter.clear();
         // A question that was only looked at in the grid doesn't join the agenda.
         cx.push_effect(Effect::ShowQuestion(None));
     }
@@ -251,7 +262,7 @@ fn view_buttons_width(ui: &Ui) -> f32 {
 }
 
 /// Draws the buttons for the names and the full screen.
-fn draw_view_buttons(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_view_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let hides_names = cx.drafts.grid.hides_names;
     let (eye, name) = if hides_names {
         (icon::EYE_OFF, tr!("agree-show-names"))
@@ -273,16 +284,16 @@ fn draw_view_buttons(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Offers to record the `n` unanimous answers as agreed answers in one step.
-pub(crate) fn draw_unanimous_button(ui: &mut Ui, cx: &mut PageContext<'_>, n: usize) {
+pub(crate) fn draw_unanimous_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, n: usize) {
     let Some(review) = cx.review() else { return };
     if n == 0 || cx.why_not(Permission::Agree(review.id)).is_some() {
-        cx.drafts.discuss.is_recording_all = false;
+        cx.drafts.page.is_recording_all = false;
         return;
     }
     if Button::ghost(tr!("agree-record-title")).ui(ui).clicked() {
-        cx.drafts.discuss.is_recording_all = true;
+        cx.drafts.page.is_recording_all = true;
     }
-    if !cx.drafts.discuss.is_recording_all {
+    if !cx.drafts.page.is_recording_all {
         return;
     }
     let result = dialog::show(ui, tr!("agree-record-ask"), 460.0, |ui| {
@@ -293,7 +304,7 @@ pub(crate) fn draw_unanimous_button(ui: &mut Ui, cx: &mut PageContext<'_>, n: us
             Button::primary(tr!("agree-record-now")),
         )
     });
-    cx.drafts.discuss.is_recording_all = result == dialog::DialogResult::Open;
+    cx.drafts.page.is_recording_all = result == dialog::DialogResult::Open;
     if result == dialog::DialogResult::With(true) {
         cx.commit(&AgreeOnUnanimous(review.id));
     }

@@ -37,16 +37,16 @@ pub struct HomeDraft {
 }
 
 /// Goes to Home and asks for confirmation to remove `workspace`.
-pub fn ask_to_remove(cx: &mut PageContext<'_>, workspace: WorkspaceId) {
-    cx.drafts.home.removing = Some(workspace);
+pub fn ask_to_remove(cx: &mut PageContext<'_, HomeDraft>, workspace: WorkspaceId) {
+    cx.drafts.removing = Some(workspace);
     cx.push_effect(Effect::Go(Screen::Home));
 }
 
 /// Draws Home.
 pub fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
-    draw_restore_button: impl FnOnce(&mut Ui, &mut PageContext<'_>),
+    cx: &mut PageContext<'_, HomeDraft>,
+    draw_restore_button: impl FnOnce(&mut Ui, &mut PageContext<'_, HomeDraft>),
 ) {
     let home = HomePage::new(cx.node_state, cx.now);
     let head = PageHead { title: tr!("home-title"), subtitle: tr!("home-about") };
@@ -93,7 +93,7 @@ pub fn ui(
             let headline = tr!("home-damaged", why = &damaged.sentence);
             let remedy = tr!("home-damaged-remedy", path = damaged.path.display().to_string());
             if feedback::error_card(ui, &headline, &remedy, Some(tr!("home-remove-dialog"))) {
-                cx.drafts.home.removing = damaged.id();
+                cx.drafts.removing = damaged.id();
             }
             ui.add_space(theme::XS);
         }
@@ -105,7 +105,7 @@ pub fn ui(
 }
 
 /// Draws a request to join that waits in a folder. It leads to Join, which has the details.
-fn draw_pending_join(ui: &mut Ui, cx: &mut PageContext<'_>, request: &PendingJoin) {
+fn draw_pending_join(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, request: &PendingJoin) {
     let title = tr!("join-folder-request");
     let state = folder::on_pending_join(request).headline;
     let card = layout::card_button(ui, title, |ui| {
@@ -120,7 +120,7 @@ fn draw_pending_join(ui: &mut Ui, cx: &mut PageContext<'_>, request: &PendingJoi
 /// Draws a workspace with a key file that is protected by a passphrase.
 fn draw_locked_workspace(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, HomeDraft>,
     id: WorkspaceId,
     path: &std::path::Path,
 ) {
@@ -129,10 +129,10 @@ fn draw_locked_workspace(
         text::heading(ui, tr!("home-locked"));
         ui.with_layout(egui::Layout::right_to_left(egui::Align::Center), |ui| {
             if Button::primary(tr!("home-unlock")).ui(ui).clicked() {
-                cx.drafts.home.unlocking = Some((id, String::new()));
+                cx.drafts.unlocking = Some((id, String::new()));
             }
             if Button::ghost(tr!("home-remove-dialog")).ui(ui).clicked() {
-                cx.drafts.home.removing = Some(id);
+                cx.drafts.removing = Some(id);
             }
         });
     });
@@ -141,7 +141,11 @@ fn draw_locked_workspace(
 }
 
 /// Draws a workspace that the keychain didn't open.
-fn draw_keychain_workspace(ui: &mut Ui, cx: &mut PageContext<'_>, path: &std::path::Path) {
+fn draw_keychain_workspace(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, HomeDraft>,
+    path: &std::path::Path,
+) {
     text::heading(ui, tr!("safety-keychain-title"));
     let (headline, remedy) = (tr!("safety-keychain-locked"), tr!("safety-keychain-locked-remedy"));
     if feedback::error_card(ui, headline, remedy, Some(tr!("safety-keychain-retry"))) {
@@ -151,8 +155,8 @@ fn draw_keychain_workspace(ui: &mut Ui, cx: &mut PageContext<'_>, path: &std::pa
 }
 
 /// Asks for the passphrase of a workspace.
-fn draw_unlock_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, home: &HomePage) {
-    let Some((id, mut passphrase)) = cx.drafts.home.unlocking.take() else { return };
+fn draw_unlock_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, home: &HomePage) {
+    let Some((id, mut passphrase)) = cx.drafts.unlocking.take() else { return };
     if !home.locked.iter().any(|(it, _)| *it == id) {
         return;
     }
@@ -166,19 +170,19 @@ fn draw_unlock_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, home: &HomePage) {
         DialogResult::With(true) => {
             cx.send(Unlock { workspace: id, passphrase: Passphrase::new(&passphrase) });
             // If the passphrase was wrong, the user can type it again.
-            cx.drafts.home.unlocking = Some((id, String::new()));
+            cx.drafts.unlocking = Some((id, String::new()));
         }
-        DialogResult::Open => cx.drafts.home.unlocking = Some((id, passphrase)),
+        DialogResult::Open => cx.drafts.unlocking = Some((id, passphrase)),
         DialogResult::Dismissed | DialogResult::With(false) => {}
     }
 }
 
 /// Asks for confirmation to remove a workspace.
-fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, home: &HomePage) {
-    let Some(id) = cx.drafts.home.removing else { return };
+fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, home: &HomePage) {
+    let Some(id) = cx.drafts.removing else { return };
     let card = home.workspaces.iter().find(|it| it.id == id);
     if card.is_none() && !cx.node_state.unopened.iter().any(|it| it.id() == Some(id)) {
-        cx.drafts.home.removing = None;
+        cx.drafts.removing = None;
         return;
     }
     let why_not = card.and_then(|it| it.why_not_remove.as_deref());
@@ -196,11 +200,11 @@ fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, home: &HomePage) {
         cx.send(RemoveWorkspace { workspace: id });
     }
     if result != DialogResult::Open {
-        cx.drafts.home.removing = None;
+        cx.drafts.removing = None;
     }
 }
 
-fn draw_workspace(ui: &mut Ui, cx: &mut PageContext<'_>, card: &WorkspaceCard) {
+fn draw_workspace(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, card: &WorkspaceCard) {
     let read_only = cx.state.read_only.as_deref();
     let name = tr!("home-open", name = &card.name);
     let (mut removing, mut renaming) = (false, false);
@@ -252,7 +256,7 @@ fn draw_workspace(ui: &mut Ui, cx: &mut PageContext<'_>, card: &WorkspaceCard) {
     })
     .clicked();
     if removing {
-        cx.drafts.home.removing = Some(card.id);
+        cx.drafts.removing = Some(card.id);
     } else if renaming {
         cx.route(Route::Rename(card.id, RenameTarget::Workspace, card.name.clone()));
     } else if opened {

@@ -26,7 +26,7 @@ pub mod question_list;
 pub mod rights;
 pub(crate) mod table_mapping;
 
-use std::sync::Arc;
+use std::{mem::swap, sync::Arc};
 
 use muster_model::{
     framework::Framework,
@@ -48,24 +48,51 @@ use crate::{
     bridge::{Call, Request},
     command::{Effect, Effects},
     route::Route,
-    shell::drafts::PageDrafts,
     state::{WindowState, settings::SettingChange, toasts::ToastKind},
     task::{Task, window_advice},
 };
 
-/// Everything a page needs to draw itself, and the list that takes its requests.
+/// Everything a page needs to draw itself, and the list that takes its requests. `D` is the page's own state.
 #[derive(Debug)]
-pub struct PageContext<'a> {
+pub struct PageContext<'a, D> {
     /// State published by the node.
     pub node_state: &'a NodeState,
     /// State of the window.
     pub state: &'a WindowState,
-    /// State that the pages keep between frames, such as unsaved input.
-    pub drafts: &'a mut PageDrafts,
+    /// State that this page keeps between frames, such as unsaved input.
+    pub drafts: &'a mut D,
+    /// State of the parts that several pages share.
+    pub shared: &'a mut SharedDrafts,
     /// Effects to perform after this frame.
     pub effects: &'a mut Effects,
     /// Current time.
     pub now: Timestamp,
+}
+
+/// State of the parts that several pages share.
+#[derive(Debug, Default)]
+pub struct SharedDrafts {
+    /// Filter of the list on the page shown.
+    pub filter: filter::FilterDraft,
+    /// Names that replace the placeholders of the first start.
+    pub names: names::NamesDraft,
+    /// The question about the cautions of a plan, which any page can raise.
+    pub cautions: cautions::CautionsDraft,
+    /// Blind reviews whose answers the user decided to read early.
+    pub early_reading: early_reading::EarlyReadingDraft,
+    /// Attached files that are being opened or saved.
+    pub evidence: evidence::EvidenceDraft,
+    /// The frameworks on this device.
+    pub packs: packs::FrameworkPacks,
+}
+
+impl SharedDrafts {
+    /// Exchanges the drafts with those of another workspace.
+    pub fn swap_workspace(&mut self, other: &mut Self) {
+        swap(self, other);
+        // Copies that other programs have open belong to the device.
+        swap(&mut self.evidence, &mut other.evidence);
+    }
 }
 
 /// The review shown, with its workspace and framework.
@@ -83,7 +110,30 @@ impl<'a> ShownReview<'a> {
     }
 }
 
-impl<'a> PageContext<'a> {
+impl<'a, D> PageContext<'a, D> {
+    /// Returns a context with only the part of the drafts that `select` returns.
+    pub(crate) fn narrow<'b, P>(
+        &'b mut self,
+        select: impl FnOnce(&'b mut D) -> &'b mut P,
+    ) -> PageContext<'b, P> {
+        self.split(|it| (select(it), ())).0
+    }
+
+    /// Like [`Self::narrow`], but also returns a second part, which the new context can't reach.
+    pub(crate) fn split<'b, P, R>(
+        &'b mut self,
+        select: impl FnOnce(&'b mut D) -> (&'b mut P, R),
+    ) -> (PageContext<'b, P>, R) {
+        let Self { node_state, state, drafts, shared, effects, now } = self;
+        let (drafts, rest) = select(drafts);
+        (PageContext { node_state, state, drafts, shared, effects, now: *now }, rest)
+    }
+
+    /// Returns a context with other drafts.
+    pub(crate) fn with<'b, P>(&'b mut self, drafts: &'b mut P) -> PageContext<'b, P> {
+        self.narrow(|_| drafts)
+    }
+
     /// Returns the review shown, unless there is none or its framework hasn't arrived.
     pub fn shown(&self) -> Option<ShownReview<'a>> {
         Some(ShownReview {
@@ -195,7 +245,7 @@ impl<'a> PageContext<'a> {
     pub fn commit(&mut self, intent: &dyn Intent) {
         match self.plan(intent) {
             Ok(plan) if plan.cautions().is_empty() => self.commit_confirmed(plan),
-            Ok(plan) => self.drafts.cautions.0 = Some(plan),
+            Ok(plan) => self.shared.cautions.0 = Some(plan),
             Err(reason) => self.show_warning(tr!("shell-no-change"), &reason),
         }
     }

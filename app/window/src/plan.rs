@@ -47,6 +47,15 @@ use crate::{
 use data::{ActionFilter, ActionSelection, PlanContext, PlanPage, PlanRights};
 use form::ActionForm;
 
+/// State of Plan, and of the pages and dialogs that belong to it.
+#[derive(Debug, Default)]
+pub struct Drafts {
+    /// On Plan.
+    pub page: PlanDraft,
+    /// On Exercises.
+    pub exercise: exercise::ExerciseDraft,
+}
+
 /// Input and choices on Plan.
 #[derive(Debug, Default)]
 pub struct PlanDraft {
@@ -131,21 +140,21 @@ impl PlanDraft {
 }
 
 /// Opens the form for a new action with `origin` above the current page.
-pub fn begin_action(cx: &mut PageContext<'_>, origin: ActionOrigin) {
+pub fn begin_action(cx: &mut PageContext<'_, Drafts>, origin: ActionOrigin) {
     if let Some(ShownReview { workspace, review, framework }) = cx.shown() {
         let title = suggest_title(framework, Some(review), &origin);
-        cx.drafts.plan.forms.insert(workspace.id, ActionForm::with_origin(origin, title));
-        cx.drafts.plan.opened_on = Some(cx.state.screen);
+        cx.drafts.page.forms.insert(workspace.id, ActionForm::with_origin(origin, title));
+        cx.drafts.page.opened_on = Some(cx.state.screen);
     }
 }
 
 /// Draws the form above the page `screen`, if it was opened there.
-pub fn draw_form_above(screen: Screen, ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn draw_form_above(screen: Screen, ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(ShownReview { workspace, review, framework }) = cx.shown() else {
         return;
     };
-    let is_open = cx.drafts.plan.forms.contains_key(&workspace.id);
-    if !is_open || cx.drafts.plan.opened_on != Some(screen) {
+    let is_open = cx.drafts.page.forms.contains_key(&workspace.id);
+    if !is_open || cx.drafts.page.opened_on != Some(screen) {
         return;
     }
     let today = local_time::local_day(cx.now);
@@ -175,7 +184,7 @@ struct PlanRequests {
 }
 
 /// Draws Plan.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
     let workspace = synced.workspace.as_ref();
     let Some(framework) = workspace.framework_of(review) else {
@@ -188,18 +197,18 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let reason = cx.why_not(Permission::ChangePlan);
     let rights = PlanRights { read_only: cx.read_only(), why_not: reason.as_deref() };
     if reason.is_none() && keys::pressed_key(ui.ctx(), cx.state, &[Key::N]).is_some() {
-        cx.drafts.plan.forms.insert(workspace.id, ActionForm::default());
+        cx.drafts.page.forms.insert(workspace.id, ActionForm::default());
     }
     let compute = || steps::PlanAdvice::new(workspace, review, framework);
-    let advice = cx.drafts.plan.advice.get_or_compute(synced, review.id, compute);
+    let advice = cx.drafts.page.advice.get_or_compute(synced, review.id, compute);
     let mut requests = PlanRequests::default();
-    let detail = cx.drafts.plan.detail;
+    let detail = cx.drafts.page.detail;
     ui.push_id(detail.map(PlanDetail::title), |ui| {
         layout::column(ui, theme::WIDE, |ui| {
             if let Some(detail) = detail {
                 return draw_detail(ui, cx, detail, &advice);
             }
-            let page = PlanPage::new(&context, cx.drafts.plan.filter, &cx.drafts.filter.words());
+            let page = PlanPage::new(&context, cx.drafts.page.filter, &cx.shared.filter.words());
             let subtitle = format!("{} {}", page.subtitle, advice.coverage);
             let head = PageHead { title: tr!("plan-title"), subtitle: subtitle.trim() };
             layout::header(ui, &head, |ui| draw_head_buttons(ui, cx, &advice, rights));
@@ -208,7 +217,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         });
     });
     if let Some(action) = requests.open.and_then(|it| context.action(it)) {
-        cx.drafts.plan.open(workspace.id, action);
+        cx.drafts.page.open(workspace.id, action);
     }
     dialogs::ui(ui, cx, &context, rights, &mut requests);
     import::ui(ui, cx, &context);
@@ -216,11 +225,15 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Sends the edits. If an action was closed, a dialog will ask about the answer that it concerns.
-fn send_requests(cx: &mut PageContext<'_>, context: &PlanContext<'_>, requests: PlanRequests) {
+fn send_requests(
+    cx: &mut PageContext<'_, Drafts>,
+    context: &PlanContext<'_>,
+    requests: PlanRequests,
+) {
     if let Some(action) = requests.closed.and_then(|it| context.action(it))
         && let Some(node) = action.node.clone()
     {
-        cx.drafts.plan.closed = Some((node, action.title.clone()));
+        cx.drafts.page.closed = Some((node, action.title.clone()));
     }
     let assessment = context.review.assessment;
     if let Some((action, text)) = requests.comment {
@@ -233,7 +246,7 @@ fn send_requests(cx: &mut PageContext<'_>, context: &PlanContext<'_>, requests: 
 
 fn draw_head_buttons(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     advice: &steps::PlanAdvice,
     rights: PlanRights<'_>,
 ) {
@@ -244,8 +257,8 @@ fn draw_head_buttons(
             [Some(PlanDetail::Targets), asked, Some(PlanDetail::Export)].into_iter().flatten()
         {
             if picker::list_entry(ui, false, detail.title()).clicked() {
-                cx.drafts.plan.detail = Some(detail);
-                cx.drafts.filter.clear();
+                cx.drafts.page.detail = Some(detail);
+                cx.shared.filter.clear();
             }
         }
         if rights.why_not.is_none() && picker::list_entry(ui, false, tr!("plan-import")).clicked() {
@@ -259,21 +272,21 @@ fn draw_head_buttons(
     if add.why_not(rights.why_not).ui(ui).clicked()
         && let Some(workspace) = cx.state.workspace
     {
-        cx.drafts.plan.forms.insert(workspace, ActionForm::default());
+        cx.drafts.page.forms.insert(workspace, ActionForm::default());
     }
 }
 
 fn draw_detail(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     detail: PlanDetail,
     advice: &steps::PlanAdvice,
 ) {
     layout::header(ui, &PageHead { title: detail.title(), subtitle: "" }, |ui| {
         let back = Button::primary(tr!("plan-back")).icon(icon::ARROW_LEFT).ignores_enter();
         if back.ui(ui).clicked() {
-            cx.drafts.plan.detail = None;
-            cx.drafts.filter.clear();
+            cx.drafts.page.detail = None;
+            cx.shared.filter.clear();
         }
     });
     match detail {
@@ -285,7 +298,7 @@ fn draw_detail(
 
 fn draw_steps_and_targets(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     context: &PlanContext<'_>,
     advice: &steps::PlanAdvice,
 ) {
@@ -323,7 +336,7 @@ fn draw_steps_and_targets(
 
 fn draw_actions(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     page: &PlanPage,
     context: &PlanContext<'_>,
     rights: PlanRights<'_>,
@@ -343,29 +356,29 @@ fn draw_actions(
     draw_controls(ui, cx);
     if page.rows.is_empty() {
         draw_no_match(ui, cx);
-    } else if cx.drafts.plan.view == PlanView::Board {
+    } else if cx.drafts.page.view == PlanView::Board {
         board::ui(ui, context, page, rights, &mut requests);
     } else {
-        if cx.drafts.plan.view == PlanView::Matrix {
+        if cx.drafts.page.view == PlanView::Matrix {
             draw_matrix(ui, page);
         }
-        list::ui(ui, page, &mut cx.drafts.plan.order, &mut requests);
+        list::ui(ui, page, &mut cx.drafts.page.order, &mut requests);
     }
     requests
 }
 
 /// Draws a note that no action matches the filter.
-fn draw_no_match(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_no_match(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let sentence = tr!("plan-none-fits");
     if layout::empty(ui, icon::FUNNEL, sentence, Some(tr!("plan-show-all"))) {
-        cx.drafts.plan.filter =
+        cx.drafts.page.filter =
             ActionFilter { selection: ActionSelection::All, ..ActionFilter::default() };
-        cx.drafts.filter.clear();
+        cx.shared.filter.clear();
     }
 }
 
-fn draw_controls(ui: &mut Ui, cx: &mut PageContext<'_>) {
-    let (draft, filter) = (&mut cx.drafts.plan, &mut cx.drafts.filter);
+fn draw_controls(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+    let (draft, filter) = (&mut cx.drafts.page, &mut cx.shared.filter);
     ui.horizontal_wrapped(|ui| {
         let selections = ActionSelection::ALL.map(|it| (it, it.label()));
         picker::one_of(ui, tr!("plan-which"), &mut draft.filter.selection, selections);
@@ -395,10 +408,10 @@ fn draw_matrix(ui: &mut Ui, page: &PlanPage) {
 }
 
 /// Opens the form of an action in the workspace shown.
-pub(crate) fn open_action(cx: &mut PageContext<'_>, action: ActionId) {
+pub(crate) fn open_action(cx: &mut PageContext<'_, Drafts>, action: ActionId) {
     let plans = cx.workspace().map(|it| it.plans.values());
     let action = plans.into_iter().flatten().find_map(|it| it.actions.get(&action));
     if let (Some(workspace), Some(action)) = (cx.state.workspace, action) {
-        cx.drafts.plan.open(workspace, action);
+        cx.drafts.page.open(workspace, action);
     }
 }

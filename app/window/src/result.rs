@@ -40,6 +40,21 @@ use crate::{
 
 pub use self::details::Detail;
 
+/// State of Result, and of the pages and dialogs that belong to it.
+#[derive(Debug, Default)]
+pub struct Drafts {
+    /// On Result.
+    pub page: ResultDraft,
+    /// The dialog Share.
+    pub share: share::ShareDraft,
+    /// On Result, under “What changed”.
+    pub changes: changes::ChangesDraft,
+    /// On Result, in the form that destroys an assessment.
+    pub destroy_assessment: destroy_assessment::DestroyDraft,
+    /// On Sites.
+    pub sites: sites::SitesDraft,
+}
+
 /// Expanded sections, input and caches of Result.
 #[derive(Debug, Default)]
 pub struct ResultDraft {
@@ -116,7 +131,7 @@ impl ResultPage {
 }
 
 /// Draws Result.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some((shown, synced)) = cx.shown().zip(cx.synced_workspace()) else {
         return layout::column(ui, theme::WIDE, |ui| draw_without_review(ui, cx));
     };
@@ -126,7 +141,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let today = local_time::local_day(cx.now);
     let page = cx
         .drafts
-        .result
+        .page
         .page
         .get_or_compute(synced, (review.id, today), || ResultPage::new(shown, today));
     let page = page.as_ref().as_ref().filter(|_| !is_hidden);
@@ -170,7 +185,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     sign_off::draw_dialog(ui, cx, shown);
 }
 
-fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     text::title(ui, Screen::Result.title());
     if cx.review().is_some() {
         layout::empty(ui, icon::SHIELD_CHECK, tr!("results-no-framework"), None);
@@ -182,9 +197,9 @@ fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Draws the buttons beside the headline.
-fn draw_actions(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
+fn draw_actions(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
     let ShownReview { workspace, review, .. } = shown;
-    let why_not = cx.drafts.result.editors.why_busy(review.id);
+    let why_not = cx.drafts.page.editors.why_busy(review.id);
     if sign_off::is_awaited(shown) {
         sign_off::draw_button(ui, cx, shown);
     }
@@ -213,8 +228,8 @@ fn draw_actions(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
 }
 
 /// Opens the dialog that finishes the review shown.
-pub(crate) fn begin_finishing(cx: &mut PageContext<'_>) {
+pub(crate) fn begin_finishing(cx: &mut PageContext<'_, Drafts>) {
     if let Some((workspace, review)) = cx.workspace().zip(cx.review()) {
-        cx.drafts.result.finish = finish::FinishDialog::new(workspace, review);
+        cx.drafts.page.finish = finish::FinishDialog::new(workspace, review);
     }
 }

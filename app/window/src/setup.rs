@@ -10,3 +10,28 @@ pub mod recovery_code;
 pub mod safety;
 pub mod settings;
 pub mod welcome;
+
+/// State of the pages and dialogs of the setup.
+#[derive(Debug, Default)]
+pub struct Drafts {
+    /// On Welcome.
+    pub welcome: welcome::WelcomeDraft,
+    /// The dialog that restores a backup, while it is open.
+    pub restore: Option<welcome::RestoreDraft>,
+    /// On Join.
+    pub join: join::JoinDraft,
+    /// The dialog for joining by file, which any page can open.
+    pub join_file: join_file::JoinFileDraft,
+    /// Folders that are being chosen, added, read or removed.
+    pub folders: folders::FoldersDraft,
+    /// The dialog about backup and key, which any page can open.
+    pub safety: safety::SafetyDraft,
+    /// On Frameworks.
+    pub frameworks: frameworks::FrameworksDraft,
+    /// On New review.
+    pub new_review: new_review::NewReviewDraft,
+    /// On Settings.
+    pub settings: settings::SettingsDraft,
+    /// The dialog for exporting or importing a bundle.
+    pub bundles: bundles::BundleDraft,
+}

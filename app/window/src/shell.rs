@@ -18,10 +18,10 @@ use egui::{Frame, Id, Margin, Panel, Rect, Stroke, Ui, UiBuilder, Vec2};
 use muster_sync::node::state::SyncedWorkspace;
 use muster_view::text::{explain, i18n::tr, labels, screen::Screen, unfinished};
 
+use self::drafts::ShellContext;
 use crate::{
     command::{Effect, WindowCommand},
     files, home,
-    page::PageContext,
     setup::folders,
     state::toasts::ToastOffer,
     theme::{self, icon},
@@ -35,7 +35,7 @@ use crate::{
 /// Draws the whole window.
 ///
 /// The page is drawn first, so that Tab leads into it first; the sidebar follows.
-pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, palette_input: &mut PaletteInput) {
+pub(crate) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, palette_input: &mut PaletteInput) {
     let window = ui.max_rect();
     if cx.state.is_full_screen() {
         ui.painter().rect_filled(window, 0.0, theme::colors(ui).page);
@@ -58,7 +58,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, palette_input: &mut Pale
     draw_toasts(ui, cx);
 }
 
-fn draw_with_sidebar(ui: &mut Ui, cx: &mut PageContext<'_>, window: Rect) {
+fn draw_with_sidebar(ui: &mut Ui, cx: &mut ShellContext<'_>, window: Rect) {
     let (sidebar_width, width) = if window.width() < theme::NARROW {
         (sidebar::SidebarWidth::Narrow, theme::SIDEBAR_NARROW)
     } else {
@@ -75,7 +75,7 @@ fn draw_with_sidebar(ui: &mut Ui, cx: &mut PageContext<'_>, window: Rect) {
 }
 
 /// Draws the way back and the tools, on pages outside a workspace.
-fn draw_top_bar(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_top_bar(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let is_first_start = cx.node_state.workspaces.is_empty() && cx.node_state.unopened.is_empty();
     let start = if is_first_start { Screen::Welcome } else { Screen::Home };
     ui.horizontal(|ui| {
@@ -97,7 +97,7 @@ fn draw_within(ui: &mut Ui, id: Id, rect: Rect, content: impl FnOnce(&mut Ui)) {
 }
 
 /// Draws the page with its banners and the details panel.
-fn draw_page(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_page(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let colors = theme::colors(ui);
     let side = Frame::new().fill(colors.side);
     draw_banners(ui, cx);
@@ -116,7 +116,7 @@ fn draw_page(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Draws notices about the whole window or workspace.
-fn draw_banners(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_banners(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let plain =
         |panel: Panel| panel.frame(Frame::new()).show_separator_line(false).resizable(false);
     if let Some(reason) = cx.state.read_only.clone() {
@@ -136,7 +136,8 @@ fn draw_banners(ui: &mut Ui, cx: &mut PageContext<'_>) {
         // Devices and exchange shows the problem in its list of folders.
         && cx.state.screen != Screen::People
     {
-        plain(Panel::top("folder")).show(ui, |ui| folders::draw_banner(ui, cx, folder));
+        plain(Panel::top("folder"))
+            .show(ui, |ui| folders::draw_banner(ui, &mut cx.for_setup(), folder));
     }
 }
 
@@ -152,7 +153,7 @@ fn describe_device_removal(synced: &SyncedWorkspace) -> Option<String> {
 }
 
 /// Draws a notice on Result that this is the example workspace, with a button that removes it.
-fn draw_example_notice(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_example_notice(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let Some(workspace) = cx.workspace() else { return };
     if cx.state.screen != Screen::Result || !muster_demo::is_example(&workspace.name) {
         return;
@@ -162,13 +163,13 @@ fn draw_example_notice(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let frame = Frame::new();
     Panel::top("example").frame(frame).show_separator_line(false).resizable(false).show(ui, |ui| {
         if feedback::notice(ui, text, Some(tr!("shell-example-remove"))) {
-            home::ask_to_remove(cx, example);
+            home::ask_to_remove(&mut cx.for_home(), example);
         }
     });
 }
 
 /// Draws the messages at the edge of the window and performs the actions that were clicked in them.
-fn draw_toasts(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_toasts(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let messages = cx.state.toasts.visible();
     // For a saved file, button 0 shows its folder and button 1 opens it. The `match` at the end relies on this order.
     let (open, show_folder) = (tr!("files-open"), tr!("files-show"));

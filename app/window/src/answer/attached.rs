@@ -14,7 +14,7 @@ use muster_system::local_time;
 use muster_view::text::{advice::Advice, file_status, i18n::tr, refusal};
 
 use super::{
-    CurrentQuestion,
+    AnswerDraft, CurrentQuestion,
     data::{AnswerPlace, is_attached},
 };
 use crate::{
@@ -35,7 +35,11 @@ pub(super) struct AttachmentDraft {
 }
 
 /// Draws the attachments, and the button that adds one.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+pub(super) fn ui(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    question: &CurrentQuestion<'_>,
+) {
     let respondent = question.place.guest.or_else(|| cx.workspace()?.me);
     if let (Some(by), Some(answer)) = (respondent, &question.card.answer) {
         for (index, piece) in answer.evidence.iter().enumerate().filter(|(_, it)| is_attached(it)) {
@@ -51,7 +55,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
         let hint = tr!("answer-attach-hint");
         if button.hint(hint).why_not(why_not.as_deref()).ui(ui).clicked() {
             let chosen = files::open_with(ui.ctx(), tr!("answer-attach"), read_file);
-            cx.drafts.answer.attached.chosen_file = Some((question.place.clone(), chosen));
+            cx.drafts.attached.chosen_file = Some((question.place.clone(), chosen));
         }
         if cx.state.attaching > 0 {
             text::icon(ui, icon::LOADER);
@@ -62,7 +66,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
 }
 
 /// Returns the reason why no file can be attached, if there is one.
-fn why_not(cx: &PageContext<'_>, question: &CurrentQuestion<'_>) -> Option<String> {
+fn why_not(cx: &PageContext<'_, AnswerDraft>, question: &CurrentQuestion<'_>) -> Option<String> {
     if let Some(reason) = question.read_only {
         return Some(reason.to_owned());
     }
@@ -70,13 +74,13 @@ fn why_not(cx: &PageContext<'_>, question: &CurrentQuestion<'_>) -> Option<Strin
     if question.card.answer.is_none() {
         return Some(refusal::headline(&Refusal::NoAnswerToProve));
     }
-    let is_choosing = cx.drafts.answer.attached.chosen_file.is_some();
+    let is_choosing = cx.drafts.attached.chosen_file.is_some();
     (is_choosing || cx.state.attaching > 0).then(|| tr!("answer-attaching").to_owned())
 }
 
 fn draw_remove_button(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     question: &CurrentQuestion<'_>,
     index: usize,
     piece: &Evidence,
@@ -87,7 +91,7 @@ fn draw_remove_button(
         && index < answer.evidence.len()
     {
         answer.evidence.remove(index);
-        cx.drafts.answer.replace_input(question.place, Some(answer.clone()), question.now);
+        cx.drafts.replace_input(question.place, Some(answer.clone()), question.now);
         let AnswerPlace { review, question, guest, .. } = question.place.clone();
         let today = local_time::local_day(cx.now);
         cx.commit(&RecordAnswers::correction(review, guest, question, answer, today));
@@ -99,8 +103,8 @@ fn read_file(path: &std::path::Path) -> Result<FileContent, String> {
 }
 
 /// Attaches a dropped file to the current answer.
-pub fn attach_dropped(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
-    let draft = &mut cx.drafts.answer.attached;
+pub fn attach_dropped(ctx: &Context, cx: &mut PageContext<'_, AnswerDraft>, path: PathBuf) {
+    let draft = &mut cx.drafts.attached;
     if let (Some(place), None) = (&draft.place, &draft.chosen_file) {
         let reading = files::run_in_background(ctx.clone(), move || Some(read_file(&path)));
         draft.chosen_file = Some((place.clone(), reading));
@@ -108,17 +112,21 @@ pub fn attach_dropped(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
 }
 
 /// Returns the kind of evidence that a question asks for. Attached files count as evidence of that kind.
-fn expected_kind(cx: &PageContext<'_>, review: ReviewId, question: &NodeId) -> Option<String> {
+fn expected_kind(
+    cx: &PageContext<'_, AnswerDraft>,
+    review: ReviewId,
+    question: &NodeId,
+) -> Option<String> {
     let workspace = cx.workspace()?;
     let framework = workspace.framework_of(workspace.reviews.get(&review)?)?;
     framework.node(question).map(AddEvidence::suggested_kind)
 }
 
 /// Passes a chosen file to the node once it is read. Called in every frame.
-pub(super) fn attach_chosen_file(cx: &mut PageContext<'_>) {
-    let chosen = cx.drafts.answer.attached.chosen_file.as_ref().and_then(|(_, it)| it.result());
+pub(super) fn attach_chosen_file(cx: &mut PageContext<'_, AnswerDraft>) {
+    let chosen = cx.drafts.attached.chosen_file.as_ref().and_then(|(_, it)| it.result());
     if let Some(chosen) = chosen
-        && let Some((place, _)) = cx.drafts.answer.attached.chosen_file.take()
+        && let Some((place, _)) = cx.drafts.attached.chosen_file.take()
     {
         match chosen {
             None => {}

@@ -6,7 +6,7 @@ use muster_system::local_time;
 use muster_view::text::{i18n::tr, labels};
 
 use super::{
-    CurrentQuestion, EditorField,
+    AnswerDraft, CurrentQuestion, EditorField,
     data::{AnswerFields, SaveTrigger},
     editor, save_answer,
 };
@@ -21,15 +21,19 @@ pub(super) enum BasisChoice {
 }
 
 /// Marks the question for later, or removes the mark.
-pub(super) fn toggle_flag(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>) {
-    let flagged = &mut cx.drafts.answer.flagged;
+pub(super) fn toggle_flag(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_, AnswerDraft>) {
+    let flagged = &mut cx.drafts.flagged;
     if !flagged.remove(question.place) {
         flagged.insert(question.place.clone());
     }
 }
 
 /// Chooses the level at `index`.
-pub(super) fn choose_level(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>, index: usize) {
+pub(super) fn choose_level(
+    question: &CurrentQuestion<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    index: usize,
+) {
     if let Some(level) = question.card.level(index) {
         let option = level.option.clone();
         save_value(question, cx, AnswerValue::Option(option));
@@ -39,7 +43,7 @@ pub(super) fn choose_level(question: &CurrentQuestion<'_>, cx: &mut PageContext<
 /// Saves `value` as the answer, with the typed note and evidence.
 pub(super) fn save_value(
     question: &CurrentQuestion<'_>,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     value: AnswerValue,
 ) {
     let stored = question.card.answer.as_ref();
@@ -69,23 +73,30 @@ pub(super) fn save_value(
     change_answer(question, cx, answer.clone());
     if let Some(day) = invalid_day {
         let typed = AnswerFields { day, dirty: true, ..AnswerFields::new(Some(&answer)) };
-        cx.drafts.answer.typed.insert(question.place.clone(), typed);
+        cx.drafts.typed.insert(question.place.clone(), typed);
     }
 }
 
 /// Saves `answer` unless it is the current one. If there are conflicting answers, saving the current one settles the
 /// conflict.
-fn change_answer(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>, answer: Answer) {
+fn change_answer(
+    question: &CurrentQuestion<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    answer: Answer,
+) {
     let has_conflict = !question.card.conflicting_answers.is_empty();
     if !has_conflict && question.card.answer.as_ref() == Some(&answer) {
-        cx.drafts.answer.typed.remove(question.place);
+        cx.drafts.typed.remove(question.place);
     } else {
         save_answer(cx, question.place, Some(answer), question.now);
     }
 }
 
 /// Opens the field for the reason why the question doesn't apply.
-pub(super) fn choose_not_applicable(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>) {
+pub(super) fn choose_not_applicable(
+    question: &CurrentQuestion<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
+) {
     if question.card.na_why_not.is_some() {
         return;
     }
@@ -93,15 +104,15 @@ pub(super) fn choose_not_applicable(question: &CurrentQuestion<'_>, cx: &mut Pag
     if fields.reason.is_none() {
         fields.reason = Some(String::new());
         fields.mark_unsaved(SaveTrigger::FurtherInput);
-        cx.drafts.answer.typed.insert(question.place.clone(), fields);
+        cx.drafts.typed.insert(question.place.clone(), fields);
     }
-    cx.drafts.answer.requested_field = Some(EditorField::Reason);
+    cx.drafts.requested_field = Some(EditorField::Reason);
 }
 
 /// Sets the basis of the answer.
 pub(super) fn choose_basis(
     question: &CurrentQuestion<'_>,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     choice: BasisChoice,
 ) {
     let Some(stored) = &question.card.answer else { return };
@@ -121,12 +132,15 @@ pub(super) fn choose_basis(
         change_answer(question, cx, answer);
     }
     if choice == BasisChoice::Tested {
-        cx.drafts.answer.requested_field = Some(EditorField::Day);
+        cx.drafts.requested_field = Some(EditorField::Day);
     }
 }
 
 /// Repeats the answer of the previous review.
-pub(super) fn repeat_previous_answer(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>) {
+pub(super) fn repeat_previous_answer(
+    question: &CurrentQuestion<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
+) {
     if let Some((_, answer)) = &question.card.previous {
         change_answer(question, cx, answer.clone());
     }
@@ -135,7 +149,7 @@ pub(super) fn repeat_previous_answer(question: &CurrentQuestion<'_>, cx: &mut Pa
 /// Settles the conflict of the question with the answer at `index`.
 pub(super) fn keep_conflicting_answer(
     question: &CurrentQuestion<'_>,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     index: usize,
 ) {
     let place = question.place;
@@ -144,7 +158,7 @@ pub(super) fn keep_conflicting_answer(
         .and_then(|it| it.answer_conflict(place.review, place.guest.or(it.me)?, &place.question));
     let keep = conflict.and_then(|it| it.keep_value(index));
     if let (Some(keep), Some(kept)) = (keep, question.card.conflicting_answers.get(index)) {
-        cx.drafts.answer.replace_input(place, kept.answer.clone(), question.now);
+        cx.drafts.replace_input(place, kept.answer.clone(), question.now);
         cx.commit(&keep);
     }
 }

@@ -6,7 +6,7 @@ use muster_system::local_time;
 use muster_view::text::i18n::tr;
 
 use super::{
-    CurrentQuestion, EditorField, attached,
+    AnswerDraft, CurrentQuestion, EditorField, attached,
     choose::{self, BasisChoice},
     data::{AnswerCard, AnswerFields, FieldProblem, QuestionKind, SaveTrigger},
     ending, keys, save_answer,
@@ -20,8 +20,11 @@ use crate::{
 
 /// Returns the typed fields of the current question while they are unsaved or still based on the stored answer.
 /// Otherwise returns the fields of the stored answer, which another device may have changed.
-pub(super) fn current_fields(cx: &PageContext<'_>, question: &CurrentQuestion<'_>) -> AnswerFields {
-    let draft = &cx.drafts.answer;
+pub(super) fn current_fields(
+    cx: &PageContext<'_, AnswerDraft>,
+    question: &CurrentQuestion<'_>,
+) -> AnswerFields {
+    let draft = &*cx.drafts;
     let answer = draft.pending.get(question.place).unwrap_or(&question.card.answer);
     let saved = AnswerFields::new(answer.as_ref());
     let typed = draft.typed.get(question.place);
@@ -29,7 +32,11 @@ pub(super) fn current_fields(cx: &PageContext<'_>, question: &CurrentQuestion<'_
 }
 
 /// Draws the current question.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+pub(super) fn ui(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    question: &CurrentQuestion<'_>,
+) {
     let is_first = question.page.questions().first() == Some(&&question.card.id);
     if is_first && let Some(promise) = &question.page.promise {
         text::small(ui, promise);
@@ -45,7 +52,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
     // Input is saved immediately when the user leaves a field.
     let mut has_left_field = false;
     // If the review becomes read-only while the user types, the field stays enabled and keeps its text.
-    let has_draft = cx.drafts.answer.typed.contains_key(question.place);
+    let has_draft = cx.drafts.typed.contains_key(question.place);
     ui.add_enabled_ui(question.read_only.is_none() || has_draft, |ui| {
         has_left_field |= draw_answer_field(ui, cx, question, &mut fields);
         draw_kept_number(ui, cx, question);
@@ -63,7 +70,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
             && question.card.chosen.is_some()
             && Button::link(tr!("answer-add-day")).icon(icon::CLOCK).ui(ui).clicked()
         {
-            cx.drafts.answer.ask_day(question.card.id.clone());
+            cx.drafts.ask_day(question.card.id.clone());
         }
     });
     if shows_details {
@@ -72,10 +79,10 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
     let changed_this_frame = fields != current_fields(cx, question);
     if changed_this_frame {
         fields.mark_unsaved(SaveTrigger::PauseSince(question.now));
-        cx.drafts.answer.typed.insert(question.place.clone(), fields.clone());
+        cx.drafts.typed.insert(question.place.clone(), fields.clone());
     } else if question.read_only.is_none() && ui.ctx().text_edit_focused() {
         // A field has the focus. This entry keeps it enabled if the review becomes read-only: see `has_draft`.
-        let typed = &mut cx.drafts.answer.typed;
+        let typed = &mut cx.drafts.typed;
         typed.entry(question.place.clone()).or_insert_with(|| fields.clone());
     }
     if has_left_field {
@@ -87,9 +94,9 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
 }
 
 /// Returns whether note, basis and evidence are shown. Once they are needed, they stay until another question is shown.
-fn unfold_details(cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) -> bool {
+fn unfold_details(cx: &mut PageContext<'_, AnswerDraft>, question: &CurrentQuestion<'_>) -> bool {
     let fields = current_fields(cx, question);
-    let draft = &mut cx.drafts.answer;
+    let draft = &mut *cx.drafts;
     let has_proof = question
         .card
         .answer
@@ -111,8 +118,12 @@ fn unfold_details(cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) -> b
 }
 
 /// Shows typed text that can't be saved any more. It isn't part of the answer, but can be copied.
-fn draw_unsaved(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
-    let Some(typed) = cx.drafts.answer.typed.get(question.place).filter(|it| it.dirty) else {
+fn draw_unsaved(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    question: &CurrentQuestion<'_>,
+) {
+    let Some(typed) = cx.drafts.typed.get(question.place).filter(|it| it.dirty) else {
         return;
     };
     let reason = typed.reason.as_deref().unwrap_or_default();
@@ -128,13 +139,17 @@ fn draw_unsaved(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestio
             cx.push_effect(Effect::Copy(text, tr!("answer-unsaved-text")));
         }
         if Button::ghost(tr!("answer-unsaved-discard")).ui(ui).clicked() {
-            cx.drafts.answer.typed.remove(question.place);
+            cx.drafts.typed.remove(question.place);
         }
     });
     ui.add_space(theme::S);
 }
 
-fn draw_question(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+fn draw_question(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    question: &CurrentQuestion<'_>,
+) {
     let card = question.card;
     ui.spacing_mut().item_spacing.y = theme::XS;
     ui.horizontal(|ui| {
@@ -165,7 +180,7 @@ fn draw_question(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
     ui.spacing_mut().item_spacing.y = theme::S;
 }
 
-fn draw_guidance(ui: &mut Ui, cx: &mut PageContext<'_>, card: &AnswerCard) {
+fn draw_guidance(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, card: &AnswerCard) {
     for line in &card.since_last_time {
         text::body(ui, line);
     }
@@ -173,7 +188,7 @@ fn draw_guidance(ui: &mut Ui, cx: &mut PageContext<'_>, card: &AnswerCard) {
         return;
     }
     if card.kind.explains_itself() {
-        let is_shown = &mut cx.drafts.answer.shows_guidance;
+        let is_shown = &mut cx.drafts.shows_guidance;
         let mark = if *is_shown { icon::CHEVRON_DOWN } else { icon::CHEVRON_RIGHT };
         *is_shown ^= Button::link(tr!("answer-how-to-tell")).icon(mark).ui(ui).clicked();
         if !*is_shown {
@@ -184,7 +199,11 @@ fn draw_guidance(ui: &mut Ui, cx: &mut PageContext<'_>, card: &AnswerCard) {
 }
 
 /// Draws the conflicting answers of the user's devices, with a button that keeps one of them.
-fn draw_conflict(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+fn draw_conflict(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    question: &CurrentQuestion<'_>,
+) {
     if question.card.conflicting_answers.is_empty() {
         return;
     }
@@ -220,7 +239,7 @@ fn draw_conflict(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
 /// Draws the levels, or the field of an open question. Returns whether a field lost the focus.
 fn draw_answer_field(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     question: &CurrentQuestion<'_>,
     fields: &mut AnswerFields,
 ) -> bool {
@@ -271,8 +290,12 @@ fn draw_answer_field(
 
 /// Names the saved number while the field holds a number that is refused. The beginning of that number may have been
 /// saved during a pause in typing.
-fn draw_kept_number(ui: &mut Ui, cx: &PageContext<'_>, question: &CurrentQuestion<'_>) {
-    let problem = cx.drafts.answer.unsaveable.get(&question.card.id);
+fn draw_kept_number(
+    ui: &mut Ui,
+    cx: &PageContext<'_, AnswerDraft>,
+    question: &CurrentQuestion<'_>,
+) {
+    let problem = cx.drafts.unsaveable.get(&question.card.id);
     let saved = question.card.answer.as_ref().map(|it| &it.value);
     if let Some(FieldProblem::NotANumber | FieldProblem::NotAPercent) = problem
         && let Some(AnswerValue::Number(number)) = saved
@@ -288,19 +311,19 @@ fn draw_kept_number(ui: &mut Ui, cx: &PageContext<'_>, question: &CurrentQuestio
 /// the answer. Shift+Tab reaches those buttons.
 fn draw_field(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     field: EditorField,
     draw: impl FnOnce(&mut Ui) -> Response,
 ) -> bool {
-    if cx.drafts.answer.requested_field == Some(field) {
+    if cx.drafts.requested_field == Some(field) {
         form::focus_next_field(ui);
-        cx.drafts.answer.requested_field = None;
+        cx.drafts.requested_field = None;
     }
     let has_left = draw(ui).lost_focus();
     let is_tab = |it: &Event| matches!(it, Event::Key { key: Key::Tab, pressed: true, modifiers, .. } if !modifiers.any());
     let is_answer = matches!(field, EditorField::Text | EditorField::Reason);
     if has_left && is_answer && ui.input(|it| it.events.iter().any(is_tab)) {
-        cx.drafts.answer.requested_field = Some(EditorField::Note);
+        cx.drafts.requested_field = Some(EditorField::Note);
     }
     has_left
 }
@@ -308,7 +331,7 @@ fn draw_field(
 /// Draws the button that repeats the answer of the previous review, if there was one.
 fn draw_previous_answer(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     question: &CurrentQuestion<'_>,
     fields: &mut AnswerFields,
 ) {
@@ -329,7 +352,7 @@ fn draw_previous_answer(
 /// Draws the field for the reason why the question doesn't apply. Returns whether it lost the focus.
 fn draw_reason(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     question: &CurrentQuestion<'_>,
     fields: &mut AnswerFields,
 ) -> bool {
@@ -352,7 +375,7 @@ fn draw_reason(
         && question.read_only.is_none()
         && Button::ghost(tr!("answer-applies")).icon(icon::UNDO_2).ui(ui).clicked()
     {
-        cx.drafts.answer.clear_unsaved_not_applicable(question.place);
+        cx.drafts.clear_unsaved_not_applicable(question.place);
         *fields = current_fields(cx, question);
     }
     has_left_field
@@ -361,7 +384,7 @@ fn draw_reason(
 /// Draws the basis of the answer, with the day of the test. Returns whether the field for the day lost the focus.
 fn draw_basis(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     question: &CurrentQuestion<'_>,
     fields: &mut AnswerFields,
 ) -> bool {
@@ -393,9 +416,9 @@ fn draw_basis(
         let is_tested = current == BasisChoice::Tested;
         if !is_tested && !fields.day.trim().is_empty() {
             // An unsaved day stays in its field until the question is left, so that it can be corrected.
-            cx.drafts.answer.asks_day_of = Some(question.card.id.clone());
+            cx.drafts.asks_day_of = Some(question.card.id.clone());
         }
-        let is_asked = cx.drafts.answer.asks_day_of.as_ref() == Some(&question.card.id);
+        let is_asked = cx.drafts.asks_day_of.as_ref() == Some(&question.card.id);
         if is_asked || is_tested {
             let label = if is_asked { tr!("answer-last-done") } else { tr!("answer-tested-on") };
             text::small(ui, label);
@@ -415,7 +438,7 @@ fn draw_basis(
 /// without a reason.
 fn draw_text_fields(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     question: &CurrentQuestion<'_>,
     fields: &mut AnswerFields,
 ) -> bool {
@@ -434,7 +457,7 @@ fn draw_text_fields(
     let lacks_reason = fields.reason.as_ref().is_some_and(|it| it.trim().is_empty());
     let is_escape = ui.input(|it| it.key_pressed(Key::Escape));
     if has_left_field && lacks_reason && is_escape && question.read_only.is_none() {
-        cx.drafts.answer.requested_field = Some(EditorField::Reason);
+        cx.drafts.requested_field = Some(EditorField::Reason);
     }
     has_left_field
 }
@@ -448,7 +471,11 @@ fn hint_with_key(hint: &str, key: &str, kind: &QuestionKind) -> String {
 const MIN_WIDTH_WITH_LABELS: f32 = 700.0;
 
 /// Draws the buttons that lead to other questions, and those for answers other than a level.
-pub(super) fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+pub(super) fn draw_footer(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    question: &CurrentQuestion<'_>,
+) {
     let (card, has_room) = (question.card, ui.available_width() >= MIN_WIDTH_WITH_LABELS);
     let button = |mark, name| {
         if has_room { Button::secondary(name) } else { Button::icon_only(mark, name) }
@@ -482,34 +509,37 @@ pub(super) fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_>, question: &Curr
     let note =
         button(icon::MESSAGE_SQUARE_PLUS, tr!("answer-add-note")).key(card.kind.shortcut("C"));
     if note.why_not(question.read_only).ui(ui).clicked() {
-        cx.drafts.answer.requested_field = Some(EditorField::Note);
+        cx.drafts.requested_field = Some(EditorField::Note);
     }
     layout::at_right(ui, |ui| draw_next(ui, cx, question));
 }
 
-fn draw_next(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+fn draw_next(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &CurrentQuestion<'_>) {
     let is_last = question.page.next(&question.card.id).is_none() && question.read_only.is_none();
     let label = if is_last { ending::last_step_label(cx) } else { tr!("answer-next") };
     let is_text = matches!(question.card.kind, QuestionKind::Text);
     let key = if is_text { KeyShortcut::SUBMIT.text() } else { tr!("help-key-enter").to_owned() };
     if Button::primary(label).key(&key).ui(ui).clicked() {
         match find_problem(cx, question).and_then(field_to_correct) {
-            Some(field) => cx.drafts.answer.requested_field = Some(field),
+            Some(field) => cx.drafts.requested_field = Some(field),
             None => keys::next_unanswered(question, cx),
         }
     }
 }
 
 /// Returns the reason why the input for the current question can't be saved, if there is one.
-fn find_problem(cx: &PageContext<'_>, question: &CurrentQuestion<'_>) -> Option<FieldProblem> {
-    let typed = cx.drafts.answer.typed.get(question.place)?;
+fn find_problem(
+    cx: &PageContext<'_, AnswerDraft>,
+    question: &CurrentQuestion<'_>,
+) -> Option<FieldProblem> {
+    let typed = cx.drafts.typed.get(question.place)?;
     typed.checked(cx.framework()?, question.card, local_time::local_day(cx.now)).err()
 }
 
 /// Draws whether the answer is saved, and the buttons that mark and withdraw it.
 fn draw_status(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     question: &CurrentQuestion<'_>,
     fields: &AnswerFields,
 ) {
@@ -524,7 +554,7 @@ fn draw_status(
         if question.read_only.is_some() {
             return;
         }
-        let is_flagged = cx.drafts.answer.flagged.contains(question.place);
+        let is_flagged = cx.drafts.flagged.contains(question.place);
         let label = if is_flagged { tr!("answer-marked") } else { tr!("answer-mark") };
         let flag = Button::ghost(label)
             .icon(icon::FLAG)

@@ -16,7 +16,10 @@ use muster_view::{
     text::{delivery, i18n::tr, labels, screen::Screen},
 };
 
-use super::data::{AnswerContext, AnswerPage};
+use super::{
+    AnswerDraft,
+    data::{AnswerContext, AnswerPage},
+};
 use crate::{
     command::Effect,
     page::{PageContext, ShownReview, answer_check},
@@ -37,9 +40,9 @@ pub(super) fn comes_first(context: &AnswerContext<'_>) -> bool {
 }
 
 /// Returns the label of the button that follows the last answer.
-pub(super) fn last_step_label(cx: &PageContext<'_>) -> &'static str {
+pub(super) fn last_step_label(cx: &PageContext<'_, AnswerDraft>) -> &'static str {
     match cx.workspace().map(UserPart::of) {
-        _ if cx.drafts.answer.guest.is_some() => tr!("answer-finish-interview"),
+        _ if cx.drafts.guest.is_some() => tr!("answer-finish-interview"),
         Some(UserPart::Alone) => tr!("answer-see-result"),
         Some(UserPart::Leads) => tr!("answer-finish"),
         Some(UserPart::TakesPart) | None => tr!("answer-send"),
@@ -47,14 +50,14 @@ pub(super) fn last_step_label(cx: &PageContext<'_>) -> &'static str {
 }
 
 /// Ends answering if nothing is missing. Otherwise shows what is.
-pub(super) fn finish(cx: &mut PageContext<'_>, now: f64) {
+pub(super) fn finish(cx: &mut PageContext<'_, AnswerDraft>, now: f64) {
     // All typed text is saved first, so that a submission includes it.
     super::save_typed(cx, now, |_, _| true);
     let Some(ShownReview { workspace, review, framework }) = cx.shown() else {
         return;
     };
     // The last answer may have been given in this frame, after the page model was computed.
-    let draft = &cx.drafts.answer;
+    let draft = &*cx.drafts;
     let context =
         AnswerContext { workspace, review, framework, guest: draft.guest, pending: &draft.pending };
     let page = AnswerPage::new(&context, None, &draft.flagged, None);
@@ -69,19 +72,19 @@ pub(super) fn finish(cx: &mut PageContext<'_>, now: f64) {
     }
 }
 
-fn show(cx: &mut PageContext<'_>) {
-    cx.drafts.answer.is_at_end = true;
+fn show(cx: &mut PageContext<'_, AnswerDraft>) {
+    cx.drafts.is_at_end = true;
     cx.push_effect(Effect::ShowQuestion(None));
 }
 
 /// Returns the submission that is still to be made. A person alone makes none.
-fn submission(cx: &PageContext<'_>, page: &AnswerPage) -> Option<SubmitAnswers> {
+fn submission(cx: &PageContext<'_, AnswerDraft>, page: &AnswerPage) -> Option<SubmitAnswers> {
     let is_needed = !page.is_submitted && UserPart::of(cx.workspace()?) != UserPart::Alone;
-    is_needed.then_some(SubmitAnswers { review: cx.review()?.id, guest: cx.drafts.answer.guest })
+    is_needed.then_some(SubmitAnswers { review: cx.review()?.id, guest: cx.drafts.guest })
 }
 
 /// Submits the answers where others wait for them, and goes to the next step.
-fn go_on(cx: &mut PageContext<'_>, page: &AnswerPage) {
+fn go_on(cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
     let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
     if let Some(submit) = submission(cx, page).filter(|it| cx.plan(it).is_ok()) {
         cx.commit(&submit);
@@ -97,8 +100,8 @@ fn go_on(cx: &mut PageContext<'_>, page: &AnswerPage) {
 }
 
 /// Draws the ending.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
-    if page.lines.is_empty() && !cx.drafts.answer.is_at_end {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
+    if page.lines.is_empty() && !cx.drafts.is_at_end {
         layout::empty(ui, icon::LIST_CHECKS, tr!("answer-no-question"), None);
         return;
     }
@@ -109,7 +112,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
         let is_respondent =
             cx.workspace().is_some_and(|it| UserPart::of(it) == UserPart::TakesPart);
         let has_no_more_to_send = page.is_submitted || page.why_not.is_some();
-        if let Some(question) = cx.drafts.answer.unsaveable.keys().next().cloned() {
+        if let Some(question) = cx.drafts.unsaveable.keys().next().cloned() {
             draw_unsaveable(ui, cx, question);
         } else if cx.state.saving > 0 {
             feedback::waiting(ui, tr!("answer-standing-saving"));
@@ -132,26 +135,26 @@ fn draw_message(ui: &mut Ui, headline: &str, sentence: &str) {
     ui.add_space(theme::M);
 }
 
-fn return_to(cx: &mut PageContext<'_>, question: Option<&NodeId>) {
-    cx.drafts.answer.is_at_end = false;
+fn return_to(cx: &mut PageContext<'_, AnswerDraft>, question: Option<&NodeId>) {
+    cx.drafts.is_at_end = false;
     cx.push_effect(Effect::ShowQuestion(question.cloned()));
 }
 
 /// Names input that can't be saved yet, such as “not applicable” without a reason.
-fn draw_unsaveable(ui: &mut Ui, cx: &mut PageContext<'_>, first: NodeId) {
+fn draw_unsaveable(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, first: NodeId) {
     let Some(framework) = cx.framework() else { return };
-    let questions = cx.drafts.answer.unsaveable.keys().filter_map(|it| framework.node(it));
+    let questions = cx.drafts.unsaveable.keys().filter_map(|it| framework.node(it));
     let names: Vec<&str> = questions.map(|it| framework.short_title(it)).collect();
     let sentence = tr!("answer-sum-unsaveable-means", names = labels::join_names(&names));
     draw_message(ui, &tr!("answer-sum-unsaveable", n = names.len()), &sentence);
     if Button::primary(tr!("answer-show-unsaveable")).ui(ui).clicked() {
-        cx.drafts.answer.is_at_end = false;
+        cx.drafts.is_at_end = false;
         cx.push_effect(Effect::ShowQuestion(Some(first)));
     }
 }
 
 /// Draws the choice between the unanswered questions and going on without them.
-fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
+fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
     let n = page.progress.unanswered();
     if n == 0 {
         draw_message(ui, tr!("answer-all-answered"), tr!("answer-can-change"));
@@ -164,7 +167,7 @@ fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
     ui.horizontal_wrapped(|ui| {
         ui.spacing_mut().interact_size.y = theme::FIELD;
         if Button::primary(&tr!("answer-missing-show", n = n)).ui(ui).clicked() {
-            cx.drafts.answer.filter = None;
+            cx.drafts.filter = None;
             return_to(cx, page.first_missing());
         }
         let label = tr!("answer-missing-skip", step = last_step_label(cx));
@@ -176,7 +179,7 @@ fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
 }
 
 /// Draws where a respondent's answers are, with the button that saves them in a file if that helps.
-fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
+fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
     let (note, is_open) =
         (delivery::describe_delivery(synced, review), review.state == ReviewState::Open);
@@ -209,7 +212,7 @@ fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
             tr!("answer-read")
         };
         if Button::secondary(label).ui(ui).clicked() {
-            cx.drafts.answer.shows_list = true;
+            cx.drafts.shows_list = true;
             return_to(cx, page.questions().first().copied());
         }
     });

@@ -3,7 +3,7 @@
 use egui::{Frame, Margin, Panel, Ui};
 use muster_view::text::{i18n::tr, labels, screen::Screen};
 
-use super::{data::AnswerPage, ending};
+use super::{AnswerDraft, data::AnswerPage, ending};
 use crate::{
     page::{PageContext, menus},
     theme::{self, icon},
@@ -14,7 +14,7 @@ use crate::{
 const MIN_WIDTH_WITH_DETAILS: f32 = 700.0;
 
 /// Draws the header. Without `page` there is nothing to answer.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: Option<&AnswerPage>) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: Option<&AnswerPage>) {
     let margin = Margin::symmetric(24, if layout::has_little_height(ui) { 4 } else { 12 });
     let panel = Panel::top("answer head").show_separator_line(false).resizable(false);
     let head = panel.frame(Frame::new().inner_margin(margin)).show(ui, |ui| {
@@ -39,9 +39,9 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: Option<&AnswerPage
     }
 }
 
-fn draw_title(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_title(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
     let Some(workspace) = cx.workspace() else { return };
-    if let Some(guest) = cx.drafts.answer.guest {
+    if let Some(guest) = cx.drafts.guest {
         let name = labels::member_label(workspace, guest).name;
         let label = tr!("answer-for-guest", name = &name);
         status::chip(ui, icon::USERS, &label, theme::colors(ui).warn)
@@ -55,8 +55,8 @@ fn draw_title(ui: &mut Ui, cx: &mut PageContext<'_>) {
     }
 }
 
-fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
-    if cx.drafts.answer.is_at_end && cx.state.question.is_none() {
+fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
+    if cx.drafts.is_at_end && cx.state.question.is_none() {
         return;
     }
     let is_wide = ui.ctx().content_rect().width() >= theme::NARROW;
@@ -64,7 +64,7 @@ fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
         let count = tr!("answer-count", n = page.progress.answered, of = page.progress.total);
         text::small_line(ui, &count);
     }
-    let draft = &mut cx.drafts.answer;
+    let draft = &mut *cx.drafts;
     let name = tr!("answer-list");
     let list = if is_wide { Button::secondary(name) } else { Button::icon_only(icon::LIST, name) };
     draft.shows_list ^= list.selected(draft.shows_list).key("F").ui(ui).clicked();

@@ -4,7 +4,7 @@ use egui::{Context, Event, Key, Modifiers};
 use muster_model::answer::AnswerValue;
 
 use super::{
-    CurrentQuestion, EditorField,
+    AnswerDraft, CurrentQuestion, EditorField,
     choose::{self, BasisChoice},
     data::{QuestionKind, SaveTrigger},
     ending,
@@ -44,9 +44,9 @@ pub(super) enum KeyAction {
 pub(super) fn focus_answer_field(
     ctx: &Context,
     question: &CurrentQuestion<'_>,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
 ) {
-    let draft = &mut cx.drafts.answer;
+    let draft = &mut *cx.drafts;
     let is_stepping = std::mem::take(&mut draft.is_stepping);
     if draft.last_shown.as_ref() != Some(question.place) {
         draft.last_shown = Some(question.place.clone());
@@ -166,17 +166,17 @@ const LETTERS: [(Key, KeyAction); 10] = [
 pub(super) fn perform_action(
     action: KeyAction,
     question: &CurrentQuestion<'_>,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
 ) {
     match action {
         KeyAction::Step(steps) => {
-            cx.drafts.answer.is_stepping = true;
+            cx.drafts.is_stepping = true;
             go_to_question(cx, question.page.step(&question.card.id, steps));
         }
         KeyAction::NextUnanswered => next_unanswered(question, cx),
         KeyAction::Flag => choose::toggle_flag(question, cx),
         KeyAction::ToggleList => {
-            cx.drafts.answer.shows_list ^= true;
+            cx.drafts.shows_list ^= true;
         }
         KeyAction::Level(_)
         | KeyAction::DontKnow
@@ -189,13 +189,13 @@ pub(super) fn perform_action(
         KeyAction::DontKnow => choose::save_value(question, cx, AnswerValue::DontKnow),
         KeyAction::NotApplicable => choose::choose_not_applicable(question, cx),
         KeyAction::Basis(choice) => choose::choose_basis(question, cx, choice),
-        KeyAction::FocusField(field) => cx.drafts.answer.requested_field = Some(field),
+        KeyAction::FocusField(field) => cx.drafts.requested_field = Some(field),
         KeyAction::RepeatPrevious => choose::repeat_previous_answer(question, cx),
     }
 }
 
 pub(super) fn go_to_question(
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     question: Option<muster_model::ids::NodeId>,
 ) {
     if question.is_some() {
@@ -204,7 +204,10 @@ pub(super) fn go_to_question(
 }
 
 /// Goes to the next question, or to the ending after the last one.
-pub(super) fn next_unanswered(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>) {
+pub(super) fn next_unanswered(
+    question: &CurrentQuestion<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
+) {
     // Ctrl+Enter leaves the focus in its field, so the text isn't saved yet.
     super::save_typed(cx, question.now, |it, fields| {
         it == question.place && fields.save_trigger != SaveTrigger::FurtherInput

@@ -4,7 +4,10 @@ use egui::{Align, Layout, Sense, TextStyle, Ui, Vec2};
 use muster_model::{framework::Framework, ids::NodeId};
 use muster_view::text::i18n::tr;
 
-use super::data::{AnswerFilter, AnswerLine, AnswerPage, AnswerRow, AnswerStatus};
+use super::{
+    AnswerDraft,
+    data::{AnswerFilter, AnswerLine, AnswerPage, AnswerRow, AnswerStatus},
+};
 use crate::{
     command::Effect,
     page::{
@@ -30,23 +33,23 @@ pub(super) fn has_room(ui: &Ui) -> bool {
 /// Draws the list. Returns whether a question was chosen.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, AnswerDraft>,
     page: &AnswerPage,
     current: &NodeId,
 ) -> bool {
     let labels = AnswerFilter::ALL.map(AnswerFilter::label);
     let chosen = AnswerFilter::ALL.iter().position(|it| *it == page.filter);
     if let Some(index) = picker::segmented(ui, tr!("answer-which"), &labels, chosen) {
-        cx.drafts.answer.filter = AnswerFilter::ALL.get(index).copied();
+        cx.drafts.filter = AnswerFilter::ALL.get(index).copied();
     }
     ui.spacing_mut().item_spacing.y = 0.0;
     if page.lines.is_empty() {
         text::muted(ui, tr!("answer-none-left"));
         return false;
     }
-    let is_entered = cx.drafts.filter.ui(ui, ui.available_width() - theme::XL);
+    let is_entered = cx.shared.filter.ui(ui, ui.available_width() - theme::XL);
     ui.add_space(theme::S);
-    let words = cx.drafts.filter.words();
+    let words = cx.shared.filter.words();
     let framework = cx.framework().map(AsRef::as_ref);
     let lines: Vec<&AnswerLine> =
         page.lines.iter().filter(|it| matches_filter(it, &words, framework)).collect();
@@ -57,7 +60,7 @@ pub(super) fn ui(
         });
         filter::open_first_match(ui, cx, first);
         if first.is_some() {
-            cx.drafts.answer.focus_answer();
+            cx.drafts.focus_answer();
         }
     }
     if lines.is_empty() {
@@ -67,7 +70,7 @@ pub(super) fn ui(
     let index =
         lines.iter().position(|it| matches!(it, AnswerLine::Question(row) if row.id == *current));
     let mut is_chosen = is_entered;
-    let mut scroll = std::mem::take(&mut cx.drafts.answer.scroll);
+    let mut scroll = std::mem::take(&mut cx.drafts.scroll);
     let rows = QuestionRows {
         height: ROW_HEIGHT,
         count: lines.len(),
@@ -80,7 +83,7 @@ pub(super) fn ui(
                     draw_dimension(ui, title, *answered, *total);
                 }
                 AnswerLine::Question(row) => {
-                    let is_unsaveable = cx.drafts.answer.unsaveable.contains_key(&row.id);
+                    let is_unsaveable = cx.drafts.unsaveable.contains_key(&row.id);
                     if draw_question(ui, row, (row.id == *current).into(), is_unsaveable.into()) {
                         cx.push_effect(Effect::ShowQuestion(Some(row.id.clone())));
                         is_chosen = true;
@@ -89,7 +92,7 @@ pub(super) fn ui(
             }
         }
     });
-    cx.drafts.answer.scroll = scroll;
+    cx.drafts.scroll = scroll;
     is_chosen
 }
 

@@ -206,7 +206,7 @@ impl App {
     /// Lets the page ask for the file of an earlier review in the next frame.
     fn request_import(&mut self, ctx: &egui::Context) {
         self.state.overlay = Overlay::None;
-        self.drafts.earlier_review.is_requested = true;
+        self.drafts.intake.earlier_review.is_requested = true;
         ctx.request_repaint();
     }
 
@@ -217,7 +217,7 @@ impl App {
 
     fn sync_now(&mut self) {
         self.state.overlay = Overlay::None;
-        folders::exchange_now(&mut self.page_context());
+        folders::exchange_now(&mut self.page_context().for_setup());
         if let Some(synced) = self.state.synced_workspace(&self.node_state)
             && synced.sync.mode != NetworkMode::Off
         {

@@ -101,8 +101,8 @@ impl App {
     /// Saves all input that is valid, waits until it is on disk, and stores unfinished input as drafts.
     pub(super) fn save_before_closing(&mut self, ctx: &egui::Context) {
         let mut cx = self.page_context();
-        answer::save_and_leave(&mut cx);
-        settings::save_and_leave(&mut cx);
+        answer::save_and_leave(&mut cx.for_answer());
+        settings::save_and_leave(&mut cx.for_setup());
         for effect in std::mem::take(&mut self.effects) {
             if effect.is_saved_before_closing() {
                 self.perform(ctx, effect);

@@ -8,14 +8,14 @@ use std::collections::BTreeMap;
 use muster_model::ids::WorkspaceId;
 
 use super::App;
-use crate::shell::drafts::PageDrafts;
+use crate::{page::SharedDrafts, shell::drafts::PageDrafts};
 
 /// State of the workspaces that were shown earlier.
 #[derive(Debug, Default)]
 pub(super) struct WorkspaceSwitch {
     /// The workspace whose state the window holds.
     shown: Option<WorkspaceId>,
-    hidden: BTreeMap<WorkspaceId, PageDrafts>,
+    hidden: BTreeMap<WorkspaceId, (PageDrafts, SharedDrafts)>,
 }
 
 impl App {
@@ -33,9 +33,10 @@ impl App {
             // Input made without a workspace, such as an opened reply, is meant for the first one.
             return;
         }
-        let mut other = earlier.unwrap_or_default();
-        self.drafts.swap_workspace(&mut other);
-        switch.hidden.extend(previous.map(|it| (it, other)));
+        let (mut drafts, mut shared) = earlier.unwrap_or_default();
+        self.drafts.swap_workspace(&mut drafts);
+        self.shared.swap_workspace(&mut shared);
+        switch.hidden.extend(previous.map(|it| (it, (drafts, shared))));
         switch.hidden.retain(|id, _| self.node_state.workspaces.contains_key(id));
     }
 }

@@ -11,7 +11,7 @@ use muster_model::{
 use muster_sync::request_book::AskedMember;
 use muster_view::text::{labels, screen::Screen};
 
-use super::{CollectDialog, add, data::CollectPage};
+use super::{CollectDialog, Drafts, add, data::CollectPage};
 use crate::{
     bridge::requests::RecordRequests,
     collect::{
@@ -107,14 +107,14 @@ impl Offer {
 /// Carries out `action`, or opens its dialog.
 pub(super) fn perform(
     ctx: &Context,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     page: &CollectPage,
     action: CollectAction,
 ) {
     let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
     match action {
-        CollectAction::AddPeople => cx.drafts.collect.add.open(),
-        CollectAction::EndCollecting => cx.drafts.collect.dialog = CollectDialog::End,
+        CollectAction::AddPeople => cx.drafts.page.add.open(),
+        CollectAction::EndCollecting => cx.drafts.page.dialog = CollectDialog::End,
         CollectAction::EditReview => cx.route(Route::EditReview),
         CollectAction::Go(screen) => {
             cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(screen)]);
@@ -131,12 +131,12 @@ pub(super) fn perform(
             let asked =
                 vec![AskedMember { member, address: None, route: Some(route), is_sent: false }];
             let request = RecordRequests { workspace: workspace.id, review: review.id, asked };
-            cx.drafts.collect.requests.reading = cx.call(request);
+            cx.drafts.page.requests.reading = cx.call(request);
         }
         CollectAction::ReplaceInvitation(id, route) => add::replace_invitation(cx, id, route),
         CollectAction::Assign { member, dimensions, is_assigned } => {
             assign_all_explicitly(cx, workspace, review, page);
-            let draft = &mut cx.drafts.collect;
+            let draft = &mut cx.drafts.page;
             draft.sent_at = ctx.input(|it| it.time);
             draft.pending.extend(dimensions.iter().map(|it| ((member, it.clone()), is_assigned)));
             let (add, remove) =
@@ -146,7 +146,7 @@ pub(super) fn perform(
         CollectAction::SendAgain(id) => invite::send_again(cx, id),
         CollectAction::Revoke(id) => cx.commit(&RevokeInvitation(id)),
         CollectAction::AcceptLate(member) => {
-            cx.drafts.collect.dialog = CollectDialog::AcceptLate(member);
+            cx.drafts.page.dialog = CollectDialog::AcceptLate(member);
         }
         CollectAction::ClearAnswers(member) => cx.route(Route::ClearAnswers(member)),
         CollectAction::Rename(member) => {
@@ -162,12 +162,12 @@ pub(super) fn perform(
 /// In a review without assignments every member is asked everything. Writes that down, because the first assignment
 /// would otherwise leave the others without questions.
 fn assign_all_explicitly(
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     workspace: &Workspace,
     review: &Review,
     page: &CollectPage,
 ) {
-    if !review.assignments.is_empty() || !cx.drafts.collect.pending.is_empty() {
+    if !review.assignments.is_empty() || !cx.drafts.page.pending.is_empty() {
         return;
     }
     for member in workspace

@@ -18,7 +18,10 @@ use muster_model::{
 use muster_sync::{node::command::Committed, request_book::AskedMember};
 use muster_view::text::{i18n::tr, labels, refusal};
 
-use super::data::{GUEST_ROUTES, route_label};
+use super::{
+    Drafts,
+    data::{GUEST_ROUTES, route_label},
+};
 use crate::{
     bridge::requests::RecordRequests,
     collect::invite::{
@@ -99,16 +102,16 @@ impl AddDraft {
 }
 
 /// Draws the dialog while it is open. It keeps its input, hidden, until the invitations are made.
-pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     record_routes(ui, cx);
     if cx.drafts.invite.is_open() {
-        if cx.drafts.collect.add.form.is_some() {
+        if cx.drafts.page.add.form.is_some() {
             dialog::mark_unsaved_text(ui);
         }
         return;
     }
     let Some(workspace) = cx.workspace() else { return };
-    let Some(mut form) = cx.drafts.collect.add.form.take() else { return };
+    let Some(mut form) = cx.drafts.page.add.form.take() else { return };
     let result = dialog::show(ui, tr!("collect-add"), 580.0, |ui| {
         dialog::head(ui, tr!("collect-add"), "");
         let additions =
@@ -126,10 +129,10 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         names::save(cx);
     }
     match result {
-        DialogResult::Open => cx.drafts.collect.add.form = Some(form),
+        DialogResult::Open => cx.drafts.page.add.form = Some(form),
         DialogResult::Dismissed | DialogResult::With(None) => {}
         DialogResult::With(Some(Additions::Invitations(wanted))) => {
-            cx.drafts.collect.add.form = Some(form);
+            cx.drafts.page.add.form = Some(form);
             invite::begin(cx, wanted);
         }
         DialogResult::With(Some(Additions::Guests(route, guests))) => {
@@ -146,7 +149,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 /// Draws the fields. Returns the changes that they describe, or the reason why there are none.
 fn draw_form(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     workspace: &Workspace,
     form: &mut AddForm,
 ) -> Result<Additions, String> {
@@ -172,7 +175,7 @@ fn draw_form(
     missing_name.map_or(additions, |it| Err(it.to_owned()))
 }
 
-fn draw_route_choice(ui: &mut Ui, cx: &PageContext<'_>, form: &mut AddForm) {
+fn draw_route_choice(ui: &mut Ui, cx: &PageContext<'_, Drafts>, form: &mut AddForm) {
     // Without a review there is nothing to ask, so people can only be invited.
     let Some(review) = cx.review() else { return };
     if let Some(reason) = cx.why_not(Permission::AskGuests(review.id)) {
@@ -252,7 +255,7 @@ fn draw_dimension_chips(
 }
 
 fn plan_additions(
-    cx: &PageContext<'_>,
+    cx: &PageContext<'_, Drafts>,
     workspace: &Workspace,
     form: &AddForm,
     people: &[Recipient],
@@ -304,7 +307,7 @@ fn plan_additions(
 
 /// Takes the user's own questions away if they begin with interviews: an assessor isn't one of the respondents. Their
 /// row offers to assign the questions again.
-fn become_interviewer(cx: &mut PageContext<'_>, workspace: &Workspace) {
+fn become_interviewer(cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let (Some(review), Some(member)) = (cx.review(), workspace.me) else { return };
     let has_answers = review.lanes.get(&member).is_some_and(|it| !it.answers.is_empty());
     if let Some(own) =
@@ -315,14 +318,23 @@ fn become_interviewer(cx: &mut PageContext<'_>, workspace: &Workspace) {
     }
 }
 
-fn add_guest(cx: &mut PageContext<'_>, person: Recipient, route: AnswerRoute, plan: EditPlan) {
+fn add_guest(
+    cx: &mut PageContext<'_, Drafts>,
+    person: Recipient,
+    route: AnswerRoute,
+    plan: EditPlan,
+) {
     let Some(review) = cx.review().map(|it| it.id) else { return };
     let written = cx.commit_task(plan);
-    cx.drafts.collect.add.adding.push(NewGuest { person, route, review, written });
+    cx.drafts.page.add.adding.push(NewGuest { person, route, review, written });
 }
 
 /// Adds the recipient of an invitation as a guest who answers by `route`, and revokes the invitation.
-pub(super) fn replace_invitation(cx: &mut PageContext<'_>, id: InviteId, route: AnswerRoute) {
+pub(super) fn replace_invitation(
+    cx: &mut PageContext<'_, Drafts>,
+    id: InviteId,
+    route: AnswerRoute,
+) {
     let Some(invite) = cx.workspace().and_then(|it| it.invites.get(&id)) else { return };
     let guest = AddGuest { name: invite.note.clone(), dimensions: invite.dimensions.clone() };
     // Committing a refused intent shows the reason.
@@ -333,8 +345,8 @@ pub(super) fn replace_invitation(cx: &mut PageContext<'_>, id: InviteId, route: 
 }
 
 /// Records address and route of the new guests, once all of them are written.
-fn record_routes(ui: &Ui, cx: &mut PageContext<'_>) {
-    let adding = &mut cx.drafts.collect.add.adding;
+fn record_routes(ui: &Ui, cx: &mut PageContext<'_, Drafts>) {
+    let adding = &mut cx.drafts.page.add.adding;
     if adding.iter_mut().any(|it| it.written.poll().is_running()) {
         return;
     }
@@ -357,7 +369,7 @@ fn record_routes(ui: &Ui, cx: &mut PageContext<'_>) {
     }
     if !asked.is_empty() {
         let request = RecordRequests { workspace: workspace.id, review: first.review, asked };
-        cx.drafts.collect.requests.reading = cx.call(request);
+        cx.drafts.page.requests.reading = cx.call(request);
         ui.ctx().request_repaint();
     }
 }

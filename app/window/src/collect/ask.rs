@@ -16,6 +16,7 @@ use muster_model::ids::MemberId;
 use muster_sync::request_book::RequestBook;
 use muster_view::{file_kind::FileKind, text::i18n::tr};
 
+use super::Drafts;
 use crate::{
     files::{self, BackgroundTask},
     page::{PageContext, rights},
@@ -85,7 +86,7 @@ enum AskStep {
 }
 
 /// Draws the dialog, whatever page is shown.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     cx.drafts.ask.book.poll();
     let stage = std::mem::take(&mut cx.drafts.ask.stage);
     cx.drafts.ask.stage = match stage {
@@ -126,7 +127,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Takes `step` once the node has sent the requests to guests.
-fn continue_with(ctx: &Context, cx: &mut PageContext<'_>, step: AskStep) -> AskStage {
+fn continue_with(ctx: &Context, cx: &mut PageContext<'_, Drafts>, step: AskStep) -> AskStage {
     let requested = &cx.drafts.ask.book;
     if let Some(error) = requested.error() {
         return AskStage::Failed(error.headline.clone());

@@ -21,7 +21,7 @@ use muster_view::text::{
 };
 
 use super::{
-    SyncActivity,
+    Drafts, SyncActivity,
     invite::{self, data::InvitationRow},
 };
 use crate::{
@@ -49,9 +49,9 @@ const MAX_WITHOUT_FILTER: usize = 6;
 /// Draws Devices and exchange.
 pub fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     activity: SyncActivity,
-    draw_folders: impl FnOnce(&mut Ui, &mut PageContext<'_>),
+    draw_folders: impl FnOnce(&mut Ui, &mut PageContext<'_, Drafts>),
 ) {
     let Some(synced) = cx.synced_workspace() else { return };
     let page = DevicesPage::new(synced, cx.now);
@@ -104,7 +104,7 @@ pub fn ui(
 }
 
 /// Draws the verification words of every device in the details panel, to compare them later.
-pub fn draw_details(ui: &mut Ui, cx: &PageContext<'_>) {
+pub fn draw_details(ui: &mut Ui, cx: &PageContext<'_, Drafts>) {
     let Some(synced) = cx.synced_workspace() else { return };
     let page = DevicesPage::new(synced, cx.now);
     text::heading(ui, tr!("people-words-title"));
@@ -123,7 +123,7 @@ pub fn draw_details(ui: &mut Ui, cx: &PageContext<'_>) {
 }
 
 /// Draws the join requests, each with words to compare and buttons to accept or refuse it.
-pub fn draw_requests(ui: &mut Ui, cx: &mut PageContext<'_>, requests: &[JoinRequestRow]) {
+pub fn draw_requests(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, requests: &[JoinRequestRow]) {
     if requests.is_empty() {
         return;
     }
@@ -141,7 +141,7 @@ pub fn draw_requests(ui: &mut Ui, cx: &mut PageContext<'_>, requests: &[JoinRequ
 
 fn draw_request(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     request: &JoinRequestRow,
     why_not: Option<&str>,
 ) {
@@ -169,7 +169,7 @@ fn draw_request(
 }
 
 /// Draws the devices that the user can approve, each with words to compare.
-fn draw_approvals(ui: &mut Ui, cx: &mut PageContext<'_>, devices: &[DeviceToApprove]) {
+fn draw_approvals(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, devices: &[DeviceToApprove]) {
     if devices.is_empty() {
         return;
     }
@@ -195,12 +195,12 @@ fn draw_approvals(ui: &mut Ui, cx: &mut PageContext<'_>, devices: &[DeviceToAppr
     });
 }
 
-fn draw_people(ui: &mut Ui, cx: &mut PageContext<'_>, page: &DevicesPage) {
+fn draw_people(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DevicesPage) {
     section(ui, tr!("people-people"), |ui| {
         if page.people.len() > MAX_WITHOUT_FILTER {
-            cx.drafts.filter.ui(ui, 240.0);
+            cx.shared.filter.ui(ui, 240.0);
         }
-        let words = cx.drafts.filter.words();
+        let words = cx.shared.filter.words();
         let matches = |it: &&PersonRow| words.are_in([&it.title, &it.subtitle]);
         let shown: Vec<&PersonRow> = page.people.iter().filter(matches).collect();
         if shown.is_empty() {
@@ -222,7 +222,7 @@ fn draw_people(ui: &mut Ui, cx: &mut PageContext<'_>, page: &DevicesPage) {
 }
 
 /// Draws all invitations, with a button that revokes a valid one or renews a revoked one.
-fn draw_invitations(ui: &mut Ui, cx: &mut PageContext<'_>, invitations: &[InvitationRow]) {
+fn draw_invitations(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, invitations: &[InvitationRow]) {
     if invitations.is_empty() {
         return;
     }
@@ -274,7 +274,7 @@ fn draw_relay_status(ui: &mut Ui, page: &DevicesPage) {
     }
 }
 
-fn draw_network(ui: &mut Ui, cx: &mut PageContext<'_>, page: &DevicesPage) {
+fn draw_network(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DevicesPage) {
     section(ui, tr!("people-network"), |ui| {
         for ModeChoice { mode, word, means } in network_mode::mode_choices(page.mode) {
             let name = format!("{word}: {means}");
@@ -309,7 +309,7 @@ fn draw_network(ui: &mut Ui, cx: &mut PageContext<'_>, page: &DevicesPage) {
 }
 
 /// Draws the buttons for exchanging changes by file, for devices without a network.
-fn draw_file_exchange(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_file_exchange(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     section(ui, tr!("people-by-file"), |ui| {
         text::muted(ui, tr!("people-by-file-about"));
         ui.add_space(theme::XS);
@@ -332,7 +332,7 @@ fn draw_file_exchange(ui: &mut Ui, cx: &mut PageContext<'_>) {
     });
 }
 
-fn draw_addresses(ui: &mut Ui, cx: &mut PageContext<'_>, page: &DevicesPage) {
+fn draw_addresses(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DevicesPage) {
     section(ui, tr!("people-addresses"), |ui| {
         match (&page.address, page.unreachable) {
             (None, None) => {
@@ -363,7 +363,7 @@ fn draw_addresses(ui: &mut Ui, cx: &mut PageContext<'_>, page: &DevicesPage) {
 }
 
 /// Draws the field for connecting to a device by its address.
-fn draw_address_field(ui: &mut Ui, cx: &mut PageContext<'_>, mode: NetworkMode) {
+fn draw_address_field(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, mode: NetworkMode) {
     let draft = &mut cx.drafts.devices;
     let hint = tr!("people-address-hint");
     let response = field::field(ui, tr!("people-address-other"), hint, &mut draft.address);

@@ -11,7 +11,10 @@ use muster_model::{
 use muster_sync::node::command::Committed;
 use muster_view::text::{i18n::tr, labels};
 
-use super::data::{self, CollectPage, RowStage};
+use super::{
+    Drafts,
+    data::{self, CollectPage, RowStage},
+};
 use crate::{
     command::Effect,
     page::{PageContext, cautions},
@@ -37,9 +40,9 @@ pub enum CollectDialog {
 }
 
 /// Draws the confirmation that is open, if one is.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: &CollectPage) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &CollectPage) {
     let Some(review) = cx.review() else { return };
-    cx.drafts.collect.dialog = match std::mem::take(&mut cx.drafts.collect.dialog) {
+    cx.drafts.page.dialog = match std::mem::take(&mut cx.drafts.page.dialog) {
         CollectDialog::Closed => CollectDialog::Closed,
         CollectDialog::End => draw_end_dialog(ui, cx, page, review),
         CollectDialog::Ending(task) => leave_when_written(cx, task),
@@ -51,7 +54,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: &CollectPage) {
 
 fn draw_end_dialog(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     page: &CollectPage,
     review: &Review,
 ) -> CollectDialog {
@@ -91,7 +94,12 @@ fn draw_end_dialog(
 }
 
 /// Draws the number of people who are done, and names those whom the cautions of the reveal don't know of.
-fn draw_participation(ui: &mut Ui, cx: &PageContext<'_>, page: &CollectPage, review: &Review) {
+fn draw_participation(
+    ui: &mut Ui,
+    cx: &PageContext<'_, Drafts>,
+    page: &CollectPage,
+    review: &Review,
+) {
     let done = page.rows.iter().filter(|it| it.stage == RowStage::Done).count();
     let missing: Vec<_> = page.rows.iter().filter(|it| it.stage.is_missing()).collect();
     text::body(ui, &tr!("collect-are-done", n = done, total = done + missing.len()));
@@ -107,7 +115,10 @@ fn draw_participation(ui: &mut Ui, cx: &PageContext<'_>, page: &CollectPage, rev
     }
 }
 
-fn leave_when_written(cx: &mut PageContext<'_>, mut task: Task<Committed>) -> CollectDialog {
+fn leave_when_written(
+    cx: &mut PageContext<'_, Drafts>,
+    mut task: Task<Committed>,
+) -> CollectDialog {
     match task.take() {
         None => return CollectDialog::Ending(task),
         Some(Err(failure)) => cx.show_failure(failure),
@@ -123,7 +134,7 @@ fn leave_when_written(cx: &mut PageContext<'_>, mut task: Task<Committed>) -> Co
 
 fn draw_accept_dialog(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     page: &CollectPage,
     accept: AcceptLate,
 ) -> CollectDialog {

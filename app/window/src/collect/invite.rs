@@ -19,7 +19,7 @@ use muster_view::{
     text::{advice::Advice, i18n::tr},
 };
 
-use super::SyncActivity;
+use super::{Drafts, SyncActivity};
 use crate::{
     bridge::requests::MakeTicket,
     command::Effect,
@@ -77,12 +77,12 @@ impl InviteDraft {
 }
 
 /// Makes invitations. If the workspace has no way of exchange yet, the user chooses one first.
-pub fn begin(cx: &mut PageContext<'_>, wanted: Vec<WantedInvitation>) {
+pub fn begin(cx: &mut PageContext<'_, Drafts>, wanted: Vec<WantedInvitation>) {
     cx.drafts.invite.wanted = wanted;
 }
 
 /// Invites another device of the user.
-pub fn add_own_device(cx: &mut PageContext<'_>) {
+pub fn add_own_device(cx: &mut PageContext<'_, Drafts>) {
     let Some((workspace, me)) = cx.workspace().and_then(|it| Some((it, it.own_member()?))) else {
         return;
     };
@@ -95,7 +95,7 @@ pub fn add_own_device(cx: &mut PageContext<'_>) {
 
 /// Shows an invitation again. If its ticket has expired, is no longer known or names an earlier way of exchange, a new
 /// invitation replaces it.
-pub(crate) fn send_again(cx: &mut PageContext<'_>, id: InviteId) {
+pub(crate) fn send_again(cx: &mut PageContext<'_, Drafts>, id: InviteId) {
     let Some((workspace, invite)) = cx.workspace().and_then(|it| Some((it, it.invites.get(&id)?)))
     else {
         return;
@@ -121,7 +121,7 @@ pub(crate) fn send_again(cx: &mut PageContext<'_>, id: InviteId) {
 }
 
 /// Draws the dialog that is open, whatever page is shown.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, activity: SyncActivity) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, activity: SyncActivity) {
     let Some(synced) = cx.synced_workspace() else { return };
     finish_files(cx);
     if !way::ask_if_needed(ui, cx, synced, activity) {
@@ -141,14 +141,14 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, activity: SyncActivity) {
     }
 }
 
-fn receive_tickets(cx: &mut PageContext<'_>) {
+fn receive_tickets(cx: &mut PageContext<'_, Drafts>) {
     for (wanted, mut task) in std::mem::take(&mut cx.drafts.invite.making) {
         match task.take() {
             Some(Ok(ticket)) => {
                 if let Some(earlier) = wanted.replaces {
                     cx.commit(&RevokeInvitation(earlier));
                 }
-                cx.drafts.collect.finish_adding();
+                cx.drafts.page.finish_adding();
                 let draft = &mut cx.drafts.invite;
                 draft.has_replaced = wanted.replaces.is_some();
                 draft.shown.push(ticket.invite_id());
@@ -161,7 +161,7 @@ fn receive_tickets(cx: &mut PageContext<'_>) {
 }
 
 /// Reports a ticket file that was saved, and opens a mail that was written.
-fn finish_files(cx: &mut PageContext<'_>) {
+fn finish_files(cx: &mut PageContext<'_, Drafts>) {
     match files::finish(&mut cx.drafts.invite.saving) {
         Some(Ok(path)) => {
             let headline = tr!("invite-saved", path = path.display().to_string());
@@ -181,13 +181,13 @@ fn finish_files(cx: &mut PageContext<'_>) {
     }
 }
 
-fn shown_tickets(cx: &PageContext<'_>, workspace: &Workspace) -> Vec<NewTicket> {
+fn shown_tickets(cx: &PageContext<'_, Drafts>, workspace: &Workspace) -> Vec<NewTicket> {
     let made = cx.drafts.invite.shown.iter().filter_map(|it| cx.drafts.invite.made.get(it));
     made.filter_map(|(recipient, ticket)| NewTicket::new(workspace, ticket, recipient, cx.now))
         .collect()
 }
 
-fn draw_invitations(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &SyncedWorkspace) {
+fn draw_invitations(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
     let tickets = shown_tickets(cx, &synced.workspace);
     let title = tr!("invite-ready", n = tickets.len());
     let result = dialog::show(ui, &title, DIALOG_WIDTH, |ui| {
@@ -215,7 +215,12 @@ fn draw_invitations(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &SyncedWorksp
     }
 }
 
-fn draw_ticket(ui: &mut Ui, cx: &mut PageContext<'_>, all: &[NewTicket], ticket: &NewTicket) {
+fn draw_ticket(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    all: &[NewTicket],
+    ticket: &NewTicket,
+) {
     let name = if ticket.recipient.name.is_empty() {
         tr!("collect-unnamed")
     } else {
@@ -244,7 +249,7 @@ fn draw_ticket(ui: &mut Ui, cx: &mut PageContext<'_>, all: &[NewTicket], ticket:
 
 fn draw_ticket_buttons(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     all: &[NewTicket],
     ticket: &NewTicket,
     name: &str,
@@ -278,7 +283,12 @@ fn draw_ticket_buttons(
 
 /// Writes a mail draft for each of `tickets`, and opens the one of `id`. Drafts replace all earlier ones, and a mail
 /// program may not have read the previous draft yet.
-fn write_mail(ctx: &Context, cx: &mut PageContext<'_>, tickets: &[NewTicket], id: InviteId) {
+fn write_mail(
+    ctx: &Context,
+    cx: &mut PageContext<'_, Drafts>,
+    tickets: &[NewTicket],
+    id: InviteId,
+) {
     let to_draft = |it: &NewTicket| MailDraft {
         name: it.recipient.name.clone(),
         address: it.recipient.address.clone(),

@@ -5,7 +5,7 @@ use muster_model::ids::{MemberId, NodeId};
 use muster_view::text::i18n::tr;
 
 use super::{
-    NARROW_PAGE,
+    Drafts, NARROW_PAGE,
     action::CollectAction,
     data::{CollectPage, CollectRow, RowStage, route_label},
     draw_menu,
@@ -70,14 +70,14 @@ impl ColumnWidths {
 /// Draws the table. A control that is pressed sets `chosen`.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     page: &CollectPage,
     chosen: &mut Option<CollectAction>,
 ) {
     if page.rows.len() > MAX_WITHOUT_FILTER {
-        cx.drafts.filter.ui(ui, 240.0);
+        cx.shared.filter.ui(ui, 240.0);
     }
-    let (words, order) = (cx.drafts.filter.words(), cx.drafts.collect.order);
+    let (words, order) = (cx.shared.filter.words(), cx.drafts.page.order);
     let matches = |it: &&CollectRow| {
         words.are_in([&it.name, route_label(it.route), &it.dimensions, &it.state])
     };
@@ -130,8 +130,8 @@ fn draw_cell(ui: &mut Ui, width: f32, content: impl FnOnce(&mut Ui)) {
     content(&mut cell);
 }
 
-fn draw_headings(ui: &mut Ui, cx: &mut PageContext<'_>, widths: ColumnWidths) {
-    let order = &mut cx.drafts.collect.order;
+fn draw_headings(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, widths: ColumnWidths) {
+    let order = &mut cx.drafts.page.order;
     draw_line(ui, |ui| {
         draw_cell(ui, widths.person, |ui| {
             table::heading(ui, order, PeopleColumn::Person, tr!("collect-person"));
@@ -150,7 +150,7 @@ fn draw_headings(ui: &mut Ui, cx: &mut PageContext<'_>, widths: ColumnWidths) {
 
 fn draw_row(
     ui: &mut Ui,
-    cx: &PageContext<'_>,
+    cx: &PageContext<'_, Drafts>,
     page: &CollectPage,
     row: &CollectRow,
     widths: ColumnWidths,
@@ -232,14 +232,14 @@ fn draw_route(
 /// Draws a tick box for each dimension, and an entry for all of them. Returns the change that the user made.
 fn draw_dimension_ticks(
     ui: &mut Ui,
-    cx: &PageContext<'_>,
+    cx: &PageContext<'_, Drafts>,
     dimensions: &[(NodeId, String)],
     row: &CollectRow,
     member: MemberId,
 ) -> Option<CollectAction> {
     let (mut change, mut has_all) = (None, true);
     for (id, title) in dimensions {
-        let pending = cx.drafts.collect.pending.get(&(member, id.clone()));
+        let pending = cx.drafts.page.pending.get(&(member, id.clone()));
         let mut is_assigned = pending.copied().unwrap_or_else(|| row.assigned.contains(id));
         has_all &= is_assigned;
         let tick = field::bare_tick(ui, &mut is_assigned, title);

@@ -26,7 +26,7 @@ use muster_sync::{
 };
 use muster_view::text::{i18n::tr, screen::Screen};
 
-use super::CollectDialog;
+use super::{CollectDialog, Drafts};
 use crate::{
     bridge::requests::{GoOnline, ReadAnswerOpener},
     command::Effect,
@@ -76,7 +76,7 @@ enum RoomAction {
 }
 
 /// Draws the room.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let is_full_screen = cx.state.is_full_screen();
     match keys::pressed_key(ui.ctx(), cx.state, &[Key::F, Key::Escape]) {
         Some(Key::F) => cx.push_effect(Effect::SetFullScreen(!is_full_screen)),
@@ -106,7 +106,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     match action {
         Some(RoomAction::Close) => cx.drafts.room = RoomDraft::Closed,
         Some(RoomAction::Reveal) => {
-            cx.drafts.collect.dialog = CollectDialog::End;
+            cx.drafts.page.dialog = CollectDialog::End;
             cx.push_effect(Effect::Go(Screen::Collect));
         }
         Some(RoomAction::Remove(guest)) => cx.commit(&RemoveMember::WithAnswers(guest)),
@@ -255,7 +255,12 @@ fn draw_guest(ui: &mut Ui, guest: &RoomGuest<'_>) -> bool {
 }
 
 /// Draws the explanation and the button that opens the room.
-fn draw_start(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &SyncedWorkspace, review: &Review) {
+fn draw_start(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    synced: &SyncedWorkspace,
+    review: &Review,
+) {
     text::body(ui, tr!("room-about"));
     ui.add_space(theme::S);
     text::muted(ui, tr!("room-network"));
@@ -288,7 +293,7 @@ fn draw_start(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &SyncedWorkspace, r
 
 /// Starts the server once network and key are ready, and records the answers from phones. Called before every frame,
 /// so that the room stays open while another page is shown.
-pub fn continue_room(cx: &mut PageContext<'_>) {
+pub fn continue_room(cx: &mut PageContext<'_, Drafts>) {
     let draft = std::mem::take(&mut cx.drafts.room);
     cx.drafts.room = match draft {
         RoomDraft::Starting(workspace, opener, ctx) => start_server(cx, workspace, opener, ctx),
@@ -299,7 +304,7 @@ pub fn continue_room(cx: &mut PageContext<'_>) {
 
 /// Starts the server if everything is ready. Returns the next state of the room.
 fn start_server(
-    cx: &PageContext<'_>,
+    cx: &PageContext<'_, Drafts>,
     id: WorkspaceId,
     mut task: Task<AnswerOpener>,
     ctx: egui::Context,
@@ -327,7 +332,11 @@ fn start_server(
 }
 
 /// Records the answers that phones have sent. Returns the next state of the room.
-fn record_answers(cx: &mut PageContext<'_>, id: WorkspaceId, mut room: Box<Room>) -> RoomDraft {
+fn record_answers(
+    cx: &mut PageContext<'_, Drafts>,
+    id: WorkspaceId,
+    mut room: Box<Room>,
+) -> RoomDraft {
     let Some(synced) = cx.node_state.workspaces.get(&id) else { return RoomDraft::Closed };
     let is_finished = synced.workspace.may(Permission::Answer(room.intake.review, None)).is_err();
     if is_finished || synced.sync.mode == NetworkMode::Off {

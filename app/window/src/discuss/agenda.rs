@@ -11,6 +11,7 @@ use muster_view::{
 };
 
 use super::{
+    Drafts,
     agreement_form::{self, CurrentQuestion},
     data::{Agenda, AgendaRow, AgreeCard, AgreePlace, AgreementForm},
 };
@@ -33,7 +34,7 @@ const MAX_UNFILTERED: usize = 12;
 /// Draws the tab.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     synced: &Arc<SyncedWorkspace>,
     agenda: &Agenda,
 ) {
@@ -41,8 +42,7 @@ pub(super) fn ui(
     let Some(id) = &agenda.current else { return draw_empty(ui, cx, agenda) };
     let (workspace, names) = (&synced.workspace, cx.drafts.grid.names());
     let compute = || AgreeCard::new(workspace, review, framework, id, names);
-    let card =
-        cx.drafts.discuss.card.get_or_compute(synced, (review.id, id.clone(), names), compute);
+    let card = cx.drafts.page.card.get_or_compute(synced, (review.id, id.clone(), names), compute);
     let Some(card) = card.as_ref() else { return };
     let place = AgreePlace { workspace: workspace.id, review: review.id, question: id.clone() };
     let why_not = cx.why_not(Permission::Agree(review.id));
@@ -54,7 +54,7 @@ pub(super) fn ui(
         None => {}
     }
     agreement_form::handle_keys(ui, cx, &question);
-    let content = |ui: &mut Ui, cx: &mut PageContext<'_>| draw_content(ui, cx, &question);
+    let content = |ui: &mut Ui, cx: &mut PageContext<'_, Drafts>| draw_content(ui, cx, &question);
     layout::with_footer(ui, cx, content, |ui, cx| {
         ui.set_max_width(ui.available_width().min(theme::WIDE));
         agreement_form::draw_footer(ui, cx, &question);
@@ -62,13 +62,13 @@ pub(super) fn ui(
 }
 
 /// Shows the question `to`, if there is one.
-pub(super) fn go_to_question(cx: &mut PageContext<'_>, to: Option<&NodeId>) {
+pub(super) fn go_to_question(cx: &mut PageContext<'_, Drafts>, to: Option<&NodeId>) {
     if to.is_some() {
         cx.push_effect(Effect::ShowQuestion(to.cloned()));
     }
 }
 
-fn draw_empty(ui: &mut Ui, cx: &mut PageContext<'_>, agenda: &Agenda) {
+fn draw_empty(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, agenda: &Agenda) {
     let (sentence, next, screen) = if cx.review().is_some_and(|it| it.is_secret()) {
         (tr!("agree-still-collecting").to_owned(), Screen::Collect.go_title(), Screen::Collect)
     } else if cx.review().is_some_and(|it| it.disagreements.is_empty()) {
@@ -85,7 +85,7 @@ fn draw_empty(ui: &mut Ui, cx: &mut PageContext<'_>, agenda: &Agenda) {
     }
 }
 
-fn draw_content(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+fn draw_content(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'_>) {
     let mut rect = ui.available_rect_before_wrap();
     let has_list = !cx.state.is_full_screen() && rect.width() > MIN_WIDTH_WITH_LIST;
     rect.min.x += theme::XL;
@@ -120,7 +120,7 @@ fn draw_content(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestio
 }
 
 /// Draws the place of the question on the agenda, and buttons for its neighbours, where there is no list.
-fn draw_position(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+fn draw_position(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'_>) {
     let agenda = question.agenda;
     let Some((index, row)) = agenda.current_row() else { return };
     ui.horizontal(|ui| {
@@ -145,11 +145,11 @@ fn draw_position(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
     });
 }
 
-fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'_>) {
     let agenda = question.agenda;
     let is_entered =
-        agenda.rows.len() > MAX_UNFILTERED && cx.drafts.filter.ui(ui, ui.available_width());
-    let words = cx.drafts.filter.words();
+        agenda.rows.len() > MAX_UNFILTERED && cx.shared.filter.ui(ui, ui.available_width());
+    let words = cx.shared.filter.words();
     let framework = cx.framework().map(AsRef::as_ref);
     let matches = |it: &&AgendaRow| words.are_in_question(framework, &it.id, &it.title);
     let rows: Vec<&AgendaRow> = agenda.rows.iter().filter(matches).collect();
@@ -164,7 +164,7 @@ fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'
     let current = rows.iter().position(|it| it.id == question.card.id).zip(Some(&question.card.id));
     // The sentence about the other questions takes the place of a last row.
     let listed = QuestionRows { height: ROW_HEIGHT, count: rows.len() + 1, current };
-    let mut scroll = std::mem::take(&mut cx.drafts.discuss.scroll);
+    let mut scroll = std::mem::take(&mut cx.drafts.page.scroll);
     scroll.show(ui, listed, |ui, range| {
         for index in range {
             let Some(row) = rows.get(index) else {
@@ -180,12 +180,12 @@ fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'
             }
         }
     });
-    cx.drafts.discuss.scroll = scroll;
+    cx.drafts.page.scroll = scroll;
 }
 
 /// Returns whether an agreed answer or a comment at `place` isn't recorded yet.
-fn has_unsaved_input(cx: &PageContext<'_>, place: &AgreePlace) -> bool {
-    let draft = &cx.drafts.discuss;
+fn has_unsaved_input(cx: &PageContext<'_, Drafts>, place: &AgreePlace) -> bool {
+    let draft = &cx.drafts.page;
     draft.forms.get(place).is_some_and(AgreementForm::is_begun)
         || draft.comments.get(place).is_some_and(|it| !it.trim().is_empty())
 }

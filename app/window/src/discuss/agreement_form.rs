@@ -14,6 +14,7 @@ use muster_view::text::{
 };
 
 use super::{
+    Drafts,
     agenda::go_to_question,
     answers,
     data::{Agenda, AgreeCard, AgreePlace, AgreementChoice, AgreementForm},
@@ -37,24 +38,24 @@ pub(super) struct CurrentQuestion<'a> {
 }
 
 impl CurrentQuestion<'_> {
-    fn form(&self, cx: &PageContext<'_>) -> AgreementForm {
-        let form = cx.drafts.discuss.forms.get(&self.place).filter(|_| self.why_not.is_none());
+    fn form(&self, cx: &PageContext<'_, Drafts>) -> AgreementForm {
+        let form = cx.drafts.page.forms.get(&self.place).filter(|_| self.why_not.is_none());
         form.cloned().unwrap_or_default()
     }
 
-    fn store(&self, cx: &mut PageContext<'_>, form: AgreementForm) {
+    fn store(&self, cx: &mut PageContext<'_, Drafts>, form: AgreementForm) {
         if self.why_not.is_some() {
             return;
         }
         if form.is_begun() {
-            cx.drafts.discuss.forms.insert(self.place.clone(), form);
+            cx.drafts.page.forms.insert(self.place.clone(), form);
         } else {
-            cx.drafts.discuss.forms.remove(&self.place);
+            cx.drafts.page.forms.remove(&self.place);
         }
     }
 
     /// Returns the reason why `form` can't be recorded, if so.
-    fn problem(&self, cx: &PageContext<'_>, form: &AgreementForm) -> Option<String> {
+    fn problem(&self, cx: &PageContext<'_, Drafts>, form: &AgreementForm) -> Option<String> {
         form.plan(&cx.intent_context(cx.workspace()?), self.review, self.card).err()
     }
 
@@ -66,7 +67,11 @@ impl CurrentQuestion<'_> {
 }
 
 /// Handles the keys that fill the form or press the primary button.
-pub(super) fn handle_keys(ui: &Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+pub(super) fn handle_keys(
+    ui: &Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    question: &CurrentQuestion<'_>,
+) {
     // A control with the focus takes Enter itself. In a field, Enter presses the button of that field.
     let has_focus = ui.memory(|it| it.focused().is_some());
     let is_entered = keys::are_enabled(ui.ctx(), cx.state)
@@ -91,14 +96,14 @@ pub(super) fn handle_keys(ui: &Ui, cx: &mut PageContext<'_>, question: &CurrentQ
         (None, _) => return,
     }
     focus::release(ui.ctx());
-    cx.drafts.discuss.asks_for_reason = question.problem(cx, &form).is_some();
+    cx.drafts.page.asks_for_reason = question.problem(cx, &form).is_some();
     question.store(cx, form);
 }
 
 /// Draws the levels and the fields below them, within `height` if possible, and then the details.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     question: &CurrentQuestion<'_>,
     height: f32,
 ) {
@@ -122,9 +127,8 @@ pub(super) fn ui(
         draw_fields(ui, cx, card, &mut form);
     }
     answers::draw_recorded_agreements(ui, card);
-    let has_comment =
-        cx.drafts.discuss.comments.get(&question.place).is_some_and(|it| !it.is_empty());
-    let shows_details = cx.drafts.discuss.shows_details || has_comment;
+    let has_comment = cx.drafts.page.comments.get(&question.place).is_some_and(|it| !it.is_empty());
+    let shows_details = cx.drafts.page.shows_details || has_comment;
     let label = match card.comments.len() {
         0 => tr!("agree-details").to_owned(),
         n => tr!("agree-details-comments", n = n),
@@ -132,7 +136,7 @@ pub(super) fn ui(
     let mark = if shows_details { icon::CHEVRON_DOWN } else { icon::CHEVRON_RIGHT };
     ui.horizontal_wrapped(|ui| {
         if Button::ghost(&label).icon(mark).ui(ui).clicked() {
-            cx.drafts.discuss.shows_details = !shows_details;
+            cx.drafts.page.shows_details = !shows_details;
             ui.scroll_to_cursor(Some(egui::Align::Center));
         }
         if question.why_not.is_some() {
@@ -154,8 +158,13 @@ pub(super) fn ui(
 }
 
 /// Draws the fields for the reason and for the words of those who disagree.
-fn draw_fields(ui: &mut Ui, cx: &mut PageContext<'_>, card: &AgreeCard, form: &mut AgreementForm) {
-    if std::mem::take(&mut cx.drafts.discuss.asks_for_reason) {
+fn draw_fields(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    card: &AgreeCard,
+    form: &mut AgreementForm,
+) {
+    if std::mem::take(&mut cx.drafts.page.asks_for_reason) {
         form::focus_next_field(ui);
     }
     let width = ui.available_width();
@@ -174,7 +183,7 @@ fn draw_fields(ui: &mut Ui, cx: &mut PageContext<'_>, card: &AgreeCard, form: &m
 /// Draws the rarer choices, every answer in full, and the comments.
 fn draw_details(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     question: &CurrentQuestion<'_>,
     form: &mut AgreementForm,
 ) {
@@ -208,7 +217,11 @@ fn draw_details(
 }
 
 /// Draws the ticks for dissent, and the buttons that record the outcome or lead on.
-pub(super) fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+pub(super) fn draw_footer(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    question: &CurrentQuestion<'_>,
+) {
     let id = ui.make_persistent_id("width of the buttons");
     let buttons_width: f32 = ui.data(|it| it.get_temp(id)).unwrap_or_default();
     let mut form = question.form(cx);
@@ -233,7 +246,7 @@ pub(super) fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_>, question: &Curr
     });
     let label = describe_next_step(question, &form);
     if form != question.form(cx) {
-        cx.drafts.discuss.asks_for_reason = question.problem(cx, &form).is_some();
+        cx.drafts.page.asks_for_reason = question.problem(cx, &form).is_some();
         question.store(cx, form);
         ui.ctx().request_repaint();
     }
@@ -307,7 +320,7 @@ fn next_to_record<'a>(question: &CurrentQuestion<'a>) -> Option<&'a NodeId> {
 }
 
 /// Does what the primary button says.
-fn take_next_step(cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+fn take_next_step(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'_>) {
     let form = question.form(cx);
     if form.choice.is_some() {
         return record(cx, question, &form);
@@ -323,31 +336,31 @@ fn take_next_step(cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
 }
 
 /// Records that the group found no common answer.
-fn leave_undecided(cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>) {
+fn leave_undecided(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'_>) {
     if question.awaits_decision() {
         let form = AgreementForm { choice: None, ..question.form(cx) };
         record(cx, question, &form);
     }
 }
 
-fn record(cx: &mut PageContext<'_>, question: &CurrentQuestion<'_>, form: &AgreementForm) {
+fn record(cx: &mut PageContext<'_, Drafts>, question: &CurrentQuestion<'_>, form: &AgreementForm) {
     let Some(context) = cx.workspace().map(|it| cx.intent_context(it)) else { return };
     let Ok(plan) = form.plan(&context, question.review, question.card) else {
-        cx.drafts.discuss.asks_for_reason = true;
+        cx.drafts.page.asks_for_reason = true;
         return;
     };
     // A typed comment is sent as well, because the question may disappear from the list.
-    if cx.drafts.discuss.comments.get(&question.place).is_some_and(|it| !it.trim().is_empty()) {
+    if cx.drafts.page.comments.get(&question.place).is_some_and(|it| !it.trim().is_empty()) {
         add_comment(cx, &question.place);
     }
     cx.commit_confirmed(plan);
-    cx.drafts.discuss.forms.remove(&question.place);
+    cx.drafts.page.forms.remove(&question.place);
     go_to_question(cx, question.agenda.next_undecided());
 }
 
 /// Draws a reason that was typed but not recorded before the review was closed. It can be copied or discarded.
-fn draw_unrecorded_reason(ui: &mut Ui, cx: &mut PageContext<'_>, place: &AgreePlace) {
-    let Some(form) = cx.drafts.discuss.forms.get_mut(place) else { return };
+fn draw_unrecorded_reason(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, place: &AgreePlace) {
+    let Some(form) = cx.drafts.page.forms.get_mut(place) else { return };
     if form.reason.is_empty() {
         return;
     }
@@ -359,14 +372,14 @@ fn draw_unrecorded_reason(ui: &mut Ui, cx: &mut PageContext<'_>, place: &AgreePl
             cx.push_effect(Effect::Copy(text, tr!("answer-unsaved-text")));
         }
         if Button::ghost(tr!("answer-unsaved-discard")).ui(ui).clicked() {
-            cx.drafts.discuss.forms.remove(place);
+            cx.drafts.page.forms.remove(place);
         }
     });
 }
 
 fn draw_comments(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     card: &AgreeCard,
     place: &AgreePlace,
     read_only: Option<&str>,
@@ -378,7 +391,7 @@ fn draw_comments(
         text::small(ui, &comment.by);
         ui.add_space(theme::XS);
     }
-    let typed = cx.drafts.discuss.comments.entry(place.clone()).or_default();
+    let typed = cx.drafts.page.comments.entry(place.clone()).or_default();
     let field = field::area(ui, tr!("agree-comment"), tr!("agree-comment-hint"), 2, typed);
     let is_entered = form::is_entered(ui, &field);
     let empty = typed.trim().is_empty().then_some(tr!("agree-comment-empty"));
@@ -390,12 +403,12 @@ fn draw_comments(
 }
 
 /// Saves the comment that is typed at `place`. A refused one stays in its field.
-fn add_comment(cx: &mut PageContext<'_>, place: &AgreePlace) {
-    let text = cx.drafts.discuss.comments.get(place).cloned().unwrap_or_default();
+fn add_comment(cx: &mut PageContext<'_, Drafts>, place: &AgreePlace) {
+    let text = cx.drafts.page.comments.get(place).cloned().unwrap_or_default();
     let comment =
         CommentOnQuestion { review: place.review, question: place.question.clone(), text };
     if cx.plan(&comment).is_ok() {
-        cx.drafts.discuss.comments.remove(place);
+        cx.drafts.page.comments.remove(place);
     }
     cx.commit(&comment);
 }

@@ -7,7 +7,10 @@ use muster_view::{
     text::{i18n::tr, labels},
 };
 
-use super::data::{AgreeCard, RecordedAgreement};
+use super::{
+    Drafts,
+    data::{AgreeCard, RecordedAgreement},
+};
 use crate::{
     discuss::grid::data::{GridAnswer, GridCard},
     page::PageContext,
@@ -50,7 +53,7 @@ pub(super) fn draw_levels(
 }
 
 /// Draws the questions without levels, each with its answers.
-pub(super) fn draw_in_words(ui: &mut Ui, cx: &mut PageContext<'_>, cards: &[GridCard]) {
+pub(super) fn draw_in_words(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, cards: &[GridCard]) {
     layout::column(ui, theme::PAGE, |ui| {
         for card in cards {
             text::caption(ui, &card.dimension);
@@ -65,7 +68,7 @@ pub(super) fn draw_in_words(ui: &mut Ui, cx: &mut PageContext<'_>, cards: &[Grid
 }
 
 /// Draws a tick for each answer that the report can quote.
-fn draw_quotations(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_quotations(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some((review, framework)) = cx.review().zip(cx.framework()) else { return };
     let questions = quotable_answers(framework, review);
     if questions.is_empty() || !super::checks::may_judge(cx, review) {

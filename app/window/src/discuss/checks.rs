@@ -25,7 +25,7 @@ use muster_view::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::data::AgreePlace;
+use super::{Drafts, data::AgreePlace};
 use crate::{
     command::Effect,
     files::{self, BackgroundTask, FileContent},
@@ -80,7 +80,11 @@ impl ChecksDraft {
 }
 
 impl CheckForm {
-    fn plan(&self, cx: &PageContext<'_>, shown: ShownReview<'_>) -> Result<EditPlan, String> {
+    fn plan(
+        &self,
+        cx: &PageContext<'_, Drafts>,
+        shown: ShownReview<'_>,
+    ) -> Result<EditPlan, String> {
         let (Self { question, level, method, seen, day }, review) = (self.clone(), shown.review.id);
         let level = level.ok_or_else(|| refusal::headline(&Refusal::IncompleteCheck))?;
         let date = parse_relative_day(&day, local_time::local_day(cx.now))
@@ -93,13 +97,13 @@ impl CheckForm {
 }
 
 /// Returns whether the user may change checks and quotations.
-pub(super) fn may_judge(cx: &PageContext<'_>, review: &Review) -> bool {
+pub(super) fn may_judge(cx: &PageContext<'_, Drafts>, review: &Review) -> bool {
     review.state != ReviewState::Closed
         && cx.why_not(Permission::WriteFindings(review.id)).is_none()
 }
 
 /// Shows the form for `question`, or the one in which the user has typed already.
-pub(super) fn begin(cx: &mut PageContext<'_>, review: &Review, question: &NodeId) {
+pub(super) fn begin(cx: &mut PageContext<'_, Drafts>, review: &Review, question: &NodeId) {
     let own = cx.workspace().and_then(|it| RecordCheck::own(it, review.id, question).ok());
     let (level, method, seen, date) = match own {
         Some(it) => (Some(it.level), it.method, it.seen, it.date),
@@ -112,23 +116,23 @@ pub(super) fn begin(cx: &mut PageContext<'_>, review: &Review, question: &NodeId
         seen,
         day: labels::format_day(date),
     };
-    let forms = &mut cx.drafts.discuss.checks.forms;
+    let forms = &mut cx.drafts.page.checks.forms;
     if forms.get(&review.id).is_none_or(|it| it.seen.is_empty()) {
         forms.insert(review.id, form);
     }
-    cx.drafts.discuss.tab = super::DiscussTab::Checks;
+    cx.drafts.page.tab = super::DiscussTab::Checks;
 }
 
 /// Draws the tab.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &Arc<SyncedWorkspace>) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Arc<SyncedWorkspace>) {
     let Some(shown) = cx.shown() else { return };
     let ShownReview { review, framework, .. } = shown;
     evidence::poll_file_tasks(ui.ctx(), cx);
-    if let Some(form) = cx.drafts.discuss.checks.forms.get(&review.id).cloned() {
+    if let Some(form) = cx.drafts.page.checks.forms.get(&review.id).cloned() {
         return draw_form(ui, cx, shown, form);
     }
     let compute = || review.suggested_checks(framework);
-    let suggested = cx.drafts.discuss.checks.suggested.get_or_compute(synced, review.id, compute);
+    let suggested = cx.drafts.page.checks.suggested.get_or_compute(synced, review.id, compute);
     layout::column(ui, theme::PAGE, |ui| {
         text::muted(ui, tr!("agree-checks-about"));
         let questions = review.questions(framework);
@@ -172,7 +176,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &Arc<SyncedWorks
 
 fn draw_suggestions(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     all: &[(NodeId, CheckReason)],
 ) {
@@ -197,7 +201,7 @@ fn draw_suggestions(
 
 fn draw_check(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     question: &Node,
     check: &Check,
@@ -240,7 +244,7 @@ fn draw_check(
                 review: review.id,
                 question: question.id.clone(),
             };
-            cx.drafts.discuss.checks.chosen_file = Some((place, chosen));
+            cx.drafts.page.checks.chosen_file = Some((place, chosen));
         }
         if Button::ghost(tr!("agree-check-withdraw")).ui(ui).clicked() {
             cx.commit(&WithdrawCheck { review: review.id, question: question.id.clone() });
@@ -248,10 +252,15 @@ fn draw_check(
     });
 }
 
-fn draw_form(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, mut form: CheckForm) {
+fn draw_form(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    shown: ShownReview<'_>,
+    mut form: CheckForm,
+) {
     let (review, plan) = (shown.review.id, form.plan(cx, shown));
     let mut is_cancelled = false;
-    let content = |ui: &mut Ui, cx: &mut PageContext<'_>| {
+    let content = |ui: &mut Ui, cx: &mut PageContext<'_, Drafts>| {
         layout::column(ui, theme::PAGE, |ui| draw_fields(ui, cx, shown, &mut form));
     };
     layout::with_footer(ui, cx, content, |ui, cx| {
@@ -260,13 +269,13 @@ fn draw_form(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, mut 
             && let Ok(plan) = &plan
         {
             is_cancelled = plan.is_empty();
-            cx.drafts.discuss.checks.saving =
+            cx.drafts.page.checks.saving =
                 (!plan.is_empty()).then(|| (review, cx.commit_task(plan.clone())));
         }
         is_cancelled |= Button::secondary(tr!("widgets-cancel")).ui(ui).clicked();
         text::optional(ui, text::small_line, why_not.unwrap_or_default());
     });
-    let forms = &mut cx.drafts.discuss.checks.forms;
+    let forms = &mut cx.drafts.page.checks.forms;
     if is_cancelled {
         forms.remove(&review)
     } else {
@@ -274,7 +283,12 @@ fn draw_form(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, mut 
     };
 }
 
-fn draw_fields(ui: &mut Ui, cx: &PageContext<'_>, shown: ShownReview<'_>, form: &mut CheckForm) {
+fn draw_fields(
+    ui: &mut Ui,
+    cx: &PageContext<'_, Drafts>,
+    shown: ShownReview<'_>,
+    form: &mut CheckForm,
+) {
     let framework = shown.framework;
     let Some(question) = framework.node(&form.question) else { return };
     text::heading(ui, framework.localized(&question.text));
@@ -299,17 +313,17 @@ fn draw_fields(ui: &mut Ui, cx: &PageContext<'_>, shown: ShownReview<'_>, form: 
 }
 
 /// Closes the form once its check is on disk, and attaches a chosen file.
-pub fn finish_tasks(cx: &mut PageContext<'_>) {
-    if let Some((review, mut task)) = cx.drafts.discuss.checks.saving.take() {
+pub fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
+    if let Some((review, mut task)) = cx.drafts.page.checks.saving.take() {
         match task.take() {
-            None => cx.drafts.discuss.checks.saving = Some((review, task)),
-            Some(Ok(_)) => drop(cx.drafts.discuss.checks.forms.remove(&review)),
+            None => cx.drafts.page.checks.saving = Some((review, task)),
+            Some(Ok(_)) => drop(cx.drafts.page.checks.forms.remove(&review)),
             Some(Err(failure)) => cx.show_failure(failure),
         }
     }
-    let Some((place, task)) = cx.drafts.discuss.checks.chosen_file.take() else { return };
+    let Some((place, task)) = cx.drafts.page.checks.chosen_file.take() else { return };
     match task.result() {
-        None => cx.drafts.discuss.checks.chosen_file = Some((place, task)),
+        None => cx.drafts.page.checks.chosen_file = Some((place, task)),
         Some(None) => {}
         Some(Some(Err(sentence))) => {
             cx.show_failure(Advice::new(sentence, tr!("answer-not-attached")));

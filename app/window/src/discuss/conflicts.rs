@@ -11,6 +11,7 @@ use muster_view::{
     text::{i18n::tr, screen::Screen},
 };
 
+use super::Drafts;
 use crate::{
     command::{Effect, KeyShortcut, WindowCommand},
     page::PageContext,
@@ -27,7 +28,7 @@ use data::{ConflictsPage, SettledConflict};
 pub use data::ConflictsDraft;
 
 /// Draws Conflicts.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(workspace) = cx.workspace() else { return };
     let page = ConflictsPage::new(workspace, &cx.drafts.conflicts);
     let head = PageHead { title: tr!("conflicts-title"), subtitle: tr!("conflicts-subtitle") };
@@ -55,7 +56,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Draws a record with its conflicting values.
-fn draw_case(ui: &mut Ui, cx: &mut PageContext<'_>, case: &ConflictCase) {
+fn draw_case(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, case: &ConflictCase) {
     card(ui, |ui| {
         text::caption(ui, &case.location);
         text::heading(ui, &case.question);
@@ -116,7 +117,7 @@ fn draw_value(ui: &mut Ui, case: &ConflictCase, index: usize, why_not: Option<&s
 }
 
 /// Goes to the page on which a new value can be written.
-fn rewrite_value(cx: &mut PageContext<'_>, case: &ConflictCase) {
+fn rewrite_value(cx: &mut PageContext<'_, Drafts>, case: &ConflictCase) {
     match case.place.clone() {
         ConflictPlace::Answer(review, question, member) => {
             let workspace = cx.workspace();
@@ -131,7 +132,7 @@ fn rewrite_value(cx: &mut PageContext<'_>, case: &ConflictCase) {
 }
 
 /// Draws the number of postponed conflicts, with the button that lists them again.
-fn draw_postponed(ui: &mut Ui, cx: &mut PageContext<'_>, count: usize) {
+fn draw_postponed(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, count: usize) {
     if count == 0 {
         return;
     }
@@ -146,7 +147,7 @@ fn draw_postponed(ui: &mut Ui, cx: &mut PageContext<'_>, count: usize) {
 }
 
 /// Draws the conflicts settled in this session, with the kept value and the others.
-fn draw_settled_conflicts(ui: &mut Ui, cx: &PageContext<'_>) {
+fn draw_settled_conflicts(ui: &mut Ui, cx: &PageContext<'_, Drafts>) {
     if cx.drafts.conflicts.settled.is_empty() {
         return;
     }

@@ -20,6 +20,7 @@ use muster_model::{
 use muster_sync::node::state::SyncedWorkspace;
 use muster_view::text::{i18n::tr, labels};
 
+use super::Drafts;
 use crate::{
     command::Effect,
     discuss,
@@ -88,7 +89,7 @@ const FIGURE_COLUMNS: [(GridColumn, f32); 3] =
 /// Draws the grid, or the differences between teams.
 pub(crate) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     synced: &Arc<SyncedWorkspace>,
     filter: GridFilter,
 ) {
@@ -104,7 +105,7 @@ pub(crate) fn ui(
     let page = draft.page.get_or_compute(synced, key.clone(), || {
         GridPage::new(workspace, review, framework, &selection)
     });
-    let words = cx.drafts.filter.words();
+    let words = cx.shared.filter.words();
     let matches = |it: &&GridRow| words.are_in_question(Some(framework), &it.id, &it.text);
     let rows: Vec<&GridRow> = page.rows.iter().filter(matches).collect();
     let ids = if words.is_empty() { page.ids() } else { rows.iter().map(|it| &it.id).collect() };
@@ -125,7 +126,7 @@ pub(crate) fn ui(
             return group_differences::ui(ui, &page.pairs, chosen);
         }
         ui.horizontal_wrapped(|ui| {
-            cx.drafts.filter.ui(ui, 180.0);
+            cx.shared.filter.ui(ui, 180.0);
             if !page.choices.is_empty() {
                 draw_group_choice(ui, cx, &page);
             }
@@ -152,7 +153,12 @@ fn update_comparison(draft: &mut GridDraft, review: &Review, framework: &Framewo
 }
 
 /// Draws the current question beside the map, or below it in a narrow window.
-fn draw_side_panel(ui: &mut Ui, cx: &mut PageContext<'_>, card: &GridCard, id: Option<&NodeId>) {
+fn draw_side_panel(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    card: &GridCard,
+    id: Option<&NodeId>,
+) {
     let frame = Frame::new().fill(theme::colors(ui).side).inner_margin(Margin::symmetric(16, 12));
     let panel = if ui.available_width() > 760.0 {
         let width = (ui.available_width() * 0.36).clamp(280.0, 420.0);
@@ -165,7 +171,7 @@ fn draw_side_panel(ui: &mut Ui, cx: &mut PageContext<'_>, card: &GridCard, id: O
 }
 
 /// Handles the keys that choose one of the `listed` questions.
-fn handle_keys(ui: &Ui, cx: &mut PageContext<'_>, listed: &[&NodeId]) {
+fn handle_keys(ui: &Ui, cx: &mut PageContext<'_, Drafts>, listed: &[&NodeId]) {
     let arrows = [egui::Key::ArrowDown, egui::Key::ArrowUp];
     let Some(key) = keys::pressed_key(ui.ctx(), cx.state, &arrows) else { return };
     // Without a chosen question, the first one is shown.
@@ -177,7 +183,7 @@ fn handle_keys(ui: &Ui, cx: &mut PageContext<'_>, listed: &[&NodeId]) {
 }
 
 /// Draws the choice between the answers of all people and those of a team.
-fn draw_group_choice(ui: &mut Ui, cx: &mut PageContext<'_>, page: &GridPage) {
+fn draw_group_choice(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &GridPage) {
     let group = &mut cx.drafts.grid.group;
     let chosen = page.choices.iter().find(|it| Some(&it.group) == group.as_ref());
     let combo = picker::drop_down("respondent group")
@@ -372,7 +378,12 @@ fn draw_title(ui: &mut Ui, row: &GridRow, width: f32) {
 }
 
 /// Draws the current question with its answers.
-fn draw_detail(ui: &mut Ui, cx: &mut PageContext<'_>, card: &GridCard, id: Option<&NodeId>) {
+fn draw_detail(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    card: &GridCard,
+    id: Option<&NodeId>,
+) {
     ScrollArea::vertical().auto_shrink([false, false]).show(ui, |ui| {
         ui.spacing_mut().item_spacing.y = theme::S;
         text::caption(ui, &card.dimension);
@@ -426,14 +437,14 @@ pub(crate) fn draw_answers(ui: &mut Ui, card: &GridCard) {
 }
 
 /// Draws the button that shows `question` with its levels, where an agreed answer is recorded.
-fn draw_agree_button(ui: &mut Ui, cx: &mut PageContext<'_>, question: &NodeId) {
+fn draw_agree_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
     if Button::secondary(tr!("compare-agree")).icon(icon::HANDSHAKE).ui(ui).clicked() {
         discuss::show_question(cx, question);
     }
 }
 
 /// Draws the button that creates an action from the disagreement about `question`.
-pub(crate) fn draw_action_button(ui: &mut Ui, cx: &mut PageContext<'_>, question: &NodeId) {
+pub(crate) fn draw_action_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
     let why_not = cx.why_not(Permission::ChangePlan);
     let button = Button::ghost(tr!("compare-act")).icon(icon::ROUTE);
     if button.why_not(why_not.as_deref()).ui(ui).clicked() {

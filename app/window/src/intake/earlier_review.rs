@@ -23,7 +23,10 @@ use muster_view::{
     },
 };
 
-use super::reply_check::{self, row::RowTable};
+use super::{
+    Drafts,
+    reply_check::{self, row::RowTable},
+};
 use crate::{
     command::Effect,
     files::{self, BackgroundTask},
@@ -81,7 +84,7 @@ struct ImportForm {
 
 /// Returns a function that reads a file in the background.
 fn table_reader(
-    cx: &PageContext<'_>,
+    cx: &PageContext<'_, Drafts>,
 ) -> impl FnOnce(PathBuf, &[u8]) -> Result<ReadFile, String> + use<> {
     let (preferred, library) = (cx.review().map(|it| it.assessment), cx.state.library_folders());
     let frameworks = cx.workspace().map(|it| TableImport::frameworks(it, preferred, library));
@@ -102,7 +105,7 @@ fn table_reader(
 }
 
 /// Lets the user choose a file, and opens the dialog for it.
-pub fn choose_file(ctx: &Context, cx: &mut PageContext<'_>) {
+pub fn choose_file(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
     let read = table_reader(cx);
     let task = files::open_with(ctx, tr!("tables-title"), |it| {
         read(it.to_owned(), &files::read_small_file(it)?.bytes)
@@ -111,7 +114,7 @@ pub fn choose_file(ctx: &Context, cx: &mut PageContext<'_>) {
 }
 
 /// Opens the dialog for a dropped table of another tool. Any other file is passed on as a reply.
-pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
+pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
     let read = table_reader(cx);
     let framework = cx.review().and_then(|it| cx.workspace()?.framework_of(it)).cloned();
     let task = files::run_in_background(ctx.clone(), move || {
@@ -131,7 +134,7 @@ pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
     cx.drafts.earlier_review.reading = Some(task);
 }
 
-fn receive_file(cx: &mut PageContext<'_>) {
+fn receive_file(cx: &mut PageContext<'_, Drafts>) {
     let draft = &mut cx.drafts.earlier_review;
     let Some(outcome) = draft.reading.as_ref().and_then(BackgroundTask::result) else { return };
     draft.reading = None;
@@ -151,7 +154,7 @@ fn receive_file(cx: &mut PageContext<'_>) {
 }
 
 /// Draws the dialog while it is open.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     if std::mem::take(&mut cx.drafts.earlier_review.is_requested) {
         choose_file(ui.ctx(), cx);
     }
@@ -189,7 +192,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Offers to import the questions of a file that fits no framework.
-fn draw_unknown(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_unknown(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(table) = cx.drafts.earlier_review.unknown.take() else { return };
     let (title, sentence) = match &table.groups {
         Some(sentence) => (tr!("tables-no-questions"), sentence.as_str()),
@@ -206,7 +209,7 @@ fn draw_unknown(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Offers to use the table as a framework, or as replies to the open review. Returns whether the user chose that.
-fn draw_other_use(ui: &mut Ui, cx: &mut PageContext<'_>, form: &ImportForm) -> bool {
+fn draw_other_use(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, form: &ImportForm) -> bool {
     let ImportForm { import, path, .. } = form;
     if import.reading.is_mostly_foreign() {
         text::body(ui, tr!("tables-own-framework"));
@@ -230,7 +233,7 @@ fn draw_other_use(ui: &mut Ui, cx: &mut PageContext<'_>, form: &ImportForm) -> b
 }
 
 /// Reports the import. The review shown stays, unless the imported one has nothing to do with it.
-fn finish(cx: &mut PageContext<'_>, form: &ImportForm, saved: &Committed) {
+fn finish(cx: &mut PageContext<'_, Drafts>, form: &ImportForm, saved: &Committed) {
     form.import.remember();
     let Some(workspace) = cx.workspace() else { return };
     let Some(id) = defaults::opened_review(workspace, &saved.envelopes) else { return };
@@ -243,7 +246,11 @@ fn finish(cx: &mut PageContext<'_>, form: &ImportForm, saved: &Committed) {
     }
 }
 
-fn draw_form(ui: &mut Ui, cx: &PageContext<'_>, form: &mut ImportForm) -> Result<EditPlan, String> {
+fn draw_form(
+    ui: &mut Ui,
+    cx: &PageContext<'_, Drafts>,
+    form: &mut ImportForm,
+) -> Result<EditPlan, String> {
     let today = local_time::local_day(cx.now);
     let default_title = parse_relative_day(&form.date, today).map(defaults::half_year);
     ui.columns_const(|[left, right]| {

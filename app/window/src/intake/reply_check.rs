@@ -21,6 +21,7 @@ use muster_system::local_time;
 use muster_view::text::{i18n::tr, labels, screen::Screen};
 use tempfile::TempDir;
 
+use super::Drafts;
 use crate::{
     bridge::requests::ReadGuestHistory,
     command::Effect,
@@ -151,7 +152,11 @@ impl KeptReply {
 }
 
 /// Shows the preview of replies that were read. A reply that is kept already keeps the user's decisions.
-pub fn show(cx: &mut PageContext<'_>, mut responses: Vec<ReceivedResponse>, problems: Vec<String>) {
+pub fn show(
+    cx: &mut PageContext<'_, Drafts>,
+    mut responses: Vec<ReceivedResponse>,
+    problems: Vec<String>,
+) {
     if !is_shown(cx) {
         cx.drafts.replies.leave();
     }
@@ -173,14 +178,14 @@ pub fn show(cx: &mut PageContext<'_>, mut responses: Vec<ReceivedResponse>, prob
     cx.push_effect(Effect::Go(Screen::Collect));
 }
 
-fn request_history(cx: &mut PageContext<'_>) {
+fn request_history(cx: &mut PageContext<'_, Drafts>) {
     let Some(workspace) = cx.state.workspace else { return };
     cx.drafts.replies.history = cx.call(ReadGuestHistory { workspace });
     cx.drafts.replies.preview = None;
 }
 
 /// Returns whether replies of the current workspace are previewed.
-pub fn is_shown(cx: &PageContext<'_>) -> bool {
+pub fn is_shown(cx: &PageContext<'_, Drafts>) -> bool {
     let is_here = |it: &KeptReply| {
         cx.workspace().is_some_and(|all| all.reviews.contains_key(&it.response.review))
     };
@@ -188,7 +193,7 @@ pub fn is_shown(cx: &PageContext<'_>) -> bool {
 }
 
 /// Finishes an import once its answers are written, and opens a copied attachment.
-pub(crate) fn finish_tasks(cx: &mut PageContext<'_>) {
+pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
     let draft = &mut cx.drafts.replies;
     let copied = draft.opening.as_ref().and_then(BackgroundTask::result);
     if let Some(copied) = copied {
@@ -216,7 +221,7 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_>) {
 }
 
 /// Lists the kept replies on Collect, each with a button that opens its preview.
-pub(crate) fn draw_waiting(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(crate) fn draw_waiting(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(workspace) = cx.workspace() else { return };
     let mut is_opened = false;
     for kept in &mut cx.drafts.replies.replies {
@@ -256,14 +261,14 @@ fn title(workspace: &Workspace, response: &ReceivedResponse) -> String {
 }
 
 /// Draws the preview.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(synced) = cx.synced_workspace() else { return };
     if let Some(failure) = cx.drafts.replies.history.poll().error().cloned() {
         cx.drafts.replies.leave();
         return cx.show_failure(failure);
     }
     let Some(preview) = cx.drafts.replies.preview(&synced.workspace, cx.now) else { return };
-    let content = |ui: &mut Ui, cx: &mut PageContext<'_>| {
+    let content = |ui: &mut Ui, cx: &mut PageContext<'_, Drafts>| {
         layout::column(ui, theme::WIDE, |ui| {
             let goes_back = Button::link(Screen::Collect.title())
                 .icon(icon::ARROW_LEFT)
@@ -318,7 +323,7 @@ fn draw_replies(
     }
 }
 
-fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_>, preview: &Arc<IntakePreview>) {
+fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, preview: &Arc<IntakePreview>) {
     let n = preview.count_changes();
     let has_rest = preview.responses.iter().any(|it| it.remainder().is_some());
     if has_rest && ui.available_width() > theme::PAGE {
@@ -339,7 +344,7 @@ fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_>, preview: &Arc<IntakePrevie
     }
 }
 
-fn record(cx: &mut PageContext<'_>, preview: &Arc<IntakePreview>) {
+fn record(cx: &mut PageContext<'_, Drafts>, preview: &Arc<IntakePreview>) {
     let Some(workspace) = cx.state.workspace else { return };
     match cx.plan(&preview.intent()) {
         Ok(plan) if plan.is_empty() => cx.drafts.replies.settle(preview),

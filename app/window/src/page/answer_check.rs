@@ -171,7 +171,11 @@ pub fn draw_notes(ui: &mut Ui, check: &AnswerCheck) {
 }
 
 /// Draws the user's changes that no longer count, with a way to answer again.
-pub fn draw_lost_changes(ui: &mut Ui, cx: &mut PageContext<'_>, lost_changes: &[LostChanges]) {
+pub fn draw_lost_changes<D>(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, D>,
+    lost_changes: &[LostChanges],
+) {
     for lost in lost_changes {
         layout::callout(ui, theme::colors(ui).warn, icon::TRIANGLE_ALERT, |ui| {
             text::strong(ui, &lost.headline);
@@ -190,7 +194,7 @@ pub fn draw_lost_changes(ui: &mut Ui, cx: &mut PageContext<'_>, lost_changes: &[
 }
 
 /// Draws the lost changes and the whole check of the review shown, for a member who doesn't see Collect.
-pub fn draw_own(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn draw_own<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
     let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
     let check = AnswerCheck::new(workspace, review);
     draw_lost_changes(ui, cx, &lost_changes(workspace));
@@ -199,7 +203,7 @@ pub fn draw_own(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Draws the lost changes and the signs of tampering, which a reader of the result must not miss.
-pub fn draw_warnings(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn draw_warnings<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
     let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
     draw_lost_changes(ui, cx, &lost_changes(workspace));
     if review.lanes.values().any(|it| it.alarm.is_some()) {

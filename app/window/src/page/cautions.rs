@@ -28,9 +28,9 @@ pub(crate) fn draw_lines(ui: &mut Ui, workspace: &Workspace, cautions: &[Caution
 
 /// Draws a dialog with the cautions or the refusal of `intent`, and commits it once the user presses the button `label`.
 /// Returns whether the dialog stays open.
-pub(crate) fn confirm(
+pub(crate) fn confirm<D>(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, D>,
     [title, meaning, label]: [&str; 3],
     intent: &dyn Intent,
 ) -> bool {
@@ -53,8 +53,8 @@ pub(crate) fn confirm(
 }
 
 /// Draws the dialog while a plan waits.
-pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
-    let Some((workspace, plan)) = cx.workspace().zip(cx.drafts.cautions.0.take()) else { return };
+pub(crate) fn ui<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
+    let Some((workspace, plan)) = cx.workspace().zip(cx.shared.cautions.0.take()) else { return };
     let result = dialog::show(ui, tr!("caution-title"), 500.0, |ui| {
         dialog::head(ui, tr!("caution-title"), "");
         draw_lines(ui, workspace, plan.cautions());
@@ -62,7 +62,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         dialog::confirm(ui, confirm)
     });
     match result {
-        DialogResult::Open => cx.drafts.cautions.0 = Some(plan),
+        DialogResult::Open => cx.shared.cautions.0 = Some(plan),
         DialogResult::With(true) => cx.commit_confirmed(plan),
         DialogResult::Dismissed | DialogResult::With(false) => {}
     }

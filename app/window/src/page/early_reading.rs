@@ -39,10 +39,14 @@ impl EarlyReadingDraft {
 
 /// Draws the confirmation instead of `screen`, if that page shows answers that the user hasn't decided to read. Returns
 /// whether it did.
-pub(crate) fn draw_confirmation(screen: Screen, ui: &mut Ui, cx: &mut PageContext<'_>) -> bool {
+pub(crate) fn draw_confirmation<D>(
+    screen: Screen,
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, D>,
+) -> bool {
     let shows_answers = matches!(screen, Screen::Discuss | Screen::Result);
     let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return false };
-    let is_accepted = cx.drafts.early_reading.accepted.contains(&review.id);
+    let is_accepted = cx.shared.early_reading.accepted.contains(&review.id);
     if !shows_answers || is_accepted || !early_access::should_answer_first(workspace, review) {
         return false;
     }
@@ -59,7 +63,7 @@ pub(crate) fn draw_confirmation(screen: Screen, ui: &mut Ui, cx: &mut PageContex
                 cx.push_effect(Effect::Go(Screen::Answer));
             }
             if Button::secondary(tr!("early-show")).icon(icon::EYE).ui(ui).clicked() {
-                cx.drafts.early_reading.accepted.insert(id);
+                cx.shared.early_reading.accepted.insert(id);
             }
         });
     });

@@ -72,13 +72,13 @@ fn attachment_row(synced: &SyncedWorkspace, by: MemberId, piece: &Evidence) -> A
 }
 
 /// Draws a `piece` of evidence that `by` attached. The page has to call [`poll_file_tasks`].
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, by: MemberId, piece: &Evidence) {
+pub fn ui<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, by: MemberId, piece: &Evidence) {
     if let Some(synced) = cx.synced_workspace() {
         draw_name_and_buttons(ui, cx, &attachment_row(synced, by, piece));
     }
 }
 
-fn draw_name_and_buttons(ui: &mut Ui, cx: &mut PageContext<'_>, row: &AttachmentRow) {
+fn draw_name_and_buttons<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, row: &AttachmentRow) {
     text::icon(ui, if row.link.is_some() { icon::LINK } else { icon::PAPERCLIP });
     match &row.link {
         Some(link) => drop(ui.hyperlink_to(&row.text, link)),
@@ -88,7 +88,7 @@ fn draw_name_and_buttons(ui: &mut Ui, cx: &mut PageContext<'_>, row: &Attachment
     if is_missing_file {
         text::small(ui, &row.status);
     }
-    let draft = &cx.drafts.evidence;
+    let draft = &cx.shared.evidence;
     let is_busy = draft.saving.is_some() || draft.reading.is_running();
     let why_not = is_busy.then_some(tr!("answer-saving-another"));
     if let (Some(file), Some(workspace)) = (row.file_id, cx.workspace().map(|it| it.id)) {
@@ -98,21 +98,21 @@ fn draw_name_and_buttons(ui: &mut Ui, cx: &mut PageContext<'_>, row: &Attachment
         let name = tr!("answer-save-copy", file = &row.text);
         let saves_file = Button::icon_only(icon::SAVE, &name).why_not(why_not).ui(ui).clicked();
         if opens_file || saves_file {
-            cx.drafts.evidence.opens_file = opens_file;
-            cx.drafts.evidence.reading = cx.call(OpenFile { workspace, file });
+            cx.shared.evidence.opens_file = opens_file;
+            cx.shared.evidence.reading = cx.call(OpenFile { workspace, file });
         }
     }
 }
 
 /// Opens or saves the files that the node returned. Called in every frame.
-pub fn poll_file_tasks(ctx: &Context, cx: &mut PageContext<'_>) {
+pub fn poll_file_tasks<D>(ctx: &Context, cx: &mut PageContext<'_, D>) {
     start_opening_or_saving(ctx, cx);
     open_copied_file(cx);
     announce_saved_file(cx);
 }
 
-fn start_opening_or_saving(ctx: &Context, cx: &mut PageContext<'_>) {
-    let draft = &mut cx.drafts.evidence;
+fn start_opening_or_saving<D>(ctx: &Context, cx: &mut PageContext<'_, D>) {
+    let draft = &mut cx.shared.evidence;
     match draft.reading.take() {
         None => {}
         Some(Ok(OpenedFile { name, bytes })) if draft.opens_file => {
@@ -125,19 +125,19 @@ fn start_opening_or_saving(ctx: &Context, cx: &mut PageContext<'_>) {
     }
 }
 
-fn open_copied_file(cx: &mut PageContext<'_>) {
-    match files::finish(&mut cx.drafts.evidence.opening) {
+fn open_copied_file<D>(cx: &mut PageContext<'_, D>) {
+    match files::finish(&mut cx.shared.evidence.opening) {
         None => {}
         Some(Ok((folder, path))) => {
-            cx.drafts.evidence.open_copies.push(folder);
+            cx.shared.evidence.open_copies.push(folder);
             cx.push_effect(Effect::OpenFile(path));
         }
         Some(Err(sentence)) => cx.show_failure(Advice::new(sentence, "")),
     }
 }
 
-fn announce_saved_file(cx: &mut PageContext<'_>) {
-    match files::finish(&mut cx.drafts.evidence.saving) {
+fn announce_saved_file<D>(cx: &mut PageContext<'_, D>) {
+    match files::finish(&mut cx.shared.evidence.saving) {
         None => {}
         Some(Ok(path)) => {
             let headline = tr!("answer-saved", file = path.display().to_string());

@@ -45,7 +45,7 @@ impl FilterDraft {
 
 /// Opens the first question that the filter has found. Without one, the filter keeps the focus, so that further keys
 /// don't answer a question that isn't listed.
-pub fn open_first_match(ui: &Ui, cx: &mut PageContext<'_>, first: Option<&NodeId>) {
+pub fn open_first_match<D>(ui: &Ui, cx: &mut PageContext<'_, D>, first: Option<&NodeId>) {
     match first {
         Some(question) => cx.push_effect(Effect::ShowQuestion(Some(question.clone()))),
         None => ui.memory_mut(|it| it.request_focus(filter::id())),

@@ -22,7 +22,7 @@ const WIDTH: f32 = 280.0;
 const MAX_WORKSPACES: usize = 8;
 
 /// Draws the menu of the workspace below `button` while it is open.
-pub fn draw_workspace_menu(button: &Response, cx: &mut PageContext<'_>) {
+pub fn draw_workspace_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
     let Some(workspace) = cx.workspace() else { return };
     show_menu(button, |ui| {
         let all = cx.node_state.workspaces.values().map(|it| &it.workspace);
@@ -63,7 +63,7 @@ pub fn draw_workspace_menu(button: &Response, cx: &mut PageContext<'_>) {
 }
 
 /// Draws the menu of the review below `button` while it is open.
-pub fn draw_review_menu(button: &Response, cx: &mut PageContext<'_>) {
+pub fn draw_review_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
     let (Some(workspace), Some(shown)) = (cx.workspace(), cx.review()) else { return };
     show_menu(button, |ui| {
         let mut reviews: Vec<&Review> = workspace.reviews.values().map(AsRef::as_ref).collect();
@@ -107,7 +107,7 @@ fn show_menu(button: &Response, entries: impl FnOnce(&mut Ui)) {
     });
 }
 
-fn draw_command(ui: &mut Ui, cx: &mut PageContext<'_>, command: WindowCommand) {
+fn draw_command<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, command: WindowCommand) {
     if picker::list_entry(ui, false, command.label().title).clicked() {
         cx.push_effect(Effect::Run(command));
     }

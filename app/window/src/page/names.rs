@@ -53,9 +53,9 @@ fn lacks_own_name(workspace: &Workspace) -> bool {
 }
 
 /// Draws a field for each name that is still a placeholder. Returns the reason why the dialog can't go on yet.
-pub fn draw_fields(ui: &mut Ui, cx: &mut PageContext<'_>) -> Option<&'static str> {
+pub fn draw_fields<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) -> Option<&'static str> {
     let workspace = cx.workspace()?;
-    let (draft, mut why_not) = (&mut cx.drafts.names, None);
+    let (draft, mut why_not) = (&mut cx.shared.names, None);
     if lacks_organisation(workspace) {
         let (name, hint) = (tr!("welcome-organisation"), tr!("welcome-organisation-hint"));
         field::field(ui, name, hint, &mut draft.organisation);
@@ -77,16 +77,16 @@ pub fn draw_fields(ui: &mut Ui, cx: &mut PageContext<'_>) -> Option<&'static str
 }
 
 /// Saves the names that were typed into the fields.
-pub fn save(cx: &mut PageContext<'_>) {
+pub fn save<D>(cx: &mut PageContext<'_, D>) {
     // A dropped task reports its failure as a message.
     drop(save_with_task(cx));
 }
 
 /// Saves the names like [`save`], for a caller that has to wait for them. The task is idle if there are none to save.
-pub fn save_with_task(cx: &mut PageContext<'_>) -> Task<Committed> {
+pub fn save_with_task<D>(cx: &mut PageContext<'_, D>) -> Task<Committed> {
     let Some(workspace) = cx.workspace() else { return Task::Idle };
     let (organisation, me) =
-        (cx.drafts.names.organisation.trim(), cx.drafts.names.me.trim().to_owned());
+        (cx.shared.names.organisation.trim(), cx.shared.names.me.trim().to_owned());
     let mut names = Vec::new();
     if lacks_organisation(workspace) && !organisation.is_empty() {
         names.push(Rename { of: RenameTarget::Workspace, to: organisation.to_owned() });

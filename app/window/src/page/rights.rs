@@ -8,7 +8,7 @@ use super::PageContext;
 use crate::{command::Effect, theme::icon::Icon, widgets::layout};
 
 /// Draws a page without a review: `sentence`, and the button that starts one or the reason why the user can't.
-pub fn draw_no_review(ui: &mut Ui, cx: &mut PageContext<'_>, icon: Icon, sentence: &str) {
+pub fn draw_no_review<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, icon: Icon, sentence: &str) {
     let why_not = match cx.workspace().and_then(|it| it.may(Permission::OpenReview).err()) {
         None => None,
         Some(Refusal::RoleTooLow(_)) => Some(tr!("rights-review-opens").to_owned()),
@@ -22,17 +22,17 @@ pub fn draw_no_review(ui: &mut Ui, cx: &mut PageContext<'_>, icon: Icon, sentenc
 }
 
 /// Returns whether the user may import an earlier review.
-pub fn may_import_review(cx: &PageContext<'_>) -> bool {
+pub fn may_import_review<D>(cx: &PageContext<'_, D>) -> bool {
     cx.workspace().is_some() && cx.why_not(Permission::OpenReview).is_none()
 }
 
 /// Returns whether the dialog about backup and key can be opened.
-pub fn may_open_safety(cx: &PageContext<'_>) -> bool {
+pub fn may_open_safety<D>(cx: &PageContext<'_, D>) -> bool {
     shown_safety(cx).is_some() && cx.read_only().is_none()
 }
 
 /// Returns the safety of the workspace shown, unless it is the example, which is no loss.
-pub fn shown_safety<'a>(cx: &PageContext<'a>) -> Option<WorkspaceSafety<'a>> {
+pub fn shown_safety<'a, D>(cx: &PageContext<'a, D>) -> Option<WorkspaceSafety<'a>> {
     let synced = cx.synced_workspace().filter(|it| !muster_demo::is_example(&it.workspace.name))?;
     Some(WorkspaceSafety { synced, location: &cx.state.location })
 }

@@ -4,7 +4,10 @@ use egui::Ui;
 use muster_model::{ids::ActionId, intent::CommentOnAction, plan::Action};
 use muster_view::text::i18n::tr;
 
-use super::data::{self, PlanContext};
+use super::{
+    Drafts,
+    data::{self, PlanContext},
+};
 use crate::{
     page::PageContext,
     theme::{self, icon},
@@ -14,7 +17,7 @@ use crate::{
 /// Draws the comments. Returns a new comment if the user adds one, which every member may do.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &PageContext<'_>,
+    cx: &PageContext<'_, Drafts>,
     context: &PlanContext<'_>,
     action: &Action,
     typed: &mut String,
@@ -41,7 +44,7 @@ pub(super) fn ui(
 
 /// Returns the reason why `text` can't be added as a comment, if there is one.
 pub(super) fn why_not(
-    cx: &PageContext<'_>,
+    cx: &PageContext<'_, Drafts>,
     context: &PlanContext<'_>,
     action: ActionId,
     text: &str,

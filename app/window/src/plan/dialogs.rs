@@ -17,7 +17,7 @@ use muster_sync::node::randomness::new_action_id;
 use muster_view::text::{i18n::tr, labels, screen::Screen};
 
 use super::{
-    PlanRequests, comments,
+    Drafts, PlanRequests, comments,
     data::{self, PlanContext, PlanRights},
     form::{self, ActionForm, FormStatus},
 };
@@ -45,7 +45,7 @@ enum ActionFormButton {
 /// Draws the dialogs that are open.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     context: &PlanContext<'_>,
     rights: PlanRights<'_>,
     requests: &mut PlanRequests,
@@ -56,12 +56,12 @@ pub(super) fn ui(
 
 fn draw_form_dialog(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     context: &PlanContext<'_>,
     rights: PlanRights<'_>,
     requests: &mut PlanRequests,
 ) {
-    let Some(mut form) = cx.drafts.plan.forms.remove(&context.workspace.id) else { return };
+    let Some(mut form) = cx.drafts.page.forms.remove(&context.workspace.id) else { return };
     let action = form.id.and_then(|it| context.action(it));
     let why_not_edit_plan = rights.why_not;
     let can_edit = why_not_edit_plan.is_none();
@@ -94,17 +94,17 @@ fn draw_form_dialog(
             .or(new_comment.map(ActionFormButton::AddComment))
     });
     match result {
-        DialogResult::Open => cx.drafts.plan.restore(context.workspace.id, form),
+        DialogResult::Open => cx.drafts.page.restore(context.workspace.id, form),
         DialogResult::Dismissed | DialogResult::With(ActionFormButton::Cancel) => {}
         DialogResult::With(ActionFormButton::KeepValue(entry)) => {
             requests.entries.extend(form.id.map(|it| (it, entry)));
             if form.is_changed() {
-                cx.drafts.plan.restore(context.workspace.id, form);
+                cx.drafts.page.restore(context.workspace.id, form);
             }
         }
         DialogResult::With(ActionFormButton::AddComment(comment)) => {
             requests.comment = form.id.map(|it| (it, comment));
-            cx.drafts.plan.restore(context.workspace.id, form);
+            cx.drafts.page.restore(context.workspace.id, form);
         }
         DialogResult::With(ActionFormButton::Remove) => {
             requests.entries.extend(form.removal_entry());
@@ -130,7 +130,7 @@ fn entries_to_save(
 
 /// Returns the reason why the form can't be saved, if there is one.
 fn form_problem(
-    cx: &PageContext<'_>,
+    cx: &PageContext<'_, Drafts>,
     context: &PlanContext<'_>,
     form: &ActionForm,
 ) -> Option<String> {
@@ -146,7 +146,7 @@ fn form_problem(
 
 /// Requests to save the changed fields of an action, and its new comment.
 fn request_save(
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     form: &ActionForm,
     context: &PlanContext<'_>,
     requests: &mut PlanRequests,
@@ -332,8 +332,12 @@ fn draw_conflicts(
 }
 
 /// After an action is closed, asks whether the answer that it concerns changes.
-fn draw_answer_change_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, context: &PlanContext<'_>) {
-    let Some((node, title)) = cx.drafts.plan.closed.clone() else { return };
+fn draw_answer_change_dialog(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    context: &PlanContext<'_>,
+) {
+    let Some((node, title)) = cx.drafts.page.closed.clone() else { return };
     let node_name = labels::node_title(context.framework, &node);
     let result = dialog::show(ui, tr!("plan-change"), 480.0, |ui| {
         let sentence = tr!("plan-change-about", title = &title, place = node_name);
@@ -353,7 +357,7 @@ fn draw_answer_change_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, context: &Pl
             cx.push_effect(Effect::Go(Screen::Answer));
         }
     }
-    cx.drafts.plan.closed = None;
+    cx.drafts.page.closed = None;
 }
 
 /// Returns `node` if it is a question, otherwise the first question below it.

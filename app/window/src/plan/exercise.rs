@@ -21,6 +21,7 @@ use muster_view::{
     text::i18n::tr,
 };
 
+use super::Drafts;
 use crate::{
     command::Effect,
     page::{PageContext, ShownReview, keys, rights},
@@ -76,7 +77,7 @@ struct BeginForm {
 }
 
 /// Draws Exercises.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(context) = cx.shown() else {
         return rights::draw_no_review(ui, cx, icon::PLAY, tr!("exercise-no-review"));
     };
@@ -89,7 +90,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     }
 }
 
-fn handle_keys(ui: &Ui, cx: &mut PageContext<'_>) {
+fn handle_keys(ui: &Ui, cx: &mut PageContext<'_, Drafts>) {
     let is_full_screen = cx.state.is_full_screen();
     match keys::pressed_key(ui.ctx(), cx.state, &[Key::F, Key::R, Key::Escape]) {
         Some(Key::F) => cx.push_effect(Effect::SetFullScreen(!is_full_screen)),
@@ -102,7 +103,7 @@ fn handle_keys(ui: &Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Draws the exercises of the plan, and the scenarios for a new one.
-fn draw_scenarios(ui: &mut Ui, cx: &mut PageContext<'_>, context: ShownReview<'_>) {
+fn draw_scenarios(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, context: ShownReview<'_>) {
     let head = PageHead { title: tr!("exercise-title"), subtitle: tr!("exercise-subtitle") };
     let reason = cx.why_not(Permission::StartExercise(context.review.id));
     let why_not = reason.as_deref();
@@ -135,7 +136,7 @@ fn draw_scenarios(ui: &mut Ui, cx: &mut PageContext<'_>, context: ShownReview<'_
     draw_begin_dialog(ui, cx, context);
 }
 
-fn draw_played(ui: &mut Ui, cx: &mut PageContext<'_>, exercises: &[Exercise<'_>]) {
+fn draw_played(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, exercises: &[Exercise<'_>]) {
     for exercise in exercises {
         let title = exercise.action.title.as_str();
         let name = if exercise.is_running() {
@@ -150,7 +151,7 @@ fn draw_played(ui: &mut Ui, cx: &mut PageContext<'_>, exercises: &[Exercise<'_>]
 }
 
 /// Shows an exercise: a running one at its latest step, a finished one at its end.
-fn open_exercise(cx: &mut PageContext<'_>, exercise: Exercise<'_>) {
+fn open_exercise(cx: &mut PageContext<'_, Drafts>, exercise: Exercise<'_>) {
     let steps = exercise.scenario.steps.len();
     let step = if exercise.is_running() { exercise.latest_step() } else { steps };
     let draft = &mut cx.drafts.exercise;
@@ -160,7 +161,7 @@ fn open_exercise(cx: &mut PageContext<'_>, exercise: Exercise<'_>) {
     draft.confirmed.clear();
 }
 
-fn open_begin_dialog(cx: &mut PageContext<'_>, scenario: &'static Scenario) {
+fn open_begin_dialog(cx: &mut PageContext<'_, Drafts>, scenario: &'static Scenario) {
     match new_action_id() {
         Ok(action) => {
             cx.drafts.exercise.begin =
@@ -171,7 +172,7 @@ fn open_begin_dialog(cx: &mut PageContext<'_>, scenario: &'static Scenario) {
 }
 
 /// Draws the dialog that asks for the participants and begins an exercise.
-fn draw_begin_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, context: ShownReview<'_>) {
+fn draw_begin_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, context: ShownReview<'_>) {
     let Some(mut form) = cx.drafts.exercise.begin.take() else { return };
     let title = scenario_text(&form.scenario.title);
     let result = dialog::show(ui, title, 520.0, |ui| {
@@ -206,7 +207,7 @@ fn draw_begin_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, context: ShownReview
 /// Draws one step of an exercise, or its end.
 fn draw_exercise(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     context: ShownReview<'_>,
     exercise: Exercise<'_>,
 ) {

@@ -7,6 +7,7 @@ use muster_report::actions::{self, PlanFormat};
 use muster_system::local_time;
 use muster_view::text::i18n::tr;
 
+use super::Drafts;
 use crate::{
     command::Effects,
     files::{self, BackgroundTask, describe_failure},
@@ -25,8 +26,8 @@ pub(super) struct PlanExportDraft {
 }
 
 /// Draws the available formats, and the result of the last export.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
-    let draft = &mut cx.drafts.plan.export;
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+    let draft = &mut cx.drafts.page.export;
     draft.result = files::finish(&mut draft.running).or(draft.result.take());
     let mut chosen = None;
     let sentence = tr!("plan-hand-out-about");
@@ -70,7 +71,7 @@ fn draw_result(ui: &mut Ui, draft: &PlanExportDraft, effects: &mut Effects) {
 }
 
 /// Asks for a path and writes the plan there.
-fn start_export(ui: &Ui, cx: &mut PageContext<'_>, format: PlanFormat) {
+fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, format: PlanFormat) {
     let (Some(synced), Some(review), Some(framework)) =
         (cx.synced_workspace(), cx.review(), cx.framework())
     else {
@@ -88,7 +89,7 @@ fn start_export(ui: &Ui, cx: &mut PageContext<'_>, format: PlanFormat) {
             .map_err(|err| describe_failure(&err.advice()))?;
         Ok((file.bytes, file.actions))
     };
-    let draft = &mut cx.drafts.plan.export;
+    let draft = &mut cx.drafts.page.export;
     draft.result = None;
     // Not translated: the name of a file.
     let name = format!("plan.{}", format.extension());

@@ -16,7 +16,7 @@ use muster_view::{
     text::{i18n::tr, labels},
 };
 
-use super::data::PlanContext;
+use super::{Drafts, data::PlanContext};
 use crate::{
     files::{self, BackgroundTask},
     page::{
@@ -39,7 +39,7 @@ pub(super) struct ActionImportDraft {
 }
 
 /// Reads the file `dropped`, or else one that the user chooses.
-pub fn begin(ctx: &Context, cx: &mut PageContext<'_>, dropped: Option<PathBuf>) {
+pub fn begin(ctx: &Context, cx: &mut PageContext<'_, Drafts>, dropped: Option<PathBuf>) {
     let (Some(synced), Some(review), Some(framework)) =
         (cx.synced_workspace(), cx.review(), cx.framework())
     else {
@@ -54,7 +54,7 @@ pub fn begin(ctx: &Context, cx: &mut PageContext<'_>, dropped: Option<PathBuf>) 
         file
     };
     let read = |path: &Path| files::read_small_file(path).map(|it| it.bytes);
-    cx.drafts.plan.import.reading = Some(match dropped {
+    cx.drafts.page.import.reading = Some(match dropped {
         Some(path) => files::run_in_background(ctx.clone(), move || {
             let bytes = read(&path).ok().filter(|it| ActionFile::is_likely(it));
             Some(Ok(bytes.map(open).ok_or(path)))
@@ -64,14 +64,14 @@ pub fn begin(ctx: &Context, cx: &mut PageContext<'_>, dropped: Option<PathBuf>) 
 }
 
 /// Draws the dialog while it is open.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, context: &PlanContext<'_>) {
-    match files::finish(&mut cx.drafts.plan.import.reading) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, context: &PlanContext<'_>) {
+    match files::finish(&mut cx.drafts.page.import.reading) {
         None => {}
-        Some(Ok(Ok(file))) => cx.drafts.plan.import.file = Some(file),
+        Some(Ok(Ok(file))) => cx.drafts.page.import.file = Some(file),
         Some(Ok(Err(path))) => cx.route(Route::ReadTable(path)),
         Some(Err(sentence)) => cx.show_warning(tr!("tables-not-imported"), &sentence),
     }
-    let Some(mut file) = cx.drafts.plan.import.file.take() else { return };
+    let Some(mut file) = cx.drafts.page.import.file.take() else { return };
     let result = dialog::show(ui, tr!("plan-import-title"), DIALOG_WIDTH, |ui| {
         dialog::head(ui, tr!("plan-import-title"), &file.summary());
         if dialog::scrolled(ui, 260.0, |ui| draw_file(ui, &mut file)) {
@@ -84,7 +84,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, context: &PlanContext<'_
         dialog::confirm(ui, Button::primary(tr!("tables-import")).why_not(why_not.as_deref()))
     });
     match result {
-        DialogResult::Open => cx.drafts.plan.import.file = Some(file),
+        DialogResult::Open => cx.drafts.page.import.file = Some(file),
         DialogResult::With(true) => {
             file.remember();
             cx.commit(&context.change_actions(file.changes.unwrap_or_default().entries));

@@ -13,7 +13,7 @@ use muster_view::{
     text::i18n::tr,
 };
 
-use super::{data::PlanContext, targets::data::TargetsPage};
+use super::{Drafts, data::PlanContext, targets::data::TargetsPage};
 use crate::{
     command::Effect,
     page::PageContext,
@@ -100,7 +100,7 @@ fn next_steps(brief: &Brief, framework: &Framework) -> Vec<NextStep> {
 /// Draws the steps.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     context: &PlanContext<'_>,
     advice: &PlanAdvice,
 ) {
@@ -139,7 +139,7 @@ fn draw_step(ui: &mut Ui, step: &NextStep, why_not: Option<&str>) -> bool {
     row.inner
 }
 
-fn add_to_plan(cx: &mut PageContext<'_>, context: &PlanContext<'_>, step: &NextStep) {
+fn add_to_plan(cx: &mut PageContext<'_, Drafts>, context: &PlanContext<'_>, step: &NextStep) {
     let id = match new_action_id() {
         Ok(id) => id,
         Err(err) => return cx.show_error(&err.into()),

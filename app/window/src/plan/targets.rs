@@ -23,6 +23,7 @@ use muster_view::{
     text::{i18n::tr, number::parse_typed_number},
 };
 
+use super::Drafts;
 use crate::{
     command::Effect,
     page::PageContext,
@@ -52,7 +53,7 @@ const MAX_RUNG_QUESTIONS: usize = 24;
 const TARGET_WIDTH: f32 = 150.0;
 
 /// Draws the chart of scores and targets, with the choice of the target at the end of each row.
-pub(super) fn draw_chart(ui: &mut Ui, cx: &mut PageContext<'_>, page: &TargetsPage) {
+pub(super) fn draw_chart(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
     text::heading(ui, tr!("targets-targets"));
     for conflict in &page.conflicting_values {
         feedback::warning_card(ui, tr!("targets-torn"), conflict);
@@ -77,12 +78,12 @@ pub(super) fn draw_chart(ui: &mut Ui, cx: &mut PageContext<'_>, page: &TargetsPa
 }
 
 /// Draws the targets of the questions, the questions below them, and what the next tier needs.
-pub(super) fn draw_details(ui: &mut Ui, cx: &mut PageContext<'_>, page: &TargetsPage) {
+pub(super) fn draw_details(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
     let Some((review, framework)) = cx.review().zip(cx.framework()) else { return };
     let why_not = cx.why_not(Permission::SetTargets(Some(review.id)));
 
     for dimension in framework.dimensions() {
-        let expanded = &mut cx.drafts.plan.targets.expanded;
+        let expanded = &mut cx.drafts.page.targets.expanded;
         let title = framework.short_title(dimension);
         let is_expanded = expanded.contains(&dimension.id);
         let mark = if is_expanded { icon::CHEVRON_DOWN } else { icon::CHEVRON_RIGHT };
@@ -105,7 +106,7 @@ pub(super) fn draw_details(ui: &mut Ui, cx: &mut PageContext<'_>, page: &Targets
 }
 
 /// Draws the baselines and the counted numbers.
-pub(super) fn draw_asked(ui: &mut Ui, cx: &mut PageContext<'_>, page: &TargetsPage) {
+pub(super) fn draw_asked(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
     let Some(review) = cx.review().map(|it| it.id) else { return };
     let why_not = cx.why_not(Permission::SetBaselines(Some(review)));
     if let Some(reason) = &why_not {
@@ -125,7 +126,7 @@ pub(super) fn draw_asked(ui: &mut Ui, cx: &mut PageContext<'_>, page: &TargetsPa
     });
 }
 
-fn change_setting(cx: &mut PageContext<'_>, setting: Setting) {
+fn change_setting(cx: &mut PageContext<'_, Drafts>, setting: Setting) {
     let Some(review) = cx.review() else { return };
     cx.commit(&ChangeSettings {
         assessment: review.assessment,
@@ -134,7 +135,7 @@ fn change_setting(cx: &mut PageContext<'_>, setting: Setting) {
     });
 }
 
-fn draw_question_target(ui: &mut Ui, cx: &mut PageContext<'_>, row: &TargetRow) {
+fn draw_question_target(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &TargetRow) {
     let (indent, target_width) = (theme::XL + theme::M, TARGET_WIDTH + theme::M);
     let title_width = (ui.available_width() - target_width - indent).clamp(120.0, 420.0);
     table::row(ui, &[indent, title_width, target_width], |cells| {
@@ -145,7 +146,7 @@ fn draw_question_target(ui: &mut Ui, cx: &mut PageContext<'_>, row: &TargetRow) 
 }
 
 /// Draws the drop-down list of targets.
-fn draw_target_choice(ui: &mut Ui, cx: &mut PageContext<'_>, row: &TargetRow) {
+fn draw_target_choice(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &TargetRow) {
     let current = row.levels.iter().find(|it| Some(&it.0) == row.target_level.as_ref());
     let none = row.placeholder.as_str();
     let (name, mut target_level) =
@@ -164,18 +165,18 @@ fn draw_target_choice(ui: &mut Ui, cx: &mut PageContext<'_>, row: &TargetRow) {
 }
 
 /// Draws the questions below their target.
-fn draw_questions(ui: &mut Ui, cx: &mut PageContext<'_>, page: &TargetsPage) {
+fn draw_questions(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
     let has_targets =
         page.dimensions.iter().any(|it| it.target_level.is_some()) || !page.questions.is_empty();
     if !has_targets && page.unlisted_summary.is_empty() {
         return;
     }
-    let words = cx.drafts.filter.words();
+    let words = cx.shared.filter.words();
     let matches = |it: &&QuestionShortfall| words.are_in([&it.title, &it.planned, &it.meaning]);
     let matching: Vec<&QuestionShortfall> = page.questions.iter().filter(matches).collect();
     section(ui, tr!("targets-short"), |ui| {
         if !page.questions.is_empty() {
-            cx.drafts.filter.ui(ui, 200.0);
+            cx.shared.filter.ui(ui, 200.0);
         }
         if page.questions.is_empty() {
             text::muted(ui, tr!("targets-none-short"));
@@ -190,7 +191,7 @@ fn draw_questions(ui: &mut Ui, cx: &mut PageContext<'_>, page: &TargetsPage) {
 }
 
 /// Draws a question below its target. It leads to Answer.
-fn draw_question(ui: &mut Ui, cx: &mut PageContext<'_>, question: &QuestionShortfall) {
+fn draw_question(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &QuestionShortfall) {
     let name = tr!(
         "targets-row",
         question = &question.title,
@@ -220,7 +221,7 @@ fn draw_question(ui: &mut Ui, cx: &mut PageContext<'_>, question: &QuestionShort
 /// Draws the next rung of each ladder with its unmet conditions.
 fn draw_next_rungs(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     framework: &Framework,
     next_rungs: &[NextRungCard],
 ) {
@@ -245,7 +246,7 @@ fn draw_next_rungs(
 /// Draws buttons for the first questions that a rung needs.
 fn draw_rung_questions(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     framework: &Framework,
     next_rung: &NextRungCard,
 ) {
@@ -262,7 +263,7 @@ fn draw_rung_questions(
 }
 
 /// Draws the baselines, which select the questions of the review.
-fn draw_baselines(ui: &mut Ui, cx: &mut PageContext<'_>, page: &TargetsPage) {
+fn draw_baselines(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
     if page.baselines.is_empty() {
         return;
     }
@@ -287,8 +288,8 @@ fn draw_baselines(ui: &mut Ui, cx: &mut PageContext<'_>, page: &TargetsPage) {
     text::small(ui, &page.asked_questions);
 }
 
-fn draw_fact(ui: &mut Ui, cx: &mut PageContext<'_>, review: ReviewId, fact: &CountedFact) {
-    let typed = cx.drafts.plan.targets.facts.entry((review, fact.id.clone()));
+fn draw_fact(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, review: ReviewId, fact: &CountedFact) {
+    let typed = cx.drafts.page.targets.facts.entry((review, fact.id.clone()));
     let typed = typed.or_insert_with(|| fact.number.clone());
     let field = field::field(ui, &fact.title, tr!("targets-number-hint"), typed);
     let text = typed.trim().to_owned();

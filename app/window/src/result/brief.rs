@@ -17,7 +17,7 @@ use muster_view::{
     },
 };
 
-use super::{Detail, ResultPage, ShownReview, editor};
+use super::{Detail, Drafts, ResultPage, ShownReview, editor};
 use crate::{
     page::PageContext,
     route::Route,
@@ -31,14 +31,19 @@ const MIN_TWO_COLUMN_WIDTH: f32 = 860.0;
 const SIDE_SHARE: f32 = 0.42;
 
 /// Draws everything between the headline and the findings.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, page: &ResultPage) {
+pub(super) fn ui(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    shown: ShownReview<'_>,
+    page: &ResultPage,
+) {
     let brief = &page.brief;
     draw_status(ui, shown, page);
     draw_unsent(ui, cx, shown);
     if !editor::draw_if_open(ui, cx, shown, brief, None) {
         draw_summary(ui, cx, shown, brief);
         // The button stays while a finding is edited, or the page would move under the pointer.
-        let busy = cx.drafts.result.editors.why_busy(shown.review.id);
+        let busy = cx.drafts.page.editors.why_busy(shown.review.id);
         if editor::may_write(cx, shown)
             && (brief.summary.is_suggested || brief.summary.text.is_empty())
             && Button::link(tr!("results-write-summary")).why_not(busy).ui(ui).clicked()
@@ -97,7 +102,7 @@ fn draw_status(ui: &mut Ui, shown: ShownReview<'_>, page: &ResultPage) {
 }
 
 /// Offers a file for the members who get the result or a signature in no other way.
-pub(super) fn draw_unsent(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
+pub(super) fn draw_unsent(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
     if muster_demo::is_example(&shown.workspace.name) {
         return;
     }
@@ -122,13 +127,18 @@ pub(super) fn draw_unsent(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownRev
             && sign_off.is_some_and(|it| it.asked.is_empty())
             && Button::link(tr!("delivery-ask-first")).ui(ui).clicked()
         {
-            cx.drafts.result.show_detail(Detail::Signing);
+            cx.drafts.page.show_detail(Detail::Signing);
         }
     });
 }
 
 /// Draws the summary. A click on it opens the editor, if the user may write.
-fn draw_summary(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, brief: &Brief) {
+fn draw_summary(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    shown: ShownReview<'_>,
+    brief: &Brief,
+) {
     let summary = &brief.summary.text;
     if summary.is_empty() {
         return;

@@ -15,7 +15,7 @@ use muster_view::{
     text::i18n::tr,
 };
 
-use super::destroy_assessment;
+use super::{Drafts, destroy_assessment};
 use crate::{
     page::{PageContext, memo::PageMemo},
     theme::{self, icon},
@@ -52,10 +52,10 @@ enum ComparisonColumn {
 const MAX_LISTED: usize = 8;
 
 /// Draws the detail.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(workspace) = cx.workspace() else { return };
     let current_review = cx.review().map(|it| it.id);
-    let hidden = cx.drafts.early_reading.hidden_reviews(workspace);
+    let hidden = cx.shared.early_reading.hidden_reviews(workspace);
     let mut choices = comparison::comparable_reviews(workspace);
     choices.retain(|(id, _)| !hidden.contains(id));
     choose_default_pair(&mut cx.drafts.changes, workspace, current_review);
@@ -89,7 +89,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Draws the results of earlier reviews, if there are any.
-fn draw_trend(ui: &mut Ui, cx: &mut PageContext<'_>, review: &Review) {
+fn draw_trend(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, review: &Review) {
     let Some(synced) = cx.synced_workspace() else { return };
     let compute = || trend_points(&synced.workspace, review);
     let reviews = cx.drafts.changes.trend.get_or_compute(synced, review.id, compute);

@@ -16,7 +16,7 @@ use muster_view::{
     text::{i18n::tr, screen::Screen},
 };
 
-use super::ShownReview;
+use super::{Drafts, ShownReview};
 use crate::{
     command::Effect,
     page::{PageContext, memo::PageMemo},
@@ -52,12 +52,12 @@ struct CrosswalkPage {
 }
 
 /// Draws the section.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
     text::muted(ui, tr!("results-as-about"));
     let Some(workspace) = cx.synced_workspace() else { return };
-    let packs = &mut cx.drafts.packs;
+    let packs = &mut cx.shared.packs;
     packs.update(ui.ctx(), cx.state.library_folders());
-    let draft = &mut cx.drafts.result.crosswalk;
+    let draft = &mut cx.drafts.page.crosswalk;
     let known = packs.all();
     let (own, chosen) = (shown.framework, draft.chosen);
     let key = CrosswalkKey {
@@ -109,7 +109,7 @@ fn draw_framework_choice(
     ui.add_space(theme::S);
 }
 
-fn draw_reading(ui: &mut Ui, cx: &mut PageContext<'_>, reading: &CrosswalkReading) {
+fn draw_reading(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, reading: &CrosswalkReading) {
     text::strong(ui, &reading.describe_coverage());
     text::muted(ui, tr!("results-as-means"));
     if !reading.through.is_empty() {
@@ -126,7 +126,7 @@ fn draw_reading(ui: &mut Ui, cx: &mut PageContext<'_>, reading: &CrosswalkReadin
     }
 }
 
-fn draw_dimension(ui: &mut Ui, cx: &mut PageContext<'_>, dimension: &DimensionReading) {
+fn draw_dimension(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, dimension: &DimensionReading) {
     text::heading(ui, &dimension.title);
     for category in dimension.touched() {
         layout::rule(ui);
@@ -143,7 +143,7 @@ fn draw_dimension(ui: &mut Ui, cx: &mut PageContext<'_>, dimension: &DimensionRe
 }
 
 /// Draws a category with its related answers. Each answer is a button that leads to Answer.
-fn draw_category(ui: &mut Ui, cx: &mut PageContext<'_>, category: &CategoryReading) {
+fn draw_category(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, category: &CategoryReading) {
     text::strong(ui, &category.title);
     for (index, answer) in category.answers.iter().enumerate() {
         let name = tr!("results-go-to", question = format!("{}, {}", answer.title, answer.text));

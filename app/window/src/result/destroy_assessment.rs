@@ -14,6 +14,7 @@ use muster_report::final_export;
 use muster_system::local_time;
 use muster_view::text::{folder, i18n::tr, labels};
 
+use super::Drafts;
 use crate::{
     bridge::requests::{ExportAssessment, Progress},
     command::Effect,
@@ -85,7 +86,7 @@ impl DestroyDialog {
 }
 
 /// Draws the section.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let finished: Vec<&Assessment> =
         workspace.assessments.values().filter(|it| is_finished(workspace, it)).collect();
     if finished.is_empty() && workspace.destroyed.is_empty() {
@@ -169,7 +170,7 @@ fn signed_tier<'a>(
 }
 
 /// Draws the dialog, which asks for the folder of the export and for the title of the assessment.
-fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
+fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let Some(mut dialog) = cx.drafts.destroy_assessment.dialog.take() else { return };
     let Some(assessment) = workspace.assessments.get(&dialog.assessment) else { return };
     if finish_export(cx, &mut dialog) {
@@ -236,7 +237,7 @@ fn draw_export_choice(ui: &mut Ui, dialog: &mut DestroyDialog) {
 
 /// Stores the folder once the user has chosen it, and destroys the assessment once its export is written. Returns
 /// whether the assessment was destroyed, so that the dialog closes.
-fn finish_export(cx: &mut PageContext<'_>, dialog: &mut DestroyDialog) -> bool {
+fn finish_export(cx: &mut PageContext<'_, Drafts>, dialog: &mut DestroyDialog) -> bool {
     if let Some(Ok(folder)) = files::finish(&mut dialog.choosing) {
         dialog.folder = folder;
     }

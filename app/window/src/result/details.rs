@@ -5,7 +5,7 @@ use muster_model::{workspace::ReviewState, xray::run_checks};
 use muster_system::local_time;
 use muster_view::{review::brief::Brief, text::i18n::tr};
 
-use super::{ResultPage, ShownReview, crosswalk_reading, reasons, sign_off, xray};
+use super::{Drafts, ResultPage, ShownReview, crosswalk_reading, reasons, sign_off, xray};
 use crate::{
     command::Effect,
     page::{PageContext, rights},
@@ -31,12 +31,17 @@ pub enum Detail {
 }
 
 /// Draws the links, the detail that is folded out, and the footer.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, page: &ResultPage) {
+pub(super) fn ui(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    shown: ShownReview<'_>,
+    page: &ResultPage,
+) {
     let ShownReview { workspace, review, framework } = shown;
     let today = local_time::local_day(cx.now);
     let Some(synced) = cx.synced_workspace() else { return };
     let check = || run_checks(workspace, framework, review, today);
-    let findings = cx.drafts.result.xray.get_or_compute(synced, (review.id, today), check);
+    let findings = cx.drafts.page.xray.get_or_compute(synced, (review.id, today), check);
     let signing = match review.state {
         ReviewState::Closed => tr!("results-signatures").to_owned(),
         ReviewState::Open | ReviewState::Revealed => {
@@ -62,7 +67,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, 
             cx.route(Route::Checks);
         }
     });
-    if let Some(detail) = cx.drafts.result.detail {
+    if let Some(detail) = cx.drafts.page.detail {
         ui.add_space(theme::S);
         match detail {
             Detail::Reasons => reasons::ui(ui, cx, page),
@@ -80,25 +85,25 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, 
 }
 
 /// Draws the link to the history, and the history if it is folded out, on a page without a result.
-pub(super) fn draw_history_only(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(super) fn draw_history_only(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     ui.add_space(theme::XL);
     let link =
         ui.vertical_centered(|ui| draw_link(ui, cx, tr!("results-changes"), Detail::History));
-    if cx.drafts.result.detail == Some(Detail::History) {
+    if cx.drafts.page.detail == Some(Detail::History) {
         changes::ui(ui, cx);
     }
     scroll_to_links(ui, cx, link.response.rect);
 }
 
 /// Offers to import an earlier review, which gives the result a trend.
-pub(super) fn draw_import_link(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(super) fn draw_import_link(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     if rights::may_import_review(cx) && Button::ghost(tr!("tables-title")).ui(ui).clicked() {
         cx.route(Route::ChooseEarlierReview);
     }
 }
 
-fn draw_link(ui: &mut Ui, cx: &mut PageContext<'_>, label: &str, detail: Detail) {
-    let draft = &mut cx.drafts.result;
+fn draw_link(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, label: &str, detail: Detail) {
+    let draft = &mut cx.drafts.page;
     let is_open = draft.detail == Some(detail);
     let chevron = if is_open { icon::CHEVRON_DOWN } else { icon::CHEVRON_RIGHT };
     let link = Button::ghost(label).icon(chevron).selected(is_open).ui(ui);
@@ -109,8 +114,8 @@ fn draw_link(ui: &mut Ui, cx: &mut PageContext<'_>, label: &str, detail: Detail)
 }
 
 /// Scrolls the links to the top of the window, once after a detail was folded out.
-fn scroll_to_links(ui: &Ui, cx: &mut PageContext<'_>, links: egui::Rect) {
-    if !ui.ctx().will_discard() && std::mem::take(&mut cx.drafts.result.scrolls_to_detail) {
+fn scroll_to_links(ui: &Ui, cx: &mut PageContext<'_, Drafts>, links: egui::Rect) {
+    if !ui.ctx().will_discard() && std::mem::take(&mut cx.drafts.page.scrolls_to_detail) {
         let rect = links.expand2(egui::vec2(0.0, theme::L));
         ui.scroll_to_rect_animation(rect, Some(Align::TOP), ScrollAnimation::none());
     }
@@ -135,7 +140,7 @@ fn draw_peers(ui: &mut Ui, brief: &Brief) {
 }
 
 /// Draws what the result rests on, and its fingerprint.
-fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_>, page: &ResultPage) {
+fn draw_footer(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &ResultPage) {
     ui.add_space(theme::S);
     layout::rule(ui);
     text::small(ui, &format!("{} · {}", page.brief.basis, page.subject));

@@ -3,6 +3,7 @@
 use egui::Ui;
 use muster_view::{review::results::DueQuestion, text::i18n::tr};
 
+use super::Drafts;
 use crate::{
     page::PageContext,
     route::Route,
@@ -14,7 +15,7 @@ use crate::{
 ///
 /// `due` must be sorted so that the overdue questions, which have a day, come first. Each group lists `max_listed`
 /// questions until the user expands it.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, due: &[DueQuestion], max_listed: usize) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, due: &[DueQuestion], max_listed: usize) {
     let (overdue, undated) = due.split_at(due.partition_point(|it| it.has_day));
     draw_group(ui, cx, &tr!("results-due", n = overdue.len()), overdue, max_listed);
     draw_group(ui, cx, &tr!("results-undated", n = undated.len()), undated, max_listed);
@@ -22,7 +23,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, due: &[DueQuestion], max_listed
 
 fn draw_group(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     title: &str,
     due: &[DueQuestion],
     max_listed: usize,

@@ -21,7 +21,7 @@ use muster_view::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::ShownReview;
+use super::{Drafts, ShownReview};
 use crate::{
     page::PageContext,
     task::Task,
@@ -105,7 +105,7 @@ impl Editor {
 
     fn plan(
         &self,
-        cx: &PageContext<'_>,
+        cx: &PageContext<'_, Drafts>,
         review: ReviewId,
         brief: &Brief,
     ) -> Result<EditPlan, String> {
@@ -151,26 +151,32 @@ impl Editor {
 }
 
 /// Returns whether the user may edit the summary and the findings.
-pub(super) fn may_write(cx: &PageContext<'_>, shown: ShownReview<'_>) -> bool {
+pub(super) fn may_write(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> bool {
     let review = shown.review;
     review.state != ReviewState::Closed
         && cx.why_not(Permission::WriteFindings(review.id)).is_none()
 }
 
 /// Returns whether another editor may open: no unsaved text would be lost.
-pub(super) fn may_open(cx: &PageContext<'_>, shown: ShownReview<'_>) -> bool {
-    may_write(cx, shown) && cx.drafts.result.editors.why_busy(shown.review.id).is_none()
+pub(super) fn may_open(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> bool {
+    may_write(cx, shown) && cx.drafts.page.editors.why_busy(shown.review.id).is_none()
 }
 
-fn open(ui: &Ui, cx: &mut PageContext<'_>, review: ReviewId, finding: Option<Name>, typed: Fields) {
+fn open(
+    ui: &Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    review: ReviewId,
+    finding: Option<Name>,
+    typed: Fields,
+) {
     let editor = Editor { finding, initial: typed.clone(), typed };
-    cx.drafts.result.editors.open.insert(review, editor);
+    cx.drafts.page.editors.open.insert(review, editor);
     ui.ctx().request_repaint();
 }
 
 pub(super) fn open_summary(
     ui: &Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     brief: &Brief,
 ) {
@@ -182,7 +188,7 @@ pub(super) fn open_summary(
 
 pub(super) fn open_finding(
     ui: &Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     it: &BriefFinding,
 ) {
@@ -198,7 +204,7 @@ pub(super) fn open_finding(
     open(ui, cx, shown.review.id, Some(it.id.clone()), fields);
 }
 
-pub(super) fn open_new_finding(ui: &Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
+pub(super) fn open_new_finding(ui: &Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
     match new_action_id() {
         Ok(id) => {
             open(ui, cx, shown.review.id, Some(Name::nearest(&id.to_string())), Fields::default());
@@ -208,11 +214,11 @@ pub(super) fn open_new_finding(ui: &Ui, cx: &mut PageContext<'_>, shown: ShownRe
 }
 
 /// Closes the editors whose text is on disk, and reports those whose text couldn't be written.
-pub fn finish_tasks(cx: &mut PageContext<'_>) {
-    for (review, mut task) in std::mem::take(&mut cx.drafts.result.editors.saving) {
+pub fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
+    for (review, mut task) in std::mem::take(&mut cx.drafts.page.editors.saving) {
         match task.take() {
-            None => drop(cx.drafts.result.editors.saving.insert(review, task)),
-            Some(Ok(_)) => drop(cx.drafts.result.editors.open.remove(&review)),
+            None => drop(cx.drafts.page.editors.saving.insert(review, task)),
+            Some(Ok(_)) => drop(cx.drafts.page.editors.open.remove(&review)),
             Some(Err(failure)) => cx.show_failure(failure),
         }
     }
@@ -221,12 +227,12 @@ pub fn finish_tasks(cx: &mut PageContext<'_>) {
 /// Draws the editor if it is open for `finding`, or for the summary if that is `None`. Returns whether it is.
 pub(super) fn draw_if_open(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     brief: &Brief,
     finding: Option<&Name>,
 ) -> bool {
-    let (review, editors) = (shown.review.id, &cx.drafts.result.editors);
+    let (review, editors) = (shown.review.id, &cx.drafts.page.editors);
     let editor = editors.open.get(&review).filter(|it| it.finding.as_ref() == finding);
     let Some(mut editor) = editor.cloned() else { return false };
     let is_saving = editors.saving.contains_key(&review);
@@ -266,7 +272,7 @@ pub(super) fn draw_if_open(
         }
         stays_open.inner
     });
-    let open = &mut cx.drafts.result.editors.open;
+    let open = &mut cx.drafts.page.editors.open;
     if form.inner {
         open.insert(review, editor)
     } else {
@@ -293,7 +299,7 @@ fn draw_summary_fields(ui: &mut Ui, fields: &mut Fields) {
 /// Draws a field for each strength, and buttons that hide it or bring the hidden ones back.
 fn draw_strengths(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     editor: &mut Editor,
     brief: &Brief,
@@ -369,7 +375,7 @@ fn draw_question_choice(ui: &mut Ui, fields: &mut Fields, brief: &Brief) {
 /// Returns whether the editor stays open.
 fn draw_save_and_cancel(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     review: ReviewId,
     editor: &Editor,
     brief: &Brief,
@@ -383,7 +389,7 @@ fn draw_save_and_cancel(
         Ok(plan) if is_saved && plan.is_empty() => return false,
         Ok(plan) if is_saved => {
             let task = cx.commit_task(plan);
-            cx.drafts.result.editors.saving.insert(review, task);
+            cx.drafts.page.editors.saving.insert(review, task);
         }
         Err(reason) if editor.is_changed() => drop(text::small(ui, &reason)),
         Ok(_) | Err(_) => {}
@@ -394,7 +400,7 @@ fn draw_save_and_cancel(
 /// Draws the buttons that move or remove the finding at `place`. Returns whether it stays.
 fn draw_list_buttons(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     review: ReviewId,
     brief: &Brief,
     place: usize,

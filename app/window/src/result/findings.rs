@@ -10,7 +10,7 @@ use muster_view::{
     text::{i18n::tr, labels, screen::Screen},
 };
 
-use super::{ShownReview, editor};
+use super::{Drafts, ShownReview, editor};
 use crate::{
     command::Effect,
     page::PageContext,
@@ -25,9 +25,14 @@ const SEVERITY_WIDTH: f32 = 100.0;
 const ACTION_WIDTH: f32 = 136.0;
 
 /// Draws the list with its heading.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, brief: &Brief) {
+pub(super) fn ui(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    shown: ShownReview<'_>,
+    brief: &Brief,
+) {
     let may_edit = editor::may_open(cx, shown);
-    let added = cx.drafts.result.editors.unlisted_finding(shown.review.id, brief);
+    let added = cx.drafts.page.editors.unlisted_finding(shown.review.id, brief);
     if brief.findings.is_empty() && added.is_none() && !may_edit {
         return;
     }
@@ -49,7 +54,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, 
         }
         layout::at_right(ui, |ui| {
             if Button::ghost(tr!("results-findings-add")).ui(ui).clicked() {
-                cx.drafts.result.shows_all_findings = true;
+                cx.drafts.page.shows_all_findings = true;
                 editor::open_new_finding(ui, cx, shown);
             }
         });
@@ -65,10 +70,10 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, 
     }
 }
 
-fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, brief: &Brief) {
+fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>, brief: &Brief) {
     let mut hidden = 0;
     for (index, finding) in brief.findings.iter().enumerate() {
-        let draft = &cx.drafts.result;
+        let draft = &cx.drafts.page;
         if index >= MAX_LISTED
             && !draft.shows_all_findings
             && !draft.editors.is_open(shown.review.id, &finding.id)
@@ -84,11 +89,16 @@ fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, brie
         }
     }
     if hidden > 0 && Button::ghost(&tr!("widgets-more", n = hidden)).ui(ui).clicked() {
-        cx.drafts.result.shows_all_findings = true;
+        cx.drafts.page.shows_all_findings = true;
     }
 }
 
-fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, it: &BriefFinding) {
+fn draw_row(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    shown: ShownReview<'_>,
+    it: &BriefFinding,
+) {
     let text_width = ui.available_width() - SEVERITY_WIDTH - ACTION_WIDTH;
     if text_width < 240.0 {
         draw_severity(ui, it);
@@ -119,7 +129,7 @@ fn draw_severity(ui: &mut Ui, finding: &BriefFinding) {
 
 fn draw_statement(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     it: &BriefFinding,
 ) {
@@ -147,7 +157,12 @@ fn draw_statement(
 }
 
 /// Draws the button that adds the finding to the plan, or a link to the plan if it is there.
-fn draw_action(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, it: &BriefFinding) {
+fn draw_action(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    shown: ShownReview<'_>,
+    it: &BriefFinding,
+) {
     if !it.planned.is_empty() {
         let name = tr!("brief-planned", names = it.planned.join("; "));
         let link = Button::ghost(tr!("results-findings-planned"))

@@ -13,7 +13,7 @@ use muster_view::{
     text::{caution::describe_caution, i18n::tr},
 };
 
-use super::ShownReview;
+use super::{Drafts, ShownReview};
 use crate::{
     command::Effect,
     page::{PageContext, cautions, names},
@@ -56,7 +56,7 @@ enum Choice {
 /// Draws the button that finishes the review, or reveals one that was closed while it was secret, if the user may.
 pub(super) fn draw_button(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     why_not: Option<&str>,
 ) {
@@ -65,7 +65,7 @@ pub(super) fn draw_button(
         && cx.why_not(Permission::Reveal(review.id)).is_none()
         && Button::secondary(tr!("results-finish-reveal")).ui(ui).clicked()
     {
-        cx.drafts.result.finish = FinishDialog::Reveal(review.id);
+        cx.drafts.page.finish = FinishDialog::Reveal(review.id);
     }
     let button =
         Button::secondary(tr!("results-finish-review")).why_not(cx.read_only().or(why_not));
@@ -77,9 +77,9 @@ pub(super) fn draw_button(
 }
 
 /// Draws the dialog while it is open.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
     let is_running = shown.review.state != ReviewState::Closed;
-    cx.drafts.result.finish = match std::mem::take(&mut cx.drafts.result.finish) {
+    cx.drafts.page.finish = match std::mem::take(&mut cx.drafts.page.finish) {
         // A note stays readable if another facilitator was quicker.
         FinishDialog::Finish(intent, task)
             if intent.review == shown.review.id
@@ -115,7 +115,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) 
 /// Draws the dialog for finishing, and returns its next state.
 fn draw_finishing(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     mut intent: FinishReview,
     mut task: Task<Committed>,
@@ -161,7 +161,7 @@ fn draw_finishing(
 /// Draws the result to sign, and the cautions in one list.
 fn draw_checks(
     ui: &mut Ui,
-    cx: &PageContext<'_>,
+    cx: &PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     plan: &Result<EditPlan, String>,
     task: &Task<Committed>,

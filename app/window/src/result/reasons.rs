@@ -6,7 +6,7 @@ use muster_view::{
     text::i18n::tr,
 };
 
-use super::{ResultPage, dimensions, due, ladders};
+use super::{Drafts, ResultPage, dimensions, due, ladders};
 use crate::{
     page::PageContext,
     theme::{self, icon},
@@ -21,7 +21,7 @@ use crate::{
 const MAX_LISTED: usize = 6;
 
 /// Draws the detail.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: &ResultPage) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &ResultPage) {
     let ResultPage { brief, result, .. } = page;
     if result.has_tiers {
         text::strong(ui, &result.sentence);
@@ -43,7 +43,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: &ResultPage) {
     draw_missing_answers(ui, cx, result);
 
     due::ui(ui, cx, &result.due_questions, MAX_LISTED);
-    dimensions::ui(ui, result, &mut cx.drafts.result.order);
+    dimensions::ui(ui, result, &mut cx.drafts.page.order);
     ladders::draw_main_ladder(ui, &result.rungs);
     for note in &result.rounded {
         text::small(ui, note);
@@ -52,7 +52,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: &ResultPage) {
     draw_figures(ui, &result.figures);
 }
 
-fn draw_missing_answers(ui: &mut Ui, cx: &mut PageContext<'_>, result: &ReviewResult) {
+fn draw_missing_answers(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, result: &ReviewResult) {
     if result.missing.is_empty() {
         return;
     }

@@ -25,6 +25,7 @@ use muster_view::{
     },
 };
 
+use super::Drafts;
 use crate::{
     bridge::requests::MakeSignedReport,
     command::Effects,
@@ -101,7 +102,7 @@ pub struct ShareDraft {
 }
 
 /// Draws the dialog while it is open.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(((synced, review), framework)) =
         cx.synced_workspace().zip(cx.review()).zip(cx.framework())
     else {
@@ -117,7 +118,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     if cx.drafts.share.finishing.take() == Some(review.id) {
         if review.state == ReviewState::Closed {
             cx.drafts.share.open();
-        } else if cx.drafts.result.is_finishing() {
+        } else if cx.drafts.page.is_finishing() {
             cx.drafts.share.finishing = Some(review.id);
         }
     }
@@ -146,7 +147,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     }
 }
 
-fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, input: &ReportInput) -> Option<Exit> {
+fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInput) -> Option<Exit> {
     let mut exit = None;
     text::title(ui, tr!("results-share-dialog"));
     let height = (ui.ctx().content_rect().height() - 190.0).clamp(100.0, 640.0);
@@ -186,7 +187,11 @@ fn draw_view(ui: &mut Ui, draft: &mut ShareDraft, input: &ReportInput) {
 }
 
 /// Draws the missing names, the buttons that save a file, and the state of the last one.
-fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_>, input: &ReportInput) -> Option<Exit> {
+fn draw_buttons(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    input: &ReportInput,
+) -> Option<Exit> {
     let missing_name = ui.scope(|ui| names::draw_fields(ui, cx)).inner;
     text::optional(ui, text::small, missing_name.unwrap_or_default());
     let draft = &mut cx.drafts.share;
@@ -299,7 +304,7 @@ impl ShareDraft {
 }
 
 /// Asks for a path, then creates and writes the report on a background thread.
-fn start_export(ui: &Ui, cx: &mut PageContext<'_>, form: &ReportForm, input: ReportInput) {
+fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, form: &ReportForm, input: ReportInput) {
     let (options, format) = (form.to_report_options(), form.format);
     let name = form.file_name(&input.review);
     // Only the node has the key to sign with.

@@ -11,7 +11,7 @@ use muster_model::{
 };
 use muster_view::text::{i18n::tr, sign_off::SignOffRowState};
 
-use super::ShownReview;
+use super::{Drafts, ShownReview};
 use crate::{
     page::{PageContext, cautions},
     theme::{self, icon},
@@ -40,23 +40,23 @@ pub(super) fn is_awaited(shown: ShownReview<'_>) -> bool {
 }
 
 /// Draws the button that opens the dialog for signing.
-pub(super) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
+pub(super) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
     let why_not = cx.why_not(Permission::SignOff(shown.review.id));
     let button = Button::secondary(tr!("results-sign")).name(tr!("results-sign-name"));
     if button.why_not(why_not.as_deref()).ui(ui).clicked() {
-        cx.drafts.result.sign_off.signing = Some(SignOff::suggested(shown.workspace, shown.review));
+        cx.drafts.page.sign_off.signing = Some(SignOff::suggested(shown.workspace, shown.review));
     }
     text::optional(ui, text::small, why_not.as_deref().unwrap_or_default());
 }
 
 /// Draws the section.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
     if shown.workspace.is_alone() && shown.review.is_secret() {
         return;
     }
     let panel = SignOffPanel::new(shown.workspace, shown.review, shown.framework);
     let (review, read_only) = (shown.review.id, cx.read_only());
-    let is_choosing = cx.drafts.result.sign_off.is_choosing;
+    let is_choosing = cx.drafts.page.sign_off.is_choosing;
     card(ui, |ui| {
         draw_headline(ui, &panel);
         ui.horizontal_wrapped(|ui| {
@@ -66,7 +66,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) 
             }
             let ask = Button::secondary(tr!("results-ask-name")).selected(is_choosing);
             if panel.can_ask && read_only.is_none() && ask.ui(ui).clicked() {
-                cx.drafts.result.sign_off.is_choosing = !is_choosing;
+                cx.drafts.page.sign_off.is_choosing = !is_choosing;
             }
         });
         if is_choosing && panel.can_ask {
@@ -101,7 +101,7 @@ fn draw_headline(ui: &mut Ui, panel: &SignOffPanel) {
 /// Draws a button for each member who can be asked to sign.
 fn draw_member_choice(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     review: ReviewId,
     panel: &SignOffPanel,
 ) {
@@ -122,7 +122,12 @@ fn draw_member_choice(
 }
 
 /// Draws the signature of a member, or the request to sign.
-fn draw_member(ui: &mut Ui, cx: &mut PageContext<'_>, review: ReviewId, row: &SignatoryRow) {
+fn draw_member(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    review: ReviewId,
+    row: &SignatoryRow,
+) {
     let colors = theme::colors(ui);
     let (icon, ink, state) = match row.state {
         SignOffRowState::Asked => (icon::CIRCLE_DASHED, colors.muted, tr!("results-mark-asked")),
@@ -163,8 +168,8 @@ fn draw_member(ui: &mut Ui, cx: &mut PageContext<'_>, review: ReviewId, row: &Si
 }
 
 /// Draws the dialog for signing, while it is open.
-pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
-    let signing = cx.drafts.result.sign_off.signing.take();
+pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
+    let signing = cx.drafts.page.sign_off.signing.take();
     let Some(mut signing) = signing.filter(|it| it.review == shown.review.id) else { return };
     let plan = cx.plan(&signing);
     let panel = SignOffPanel::new(shown.workspace, shown.review, shown.framework);
@@ -192,7 +197,7 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownRev
         dialog::confirm(ui, sign.why_not(plan.as_ref().err().map(String::as_str)))
     });
     match result {
-        dialog::DialogResult::Open => cx.drafts.result.sign_off.signing = Some(signing),
+        dialog::DialogResult::Open => cx.drafts.page.sign_off.signing = Some(signing),
         dialog::DialogResult::Dismissed | dialog::DialogResult::With(false) => {}
         // The note may have changed in this frame.
         dialog::DialogResult::With(true) => {

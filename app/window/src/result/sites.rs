@@ -20,6 +20,7 @@ use muster_view::{
     text::{advice::Advice, i18n::tr, screen::Screen},
 };
 
+use super::Drafts;
 use crate::{
     bridge::requests::{ReadAnswerOpener, Sign},
     command::Effect,
@@ -81,12 +82,12 @@ pub fn accepts_dropped(screen: Screen, paths: &[PathBuf]) -> bool {
 }
 
 /// Imports files that were dropped on the window.
-pub fn import_dropped(cx: &mut PageContext<'_>, paths: Vec<PathBuf>) {
+pub fn import_dropped(cx: &mut PageContext<'_, Drafts>, paths: Vec<PathBuf>) {
     cx.drafts.sites.dropped_paths.extend(paths);
 }
 
 /// Draws Sites.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(workspace) = cx.workspace() else { return };
     update_cards(ui.ctx(), cx, workspace);
     update_export(ui.ctx(), cx);
@@ -113,7 +114,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Requests the key that opens the cards, reads them, and imports dropped files.
-fn update_cards(ctx: &egui::Context, cx: &mut PageContext<'_>, workspace: &Workspace) {
+fn update_cards(ctx: &egui::Context, cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let folder = cx.state.workspace_folder();
     let draft = &mut cx.drafts.sites;
     if draft.folder != folder {
@@ -185,7 +186,7 @@ fn draw_last_import(ui: &mut Ui, draft: &SitesDraft) {
 }
 
 /// Draws a table for each edition of a framework.
-fn draw_sites(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
+fn draw_sites(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let draft = &mut cx.drafts.sites;
     for problem in &draft.cards.problems {
         feedback::warning_card(ui, tr!("sites-unreadable"), problem);
@@ -293,7 +294,7 @@ fn draw_score(ui: &mut Ui, score: &SiteScore, name: &str) {
 }
 
 /// Draws the code that other sites need for their cards.
-fn draw_code(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
+fn draw_code(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let Some(code) = site_cards::card_code(workspace) else { return };
     let copy = |ui: &mut Ui| {
         if Button::secondary(tr!("sites-copy")).icon(icon::COPY).ui(ui).clicked() {
@@ -307,7 +308,7 @@ fn draw_code(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
 }
 
 /// Draws the form that writes the card of this workspace.
-fn draw_export(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
+fn draw_export(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let Some(review) = cx.review() else { return };
     let finished = latest_finished(workspace, review);
     let draft = &mut cx.drafts.sites.form;
@@ -352,7 +353,7 @@ fn draw_export(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
 }
 
 /// Saves the card once it is signed, and shows a message once it is saved.
-fn update_export(ctx: &egui::Context, cx: &mut PageContext<'_>) {
+fn update_export(ctx: &egui::Context, cx: &mut PageContext<'_, Drafts>) {
     let signed = cx.drafts.sites.form.signature.take();
     if let Some(Err(failure)) = signed {
         return cx.show_failure(failure);

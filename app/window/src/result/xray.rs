@@ -4,6 +4,7 @@ use egui::Ui;
 use muster_model::xray::{XrayCheck, XrayFinding};
 use muster_view::text::{i18n::tr, screen::Screen, xray};
 
+use super::Drafts;
 use crate::{
     command::Effect,
     page::{PageContext, ShownReview},
@@ -15,7 +16,7 @@ use crate::{
 /// Draws the section.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     findings: &[XrayFinding],
 ) {
@@ -31,7 +32,7 @@ pub(super) fn ui(
 /// Draws a finding as a button that leads to the page where it can be fixed.
 fn draw_finding(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     finding: &XrayFinding,
 ) {

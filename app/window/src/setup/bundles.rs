@@ -12,6 +12,7 @@ use muster_sync::{
 };
 use muster_view::text::{advice::Advice, i18n::tr};
 
+use super::Drafts;
 use crate::{
     files::BackgroundTask,
     page::PageContext,
@@ -67,7 +68,7 @@ enum BundleStage {
 }
 
 /// Draws the dialog, whatever page is shown.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let stage = std::mem::take(&mut cx.drafts.bundles.stage);
     cx.drafts.bundles.stage = match stage {
         BundleStage::Closed => BundleStage::Closed,

@@ -14,7 +14,7 @@ use muster_sync::{
 };
 use muster_view::text::{advice::Advice, folder, i18n::tr};
 
-use super::safety;
+use super::{Drafts, safety};
 use crate::{
     bridge::requests::{AddFolder, ExchangeFolders, RemoveFolder},
     command::Effect,
@@ -73,11 +73,16 @@ impl FoldersDraft {
 }
 
 /// Asks for a shared folder, and adds it to the workspace shown.
-pub fn choose_shared(ctx: &Context, cx: &mut PageContext<'_>) {
+pub fn choose_shared(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
     choose(ctx, cx, FolderKind::Shared, None);
 }
 
-fn choose(ctx: &Context, cx: &mut PageContext<'_>, kind: FolderKind, replaces: Option<PathBuf>) {
+fn choose(
+    ctx: &Context,
+    cx: &mut PageContext<'_, Drafts>,
+    kind: FolderKind,
+    replaces: Option<PathBuf>,
+) {
     let title = match kind {
         FolderKind::Shared => tr!("people-folder-choose-shared"),
         FolderKind::Backup => tr!("people-folder-choose-backup"),
@@ -87,7 +92,7 @@ fn choose(ctx: &Context, cx: &mut PageContext<'_>, kind: FolderKind, replaces: O
 }
 
 /// Reads and writes all folders of the workspace shown, if it has any. The result is shown as a message.
-pub fn exchange_now(cx: &mut PageContext<'_>) {
+pub fn exchange_now(cx: &mut PageContext<'_, Drafts>) {
     let Some(synced) = cx.synced_workspace() else { return };
     if !synced.sync.folders.is_empty() {
         cx.drafts.folders.exchange = cx.call(ExchangeFolders { workspace: synced.workspace.id });
@@ -95,7 +100,7 @@ pub fn exchange_now(cx: &mut PageContext<'_>) {
 }
 
 /// Adds a folder once it is chosen, and reports work that has ended.
-pub(crate) fn finish_tasks(cx: &mut PageContext<'_>) {
+pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
     let Some(synced) = cx.synced_workspace() else { return };
     if let Some(new_folder) = cx.drafts.folders.new_folder.take() {
         cx.drafts.folders.new_folder = continue_adding(cx, &synced.workspace, new_folder);
@@ -109,7 +114,7 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_>) {
 
 /// Takes the next step with `new_folder`. Returns it unless the work has ended.
 fn continue_adding(
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     workspace: &Workspace,
     mut new_folder: NewFolder,
 ) -> Option<NewFolder> {
@@ -138,7 +143,11 @@ fn continue_adding(
 }
 
 /// Shows the problem of each folder, and the numbers of changes if any folder works.
-fn report_exchange(cx: &mut PageContext<'_>, folders: &[FolderStatus], summary: &FolderSummary) {
+fn report_exchange(
+    cx: &mut PageContext<'_, Drafts>,
+    folders: &[FolderStatus],
+    summary: &FolderSummary,
+) {
     for problem in folders.iter().filter_map(describe_problem) {
         cx.show_failure(problem);
     }
@@ -164,7 +173,7 @@ pub fn broken_shared_folder(synced: &SyncedWorkspace) -> Option<&FolderStatus> {
 }
 
 /// Draws the problem of a folder across the top of the window, with the button that fixes it.
-pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_>, status: &FolderStatus) {
+pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, status: &FolderStatus) {
     let Some(Advice { headline, remedy }) = describe_problem(status) else { return };
     let fix = fix_label(cx, status);
     if feedback::alert(ui, &format!("{headline}. {remedy}"), fix) {
@@ -173,7 +182,7 @@ pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_>, status: &FolderStatus)
 }
 
 /// Draws the problem of a folder, if it has one, with the button that fixes it.
-fn draw_problem(ui: &mut Ui, cx: &mut PageContext<'_>, status: &FolderStatus) {
+fn draw_problem(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, status: &FolderStatus) {
     let Some(Advice { headline, remedy }) = describe_problem(status) else { return };
     if feedback::error_card(ui, &headline, &remedy, fix_label(cx, status)) {
         fix_problem(ui.ctx(), cx, status);
@@ -181,7 +190,7 @@ fn draw_problem(ui: &mut Ui, cx: &mut PageContext<'_>, status: &FolderStatus) {
 }
 
 /// Returns the label of the button that fixes the problem of a folder; `None` while it can't be pressed.
-fn fix_label(cx: &PageContext<'_>, status: &FolderStatus) -> Option<&'static str> {
+fn fix_label(cx: &PageContext<'_, Drafts>, status: &FolderStatus) -> Option<&'static str> {
     if why_not(cx).is_some() {
         None
     } else if status.problem == Some(FolderProblem::Missing) {
@@ -191,7 +200,7 @@ fn fix_label(cx: &PageContext<'_>, status: &FolderStatus) -> Option<&'static str
     }
 }
 
-fn fix_problem(ctx: &Context, cx: &mut PageContext<'_>, status: &FolderStatus) {
+fn fix_problem(ctx: &Context, cx: &mut PageContext<'_, Drafts>, status: &FolderStatus) {
     if status.problem == Some(FolderProblem::Missing) {
         choose(ctx, cx, status.kind, Some(status.path.clone()));
     } else {
@@ -200,12 +209,12 @@ fn fix_problem(ctx: &Context, cx: &mut PageContext<'_>, status: &FolderStatus) {
 }
 
 /// Returns the reason why the folders can't be changed now, if there is one.
-pub fn why_not(cx: &PageContext<'_>) -> Option<String> {
+pub fn why_not(cx: &PageContext<'_, Drafts>) -> Option<String> {
     cx.read_only().map(str::to_owned).or_else(|| cx.drafts.folders.progress())
 }
 
 /// Draws the section that lists the folders.
-pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(synced) = cx.synced_workspace() else { return };
     section(ui, tr!("people-folders"), |ui| {
         if folder::shared_folder(&synced.sync).is_none() {
@@ -224,7 +233,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     draw_removal_dialog(ui, cx, synced);
 }
 
-fn draw_add_buttons(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_add_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let why_not = why_not(cx);
     ui.horizontal_wrapped(|ui| {
         let add = Button::secondary(tr!("people-folder-add-shared")).icon(icon::FOLDER_PLUS);
@@ -237,7 +246,7 @@ fn draw_add_buttons(ui: &mut Ui, cx: &mut PageContext<'_>) {
 
 fn draw_folder(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     workspace: &Workspace,
     status: &FolderStatus,
 ) {
@@ -295,7 +304,7 @@ fn draw_skipped_files(ui: &mut Ui, status: &FolderStatus) {
     }
 }
 
-fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &SyncedWorkspace) {
+fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
     let Some(path) = cx.drafts.folders.removing.take() else { return };
     let Some(status) = synced.sync.folders.iter().find(|it| it.path == path) else { return };
     let title = tr!("people-folder-remove-title", name = folder::name(&path));

@@ -15,7 +15,7 @@ use muster_view::text::{
     refusal,
 };
 
-use super::new_review;
+use super::{Drafts, new_review};
 use crate::{
     files,
     page::PageContext,
@@ -50,8 +50,8 @@ const MAX_WITHOUT_SEARCH: usize = 6;
 const INDENT: f32 = 16.0;
 
 /// Draws Frameworks.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
-    cx.drafts.packs.update(ui.ctx(), cx.state.library_folders());
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+    cx.shared.packs.update(ui.ctx(), cx.state.library_folders());
     if import::is_open(cx) {
         return import::ui(ui, cx);
     }
@@ -65,8 +65,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Computes the cards again if a framework, its use or the language changed.
-fn update_cards(cx: &mut PageContext<'_>) {
-    let frameworks = data::all_frameworks(&cx.drafts.packs, cx.node_state);
+fn update_cards(cx: &mut PageContext<'_, Drafts>) {
+    let frameworks = data::all_frameworks(&cx.shared.packs, cx.node_state);
     let key = (frameworks, i18n::current_locale());
     let draft = &mut cx.drafts.frameworks;
     if draft.cards_key != key {
@@ -76,7 +76,7 @@ fn update_cards(cx: &mut PageContext<'_>) {
 }
 
 /// Draws a card for each framework.
-fn draw_cards(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_cards(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     update_cards(cx);
     let head = PageHead { title: tr!("frameworks-title"), subtitle: tr!("frameworks-subtitle") };
     let mut imports_file = false;
@@ -88,15 +88,15 @@ fn draw_cards(ui: &mut Ui, cx: &mut PageContext<'_>) {
     };
     let cards = std::mem::take(&mut cx.drafts.frameworks.cards);
     layout::page(ui, theme::PAGE, &head, actions, |ui| {
-        for problem in cx.drafts.packs.problems() {
+        for problem in cx.shared.packs.problems() {
             feedback::warning_card(ui, problem, tr!("frameworks-others-fine"));
             ui.add_space(theme::XS);
         }
         if cards.len() > MAX_WITHOUT_SEARCH {
-            cx.drafts.filter.ui(ui, ui.available_width().min(320.0));
+            cx.shared.filter.ui(ui, ui.available_width().min(320.0));
             ui.add_space(theme::XS);
         }
-        let words = cx.drafts.filter.words();
+        let words = cx.shared.filter.words();
         let matches: Vec<&FrameworkCard> = cards
             .iter()
             .filter(|it| words.are_in([&it.title, &it.facts, &it.purpose, &it.tiers]))
@@ -108,7 +108,7 @@ fn draw_cards(ui: &mut Ui, cx: &mut PageContext<'_>) {
         if matches.is_empty() {
             text::muted(ui, tr!("frameworks-find-none"));
         }
-        if cx.drafts.packs.is_reading() {
+        if cx.shared.packs.is_reading() {
             feedback::waiting(ui, tr!("frameworks-being-read"));
         }
     });
@@ -118,7 +118,7 @@ fn draw_cards(ui: &mut Ui, cx: &mut PageContext<'_>) {
     }
 }
 
-fn draw_card(ui: &mut Ui, cx: &mut PageContext<'_>, card: &FrameworkCard) {
+fn draw_card(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, card: &FrameworkCard) {
     layout::card(ui, |ui| {
         ui.spacing_mut().item_spacing.y = theme::XS;
         let origin = match card.origin {
@@ -156,7 +156,7 @@ fn draw_card(ui: &mut Ui, cx: &mut PageContext<'_>, card: &FrameworkCard) {
 }
 
 /// Returns the reason why no review can be opened with `framework`, if there is one.
-fn why_not(cx: &PageContext<'_>, framework: &Framework) -> Option<String> {
+fn why_not(cx: &PageContext<'_, Drafts>, framework: &Framework) -> Option<String> {
     if cx.workspace().is_none() {
         return Some(tr!("frameworks-why-workspace").to_owned());
     }
@@ -172,7 +172,7 @@ fn draw_use_button(ui: &mut Ui, title: &str, why_not: Option<&str>) -> bool {
 }
 
 /// Draws the questions of a framework. Returns whether the preview stays open.
-fn draw_preview(ui: &mut Ui, cx: &mut PageContext<'_>, preview: &FrameworkPreview) -> bool {
+fn draw_preview(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, preview: &FrameworkPreview) -> bool {
     let (mut begins_review, mut goes_back) = (false, false);
     let size = data::describe_size(&preview.framework);
     let head = PageHead { title: &preview.title, subtitle: &size };

@@ -10,7 +10,7 @@ use muster_model::ids::WorkspaceId;
 use muster_sync::ticket::Ticket;
 use muster_view::{file_kind::FileKind, text::i18n::tr};
 
-use super::join_file;
+use super::{Drafts, join_file};
 use crate::{
     bridge::requests::{Join, PreviewTicket},
     command::Effect,
@@ -33,7 +33,7 @@ pub use data::JoinDraft;
 const REQUEST_INTERVAL: f64 = 20.0;
 
 /// Draws Join.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     cx.drafts.join.suggest(&cx.state.settings.me);
     read_opened_file(ui.ctx(), cx);
     let stage = JoinStage::new(&cx.drafts.join, cx.node_state);
@@ -76,7 +76,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Reads the ticket from the file that the user has chosen. Muster's other files are opened as if they were dropped.
-fn read_opened_file(ctx: &egui::Context, cx: &mut PageContext<'_>) {
+fn read_opened_file(ctx: &egui::Context, cx: &mut PageContext<'_, Drafts>) {
     if let Some(Ok(path)) = files::finish(&mut cx.drafts.join.choosing) {
         if FileKind::of(&path).is_some() {
             cx.route(Route::ReadFile(path));
@@ -91,7 +91,7 @@ fn read_opened_file(ctx: &egui::Context, cx: &mut PageContext<'_>) {
     }
 }
 
-fn draw_ticket(ui: &mut Ui, cx: &mut PageContext<'_>, stage: &JoinStage) {
+fn draw_ticket(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, stage: &JoinStage) {
     let draft = &mut cx.drafts.join;
     form::begin(ui, "ticket");
     field::pasted(ui, tr!("join-ticket"), tr!("join-ticket-hint"), 3, &mut draft.text);
@@ -148,7 +148,7 @@ fn draw_ticket(ui: &mut Ui, cx: &mut PageContext<'_>, stage: &JoinStage) {
     }
 }
 
-fn draw_member(ui: &mut Ui, cx: &mut PageContext<'_>, id: WorkspaceId, name: &str) {
+fn draw_member(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, id: WorkspaceId, name: &str) {
     let headline = tr!("join-member", name = name);
     feedback::note_card(ui, &headline, tr!("join-not-used"));
     ui.add_space(theme::S);
@@ -158,7 +158,12 @@ fn draw_member(ui: &mut Ui, cx: &mut PageContext<'_>, id: WorkspaceId, name: &st
     }
 }
 
-fn draw_preview(ui: &mut Ui, cx: &mut PageContext<'_>, ticket: &Ticket, preview: &TicketPreview) {
+fn draw_preview(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    ticket: &Ticket,
+    preview: &TicketPreview,
+) {
     card(ui, |ui| {
         text::caption(ui, tr!("join-leads-to"));
         text::title(ui, &preview.workspace);
@@ -205,7 +210,7 @@ fn draw_names(ui: &mut Ui, draft: &mut JoinDraft) {
 }
 
 /// Draws the section for joining by file, for when no member is online.
-fn draw_by_file(ui: &mut Ui, cx: &mut PageContext<'_>, stage: &JoinStage, ticket: &Ticket) {
+fn draw_by_file(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, stage: &JoinStage, ticket: &Ticket) {
     section(ui, tr!("join-file"), |ui| {
         text::small(ui, tr!("join-file-about"));
         // The preview already has these fields. Here they leave the focus with the ticket, so that Enter checks it.
@@ -225,7 +230,7 @@ fn draw_by_file(ui: &mut Ui, cx: &mut PageContext<'_>, stage: &JoinStage, ticket
 }
 
 /// Sends a join request with `ticket`.
-fn send_request(ui: &Ui, cx: &mut PageContext<'_>, ticket: Ticket) {
+fn send_request(ui: &Ui, cx: &mut PageContext<'_, Drafts>, ticket: Ticket) {
     let draft = &mut cx.drafts.join;
     draft.requested_at = ui.input(|it| it.time);
     let (name, device) = (draft.me.trim().to_owned(), cx.state.settings.device_name());
@@ -237,7 +242,7 @@ fn send_request(ui: &Ui, cx: &mut PageContext<'_>, ticket: Ticket) {
 /// Draws a join request that waits for a decision, and repeats it from time to time.
 fn draw_waiting(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     request: &JoinRequest,
     problem: Option<&muster_view::text::advice::Advice>,
 ) {

@@ -13,6 +13,7 @@ use muster_view::{
     text::{advice::Advice, i18n::tr},
 };
 
+use super::Drafts;
 use crate::{
     bridge::requests::{AnswerRequestFile, WriteRequestFile},
     command::Effect,
@@ -68,26 +69,31 @@ struct FinishedFile {
 }
 
 /// Writes a request to join with `ticket`.
-pub fn write_request(cx: &mut PageContext<'_>, ticket: Ticket, name: String, device: String) {
+pub fn write_request(
+    cx: &mut PageContext<'_, Drafts>,
+    ticket: Ticket,
+    name: String,
+    device: String,
+) {
     cx.remember_names(&name, &device);
     let task = cx.call(WriteRequestFile { ticket, name, device });
     cx.drafts.join_file.stage = JoinFileStage::Working(JoinSide::Joiner, task);
 }
 
 /// Asks for a request file and answers it.
-pub fn choose_request(ctx: &Context, cx: &mut PageContext<'_>) {
+pub fn choose_request(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
     let opening = files::open_file(ctx, tr!("join-file-open-title"));
     cx.drafts.join_file.stage = JoinFileStage::Opening(opening);
 }
 
 /// Answers the request file at `path`.
-pub fn answer_dropped(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
+pub fn answer_dropped(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
     cx.drafts.join_file.stage = JoinFileStage::Opening(files::read_dropped(ctx, path));
 }
 
 /// Answers the request in a file with the content `bytes`.
 fn answer_request(
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     bytes: Vec<u8>,
     decision: JoinDecision,
 ) -> JoinFileStage {
@@ -96,7 +102,7 @@ fn answer_request(
 }
 
 /// Draws the dialog, whatever page is shown.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let next = match std::mem::take(&mut cx.drafts.join_file.stage) {
         JoinFileStage::Closed => return,
         JoinFileStage::Opening(it) => match it.result() {
@@ -127,7 +133,7 @@ fn draw_progress(ui: &mut Ui, side: JoinSide, mut task: Task<JoinFile>) -> JoinF
 
 fn draw_finished(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     mut finished: FinishedFile,
 ) -> JoinFileStage {
     let FinishedFile { side, result, saving } = &mut finished;
@@ -183,7 +189,7 @@ impl JoinSide {
 /// reason why the user can't accept the request, if there is one.
 fn draw_file(
     ui: &mut Ui,
-    cx: &PageContext<'_>,
+    cx: &PageContext<'_, Drafts>,
     side: &JoinSide,
     file: &JoinFile,
 ) -> Option<String> {

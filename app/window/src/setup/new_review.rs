@@ -22,6 +22,7 @@ use muster_view::{
     text::{i18n::tr, screen::Screen},
 };
 
+use super::Drafts;
 use crate::{
     command::Effect,
     page::{PageContext, cautions, rights},
@@ -87,14 +88,14 @@ pub fn preload_frameworks() {
 }
 
 /// Opens a review of the default framework with all defaults in the workspace shown. The page doesn't change.
-pub fn open_default(cx: &mut PageContext<'_>, questions: QuestionSet) {
+pub fn open_default(cx: &mut PageContext<'_, Drafts>, questions: QuestionSet) {
     let Some((workspace, framework)) = cx.workspace().zip(defaults::framework()) else { return };
     let assessment = defaults::new_assessment(workspace, framework, questions);
     cx.commit(&defaults::review(workspace, assessment, local_time::local_day(cx.now)));
 }
 
 /// Shows the page with `framework` chosen.
-pub fn begin_with(cx: &mut PageContext<'_>, framework: &Arc<Framework>) {
+pub fn begin_with(cx: &mut PageContext<'_, Drafts>, framework: &Arc<Framework>) {
     let Some(workspace) = cx.workspace() else { return };
     let form = cx.drafts.new_review.form(workspace);
     form.choose_framework(framework);
@@ -103,10 +104,10 @@ pub fn begin_with(cx: &mut PageContext<'_>, framework: &Arc<Framework>) {
 }
 
 /// Draws New review.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(workspace) = cx.workspace() else { return };
-    cx.drafts.packs.update(ui.ctx(), cx.state.library_folders());
-    let (available, today) = (cx.drafts.packs.all(), local_time::local_day(cx.now));
+    cx.shared.packs.update(ui.ctx(), cx.state.library_folders());
+    let (available, today) = (cx.shared.packs.all(), local_time::local_day(cx.now));
     let page =
         NewReviewPage::new(workspace, &available, cx.drafts.new_review.form(workspace), today);
     let last = data::last_review(workspace);
@@ -129,7 +130,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     } else {
         Err(tr!("new-review-due-wrong").to_owned())
     };
-    let content = |ui: &mut Ui, cx: &mut PageContext<'_>| {
+    let content = |ui: &mut Ui, cx: &mut PageContext<'_, Drafts>| {
         layout::column(ui, theme::PAGE, |ui| {
             layout::header(ui, &head, |_| {});
             form::begin(ui, "new review");
@@ -185,7 +186,7 @@ fn draw_refusal(ui: &mut Ui, workspace: &Workspace, draft: &NewReviewDraft) {
 /// Draws the buttons, and the reason why the review can't be started.
 fn draw_footer(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     workspace: &Workspace,
     plan: &Result<EditPlan, String>,
 ) {
@@ -217,7 +218,7 @@ fn draw_footer(
 }
 
 /// Reports when the review is open. Called in every frame.
-pub fn continue_opening(cx: &mut PageContext<'_>) {
+pub fn continue_opening(cx: &mut PageContext<'_, Drafts>) {
     let Some((id, task)) = &mut cx.drafts.new_review.opening else { return };
     let (id, Some(committed)) = (*id, task.take_value()) else { return };
     cx.drafts.new_review.opening = None;
@@ -231,7 +232,7 @@ pub fn continue_opening(cx: &mut PageContext<'_>) {
 
 /// Applies the chosen questions to a review of an existing assessment, and shows the review if this page is still shown.
 fn finish_opening(
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     workspace: &Workspace,
     id: ReviewId,
     form: NewReviewForm,

@@ -18,7 +18,10 @@ use muster_view::text::{
 };
 
 use self::data::SafetyForm;
-use super::recovery_code::{CodeCopies, ShownCode};
+use super::{
+    Drafts,
+    recovery_code::{CodeCopies, ShownCode},
+};
 use crate::{
     bridge::{
         requests::{NoteSafetyStep, ReadKeptCode},
@@ -66,7 +69,7 @@ struct SafetyDialog {
 }
 
 /// Opens the dialog for the workspace shown.
-pub fn open(ctx: &Context, cx: &mut PageContext<'_>) {
+pub fn open(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
     let Some(safety) = shown_safety(cx) else { return };
     let workspace = safety.synced.workspace.id;
     if safety.is_due(SafetyStep::Dialog) {
@@ -83,7 +86,7 @@ pub fn open(ctx: &Context, cx: &mut PageContext<'_>) {
 }
 
 /// Draws a button that opens the dialog.
-pub fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let no_workspace = shown_safety(cx).is_none().then_some(tr!("command-why-workspace-first"));
     let button = Button::secondary(tr!("safety-open")).icon(icon::LIFE_BUOY);
     if button.why_not(cx.read_only().or(no_workspace)).ui(ui).clicked() {
@@ -92,7 +95,7 @@ pub fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Draws the findings in the status line, as a button that opens the dialog.
-pub fn draw_status(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn draw_status(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(safety) = shown_safety(cx) else { return };
     let findings = safety.status();
     let Some(first) = findings.first() else { return };
@@ -118,7 +121,7 @@ pub fn draw_status(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Moves the key into the keychain when that is due, and reports the outcome of the dialog.
-pub(crate) fn finish_tasks(cx: &mut PageContext<'_>) {
+pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
     let Some(safety) = shown_safety(cx) else { return };
     let draft = &mut cx.drafts.safety;
     match (draft.securing.take(), &mut draft.dialog) {
@@ -146,7 +149,7 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_>) {
 }
 
 /// Returns whether a dialog would interrupt the user, or show the code to a guest or on a projector.
-fn is_bad_moment(screen: Screen, ctx: &Context, cx: &PageContext<'_>) -> bool {
+fn is_bad_moment(screen: Screen, ctx: &Context, cx: &PageContext<'_, Drafts>) -> bool {
     let is_working = matches!(
         screen,
         Screen::Answer | Screen::Discuss | Screen::Exercise | Screen::NewReview | Screen::Room
@@ -159,7 +162,7 @@ fn is_bad_moment(screen: Screen, ctx: &Context, cx: &PageContext<'_>) -> bool {
 }
 
 /// Opens the dialog when that is due.
-pub(crate) fn open_if_due(screen: Screen, ctx: &Context, cx: &mut PageContext<'_>) {
+pub(crate) fn open_if_due(screen: Screen, ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
     let Some(safety) = shown_safety(cx) else { return };
     let draft = &cx.drafts.safety;
     let may_ask = !draft.has_asked && draft.dialog.is_none() && cx.read_only().is_none();
@@ -169,7 +172,7 @@ pub(crate) fn open_if_due(screen: Screen, ctx: &Context, cx: &mut PageContext<'_
 }
 
 /// Draws the dialog if it is open.
-pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(safety) = shown_safety(cx) else { return };
     let Some(mut open) = cx.drafts.safety.dialog.take() else { return };
     open.poll();

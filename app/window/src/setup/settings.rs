@@ -13,6 +13,7 @@ use muster_view::text::{
     screen::Screen,
 };
 
+use super::Drafts;
 use crate::{
     command::{Effect, WindowCommand},
     files::BackgroundTask,
@@ -47,7 +48,7 @@ pub struct SettingsDraft {
 const MIN_TWO_COLUMNS: f32 = 560.0;
 
 /// Draws Settings.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let page = SettingsPage::new(cx.state, cx.node_state, &cx.drafts.settings.search);
     let head = PageHead { title: tr!("settings-title"), subtitle: tr!("settings-about") };
     layout::plain_page(ui, theme::PAGE, &head, |ui| {
@@ -70,7 +71,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     proxy::draw_dialog(ui, cx);
 }
 
-fn draw_section(ui: &mut Ui, cx: &mut PageContext<'_>, lines: &[SettingLine]) {
+fn draw_section(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, lines: &[SettingLine]) {
     card(ui, |ui| {
         for (index, line) in lines.iter().enumerate() {
             if index > 0 {
@@ -81,7 +82,7 @@ fn draw_section(ui: &mut Ui, cx: &mut PageContext<'_>, lines: &[SettingLine]) {
     });
 }
 
-fn draw_line(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
+fn draw_line(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, line: &SettingLine) {
     let available = ui.available_width();
     if available < MIN_TWO_COLUMNS {
         draw_description(ui, line);
@@ -102,7 +103,7 @@ fn draw_description(ui: &mut Ui, line: &SettingLine) {
     text::small(ui, &line.sentence);
 }
 
-fn draw_control(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
+fn draw_control(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, line: &SettingLine) {
     let (settings, mut change) = (&cx.state.settings, None);
     match line.kind {
         SettingKind::Appearance => {
@@ -177,7 +178,7 @@ fn choose<T: Copy + PartialEq>(
     (chosen != current).then_some(chosen)
 }
 
-fn draw_text_size(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_text_size(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     ui.horizontal(|ui| {
         for command in [WindowCommand::Smaller, WindowCommand::Larger] {
             let label = command.label();
@@ -201,7 +202,7 @@ fn draw_text_size(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Saves typed names. Called when the field loses the focus, another page is shown, or the window closes.
-pub fn save_and_leave(cx: &mut PageContext<'_>) {
+pub fn save_and_leave(cx: &mut PageContext<'_, Drafts>) {
     let Some((me, device)) = cx.drafts.settings.names.take() else { return };
     let (me, device) = (me.trim().to_owned(), device.trim().to_owned());
     if (&me, &device) != (&cx.state.settings.me, &cx.state.settings.device) {
@@ -209,7 +210,7 @@ pub fn save_and_leave(cx: &mut PageContext<'_>) {
     }
 }
 
-fn draw_name(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
+fn draw_name(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, line: &SettingLine) {
     let settings = &cx.state.settings;
     let saved = || (settings.me.clone(), settings.device.clone());
     let (me, device) = cx.drafts.settings.names.get_or_insert_with(saved);
@@ -223,7 +224,7 @@ fn draw_name(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
     }
 }
 
-fn draw_path(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
+fn draw_path(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, line: &SettingLine) {
     text::code(ui, &line.code);
     let name = tr!("settings-copy-name", what = &line.title);
     if Button::ghost(tr!("settings-copy")).icon(icon::COPY).name(&name).ui(ui).clicked() {
@@ -231,7 +232,7 @@ fn draw_path(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
     }
 }
 
-fn draw_reset_dialog(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_reset_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     if !cx.drafts.settings.is_resetting {
         return;
     }

@@ -7,6 +7,7 @@ use muster_model::ids::WorkspaceId;
 use muster_view::text::{i18n::tr, labels::capitalize, screen::Screen};
 
 use super::{
+    Drafts,
     join::data::is_ticket,
     new_review::{self, QuestionSet},
 };
@@ -53,7 +54,7 @@ pub struct WelcomeDraft {
 }
 
 /// Draws the page.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     take_pasted_invitation(ui, cx);
     if cx.drafts.welcome.created.is_some() {
         ui.ctx().request_repaint();
@@ -76,7 +77,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Goes to Join if an invitation is pasted.
-fn take_pasted_invitation(ui: &Ui, cx: &mut PageContext<'_>) {
+fn take_pasted_invitation(ui: &Ui, cx: &mut PageContext<'_, Drafts>) {
     let pasted = |event: &Event| {
         let Event::Paste(text) = event else { return None };
         text.split_whitespace().any(is_ticket).then(|| text.clone())
@@ -88,7 +89,7 @@ fn take_pasted_invitation(ui: &Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Opens the workspace that was created or restored, or the example.
-pub(crate) fn finish_tasks(cx: &mut PageContext<'_>) {
+pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
     let (draft, shown) = (&mut cx.drafts.welcome, cx.state.workspace);
     if let Some(workspace) = draft.creating.take_value() {
         draft.created = Some(workspace);
@@ -110,7 +111,7 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_>) {
     restore::finish_restoring(cx);
 }
 
-fn draw_main_way(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_main_way(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let ink = theme::colors(ui).ink;
     ui.add(Label::new(RichText::new(tr!("welcome-title")).text_style(theme::display()).color(ink)));
     ui.add(Label::new(RichText::new(tr!("welcome-about")).size(16.0).weak()));
@@ -127,7 +128,7 @@ fn draw_main_way(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Creates a workspace. Names that aren't known yet get a placeholder.
-fn begin(cx: &mut PageContext<'_>, beginning: Beginning) {
+fn begin(cx: &mut PageContext<'_, Drafts>, beginning: Beginning) {
     if let Some(reason) = &cx.state.read_only {
         return cx.show_warning(tr!("shell-no-change"), &capitalize(reason));
     }
@@ -145,7 +146,7 @@ fn begin(cx: &mut PageContext<'_>, beginning: Beginning) {
 }
 
 /// Draws the buttons for a review with others, for joining one, and for the example.
-fn draw_other_ways(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_other_ways(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     ui.columns_const(|[left, middle, right]| {
         if draw_choice(left, tr!("welcome-others"), tr!("welcome-others-about")) {
             begin(cx, Beginning::WithOthers);
@@ -163,7 +164,7 @@ fn draw_other_ways(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Opens the example workspace, and creates it if there is none.
-fn open_example(cx: &mut PageContext<'_>) {
+fn open_example(cx: &mut PageContext<'_, Drafts>) {
     let mut workspaces = cx.node_state.workspaces.values().map(|it| &it.workspace);
     if let Some(existing) = workspaces.find(|it| muster_demo::is_example(&it.name)) {
         return cx.push_effect(Effect::Open(existing.id));
@@ -174,7 +175,7 @@ fn open_example(cx: &mut PageContext<'_>) {
 }
 
 /// Draws the progress of creating the example.
-fn draw_example_progress(ui: &mut Ui, cx: &PageContext<'_>) {
+fn draw_example_progress(ui: &mut Ui, cx: &PageContext<'_, Drafts>) {
     match &cx.drafts.welcome.example {
         Task::Idle | Task::Done(Ok(_)) => {}
         Task::Running(_) => {

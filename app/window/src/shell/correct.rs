@@ -14,9 +14,10 @@ use muster_model::{
 use muster_system::local_time;
 use muster_view::text::{i18n::tr, refusal};
 
+use super::drafts::ShellContext;
 use crate::{
     command::{Effect, WindowCommand},
-    page::{PageContext, cautions, day_field},
+    page::{cautions, day_field},
     theme::{self, icon},
     widgets::{
         Button,
@@ -51,7 +52,7 @@ enum CorrectionAction {
 
 /// Opens the dialog that corrects `name`.
 pub fn open_name_dialog(
-    cx: &mut PageContext<'_>,
+    cx: &mut ShellContext<'_>,
     workspace: WorkspaceId,
     target: RenameTarget,
     name: &str,
@@ -60,7 +61,7 @@ pub fn open_name_dialog(
 }
 
 /// Opens the dialog that corrects the review shown.
-pub fn open_review_dialog(cx: &mut PageContext<'_>) {
+pub fn open_review_dialog(cx: &mut ShellContext<'_>) {
     let today = local_time::local_day(cx.now);
     let form = cx.workspace().zip(cx.review());
     let form = form.and_then(|(it, review)| ReviewForm::new(it, review, today));
@@ -70,7 +71,7 @@ pub fn open_review_dialog(cx: &mut PageContext<'_>) {
 }
 
 /// Draws the dialog that is open, if one is.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     cx.drafts.correct = match std::mem::take(&mut cx.drafts.correct) {
         CorrectionDialog::Closed => CorrectionDialog::Closed,
         CorrectionDialog::Name(workspace, form) => draw_name_dialog(ui, cx, workspace, form),
@@ -82,7 +83,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 
 fn draw_name_dialog(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut ShellContext<'_>,
     id: WorkspaceId,
     mut form: NameForm,
 ) -> CorrectionDialog {
@@ -129,7 +130,7 @@ fn draw_name_dialog(
 }
 
 /// Remembers a corrected name of the user or this device, to suggest it in the next workspace.
-fn remember_names(cx: &mut PageContext<'_>, form: &NameForm) {
+fn remember_names(cx: &mut ShellContext<'_>, form: &NameForm) {
     let (Some(workspace), to, settings) = (cx.workspace(), form.typed.trim(), &cx.state.settings)
     else {
         return;
@@ -149,7 +150,7 @@ fn save_or_cancel(ui: &mut Ui, why_not: Option<&str>) -> Option<CorrectionAction
 
 fn draw_review_dialog(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut ShellContext<'_>,
     mut form: Box<ReviewForm>,
 ) -> CorrectionDialog {
     let Some(workspace) = cx.workspace() else { return CorrectionDialog::Closed };
@@ -191,7 +192,7 @@ fn draw_review_dialog(
     }
 }
 
-fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, id: ReviewId) -> CorrectionDialog {
+fn draw_removal_dialog(ui: &mut Ui, cx: &mut ShellContext<'_>, id: ReviewId) -> CorrectionDialog {
     let Some(review) = cx.workspace().and_then(|it| it.reviews.get(&id)) else {
         return CorrectionDialog::Closed;
     };
@@ -205,7 +206,7 @@ fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, id: ReviewId) -> C
 }
 
 /// Opens the dialog that clears all answers of `member` in the review shown.
-pub fn open_clearing_dialog(cx: &mut PageContext<'_>, member: MemberId) {
+pub fn open_clearing_dialog(cx: &mut ShellContext<'_>, member: MemberId) {
     if let Some(review) = cx.review() {
         cx.drafts.correct = CorrectionDialog::Clear(review.id, member);
     }
@@ -213,7 +214,7 @@ pub fn open_clearing_dialog(cx: &mut PageContext<'_>, member: MemberId) {
 
 fn draw_clearing_dialog(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut ShellContext<'_>,
     review: ReviewId,
     member: MemberId,
 ) -> CorrectionDialog {

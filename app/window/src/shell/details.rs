@@ -11,10 +11,11 @@ use muster_model::{
 };
 use muster_view::text::{i18n::tr, labels, late::DecisionFormatter, screen::Screen};
 
+use super::drafts::ShellContext;
 use crate::{
     bridge::requests::History,
     collect::devices,
-    page::{PageContext, ShownReview},
+    page::ShownReview,
     shell::timeline,
     state::sync_status,
     task::Task,
@@ -42,9 +43,9 @@ enum HistoryKey {
 }
 
 /// Draws the details beside `screen`.
-pub fn ui(screen: Screen, ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(screen: Screen, ui: &mut Ui, cx: &mut ShellContext<'_>) {
     if screen == Screen::People {
-        return devices::draw_details(ui, cx);
+        return devices::draw_details(ui, &cx.for_collect());
     }
     let Some(workspace) = cx.workspace() else { return };
     ScrollArea::vertical().auto_shrink([false, false]).show(ui, |ui| {
@@ -66,7 +67,7 @@ pub fn ui(screen: Screen, ui: &mut Ui, cx: &mut PageContext<'_>) {
 /// Draws every answer that the user gave to the question on any device, the latest first.
 fn draw_answer_history(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut ShellContext<'_>,
     shown: ShownReview<'_>,
     question: &Node,
 ) {
@@ -108,7 +109,7 @@ fn draw_answer_history(
 /// Returns the history of a question. Requests it first if the question or its values changed.
 fn requested_history<'a>(
     ui: &mut Ui,
-    cx: &'a mut PageContext<'_>,
+    cx: &'a mut ShellContext<'_>,
     shown: ShownReview<'_>,
     question: &Node,
     key: HistoryKey,
@@ -130,7 +131,7 @@ fn requested_history<'a>(
 /// Draws every agreed answer that the group recorded for the question, the latest first.
 fn draw_agreement_history(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut ShellContext<'_>,
     shown: ShownReview<'_>,
     question: &Node,
 ) {

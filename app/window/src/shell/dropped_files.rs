@@ -12,13 +12,14 @@ use muster_view::{
     text::{i18n::tr, screen::Screen},
 };
 
+use super::drafts::ShellContext;
 use crate::{
     answer,
     collect::ask,
     command::Effect,
     files::{self, extension_of, is_table},
     intake::earlier_review,
-    page::{PageContext, rights},
+    page::rights,
     plan,
     result::sites,
     setup::{bundles, frameworks, join_file},
@@ -27,7 +28,7 @@ use crate::{
 };
 
 /// Handles files that were dropped on the page `screen`.
-pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut PageContext<'_>) {
+pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut ShellContext<'_>) {
     if ui.input(|it| it.raw.dropped_files.is_empty()) {
         return;
     }
@@ -36,15 +37,15 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut PageContext<'_>) {
     let Some(path) = paths.first().cloned() else { return };
     if ask::accepts_dropped(screen, &paths) {
         return if !is_table(&path) || paths.len() > 1 {
-            ask::receive_replies(ui.ctx(), cx, paths);
+            ask::receive_replies(ui.ctx(), &mut cx.for_collect(), paths);
         } else if screen == Screen::Plan {
-            plan::import::begin(ui.ctx(), cx, Some(path));
+            plan::import::begin(ui.ctx(), &mut cx.for_plan(), Some(path));
         } else {
             read_answers(ui.ctx(), cx, path);
         };
     }
     if sites::accepts_dropped(screen, &paths) {
-        return sites::import_dropped(cx, paths);
+        return sites::import_dropped(&mut cx.for_result(), paths);
     }
     // Not translated: file extensions.
     match (screen, extension_of(&path).as_deref()) {
@@ -52,7 +53,7 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut PageContext<'_>) {
         (Screen::Home, _) => open_file(ui.ctx(), cx, path),
         (Screen::Frameworks | Screen::NewReview, _) => import_framework(ui.ctx(), cx, path),
         (Screen::Join, _) | (Screen::Welcome, Some("txt")) => open_ticket(ui.ctx(), cx, path),
-        (Screen::Answer, _) => answer::attach_dropped(ui.ctx(), cx, path),
+        (Screen::Answer, _) => answer::attach_dropped(ui.ctx(), &mut cx.for_answer(), path),
         (
             Screen::Welcome
             | Screen::Collect
@@ -78,30 +79,31 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Reads a table of answers: an earlier review or a reply.
-pub(crate) fn read_answers(ctx: &egui::Context, cx: &mut PageContext<'_>, path: PathBuf) {
+pub(crate) fn read_answers(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: PathBuf) {
     if rights::may_import_review(cx) {
-        earlier_review::read_dropped(ctx, cx, path);
+        earlier_review::read_dropped(ctx, &mut cx.for_intake(), path);
     } else {
-        ask::receive_replies(ctx, cx, vec![path]);
+        ask::receive_replies(ctx, &mut cx.for_collect(), vec![path]);
     }
 }
 
 /// Opens a file according to its extension, regardless of the page shown.
-pub fn open_file(ctx: &egui::Context, cx: &mut PageContext<'_>, path: PathBuf) {
+pub fn open_file(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: PathBuf) {
     // Not translated: file extensions.
     match (FileKind::of(&path), extension_of(&path).as_deref()) {
-        (Some(FileKind::Bundle), _) => bundles::preview_bundle(ctx, cx, path),
-        (Some(FileKind::Request), _) => join_file::answer_dropped(ctx, cx, path),
+        (Some(FileKind::Bundle), _) => bundles::preview_bundle(ctx, &mut cx.for_setup(), path),
+        (Some(FileKind::Request), _) => join_file::answer_dropped(ctx, &mut cx.for_setup(), path),
         (Some(FileKind::Ticket), _) | (None, Some("txt")) => open_ticket(ctx, cx, path),
         // The user has to choose the workspace first, and then drop the card on the page Sites.
         (Some(FileKind::Card), _) => warn_unusable_file(cx, &path, Screen::Sites),
-        (None, Some("eml" | "msg" | "mbox")) => ask::open_reply(ctx, cx, path),
+        (None, Some("eml" | "msg" | "mbox")) => ask::open_reply(ctx, &mut cx.for_collect(), path),
         (None, _) => import_framework(ctx, cx, path),
     }
 }
 
 /// Opens the import of a framework for the file at `path`.
-pub fn import_framework(ctx: &egui::Context, cx: &mut PageContext<'_>, path: PathBuf) {
+pub fn import_framework(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: PathBuf) {
+    let cx = &mut cx.for_setup();
     if let Some(reason) = frameworks::import::why_not(cx) {
         return cx.show_warning(reason, "");
     }
@@ -109,13 +111,13 @@ pub fn import_framework(ctx: &egui::Context, cx: &mut PageContext<'_>, path: Pat
     cx.push_effect(Effect::Go(Screen::Frameworks));
 }
 
-fn open_ticket(ctx: &egui::Context, cx: &mut PageContext<'_>, path: PathBuf) {
-    cx.drafts.join.opening = Some(files::read_dropped(ctx, path));
+fn open_ticket(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: PathBuf) {
+    cx.drafts.setup.join.opening = Some(files::read_dropped(ctx, path));
     cx.push_effect(Effect::Go(Screen::Join));
 }
 
 /// Warns that the file at `path` can't be used here, and names the kinds of files that `screen` accepts.
-fn warn_unusable_file(cx: &mut PageContext<'_>, path: &Path, screen: Screen) {
+fn warn_unusable_file(cx: &mut ShellContext<'_>, path: &Path, screen: Screen) {
     let name = path.file_name().map(|it| it.to_string_lossy().into_owned());
     let headline = tr!("dropped-no-use", name = name.unwrap_or_default());
     cx.show_warning(&headline, accepted_files(screen));
@@ -143,7 +145,7 @@ pub fn accepted_files(screen: Screen) -> &'static str {
 }
 
 /// Draws a hint about the accepted files while a file is held over the window.
-pub fn draw_drop_hint(ui: &Ui, cx: &PageContext<'_>) {
+pub fn draw_drop_hint(ui: &Ui, cx: &ShellContext<'_>) {
     if ui.input(|it| it.raw.hovered_files.is_empty()) {
         return;
     }

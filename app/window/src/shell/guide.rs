@@ -6,9 +6,9 @@ use muster_view::text::{
     i18n::{current_locale, tr},
 };
 
+use super::drafts::ShellContext;
 use crate::{
     command::Effect,
-    page::PageContext,
     theme::{self, icon},
     widgets::{
         Button,
@@ -31,7 +31,7 @@ pub(super) fn draw_list(ui: &mut Ui, open: &mut Option<Guide>) {
 }
 
 /// Draws `guide` in a dialog. “Back” leads to the list.
-pub(super) fn draw_guide(ui: &mut Ui, cx: &mut PageContext<'_>, guide: Guide) {
+pub(super) fn draw_guide(ui: &mut Ui, cx: &mut ShellContext<'_>, guide: Guide) {
     let locale = current_locale();
     let result = dialog::show(ui, tr!("shell-guides"), 720.0, |ui| {
         dialog::head(ui, guide.title(locale), "");

@@ -5,9 +5,9 @@ use egui::Ui;
 use muster_sync::node::command::{NetworkMode, Relay};
 use muster_view::text::{advice::Advice, i18n::tr, network_mode};
 
+use super::drafts::ShellContext;
 use crate::{
     command::Effect,
-    page::PageContext,
     state::relay::RelayDraft,
     theme,
     widgets::{
@@ -18,7 +18,7 @@ use crate::{
 };
 
 /// Draws the dialog for the address of the user's own relay.
-pub(super) fn draw_own_relay_dialog(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(super) fn draw_own_relay_dialog(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let saved = cx.synced_workspace().and_then(|it| it.sync.relay.clone());
     cx.drafts.relay.fill(saved.as_ref());
     let draft = &mut cx.drafts.relay;
@@ -65,7 +65,7 @@ fn draw_problem(ui: &mut Ui, parsed: Option<&Result<Relay, Advice>>) {
 }
 
 /// Uses the relay that the dialog returned, if any, and closes the dialog.
-fn close_relay_dialog(cx: &mut PageContext<'_>, result: DialogResult<Option<Relay>>) {
+fn close_relay_dialog(cx: &mut ShellContext<'_>, result: DialogResult<Option<Relay>>) {
     match result {
         DialogResult::Open => return,
         DialogResult::Dismissed | DialogResult::With(None) => {}
@@ -76,7 +76,7 @@ fn close_relay_dialog(cx: &mut PageContext<'_>, result: DialogResult<Option<Rela
 }
 
 /// Draws the dialog that explains what public relays learn. It is shown once.
-pub(super) fn draw_public_relays_dialog(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(super) fn draw_public_relays_dialog(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let result = dialog::show(ui, tr!("shell-public-dialog"), 560.0, |ui| {
         dialog::head(ui, tr!("shell-public-title"), network_mode::public_relays());
         text::body(ui, network_mode::relay_learns());

@@ -5,11 +5,10 @@ use egui::Ui;
 use muster_model::ids::WorkspaceId;
 use muster_view::text::{help, i18n::tr, news};
 
-use super::{guide, network, search};
+use super::{drafts::ShellContext, guide, network, search};
 use crate::{
     command::{Effect, WindowCommand},
     files,
-    page::PageContext,
     setup::recovery_code::{CodeCopies, ShownCode},
     shell::timeline,
     state::{
@@ -31,7 +30,7 @@ use crate::{
 const MAX_EVENTS: usize = 20;
 
 /// Draws the overlay, if there is one.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, palette_input: &mut PaletteInput) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, palette_input: &mut PaletteInput) {
     if let Some(code) = cx.drafts.recovery_code.value().cloned() {
         draw_recovery_code(ui, cx, code.workspace, &code.text);
         return;
@@ -49,7 +48,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, palette_input: &mut Pale
 /// Shows a recovery code that has replaced another. It isn't stored, so it can't be shown again.
 ///
 /// Only its confirmation button closes it. Enter is ignored, because it may be meant for the previous form.
-fn draw_recovery_code(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: WorkspaceId, code: &str) {
+fn draw_recovery_code(ui: &mut Ui, cx: &mut ShellContext<'_>, workspace: WorkspaceId, code: &str) {
     let synced = cx.node_state.workspaces.get(&workspace).map(AsRef::as_ref);
     let shown = ShownCode { code, synced, new_folder: None };
     let result = dialog::show(ui, tr!("shell-recovery-dialog"), 520.0, |ui| {
@@ -65,7 +64,7 @@ fn draw_recovery_code(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: Workspac
 }
 
 /// Draws help about the current page: the guides, its purpose, its keys, and the keys that work on every page.
-fn draw_help(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_help(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     if let Some(open) = cx.drafts.guide {
         return guide::draw_guide(ui, cx, open);
     }
@@ -129,7 +128,7 @@ fn draw_message(ui: &mut Ui, mark: icon::Icon, ink: egui::Color32, message: &Toa
 }
 
 /// Draws the messages of this session, newest first, and recent events of the workspace.
-fn draw_messages(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_messages(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let result = dialog::show(ui, tr!("shell-bell"), 480.0, |ui| {
         dialog::head(ui, tr!("shell-bell"), tr!("shell-bell-about"));
         dialog::scrolled(ui, 240.0, |ui| {

@@ -2,7 +2,7 @@
 
 use muster_view::text::screen::Screen;
 
-use super::{correct, dropped_files};
+use super::{correct, drafts::ShellContext, dropped_files};
 use crate::{
     answer,
     bridge::requests::ReplaceRecoveryCode,
@@ -11,7 +11,7 @@ use crate::{
     discuss::{self, conflicts},
     home,
     intake::{earlier_review, reply_check},
-    page::{PageContext, cautions, early_reading},
+    page::{cautions, early_reading},
     plan::{self, exercise},
     result::{self, sites},
     route::Route,
@@ -23,19 +23,19 @@ use crate::{
 };
 
 /// Acts on the replies that count on whichever page the user is by now. Called before every frame.
-pub fn finish_tasks(cx: &mut PageContext<'_>) {
-    welcome::finish_tasks(cx);
-    safety::finish_tasks(cx);
-    reply_check::finish_tasks(cx);
-    result::editor::finish_tasks(cx);
-    discuss::checks::finish_tasks(cx);
-    if let Some(workspace) = cx.drafts.join.update_request() {
+pub fn finish_tasks(cx: &mut ShellContext<'_>) {
+    welcome::finish_tasks(&mut cx.for_setup());
+    safety::finish_tasks(&mut cx.for_setup());
+    reply_check::finish_tasks(&mut cx.for_intake());
+    result::editor::finish_tasks(&mut cx.for_result());
+    discuss::checks::finish_tasks(&mut cx.for_discuss());
+    if let Some(workspace) = cx.drafts.setup.join.update_request() {
         cx.push_effect(Effect::Open(workspace));
     }
-    join::by_folder::finish_tasks(cx);
-    folders::finish_tasks(cx);
-    settings::support::finish_tasks(cx);
-    room::continue_room(cx);
+    join::by_folder::finish_tasks(&mut cx.for_setup());
+    folders::finish_tasks(&mut cx.for_setup());
+    settings::support::finish_tasks(&mut cx.for_setup());
+    room::continue_room(&mut cx.for_collect());
     if cx.drafts.recovery_code.poll().error().is_some()
         && let Some(Err(failure)) = cx.drafts.recovery_code.take()
     {
@@ -44,120 +44,127 @@ pub fn finish_tasks(cx: &mut PageContext<'_>) {
 }
 
 /// Draws the page `screen`, and the dialogs that can be open on any page.
-pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut PageContext<'_>) {
+pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     if screen != Screen::Answer {
-        answer::save_and_leave(cx);
+        answer::save_and_leave(&mut cx.for_answer());
     }
     if screen != Screen::Discuss {
-        cx.drafts.discuss.leave(cx.state.question.as_ref());
+        cx.drafts.discuss.page.leave(cx.state.question.as_ref());
     }
     if screen != Screen::Settings {
-        settings::save_and_leave(cx);
+        settings::save_and_leave(&mut cx.for_setup());
     }
     if screen != Screen::Collect {
-        cx.drafts.replies.leave();
+        cx.drafts.intake.replies.leave();
     }
-    cx.drafts.filter.enter_page(screen);
-    new_review::continue_opening(cx);
-    exercise::poll_record_tasks(cx);
+    cx.shared.filter.enter_page(screen);
+    new_review::continue_opening(&mut cx.for_setup());
+    exercise::poll_record_tasks(&mut cx.for_plan());
     dropped_files::handle_dropped(screen, ui, cx);
     // Each page has its own scroll position in each workspace.
     ui.push_id((screen, cx.state.workspace), |ui| draw_page(screen, ui, cx));
     if screen != Screen::Plan {
-        cx.drafts.plan.leave();
-        plan::draw_form_above(screen, ui, cx);
+        cx.drafts.plan.page.leave();
+        plan::draw_form_above(screen, ui, &mut cx.for_plan());
     }
-    bundles::ui(ui, cx);
-    join_file::ui(ui, cx);
-    ask::ui(ui, cx);
-    collect::add::ui(ui, cx);
+    bundles::ui(ui, &mut cx.for_setup());
+    join_file::ui(ui, &mut cx.for_setup());
+    ask::ui(ui, &mut cx.for_collect());
+    collect::add::ui(ui, &mut cx.for_collect());
     let activity = sync_activity(cx);
-    invite::ui(ui, cx, activity);
+    invite::ui(ui, &mut cx.for_collect(), activity);
     correct::ui(ui, cx);
-    earlier_review::ui(ui, cx);
+    earlier_review::ui(ui, &mut cx.for_intake());
     cautions::ui(ui, cx);
-    if cx.drafts.recovery_code.value().is_none() && !cx.drafts.invite.is_open() {
-        safety::open_if_due(screen, ui.ctx(), cx);
+    if cx.drafts.recovery_code.value().is_none() && !cx.drafts.collect.invite.is_open() {
+        safety::open_if_due(screen, ui.ctx(), &mut cx.for_setup());
     }
-    safety::ui(ui, cx);
+    safety::ui(ui, &mut cx.for_setup());
     // This text waits in its draft while another page is shown.
-    if cx.drafts.exercise.has_typed_decision() {
+    if cx.drafts.plan.exercise.has_typed_decision() {
         dialog::mark_unsaved_text(ui);
     }
 }
 
 /// Draws the page without the dialogs that every page has.
-fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut PageContext<'_>) {
+fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     if early_reading::draw_confirmation(screen, ui, cx) {
         return;
     }
     match screen {
-        Screen::Answer => answer::ui(ui, cx),
-        Screen::Discuss => discuss::ui(ui, cx),
-        Screen::Result => result::ui(ui, cx),
-        Screen::Sites => sites::ui(ui, cx),
-        Screen::Plan => plan::ui(ui, cx),
-        Screen::Exercise => exercise::ui(ui, cx),
-        Screen::Collect if reply_check::is_shown(cx) => {
-            reply_check::ui(ui, cx);
-            ask::receive_pasted(ui.ctx(), cx);
+        Screen::Answer => answer::ui(ui, &mut cx.for_answer()),
+        Screen::Discuss => discuss::ui(ui, &mut cx.for_discuss()),
+        Screen::Result => result::ui(ui, &mut cx.for_result()),
+        Screen::Sites => sites::ui(ui, &mut cx.for_result()),
+        Screen::Plan => plan::ui(ui, &mut cx.for_plan()),
+        Screen::Exercise => exercise::ui(ui, &mut cx.for_plan()),
+        Screen::Collect if reply_check::is_shown(&cx.for_intake()) => {
+            reply_check::ui(ui, &mut cx.for_intake());
+            ask::receive_pasted(ui.ctx(), &mut cx.for_collect());
         }
-        Screen::Collect => collect::ui(ui, cx, reply_check::draw_waiting),
-        Screen::Welcome => welcome::ui(ui, cx),
-        Screen::Join => join::ui(ui, cx),
+        Screen::Collect => {
+            let (mut page, intake) = cx.split(|it| (&mut it.collect, &mut it.intake));
+            collect::ui(ui, &mut page, |ui, cx| {
+                reply_check::draw_waiting(ui, &mut cx.with(intake));
+            });
+        }
+        Screen::Welcome => welcome::ui(ui, &mut cx.for_setup()),
+        Screen::Join => join::ui(ui, &mut cx.for_setup()),
         Screen::People => {
             let activity = sync_activity(cx);
-            devices::ui(ui, cx, activity, folders::ui);
+            let (mut page, setup) = cx.split(|it| (&mut it.collect, &mut it.setup));
+            devices::ui(ui, &mut page, activity, |ui, cx| folders::ui(ui, &mut cx.with(setup)));
         }
-        Screen::Conflicts => conflicts::ui(ui, cx),
+        Screen::Conflicts => conflicts::ui(ui, &mut cx.for_discuss()),
         Screen::Home => {
-            home::ui(ui, cx, restore::draw_button);
-            restore::ui(ui, cx);
+            let (mut page, setup) = cx.split(|it| (&mut it.home, &mut it.setup));
+            home::ui(ui, &mut page, |ui, cx| restore::draw_button(ui, &mut cx.with(setup)));
+            restore::ui(ui, &mut cx.for_setup());
         }
-        Screen::NewReview => new_review::ui(ui, cx),
-        Screen::Frameworks => frameworks::ui(ui, cx),
-        Screen::Room => room::ui(ui, cx),
-        Screen::Settings => settings::ui(ui, cx),
+        Screen::NewReview => new_review::ui(ui, &mut cx.for_setup()),
+        Screen::Frameworks => frameworks::ui(ui, &mut cx.for_setup()),
+        Screen::Room => room::ui(ui, &mut cx.for_collect()),
+        Screen::Settings => settings::ui(ui, &mut cx.for_setup()),
     }
 }
 
-fn sync_activity(cx: &PageContext<'_>) -> SyncActivity {
+fn sync_activity(cx: &ShellContext<'_>) -> SyncActivity {
     SyncActivity {
         on_network: cx.drafts.exchange.is_running(),
-        in_folders: cx.drafts.folders.progress().is_some(),
+        in_folders: cx.drafts.setup.folders.progress().is_some(),
     }
 }
 
 /// Passes `route` to the page that it leads to.
-pub fn follow(ctx: &egui::Context, cx: &mut PageContext<'_>, route: Route) {
+pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
     match route {
         Route::AnswersOf(guest) => cx.drafts.answer.show_answers_of(guest),
         Route::TestDay(question) => cx.drafts.answer.ask_day(question),
-        Route::DevicesOf(member) => cx.drafts.devices.open = Some(member),
-        Route::Checks => discuss::show_checks(cx),
-        Route::NewAction(origin) => plan::begin_action(cx, origin),
-        Route::EditAction(action) => plan::open_action(cx, action),
+        Route::DevicesOf(member) => cx.drafts.collect.devices.open = Some(member),
+        Route::Checks => discuss::show_checks(&mut cx.for_discuss()),
+        Route::NewAction(origin) => plan::begin_action(&mut cx.for_plan(), origin),
+        Route::EditAction(action) => plan::open_action(&mut cx.for_plan(), action),
         Route::Rename(workspace, target, name) => {
             correct::open_name_dialog(cx, workspace, target, &name);
         }
         Route::EditReview => correct::open_review_dialog(cx),
         Route::ClearAnswers(member) => correct::open_clearing_dialog(cx, member),
-        Route::Safety => safety::open(ctx, cx),
+        Route::Safety => safety::open(ctx, &mut cx.for_setup()),
         Route::ReplaceRecoveryCode(workspace) => {
             cx.drafts.recovery_code = cx.call(ReplaceRecoveryCode { workspace });
         }
-        Route::ChooseSharedFolder => folders::choose_shared(ctx, cx),
-        Route::ChooseJoinRequest => join_file::choose_request(ctx, cx),
-        Route::ChooseBundle => bundles::choose_bundle(ctx, cx),
-        Route::ExportBundle => bundles::begin_export(cx),
-        Route::SaveBundleFor(recipient) => bundles::save_for(cx, recipient),
-        Route::ChooseEarlierReview => earlier_review::choose_file(ctx, cx),
+        Route::ChooseSharedFolder => folders::choose_shared(ctx, &mut cx.for_setup()),
+        Route::ChooseJoinRequest => join_file::choose_request(ctx, &mut cx.for_setup()),
+        Route::ChooseBundle => bundles::choose_bundle(ctx, &mut cx.for_setup()),
+        Route::ExportBundle => bundles::begin_export(&mut cx.for_setup()),
+        Route::SaveBundleFor(recipient) => bundles::save_for(&mut cx.for_setup(), recipient),
+        Route::ChooseEarlierReview => earlier_review::choose_file(ctx, &mut cx.for_intake()),
         Route::ReadFile(path) => dropped_files::open_file(ctx, cx, path),
         Route::ReadTable(path) => dropped_files::read_answers(ctx, cx, path),
-        Route::ReadReplies(path) => ask::receive_replies(ctx, cx, vec![path]),
+        Route::ReadReplies(path) => ask::receive_replies(ctx, &mut cx.for_collect(), vec![path]),
         Route::ImportFramework(path) => dropped_files::import_framework(ctx, cx, path),
         Route::PreviewReplies(responses, problems) => {
-            reply_check::show(cx, responses, problems);
+            reply_check::show(&mut cx.for_intake(), responses, problems);
         }
     }
 }

@@ -12,9 +12,9 @@ use muster_view::{
     text::{i18n::tr, labels, screen::Screen},
 };
 
+use super::drafts::ShellContext;
 use crate::{
     command::{Effect, WindowCommand},
-    page::PageContext,
     result,
     shell::correct::{self, CorrectionDialog},
     theme::icon::{self, Icon},
@@ -64,7 +64,7 @@ impl SearchItem {
 }
 
 /// Draws the palette.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, palette_input: &mut PaletteInput) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, palette_input: &mut PaletteInput) {
     let mut items = command_items(cx);
     if palette_input.query.trim().chars().count() >= MIN_QUERY_LENGTH {
         items.extend(workspace_items(cx));
@@ -100,7 +100,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, palette_input: &mut Pale
     }
 }
 
-fn command_items(cx: &PageContext<'_>) -> Vec<SearchItem> {
+fn command_items(cx: &ShellContext<'_>) -> Vec<SearchItem> {
     let all = WindowCommand::all().into_iter().filter(|it| *it != WindowCommand::Palette);
     let command_item = |command: WindowCommand| {
         let label = command.label();
@@ -124,7 +124,7 @@ fn command_items(cx: &PageContext<'_>) -> Vec<SearchItem> {
 
 /// Returns the reason why the user's role doesn't allow what the title of `command` offers, if so. The page itself
 /// can still be read.
-fn why_not_allowed(cx: &PageContext<'_>, command: WindowCommand) -> Option<String> {
+fn why_not_allowed(cx: &ShellContext<'_>, command: WindowCommand) -> Option<String> {
     let review = cx.review().map(|it| it.id);
     let needed = [
         (Screen::NewReview, Some(Permission::OpenReview)),
@@ -135,7 +135,7 @@ fn why_not_allowed(cx: &PageContext<'_>, command: WindowCommand) -> Option<Strin
 }
 
 /// Returns the commands that rename the workspace, and edit or remove the review shown.
-fn correction_items(cx: &PageContext<'_>) -> Vec<SearchItem> {
+fn correction_items(cx: &ShellContext<'_>) -> Vec<SearchItem> {
     let item = |target, icon, title: &str, permission| SearchItem {
         why_not: cx.why_not(permission),
         ..SearchItem::new(target, icon, title.to_owned(), "")
@@ -168,7 +168,7 @@ fn correction_items(cx: &PageContext<'_>) -> Vec<SearchItem> {
 }
 
 /// Returns everything in the workspace shown that can be searched, and the other workspaces.
-fn workspace_items(cx: &PageContext<'_>) -> Vec<SearchItem> {
+fn workspace_items(cx: &ShellContext<'_>) -> Vec<SearchItem> {
     let others = cx.node_state.workspaces.values().map(|it| it.workspace.as_ref());
     let others = others.filter(|it| Some(it.id) != cx.state.workspace);
     let mut items: Vec<SearchItem> = others.map(workspace_item).collect();
@@ -233,7 +233,7 @@ fn people_items(workspace: &Workspace) -> impl Iterator<Item = SearchItem> + '_ 
 }
 
 /// Runs the command, or goes to the page that shows the target.
-fn show_target(cx: &mut PageContext<'_>, target: SearchTarget) {
+fn show_target(cx: &mut ShellContext<'_>, target: SearchTarget) {
     match target {
         SearchTarget::Command(command) => cx.push_effect(Effect::Run(command)),
         SearchTarget::Question(id) => {
@@ -247,15 +247,15 @@ fn show_target(cx: &mut PageContext<'_>, target: SearchTarget) {
             if !is_answered || cx.state.screen != Screen::Discuss {
                 cx.push_effect(Effect::Go(Screen::Answer));
             }
-            cx.drafts.filter.clear();
+            cx.shared.filter.clear();
             cx.drafts.answer.focus_answer();
         }
         SearchTarget::Share => {
-            cx.drafts.share.open();
+            cx.drafts.result.share.open();
             cx.push_effect(Effect::Go(Screen::Result));
         }
         SearchTarget::ResultDetail(detail) => {
-            cx.drafts.result.show_detail(detail);
+            cx.drafts.result.page.show_detail(detail);
             cx.push_effect(Effect::Go(Screen::Result));
         }
         SearchTarget::RenameWorkspace => {
@@ -273,7 +273,7 @@ fn show_target(cx: &mut PageContext<'_>, target: SearchTarget) {
             let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
             let plan = workspace.plans.get(&review.assessment);
             if let Some(action) = plan.and_then(|it| it.actions.get(&id)) {
-                cx.drafts.plan.open(workspace.id, action);
+                cx.drafts.plan.page.open(workspace.id, action);
                 cx.push_effect(Effect::Go(Screen::Plan));
             }
         }

@@ -8,10 +8,10 @@ use muster_model::{
 use muster_view::review::navigation::{self, UserPart};
 use muster_view::text::{i18n::tr, screen::Screen};
 
-use super::status;
+use super::{drafts::ShellContext, status};
 use crate::{
     command::{Effect, WindowCommand},
-    page::{PageContext, agenda::undecided_count, menus},
+    page::{agenda::undecided_count, menus},
     theme::{self, icon},
     widgets::{Button, layout, sidebar_item},
 };
@@ -26,7 +26,7 @@ pub(super) enum SidebarWidth {
 }
 
 /// Draws the sidebar.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, width: SidebarWidth) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
     let Some(workspace) = cx.workspace() else { return };
     ui.spacing_mut().item_spacing.y = 2.0;
     draw_menus(ui, cx, workspace, width);
@@ -61,7 +61,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, width: SidebarWidth) {
     });
 }
 
-fn draw_menus(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace, width: SidebarWidth) {
+fn draw_menus(ui: &mut Ui, cx: &mut ShellContext<'_>, workspace: &Workspace, width: SidebarWidth) {
     let button = |ui: &mut Ui, icon, label: &str, name, style| match width {
         SidebarWidth::Wide => sidebar_item::menu_button(ui, label, name, style),
         SidebarWidth::Narrow => {
@@ -83,7 +83,7 @@ fn draw_menus(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace, widt
 /// Draws the entry of a page with its label.
 fn draw_item(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut ShellContext<'_>,
     screen: Screen,
     label: &str,
     width: SidebarWidth,
@@ -129,7 +129,7 @@ fn badge(screen: Screen, workspace: &Workspace, review: &Review) -> Option<Strin
 }
 
 /// Draws the buttons for palette, messages, help and settings.
-pub(super) fn draw_tools(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(super) fn draw_tools(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let settings = WindowCommand::Go(Screen::Settings);
     for command in [WindowCommand::Palette, WindowCommand::Messages, WindowCommand::Help, settings]
     {

@@ -3,10 +3,9 @@
 use egui::Ui;
 use muster_view::text::{i18n::tr, network_mode, screen::Screen};
 
-use super::sidebar::SidebarWidth;
+use super::{drafts::ShellContext, sidebar::SidebarWidth};
 use crate::{
     command::{Effect, WindowCommand},
-    page::PageContext,
     setup::safety,
     state::sync_status,
     theme::icon,
@@ -14,10 +13,10 @@ use crate::{
 };
 
 /// Draws the status. It leads to the page with devices and ways of exchange.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, width: SidebarWidth) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
     let Some(synced) = cx.synced_workspace() else { return };
     let (sync, saving) = (&synced.sync, cx.state.saving);
-    let progress = cx.drafts.folders.progress();
+    let progress = cx.drafts.setup.folders.progress();
     let problem = sync.repair_notice.clone().or_else(|| sync.network_problem.clone());
     let icon = match (&problem, progress.is_some() || saving > 0) {
         (Some(_), _) => icon::TRIANGLE_ALERT,
@@ -37,5 +36,5 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, width: SidebarWidth) {
     if is_pressed {
         cx.push_effect(Effect::Run(command));
     }
-    safety::draw_status(ui, cx);
+    safety::draw_status(ui, &mut cx.for_setup());
 }

@@ -51,16 +51,16 @@ impl UnsavedText {
 impl PageDrafts {
     /// Returns the unsaved input for `workspace`, without input for removed reviews.
     pub fn unsaved(&self, workspace: &Workspace) -> UnsavedText {
-        let (agreements, comments) = self.discuss.unsaved(workspace.id);
+        let (agreements, comments) = self.discuss.page.unsaved(workspace.id);
         let mut unsaved = UnsavedText {
             answers: self.answer.unsaved(workspace.id),
             agreements,
             comments,
-            checks: self.discuss.checks.unsaved(workspace),
-            judgements: self.result.editors.unsaved(workspace),
-            replies: self.replies.unsaved(workspace),
-            action: self.plan.unsaved(workspace.id),
-            review: self.new_review.unsaved(workspace.id),
+            checks: self.discuss.page.checks.unsaved(workspace),
+            judgements: self.result.page.editors.unsaved(workspace),
+            replies: self.intake.replies.unsaved(workspace),
+            action: self.plan.page.unsaved(workspace.id),
+            review: self.setup.new_review.unsaved(workspace.id),
         };
         let exists = |review: &ReviewId| workspace.reviews.contains_key(review);
         unsaved.answers.retain(|(place, _)| exists(&place.review));
@@ -72,22 +72,22 @@ impl PageDrafts {
     /// Takes over the replies in `draft`, which the command line may have changed since the window stored `stored`.
     pub fn follow_replies(&mut self, stored: &mut UnsavedText, draft: &[u8]) {
         let replies = UnsavedText::read(draft).replies;
-        self.replies.follow(&stored.replies, &replies);
+        self.intake.replies.follow(&stored.replies, &replies);
         stored.replies = replies;
     }
 
     /// Restores unsaved input for `workspace`. Fields in which the user has typed since stay as they are.
     pub fn restore(&mut self, workspace: WorkspaceId, unsaved: UnsavedText) {
-        self.replies.restore(unsaved.replies);
+        self.intake.replies.restore(unsaved.replies);
         self.answer.restore(unsaved.answers);
-        self.result.editors.restore(unsaved.judgements);
-        self.discuss.checks.restore(unsaved.checks);
-        self.discuss.restore(workspace, unsaved.agreements, unsaved.comments);
+        self.result.page.editors.restore(unsaved.judgements);
+        self.discuss.page.checks.restore(unsaved.checks);
+        self.discuss.page.restore(workspace, unsaved.agreements, unsaved.comments);
         if let Some(form) = unsaved.action {
-            self.plan.restore(workspace, form);
+            self.plan.page.restore(workspace, form);
         }
         if let Some(form) = unsaved.review {
-            self.new_review.restore(workspace, form);
+            self.setup.new_review.restore(workspace, form);
         }
     }
 }

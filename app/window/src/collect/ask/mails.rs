@@ -15,6 +15,7 @@ use super::{
 };
 use crate::{
     bridge::requests::{ReadRequestBook, RecordOpening, RecordRequests},
+    collect::Drafts,
     command::Effect,
     files,
     page::PageContext,
@@ -28,7 +29,7 @@ use crate::{
 };
 
 /// Begins to write requests to those of `members` who still have to answer.
-pub fn begin(cx: &mut PageContext<'_>, medium: RequestMedium, members: Vec<MemberId>) {
+pub fn begin(cx: &mut PageContext<'_, Drafts>, medium: RequestMedium, members: Vec<MemberId>) {
     let Some(workspace) = cx.workspace().map(|it| it.id) else { return };
     cx.drafts.ask.book = cx.call(ReadRequestBook { workspace });
     cx.drafts.ask.stage = AskStage::Waiting(AskStep::Choose(medium, members));
@@ -36,7 +37,7 @@ pub fn begin(cx: &mut PageContext<'_>, medium: RequestMedium, members: Vec<Membe
 
 /// Asks for the addresses of `rows` if one is unknown. A single address is always shown, so that it can be corrected.
 pub(super) fn confirm_addresses(
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     medium: RequestMedium,
     rows: Vec<AskRow>,
     book: &RequestBook,
@@ -53,7 +54,7 @@ pub(super) fn confirm_addresses(
 /// Draws the members who can be asked, each with a field for their address, and the opening of the mails.
 pub(super) fn draw_choice(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     mut rows: Vec<AskRow>,
 ) -> AskStage {
     let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else {
@@ -111,7 +112,7 @@ pub(super) fn draw_choice(
 
 /// Lets the node record the requests to `rows` with their addresses. The files are written afterwards.
 pub(super) fn record_requests(
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     medium: RequestMedium,
     rows: Vec<AskRow>,
 ) -> AskStage {
@@ -132,7 +133,7 @@ pub(super) fn record_requests(
 /// Begins to write the files for the requests to `rows`, which `book` contains.
 pub(super) fn write_requests(
     ctx: &Context,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     medium: RequestMedium,
     rows: Vec<AskRow>,
     book: Arc<RequestBook>,
@@ -141,7 +142,7 @@ pub(super) fn write_requests(
         return AskStage::Closed;
     };
     let (workspace, review) = (Arc::clone(&synced.workspace), review.id);
-    cx.drafts.collect.show_requests(Arc::clone(&book));
+    cx.drafts.page.show_requests(Arc::clone(&book));
     let (recorded, now) = (data::RecordedRequests { workspace, review, rows, book }, cx.now);
     AskStage::Writing(match medium {
         RequestMedium::Mails => {
@@ -160,7 +161,7 @@ pub(super) fn write_requests(
 /// Draws the files that were written, with buttons that open them.
 pub(super) fn draw_written(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     written: WrittenRequests,
 ) -> AskStage {
     let result = dialog::show(ui, written.title, DIALOG_WIDTH, |ui| {
@@ -190,7 +191,7 @@ pub(super) fn draw_written(
 }
 
 /// Draws a file with the ways to send it.
-fn draw_file(ui: &mut Ui, cx: &mut PageContext<'_>, file: &WrittenFile) {
+fn draw_file(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, file: &WrittenFile) {
     ui.horizontal_wrapped(|ui| {
         let name = tr!("ask-open", name = &file.name);
         if Button::ghost(tr!("files-open")).name(&name).ui(ui).clicked() {
@@ -214,7 +215,7 @@ fn draw_file(ui: &mut Ui, cx: &mut PageContext<'_>, file: &WrittenFile) {
 }
 
 /// Opens a new mail in the user's mail program. A text that the link can't carry is copied.
-fn open_new_mail(ctx: &Context, cx: &mut PageContext<'_>, draft: &MailDraft) {
+fn open_new_mail(ctx: &Context, cx: &mut PageContext<'_, Drafts>, draft: &MailDraft) {
     let link = draft.to_link();
     if !link.has_text {
         ctx.copy_text(draft.text.body.clone());

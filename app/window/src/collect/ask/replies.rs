@@ -17,6 +17,7 @@ use super::{
 };
 use crate::{
     bridge::requests::ReadRequestBook,
+    collect::Drafts,
     command::Effect,
     files,
     page::PageContext,
@@ -60,12 +61,12 @@ pub fn accepts_dropped(screen: Screen, paths: &[PathBuf]) -> bool {
 }
 
 /// Reads replies from files and folders, and shows what they would change.
-pub fn receive_replies(ctx: &Context, cx: &mut PageContext<'_>, paths: Vec<PathBuf>) {
+pub fn receive_replies(ctx: &Context, cx: &mut PageContext<'_, Drafts>, paths: Vec<PathBuf>) {
     cx.drafts.ask.stage = request_inputs(ctx, cx, paths, None);
 }
 
 /// Previews a text that is pasted while no field has the focus.
-pub fn receive_pasted(ctx: &Context, cx: &mut PageContext<'_>) {
+pub fn receive_pasted(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
     let pasted = |event: &Event| {
         let Event::Paste(text) = event else { return None };
         (!text.trim().is_empty()).then(|| text.clone())
@@ -79,19 +80,19 @@ pub fn receive_pasted(ctx: &Context, cx: &mut PageContext<'_>) {
 }
 
 /// Asks for a file with a reply, and previews it.
-pub fn choose_reply(ctx: &Context, cx: &mut PageContext<'_>) {
+pub fn choose_reply(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
     let choosing = files::open_with(ctx, tr!("ask-replies"), |it| Ok(it.to_owned()));
     cx.drafts.ask.stage = AskStage::Picking(choosing);
 }
 
 /// Asks for a folder with replies, and previews them.
-pub fn choose_reply_folder(ctx: &Context, cx: &mut PageContext<'_>) {
+pub fn choose_reply_folder(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
     let choosing = files::open_folder_with(ctx, tr!("ask-replies"), |it| Ok(it.to_owned()));
     cx.drafts.ask.stage = AskStage::Picking(choosing);
 }
 
 /// Previews a reply that was opened with Muster. If no workspace is shown, asks the user to open one.
-pub fn open_reply(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
+pub fn open_reply(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
     if cx.workspace().is_none() && cx.node_state.loading_count == 0 {
         let headline = tr!("ask-open-workspace").to_owned();
         cx.push_effect(Effect::ShowMessage(ToastKind::Warning, headline, String::new()));
@@ -109,7 +110,7 @@ pub fn open_reply(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
 /// Requests the data for reading replies from the node, once a workspace is shown.
 pub(super) fn request_inputs(
     ctx: &Context,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     paths: Vec<PathBuf>,
     text: Option<String>,
 ) -> AskStage {
@@ -125,7 +126,7 @@ pub(super) fn request_inputs(
 /// Begins to read replies.
 pub(super) fn read_replies(
     ctx: &Context,
-    cx: &PageContext<'_>,
+    cx: &PageContext<'_, Drafts>,
     dropped: DroppedReplies,
     requests: Arc<RequestBook>,
 ) -> AskStage {
@@ -137,7 +138,7 @@ pub(super) fn read_replies(
     AskStage::Reading(files::run_in_background(ctx.clone(), read), dropped)
 }
 
-fn open_reviews<'a>(cx: &PageContext<'a>) -> Vec<&'a Arc<Review>> {
+fn open_reviews<'a>(cx: &PageContext<'a, Drafts>) -> Vec<&'a Arc<Review>> {
     let reviews = cx.workspace().into_iter().flat_map(|it| it.reviews.values());
     reviews.filter(|it| it.state == ReviewState::Open).collect()
 }
@@ -145,7 +146,7 @@ fn open_reviews<'a>(cx: &PageContext<'a>) -> Vec<&'a Arc<Review>> {
 /// Shows the replies that were read, unless the user has to choose their review first.
 pub(super) fn show_replies(
     ctx: &Context,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     mut received: ReceivedFiles,
     dropped: DroppedReplies,
 ) -> AskStage {
@@ -169,7 +170,7 @@ pub(super) fn show_replies(
 /// Asks for the review of replies that name none, and reads them again for it.
 pub(super) fn draw_review_choice(
     ui: &mut Ui,
-    cx: &PageContext<'_>,
+    cx: &PageContext<'_, Drafts>,
     dropped: DroppedReplies,
 ) -> AskStage {
     let reviews = open_reviews(cx);

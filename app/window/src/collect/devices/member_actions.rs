@@ -17,9 +17,12 @@ use muster_view::text::{advice, i18n::tr, labels};
 
 use crate::{
     bridge::requests::{Recover, SyncBeforeRemoval},
-    collect::invite::{
-        self,
-        data::{WantedInvitation, plan_ticket},
+    collect::{
+        Drafts,
+        invite::{
+            self,
+            data::{WantedInvitation, plan_ticket},
+        },
     },
     page::{PageContext, cautions},
     route::Route,
@@ -63,7 +66,7 @@ enum MemberRequest {
 }
 
 /// Draws the dialog that is open, if one is.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(action) = cx.drafts.devices.member_actions.action else { return };
     let Some(workspace) = cx.workspace() else { return };
     let Some(texts) = action.dialog_texts(workspace, cx.now) else {
@@ -114,7 +117,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 
 /// Returns the request for `action` with the input of its dialog, or the reason why it can't be confirmed.
 fn plan_request(
-    cx: &PageContext<'_>,
+    cx: &PageContext<'_, Drafts>,
     workspace: &Workspace,
     action: MemberAction,
     role: Option<Role>,
@@ -143,7 +146,7 @@ fn plan_request(
     }
 }
 
-fn send_request(cx: &mut PageContext<'_>, workspace: WorkspaceId, request: MemberRequest) {
+fn send_request(cx: &mut PageContext<'_, Drafts>, workspace: WorkspaceId, request: MemberRequest) {
     match request {
         MemberRequest::Commit(plan) => cx.commit_confirmed(plan),
         MemberRequest::Ticket(invitation) => {
@@ -159,7 +162,7 @@ fn send_request(cx: &mut PageContext<'_>, workspace: WorkspaceId, request: Membe
 
 /// Syncs once with all reachable devices if `action` is a removal. Returns a warning if that didn't succeed; there is
 /// none if the only other device is being revoked.
-fn sync_before_removal(cx: &mut PageContext<'_>, action: MemberAction) -> Option<String> {
+fn sync_before_removal(cx: &mut PageContext<'_, Drafts>, action: MemberAction) -> Option<String> {
     let synced = cx.synced_workspace()?;
     let author = action.removed_author(synced)?;
     if matches!(cx.drafts.devices.member_actions.exchange, Task::Idle) {
@@ -175,7 +178,12 @@ fn sync_before_removal(cx: &mut PageContext<'_>, action: MemberAction) -> Option
     advice::on_sync_before_removal(&synced.workspace, exchange, author).map(|it| format!("{it}."))
 }
 
-fn draw_roles(ui: &mut Ui, cx: &PageContext<'_>, member: MemberId, chosen: &mut Option<Role>) {
+fn draw_roles(
+    ui: &mut Ui,
+    cx: &PageContext<'_, Drafts>,
+    member: MemberId,
+    chosen: &mut Option<Role>,
+) {
     ui.add_space(theme::XS);
     ui.spacing_mut().item_spacing.y = 2.0;
     for role in ROLES {

@@ -9,6 +9,7 @@ use super::{
     member_actions::data::MemberAction,
 };
 use crate::{
+    collect::Drafts,
     page::PageContext,
     route::Route,
     theme::{self, icon},
@@ -20,7 +21,7 @@ use crate::{
 };
 
 /// Draws one person.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, person: &PersonRow) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, person: &PersonRow) {
     let colors = theme::colors(ui);
     let is_open = cx.drafts.devices.open == Some(person.label.id);
     let mut is_toggled = false;
@@ -55,14 +56,14 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, person: &PersonRow) {
 }
 
 /// Opens the dialog that corrects a name in the workspace shown.
-fn open_rename_dialog(cx: &mut PageContext<'_>, of: RenameTarget, name: &str) {
+fn open_rename_dialog(cx: &mut PageContext<'_, Drafts>, of: RenameTarget, name: &str) {
     if let Some(workspace) = cx.state.workspace {
         cx.route(Route::Rename(workspace, of, name.to_owned()));
     }
 }
 
 /// Draws the devices of a member, and buttons for actions on the devices and the member.
-fn draw_devices(ui: &mut Ui, cx: &mut PageContext<'_>, person: &PersonRow) {
+fn draw_devices(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, person: &PersonRow) {
     // Not translated: a widget id.
     ui.indent(("about", person.label.id.to_string()), |ui| {
         for device in &person.devices {
@@ -124,7 +125,7 @@ fn action_icon(action: MemberAction) -> icon::Icon {
 /// Draws the button for an action. It opens the dialog that confirms the action.
 pub(super) fn draw_action_button(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     offered: &OfferedAction,
     icon: icon::Icon,
     name: &str,

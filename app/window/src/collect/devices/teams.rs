@@ -9,6 +9,7 @@ use muster_model::{ids::MemberId, intent::SetTeam, rights::Permission, workspace
 use muster_view::text::{i18n::tr, labels};
 
 use crate::{
+    collect::Drafts,
     page::PageContext,
     theme,
     widgets::{Button, card, dialog, feedback, field, layout::section, table, text},
@@ -67,7 +68,7 @@ pub fn team_rows(workspace: &Workspace) -> Vec<TeamRow> {
 }
 
 /// Draws the teams, if there are any or a framework of the workspace counts them.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(workspace) = cx.workspace() else { return };
     let rows = team_rows(workspace);
     let counts_teams = workspace.frameworks.values().any(|it| it.counts_teams());

@@ -5,7 +5,7 @@ use muster_sync::node::{command::NetworkMode, state::SyncedWorkspace};
 use muster_view::text::{folder, i18n::tr, network_mode, screen::Screen};
 
 use crate::{
-    collect::{SyncActivity, devices},
+    collect::{Drafts, SyncActivity, devices},
     command::Effect,
     page::PageContext,
     route::Route,
@@ -63,7 +63,7 @@ impl WayQuestion {
 /// made now.
 pub(super) fn ask_if_needed(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     synced: &SyncedWorkspace,
     activity: SyncActivity,
 ) -> bool {
@@ -89,7 +89,7 @@ pub(super) fn ask_if_needed(
     !is_starting
 }
 
-fn draw_question(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &SyncedWorkspace) {
+fn draw_question(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
     let lan = Way::Network(NetworkMode::Lan);
     let relay = Way::Network(NetworkMode::Relay);
     let choices = [
@@ -155,7 +155,11 @@ fn draw_choice(ui: &mut Ui, way: Way, icon: Icon, title: &str, meaning: &str) ->
 }
 
 /// Draws a line that names the way, and a warning if a ticket can't work by it.
-pub(crate) fn draw_summary(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &SyncedWorkspace) {
+pub(crate) fn draw_summary(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    synced: &SyncedWorkspace,
+) {
     let (shared, mode) = (folder::shared_folder(&synced.sync), synced.sync.mode);
     let (icon, sentence) = match shared {
         Some(it) => (icon::FOLDER, tr!("invite-by-folder", name = folder::name(&it.path))),

@@ -33,6 +33,7 @@ use crate::{
     command::Effect,
     files::{self, BackgroundTask},
     page::{PageContext, ShownReview},
+    plan::Drafts,
     route::Route,
     theme::{self, icon},
     widgets::{Button, feedback, field, layout::section, text},
@@ -58,7 +59,7 @@ struct RecordToAttach {
 /// Draws the end of `exercise`.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     context: ShownReview<'_>,
     exercise: Exercise<'_>,
 ) {
@@ -92,12 +93,12 @@ fn is_too_late(context: ShownReview<'_>) -> bool {
     context.workspace.may(permission) == Err(Refusal::TestedTooLate)
 }
 
-fn is_attaching_record(cx: &PageContext<'_>) -> bool {
+fn is_attaching_record(cx: &PageContext<'_, Drafts>) -> bool {
     cx.drafts.exercise.records.attaching.is_some() || cx.state.attaching > 0
 }
 
 /// Draws the confirmation that the exercise is finished, with the tier once the record counts.
-fn draw_finished(ui: &mut Ui, cx: &mut PageContext<'_>, context: ShownReview<'_>) {
+fn draw_finished(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, context: ShownReview<'_>) {
     if std::mem::take(&mut cx.drafts.exercise.scrolls_to_confirmation) {
         ui.scroll_to_cursor_animation(Some(Align::Center), ScrollAnimation::none());
     }
@@ -136,7 +137,7 @@ fn draw_findings(ui: &mut Ui, context: ShownReview<'_>, exercise: Exercise<'_>) 
 
 fn draw_tried_answers(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     exercise: Exercise<'_>,
     tried: &[TriedAnswer],
 ) {
@@ -159,7 +160,7 @@ fn draw_tried_answers(
     }
 }
 
-fn draw_tried_answer(ui: &mut Ui, cx: &mut PageContext<'_>, tried: &TriedAnswer) {
+fn draw_tried_answer(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, tried: &TriedAnswer) {
     if tried.level.is_none() {
         text::muted(ui, &tr!("exercise-tried-unanswered", question = tried.title.as_str()));
         return;
@@ -174,7 +175,7 @@ fn draw_tried_answer(ui: &mut Ui, cx: &mut PageContext<'_>, tried: &TriedAnswer)
 
 fn draw_buttons(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     context: ShownReview<'_>,
     exercise: Exercise<'_>,
     tried: &[TriedAnswer],
@@ -226,7 +227,7 @@ fn draw_buttons(
 /// Begins to write the record that will be attached to the `confirmed` answers.
 fn write_record_for(
     ui: &Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     context: ShownReview<'_>,
     exercise: Exercise<'_>,
     confirmed: &[&TriedAnswer],
@@ -248,7 +249,7 @@ fn write_record_for(
 
 fn save_record(
     ui: &Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     context: ShownReview<'_>,
     exercise: Exercise<'_>,
 ) {
@@ -269,7 +270,7 @@ fn record_writer(record: Document) -> impl FnOnce() -> Result<Vec<u8>, String> +
 }
 
 /// Attaches records once they are written, and announces saved ones. Called in every frame, also on other pages.
-pub fn poll_record_tasks(cx: &mut PageContext<'_>) {
+pub fn poll_record_tasks(cx: &mut PageContext<'_, Drafts>) {
     let tasks = &mut cx.drafts.exercise.records;
     // The record is taken only after its task has ended.
     if let Some(written) = tasks.attaching.as_ref().and_then(|it| it.writing.result())
@@ -296,7 +297,7 @@ pub fn poll_record_tasks(cx: &mut PageContext<'_>) {
     }
 }
 
-fn attach_record(cx: &mut PageContext<'_>, record: RecordToAttach, bytes: &[u8]) {
+fn attach_record(cx: &mut PageContext<'_, Drafts>, record: RecordToAttach, bytes: &[u8]) {
     let workspace = record.workspace;
     for file in record.files {
         let attached = AttachedFile { bytes: bytes.to_vec(), ..file };

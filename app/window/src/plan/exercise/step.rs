@@ -11,7 +11,7 @@ use muster_view::{review::exercise::scenario_text, text::i18n::tr};
 
 use crate::{
     page::{PageContext, ShownReview},
-    plan,
+    plan::{self, Drafts},
     theme::{self, icon},
     widgets::{Button, field, form, layout, picker, text},
 };
@@ -19,7 +19,7 @@ use crate::{
 /// Draws the step.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     context: ShownReview<'_>,
     exercise: Exercise<'_>,
     step: &ScenarioStep,
@@ -46,7 +46,7 @@ pub(super) fn ui(
     draw_navigation(ui, cx, context, exercise);
 }
 
-fn draw_reaction(ui: &mut Ui, cx: &mut PageContext<'_>, step: &ScenarioStep) {
+fn draw_reaction(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, step: &ScenarioStep) {
     let is_shown = cx.drafts.exercise.shows_reaction;
     let chip = picker::chip(ui, Some(icon::LIGHTBULB), tr!("exercise-reaction"), "R", is_shown);
     if chip.clicked() {
@@ -67,7 +67,7 @@ fn draw_reaction(ui: &mut Ui, cx: &mut PageContext<'_>, step: &ScenarioStep) {
 /// Draws the field for a decision, and the button that records a finding.
 fn draw_decision_field(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     context: ShownReview<'_>,
     exercise: Exercise<'_>,
 ) {
@@ -93,7 +93,7 @@ fn draw_decision_field(
 }
 
 fn typed_decision(
-    cx: &PageContext<'_>,
+    cx: &PageContext<'_, Drafts>,
     context: ShownReview<'_>,
     exercise: Exercise<'_>,
 ) -> NoteDecision {
@@ -103,7 +103,11 @@ fn typed_decision(
 }
 
 /// Saves the typed decision, if there is one, as a comment on the action that represents the exercise.
-fn add_decision(cx: &mut PageContext<'_>, context: ShownReview<'_>, exercise: Exercise<'_>) {
+fn add_decision(
+    cx: &mut PageContext<'_, Drafts>,
+    context: ShownReview<'_>,
+    exercise: Exercise<'_>,
+) {
     if let Ok(plan) = cx.plan(&typed_decision(cx, context, exercise)) {
         cx.drafts.exercise.decisions.remove(&exercise.action.id);
         cx.commit_confirmed(plan);
@@ -113,7 +117,7 @@ fn add_decision(cx: &mut PageContext<'_>, context: ShownReview<'_>, exercise: Ex
 /// Draws the buttons that lead to the other steps. They also save a decision that was typed but not added.
 fn draw_navigation(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     context: ShownReview<'_>,
     exercise: Exercise<'_>,
 ) {

@@ -17,6 +17,7 @@ use crate::{
     command::Effect,
     files::FileSaving,
     page::PageContext,
+    setup::Drafts,
     task::Task,
     theme::{self, icon},
     widgets::{
@@ -47,20 +48,20 @@ pub(super) struct PackedFile {
 }
 
 /// Opens the dialog that exports a bundle.
-pub fn begin_export(cx: &mut PageContext<'_>) {
+pub fn begin_export(cx: &mut PageContext<'_, Drafts>) {
     let Some(synced) = cx.synced_workspace() else { return };
     cx.drafts.bundles.stage = BundleStage::Choosing(BundleForm::new(synced));
 }
 
 /// Packs the changes of the shown workspace that `recipient` lacks, or else all, and asks where to save them.
-pub fn save_for(cx: &mut PageContext<'_>, recipient: Option<MemberId>) {
+pub fn save_for(cx: &mut PageContext<'_, Drafts>, recipient: Option<MemberId>) {
     let Some(workspace) = cx.state.workspace else { return };
     cx.drafts.bundles.stage = begin_reply(cx, workspace, recipient);
 }
 
 /// Like [`save_for`], in any workspace.
 pub(super) fn begin_reply(
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     workspace: WorkspaceId,
     recipient: Option<MemberId>,
 ) -> BundleStage {
@@ -70,7 +71,7 @@ pub(super) fn begin_reply(
 }
 
 impl PackedPurpose {
-    fn new(cx: &PageContext<'_>, request: &ExportBundle) -> Self {
+    fn new(cx: &PageContext<'_, Drafts>, request: &ExportBundle) -> Self {
         let synced = cx.node_state.workspaces.get(&request.workspace);
         let sentence = match (&request.passphrase, synced.zip(request.recipient)) {
             (Some(_), _) => tr!("bundles-packed-words").to_owned(),
@@ -90,7 +91,7 @@ impl PackedPurpose {
 
 pub(super) fn draw_export_dialog(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     mut form: BundleForm,
 ) -> BundleStage {
     let result = dialog::show(ui, tr!("bundles-write"), DIALOG_WIDTH, |ui| {
@@ -175,7 +176,7 @@ pub(super) fn draw_packing(
 }
 
 /// Tells the user, and the node, that the file is saved at `path`.
-fn finish_saving(cx: &mut PageContext<'_>, packed: PackedFile, path: PathBuf) {
+fn finish_saving(cx: &mut PageContext<'_, Drafts>, packed: PackedFile, path: PathBuf) {
     let PackedPurpose { workspace, sentence, .. } = packed.purpose;
     let submissions = packed.file.submissions;
     if !submissions.is_empty() {
@@ -187,7 +188,7 @@ fn finish_saving(cx: &mut PageContext<'_>, packed: PackedFile, path: PathBuf) {
 
 pub(super) fn draw_packed_file(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     mut packed: PackedFile,
 ) -> BundleStage {
     if let Some(path) = packed.saving.finish() {

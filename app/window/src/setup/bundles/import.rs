@@ -23,6 +23,7 @@ use crate::{
     command::Effect,
     files::{self, BackgroundTask},
     page::PageContext,
+    setup::Drafts,
     task::Task,
     theme::{self, icon},
     widgets::{
@@ -47,13 +48,13 @@ impl IncomingBundle {
 }
 
 /// Lets the user choose a bundle, and previews it.
-pub fn choose_bundle(ctx: &Context, cx: &mut PageContext<'_>) {
+pub fn choose_bundle(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
     let opening = files::open_with(ctx, tr!("bundles-take-title"), data::read_bundle_file);
     cx.drafts.bundles.stage = BundleStage::Opening(opening);
 }
 
 /// Previews the bundle at `path`, unless the node is busy with another one.
-pub fn preview_bundle(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
+pub fn preview_bundle(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
     if matches!(
         cx.drafts.bundles.stage,
         BundleStage::Importing(_) | BundleStage::Previewing(..) | BundleStage::Packing(..)
@@ -66,7 +67,7 @@ pub fn preview_bundle(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
 
 /// Continues once the file is read: with the passphrase, if it needs one, or with the preview.
 pub(super) fn poll_opening(
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     opening: BackgroundTask<LockedBundle>,
 ) -> BundleStage {
     let bundle = match opening.result() {
@@ -91,7 +92,7 @@ pub(super) fn poll_opening(
     }
 }
 
-fn begin_preview(cx: &mut PageContext<'_>, incoming: IncomingBundle) -> BundleStage {
+fn begin_preview(cx: &mut PageContext<'_, Drafts>, incoming: IncomingBundle) -> BundleStage {
     let (bytes, passphrase) = (incoming.bundle.bytes.clone(), incoming.passphrase());
     BundleStage::Previewing(
         incoming,
@@ -99,7 +100,7 @@ fn begin_preview(cx: &mut PageContext<'_>, incoming: IncomingBundle) -> BundleSt
     )
 }
 
-fn begin_import(cx: &mut PageContext<'_>, incoming: IncomingBundle) -> BundleStage {
+fn begin_import(cx: &mut PageContext<'_, Drafts>, incoming: IncomingBundle) -> BundleStage {
     let (passphrase, bytes) = (incoming.passphrase(), incoming.bundle.bytes);
     BundleStage::Importing(cx.call(ImportBundle {
         bytes,
@@ -109,7 +110,7 @@ fn begin_import(cx: &mut PageContext<'_>, incoming: IncomingBundle) -> BundleSta
 }
 
 /// Returns the name of the file, the workspace that it belongs to, and the time at which it was made.
-fn describe_cover(cx: &PageContext<'_>, incoming: &IncomingBundle) -> String {
+fn describe_cover(cx: &PageContext<'_, Drafts>, incoming: &IncomingBundle) -> String {
     let cover = &incoming.bundle.cover;
     let synced = cx.node_state.workspaces.get(&cover.workspace);
     let name = synced.map_or("", |it| it.workspace.name.as_str());
@@ -119,7 +120,7 @@ fn describe_cover(cx: &PageContext<'_>, incoming: &IncomingBundle) -> String {
 
 pub(super) fn draw_passphrase_dialog(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     mut incoming: IncomingBundle,
     problem: Option<Advice>,
 ) -> BundleStage {
@@ -172,7 +173,7 @@ fn draw_summary(ui: &mut Ui, summary: &BundleSummary) {
 
 pub(super) fn draw_preview_dialog(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     incoming: IncomingBundle,
     summary: BundleSummary,
 ) -> BundleStage {
@@ -219,7 +220,7 @@ enum AfterImport {
 
 pub(super) fn draw_import_result(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     workspace: WorkspaceId,
     summary: BundleSummary,
 ) -> BundleStage {

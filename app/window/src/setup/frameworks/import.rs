@@ -22,6 +22,7 @@ use crate::{
     command::Effect,
     files::{self, BackgroundTask},
     page::PageContext,
+    setup::Drafts,
     state::toasts::ToastKind,
     theme::{self, icon},
     widgets::{
@@ -49,29 +50,29 @@ pub struct ImportDraft {
 }
 
 /// Returns whether an import is open.
-pub fn is_open(cx: &PageContext<'_>) -> bool {
+pub fn is_open(cx: &PageContext<'_, Drafts>) -> bool {
     let it = &cx.drafts.frameworks.import;
     it.opening.is_some() || it.result.is_some() || it.problem.is_some()
 }
 
 /// Returns the reason why nothing can be imported, if there is one.
-pub fn why_not<'a>(cx: &PageContext<'a>) -> Option<&'a str> {
+pub fn why_not<'a>(cx: &PageContext<'a, Drafts>) -> Option<&'a str> {
     let no_folder = cx.state.data_dir.is_none().then_some(tr!("frameworks-no-folder"));
     cx.state.read_only.as_deref().or(no_folder)
 }
 
 /// Begins an import with the file that `opening` reads.
-pub(super) fn begin(cx: &mut PageContext<'_>, opening: BackgroundTask<ReadingResult>) {
+pub(super) fn begin(cx: &mut PageContext<'_, Drafts>, opening: BackgroundTask<ReadingResult>) {
     cx.drafts.frameworks.import = ImportDraft { opening: Some(opening), ..ImportDraft::default() };
 }
 
 /// Reads a file that was dropped on the window.
-pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
+pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
     begin(cx, files::run_in_background(ctx.clone(), move || Some(reading::read_path(&path))));
 }
 
 /// Collects the results of background threads: a file that was read, or a framework that was stored.
-fn update_draft(cx: &mut PageContext<'_>) {
+fn update_draft(cx: &mut PageContext<'_, Drafts>) {
     let draft = &mut cx.drafts.frameworks.import;
     match files::finish(&mut draft.opening) {
         None => {}
@@ -83,7 +84,7 @@ fn update_draft(cx: &mut PageContext<'_>) {
         Some(Err(sentence)) => draft.problem = Some(sentence),
         Some(Ok(item)) => {
             *draft = ImportDraft::default();
-            cx.drafts.packs.read_again();
+            cx.shared.packs.read_again();
             let (title, remedy) = item.describe();
             let headline = tr!("frameworks-kept", title = title);
             cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, remedy.to_owned()));
@@ -92,7 +93,7 @@ fn update_draft(cx: &mut PageContext<'_>) {
 }
 
 /// Draws the import.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     update_draft(cx);
     let name = cx.drafts.frameworks.import.result.as_ref().map(|it| it.name.clone());
     let head = PageHead {
@@ -121,7 +122,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     }
 }
 
-fn draw_result(ui: &mut Ui, cx: &mut PageContext<'_>, result: &ReadingResult) {
+fn draw_result(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, result: &ReadingResult) {
     if let Some(ImportedItem::Crosswalks(all)) = &result.item {
         for it in all {
             draw_crosswalk(ui, it);
@@ -213,7 +214,7 @@ fn format_name(format: SourceFormat) -> String {
 }
 
 /// Draws the button that stores the framework on this device.
-fn draw_store_button(ui: &mut Ui, cx: &mut PageContext<'_>, result: &ReadingResult) {
+fn draw_store_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, result: &ReadingResult) {
     let Some(item) = &result.item else { return };
     let why_not = why_not(cx);
     let draft = &mut cx.drafts.frameworks.import;
@@ -238,7 +239,7 @@ fn draw_store_button(ui: &mut Ui, cx: &mut PageContext<'_>, result: &ReadingResu
     draft.storing = Some(files::run_in_background(ui.ctx().clone(), work));
 }
 
-fn draw_notes(ui: &mut Ui, cx: &mut PageContext<'_>, imported: &ImportedFramework) {
+fn draw_notes(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, imported: &ImportedFramework) {
     if imported.skipped.is_empty() {
         return;
     }
@@ -258,7 +259,7 @@ fn draw_notes(ui: &mut Ui, cx: &mut PageContext<'_>, imported: &ImportedFramewor
 }
 
 /// Draws the button that shows the rest of a list with `count` entries.
-fn draw_more_button(ui: &mut Ui, cx: &mut PageContext<'_>, count: usize) {
+fn draw_more_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, count: usize) {
     let shows_all = &mut cx.drafts.frameworks.import.shows_all_notes;
     if !*shows_all && count > MAX_LISTED {
         *shows_all =
@@ -266,7 +267,7 @@ fn draw_more_button(ui: &mut Ui, cx: &mut PageContext<'_>, count: usize) {
     }
 }
 
-fn draw_problems(ui: &mut Ui, cx: &mut PageContext<'_>, problems: &[ImportProblem]) {
+fn draw_problems(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, problems: &[ImportProblem]) {
     let headline = tr!("frameworks-problems", n = problems.len());
     feedback::error_card(ui, &headline, tr!("frameworks-nothing-stored"), None);
     if problems.iter().any(explain::is_english_only) {
@@ -292,7 +293,12 @@ fn draw_problems(ui: &mut Ui, cx: &mut PageContext<'_>, problems: &[ImportProble
 }
 
 /// Parses the same file again with other options.
-fn parse_again(ui: &Ui, cx: &mut PageContext<'_>, result: &ReadingResult, options: ReadingOptions) {
+fn parse_again(
+    ui: &Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    result: &ReadingResult,
+    options: ReadingOptions,
+) {
     let draft = &mut cx.drafts.frameworks.import;
     let (name, source) = (result.name.clone(), Arc::clone(&result.source));
     let work = move || Some(Ok(reading::parse_file(name, source, options)));

@@ -19,6 +19,7 @@ use crate::{
     command::Effect,
     files::{self, BackgroundTask},
     page::PageContext,
+    setup::Drafts,
     state::{sync_status, toasts::ToastKind},
     task::Task,
     theme::{self, icon},
@@ -64,7 +65,7 @@ impl FolderJoinDraft {
 }
 
 /// Sends the request once the folder is chosen, and opens a workspace once this device is admitted.
-pub(crate) fn finish_tasks(cx: &mut PageContext<'_>) {
+pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
     let draft = &mut cx.drafts.join.by_folder;
     draft.suggestion =
         files::finish(&mut draft.search).and_then(Result::ok).or(draft.suggestion.take());
@@ -83,7 +84,7 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_>) {
 }
 
 /// Announces workspaces that have admitted this device. Opens one unless the user works on something else.
-fn open_joined_workspaces(cx: &mut PageContext<'_>) {
+fn open_joined_workspaces(cx: &mut PageContext<'_, Drafts>) {
     let pending: BTreeSet<_> = cx.node_state.pending_joins.iter().map(|it| it.workspace).collect();
     let awaited = &mut cx.drafts.join.by_folder.awaited;
     for synced in cx.node_state.workspaces.values() {
@@ -103,7 +104,7 @@ fn open_joined_workspaces(cx: &mut PageContext<'_>) {
     awaited.extend(pending);
 }
 
-fn send_request(cx: &mut PageContext<'_>, path: PathBuf) {
+fn send_request(cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
     let draft = &mut cx.drafts.join;
     let Some(ticket) = draft.by_folder.ticket.clone() else { return };
     let (name, device) = (draft.me.trim().to_owned(), cx.state.settings.device_name());
@@ -112,7 +113,12 @@ fn send_request(cx: &mut PageContext<'_>, path: PathBuf) {
 }
 
 /// Draws the step after a ticket that names the folder `name` was entered.
-pub(super) fn draw_choice(ui: &mut Ui, cx: &mut PageContext<'_>, ticket: &Ticket, name: &str) {
+pub(super) fn draw_choice(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    ticket: &Ticket,
+    name: &str,
+) {
     if cx.drafts.join.by_folder.ticket.as_ref() != Some(ticket) {
         begin(ui, cx, ticket, name);
     }
@@ -143,7 +149,7 @@ pub(super) fn draw_choice(ui: &mut Ui, cx: &mut PageContext<'_>, ticket: &Ticket
 }
 
 /// Begins with a new ticket, and looks for its folder.
-fn begin(ui: &Ui, cx: &mut PageContext<'_>, ticket: &Ticket, name: &str) {
+fn begin(ui: &Ui, cx: &mut PageContext<'_, Drafts>, ticket: &Ticket, name: &str) {
     let draft = &mut cx.drafts.join.by_folder;
     draft.reset();
     draft.ticket = Some(ticket.clone());
@@ -153,7 +159,7 @@ fn begin(ui: &Ui, cx: &mut PageContext<'_>, ticket: &Ticket, name: &str) {
     draft.search = Some(files::run_in_background(ui.ctx().clone(), search));
 }
 
-fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_>, name: &str) {
+fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, name: &str) {
     let draft = &cx.drafts.join.by_folder;
     let unnamed = cx.drafts.join.me.trim().is_empty().then_some(tr!("join-name-first"));
     let sending = draft.request.is_running().then_some(tr!("join-being-asked"));
@@ -177,7 +183,7 @@ fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_>, name: &str) {
 }
 
 /// Draws the button that leads back to the folder of `ticket`, if it names one.
-pub(super) fn draw_return(ui: &mut Ui, cx: &mut PageContext<'_>, ticket: &Ticket) {
+pub(super) fn draw_return(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, ticket: &Ticket) {
     let Some(name) = &ticket.folder else { return };
     let label = tr!("join-folder-return", name = name);
     if Button::ghost(&label).icon(icon::ARROW_LEFT).ui(ui).clicked() {
@@ -186,7 +192,7 @@ pub(super) fn draw_return(ui: &mut Ui, cx: &mut PageContext<'_>, ticket: &Ticket
 }
 
 /// Draws the requests that wait in folders. Returns whether the page goes on with the field for a ticket.
-pub(super) fn draw_pending(ui: &mut Ui, cx: &mut PageContext<'_>) -> bool {
+pub(super) fn draw_pending(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) -> bool {
     let pending = &cx.node_state.pending_joins;
     for request in pending {
         draw_request(ui, cx, request);
@@ -202,7 +208,7 @@ pub(super) fn draw_pending(ui: &mut Ui, cx: &mut PageContext<'_>) -> bool {
     false
 }
 
-fn draw_request(ui: &mut Ui, cx: &mut PageContext<'_>, request: &PendingJoin) {
+fn draw_request(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, request: &PendingJoin) {
     let advice = folder::on_pending_join(request);
     if request.refusal.is_some() {
         let next = Some(tr!("join-folder-start-again"));
@@ -234,7 +240,7 @@ fn draw_request(ui: &mut Ui, cx: &mut PageContext<'_>, request: &PendingJoin) {
     }
 }
 
-fn draw_cancel_dialog(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_cancel_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(workspace) = cx.drafts.join.by_folder.cancelling.take() else { return };
     if cx.node_state.pending_joins.iter().all(|it| it.workspace != workspace) {
         return;

@@ -16,6 +16,7 @@ use super::{
 use crate::{
     command::Effect,
     page::{PageContext, day_field},
+    setup::Drafts,
     theme::{self, icon},
     widgets::{Button, field, picker, section, status, text},
 };
@@ -23,7 +24,7 @@ use crate::{
 /// Draws everything that is behind “More”.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     workspace: &Workspace,
     page: &NewReviewPage,
 ) {
@@ -59,7 +60,7 @@ pub(super) fn ui(
 /// Draws all frameworks to choose from, and the way to the page that shows their questions.
 pub(super) fn draw_frameworks(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     workspace: &Workspace,
     page: &NewReviewPage,
 ) {

@@ -6,6 +6,7 @@ use muster_view::text::i18n::tr;
 
 use crate::{
     page::PageContext,
+    setup::Drafts,
     widgets::{
         Button,
         dialog::{self, DialogResult},
@@ -13,7 +14,7 @@ use crate::{
 };
 
 /// Opens the dialog, or shows a message if the file is missing.
-pub(super) fn open_dialog(cx: &mut PageContext<'_>) {
+pub(super) fn open_dialog(cx: &mut PageContext<'_, Drafts>) {
     let text = installation::read_licences();
     cx.drafts.settings.licences = text.map(|it| it.lines().map(str::to_owned).collect());
     if cx.drafts.settings.licences.is_none() {
@@ -22,7 +23,7 @@ pub(super) fn open_dialog(cx: &mut PageContext<'_>) {
 }
 
 /// Draws the dialog if it is open. The text has thousands of lines, so only the visible ones are laid out.
-pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(lines) = &cx.drafts.settings.licences else { return };
     let height = (ui.ctx().content_rect().height() - 240.0).clamp(120.0, 560.0);
     let result = dialog::show(ui, tr!("settings-licences"), 780.0, |ui| {

@@ -7,6 +7,7 @@ use muster_view::text::{advice, i18n::tr};
 use crate::{
     bridge::requests::SetProxy,
     page::PageContext,
+    setup::Drafts,
     theme,
     widgets::{
         Button,
@@ -16,7 +17,7 @@ use crate::{
 };
 
 /// Draws the buttons that set a proxy, and that return to the system's.
-pub(super) fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(super) fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     ui.horizontal_wrapped(|ui| {
         if Button::secondary(tr!("settings-proxy-enter")).ui(ui).clicked() {
             let saved = cx.node_state.proxy.as_ref().map(ProxyUrl::to_string);
@@ -31,7 +32,7 @@ pub(super) fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Draws the dialog, if it is open.
-pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(text) = &mut cx.drafts.settings.proxy else { return };
     // The dialog returns the proxy to use, or `None` if the user cancels.
     let result = dialog::show(ui, tr!("settings-proxy"), 560.0, |ui| {

@@ -5,12 +5,14 @@ use muster_sync::node::state::NodeState;
 use muster_system::diagnostics;
 use muster_view::text::{advice::Advice, i18n::tr};
 
-use crate::{command::Effect, files, page::PageContext, theme::icon, widgets::Button};
+use crate::{
+    command::Effect, files, page::PageContext, setup::Drafts, theme::icon, widgets::Button,
+};
 
 // Not translated: the report is in English.
 const FILE_NAME: &str = "muster-support.txt";
 
-pub(super) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(super) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(data_dir) = &cx.state.data_dir else { return };
     let busy = cx.drafts.settings.support_report.is_some().then_some(tr!("bundles-being-saved"));
     let button = Button::secondary(tr!("settings-support-save")).icon(icon::SAVE).why_not(busy);
@@ -23,7 +25,7 @@ pub(super) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Shows the outcome, even if the user has left the page.
-pub(crate) fn finish_tasks(cx: &mut PageContext<'_>) {
+pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
     match files::finish(&mut cx.drafts.settings.support_report) {
         Some(Ok((path, ()))) => {
             let headline = tr!("settings-support-saved").to_owned();

@@ -20,7 +20,10 @@ use crate::{
     files::{self, BackgroundTask},
     page::PageContext,
     route::Route,
-    setup::bundles::data::{LockedBundle, read_bundle_file},
+    setup::{
+        Drafts,
+        bundles::data::{LockedBundle, read_bundle_file},
+    },
     state::toasts::ToastKind,
     theme::{self, icon},
     widgets::{
@@ -93,7 +96,7 @@ fn has_passphrase(bundle: &LockedBundle) -> bool {
 }
 
 /// Draws the button that opens the dialog.
-pub(crate) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(crate) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let button = Button::ghost(tr!("welcome-restore")).icon(icon::LIFE_BUOY);
     if button.why_not(cx.state.read_only.as_deref()).ui(ui).clicked() {
         cx.drafts.restore = Some(RestoreDraft::default());
@@ -101,7 +104,7 @@ pub(crate) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Draws the dialog, if it is open.
-pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(draft) = &mut cx.drafts.restore else { return };
     draft.backup = files::finish(&mut draft.opening).or(draft.backup.take());
     let request = &cx.drafts.welcome.restoring;
@@ -143,7 +146,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Closes the dialog and opens the workspace once it is restored. A failure becomes a message if the dialog is closed.
-pub(super) fn finish_restoring(cx: &mut PageContext<'_>) {
+pub(super) fn finish_restoring(cx: &mut PageContext<'_, Drafts>) {
     if let Some(workspace) = cx.drafts.welcome.restoring.take_value() {
         cx.drafts.restore = None;
         cx.push_effect(Effect::Open(workspace));

@@ -14,7 +14,10 @@ use muster_view::text::i18n::tr;
 use super::parse_again;
 use crate::{
     page::PageContext,
-    setup::frameworks::reading::{ReadingOptions, ReadingResult},
+    setup::{
+        Drafts,
+        frameworks::reading::{ReadingOptions, ReadingResult},
+    },
     theme,
     widgets::{card, feedback, picker, text},
 };
@@ -25,13 +28,13 @@ const MAX_LISTED: usize = 8;
 /// Draws the options. A change reads the file again.
 pub(super) fn ui(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
+    cx: &mut PageContext<'_, Drafts>,
     result: &ReadingResult,
     imported: &ImportedFramework,
 ) {
     let mut options = result.options.clone();
     let has_groups = imported.format == SourceFormat::CisoAssistant && imported.counts.groups > 0;
-    let frameworks = cx.drafts.packs.shipped();
+    let frameworks = cx.shared.packs.shipped();
     let mut changed = false;
     card(ui, |ui| {
         ui.spacing_mut().item_spacing.y = theme::XS;
