@@ -43,7 +43,6 @@ use self::{
 use crate::{
     bridge::NodeBridge,
     command::{Effect, Effects},
-    files::BackgroundTask,
     fonts,
     page::SharedDrafts,
     shell::{
@@ -52,6 +51,7 @@ use crate::{
         dropped_files, routing,
     },
     state::{WindowState, settings::WindowSettings, toasts::ToastKind},
+    task::Task,
     theme::{self, ThemeSettings},
     widgets::{dialog, focus, palette::PaletteInput},
 };
@@ -89,7 +89,7 @@ pub struct App {
     /// Number of frames drawn.
     frames: u64,
     /// Programs that were asked to open or show a file.
-    file_launches: Vec<BackgroundTask<()>>,
+    file_launches: Vec<Task<(), String>>,
     /// Files that the desktop opens with Muster.
     opened_files: Option<Receiver<PathBuf>>,
 }
@@ -297,13 +297,12 @@ impl App {
 
     /// Shows a message about each file that another program couldn't open.
     fn report_failed_launches(&mut self, now: f64) {
-        self.file_launches.retain(|launch| {
-            let Some(result) = launch.result() else { return true };
-            if let Some(Err(sentence)) = result {
+        self.file_launches.retain_mut(|launch| {
+            if let Some(Err(sentence)) = launch.take() {
                 let remedy = tr!("files-not-opened-remedy");
                 self.state.toasts.show(ToastKind::Error, &sentence, remedy, now);
             }
-            false
+            launch.is_running()
         });
     }
 

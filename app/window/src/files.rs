@@ -5,10 +5,7 @@ mod chooser;
 use std::{
     fs,
     io::{self, Read as _},
-    panic::{AssertUnwindSafe, catch_unwind},
     path::{Path, PathBuf},
-    sync::mpsc,
-    thread,
 };
 
 use egui::{Context, Ui};
@@ -24,6 +21,7 @@ use tempfile::TempDir;
 
 use crate::{
     command::{Effect, Effects},
+    task::Task,
     theme::icon,
     widgets::{Button, feedback},
 };
@@ -44,32 +42,14 @@ pub struct FileContent {
     pub bytes: Vec<u8>,
 }
 
-/// Outcome of a background task: `None` if the user cancelled it, else the result or an error as a sentence.
-pub type TaskOutcome<T> = Option<Result<T, String>>;
-
-/// A task on a background thread, such as choosing and reading a file.
-#[derive(Debug)]
-pub struct BackgroundTask<T>(mpsc::Receiver<TaskOutcome<T>>);
-
-impl<T> BackgroundTask<T> {
-    /// Returns the outcome once the task has ended.
-    pub fn result(&self) -> Option<TaskOutcome<T>> {
-        match self.0.try_recv() {
-            Ok(it) => Some(it),
-            Err(mpsc::TryRecvError::Empty) => None,
-            Err(mpsc::TryRecvError::Disconnected) => Some(None),
-        }
-    }
-}
-
 /// Lets the user choose a file, and reads it.
-pub fn open_file(ctx: &Context, title: &str) -> BackgroundTask<FileContent> {
+pub fn open_file(ctx: &Context, title: &str) -> Task<FileContent, String> {
     open_with(ctx, title, read_small_file)
 }
 
 /// Reads a file that was dropped on the window.
-pub fn read_dropped(ctx: &Context, path: PathBuf) -> BackgroundTask<FileContent> {
-    run_in_background(ctx.clone(), move || Some(read_small_file(&path)))
+pub fn read_dropped(ctx: &Context, path: PathBuf) -> Task<FileContent, String> {
+    Task::spawn(ctx.clone(), move || Some(read_small_file(&path)))
 }
 
 /// Lets the user choose a file, and runs `make` with its path.
@@ -77,9 +57,9 @@ pub fn open_with<T: Send + 'static>(
     ctx: &Context,
     title: &str,
     make: impl FnOnce(&Path) -> Result<T, String> + Send + 'static,
-) -> BackgroundTask<T> {
+) -> Task<T, String> {
     let path = choose_path(ctx, title, PathKind::File);
-    run_in_background(ctx.clone(), move || path().map(|it| make(&it)))
+    Task::spawn(ctx.clone(), move || path().map(|it| make(&it)))
 }
 
 /// Lets the user choose a folder, and runs `make` with its path.
@@ -87,9 +67,9 @@ pub fn open_folder_with<T: Send + 'static>(
     ctx: &Context,
     title: &str,
     make: impl FnOnce(&Path) -> Result<T, String> + Send + 'static,
-) -> BackgroundTask<T> {
+) -> Task<T, String> {
     let path = choose_path(ctx, title, PathKind::Folder);
-    run_in_background(ctx.clone(), move || path().map(|it| make(&it)))
+    Task::spawn(ctx.clone(), move || path().map(|it| make(&it)))
 }
 
 /// Lets the user choose where to save a file. The returned function waits for the choice.
@@ -103,24 +83,24 @@ pub fn save_with<T: Send + 'static>(
     ctx: &Context,
     name: &str,
     make: impl FnOnce() -> Result<(Vec<u8>, T), String> + Send + 'static,
-) -> BackgroundTask<(PathBuf, T)> {
+) -> Task<(PathBuf, T), String> {
     let wait_for_path = choose_save_path(ctx, name);
-    run_in_background(ctx.clone(), move || {
+    Task::spawn(ctx.clone(), move || {
         let path = wait_for_path()?;
         Some(make().and_then(|(bytes, value)| Ok((write_file(&path, &bytes)?, value))))
     })
 }
 
 /// Lets the user choose where to save a file with the content `bytes`, and writes it.
-pub fn save_bytes(ctx: &Context, name: &str, bytes: Vec<u8>) -> BackgroundTask<PathBuf> {
+pub fn save_bytes(ctx: &Context, name: &str, bytes: Vec<u8>) -> Task<PathBuf, String> {
     let wait_for_path = choose_save_path(ctx, name);
-    run_in_background(ctx.clone(), move || wait_for_path().map(|path| write_file(&path, &bytes)))
+    Task::spawn(ctx.clone(), move || wait_for_path().map(|path| write_file(&path, &bytes)))
 }
 
 /// Saves a file from another device like [`save_bytes`], and marks it as foreign.
-pub fn save_foreign(ctx: &Context, name: &str, bytes: Vec<u8>) -> BackgroundTask<PathBuf> {
+pub fn save_foreign(ctx: &Context, name: &str, bytes: Vec<u8>) -> Task<PathBuf, String> {
     let wait_for_path = choose_save_path(ctx, &output_files::portable_name(name));
-    run_in_background(ctx.clone(), move || {
+    Task::spawn(ctx.clone(), move || {
         Some(write_file(&wait_for_path()?, &bytes).inspect(|it| output_files::mark_as_foreign(it)))
     })
 }
@@ -131,9 +111,9 @@ pub fn save_checked(
     name: &str,
     bytes: Vec<u8>,
     check: impl FnOnce(&Path) -> Result<(), String> + Send + 'static,
-) -> BackgroundTask<PathBuf> {
+) -> Task<PathBuf, String> {
     let wait_for_path = choose_save_path(ctx, name);
-    run_in_background(ctx.clone(), move || {
+    Task::spawn(ctx.clone(), move || {
         wait_for_path().map(|path| check(&path).and_then(|()| write_file(&path, &bytes)))
     })
 }
@@ -200,10 +180,10 @@ pub fn copy_read_only(
     ctx: &Context,
     name: &str,
     bytes: Vec<u8>,
-) -> BackgroundTask<(TempDir, PathBuf)> {
+) -> Task<(TempDir, PathBuf), String> {
     // The name comes from another device.
     let name = output_files::portable_name(name);
-    run_in_background(ctx.clone(), move || {
+    Task::spawn(ctx.clone(), move || {
         let folder = match tempfile::Builder::new().prefix(COPY_PREFIX).tempdir() {
             Ok(it) => it,
             Err(err) => return Some(Err(not_written(&std::env::temp_dir(), &err))),
@@ -223,16 +203,16 @@ fn write_copy(path: &Path, bytes: &[u8]) -> Result<(), String> {
 }
 
 /// Opens the file at `path` with the program that the desktop uses for it.
-pub fn launch_file(ctx: &Context, path: PathBuf) -> BackgroundTask<()> {
-    run_in_background(ctx.clone(), move || {
+pub fn launch_file(ctx: &Context, path: PathBuf) -> Task<(), String> {
+    Task::spawn(ctx.clone(), move || {
         Some(desktop::open_file(&path).map_err(|err| not_opened(&path, &err)))
     })
 }
 
 /// Shows the file at `path` in the file manager.
-pub fn show_in_folder(ctx: &Context, path: PathBuf) -> BackgroundTask<()> {
+pub fn show_in_folder(ctx: &Context, path: PathBuf) -> Task<(), String> {
     let show = move || desktop::show_in_folder(&path).map_err(|err| not_opened(&path, &err));
-    run_in_background(ctx.clone(), move || Some(show()))
+    Task::spawn(ctx.clone(), move || Some(show()))
 }
 
 fn not_opened(path: &Path, err: &io::Error) -> String {
@@ -242,36 +222,8 @@ fn not_opened(path: &Path, err: &io::Error) -> String {
     tr!("files-not-opened", path = path.display().to_string(), why = why)
 }
 
-// Not translated: the name of a thread, and the prefix of temporary folders.
-const THREAD_NAME: &str = "window task";
+// Not translated: the prefix of temporary folders.
 const COPY_PREFIX: &str = "muster-";
-
-/// Runs `work` on a background thread, and wakes the window when it is done. A panic ends the task with an error.
-pub fn run_in_background<T: Send + 'static>(
-    ctx: Context,
-    work: impl FnOnce() -> TaskOutcome<T> + Send + 'static,
-) -> BackgroundTask<T> {
-    let (sender, receiver) = mpsc::sync_channel(1);
-    let failure = tr!("files-task-failed");
-    let outcome_sender = sender.clone();
-    let started = start_thread(Box::new(move || {
-        let outcome =
-            catch_unwind(AssertUnwindSafe(work)).unwrap_or_else(|_| Some(Err(failure.to_owned())));
-        if outcome_sender.send(outcome).is_ok() {
-            ctx.request_repaint();
-        }
-    }));
-    if let Err(err) = started {
-        tracing::warn!(%err, "no thread for a background task");
-        drop(sender.send(Some(Err(failure.to_owned()))));
-    }
-    BackgroundTask(receiver)
-}
-
-/// Starts the thread of a background task. `work` is boxed, so that this is compiled once for all tasks.
-fn start_thread(work: Box<dyn FnOnce() + Send>) -> io::Result<()> {
-    thread::Builder::new().name(THREAD_NAME.to_owned()).spawn(work).map(drop)
-}
 
 /// Reads a file of at most 8 MB.
 pub fn read_small_file(path: &Path) -> Result<FileContent, String> {
@@ -306,17 +258,10 @@ pub fn read_checked(
     Ok(FileContent { name, bytes })
 }
 
-/// Empties `running` once its task has ended, and returns the result unless the user cancelled.
-pub fn finish<T>(running: &mut Option<BackgroundTask<T>>) -> Option<Result<T, String>> {
-    let outcome = running.as_ref()?.result()?;
-    *running = None;
-    outcome
-}
-
 /// The attempts of a dialog to save its file.
 #[derive(Debug, Default)]
 pub struct FileSaving {
-    running: Option<BackgroundTask<PathBuf>>,
+    running: Task<PathBuf, String>,
     /// Reason why the last attempt failed.
     problem: Option<String>,
 }
@@ -324,12 +269,12 @@ pub struct FileSaving {
 impl FileSaving {
     /// Asks for a place and saves `bytes` there.
     pub fn begin(ctx: &Context, name: &str, bytes: &[u8]) -> Self {
-        Self { running: Some(save_bytes(ctx, name, bytes.to_vec())), problem: None }
+        Self { running: save_bytes(ctx, name, bytes.to_vec()), problem: None }
     }
 
     /// Returns the path once the file is saved.
     pub fn finish(&mut self) -> Option<PathBuf> {
-        finish(&mut self.running)?.map_err(|it| self.problem = Some(it)).ok()
+        self.running.take()?.map_err(|it| self.problem = Some(it)).ok()
     }
 
     /// Draws the last problem, and returns the button that saves the file.
@@ -337,7 +282,7 @@ impl FileSaving {
         if let Some(sentence) = &self.problem {
             feedback::error_card(ui, sentence, tr!("bundles-another-place"), None);
         }
-        let busy = self.running.is_some().then_some(tr!("bundles-being-saved"));
+        let busy = self.running.is_running().then_some(tr!("bundles-being-saved"));
         Button::primary(tr!("bundles-save")).icon(icon::SAVE).why_not(busy)
     }
 }

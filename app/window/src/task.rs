@@ -1,8 +1,14 @@
-//! The state of a request to the node. The page that waits for the result keeps it in its draft.
+//! Work that ends in a later frame: a request to the node, or a job on a background thread. The page that waits for
+//! the result keeps the task in its draft.
 //!
-//! Dropping a task discards the result. The node still carries out the request.
+//! Dropping a task discards the result. The work is still carried out.
 
-use std::sync::mpsc::{self, Receiver, SyncSender, TryRecvError};
+use std::{
+    io,
+    panic::{AssertUnwindSafe, catch_unwind},
+    sync::mpsc::{self, Receiver, SyncSender, TryRecvError},
+    thread,
+};
 
 use muster_sync::{bundle::BundleError, node::command::CommandError};
 use muster_view::text::{
@@ -10,21 +16,41 @@ use muster_view::text::{
     i18n::tr,
 };
 
-/// A request to the node, with its result. Only [`Self::poll`] and [`Self::take`] notice that it has ended.
+/// Work in progress, or its result. Only [`Self::poll`] and [`Self::take`] notice that it has ended.
+///
+/// A request to the node fails with an [`Advice`]. A job fails with a sentence, to which the page adds the remedy.
 #[derive(Debug, Default)]
-pub enum Task<T> {
-    /// Nothing was requested, or the result was taken.
+pub enum Task<T, E = Advice> {
+    /// Nothing was started, the user cancelled, or the result was taken.
     #[default]
     Idle,
-    /// The node hasn't replied yet.
-    Running(Receiver<Result<T, Advice>>),
-    /// The node has replied. The window's state of the node contains what the request changed.
-    Done(Result<T, Advice>),
+    /// The work hasn't ended yet. It sends `None` if the user cancels.
+    Running(Receiver<Option<Result<T, E>>>),
+    /// The work has ended. After a request, the window's state of the node contains what the request changed.
+    Done(Result<T, E>),
 }
 
 /// The end of a [`Task`] that receives the result. If it is dropped instead, the task fails.
 #[derive(Debug)]
-pub struct Responder<T>(SyncSender<Result<T, Advice>>);
+pub struct Responder<T>(SyncSender<Option<Result<T, Advice>>>);
+
+/// The error of a [`Task`].
+pub trait TaskError {
+    /// Returns the error for work that ended without a result.
+    fn interrupted() -> Self;
+}
+
+impl TaskError for Advice {
+    fn interrupted() -> Self {
+        window_advice(&CommandError::Stopped)
+    }
+}
+
+impl TaskError for String {
+    fn interrupted() -> Self {
+        tr!("files-task-failed").to_owned()
+    }
+}
 
 impl<T> Task<T> {
     /// Returns a running task, and the responder that ends it.
@@ -33,22 +59,60 @@ impl<T> Task<T> {
         (Self::Running(receiver), Responder(sender))
     }
 
+    /// Blocks until the result has arrived. Only for background threads: the window's thread delivers it.
+    pub fn wait(self) -> Result<T, Advice> {
+        let stopped = || Err(Advice::interrupted());
+        match self {
+            Self::Running(receiver) => receiver.recv().ok().flatten().unwrap_or_else(stopped),
+            Self::Done(result) => result,
+            Self::Idle => stopped(),
+        }
+    }
+}
+
+impl<T: Send + 'static> Task<T, String> {
+    /// Runs `work` on a background thread, and wakes the window when it is done. `work` returns `None` if the user
+    /// cancels. A panic ends the task with an error.
+    pub fn spawn(
+        ctx: egui::Context,
+        work: impl FnOnce() -> Option<Result<T, String>> + Send + 'static,
+    ) -> Self {
+        let (sender, receiver) = mpsc::sync_channel(1);
+        let failure = String::interrupted();
+        let started = start_thread(Box::new(move || {
+            let outcome = catch_unwind(AssertUnwindSafe(work)).unwrap_or(Some(Err(failure)));
+            if sender.send(outcome).is_ok() {
+                ctx.request_repaint();
+            }
+        }));
+        if let Err(err) = started {
+            // The sender is dropped, so the task fails when it is polled.
+            tracing::warn!(%err, "no thread for a background task");
+        }
+        Self::Running(receiver)
+    }
+}
+
+/// Starts the thread of a background task. `work` is boxed, so that this is compiled once for all tasks.
+fn start_thread(work: Box<dyn FnOnce() + Send>) -> io::Result<()> {
+    thread::Builder::new().name("window task".to_owned()).spawn(work).map(drop)
+}
+
+impl<T, E: TaskError> Task<T, E> {
     /// Receives the result if it has arrived, and keeps it.
     pub fn poll(&mut self) -> &Self {
         if let Self::Running(receiver) = self {
             match receiver.try_recv() {
-                Ok(result) => *self = Self::Done(result),
+                Ok(outcome) => *self = outcome.map_or(Self::Idle, Self::Done),
                 Err(TryRecvError::Empty) => {}
-                Err(TryRecvError::Disconnected) => {
-                    *self = Self::Done(Err(window_advice(&CommandError::Stopped)));
-                }
+                Err(TryRecvError::Disconnected) => *self = Self::Done(Err(E::interrupted())),
             }
         }
         self
     }
 
     /// Returns the result once, if it has arrived. The task is idle afterwards.
-    pub fn take(&mut self) -> Option<Result<T, Advice>> {
+    pub fn take(&mut self) -> Option<Result<T, E>> {
         self.poll();
         match std::mem::take(self) {
             Self::Done(result) => Some(result),
@@ -59,33 +123,23 @@ impl<T> Task<T> {
         }
     }
 
-    /// Blocks until the result has arrived. Only for background threads: the window's thread delivers it.
-    pub fn wait(self) -> Result<T, Advice> {
-        let stopped = || Err(window_advice(&CommandError::Stopped));
-        match self {
-            Self::Running(receiver) => receiver.recv().unwrap_or_else(|_| stopped()),
-            Self::Done(result) => result,
-            Self::Idle => stopped(),
-        }
-    }
-
     /// Like [`Self::take`], but a failure stays, so that the page can go on showing it.
     pub fn take_value(&mut self) -> Option<T> {
         self.poll().value()?;
         self.take()?.ok()
     }
 
-    /// Returns the result of a request that succeeded.
+    /// Returns the result of a task that succeeded.
     pub fn value(&self) -> Option<&T> {
         if let Self::Done(Ok(value)) = self { Some(value) } else { None }
     }
 
-    /// Returns the reason why the request failed, if it did.
-    pub fn error(&self) -> Option<&Advice> {
-        if let Self::Done(Err(advice)) = self { Some(advice) } else { None }
+    /// Returns the reason why the task failed, if it did.
+    pub fn error(&self) -> Option<&E> {
+        if let Self::Done(Err(err)) = self { Some(err) } else { None }
     }
 
-    /// Returns whether there was no reply yet when the task was last polled.
+    /// Returns whether there was no result yet when the task was last polled.
     pub fn is_running(&self) -> bool {
         matches!(self, Self::Running(_))
     }
@@ -94,7 +148,7 @@ impl<T> Task<T> {
 impl<T> Responder<T> {
     /// Ends the task with `result`. Returns `false` if the task was dropped, so that the result is discarded.
     pub fn respond(self, result: Result<T, Advice>) -> bool {
-        self.0.try_send(result).is_ok()
+        self.0.try_send(Some(result)).is_ok()
     }
 }
 
@@ -131,4 +185,31 @@ pub fn window_advice(err: &CommandError) -> Advice {
         | CommandError::Stopped => return advice::on_command(err),
     };
     Advice { remedy: remedy.to_owned(), ..advice::on_command(err) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn run(work: fn() -> Option<Result<u8, String>>) -> Task<u8, String> {
+        let mut task = Task::spawn(egui::Context::default(), work);
+        while task.poll().is_running() {
+            thread::yield_now();
+        }
+        task
+    }
+
+    #[test]
+    fn a_job_ends_with_its_result_or_is_cancelled() {
+        assert_eq!(run(|| Some(Ok(7))).take(), Some(Ok(7)));
+        assert!(matches!(run(|| None), Task::Idle));
+    }
+
+    #[test]
+    fn interrupted_work_fails() {
+        assert!(run(|| panic!("a bug")).error().is_some());
+        let (mut task, responder) = Task::<()>::start();
+        drop(responder);
+        assert!(task.poll().error().is_some());
+    }
 }

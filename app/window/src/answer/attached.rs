@@ -19,8 +19,9 @@ use super::{
 };
 use crate::{
     command::Effect,
-    files::{self, BackgroundTask, FileContent},
+    files::{self, FileContent},
     page::{PageContext, evidence},
+    task::Task,
     theme::{self, icon},
     widgets::{Button, text},
 };
@@ -31,7 +32,7 @@ pub(super) struct AttachmentDraft {
     /// The current answer, which receives dropped files.
     pub(super) place: Option<AnswerPlace>,
     /// A file that is being chosen or read, and the answer that it belongs to.
-    chosen_file: Option<(AnswerPlace, BackgroundTask<FileContent>)>,
+    chosen_file: Option<(AnswerPlace, Task<FileContent, String>)>,
 }
 
 /// Draws the attachments, and the button that adds one.
@@ -106,7 +107,7 @@ fn read_file(path: &std::path::Path) -> Result<FileContent, String> {
 pub fn attach_dropped(ctx: &Context, cx: &mut PageContext<'_, AnswerDraft>, path: PathBuf) {
     let draft = &mut cx.drafts.attached;
     if let (Some(place), None) = (&draft.place, &draft.chosen_file) {
-        let reading = files::run_in_background(ctx.clone(), move || Some(read_file(&path)));
+        let reading = Task::spawn(ctx.clone(), move || Some(read_file(&path)));
         draft.chosen_file = Some((place.clone(), reading));
     }
 }
@@ -124,11 +125,9 @@ fn expected_kind(
 
 /// Passes a chosen file to the node once it is read. Called in every frame.
 pub(super) fn attach_chosen_file(cx: &mut PageContext<'_, AnswerDraft>) {
-    let chosen = cx.drafts.attached.chosen_file.as_ref().and_then(|(_, it)| it.result());
-    if let Some(chosen) = chosen
-        && let Some((place, _)) = cx.drafts.attached.chosen_file.take()
-    {
-        match chosen {
+    let chosen = cx.drafts.attached.chosen_file.take_if(|(_, it)| !it.poll().is_running());
+    if let Some((place, mut reading)) = chosen {
+        match reading.take() {
             None => {}
             Some(Err(sentence)) => {
                 cx.show_failure(Advice::new(sentence, tr!("answer-not-attached")));

@@ -18,7 +18,7 @@ use muster_view::{file_kind::FileKind, text::i18n::tr};
 
 use super::Drafts;
 use crate::{
-    files::{self, BackgroundTask},
+    files,
     page::{PageContext, rights},
     route::Route,
     task::Task,
@@ -57,17 +57,17 @@ enum AskStage {
     /// The members who are asked, with their addresses.
     Choosing(Vec<AskRow>),
     /// Mails, sheets or the web page are being written.
-    Writing(BackgroundTask<WrittenRequests>),
+    Writing(Task<WrittenRequests, String>),
     /// The files are ready to be sent.
     Written(WrittenRequests),
     /// The user chooses a file or folder with replies.
-    Picking(BackgroundTask<PathBuf>),
+    Picking(Task<PathBuf, String>),
     /// Replies were opened with Muster. They are read as soon as a workspace is shown.
     Opened(Vec<PathBuf>),
     /// The node's results are awaited.
     Waiting(AskStep),
     /// Replies are being read.
-    Reading(BackgroundTask<ReceivedFiles>, DroppedReplies),
+    Reading(Task<ReceivedFiles, String>, DroppedReplies),
     /// The user chooses the review that replies without a code answer.
     ChoosingReview(DroppedReplies),
     Failed(String),
@@ -92,34 +92,34 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     cx.drafts.ask.stage = match stage {
         AskStage::Closed => AskStage::Closed,
         AskStage::Choosing(rows) => mails::draw_choice(ui, cx, rows),
-        AskStage::Writing(pending) => match pending.result() {
-            None => AskStage::Writing(pending),
-            Some(None) => AskStage::Closed,
-            Some(Some(Ok(mails))) => AskStage::Written(mails),
-            Some(Some(Err(sentence))) => AskStage::Failed(sentence),
+        AskStage::Writing(mut pending) => match pending.take() {
+            None if pending.is_running() => AskStage::Writing(pending),
+            None => AskStage::Closed,
+            Some(Ok(mails)) => AskStage::Written(mails),
+            Some(Err(sentence)) => AskStage::Failed(sentence),
         },
         AskStage::Written(mails) => mails::draw_written(ui, cx, mails),
-        AskStage::Picking(pending) => match pending.result() {
-            None => AskStage::Picking(pending),
-            Some(None) => AskStage::Closed,
-            Some(Some(Ok(path))) if files::is_table(&path) && rights::may_import_review(cx) => {
+        AskStage::Picking(mut pending) => match pending.take() {
+            None if pending.is_running() => AskStage::Picking(pending),
+            None => AskStage::Closed,
+            Some(Ok(path)) if files::is_table(&path) && rights::may_import_review(cx) => {
                 cx.route(Route::ReadTable(path));
                 AskStage::Closed
             }
-            Some(Some(Ok(path))) if FileKind::of(&path).is_some() => {
+            Some(Ok(path)) if FileKind::of(&path).is_some() => {
                 cx.route(Route::ReadFile(path));
                 AskStage::Closed
             }
-            Some(Some(Ok(path))) => replies::request_inputs(ui.ctx(), cx, vec![path], None),
-            Some(Some(Err(sentence))) => AskStage::Failed(sentence),
+            Some(Ok(path)) => replies::request_inputs(ui.ctx(), cx, vec![path], None),
+            Some(Err(sentence)) => AskStage::Failed(sentence),
         },
         AskStage::Opened(paths) => replies::request_inputs(ui.ctx(), cx, paths, None),
         AskStage::Waiting(step) => continue_with(ui.ctx(), cx, step),
-        AskStage::Reading(pending, dropped) => match pending.result() {
-            None => AskStage::Reading(pending, dropped),
-            Some(None) => AskStage::Closed,
-            Some(Some(Ok(received))) => replies::show_replies(ui.ctx(), cx, received, dropped),
-            Some(Some(Err(sentence))) => AskStage::Failed(sentence),
+        AskStage::Reading(mut pending, dropped) => match pending.take() {
+            None if pending.is_running() => AskStage::Reading(pending, dropped),
+            None => AskStage::Closed,
+            Some(Ok(received)) => replies::show_replies(ui.ctx(), cx, received, dropped),
+            Some(Err(sentence)) => AskStage::Failed(sentence),
         },
         AskStage::ChoosingReview(dropped) => replies::draw_review_choice(ui, cx, dropped),
         AskStage::Failed(sentence) => draw_failure(ui, sentence),

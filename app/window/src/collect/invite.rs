@@ -23,7 +23,7 @@ use super::{Drafts, SyncActivity};
 use crate::{
     bridge::requests::MakeTicket,
     command::Effect,
-    files::{self, BackgroundTask},
+    files,
     page::PageContext,
     task::Task,
     theme::icon,
@@ -58,9 +58,9 @@ pub struct InviteDraft {
     /// The invitation whose QR code is shown.
     expanded: Option<InviteId>,
     /// A ticket file that is being saved.
-    saving: Option<BackgroundTask<PathBuf>>,
+    saving: Task<PathBuf, String>,
     /// A mail that is being written, to open it.
-    mailing: Option<BackgroundTask<PathBuf>>,
+    mailing: Task<PathBuf, String>,
 }
 
 impl InviteDraft {
@@ -162,7 +162,7 @@ fn receive_tickets(cx: &mut PageContext<'_, Drafts>) {
 
 /// Reports a ticket file that was saved, and opens a mail that was written.
 fn finish_files(cx: &mut PageContext<'_, Drafts>) {
-    match files::finish(&mut cx.drafts.invite.saving) {
+    match cx.drafts.invite.saving.take() {
         Some(Ok(path)) => {
             let headline = tr!("invite-saved", path = path.display().to_string());
             cx.push_effect(Effect::ShowSavedFile(
@@ -174,7 +174,7 @@ fn finish_files(cx: &mut PageContext<'_, Drafts>) {
         Some(Err(sentence)) => cx.show_failure(Advice::new(sentence, tr!("invite-another-place"))),
         None => {}
     }
-    match files::finish(&mut cx.drafts.invite.mailing) {
+    match cx.drafts.invite.mailing.take() {
         Some(Ok(path)) => cx.push_effect(Effect::OpenFile(path)),
         Some(Err(sentence)) => cx.show_failure(Advice::new(sentence, "")),
         None => {}
@@ -269,7 +269,7 @@ fn draw_ticket_buttons(
                 let bytes = ticket.file_text.clone().into_bytes();
                 // Not translated: the name of a file.
                 let name = FileKind::Ticket.file_name(tr!("files-name-ticket"));
-                cx.drafts.invite.saving = Some(files::save_bytes(ui.ctx(), &name, bytes));
+                cx.drafts.invite.saving = files::save_bytes(ui.ctx(), &name, bytes);
             }
             if picker::list_entry(ui, false, tr!("invite-copy-name")).clicked() {
                 cx.push_effect(Effect::Copy(ticket.text.clone(), tr!("invite-ticket")));
@@ -306,5 +306,5 @@ fn write_mail(
             Ok(paths) => paths.into_iter().nth(index).map(Ok),
             Err(err) => Some(Err(tr!("ask-not-written", why = err.to_string()))),
         };
-    cx.drafts.invite.mailing = Some(files::run_in_background(ctx.clone(), write));
+    cx.drafts.invite.mailing = Task::spawn(ctx.clone(), write);
 }

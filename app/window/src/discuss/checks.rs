@@ -28,7 +28,7 @@ use serde::{Deserialize, Serialize};
 use super::{Drafts, data::AgreePlace};
 use crate::{
     command::Effect,
-    files::{self, BackgroundTask, FileContent},
+    files::{self, FileContent},
     page::{PageContext, ShownReview, day_field, evidence, memo::PageMemo},
     task::Task,
     theme::{self, icon},
@@ -47,7 +47,7 @@ pub struct ChecksDraft {
     forms: BTreeMap<ReviewId, CheckForm>,
     saving: Option<(ReviewId, Task<Committed>)>,
     /// A file that is being chosen for a check.
-    chosen_file: Option<(AgreePlace, BackgroundTask<FileContent>)>,
+    chosen_file: Option<(AgreePlace, Task<FileContent, String>)>,
     suggested: PageMemo<ReviewId, Vec<(NodeId, CheckReason)>>,
 }
 
@@ -321,14 +321,14 @@ pub fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
             Some(Err(failure)) => cx.show_failure(failure),
         }
     }
-    let Some((place, task)) = cx.drafts.page.checks.chosen_file.take() else { return };
-    match task.result() {
-        None => cx.drafts.page.checks.chosen_file = Some((place, task)),
-        Some(None) => {}
-        Some(Some(Err(sentence))) => {
+    let Some((place, mut task)) = cx.drafts.page.checks.chosen_file.take() else { return };
+    match task.take() {
+        None if task.is_running() => cx.drafts.page.checks.chosen_file = Some((place, task)),
+        None => {}
+        Some(Err(sentence)) => {
             cx.show_failure(Advice::new(sentence, tr!("answer-not-attached")));
         }
-        Some(Some(Ok(FileContent { name, bytes }))) => {
+        Some(Ok(FileContent { name, bytes })) => {
             let AgreePlace { workspace, review, question } = place;
             let file = AttachedFile {
                 review,

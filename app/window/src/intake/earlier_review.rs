@@ -29,7 +29,7 @@ use super::{
 };
 use crate::{
     command::Effect,
-    files::{self, BackgroundTask},
+    files,
     page::{
         PageContext, day_field,
         table_mapping::{self, DIALOG_WIDTH, LIST_WIDTH, WIDE_LIST, draw_grid, draw_list},
@@ -49,7 +49,7 @@ use crate::{
 pub struct EarlierReviewDraft {
     /// Whether the user asked in the palette to choose a file.
     pub is_requested: bool,
-    reading: Option<BackgroundTask<ReadFile>>,
+    reading: Task<ReadFile, String>,
     form: Option<ImportForm>,
     /// A file whose questions the user is offered to import first.
     unknown: Option<UnknownTable>,
@@ -110,14 +110,14 @@ pub fn choose_file(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
     let task = files::open_with(ctx, tr!("tables-title"), |it| {
         read(it.to_owned(), &files::read_small_file(it)?.bytes)
     });
-    cx.drafts.earlier_review.reading = Some(task);
+    cx.drafts.earlier_review.reading = task;
 }
 
 /// Opens the dialog for a dropped table of another tool. Any other file is passed on as a reply.
 pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
     let read = table_reader(cx);
     let framework = cx.review().and_then(|it| cx.workspace()?.framework_of(it)).cloned();
-    let task = files::run_in_background(ctx.clone(), move || {
+    let task = Task::spawn(ctx.clone(), move || {
         let file = files::read_small_file(&path).ok().filter(|_| !intake::is_reply(&path));
         let bytes = file.map(|it| it.bytes).unwrap_or_default();
         let is_sheet = || framework.is_some_and(|it| sheet::read_valid_rows(&bytes, &it).is_ok());
@@ -131,14 +131,12 @@ pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathB
             Ok(_) | Err(_) => ReadFile::Reply(path),
         }))
     });
-    cx.drafts.earlier_review.reading = Some(task);
+    cx.drafts.earlier_review.reading = task;
 }
 
 fn receive_file(cx: &mut PageContext<'_, Drafts>) {
     let draft = &mut cx.drafts.earlier_review;
-    let Some(outcome) = draft.reading.as_ref().and_then(BackgroundTask::result) else { return };
-    draft.reading = None;
-    match outcome {
+    match draft.reading.take() {
         None => {}
         Some(Ok(ReadFile::Table(import, path))) => {
             let (date, title, saving) = (String::new(), String::new(), Task::default());

@@ -25,7 +25,6 @@ use super::Drafts;
 use crate::{
     bridge::requests::ReadGuestHistory,
     command::Effect,
-    files::BackgroundTask,
     page::PageContext,
     state::toasts::ToastKind,
     task::Task,
@@ -45,7 +44,7 @@ pub struct ReplyDraft {
     preview: Option<(Arc<Workspace>, Arc<IntakePreview>)>,
     attaches_originals: bool,
     recording: Option<RunningImport>,
-    opening: Option<BackgroundTask<(TempDir, PathBuf)>>,
+    opening: Task<(TempDir, PathBuf), String>,
     /// Folders with copies of attachments that other programs show.
     open_copies: Vec<TempDir>,
 }
@@ -195,18 +194,14 @@ pub fn is_shown(cx: &PageContext<'_, Drafts>) -> bool {
 /// Finishes an import once its answers are written, and opens a copied attachment.
 pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
     let draft = &mut cx.drafts.replies;
-    let copied = draft.opening.as_ref().and_then(BackgroundTask::result);
-    if let Some(copied) = copied {
-        draft.opening = None;
-        match copied {
-            None => {}
-            Some(Ok((folder, path))) => {
-                draft.open_copies.push(folder);
-                cx.effects.push(Effect::OpenFile(path));
-            }
-            Some(Err(sentence)) => {
-                cx.effects.push(Effect::ShowMessage(ToastKind::Error, sentence, String::new()));
-            }
+    match draft.opening.take() {
+        None => {}
+        Some(Ok((folder, path))) => {
+            draft.open_copies.push(folder);
+            cx.effects.push(Effect::OpenFile(path));
+        }
+        Some(Err(sentence)) => {
+            cx.effects.push(Effect::ShowMessage(ToastKind::Error, sentence, String::new()));
         }
     }
     let Some(mut import) = draft.recording.take() else { return };
@@ -313,7 +308,7 @@ fn draw_replies(
             Some(reply::ReplyAction::Discard) => discarded = Some(index),
             Some(reply::ReplyAction::Open(file)) => {
                 draft.opening =
-                    Some(crate::files::copy_read_only(ui.ctx(), &file.name, file.bytes.clone()));
+                    crate::files::copy_read_only(ui.ctx(), &file.name, file.bytes.clone());
             }
         }
         draft.preview = None;

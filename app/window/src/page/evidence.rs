@@ -15,7 +15,7 @@ use super::PageContext;
 use crate::{
     bridge::requests::OpenFile,
     command::Effect,
-    files::{self, BackgroundTask},
+    files,
     task::Task,
     theme::icon,
     widgets::{Button, text},
@@ -25,13 +25,13 @@ use crate::{
 #[derive(Debug, Default)]
 pub struct EvidenceDraft {
     /// A copy of an attached file that is being saved where the user chose.
-    saving: Option<BackgroundTask<PathBuf>>,
+    saving: Task<PathBuf, String>,
     /// An attached file that the node reads.
     reading: Task<OpenedFile>,
     /// Whether the file requested from the node is opened after it arrives; otherwise a copy is saved.
     opens_file: bool,
     /// A temporary copy that is being written: its folder and path.
-    opening: Option<BackgroundTask<(TempDir, PathBuf)>>,
+    opening: Task<(TempDir, PathBuf), String>,
     /// Folders with copies that other programs have open. They are deleted when the window is closed.
     open_copies: Vec<TempDir>,
 }
@@ -89,7 +89,7 @@ fn draw_name_and_buttons<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, row: &Atta
         text::small(ui, &row.status);
     }
     let draft = &cx.shared.evidence;
-    let is_busy = draft.saving.is_some() || draft.reading.is_running();
+    let is_busy = draft.saving.is_running() || draft.reading.is_running();
     let why_not = is_busy.then_some(tr!("answer-saving-another"));
     if let (Some(file), Some(workspace)) = (row.file_id, cx.workspace().map(|it| it.id)) {
         let name = tr!("answer-open-file", file = &row.text);
@@ -116,17 +116,17 @@ fn start_opening_or_saving<D>(ctx: &Context, cx: &mut PageContext<'_, D>) {
     match draft.reading.take() {
         None => {}
         Some(Ok(OpenedFile { name, bytes })) if draft.opens_file => {
-            draft.opening = Some(files::copy_read_only(ctx, &name, bytes));
+            draft.opening = files::copy_read_only(ctx, &name, bytes);
         }
         Some(Ok(OpenedFile { name, bytes })) => {
-            draft.saving = Some(files::save_foreign(ctx, &name, bytes));
+            draft.saving = files::save_foreign(ctx, &name, bytes);
         }
         Some(Err(failure)) => cx.show_failure(failure),
     }
 }
 
 fn open_copied_file<D>(cx: &mut PageContext<'_, D>) {
-    match files::finish(&mut cx.shared.evidence.opening) {
+    match cx.shared.evidence.opening.take() {
         None => {}
         Some(Ok((folder, path))) => {
             cx.shared.evidence.open_copies.push(folder);
@@ -137,7 +137,7 @@ fn open_copied_file<D>(cx: &mut PageContext<'_, D>) {
 }
 
 fn announce_saved_file<D>(cx: &mut PageContext<'_, D>) {
-    match files::finish(&mut cx.shared.evidence.saving) {
+    match cx.shared.evidence.saving.take() {
         None => {}
         Some(Ok(path)) => {
             let headline = tr!("answer-saved", file = path.display().to_string());

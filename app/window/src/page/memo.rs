@@ -5,7 +5,7 @@ use std::sync::Arc;
 use muster_sync::node::state::SyncedWorkspace;
 use muster_view::text::i18n::{self, Locale};
 
-use crate::files::{self, BackgroundTask};
+use crate::task::Task;
 
 /// The model of a page, computed from a workspace and a further key.
 #[derive(Debug)]
@@ -53,7 +53,7 @@ impl<K: PartialEq, V> PageMemo<K, V> {
 pub struct BackgroundMemo<K, V> {
     /// The model is missing if its thread failed.
     latest: Option<(K, Option<Arc<V>>)>,
-    running: Option<(K, BackgroundTask<V>)>,
+    running: Option<(K, Task<V, String>)>,
 }
 
 impl<K, V> Default for BackgroundMemo<K, V> {
@@ -70,16 +70,14 @@ impl<K: PartialEq, V: Send + 'static> BackgroundMemo<K, V> {
         key: K,
         compute: impl FnOnce() -> V + Send + 'static,
     ) {
-        if let Some(outcome) = self.running.as_ref().and_then(|it| it.1.result()) {
-            let model = outcome.and_then(Result::ok).map(Arc::new);
-            self.latest = self.running.take().map(|it| (it.0, model));
+        if let Some((key, mut task)) = self.running.take_if(|it| !it.1.poll().is_running()) {
+            self.latest = Some((key, task.take_value().map(Arc::new)));
         }
         if let Some(latest) = self.latest.as_mut().filter(|it| it.0 == key) {
             // An equal key that shares its data with the next one makes the next comparison fast.
             latest.0 = key;
         } else if self.running.is_none() {
-            self.running =
-                Some((key, files::run_in_background(ctx.clone(), move || Some(Ok(compute())))));
+            self.running = Some((key, Task::spawn(ctx.clone(), move || Some(Ok(compute())))));
         }
     }
 

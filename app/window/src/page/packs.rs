@@ -14,7 +14,7 @@ use muster_view::{
     text::i18n,
 };
 
-use crate::files::{self, BackgroundTask};
+use crate::task::Task;
 
 /// Frameworks on this device. Imported ones are read from the disk in the background.
 #[derive(Debug, Default)]
@@ -23,7 +23,7 @@ pub struct FrameworkPacks {
     shipped: Vec<Arc<Framework>>,
     /// Imported frameworks and crosswalks.
     library: FrameworkLibrary,
-    reading: Option<BackgroundTask<FrameworkLibrary>>,
+    reading: Task<FrameworkLibrary, String>,
     /// Whether reading has begun for the current folders.
     is_requested: bool,
     /// Folders that the library was read from.
@@ -45,9 +45,9 @@ impl FrameworkPacks {
             self.is_requested = true;
             let folders = self.folders.clone();
             let read = move || Some(Ok(library::read_library(&folders)));
-            self.reading = Some(files::run_in_background(ctx.clone(), read));
+            self.reading = Task::spawn(ctx.clone(), read);
         }
-        if let Some(Ok(library)) = files::finish(&mut self.reading) {
+        if let Some(Ok(library)) = self.reading.take() {
             self.library = library;
         }
         // Copies a framework only if the language has changed.
@@ -63,7 +63,7 @@ impl FrameworkPacks {
 
     /// Returns whether imported frameworks are being read.
     pub fn is_reading(&self) -> bool {
-        self.reading.is_some()
+        self.reading.is_running()
     }
 
     /// Returns a sentence about each file that couldn't be read.

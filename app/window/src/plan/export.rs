@@ -10,8 +10,9 @@ use muster_view::text::i18n::tr;
 use super::Drafts;
 use crate::{
     command::Effects,
-    files::{self, BackgroundTask, describe_failure},
+    files::{self, describe_failure},
     page::PageContext,
+    task::Task,
     theme::{self, icon},
     widgets::{Button, feedback, text},
 };
@@ -20,7 +21,7 @@ use crate::{
 #[derive(Debug, Default)]
 pub(super) struct PlanExportDraft {
     /// Path of the file, and number of actions in it.
-    running: Option<BackgroundTask<(PathBuf, usize)>>,
+    running: Task<(PathBuf, usize), String>,
     /// Path and number of actions of the last export, or the reason why it failed.
     result: Option<Result<(PathBuf, usize), String>>,
 }
@@ -28,11 +29,11 @@ pub(super) struct PlanExportDraft {
 /// Draws the available formats, and the result of the last export.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let draft = &mut cx.drafts.page.export;
-    draft.result = files::finish(&mut draft.running).or(draft.result.take());
+    draft.result = draft.running.take().or(draft.result.take());
     let mut chosen = None;
     let sentence = tr!("plan-hand-out-about");
     text::muted(ui, sentence);
-    let busy = draft.running.is_some().then_some(tr!("plan-being-written"));
+    let busy = draft.running.is_running().then_some(tr!("plan-being-written"));
     ui.horizontal_wrapped(|ui| {
         for (format, label) in [
             (PlanFormat::Csv, tr!("plan-form-csv")),
@@ -93,5 +94,5 @@ fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, format: PlanFormat) {
     draft.result = None;
     // Not translated: the name of a file.
     let name = format!("plan.{}", format.extension());
-    draft.running = Some(files::save_with(ui.ctx(), &name, write));
+    draft.running = files::save_with(ui.ctx(), &name, write);
 }

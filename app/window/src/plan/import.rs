@@ -18,12 +18,13 @@ use muster_view::{
 
 use super::{Drafts, data::PlanContext};
 use crate::{
-    files::{self, BackgroundTask},
+    files,
     page::{
         PageContext,
         table_mapping::{self, DIALOG_WIDTH, LIST_WIDTH, draw_grid, draw_list},
     },
     route::Route,
+    task::Task,
     widgets::{
         Button,
         dialog::{self, DialogResult},
@@ -34,7 +35,7 @@ use crate::{
 #[derive(Debug, Default)]
 pub(super) struct ActionImportDraft {
     /// Gives the actions, or the path of a dropped file without any.
-    reading: Option<BackgroundTask<Result<ActionFile, PathBuf>>>,
+    reading: Task<Result<ActionFile, PathBuf>, String>,
     file: Option<ActionFile>,
 }
 
@@ -54,18 +55,18 @@ pub fn begin(ctx: &Context, cx: &mut PageContext<'_, Drafts>, dropped: Option<Pa
         file
     };
     let read = |path: &Path| files::read_small_file(path).map(|it| it.bytes);
-    cx.drafts.page.import.reading = Some(match dropped {
-        Some(path) => files::run_in_background(ctx.clone(), move || {
+    cx.drafts.page.import.reading = match dropped {
+        Some(path) => Task::spawn(ctx.clone(), move || {
             let bytes = read(&path).ok().filter(|it| ActionFile::is_likely(it));
             Some(Ok(bytes.map(open).ok_or(path)))
         }),
         None => files::open_with(ctx, tr!("plan-import-title"), move |it| Ok(Ok(open(read(it)?)))),
-    });
+    };
 }
 
 /// Draws the dialog while it is open.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, context: &PlanContext<'_>) {
-    match files::finish(&mut cx.drafts.page.import.reading) {
+    match cx.drafts.page.import.reading.take() {
         None => {}
         Some(Ok(Ok(file))) => cx.drafts.page.import.file = Some(file),
         Some(Ok(Err(path))) => cx.route(Route::ReadTable(path)),

@@ -18,7 +18,7 @@ use super::Drafts;
 use crate::{
     bridge::requests::{ExportAssessment, Progress},
     command::Effect,
-    files::{self, BackgroundTask},
+    files,
     page::{PageContext, cautions},
     task::Task,
     theme::{self, icon},
@@ -48,7 +48,7 @@ struct DestroyDialog {
     /// Whether the assessment is destroyed without an export.
     skips_export: bool,
     /// The file dialog that chooses the folder, while it is open.
-    choosing: Option<BackgroundTask<String>>,
+    choosing: Task<String, String>,
     /// The export. The assessment is destroyed after it.
     export: Task<()>,
     /// The file that is being written.
@@ -64,7 +64,7 @@ impl DestroyDialog {
             typed_title: String::new(),
             folder: String::new(),
             skips_export: false,
-            choosing: None,
+            choosing: Task::Idle,
             export: Task::Idle,
             progress: Progress::default(),
             confirmed: EditPlan::default(),
@@ -223,11 +223,11 @@ fn draw_export_choice(ui: &mut Ui, dialog: &mut DestroyDialog) {
     ui.add_enabled_ui(!dialog.skips_export, |ui| {
         field::field(ui, tr!("destroyed-folder"), tr!("destroyed-folder-hint"), &mut dialog.folder);
         let choose = Button::secondary(tr!("destroyed-choose")).icon(icon::FOLDER_OPEN);
-        let busy = dialog.choosing.is_some().then_some(tr!("destroyed-choosing"));
+        let busy = dialog.choosing.is_running().then_some(tr!("destroyed-choosing"));
         if choose.why_not(busy).ui(ui).clicked() {
             let name = |path: &Path| Ok(path.display().to_string());
             let title = tr!("destroyed-folder");
-            dialog.choosing = Some(files::open_folder_with(ui.ctx(), title, name));
+            dialog.choosing = files::open_folder_with(ui.ctx(), title, name);
         }
     });
     if let Some(skips_export) = field::tick(ui, tr!("destroyed-without"), dialog.skips_export) {
@@ -238,7 +238,7 @@ fn draw_export_choice(ui: &mut Ui, dialog: &mut DestroyDialog) {
 /// Stores the folder once the user has chosen it, and destroys the assessment once its export is written. Returns
 /// whether the assessment was destroyed, so that the dialog closes.
 fn finish_export(cx: &mut PageContext<'_, Drafts>, dialog: &mut DestroyDialog) -> bool {
-    if let Some(Ok(folder)) = files::finish(&mut dialog.choosing) {
+    if let Some(Ok(folder)) = dialog.choosing.take() {
         dialog.folder = folder;
     }
     if dialog.export.take_value().is_none() {

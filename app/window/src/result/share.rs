@@ -29,7 +29,7 @@ use super::Drafts;
 use crate::{
     bridge::requests::MakeSignedReport,
     command::Effects,
-    files::{self, BackgroundTask},
+    files,
     page::{PageContext, memo::BackgroundMemo, names},
     result,
     task::Task,
@@ -90,13 +90,13 @@ pub struct ShareDraft {
     options: ReportForm,
     contents: BackgroundMemo<ContentsKey, Contents>,
     /// The dialog that chooses a logo: name of the file, and the logo.
-    logo_dialog: Option<BackgroundTask<(String, Logo)>>,
+    logo_dialog: Task<(String, Logo), String>,
     /// The dialog that chooses a template for slides: name of the file, and the template.
-    template_dialog: Option<BackgroundTask<(String, Arc<SlideTemplate>)>>,
+    template_dialog: Task<(String, Arc<SlideTemplate>), String>,
     /// The report that the user asked for. It waits until the names that they typed are saved.
     requested: Option<(ReportForm, Task<Committed>)>,
     /// The report that is being written, with its path.
-    running_export: Option<BackgroundTask<(PathBuf, FinishedReport)>>,
+    running_export: Task<(PathBuf, FinishedReport), String>,
     /// Result of the last export, or the reason why a chosen file can't be used.
     result: Option<Result<(PathBuf, FinishedReport), String>>,
 }
@@ -195,7 +195,7 @@ fn draw_buttons(
     let missing_name = ui.scope(|ui| names::draw_fields(ui, cx)).inner;
     text::optional(ui, text::small, missing_name.unwrap_or_default());
     let draft = &mut cx.drafts.share;
-    let is_writing = draft.running_export.is_some() || draft.requested.is_some();
+    let is_writing = draft.running_export.is_running() || draft.requested.is_some();
     let why_not = missing_name.or(is_writing.then_some(tr!("report-being-written")));
     if let Some(form) = draw_file_choice(ui, draft, why_not) {
         let naming = names::save_with_task(cx);
@@ -273,13 +273,13 @@ impl ShareDraft {
 
     /// Stores the results of background threads.
     fn store_results(&mut self) {
-        self.result = files::finish(&mut self.running_export).or(self.result.take());
-        match files::finish(&mut self.logo_dialog) {
+        self.result = self.running_export.take().or(self.result.take());
+        match self.logo_dialog.take() {
             Some(Ok(logo)) => self.options.logo = Some(logo),
             Some(Err(reason)) => self.result = Some(Err(reason)),
             None => {}
         }
-        match files::finish(&mut self.template_dialog) {
+        match self.template_dialog.take() {
             Some(Ok(template)) => self.options.slide_template = Some(template),
             Some(Err(reason)) => self.result = Some(Err(reason)),
             None => {}
@@ -321,11 +321,11 @@ fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, form: &ReportForm, in
         Ok((std::mem::take(&mut report.bytes), report))
     };
     cx.drafts.share.result = None;
-    cx.drafts.share.running_export = Some(files::save_with(ui.ctx(), &name, create));
+    cx.drafts.share.running_export = files::save_with(ui.ctx(), &name, create);
 }
 
 fn draw_export_state(ui: &mut Ui, draft: &ShareDraft, effects: &mut Effects) {
-    if draft.running_export.is_some() {
+    if draft.running_export.is_running() {
         ui.horizontal_wrapped(|ui| feedback::waiting(ui, tr!("report-being-written")));
         ui.add_space(theme::XS);
     }

@@ -24,7 +24,7 @@ use super::Drafts;
 use crate::{
     bridge::requests::{ReadAnswerOpener, Sign},
     command::Effect,
-    files::{self, BackgroundTask},
+    files,
     page::PageContext,
     task::Task,
     theme::{self, icon},
@@ -52,10 +52,10 @@ pub struct SitesDraft {
     cards: ReceivedCards,
     /// Whether reading the cards has begun since they changed last.
     is_reading_requested: bool,
-    reading: Option<BackgroundTask<ReceivedCards>>,
+    reading: Task<ReceivedCards, String>,
     /// Files that were dropped on the window, to import.
     dropped_paths: Vec<PathBuf>,
-    importing: Option<BackgroundTask<ImportedCards>>,
+    importing: Task<ImportedCards, String>,
     last_import: ImportedCards,
     form: CardForm,
 }
@@ -70,7 +70,7 @@ struct CardForm {
     /// Card that waits for its signature.
     unsigned: Option<SiteCard>,
     signature: Task<SignedStatement>,
-    saving: Option<BackgroundTask<PathBuf>>,
+    saving: Task<PathBuf, String>,
     /// Verification words of the saved card, which headquarters compares to check its sender.
     words: String,
 }
@@ -109,7 +109,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             let opener = opener.ok_or_else(|| tr!("sites-not-ready").to_owned())?;
             Ok(site_cards::import_cards(&folder, &[path.to_owned()], &opener))
         };
-        cx.drafts.sites.importing = Some(files::open_with(ui.ctx(), tr!("sites-choose"), import));
+        cx.drafts.sites.importing = files::open_with(ui.ctx(), tr!("sites-choose"), import);
     }
 }
 
@@ -135,32 +135,30 @@ fn update_cards(ctx: &egui::Context, cx: &mut PageContext<'_, Drafts>, workspace
 impl SitesDraft {
     /// Stores the result of a finished import, and starts another one if files were dropped.
     fn import_dropped_paths(&mut self, ctx: &egui::Context, folder: &Path, opener: &AnswerOpener) {
-        if let Some(result) = self.importing.as_ref().and_then(BackgroundTask::result) {
-            self.importing = None;
+        if let Some(result) = self.importing.take() {
             self.is_reading_requested = false;
             match result {
-                Some(Ok(imported)) => self.last_import = imported,
-                Some(Err(why)) => self.last_import.refused = vec![why],
-                None => {}
+                Ok(imported) => self.last_import = imported,
+                Err(why) => self.last_import.refused = vec![why],
             }
         }
-        if !self.dropped_paths.is_empty() && self.importing.is_none() {
+        if !self.dropped_paths.is_empty() && !self.importing.is_running() {
             let paths = std::mem::take(&mut self.dropped_paths);
             let (folder, opener) = (folder.to_owned(), opener.clone());
             let import = move || Some(Ok(site_cards::import_cards(&folder, &paths, &opener)));
-            self.importing = Some(files::run_in_background(ctx.clone(), import));
+            self.importing = Task::spawn(ctx.clone(), import);
         }
     }
 
     /// Stores the cards that were read, and reads them again if they have changed.
     fn read_cards(&mut self, ctx: &egui::Context, folder: PathBuf, opener: AnswerOpener) {
-        if let Some(Ok(cards)) = files::finish(&mut self.reading) {
+        if let Some(Ok(cards)) = self.reading.take() {
             self.cards = cards;
         }
-        if !self.is_reading_requested && self.reading.is_none() {
+        if !self.is_reading_requested && !self.reading.is_running() {
             self.is_reading_requested = true;
             let read = move || Some(Ok(site_cards::read_cards(&folder, &opener)));
-            self.reading = Some(files::run_in_background(ctx.clone(), read));
+            self.reading = Task::spawn(ctx.clone(), read);
         }
     }
 }
@@ -367,11 +365,11 @@ fn update_export(ctx: &egui::Context, cx: &mut PageContext<'_, Drafts>) {
             return cx.show_failure(Advice::new(headline, tr!("sites-own-bad-code")));
         };
         let name = FileKind::Card.file_name(&card.site.replace(['/', '\\'], "-"));
-        draft.saving = Some(files::save_bytes(ctx, &name, bytes));
+        draft.saving = files::save_bytes(ctx, &name, bytes);
         let sent = ReceivedCard { card, author: statement.author };
         draft.words = sent.verification_words();
     }
-    match files::finish(&mut draft.saving) {
+    match draft.saving.take() {
         None => {}
         Some(Ok(path)) => {
             let headline = tr!("sites-own-saved", path = path.display().to_string());

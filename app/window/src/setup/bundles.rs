@@ -14,7 +14,6 @@ use muster_view::text::{advice::Advice, i18n::tr};
 
 use super::Drafts;
 use crate::{
-    files::BackgroundTask,
     page::PageContext,
     task::Task,
     theme,
@@ -52,7 +51,7 @@ enum BundleStage {
     /// The file is packed, but not saved yet.
     Packed(PackedFile),
     /// A bundle is being read from the disk.
-    Opening(BackgroundTask<LockedBundle>),
+    Opening(Task<LockedBundle, String>),
     /// The user types the passphrase. Holds the reason if the last one was wrong.
     Locked(IncomingBundle, Option<Advice>),
     /// The node computes a preview.

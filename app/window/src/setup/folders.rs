@@ -18,7 +18,7 @@ use super::{Drafts, safety};
 use crate::{
     bridge::requests::{AddFolder, ExchangeFolders, RemoveFolder},
     command::Effect,
-    files::{self, BackgroundTask},
+    files,
     page::PageContext,
     state::sync_status,
     task::Task,
@@ -54,7 +54,7 @@ struct NewFolder {
 
 #[derive(Debug)]
 enum AddStep {
-    Choosing(BackgroundTask<PathBuf>),
+    Choosing(Task<PathBuf, String>),
     Adding(PathBuf, Task<FolderSummary>),
 }
 
@@ -121,8 +121,10 @@ fn continue_adding(
     let (workspace, kind) = (workspace.id, new_folder.kind);
     match &mut new_folder.step {
         AddStep::Choosing(choosing) => {
-            let Some(outcome) = choosing.result() else { return Some(new_folder) };
-            let path = outcome?.ok()?;
+            if choosing.poll().is_running() {
+                return Some(new_folder);
+            }
+            let path = choosing.take()?.ok()?;
             let task = cx.call(AddFolder { workspace, path: path.clone(), kind });
             Some(NewFolder { step: AddStep::Adding(path, task), ..new_folder })
         }

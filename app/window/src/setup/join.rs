@@ -77,17 +77,18 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 
 /// Reads the ticket from the file that the user has chosen. Muster's other files are opened as if they were dropped.
 fn read_opened_file(ctx: &egui::Context, cx: &mut PageContext<'_, Drafts>) {
-    if let Some(Ok(path)) = files::finish(&mut cx.drafts.join.choosing) {
+    if let Some(Ok(path)) = cx.drafts.join.choosing.take() {
         if FileKind::of(&path).is_some() {
             cx.route(Route::ReadFile(path));
         } else {
-            cx.drafts.join.opening = Some(files::read_dropped(ctx, path));
+            cx.drafts.join.opening = files::read_dropped(ctx, path);
         }
     }
     let draft = &mut cx.drafts.join;
-    if let Some(result) = draft.opening.as_ref().and_then(files::BackgroundTask::result) {
-        draft.opening = None;
-        draft.read_file(result);
+    let was_opening = draft.opening.is_running();
+    if was_opening && !draft.opening.poll().is_running() {
+        let file = draft.opening.take();
+        draft.read_file(file);
     }
 }
 
@@ -131,7 +132,7 @@ fn draw_ticket(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, stage: &JoinStage)
             button.icon(icon::EYE).key(tr!("help-key-enter")).why_not(why_not).ui(ui).clicked();
         if Button::secondary(tr!("join-open-file")).icon(icon::FOLDER_OPEN).ui(ui).clicked() {
             draft.choosing =
-                Some(files::open_with(ui.ctx(), tr!("join-open-title"), |it| Ok(it.to_owned())));
+                files::open_with(ui.ctx(), tr!("join-open-title"), |it| Ok(it.to_owned()));
         }
     });
     text::small(ui, tr!("join-look-about"));

@@ -17,7 +17,7 @@ use super::Drafts;
 use crate::{
     bridge::requests::{AnswerRequestFile, WriteRequestFile},
     command::Effect,
-    files::{self, BackgroundTask, FileContent, FileSaving},
+    files::{self, FileContent, FileSaving},
     page::{PageContext, join_requests::join_requests},
     task::Task,
     theme::icon,
@@ -43,7 +43,7 @@ enum JoinFileStage {
     #[default]
     Closed,
     /// A request file is being read from the disk.
-    Opening(BackgroundTask<FileContent>),
+    Opening(Task<FileContent, String>),
     /// The node writes or answers a request.
     Working(JoinSide, Task<JoinFile>),
     /// The node is done: a file can be saved, the request has to be accepted first, or there is an error.
@@ -105,11 +105,11 @@ fn answer_request(
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let next = match std::mem::take(&mut cx.drafts.join_file.stage) {
         JoinFileStage::Closed => return,
-        JoinFileStage::Opening(it) => match it.result() {
-            None => JoinFileStage::Opening(it),
-            Some(None) => JoinFileStage::Closed,
-            Some(Some(Ok(file))) => answer_request(cx, file.bytes, JoinDecision::AsTicketAllows),
-            Some(Some(Err(sentence))) => {
+        JoinFileStage::Opening(mut it) => match it.take() {
+            None if it.is_running() => JoinFileStage::Opening(it),
+            None => JoinFileStage::Closed,
+            Some(Ok(file)) => answer_request(cx, file.bytes, JoinDecision::AsTicketAllows),
+            Some(Err(sentence)) => {
                 finish(JoinSide::Member(Vec::new()), Err(Advice::new(sentence, "")))
             }
         },

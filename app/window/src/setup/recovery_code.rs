@@ -9,8 +9,9 @@ use tempfile::TempDir;
 
 use crate::{
     command::{Effect, Effects},
-    files::{self, BackgroundTask},
+    files,
     state::toasts::ToastKind,
+    task::Task,
     theme::icon,
     widgets::{Button, feedback, layout, text},
 };
@@ -35,7 +36,7 @@ impl ShownCode<'_> {
         self.synced.map_or("", |it| &it.workspace.name)
     }
 
-    fn save(&self, ctx: &Context) -> BackgroundTask<PathBuf> {
+    fn save(&self, ctx: &Context) -> Task<PathBuf, String> {
         let added = self.synced.iter().flat_map(|it| &it.sync.folders).map(|it| it.path.as_path());
         let folders: Vec<PathBuf> = added.chain(self.new_folder).map(Path::to_owned).collect();
         let text = RecoverySecret::file_text(self.code, self.workspace_name());
@@ -62,10 +63,10 @@ impl ShownCode<'_> {
 /// Copies of a recovery code that the user asked for.
 #[derive(Debug, Default)]
 pub struct CodeCopies {
-    saving: Option<BackgroundTask<PathBuf>>,
+    saving: Task<PathBuf, String>,
     /// The file that holds the code, or the reason why it wasn't written.
     saved: Option<Result<PathBuf, String>>,
-    printing: Option<BackgroundTask<(TempDir, PathBuf)>>,
+    printing: Task<(TempDir, PathBuf), String>,
     /// Folder of the page that is printed. It is deleted with this value, when the dialog closes.
     page_folder: Option<TempDir>,
 }
@@ -85,10 +86,10 @@ impl CodeCopies {
         ui.horizontal_wrapped(|ui| {
             if Button::secondary(tr!("safety-code-print")).icon(icon::FILE_TEXT).ui(ui).clicked() {
                 let page = shown.to_page().into_bytes();
-                self.printing = Some(files::copy_read_only(ui.ctx(), PAGE_FILE, page));
+                self.printing = files::copy_read_only(ui.ctx(), PAGE_FILE, page);
             }
             if Button::secondary(tr!("shell-recovery-save")).icon(icon::SAVE).ui(ui).clicked() {
-                self.saving = Some(shown.save(ui.ctx()));
+                self.saving = shown.save(ui.ctx());
             }
             if Button::secondary(tr!("shell-copy")).icon(icon::COPY).ui(ui).clicked() {
                 effects.push(Effect::Copy(shown.code.to_owned(), tr!("shell-recovery-dialog")));
@@ -107,8 +108,8 @@ impl CodeCopies {
     }
 
     fn poll(&mut self, effects: &mut Effects) {
-        self.saved = files::finish(&mut self.saving).or(self.saved.take());
-        match files::finish(&mut self.printing) {
+        self.saved = self.saving.take().or(self.saved.take());
+        match self.printing.take() {
             Some(Ok((folder, page))) => {
                 self.page_folder = Some(folder);
                 effects.push(Effect::OpenFile(page));

@@ -28,7 +28,7 @@ use crate::{
         safety::MoveKeyToKeychain,
     },
     command::Effects,
-    files::{self, BackgroundTask},
+    files,
     page::{PageContext, rights::shown_safety},
     state::Overlay,
     task::Task,
@@ -63,7 +63,7 @@ struct SafetyDialog {
     code: Task<Option<RecoverySecret>>,
     copies: CodeCopies,
     /// The search for a cloud folder, or the user's choice of a folder.
-    choosing: Option<BackgroundTask<PathBuf>>,
+    choosing: Task<PathBuf, String>,
     /// Reason why the last attempt failed.
     problem: Option<Advice>,
 }
@@ -80,7 +80,7 @@ pub fn open(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
     let code = if keeps_code { cx.call(ReadKeptCode { workspace }) } else { Task::Idle };
     let search = safety.location.cloud_search.clone();
     let find = move || search.find_folder().map(|it| Ok(it.path));
-    let choosing = safety.needs_backup().then(|| files::run_in_background(ctx.clone(), find));
+    let choosing = if safety.needs_backup() { Task::spawn(ctx.clone(), find) } else { Task::Idle };
     let (form, copies) = (SafetyForm::new(safety), CodeCopies::default());
     cx.drafts.safety.dialog = Some(SafetyDialog { form, code, copies, choosing, problem: None });
 }
@@ -210,8 +210,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 impl SafetyDialog {
     fn poll(&mut self) {
         self.code.poll();
-        self.form.folder =
-            files::finish(&mut self.choosing).and_then(Result::ok).or(self.form.folder.take());
+        self.form.folder = self.choosing.take().and_then(Result::ok).or(self.form.folder.take());
     }
 
     fn draw_sections(&mut self, ui: &mut Ui, effects: &mut Effects, safety: WorkspaceSafety<'_>) {
@@ -252,7 +251,7 @@ impl SafetyDialog {
                 if has_one { tr!("safety-folder-other") } else { tr!("safety-folder-choose") };
             if Button::secondary(label).icon(icon::FOLDER_OPEN).ui(ui).clicked() {
                 let (title, keep) = (tr!("safety-folder-title"), |it: &Path| Ok(it.to_owned()));
-                self.choosing = Some(files::open_folder_with(ui.ctx(), title, keep));
+                self.choosing = files::open_folder_with(ui.ctx(), title, keep);
             }
             if self.form.folder.is_some()
                 && Button::ghost(tr!("safety-folder-none")).ui(ui).clicked()

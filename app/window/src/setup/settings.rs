@@ -16,9 +16,9 @@ use muster_view::text::{
 use super::Drafts;
 use crate::{
     command::{Effect, WindowCommand},
-    files::BackgroundTask,
     page::PageContext,
     state::settings::SettingChange,
+    task::Task,
     theme::{self, Appearance, Contrast, Motion, icon},
     widgets::{
         Button, card, dialog, field,
@@ -41,7 +41,7 @@ pub struct SettingsDraft {
     /// Lines of the third-party licences, while their dialog is open.
     licences: Option<Vec<String>>,
     /// The report for support, while it is being saved.
-    support_report: Option<BackgroundTask<(PathBuf, ())>>,
+    support_report: Task<(PathBuf, ()), String>,
 }
 
 /// Width from which a setting is beside its description. In a narrower window it is below.

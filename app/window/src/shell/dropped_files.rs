@@ -112,7 +112,7 @@ pub fn import_framework(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: Pa
 }
 
 fn open_ticket(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: PathBuf) {
-    cx.drafts.setup.join.opening = Some(files::read_dropped(ctx, path));
+    cx.drafts.setup.join.opening = files::read_dropped(ctx, path);
     cx.push_effect(Effect::Go(Screen::Join));
 }
 

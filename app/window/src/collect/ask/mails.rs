@@ -20,6 +20,7 @@ use crate::{
     files,
     page::PageContext,
     state::toasts::ToastKind,
+    task::Task,
     theme::{self, icon},
     widgets::{
         Button,
@@ -147,7 +148,7 @@ pub(super) fn write_requests(
     AskStage::Writing(match medium {
         RequestMedium::Mails => {
             let folder = cx.state.workspace_folder().unwrap_or_default();
-            files::run_in_background(ctx.clone(), move || Some(recorded.write_mails(&folder, now)))
+            Task::spawn(ctx.clone(), move || Some(recorded.write_mails(&folder, now)))
         }
         RequestMedium::Sheets => {
             files::open_folder_with(ctx, tr!("ask-folder"), move |it| recorded.write_sheets(it))

@@ -23,6 +23,7 @@ use crate::{
     page::PageContext,
     route::Route,
     state::toasts::ToastKind,
+    task::Task,
     widgets::{
         Button,
         dialog::{self, DialogResult},
@@ -135,7 +136,7 @@ pub(super) fn read_replies(
     };
     let (workspace, review, files) = (Arc::clone(&synced.workspace), review.id, dropped.clone());
     let read = move || Some(Ok(data::read_replies(&workspace, &requests, review, &files)));
-    AskStage::Reading(files::run_in_background(ctx.clone(), read), dropped)
+    AskStage::Reading(Task::spawn(ctx.clone(), read), dropped)
 }
 
 fn open_reviews<'a>(cx: &PageContext<'a, Drafts>) -> Vec<&'a Arc<Review>> {

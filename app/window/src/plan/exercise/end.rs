@@ -31,10 +31,11 @@ use muster_view::{
 
 use crate::{
     command::Effect,
-    files::{self, BackgroundTask},
+    files,
     page::{PageContext, ShownReview},
     plan::Drafts,
     route::Route,
+    task::Task,
     theme::{self, icon},
     widgets::{Button, feedback, field, layout::section, text},
 };
@@ -44,7 +45,7 @@ use crate::{
 pub(super) struct RecordTasks {
     attaching: Option<RecordToAttach>,
     /// A record that is saved where the user chose.
-    saving: Option<BackgroundTask<(PathBuf, ())>>,
+    saving: Task<(PathBuf, ()), String>,
 }
 
 /// A record that is attached to answers once it is written.
@@ -53,7 +54,7 @@ struct RecordToAttach {
     workspace: WorkspaceId,
     /// The file for each answer, without its content.
     files: Vec<AttachedFile>,
-    writing: BackgroundTask<Vec<u8>>,
+    writing: Task<Vec<u8>, String>,
 }
 
 /// Draws the end of `exercise`.
@@ -243,7 +244,7 @@ fn write_record_for(
     cx.drafts.exercise.records.attaching = Some(RecordToAttach {
         workspace: context.workspace.id,
         files: confirmed.iter().map(file).collect(),
-        writing: files::run_in_background(ui.ctx().clone(), move || Some(write())),
+        writing: Task::spawn(ui.ctx().clone(), move || Some(write())),
     });
 }
 
@@ -257,7 +258,7 @@ fn save_record(
     let write = record_writer(compose_record(context.workspace, plan, exercise));
     let make = move || Ok((write()?, ()));
     let saving = files::save_with(ui.ctx(), &record_file_name(exercise), make);
-    cx.drafts.exercise.records.saving = Some(saving);
+    cx.drafts.exercise.records.saving = saving;
 }
 
 /// Returns a function that writes `record` in the current language, for a background thread.
@@ -273,10 +274,8 @@ fn record_writer(record: Document) -> impl FnOnce() -> Result<Vec<u8>, String> +
 pub fn poll_record_tasks(cx: &mut PageContext<'_, Drafts>) {
     let tasks = &mut cx.drafts.exercise.records;
     // The record is taken only after its task has ended.
-    if let Some(written) = tasks.attaching.as_ref().and_then(|it| it.writing.result())
-        && let Some(record) = tasks.attaching.take()
-    {
-        match written {
+    if let Some(mut record) = tasks.attaching.take_if(|it| !it.writing.poll().is_running()) {
+        match record.writing.take() {
             Some(Ok(bytes)) => attach_record(cx, record, &bytes),
             Some(Err(sentence)) => {
                 cx.show_failure(Advice::new(tr!("exercise-record-failed"), sentence));
@@ -285,7 +284,7 @@ pub fn poll_record_tasks(cx: &mut PageContext<'_, Drafts>) {
         }
     }
     let tasks = &mut cx.drafts.exercise.records;
-    match files::finish(&mut tasks.saving) {
+    match tasks.saving.take() {
         Some(Ok((path, ()))) => {
             let headline = tr!("exercise-record-saved", path = path.display().to_string());
             cx.push_effect(Effect::ShowSavedFile(path, headline, String::new()));

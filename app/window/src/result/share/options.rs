@@ -113,11 +113,11 @@ fn draw_section_line(ui: &mut Ui, options: &mut ReportForm, section: ReportSecti
 fn draw_logo_choice(ui: &mut Ui, draft: &mut ShareDraft) {
     let texts = [tr!("report-logo"), tr!("report-logo-choose"), tr!("report-logo-about")];
     if draft.options.format.has_pages() && draw_file_choice(ui, texts, &mut draft.options.logo) {
-        draft.logo_dialog = Some(files::open_with(ui.ctx(), texts[1], |path| {
+        draft.logo_dialog = files::open_with(ui.ctx(), texts[1], |path| {
             let file = files::read_small_file(path)?;
             let logo = Logo::new(file.bytes).map_err(|err| format!("{}: {err}", file.name))?;
             Ok((file.name, logo))
-        }));
+        });
     }
 }
 
@@ -144,10 +144,10 @@ fn draw_template_choice(ui: &mut Ui, draft: &mut ShareDraft) {
     if options.format == ReportFormat::Pptx
         && draw_file_choice(ui, texts, &mut options.slide_template)
     {
-        draft.template_dialog = Some(files::open_with(ui.ctx(), texts[1], |path| {
+        draft.template_dialog = files::open_with(ui.ctx(), texts[1], |path| {
             let template = template::read_template(path).map_err(|err| err.to_string())?;
             let name = path.file_name().unwrap_or_default().to_string_lossy();
             Ok((name.into_owned(), Arc::new(template)))
-        }));
+        });
     }
 }

@@ -21,7 +21,7 @@ use super::{
 use crate::{
     bridge::requests::ImportBundle,
     command::Effect,
-    files::{self, BackgroundTask},
+    files,
     page::PageContext,
     setup::Drafts,
     task::Task,
@@ -62,19 +62,19 @@ pub fn preview_bundle(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: Pat
         return;
     }
     let work = move || Some(data::read_bundle_file(&path));
-    cx.drafts.bundles.stage = BundleStage::Opening(files::run_in_background(ctx.clone(), work));
+    cx.drafts.bundles.stage = BundleStage::Opening(Task::spawn(ctx.clone(), work));
 }
 
 /// Continues once the file is read: with the passphrase, if it needs one, or with the preview.
 pub(super) fn poll_opening(
     cx: &mut PageContext<'_, Drafts>,
-    opening: BackgroundTask<LockedBundle>,
+    mut opening: Task<LockedBundle, String>,
 ) -> BundleStage {
-    let bundle = match opening.result() {
-        None => return BundleStage::Opening(opening),
-        Some(None) => return BundleStage::Closed,
-        Some(Some(Err(sentence))) => return BundleStage::Failed(Advice::new(sentence, "")),
-        Some(Some(Ok(bundle))) => bundle,
+    let bundle = match opening.take() {
+        None if opening.is_running() => return BundleStage::Opening(opening),
+        None => return BundleStage::Closed,
+        Some(Err(sentence)) => return BundleStage::Failed(Advice::new(sentence, "")),
+        Some(Ok(bundle)) => bundle,
     };
     let is_workspace_here = cx.node_state.workspaces.contains_key(&bundle.cover.workspace);
     let lock_kind = bundle.cover.lock_kind;

@@ -20,10 +20,10 @@ use super::{
 };
 use crate::{
     command::Effect,
-    files::{self, BackgroundTask},
     page::PageContext,
     setup::Drafts,
     state::toasts::ToastKind,
+    task::Task,
     theme::{self, icon},
     widgets::{
         Button, card, feedback,
@@ -39,20 +39,20 @@ const MAX_LISTED: usize = 8;
 #[derive(Debug, Default)]
 pub struct ImportDraft {
     /// The file that is being chosen or read.
-    opening: Option<BackgroundTask<ReadingResult>>,
+    opening: Task<ReadingResult, String>,
     /// Content of the file that was read last.
     result: Option<ReadingResult>,
     /// Reason why the last file couldn't be read or stored.
     problem: Option<String>,
     /// The framework that is being stored.
-    storing: Option<BackgroundTask<ImportedItem>>,
+    storing: Task<ImportedItem, String>,
     shows_all_notes: bool,
 }
 
 /// Returns whether an import is open.
 pub fn is_open(cx: &PageContext<'_, Drafts>) -> bool {
     let it = &cx.drafts.frameworks.import;
-    it.opening.is_some() || it.result.is_some() || it.problem.is_some()
+    it.opening.is_running() || it.result.is_some() || it.problem.is_some()
 }
 
 /// Returns the reason why nothing can be imported, if there is one.
@@ -62,24 +62,24 @@ pub fn why_not<'a>(cx: &PageContext<'a, Drafts>) -> Option<&'a str> {
 }
 
 /// Begins an import with the file that `opening` reads.
-pub(super) fn begin(cx: &mut PageContext<'_, Drafts>, opening: BackgroundTask<ReadingResult>) {
-    cx.drafts.frameworks.import = ImportDraft { opening: Some(opening), ..ImportDraft::default() };
+pub(super) fn begin(cx: &mut PageContext<'_, Drafts>, opening: Task<ReadingResult, String>) {
+    cx.drafts.frameworks.import = ImportDraft { opening, ..ImportDraft::default() };
 }
 
 /// Reads a file that was dropped on the window.
 pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
-    begin(cx, files::run_in_background(ctx.clone(), move || Some(reading::read_path(&path))));
+    begin(cx, Task::spawn(ctx.clone(), move || Some(reading::read_path(&path))));
 }
 
 /// Collects the results of background threads: a file that was read, or a framework that was stored.
 fn update_draft(cx: &mut PageContext<'_, Drafts>) {
     let draft = &mut cx.drafts.frameworks.import;
-    match files::finish(&mut draft.opening) {
+    match draft.opening.take() {
         None => {}
         Some(Err(sentence)) => draft.problem = Some(sentence),
         Some(Ok(result)) => draft.result = Some(result),
     }
-    match files::finish(&mut draft.storing) {
+    match draft.storing.take() {
         None => {}
         Some(Err(sentence)) => draft.problem = Some(sentence),
         Some(Ok(item)) => {
@@ -110,7 +110,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             feedback::error_card(ui, &sentence, tr!("frameworks-nothing-stored"), None);
             ui.add_space(theme::S);
         }
-        if cx.drafts.frameworks.import.opening.is_some() {
+        if cx.drafts.frameworks.import.opening.is_running() {
             feedback::waiting(ui, tr!("frameworks-reading"));
         }
         let Some(result) = cx.drafts.frameworks.import.result.take() else { return };
@@ -218,8 +218,8 @@ fn draw_store_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, result: &Rea
     let Some(item) = &result.item else { return };
     let why_not = why_not(cx);
     let draft = &mut cx.drafts.frameworks.import;
-    let is_storing = draft.storing.is_some().then_some(tr!("frameworks-writing"));
-    let is_reading = draft.opening.is_some().then_some(tr!("frameworks-reading"));
+    let is_storing = draft.storing.is_running().then_some(tr!("frameworks-writing"));
+    let is_reading = draft.opening.is_running().then_some(tr!("frameworks-reading"));
     let has_doubts = result.framework.as_ref().is_ok_and(|it| !it.doubts.is_empty());
     let label = if has_doubts { tr!("frameworks-keep-anyway") } else { tr!("frameworks-keep") };
     let button = Button::primary(label).icon(icon::SAVE);
@@ -236,7 +236,7 @@ fn draw_store_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, result: &Rea
         };
         Some(stored.map_err(to_sentence))
     };
-    draft.storing = Some(files::run_in_background(ui.ctx().clone(), work));
+    draft.storing = Task::spawn(ui.ctx().clone(), work);
 }
 
 fn draw_notes(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, imported: &ImportedFramework) {
@@ -303,7 +303,7 @@ fn parse_again(
     let (name, source) = (result.name.clone(), Arc::clone(&result.source));
     let work = move || Some(Ok(reading::parse_file(name, source, options)));
     draft.problem = None;
-    draft.opening = Some(files::run_in_background(ui.ctx().clone(), work));
+    draft.opening = Task::spawn(ui.ctx().clone(), work);
 }
 
 /// Draws the choice of the sheet, if the workbook has several. Returns the one that the user has just chosen.

@@ -17,7 +17,7 @@ use super::draw_names;
 use crate::{
     bridge::requests::{CancelJoin, JoinByFolder},
     command::Effect,
-    files::{self, BackgroundTask},
+    files,
     page::PageContext,
     setup::Drafts,
     state::{sync_status, toasts::ToastKind},
@@ -36,11 +36,11 @@ pub(super) struct FolderJoinDraft {
     /// The ticket that the search, the suggestion and the request belong to.
     ticket: Option<Ticket>,
     /// The search in the usual places of cloud folders.
-    search: Option<BackgroundTask<PathBuf>>,
+    search: Task<PathBuf, String>,
     /// The folder that the search found.
     suggestion: Option<PathBuf>,
     /// The folder dialog, while it is open.
-    choosing: Option<BackgroundTask<PathBuf>>,
+    choosing: Task<PathBuf, String>,
     request: Task<JoinProgress>,
     /// Whether the user wants to join without the folder.
     is_declined: bool,
@@ -67,9 +67,8 @@ impl FolderJoinDraft {
 /// Sends the request once the folder is chosen, and opens a workspace once this device is admitted.
 pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
     let draft = &mut cx.drafts.join.by_folder;
-    draft.suggestion =
-        files::finish(&mut draft.search).and_then(Result::ok).or(draft.suggestion.take());
-    if let Some(Ok(path)) = files::finish(&mut draft.choosing) {
+    draft.suggestion = draft.search.take().and_then(Result::ok).or(draft.suggestion.take());
+    if let Some(Ok(path)) = draft.choosing.take() {
         send_request(cx, path);
     }
     let draft = &mut cx.drafts.join;
@@ -156,14 +155,14 @@ fn begin(ui: &Ui, cx: &mut PageContext<'_, Drafts>, ticket: &Ticket, name: &str)
     let places = cx.state.location.cloud_search.clone();
     let (name, workspace) = (name.to_owned(), ticket.workspace);
     let search = move || places.find_shared_folder(&name, workspace).map(Ok);
-    draft.search = Some(files::run_in_background(ui.ctx().clone(), search));
+    draft.search = Task::spawn(ui.ctx().clone(), search);
 }
 
 fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, name: &str) {
     let draft = &cx.drafts.join.by_folder;
     let unnamed = cx.drafts.join.me.trim().is_empty().then_some(tr!("join-name-first"));
     let sending = draft.request.is_running().then_some(tr!("join-being-asked"));
-    let choosing = draft.choosing.is_some().then_some(tr!("people-folder-choosing"));
+    let choosing = draft.choosing.is_running().then_some(tr!("people-folder-choosing"));
     let why_not = cx.state.read_only.as_deref().or(sending).or(choosing).or(unnamed);
     let title = tr!("join-folder-choose", name = name);
     let choose = match draft.suggestion.clone() {
@@ -178,7 +177,7 @@ fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, name: &str) {
     };
     if choose.icon(icon::FOLDER_OPEN).why_not(why_not).ui(ui).clicked() {
         let choosing = files::open_folder_with(ui.ctx(), &title, |it| Ok(it.to_owned()));
-        cx.drafts.join.by_folder.choosing = Some(choosing);
+        cx.drafts.join.by_folder.choosing = choosing;
     }
 }
 

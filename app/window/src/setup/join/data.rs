@@ -38,9 +38,9 @@ pub struct JoinDraft {
     /// The latest request to join.
     pub joining: Task<JoinProgress>,
     /// The file dialog, while it is open.
-    pub opening: Option<files::BackgroundTask<files::FileContent>>,
+    pub opening: Task<files::FileContent, String>,
     /// The dialog in which the user chooses a file: a ticket, or the bundle that admits them.
-    pub choosing: Option<files::BackgroundTask<std::path::PathBuf>>,
+    pub choosing: Task<std::path::PathBuf, String>,
     /// Reason why the file can't be used.
     pub file_problem: Option<String>,
     /// The request that waits for a decision.

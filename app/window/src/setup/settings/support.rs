@@ -14,19 +14,19 @@ const FILE_NAME: &str = "muster-support.txt";
 
 pub(super) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(data_dir) = &cx.state.data_dir else { return };
-    let busy = cx.drafts.settings.support_report.is_some().then_some(tr!("bundles-being-saved"));
+    let busy = cx.drafts.settings.support_report.is_running().then_some(tr!("bundles-being-saved"));
     let button = Button::secondary(tr!("settings-support-save")).icon(icon::SAVE).why_not(busy);
     if button.ui(ui).clicked() {
         let (data_dir, state) = (data_dir.clone(), NodeState::clone(cx.node_state));
         let make =
             move || Ok((diagnostics::support_report(&data_dir, &state, &[]).into_bytes(), ()));
-        cx.drafts.settings.support_report = Some(files::save_with(ui.ctx(), FILE_NAME, make));
+        cx.drafts.settings.support_report = files::save_with(ui.ctx(), FILE_NAME, make);
     }
 }
 
 /// Shows the outcome, even if the user has left the page.
 pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
-    match files::finish(&mut cx.drafts.settings.support_report) {
+    match cx.drafts.settings.support_report.take() {
         Some(Ok((path, ()))) => {
             let headline = tr!("settings-support-saved").to_owned();
             cx.push_effect(Effect::ShowSavedFile(path, headline, String::new()));

@@ -17,7 +17,7 @@ use muster_view::text::{advice, i18n::tr, restore::RestoreSummary};
 use crate::{
     bridge::requests::Restore,
     command::Effect,
-    files::{self, BackgroundTask},
+    files,
     page::PageContext,
     route::Route,
     setup::{
@@ -25,6 +25,7 @@ use crate::{
         bundles::data::{LockedBundle, read_bundle_file},
     },
     state::toasts::ToastKind,
+    task::Task,
     theme::{self, icon},
     widgets::{
         Button,
@@ -36,7 +37,7 @@ use crate::{
 /// Input of the dialog.
 #[derive(Debug, Default)]
 pub struct RestoreDraft {
-    opening: Option<BackgroundTask<Backup>>,
+    opening: Task<Backup, String>,
     /// The chosen backup, or the reason why it can't be read.
     backup: Option<Result<Backup, String>>,
     /// Address of a colleague's device. It is used if no backup is chosen.
@@ -106,7 +107,7 @@ pub(crate) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 /// Draws the dialog, if it is open.
 pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(draft) = &mut cx.drafts.restore else { return };
-    draft.backup = files::finish(&mut draft.opening).or(draft.backup.take());
+    draft.backup = draft.opening.take().or(draft.backup.take());
     let request = &cx.drafts.welcome.restoring;
     let result = dialog::show(ui, tr!("welcome-restore"), 540.0, |ui| {
         dialog::head(ui, tr!("welcome-restore"), tr!("welcome-restore-about"));
@@ -187,12 +188,11 @@ fn draw_source(ui: &mut Ui, draft: &mut RestoreDraft) {
         let (file, folder) = (tr!("welcome-restore-file"), tr!("welcome-restore-folder"));
         if Button::secondary(folder).icon(icon::FOLDER_OPEN).ui(ui).clicked() {
             let choose = |it: &Path| Ok(Backup::Folder(it.to_owned()));
-            draft.opening = Some(files::open_folder_with(ui.ctx(), folder, choose));
+            draft.opening = files::open_folder_with(ui.ctx(), folder, choose);
         }
         if Button::secondary(file).icon(icon::PACKAGE).ui(ui).clicked() {
-            draft.opening = Some(files::open_with(ui.ctx(), file, |it| {
-                read_bundle_file(it).map(Backup::Bundle)
-            }));
+            draft.opening =
+                files::open_with(ui.ctx(), file, |it| read_bundle_file(it).map(Backup::Bundle));
         }
     });
     ui.add_space(theme::XS);
