@@ -61,3 +61,22 @@ fn text_that_is_stored_as_a_draft_needs_no_question() {
     type_into(&mut window, "What to do", "Test the backups");
     assert!(closes(&mut window));
 }
+
+#[test]
+fn a_name_typed_into_share_needs_no_question_once_it_is_saved() {
+    let named = |name: &str| {
+        let mut review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(3);
+        name.clone_into(&mut review.workspace.name);
+        review.node_state()
+    };
+    let (mut window, fake_node) = open(named("My organisation"));
+    open_workspace_on(&mut window, Screen::Result);
+    super::show_report_options(&mut window);
+    super::wait_for(&mut window, "How figures are calculated");
+    type_into(&mut window, "Organisation", "Northwind");
+    assert!(!closes(&mut window));
+    press(&mut window, "Keep writing");
+    fake_node.set_node_state(named("Northwind"));
+    window.run();
+    assert!(closes(&mut window));
+}

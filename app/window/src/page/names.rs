@@ -44,6 +44,11 @@ fn is_placeholder(name: &str, placeholder: fn() -> &'static str) -> bool {
     [Locale::English, Locale::German].into_iter().any(|it| with_locale(it, placeholder) == name)
 }
 
+/// Returns whether both placeholders have been replaced.
+pub fn are_saved(workspace: &Workspace) -> bool {
+    !lacks_organisation(workspace) && !lacks_own_name(workspace)
+}
+
 fn lacks_organisation(workspace: &Workspace) -> bool {
     is_placeholder(&workspace.name, || tr!("welcome-organisation-default"))
 }

@@ -192,6 +192,10 @@ fn draw_buttons(
     cx: &mut PageContext<'_, Drafts>,
     input: &ReportInput,
 ) -> Option<Exit> {
+    // The names are the only text fields of the dialog.
+    if cx.workspace().is_some_and(names::are_saved) {
+        dialog::mark_saved_text(ui);
+    }
     let missing_name = ui.scope(|ui| names::draw_fields(ui, cx)).inner;
     text::optional(ui, text::small, missing_name.unwrap_or_default());
     let draft = &mut cx.drafts.share;

@@ -55,6 +55,9 @@ pub fn show<R>(
         let inner = content(ui);
         let is_stored = take_mark::<StoredText>(ui.ctx());
         state.has_text |= is_stored || form::is_changed(ui);
+        if take_mark::<SavedText>(ui.ctx()) {
+            state.has_text = false;
+        }
         if state.has_text && !is_stored {
             mark_unsaved_text(ui);
         }
@@ -131,6 +134,10 @@ struct UnsavedMark;
 #[derive(Debug, Clone, Copy, Default)]
 struct StoredText;
 
+/// Mark in egui's memory: all text of the dialog that is being drawn has been saved.
+#[derive(Debug, Clone, Copy, Default)]
+struct SavedText;
+
 /// Marks typed text that closing the window would lose, so that the window asks first. Forms on a page call it in each
 /// pass; [`show`] does so for dialogs.
 pub fn mark_unsaved_text(ui: &Ui) {
@@ -146,6 +153,11 @@ pub fn take_unsaved_mark(ctx: &Context) -> bool {
 /// dialog opened. Escape asks before it discards the text. Closing the window keeps it.
 pub fn mark_stored_text(ui: &Ui) {
     ui.data_mut(|it| it.insert_temp(Id::NULL, StoredText));
+}
+
+/// Marks all text of the dialog drawn into `ui` as saved, so that it closes without a question.
+pub fn mark_saved_text(ui: &Ui) {
+    ui.data_mut(|it| it.insert_temp(Id::NULL, SavedText));
 }
 
 fn take_mark<T: Clone + Default + Send + Sync + 'static>(ctx: &Context) -> bool {

@@ -26,7 +26,6 @@ pub fn describe_headline(workspace: &Workspace, review: &Review) -> String {
     ScoredReview::new(workspace, review).map(|it| headline(it).to_string()).unwrap_or_default()
 }
 
-
 /// Returns whether enough questions are rated for the headline to state a result.
 pub(super) fn has_result(now: ScoredReview<'_>) -> bool {
     fill_headline(now.framework, now.outcome).is_some()
