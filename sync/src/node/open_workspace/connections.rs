@@ -93,6 +93,7 @@ impl OpenWorkspace {
                     return self.handle_peer_input(PeerInput::DialNow(endpoint));
                 }
                 if reason.is_some() {
+                    self.log_refused_dial(&endpoint, &ConnectionEnd::Theirs(reason.clone()));
                     self.note_disconnect_reason(endpoint, reason);
                     self.has_changed = true;
                 }

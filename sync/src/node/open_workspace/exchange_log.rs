@@ -48,6 +48,13 @@ impl OpenWorkspace {
         }
     }
 
+    /// Logs a refusal that arrived before the connection had a session.
+    pub(super) fn log_refused_dial(&mut self, endpoint: &[u8; 32], end: &ConnectionEnd) {
+        if let Some(exchange) = exchanges::finish_exchange(None, clock::now(), end) {
+            self.log_with_peer(endpoint, exchange);
+        }
+    }
+
     /// Logs exchanges on connections that are idle now.
     pub(super) fn log_idle(&mut self) {
         let now = clock::now();
