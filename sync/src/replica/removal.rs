@@ -198,7 +198,20 @@ impl Replica {
 
     /// Returns whether a former member knows the current key, and this device may replace it.
     fn must_renew_key(&self) -> bool {
-        self.control().needs_new_key && self.my_role() >= Some(Role::Facilitator)
+        self.my_role() >= Some(Role::Facilitator)
+            && (self.control().needs_new_key || self.was_key_sent_to_former_device())
+    }
+
+    /// Returns whether a removed device was sent the current key. That happens while its removal is void, before a
+    /// confirmation makes it count. Only copies by facilitators and owners count, or any device could force new keys.
+    fn was_key_sent_to_former_device(&self) -> bool {
+        let control = self.control();
+        let Some(key) = control.current_key() else { return false };
+        control.former.keys().any(|device| {
+            let mut senders = self.state.keys.senders.get(&(key, *device)).into_iter().flatten();
+            senders.any(|it| control.role_of(it) >= Some(Role::Facilitator))
+                && control.cards_for_keys().all(|it| it.device != *device)
+        })
     }
 
     /// Replaces the control key if `must_renew_key` says so. Writes a copy of the new key for each device, links to the

@@ -37,6 +37,34 @@ fn concurrent_removals_by_two_owners_end_with_a_key_that_no_removed_member_has()
 }
 
 #[test]
+fn a_removal_that_counts_only_after_a_confirmation_replaces_the_key_too() {
+    let mut ana = new_workspace();
+    let [mut bo, mut cleo, mut x, mut y] = [("Bo", 2), ("Cleo", 3), ("X", 4), ("Y", 5)]
+        .map(|(name, seed)| join(&mut ana, name, seed, JoinAs::NewMember));
+    let [bo_id, cleo_id, x_id, y_id] = [&mut bo, &mut cleo, &mut x, &mut y].map(member_id);
+    set_role(&mut ana, bo_id, Role::Owner);
+    set_role(&mut ana, cleo_id, Role::Facilitator);
+    sync(&mut ana, &mut bo);
+    bo.commit_edit(Edit::Remove(x_id), NOW).unwrap();
+    sync(&mut bo, &mut cleo);
+
+    // Ana removes Bo before she receives his removal of X. So that is void, and X gets her next key.
+    ana.commit_edit(Edit::Remove(bo_id), NOW).unwrap();
+    send_records(&mut bo, &mut ana);
+    ana.commit_edit(Edit::Remove(y_id), NOW).unwrap();
+    send_records(&mut ana, &mut x);
+    assert!(!x.is_device_removed());
+
+    // Cleo confirms Bo's log.
+    sync(&mut ana, &mut cleo);
+    send_records(&mut ana, &mut x);
+    assert!(x.is_device_removed());
+    assert!(!x.state.keys.keyring.contains(&control_key(&ana)));
+    assert_eq!(control_key(&ana), control_key(&cleo));
+    assert!(!ana.write_due_operations(NOW).unwrap());
+}
+
+#[test]
 fn a_member_who_joins_during_a_key_change_receives_the_new_key() {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
