@@ -2,6 +2,7 @@
 
 use std::{fmt, str::FromStr};
 
+use jiff::{SignedDuration, civil};
 use serde::{Deserialize, Serialize};
 
 /// A time that an author claimed: milliseconds since 1970-01-01 UTC.
@@ -73,23 +74,13 @@ impl fmt::Display for CalendarSpan {
     }
 }
 
-/// Days in an era of 400 Gregorian years. The calendar repeats after it.
-const DAYS_PER_ERA: i64 = 146_097;
-/// Days from 0000-03-01 to 1970-01-01.
-const MARCH_0_TO_1970: i64 = 719_468;
-/// 0001-01-01 as days since 1970-01-01.
-const FIRST_DAY: i64 = -719_162;
-/// 9999-12-31 as days since 1970-01-01.
-const LAST_DAY: i64 = 2_932_896;
+const EPOCH: civil::Date = civil::date(1970, 1, 1);
+const FIRST_DAY: civil::Date = civil::date(1, 1, 1);
 
 /// A day of the Gregorian calendar, 0001-01-01 to 9999-12-31, written `YYYY-MM-DD`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
-pub struct Date {
-    year: u16,
-    month: u8,
-    day: u8,
-}
+pub struct Date(civil::Date);
 
 /// Error for a text that isn't a calendar day.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -99,67 +90,39 @@ pub struct DateError(pub String);
 impl Date {
     /// Returns the day, or `None` if the calendar doesn't have it.
     pub fn new(year: u16, month: u8, day: u8) -> Option<Self> {
-        let exists = (1..=9999).contains(&year)
-            && (1..=12).contains(&month)
-            && day >= 1
-            && day <= days_in(year, month);
-        exists.then_some(Self { year, month, day })
+        let date =
+            civil::Date::new(year.try_into().ok()?, month.try_into().ok()?, day.try_into().ok()?)
+                .ok()?;
+        (date >= FIRST_DAY).then_some(Self(date))
     }
 
     /// Returns the day `days` after 1970-01-01, limited to the years 1 to 9999.
-    ///
-    /// It uses `civil_from_days` from Howard Hinnant's “chrono-Compatible Low-Level Date Algorithms”.
     pub fn of_days(days: i64) -> Self {
-        // Years begin in March here, so that a leap day is the last day of its year. Any five months from March or August
-        // on have 153 days.
-        let from_march_0 = days.clamp(FIRST_DAY, LAST_DAY) + MARCH_0_TO_1970;
-        let era = from_march_0.div_euclid(DAYS_PER_ERA);
-        let day_of_era = from_march_0.rem_euclid(DAYS_PER_ERA);
-        let leap_days = day_of_era / 1460 - day_of_era / 36_524 + day_of_era / 146_096;
-        let year_of_era = (day_of_era - leap_days) / 365;
-        let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-        let march_month = (5 * day_of_year + 2) / 153;
-        let day = day_of_year - (153 * march_month + 2) / 5 + 1;
-        let month = if march_month < 10 { march_month + 3 } else { march_month - 9 };
-        let year = year_of_era + era * 400 + i64::from(month <= 2);
-        Self {
-            year: u16::try_from(year).unwrap_or(1),
-            month: u8::try_from(month).unwrap_or(1),
-            day: u8::try_from(day).unwrap_or(1),
-        }
+        let elapsed = SignedDuration::from_secs(days.saturating_mul(24 * 60 * 60));
+        Self(EPOCH.saturating_add(elapsed).max(FIRST_DAY))
     }
 
     /// Returns year, month and day of the month.
     pub fn parts(self) -> (u16, u8, u8) {
-        (self.year, self.month, self.day)
+        (self.0.year().unsigned_abs(), self.0.month().unsigned_abs(), self.0.day().unsigned_abs())
     }
 
     /// Returns the days since 1970-01-01; negative before it. It is the inverse of [`Self::of_days`].
     pub fn days_since_epoch(self) -> i64 {
-        let year = i64::from(self.year) - i64::from(self.month <= 2);
-        let month = i64::from(self.month);
-        let march_month = if month > 2 { month - 3 } else { month + 9 };
-        let day_of_year = (153 * march_month + 2) / 5 + i64::from(self.day) - 1;
-        let era = year.div_euclid(400);
-        let year_of_era = year.rem_euclid(400);
-        let day_of_era = year_of_era * 365 + year_of_era / 4 - year_of_era / 100 + day_of_year;
-        era * DAYS_PER_ERA + day_of_era - MARCH_0_TO_1970
+        self.0.duration_since(EPOCH).as_hours() / 24
     }
-}
 
-fn days_in(year: u16, month: u8) -> u8 {
-    let leap = year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
-    match month {
-        2 if leap => 29,
-        2 => 28,
-        4 | 6 | 9 | 11 => 30,
-        _ => 31,
+    /// Returns the same day `months` later, or the last day of that month if it is shorter. Returns `None` outside the
+    /// years 1 to 9999.
+    pub fn plus_months(self, months: i64) -> Option<Self> {
+        let date = self.0.checked_add(jiff::Span::new().try_months(months).ok()?).ok()?;
+        (date >= FIRST_DAY).then_some(Self(date))
     }
 }
 
 impl fmt::Display for Date {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:04}-{:02}-{:02}", self.year, self.month, self.day)
+        write!(f, "{}", self.0)
     }
 }
 

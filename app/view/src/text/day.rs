@@ -32,18 +32,9 @@ fn add_units(from: Date, n: i64, unit: &str) -> Option<Date> {
     match unit.get(..3)? {
         "day" | "tag" => Some(Date::of_days(from.days_since_epoch() + n)),
         "wee" | "woc" => Some(Date::of_days(from.days_since_epoch() + 7 * n)),
-        "mon" => add_months(from, n),
+        "mon" => from.plus_months(n),
         _ => None,
     }
-}
-
-/// Returns the same day of the month `n` months later, or the last day of that month if it is shorter.
-fn add_months(from: Date, n: i64) -> Option<Date> {
-    let (year, month, day) = from.parts();
-    let months = i64::from(year) * 12 + i64::from(month) - 1 + n;
-    let year = u16::try_from(months / 12).ok()?;
-    let month = u8::try_from(months % 12 + 1).ok()?;
-    (0..4).find_map(|less| Date::new(year, month, day.checked_sub(less)?))
 }
 
 #[cfg(test)]
