@@ -77,7 +77,7 @@ jobs:
       - uses: actions/checkout@v4
       - run: |
           rustup toolchain install --profile minimal --target aarch64-apple-darwin,x86_64-apple-darwin "$RUSTUP_TOOLCHAIN"
-          cargo build --release --locked -p muster -p muster-pdf --features muster-pdf/program --target aarch64-apple-darwin --target x86_64-apple-darwin
+          cargo build --release --locked -p muster -p muster-pdf --target aarch64-apple-darwin --target x86_64-apple-darwin
           app=Muster.app/Contents
           mkdir -p $app/MacOS $app/Resources muster.iconset dist
           for it in muster muster-pdf; do

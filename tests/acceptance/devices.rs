@@ -18,8 +18,6 @@ use crate::fixtures::Reserved;
 pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_muster");
 /// Default framework of the tests.
 pub(crate) const FRAMEWORK: &str = "five-dimensions";
-const LARGE_PAGES: &str =
-    "glibc.malloc.hugetlb=1:glibc.malloc.arena_max=1:glibc.malloc.top_pad=0x1000000";
 const LOOPBACK_ONLY: [&str; 2] = ["--bind", "127.0.0.1"];
 
 /// Output and exit code of a command.
@@ -70,7 +68,7 @@ impl Device {
         Self { dir: dir.into(), program: PROGRAM.into() }
     }
 
-    /// Returns the device with a program that has no `muster-pdf` beside it, like the window in a test. The program is a
+    /// Returns the device with a program that has no `muster-pdf` beside it, as after `cargo run`. The program is a
     /// link in `folder`, which has to be on the file system of the build.
     pub(crate) fn without_neighbours(self, folder: &Path) -> Self {
         let program = folder.join(Path::new(PROGRAM).file_name().unwrap());
@@ -91,8 +89,6 @@ impl Device {
         ] {
             command.env_remove(name);
         }
-        // A short command spends much of its time on page faults. Larger pages save a quarter of them on Linux.
-        command.env("GLIBC_TUNABLES", LARGE_PAGES);
         command.stdin(Stdio::null());
         command
     }

@@ -107,8 +107,7 @@ fn play(table: &Table, row: &Row) {
     }
     let mut window = Window::open(&for_window);
     let before = Snapshot::new(window.workspace(), &table.ignored);
-    let program_folder = TempDir::new_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
-    let device = Device::new(for_commands).without_neighbours(program_folder.path());
+    let device = Device::new(for_commands);
     let outcome = run_commands(row, fixture, &device, &before);
 
     for step in &row.steps {

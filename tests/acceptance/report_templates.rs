@@ -146,3 +146,16 @@ fn a_wrong_path_of_muster_pdf_is_named_and_word_reports_its_missing_charts() {
         assert!(output.err.contains("no-such-program (set by MUSTER_PDF)"), "{output:?}");
     }
 }
+
+#[test]
+fn without_muster_pdf_the_page_for_printing_is_offered() {
+    let (temp_dir, ana) = start_review(FRAMEWORK);
+    let programs = tempfile::TempDir::new_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let ana = ana.without_neighbours(programs.path());
+    ana.ok(&["answer", "S1", "2"]);
+    let pdf = temp_dir.path().join("review.pdf");
+    let output = ana.run(&["report", "--out", pdf.to_str().unwrap()]);
+    assert_eq!((output.code, pdf.exists()), (1, false), "{output:?}");
+    assert!(output.err.contains("HTML"), "{output:?}");
+    ana.ok(&["report", "--out", pdf.with_extension("html").to_str().unwrap()]);
+}

@@ -6,9 +6,6 @@
 // Clippy allows `unwrap` in helper functions only in a module for tests.
 #![cfg(test)]
 
-// Tests start in the order of their names, and these take longest.
-#[path = "../journeys/main.rs"]
-mod all_journeys;
 mod amendments;
 mod answer;
 mod assign;
@@ -59,6 +56,8 @@ mod test_review;
 mod two_devices;
 mod typed_answers;
 mod typing;
+#[path = "../journeys/main.rs"]
+mod user_journeys;
 mod welcome;
 mod workspace_switch;
 

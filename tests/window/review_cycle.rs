@@ -14,7 +14,7 @@ use muster_model::{
     signing::SignOffProgress,
     workspace::{Review, ReviewState, Workspace},
 };
-use muster_report::{ReportFormat, signed_json};
+use muster_report::signed_json;
 use muster_sync::node::command::NetworkMode;
 use muster_view::text::screen::Screen;
 use muster_window::{app::App, files};
@@ -334,8 +334,7 @@ fn three_members_complete_two_reviews_in_their_windows() {
     plan_action(&team);
     team.sign_off([("Mara", "read with all three"), ("Jonas", "with my dissent")]);
     let first_reports = team.data_folders.path().join("before");
-    let is_offered = |it: &&str| *it != "PDF" || ReportFormat::Pdf.is_available();
-    team.save_reports(&first_reports, &FORMATS.into_iter().filter(is_offered).collect::<Vec<_>>());
+    team.save_reports(&first_reports, &FORMATS);
 
     open_next_review(&team);
     confirm_answers(&team);

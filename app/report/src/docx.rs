@@ -294,7 +294,7 @@ impl DocxWriter {
 
     fn chart(&mut self, scene: &ChartScene) {
         if self.chart_error.is_none() {
-            match muster_pdf::draw_png(scene.svg()) {
+            match muster_pdf_call::draw_png(scene.svg()) {
                 Ok(png) => {
                     let scaled = |length| length * u32::from(self.scale) / 100;
                     let (width, height) = (scaled(png.size.0), scaled(png.size.1));

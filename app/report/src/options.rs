@@ -250,7 +250,7 @@ impl ReportFormat {
 
     /// Returns whether this installation can write it. PDF needs the program `muster-pdf`.
     pub fn is_available(self) -> bool {
-        self != Self::Pdf || muster_pdf::find_program().is_some()
+        self != Self::Pdf || muster_pdf_call::find_program().is_some()
     }
 
     /// Returns the formats that this installation can write.

@@ -8,7 +8,7 @@ mod template_json;
 use std::{cell::RefCell, collections::BTreeSet};
 
 use muster_model::time::Date;
-use muster_pdf::{ByteBuf, FontSource, PdfError, TypesetJob, TypesetPdf};
+use muster_pdf_call::{ByteBuf, FontSource, PdfError, TypesetJob, TypesetPdf};
 
 use super::{ReportError, document::Document, logo::LogoKind};
 
@@ -23,14 +23,15 @@ impl From<PdfError> for ReportError {
 
 pub(super) fn write_pdf(document: &Document) -> Result<TypesetPdf, ReportError> {
     let mut missing = characters_of(document);
-    let shipped = muster_pdf::find_glyphs(missing.clone(), FontSource::Shipped)?;
+    let shipped = muster_pdf_call::find_glyphs(missing.clone(), FontSource::Shipped)?;
     let is_visible =
         |it: char| !it.is_whitespace() && !it.is_control() && !template_json::is_invisible(it);
     missing.retain(|it| !shipped.contains(it) && is_visible(*it));
-    let typeset =
-        |installed: BTreeSet<char>| muster_pdf::typeset(typeset_job(document, &shipped, installed));
+    let typeset = |installed: BTreeSet<char>| {
+        muster_pdf_call::typeset(typeset_job(document, &shipped, installed))
+    };
     if !missing.is_empty() {
-        match muster_pdf::find_glyphs(missing, FontSource::Installed).and_then(typeset) {
+        match muster_pdf_call::find_glyphs(missing, FontSource::Installed).and_then(typeset) {
             Ok(pdf) => return Ok(pdf),
             Err(err) => tracing::warn!(%err, "the fonts of this computer can't be used"),
         }

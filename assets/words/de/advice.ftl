@@ -1,6 +1,6 @@
 # Rat: was geschehen ist, und was nun zu tun ist.
 
-advice-report-install-pdf = Installieren Sie das Muster-Paket oder bauen Sie das Programm im Quellordner mit `cargo pdf`. Sie können auch einen HTML-Bericht im Browser als PDF drucken
+advice-report-install-pdf = Installieren Sie das Muster-Paket oder bauen Sie das Programm im Quellordner mit `cargo build --workspace`. Sie können auch einen HTML-Bericht im Browser als PDF drucken
 advice-report-pdf-program = Falls MUSTER_PDF gesetzt ist, korrigieren oder entfernen Sie den Wert. Wählen Sie sonst ein anderes Format und melden Sie den Fehler
 advice-report-other = Wählen Sie ein anderes Format und melden Sie den Fehler
 advice-report-no-sections = Wählen Sie für einen Teilbericht PDF, HTML, Word, Markdown oder Excel, oder exportieren Sie den ganzen Bericht

@@ -1,6 +1,6 @@
 # Advice: what happened, and what to do now. The command line says the same, in English.
 
-advice-report-install-pdf = Install Muster's package, or build the program with `cargo pdf` in the source folder. Any browser can also print an HTML report to PDF
+advice-report-install-pdf = Install Muster's package, or build the program with `cargo build --workspace` in the source folder. Any browser can also print an HTML report to PDF
 advice-report-pdf-program = If MUSTER_PDF is set, correct or unset it. Otherwise choose another format, and report this problem
 advice-report-other = Choose another format, and report this problem
 advice-report-no-sections = Choose PDF, HTML, Word, Markdown or Excel for a partial report, or export the whole report

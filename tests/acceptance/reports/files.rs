@@ -27,7 +27,7 @@ fn every_format_can_hold_a_text_of_any_length() {
     // Commands refuse a text this long, so it is put into the snapshot directly.
     let long = format!("{} the end", "ä".repeat(40_000));
     review.board.comments.push((node_id("staffing.capacity"), None, Timestamp(0), long));
-    for format in ReportFormat::available() {
+    for format in ReportFormat::ALL {
         let report_file = make_report(&snapshot, sample.review, &fullest(format), format);
         let text = readable_text(&report_file, format);
         let is_handled = match format {
@@ -47,7 +47,7 @@ fn every_format_can_hold_a_text_of_any_length() {
 #[test]
 fn the_same_review_gives_the_same_bytes() {
     let mut sample = full_review();
-    for format in ReportFormat::available() {
+    for format in ReportFormat::ALL {
         let first = sample.report_by(FOUNDER, format);
         let again = sample.report_by(FOUNDER, format);
         assert!(first == again, "{} differs", format.name());
@@ -147,14 +147,13 @@ fn a_name_with_characters_that_the_font_lacks_is_accepted() {
     let answers = vec![(node_id("staffing.capacity"), Some(answer(level("level1"), "")))];
     drop(world.edit(name, Edit::Answer { review, answers }).unwrap());
     let snapshot = world.snapshot(name);
-    for format in ReportFormat::available() {
+    for format in ReportFormat::ALL {
         let report = make_report(&snapshot, review, &fullest(format), format);
         assert!(!report.bytes.is_empty());
     }
 }
 
 #[test]
-#[ignore = "needs the program muster-pdf: run tests/system/pdf"]
 fn as_pdf_the_summary_is_one_page_in_every_language() {
     let mut sample = full_review();
     let snapshot = sample.snapshot(FOUNDER);

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use muster_pdf::FontSource;
+use muster_pdf_call::FontSource;
 use muster_system::{
     desktop, installation,
     keychain::{self, KeychainError},
@@ -56,11 +56,11 @@ fn check_fonts(missing: &[&str]) -> HealthFinding {
 }
 
 fn check_pdf() -> HealthFinding {
-    match muster_pdf::find_glyphs(BTreeSet::new(), FontSource::Shipped) {
+    match muster_pdf_call::find_glyphs(BTreeSet::new(), FontSource::Shipped) {
         Ok(_) => good_finding("PDF", "muster-pdf is installed, reports can be written as PDF"),
         Err(err) => {
             good_finding("PDF", format!("reports lack PDF and Word lacks charts: {err}")).with_remedy(
-                "Install Muster's package, or run `cargo pdf` in the source folder; check MUSTER_PDF if it is set",
+                "Install Muster's package, or run `cargo build --workspace` in the source folder; check MUSTER_PDF if it is set",
             )
         }
     }

@@ -89,9 +89,16 @@ pub struct DrawnPng {
 
 /// Returns the path of the program: the value of `MUSTER_PDF`, or else the file beside the running program if it exists.
 pub fn find_program() -> Option<PathBuf> {
-    let name = format!("muster-pdf{}", env::consts::EXE_SUFFIX);
-    let beside = || Some(env::current_exe().ok()?.with_file_name(name)).filter(|it| it.is_file());
-    path_from_environment().or_else(beside)
+    path_from_environment().or_else(|| {
+        let running = env::current_exe().ok()?;
+        let mut folder = running.parent()?;
+        // Cargo puts test programs one folder below the programs that it builds.
+        if cfg!(debug_assertions) && folder.ends_with("deps") {
+            folder = folder.parent()?;
+        }
+        Some(folder.join(format!("muster-pdf{}", env::consts::EXE_SUFFIX)))
+            .filter(|it| it.is_file())
+    })
 }
 
 fn path_from_environment() -> Option<PathBuf> {

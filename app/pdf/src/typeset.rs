@@ -1,6 +1,6 @@
 //! Typesetting with typst.
 
-use muster_pdf::{PdfError, TypesetJob, TypesetPdf};
+use muster_pdf_call::{PdfError, TypesetJob, TypesetPdf};
 use typst::{
     Library, LibraryExt as _, World,
     diag::{FileError, FileResult, SourceDiagnostic},

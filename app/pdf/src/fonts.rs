@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use muster_pdf::FontSource;
+use muster_pdf_call::FontSource;
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Style};
 use typst::{
     foundations::Bytes,
@@ -11,8 +11,8 @@ use typst::{
 
 /// Fonts of PDF files and charts, the same as in the window.
 pub(crate) const SHIPPED_FILES: [&[u8]; 2] = [
-    include_bytes!("../../../../assets/fonts/Inter-Regular.ttf"),
-    include_bytes!("../../../../assets/fonts/Inter-SemiBold.ttf"),
+    include_bytes!("../../../assets/fonts/Inter-Regular.ttf"),
+    include_bytes!("../../../assets/fonts/Inter-SemiBold.ttf"),
 ];
 
 pub(crate) fn shipped_fonts() -> Vec<Font> {

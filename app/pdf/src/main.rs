@@ -1,4 +1,4 @@
-//! The program `muster-pdf`. It answers one request of `muster`; the library of this package describes how.
+//! The program `muster-pdf`. It answers one request of `muster`; `muster_pdf_call` describes how.
 
 // Windows would otherwise open a console for each request.
 #![cfg_attr(windows, windows_subsystem = "windows")]
@@ -12,7 +12,7 @@ use std::{
     process::ExitCode,
 };
 
-use muster_pdf::{ByteBuf, DrawnPng, PdfError, PdfRequest, VERSION_ARGUMENT};
+use muster_pdf_call::{ByteBuf, DrawnPng, PdfError, PdfRequest, VERSION_ARGUMENT};
 use resvg::{
     tiny_skia::{Pixmap, Transform},
     usvg::{Options, Tree},
@@ -31,7 +31,7 @@ fn answer_request() -> Result<(), Box<dyn Error>> {
             format!("Only Muster {version} can use this program: see `muster report`.").into()
         );
     }
-    let input = muster_pdf::receive_request()?;
+    let input = muster_pdf_call::receive_request()?;
     let reply = match postcard::from_bytes(&input)? {
         PdfRequest::FindGlyphs(characters, source) => {
             postcard::to_stdvec(&Ok::<_, PdfError>(fonts::find_glyphs(characters, source)))
