@@ -9,6 +9,8 @@
     reason = "a helper fails its test by panicking"
 )]
 
+mod contact_sheet;
+
 use std::{
     path::{Path, PathBuf},
     sync::{Arc, LazyLock},
@@ -78,12 +80,17 @@ pub fn draw_app(app: App, size: Vec2) -> Harness<'static, App> {
         .with_max_steps(16)
         .with_context_setup(|ctx| {
             theme::install(ctx);
-            ctx.set_fonts(FONTS_WITHOUT_OUTLINES.clone());
+            match contact_sheet::Camera::from_environment() {
+                Some(camera) => ctx.add_plugin(camera),
+                None => ctx.set_fonts(FONTS_WITHOUT_OUTLINES.clone()),
+            }
         })
         .build_ui_state(
             |ui, app: &mut App| {
                 app.logic(ui.ctx());
                 app.ui(ui);
+                let dialog = muster_window::widgets::dialog::take_front(ui.ctx());
+                contact_sheet::name_frame(ui.ctx(), app.state().screen, dialog);
             },
             app,
         )

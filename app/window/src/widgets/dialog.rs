@@ -2,8 +2,10 @@
 //!
 //! A *pass* is one run of the drawing code. egui may run several passes for one frame.
 
+use std::panic::Location;
+
 use egui::{
-    Align, Context, Frame, Id, Layout, Margin, Modal, Popup, Role, ScrollArea, Ui, WidgetInfo,
+    Align, Context, Frame, Id, Layout, Margin, Modal, Popup, Rect, Role, ScrollArea, Ui, WidgetInfo,
 };
 use muster_view::text::i18n::tr;
 
@@ -37,6 +39,7 @@ struct DialogState {
 /// Draws a dialog of `width`. `content` returns a value once one of its buttons is pressed.
 ///
 /// If its text was changed, Escape and a click beside it ask before the text is discarded. So does closing the window.
+#[track_caller]
 pub fn show<R>(
     ui: &mut Ui,
     name: &str,
@@ -185,6 +188,7 @@ fn ask_to_discard(ui: &mut Ui, name: &str) -> DialogResult<bool> {
 }
 
 /// Draws a window in front of the page, without the behaviour of [`show`].
+#[track_caller]
 fn modal<R>(
     ui: &Ui,
     name: &str,
@@ -204,8 +208,25 @@ fn modal<R>(
             content(ui)
         });
     shown.response.widget_info(|| WidgetInfo::labeled(Role::Dialog, true, name));
+    if shown.is_top_modal {
+        let front = FrontDialog { source: Location::caller(), rect: shown.response.rect };
+        ui.data_mut(|it| it.insert_temp(Id::NULL, Some(front)));
+    }
     center_again(ui, Id::unique(("dialog size", name)), shown.response.rect.size());
     shown
+}
+
+/// The dialog in front of all others.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct FrontDialog {
+    /// The call that draws it.
+    pub source: &'static Location<'static>,
+    pub rect: Rect,
+}
+
+/// Returns the dialog that was drawn in front since the last call. The tests check the layout of each one.
+pub fn take_front(ctx: &Context) -> Option<FrontDialog> {
+    ctx.data_mut(|it| it.remove_temp::<Option<FrontDialog>>(Id::NULL)).flatten()
 }
 
 /// Puts the dialog `name` in front of all others, also of one that opened later.
