@@ -90,7 +90,18 @@ pub struct IntentContext<'a> {
 
 /// A use case that changes a workspace.
 pub trait Intent {
-    /// Returns the edits that carry out the intent, or the reason why it can't be done.
+    /// Returns the edits that carry out the intent.
+    ///
+    /// # Errors
+    ///
+    /// Returns the first obstacle. Each intent lists its own refusals, and the permission that it asks
+    /// [`Workspace::may`] for. These are common to all, and aren't listed again:
+    ///
+    /// - [`Refusal::NotAdmitted`], [`Refusal::MemberRemoved`] or [`Refusal::DeviceRevoked`] if this device isn't a
+    ///   member's
+    /// - [`Refusal::RoleTooLow`] with the permission that the user lacks
+    /// - [`Refusal::NoReview`], [`Refusal::NoAssessment`] or [`Refusal::Void`] for an id that the snapshot doesn't have
+    /// - [`Refusal::PackNotHere`] if the intent needs a framework that hasn't reached this device
     fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal>;
 }
 

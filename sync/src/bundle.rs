@@ -201,6 +201,11 @@ impl BundleCover {
     }
 
     /// Reads the cover of a bundle, and returns the locked rest.
+    ///
+    /// # Errors
+    ///
+    /// [`BundleError::NotABundle`] for another kind of file, [`BundleError::Newer`] or [`BundleError::Older`] for
+    /// another version of the format, and otherwise [`BundleError::Damaged`].
     pub fn parse_cover(bytes: &[u8]) -> Result<(Self, &[u8]), BundleError> {
         postcard::take_from_bytes(strip_header(bytes, MAGIC)?).ok().ok_or(BundleError::Damaged)
     }
@@ -307,6 +312,14 @@ fn encryptor_for(lock: &BundleLock<'_>) -> Result<age::Encryptor, BundleError> {
 }
 
 /// Opens a bundle of `workspace`. The records are split, not verified.
+///
+/// # Errors
+///
+/// - those of [`BundleCover::parse_cover`], and [`BundleError::OtherWorkspace`]
+/// - [`BundleError::NotForUs`], [`BundleError::NeedsPassphrase`] or [`BundleError::WrongPassphrase`] if other `keys`
+///   might open it
+/// - [`BundleError::TooLarge`] if the content exceeds [`MAX_CONTENT`]
+/// - [`BundleError::Damaged`] if it is cut off or altered, or its receipt is invalid
 pub fn open_bundle(
     bytes: &[u8],
     workspace: WorkspaceId,

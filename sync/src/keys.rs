@@ -2,6 +2,12 @@
 //! device.
 //!
 //! **Invariant:** no key is ever printed; every type that holds a key wipes it when dropped.
+//!
+//! Sources:
+//!
+//! - age, version 1: <https://c2sp.org/age>
+//! - Bech32, in which age writes its keys: BIP 173, <https://github.com/bitcoin/bips/blob/master/bip-0173.mediawiki>
+//! - HKDF: RFC 5869, section 2, <https://www.rfc-editor.org/rfc/rfc5869>
 
 use std::{collections::BTreeMap, fmt, io::Read as _};
 

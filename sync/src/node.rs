@@ -58,6 +58,11 @@ pub fn workspace_folder(data_dir: &Path, workspace: WorkspaceId) -> PathBuf {
 /// available, and their folders are read.
 ///
 /// A workspace with a cached snapshot is shown from that cache; its log is read when a command needs it.
+///
+/// # Errors
+///
+/// [`CommandError::DataDir`] if the data directory can't be listed. A damaged or locked workspace isn't an error: it is
+/// listed in [`NodeState::unopened`].
 pub async fn start_node(options: NodeOptions) -> Result<NodeHandle, CommandError> {
     let handle = load_node(options).await?;
     handle.read_folders().await;

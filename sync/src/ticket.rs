@@ -6,6 +6,8 @@
 //! ```
 //!
 //! Case and white space don't matter; lines that begin with `#` are comments.
+//!
+//! Source of base32: RFC 4648, section 6, <https://www.rfc-editor.org/rfc/rfc4648>.
 
 use std::{fmt, str::FromStr};
 
@@ -159,6 +161,12 @@ impl fmt::Display for Ticket {
 impl FromStr for Ticket {
     type Err = TicketError;
 
+    /// Reads a ticket from pasted text or the content of a file.
+    ///
+    /// # Errors
+    ///
+    /// [`TicketError::Damaged`] or [`TicketError::Newer`] if the text begins like a ticket, but can't be read. The
+    /// other errors mean that it is something else. An expired ticket is read like any other.
     fn from_str(text: &str) -> Result<Self, TicketError> {
         if text.len() > Self::MAX_TEXT {
             return Err(TicketError::TooLong);

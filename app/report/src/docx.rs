@@ -1,4 +1,7 @@
 //! A document as a Word file, meant to be edited: named styles, charts as pictures, and signature lines.
+//!
+//! Source: Office Open XML, ECMA-376, part 1, clause 17,
+//! <https://ecma-international.org/publications-and-standards/standards/ecma-376/>.
 
 mod page_fit;
 mod picture;

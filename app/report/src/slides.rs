@@ -8,6 +8,9 @@
 //! 4. `package` puts all parts and their relationships into the archive.
 //!
 //! **Invariant:** the same deck and template give the same bytes.
+//!
+//! Source: Office Open XML, ECMA-376, part 1, clauses 19 (presentations) and 21.2 (charts), and part 2 (packages),
+//! <https://ecma-international.org/publications-and-standards/standards/ecma-376/>.
 
 mod chart;
 mod deck;

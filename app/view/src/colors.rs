@@ -27,7 +27,9 @@ impl Color {
         if self.contrast(dark) >= self.contrast(light) { dark } else { light }
     }
 
-    /// Returns the contrast with `other` as WCAG defines it: 1 to 21.
+    /// Returns the contrast with `other`, from 1 to 21.
+    ///
+    /// Source: WCAG 2.2, <https://www.w3.org/TR/WCAG22/#dfn-contrast-ratio>.
     pub fn contrast(self, other: Self) -> f32 {
         let (one, other) = (self.luminance(), other.luminance());
         (one.max(other) + 0.05) / (one.min(other) + 0.05)

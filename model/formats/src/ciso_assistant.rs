@@ -4,6 +4,8 @@
 //! of requirements, which can have scores, questions, groups and translations. A requirement is identified by its `urn`;
 //! its `ref_id` is the short reference that people use. A library without a framework is refused with a message that
 //! names its content.
+//!
+//! Source: the libraries in <https://github.com/intuitem/ciso-assistant-community>.
 
 mod groups;
 mod questions;

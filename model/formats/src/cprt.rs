@@ -1,6 +1,8 @@
 //! Exports of NIST's Cybersecurity and Privacy Reference Tool (CPRT).
 //!
 //! An export is a flat list of elements. Relationships called `projection` make a tree of them.
+//!
+//! Source: <https://csrc.nist.gov/projects/cprt>.
 
 use std::collections::{BTreeMap, BTreeSet};
 

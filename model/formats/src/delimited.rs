@@ -1,4 +1,6 @@
 //! Encoding, delimiter and unclosed quotation marks of CSV files.
+//!
+//! Source of the rules for quoting: RFC 4180, section 2, <https://www.rfc-editor.org/rfc/rfc4180>.
 
 use std::borrow::Cow;
 

@@ -302,7 +302,13 @@ impl fmt::Display for ImportProblem {
 ///
 /// # Errors
 ///
-/// Returns the problems that prevent the import.
+/// - [`ImportError::TooLarge`] above [`MAX_BYTES`], or above a limit of the format
+/// - [`ImportError::Broken`], [`ImportError::Unknown`] or [`ImportError::NoFramework`] if no framework can be read from
+///   the file
+/// - [`ImportError::Unsound`] or [`ImportError::Several`] if the framework has mistakes, which
+///   [`ImportError::problems`] lists
+///
+/// An import can succeed without being complete: see [`ImportedFramework::skipped`] and [`ImportedFramework::doubts`].
 pub fn import_framework(
     file: &SourceFile<'_>,
     options: &ImportOptions,

@@ -2,6 +2,8 @@
 //!
 //! A catalog lists controls in groups. A control can have controls below it, such as enhancements. Each becomes a
 //! question of its own.
+//!
+//! Source: OSCAL 1.1, catalog model, <https://pages.nist.gov/OSCAL-Reference/models/v1.1.2/catalog/json-reference/>.
 
 mod markup;
 mod prose;

@@ -5,6 +5,9 @@
 //!
 //! **Invariant:** only parts that a master refers to are kept. Slides, notes, comments, macros and the names of authors
 //! are left out. The kept parts load nothing from outside the file, and their names stay inside the archive.
+//!
+//! Source: Office Open XML, ECMA-376, part 1, clause 19 (presentations), and part 2 (packages),
+//! <https://ecma-international.org/publications-and-standards/standards/ecma-376/>.
 
 use std::{
     cell::Cell,

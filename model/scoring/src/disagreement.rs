@@ -230,7 +230,7 @@ fn sorted_values(choices: &[RespondentChoice]) -> Vec<Exact> {
 }
 
 /// Returns the lower and upper quartile of `sorted`: the medians of its halves. The middle element of an odd count is
-/// in neither half.
+/// in neither half, unlike in Tukey's hinges.
 fn quartiles(sorted: &[Exact]) -> Option<(Exact, Exact)> {
     if sorted.len() < 2 {
         return None;

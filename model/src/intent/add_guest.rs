@@ -13,6 +13,12 @@ use crate::{
 };
 
 /// Adds a member without Muster. A removed guest of this name comes back, with their answers.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::AddGuest`]
+/// - [`Refusal::BadName`], [`Refusal::OwnName`] or [`Refusal::NameTaken`] for the name
+/// - [`Refusal::NoOpenReview`], [`Refusal::AssignedUnknown`] or [`Refusal::StrictHasNoGuests`] for the dimensions
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AddGuest {
     /// A name that no current member has. Spaces around it are dropped.

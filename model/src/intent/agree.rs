@@ -14,6 +14,15 @@ use crate::{
 };
 
 /// Records the answer that the group agreed on. Each member's own answer stays as it is.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::Agree`]
+/// - [`Refusal::LeftOpenWithValue`] or [`Refusal::AgreedWithoutValue`] if the value contradicts the decision
+/// - [`Refusal::Answer`] if the value doesn't fit the question
+/// - [`Refusal::DecisionWithoutReason`] if a facilitator decides without a reason
+/// - [`Refusal::AgreedWithDissent`] or [`Refusal::MajorityWithoutDissent`] if the dissent contradicts the decision
+/// - [`Refusal::TooLong`] for the reason or a dissent
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Agree {
     /// A review that is neither secret nor closed.
@@ -84,6 +93,10 @@ impl Agreement {
 }
 
 /// Withdraws the agreed answer to a question, if there is one.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::Agree`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WithdrawAgreement {
     /// A review that isn't closed.
@@ -105,6 +118,10 @@ impl Intent for WithdrawAgreement {
 }
 
 /// Records all [unanimous answers](Review::unanimous_answers) of a review as agreed, in one change.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::Agree`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct AgreeOnUnanimous(pub ReviewId);
 
@@ -153,6 +170,11 @@ impl Review {
 }
 
 /// Adds a comment to a question. Every member can read it, also in a secret review.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::Comment`]
+/// - [`Refusal::Plan`] if the text is blank or too long
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CommentOnQuestion {
     /// The review, which may be closed.

@@ -15,6 +15,12 @@ use crate::{
 };
 
 /// Applies a framework to a scope.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::CreateAssessment`]
+/// - [`Refusal::NoQuestions`] for the framework
+/// - [`Refusal::BadName`] for the title or the scope, and [`Refusal::NameTaken`] for the title
 #[derive(Debug, Clone)]
 pub struct CreateAssessment {
     /// Its pack is stored in the workspace, so that all members get it.
@@ -56,6 +62,11 @@ impl Intent for CreateAssessment {
 }
 
 /// Continues an assessment with another version of its framework. Nothing changes if its series has that version.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::CreateAssessment`]
+/// - those of [`Self::successor`]
 #[derive(Debug, Clone)]
 pub struct Migrate {
     /// The assessment to continue. It keeps its reviews and its version.
@@ -69,7 +80,8 @@ impl Migrate {
     ///
     /// # Errors
     ///
-    /// Refuses the framework that the assessment uses, and one that isn't a version of it.
+    /// [`Refusal::SameVersion`] for the framework that the assessment uses, and [`Refusal::OtherFramework`] for one that
+    /// isn't a version of it.
     pub fn successor<'a>(
         &self,
         workspace: &'a Workspace,
@@ -102,6 +114,10 @@ impl Intent for Migrate {
 }
 
 /// Destroys the answers, decisions and plan of a finished assessment on every device. It always has a caution.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::DestroyAssessment`], such as [`Refusal::NotClosed`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DestroyAssessment {
     /// An assessment whose reviews are all closed.

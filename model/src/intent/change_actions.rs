@@ -15,6 +15,13 @@ use crate::{
 /// Sets fields of actions. An id that isn't in the plan adds an action, and [`ActionEntry::Removed`] removes one.
 ///
 /// Texts are trimmed. A value that a field has already isn't written again, unless that settles a conflict.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::ChangePlan`], unless the owner of an action only reports its status
+/// - [`Refusal::Plan`] for an invalid value, or a new action without a title
+/// - [`Refusal::ActionOwnerUnknown`] if the owner was never a member
+/// - for a new action about a finding, the refusals of [`Permission::WriteFindings`], and [`Refusal::PlannedAlready`]
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ChangeActions {
     /// The assessment whose plan changes.
@@ -125,6 +132,10 @@ fn trimmed(entry: &ActionEntry) -> ActionEntry {
 }
 
 /// Adds a comment to an action. Every member may.
+///
+/// # Errors
+///
+/// [`Refusal::Plan`] if the action doesn't exist, or the text is blank or too long.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CommentOnAction {
     /// The assessment whose plan has the action.

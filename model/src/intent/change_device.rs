@@ -4,6 +4,10 @@ use super::{Caution, EditPlan, Intent, IntentContext};
 use crate::{edit::Edit, ids::DeviceId, refusal::Refusal, rights::Permission};
 
 /// Approves a device: a marked one as the user's own, or one that presented a replaced recovery code.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::ApproveDevice`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ApproveDevice(pub DeviceId);
 
@@ -16,6 +20,10 @@ impl Intent for ApproveDevice {
 }
 
 /// Revokes a device that is lost, stolen or no longer used.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::RevokeDevice`], such as [`Refusal::LastOwner`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RevokeDevice(pub DeviceId);
 

@@ -11,6 +11,12 @@ use crate::{
 };
 
 /// Gives a member another role.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::SetRole`], such as [`Refusal::FormerMember`]
+/// - [`Refusal::GuestRole`] if a guest would become a facilitator or owner
+/// - [`Refusal::LastOwner`] if no owner with a device would remain
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SetRole {
     /// A member who wasn't removed.
@@ -43,6 +49,11 @@ impl Intent for SetRole {
 }
 
 /// Puts a member into a team. Setting the same team again settles a conflict.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::SetTeam`]
+/// - [`Refusal::TooLong`] for the team's name
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SetTeam {
     /// A current or former member: the answers of both count by team.
@@ -66,6 +77,10 @@ impl Intent for SetTeam {
 }
 
 /// Removes a member with all their devices. The user leaves the workspace this way.
+///
+/// # Errors
+///
+/// The refusals of [`Self::permission`], such as [`Refusal::LastOwner`] or [`Refusal::NothingToExclude`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RemoveMember {
     /// Their answers go on counting.

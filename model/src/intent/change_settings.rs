@@ -10,6 +10,12 @@ use crate::{
 };
 
 /// Sets targets, baselines or facts. Setting the same value again settles a conflict.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::SetTargets`] if all settings are targets, otherwise those of
+///   [`Permission::SetBaselines`]
+/// - [`Refusal::Setting`] for the first setting that is invalid
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ChangeSettings {
     /// The assessment whose framework the settings refer to.

@@ -15,6 +15,14 @@ use crate::{
 };
 
 /// Records the user's own rating of a question. It replaces an earlier check.
+///
+/// # Errors
+///
+/// - the refusals of `Permission::Judge` and `Permission::WriteFindings`
+/// - [`Refusal::ClosedToJudgement`] in a closed review
+/// - [`Refusal::Answer`] if the level, date or evidence would be invalid in an answer
+/// - [`Refusal::IncompleteCheck`] if `seen` is blank or the option isn't a level, and [`Refusal::TooLong`] for `seen`
+/// - [`Refusal::CheckSuperseded`] or [`Refusal::CheckExpired`] if the date is too early
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecordCheck {
     /// A review that is neither closed nor secret.
@@ -86,6 +94,11 @@ impl Intent for RecordCheck {
 }
 
 /// Withdraws the check of a question that counts. If that had replaced one of an earlier review, the earlier one returns.
+///
+/// # Errors
+///
+/// - the refusals of `Permission::Judge` and `Permission::WriteFindings`
+/// - [`Refusal::ClosedToJudgement`] in a closed review
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WithdrawCheck {
     /// A review that is neither closed nor secret.

@@ -12,6 +12,10 @@ use crate::{
 };
 
 /// Shows all answers to all members, and fixes the answers that count. In a review without secrecy it ends answering.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::Reveal`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Reveal {
     /// An open review, or one that was closed while it was secret.
@@ -40,6 +44,12 @@ impl Intent for Reveal {
 }
 
 /// Lets answers count that were submitted too late for the reveal. Those of a guest are submitted with it.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::AcceptLate`]
+/// - [`Refusal::LateNotSubmitted`] if the member has yet to submit the late answers
+/// - [`RejectReason::NothingLate`] if there is nothing to accept
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct AcceptLate {
     /// A revealed review that is neither signed nor closed.
@@ -65,6 +75,10 @@ impl Intent for AcceptLate {
 }
 
 /// Ends a review, so that its result doesn't change any more.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::CloseReview`], such as [`Refusal::ReviewClosed`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CloseReview {
     /// An open or revealed review. One that is secret stays so.

@@ -17,6 +17,14 @@ use crate::{
 };
 
 /// Signs the result that the snapshot shows, and closes the review. Other members can still sign afterwards.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::CloseReview`]
+/// - [`Refusal::NotRevealed`] if the user may not see the result yet
+/// - [`Refusal::SealedToSign`] if this device can't read all answers that count
+/// - [`Refusal::NothingToSign`] if no question is answered
+/// - [`Refusal::TooLong`] for the note
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FinishReview {
     /// A review that isn't closed, and whose result the user can see.

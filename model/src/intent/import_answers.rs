@@ -13,6 +13,11 @@ use crate::{
 };
 
 /// Records the replies of guests, and submits the answers of those who are done. All of it is written, or nothing.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::ImportReplies`], if a guest is involved
+/// - those of [`RecordAnswers`] for each reply, and of [`Permission::Answer`] for each submission
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ImportReplies {
     /// Changed answers of each reply, in the order of sending. A sheet may have the user's own.
@@ -102,6 +107,10 @@ impl SheetOrigin {
 }
 
 /// Records the answers of one sheet.
+///
+/// # Errors
+///
+/// The refusals of [`RecordAnswers`]. A sheet that names another respondent or review is only a caution.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ImportSheet {
     /// The answers that are new or differ.

@@ -13,6 +13,13 @@ use crate::{
 };
 
 /// Adds a closed review on an earlier day, marked as imported. All members can read its answers.
+///
+/// # Errors
+///
+/// - the refusals of [`OpenReview`]
+/// - [`Refusal::NotAGuest`] if a respondent has the name of another member who isn't a guest
+/// - [`Refusal::BadName`] or [`Refusal::OwnName`] for the name of a new guest
+/// - [`Refusal::NothingToImport`] without answers, and [`Refusal::Answer`] for the first invalid one
 #[derive(Debug, Clone)]
 pub struct ImportReview {
     /// It decides the framework, and the series in which the review is compared.

@@ -45,6 +45,13 @@ impl Invitee {
 ///
 /// This isn't an [`Intent`], because the id of an invitation comes from the ticket's secret. The node draws the secret
 /// and writes the [`PlannedInvitation`].
+///
+/// # Errors
+///
+/// - the refusals of [`Invitee::permission`]
+/// - [`Refusal::BadUses`] if the uses for new members are outside [`Self::USES`]
+/// - [`Refusal::NoOpenReview`] or [`Refusal::AssignedUnknown`] for the dimensions
+/// - [`Refusal::TooLong`] for the note
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CreateTicket {
     /// Holder of the ticket.
@@ -127,6 +134,10 @@ impl PlannedInvitation {
 }
 
 /// Revokes an invitation, so that its ticket admits no further device.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::RevokeInvitation`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RevokeInvitation(pub InviteId);
 
@@ -138,6 +149,11 @@ impl Intent for RevokeInvitation {
 }
 
 /// Makes a revoked invitation valid again, with the user as its author.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::RenewInvitation`]
+/// - [`Refusal::NotRenewable`] if the invitation isn't revoked, is used up or has expired
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RenewInvitation(pub InviteId);
 
@@ -167,6 +183,10 @@ impl Intent for RenewInvitation {
 }
 
 /// Decides on the request of a device to join.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::DecideRequest`], such as [`Refusal::NotWaiting`] or [`Refusal::InvitationNotHere`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DecideRequest {
     /// Admits the device, after the user compared its verification words.

@@ -20,6 +20,12 @@ pub const MAX_JUDGEMENT_TEXT: usize = 1_000;
 const POSITION_GAP: usize = 100;
 
 /// Sets texts of the judgement. An empty text takes one back; for the summary, Muster's suggestion returns.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::Judge`], and those of [`Permission::WriteFindings`] for a summary that isn't blank
+/// - [`Refusal::ClosedToJudgement`] in a closed review
+/// - [`Refusal::TooLong`] for a text
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WriteJudgement {
     /// A review that isn't closed.
@@ -52,6 +58,15 @@ impl Intent for WriteJudgement {
 }
 
 /// Changes the list of findings. The first change stores Muster's suggestions, so that their order stays.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::Judge`] and [`Permission::WriteFindings`]
+/// - [`Refusal::ClosedToJudgement`] in a closed review
+/// - [`Refusal::TooLong`] or [`Refusal::FindingWithoutTitle`] for the texts, and [`Refusal::Setting`] for an unknown
+///   question
+/// - [`Refusal::StillFallsShort`] or [`Refusal::AcceptedWithoutResponse`] for the status
+/// - [`Refusal::EarlierFinding`] if a finding of an earlier review would be removed
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ChangeFindings {
     /// A review that is neither closed nor secret.
@@ -188,6 +203,11 @@ fn is_untouched_suggestion(
 }
 
 /// Hides the summary or a strength. An empty text in [`WriteJudgement`] brings it back.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::Judge`] and [`Permission::WriteFindings`]
+/// - [`Refusal::ClosedToJudgement`] in a closed review
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HideJudgement {
     /// A review that is neither closed nor secret.
@@ -204,6 +224,11 @@ impl Intent for HideJudgement {
 }
 
 /// Lets the report quote an answer to an open question, without a name, or takes that back.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::Judge`] and [`Permission::WriteFindings`]
+/// - [`Refusal::ClosedToJudgement`] in a closed review
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PickQuotation {
     /// A review that is neither closed nor secret.

@@ -11,6 +11,11 @@ use crate::{
 /// Keeps one of the values of a conflict. The others stay in the history.
 ///
 /// It holds the value that the user saw, so a further value that arrives meanwhile doesn't change the choice.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::Resolve`], such as [`Refusal::ForeignAnswer`]. For a field of an action, those of
+/// [`Permission::ChooseForGroup`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct KeepValue {
     permission: Permission,

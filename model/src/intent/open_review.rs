@@ -57,6 +57,13 @@ impl ReviewedAssessment {
 }
 
 /// Opens a review.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::OpenReview`], and those of [`CreateAssessment`] or [`Migrate`] if it includes one
+/// - [`Refusal::BadName`] or [`Refusal::NameTaken`] for the title
+/// - [`Refusal::ReviewInFuture`] for the date
+/// - for an assignment, those of [`Workspace::may_be_assigned`], and [`Refusal::AssignedUnknown`]
 #[derive(Debug, Clone)]
 pub struct OpenReview {
     /// It decides the framework, and the series in which the review is compared.
@@ -176,6 +183,11 @@ impl Intent for OpenReview {
 }
 
 /// Changes the questions that a member answers in a review.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::Assign`]
+/// - if nodes are added, those of [`Workspace::may_be_assigned`], and [`Refusal::AssignedUnknown`]
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Assign {
     /// A review that isn't closed.

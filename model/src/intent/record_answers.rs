@@ -45,6 +45,13 @@ impl GuestSource {
 ///
 /// An answer that equals the stored one is written too. That settles a conflict, and the snapshot may lack a change that
 /// is still being saved.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::Answer`], such as [`Refusal::ReviewClosed`], [`Refusal::NotAGuest`] or
+///   [`Refusal::StrictHasNoGuests`]
+/// - [`Refusal::AnsweredInFuture`] for the date of the source
+/// - [`Refusal::Answer`] for the first invalid answer
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecordAnswers {
     /// A review that isn't closed. After the reveal, answers are kept as late ones.
@@ -122,6 +129,11 @@ pub fn check_answer(
 }
 
 /// Adds a piece of evidence to an answer, unless the answer has it.
+///
+/// # Errors
+///
+/// - the refusals of [`RecordAnswers`]
+/// - [`Refusal::NoAnswerToProve`] if the respondent hasn't answered the question
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AddEvidence {
     /// A review that isn't closed.
@@ -154,6 +166,10 @@ impl Intent for AddEvidence {
 }
 
 /// Withdraws all answers of one respondent in a review, also submitted ones. The history keeps them.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::ClearAnswers`], such as [`Refusal::AnswersFixed`] after the reveal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ClearAnswers {
     /// A review that isn't revealed. Afterwards the answers would still count.

@@ -11,6 +11,11 @@ use crate::{
 
 /// Hides a review on every device, with its answers, agreed answers and comments. Actions stay, and so do targets
 /// unless the review was imported.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::RemoveReview`], such as [`Refusal::EndedReviewNeedsOwner`] or
+/// `RejectReason::SignedOff`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RemoveReview {
     /// A review without signatures.
@@ -29,6 +34,11 @@ impl Intent for RemoveReview {
 }
 
 /// Brings a removed review back.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::RestoreReview`], such as [`Refusal::EndedReviewNeedsOwner`]
+/// - [`Refusal::NameTaken`] if another review has taken its title
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RestoreReview {
     /// A removed review whose title no other review of the series has taken.

@@ -4,6 +4,11 @@ use super::{EditPlan, Intent, IntentContext, SetDue};
 use crate::{control::op::RenameTarget, edit::Edit, refusal::Refusal, rights::Permission};
 
 /// Corrects one name. Nothing changes if the item has it already.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::Rename`]
+/// - [`Refusal::BadName`], [`Refusal::OwnName`] or [`Refusal::NameTaken`] for the name
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Rename {
     /// A title or scope is renamed in all assessments of its series.
@@ -25,6 +30,10 @@ impl Intent for Rename {
 }
 
 /// Several corrections that are saved together or not at all.
+///
+/// # Errors
+///
+/// The first refusal of a [`Rename`], or else that of [`SetDue`].
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Corrections {
     /// Names of different items.

@@ -18,6 +18,12 @@ use crate::{
 };
 
 /// Starts an exercise. Only one runs at a time, so that decisions and findings belong to it.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::StartExercise`], such as [`Refusal::ExerciseRunning`]
+/// - [`Refusal::NoParticipants`] if the participants are blank
+/// - [`Refusal::Plan`] if the title is invalid, or the list of participants is too long
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StartExercise<'a> {
     /// The review whose answers the exercise tries.
@@ -60,6 +66,12 @@ impl Intent for StartExercise<'_> {
 }
 
 /// Notes a decision of the group in a running exercise. Every member may.
+///
+/// # Errors
+///
+/// - [`Refusal::NoRunningExercise`] if the exercise has ended
+/// - [`Refusal::EmptyDecision`] if the text is blank
+/// - [`Refusal::Plan`] if the exercise doesn't exist, or the text is too long
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NoteDecision {
     /// A review of the assessment whose plan has the exercise.
@@ -89,6 +101,12 @@ impl Intent for NoteDecision {
 
 /// Marks answers as tested by an exercise that has ended. The caller attaches the record of the exercise to each of them
 /// afterwards, so an earlier copy of it is removed.
+///
+/// # Errors
+///
+/// - [`Refusal::Plan`] if the exercise doesn't exist, and [`Refusal::ExerciseRunning`] if it hasn't ended
+/// - for each answer, the refusals of [`Permission::MarkTested`], and [`Refusal::NoAnswerToProve`]
+/// - [`Refusal::NothingTested`] if there are answers to mark, but the exercise has no decisions
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MarkTested {
     /// The review with the answers.
@@ -141,6 +159,12 @@ impl Intent for MarkTested {
 }
 
 /// Ends a running exercise, and in the same step marks answers as tested. There may be none.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::LeadExercise`]
+/// - [`Refusal::NoRunningExercise`] if the exercise has ended
+/// - those of [`MarkTested`], except [`Refusal::ExerciseRunning`]
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EndExercise(pub MarkTested);
 

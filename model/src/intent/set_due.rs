@@ -4,6 +4,10 @@ use super::{Caution, EditPlan, Intent, IntentContext};
 use crate::{edit::Edit, ids::ReviewId, refusal::Refusal, rights::Permission, time::Date};
 
 /// Moves or removes the day by which answers are wanted.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::SetDue`], such as [`Refusal::ReviewClosed`]. A day in the past is only a caution.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SetDue {
     /// A review that isn't closed.

@@ -14,6 +14,11 @@ use crate::{
 };
 
 /// Changes which members are asked to sign a review off.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::AskToSign`]
+/// - [`Refusal::GuestRole`] if a guest is asked, and [`RejectReason::MemberRemoved`] if a former member is
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AskToSign {
     /// A review in any state.
@@ -42,6 +47,12 @@ impl Intent for AskToSign {
 }
 
 /// Signs the result that the snapshot shows. The edit is refused if the result has changed when it is written.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::SignOff`], such as [`Refusal::NotRevealed`] or [`Refusal::SealedToSign`]
+/// - [`Refusal::TooLong`] for the note
+/// - [`Refusal::SignedAlready`] if the user has signed this result with the same note
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SignOff {
     /// A review that isn't secret, and whose answers can all be read here.

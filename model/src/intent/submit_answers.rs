@@ -11,6 +11,11 @@ use crate::{
 };
 
 /// Tells the others that the answers are ready to be discussed. Unanswered questions are no obstacle.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::Submit`], such as [`Refusal::AnsweringEnded`]
+/// - [`Refusal::NothingToSubmit`] if the respondent has no answers and has never submitted
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SubmitAnswers {
     /// An open review, or a revealed one with late answers that can still be accepted.

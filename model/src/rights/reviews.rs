@@ -15,6 +15,12 @@ use crate::{
 
 impl Workspace {
     /// Checks that questions can be assigned to `member` in a review with `secrecy`.
+    ///
+    /// # Errors
+    ///
+    /// - [`Refusal::AssignedStranger`] or [`RejectReason::MemberRemoved`] if they aren't a member
+    /// - [`Refusal::Observer`] for an observer
+    /// - [`Refusal::StrictHasNoGuests`] for a guest in a strict review
     pub fn may_be_assigned(&self, member: MemberId, secrecy: Secrecy) -> Result<(), Refusal> {
         let member = self.members.get(&member).ok_or(Refusal::AssignedStranger)?;
         if member.removed.is_some() {

@@ -51,7 +51,13 @@ impl RequestFile {
         [MAGIC.as_slice(), &[VERSION], self.workspace.as_bytes(), &self.sealed].concat()
     }
 
-    /// Reads a file without decrypting it. Fails if it is no request file, or is newer, too large or cut off.
+    /// Reads a file without decrypting it.
+    ///
+    /// # Errors
+    ///
+    /// [`BundleError::NotABundle`] if it isn't a request file, [`BundleError::Newer`] or [`BundleError::Older`] for
+    /// another version of the format, [`BundleError::TooLarge`] above [`Self::MAX`], and otherwise
+    /// [`BundleError::Damaged`].
     pub fn parse(bytes: &[u8]) -> Result<Self, BundleError> {
         let rest = strip_header(bytes, MAGIC)?;
         if u64::try_from(bytes.len()).is_ok_and(|it| it > Self::MAX) {

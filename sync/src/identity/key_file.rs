@@ -78,6 +78,13 @@ impl Identity {
     }
 
     /// Reads a key file. Permissions that let others read it are tightened.
+    ///
+    /// # Errors
+    ///
+    /// - [`IdentityError::Missing`] if there is no file, and [`IdentityError::Io`] if it can't be read
+    /// - [`IdentityError::Locked`] or [`IdentityError::InKeychain`] if it needs [`Self::load_protected`], with a
+    ///   passphrase from the user or the keychain
+    /// - [`IdentityError::Newer`] or [`IdentityError::Damaged`] if it can't be parsed
     pub fn load(path: &Path) -> Result<Self, IdentityError> {
         let bytes = read_key_file(path)?;
         match KeyProtection::of_content(&bytes) {
@@ -88,6 +95,10 @@ impl Identity {
     }
 
     /// Reads a key file that is protected with `passphrase`, or not protected.
+    ///
+    /// # Errors
+    ///
+    /// [`IdentityError::WrongPassphrase`], or as [`Self::load`] for a file that can't be read or parsed.
     pub fn load_protected(path: &Path, passphrase: &Passphrase) -> Result<Self, IdentityError> {
         let bytes = read_key_file(path)?;
         if KeyProtection::of_content(&bytes) == KeyProtection::Plain {

@@ -3,6 +3,8 @@
 //!
 //! It receives keys like an owner's device, and its signature admits a device as an owner's. So the code and any copy of
 //! the workspace restore it.
+//!
+//! Source of the alphabet: Crockford's base32, <https://www.crockford.com/base32.html>. The checksum is our own.
 
 use std::fmt;
 

@@ -361,7 +361,7 @@ fn is_zero(count: &usize) -> bool {
     *count == 0
 }
 
-/// Reason why a command failed and changed nothing.
+/// Reason why a command failed.
 #[derive(Debug, thiserror::Error)]
 pub enum CommandError {
     #[error("there is no such workspace on this device")]

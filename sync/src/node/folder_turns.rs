@@ -217,6 +217,10 @@ impl NodeHandle {
     /// Uses the existing folder at `path` for `workspace`, and exchanges with it once. For a folder that is in use, it
     /// changes the kind, unless colleagues share it, and
     /// writes again what was deleted or damaged. A new folder that can't be written isn't added.
+    ///
+    /// # Errors
+    ///
+    /// [`FolderError::InsideDataFolder`], or [`FolderError::Unusable`] if the folder can't be read or written.
     pub async fn add_folder(
         &self,
         workspace: WorkspaceId,
@@ -246,6 +250,10 @@ impl NodeHandle {
     }
 
     /// Stops using the folder at `path`, which needn't exist any more. Its files stay.
+    ///
+    /// # Errors
+    ///
+    /// [`FolderError::NotAdded`] if the workspace doesn't use the folder.
     pub async fn remove_folder(
         &self,
         workspace: WorkspaceId,
@@ -293,6 +301,11 @@ impl NodeHandle {
     ///
     /// It then waits among [`NodeState::pending_joins`](super::state::NodeState::pending_joins), also across restarts,
     /// and the workspace appears once a member has admitted the device.
+    ///
+    /// # Errors
+    ///
+    /// [`FolderError::NotThisWorkspace`] if the folder has nothing of the ticket's workspace, which may still be on its
+    /// way. Also those of [`Self::add_folder`] and [`Self::write_request_file`].
     pub async fn join_by_folder(
         &self,
         ticket: Ticket,

@@ -55,8 +55,12 @@ pub(super) enum NodeRequest {
 
 /// Handle to the node. Clones refer to the same node.
 ///
+/// # Errors
+///
 /// Every command fails with [`CommandError::Stopped`] once the node has stopped. A command that names a workspace fails
-/// with [`CommandError::NoWorkspace`] or [`CommandError::Unopened`] if that isn't open.
+/// with [`CommandError::NoWorkspace`] or [`CommandError::Unopened`] if that isn't open. Failures of the disk are
+/// [`CommandError::Store`], [`CommandError::Identity`], [`CommandError::File`] or [`CommandError::DataDir`]. Once a change
+/// couldn't be stored, further ones fail with [`CommandError::ReadOnly`]. The methods list only their other errors.
 #[derive(Debug, Clone)]
 pub struct NodeHandle {
     pub(super) requests: mpsc::Sender<NodeRequest>,
@@ -99,6 +103,10 @@ impl NodeHandle {
     }
 
     /// Creates a workspace called `name`. `me` is the founder's name, `device` the name of this device.
+    ///
+    /// # Errors
+    ///
+    /// [`CommandError::Refused`] if a name is invalid, or another open workspace is called `name`.
     pub async fn create_workspace(
         &self,
         name: String,
@@ -117,6 +125,11 @@ impl NodeHandle {
     }
 
     /// Opens a workspace whose key file is under a passphrase. Does nothing if it is open.
+    ///
+    /// # Errors
+    ///
+    /// [`CommandError::Identity`] with `IdentityError::WrongPassphrase`. The workspace stays locked, so the user can
+    /// try again.
     pub async fn unlock(
         &self,
         workspace: WorkspaceId,
@@ -128,6 +141,10 @@ impl NodeHandle {
     }
 
     /// Protects the key file of a workspace with a passphrase; `None` removes the protection.
+    ///
+    /// # Errors
+    ///
+    /// [`CommandError::Identity`] with `IdentityError::WeakPassphrase` if it is shorter than [`Passphrase::SHORTEST`].
     pub async fn protect(
         &self,
         workspace: WorkspaceId,
@@ -223,6 +240,11 @@ impl NodeHandle {
 /// Changes of a workspace. They are on disk when the method returns.
 impl NodeHandle {
     /// Writes all edits of `plan` in one transaction. If it fails, nothing has changed.
+    ///
+    /// # Errors
+    ///
+    /// [`CommandError::Refused`] if an edit doesn't pass the replica's checks, usually because the workspace has
+    /// changed since the plan was made. A new name of the workspace is also refused if another open workspace has it.
     pub async fn commit(
         &self,
         workspace: WorkspaceId,
@@ -240,6 +262,11 @@ impl NodeHandle {
     }
 
     /// Attaches a file to an answer of the user, or of a guest.
+    ///
+    /// # Errors
+    ///
+    /// - [`CommandError::Refused`] as for the intent `AddEvidence`, or `RecordCheck` if the file belongs to a check
+    /// - [`CommandError::File`] with `TooLarge` or `OverQuota` if the file exceeds a limit
     pub async fn attach(
         &self,
         workspace: WorkspaceId,
@@ -317,6 +344,12 @@ impl NodeHandle {
     }
 
     /// Decrypts a file that an answer refers to.
+    ///
+    /// # Errors
+    ///
+    /// - [`CommandError::Refused`] with `FileUnnamed` if nothing that this device can read refers to the file
+    /// - [`CommandError::File`] with `NotHere` if it hasn't arrived yet, and with `Damaged`, `WrongKey` or `Newer` if
+    ///   it can't be opened
     pub async fn open_file(
         &self,
         workspace: WorkspaceId,
@@ -372,6 +405,14 @@ impl NodeHandle {
     }
 
     /// Asks the hosts of a ticket about its workspace, without joining.
+    ///
+    /// # Errors
+    ///
+    /// - [`CommandError::NetworkOff`] if `mode` is off, and [`CommandError::Network`] if the network doesn't start
+    /// - [`CommandError::Unreachable`] if no host answers, or [`CommandError::Relay`] if the relay has a problem too
+    /// - [`CommandError::OtherVersion`] if the host has no protocol in common with this device
+    /// - [`CommandError::Ticket`] if the ticket has expired, the host refuses it, or the answer is invalid
+    /// - [`CommandError::Refused`] with `MemberAlready` or `DeviceWasRemoved` if this device is or was in the workspace
     pub async fn preview_ticket(
         &self,
         ticket: Ticket,
@@ -387,6 +428,11 @@ impl NodeHandle {
 
     /// Joins with a ticket, under a name for the person and one for this device. If the device is admitted, this
     /// returns once the workspace has arrived.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`Self::preview_ticket`], and [`CommandError::Refused`] with `JoinIncomplete` if the device was
+    /// admitted, but the transfer stalled. The part of the workspace that has arrived then stays on this device.
     pub async fn join(
         &self,
         ticket: Ticket,
@@ -404,6 +450,11 @@ impl NodeHandle {
 
     /// Writes a request file for a member to accept, with a name for the person and one for this device. Nothing goes
     /// over the network.
+    ///
+    /// # Errors
+    ///
+    /// - [`CommandError::Ticket`] if the ticket has expired, unless this device has used it before
+    /// - [`CommandError::Refused`] if `name` is invalid, or this device is or was in the workspace
     pub async fn write_request_file(
         &self,
         ticket: Ticket,
@@ -414,6 +465,12 @@ impl NodeHandle {
     }
 
     /// Answers a request file, which names the workspace. The answer is a bundle for [`Self::import_bundle`].
+    ///
+    /// # Errors
+    ///
+    /// - [`CommandError::Bundle`] if `bytes` aren't a request file that this version reads
+    /// - [`CommandError::Request`] if the request is turned down, for example because its invitation is unknown here
+    /// - [`CommandError::Refused`] if the user may not admit the device
     pub async fn answer_request_file(
         &self,
         bytes: Vec<u8>,
@@ -423,6 +480,15 @@ impl NodeHandle {
     }
 
     /// Restores a workspace with the recovery code.
+    ///
+    /// # Errors
+    ///
+    /// - [`CommandError::Restore`] with `WhichOwner` if the request has to name one of the listed owners. Other reasons
+    ///   include a wrong code, a missing copy and an unreachable device
+    /// - [`CommandError::Refused`] if the code was replaced, or this device was removed from the workspace
+    /// - [`CommandError::Bundle`] or [`CommandError::Folder`] if the source can't be opened. A bundle may only lack its
+    ///   passphrase
+    /// - for a device as the source, the other network errors of [`Self::join`]
     pub async fn restore(&self, request: RestoreRequest) -> Result<WorkspaceId, CommandError> {
         if let RestoreSource::DataFolder(path) = &request.source
             && let Some(restored) = self.restore_from_folder(path.clone(), &request).await
@@ -434,6 +500,11 @@ impl NodeHandle {
     }
 
     /// Makes the user an owner with the recovery code, and opens what is sealed for the code.
+    ///
+    /// # Errors
+    ///
+    /// [`CommandError::Refused`] if the code isn't this workspace's (`OtherCode`) or was replaced (`CodeReplaced`), or
+    /// if this device is no member's (`OtherDevice`).
     pub async fn recover(
         &self,
         workspace: WorkspaceId,
@@ -462,6 +533,11 @@ impl NodeHandle {
 /// Exchange with other devices, over the network or by file.
 impl NodeHandle {
     /// Sets and stores the network mode, for all processes on this data directory.
+    ///
+    /// # Errors
+    ///
+    /// - [`CommandError::NoRelay`] if the mode is [`NetworkMode::Relay`] and no relay is known
+    /// - those of [`Self::go_online`], in which case the mode is stored nevertheless
     pub async fn set_mode(
         &self,
         workspace: WorkspaceId,
@@ -471,6 +547,11 @@ impl NodeHandle {
     }
 
     /// Runs the network in this process until it ends. The stored mode stays as it is.
+    ///
+    /// # Errors
+    ///
+    /// [`CommandError::NetworkBusy`] if another process runs the workspace's network, and [`CommandError::Network`] if
+    /// it doesn't start.
     pub async fn go_online(
         &self,
         workspace: WorkspaceId,
@@ -481,6 +562,10 @@ impl NodeHandle {
 
     /// Sets and stores the relay of the user's own organisation, and switches to [`NetworkMode::Relay`]. `None` removes
     /// the relay, and that mode becomes [`NetworkMode::Lan`]. The relay of a facilitator or owner becomes the workspace's.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`Self::go_online`], in which case the relay and the mode are stored nevertheless.
     pub async fn set_relay(
         &self,
         workspace: WorkspaceId,
@@ -501,6 +586,10 @@ impl NodeHandle {
     }
 
     /// Remembers an address typed by a person, and dials it if the mode allows.
+    ///
+    /// # Errors
+    ///
+    /// [`CommandError::NetworkOff`] if this process doesn't run the network. The address is remembered nevertheless.
     pub async fn dial(
         &self,
         workspace: WorkspaceId,
@@ -510,6 +599,11 @@ impl NodeHandle {
     }
 
     /// Exchanges with all reachable devices. Returns when nothing is left to exchange, or after `timeout_ms`.
+    ///
+    /// # Errors
+    ///
+    /// [`CommandError::NetworkOff`], [`CommandError::NetworkBusy`] or [`CommandError::Network`] if this process doesn't
+    /// run the network. Reaching no device or running out of time isn't an error: see [`SyncSummary`].
     pub async fn sync_until_idle(
         &self,
         workspace: WorkspaceId,
@@ -523,11 +617,15 @@ impl NodeHandle {
     }
 
     /// Reads the folders, and syncs with all reachable devices. Returns `None` if nothing more can be fetched: the
-    /// workspace has no other device, or none was reached and a shared folder was read. Fails if none was reached and
-    /// the shared folder has a problem.
+    /// workspace has no other device, or none was reached and a shared folder was read.
     ///
     /// Call it before removing a member or revoking a device: the removal cuts off that device's log where this
     /// device's copy ends, so changes that haven't arrived by then may stop counting.
+    ///
+    /// # Errors
+    ///
+    /// [`CommandError::Folder`] if no device was reached and the shared folder has a problem. Without a shared folder,
+    /// those of [`Self::sync_until_idle`].
     pub async fn sync_before_removal(
         &self,
         workspace: WorkspaceId,
@@ -554,6 +652,10 @@ impl NodeHandle {
 
     /// Creates a bundle with the envelopes and files that `recipient` isn't known to have; without one, everything is
     /// packed. With a `passphrase`, the bundle is encrypted with it instead of for the members' devices.
+    ///
+    /// # Errors
+    ///
+    /// [`CommandError::Bundle`] with `WeakPassphrase` if the passphrase is shorter than [`Passphrase::SHORTEST`].
     pub async fn export_bundle(
         &self,
         workspace: WorkspaceId,
@@ -574,6 +676,14 @@ impl NodeHandle {
     }
 
     /// Imports a bundle, or previews the import. The bundle's unencrypted header names the workspace.
+    ///
+    /// # Errors
+    ///
+    /// - [`CommandError::Bundle`] if it can't be opened, or doesn't admit a device that asked to join. After
+    ///   `NeedsPassphrase` or `WrongPassphrase`, ask the user and call again
+    /// - [`CommandError::NoWorkspace`] if this device neither has the workspace nor has written a request file for it
+    ///
+    /// Invalid records in an intact bundle aren't an error. The summary reports them.
     pub async fn import_bundle(
         &self,
         bytes: Vec<u8>,

@@ -49,6 +49,14 @@ impl SqliteStore {
     /// Any damage, even to one byte of one record, fails with [`StoreError::Damaged`]. The damaged row has to go,
     /// because its id would keep an intact copy from being appended. [`salvage_log`] reads the other records for a new
     /// log.
+    ///
+    /// # Errors
+    ///
+    /// - [`StoreError::Damaged`] as described above, and if only the write-ahead log is left
+    /// - [`StoreError::NotALog`] or [`StoreError::OtherFormat`] for a database of another program or version
+    /// - [`StoreError::NotWritable`] or [`StoreError::Full`], after which [`Self::open_read_only`] may still work
+    /// - [`StoreError::Busy`] while another process repairs the log or keeps it locked
+    /// - [`StoreError::Io`] for other failures of the system
     pub fn open(path: &Path) -> Result<Self, StoreError> {
         if !path.exists() {
             file::create_log(path)?;

@@ -2,6 +2,9 @@
 //!
 //! The MIME library has no limits on the number of parts and headers, and decodes a long header in quadratic time. So
 //! this module splits a mail into its parts, and gives the library one checked part at a time.
+//!
+//! Sources: RFC 5322 (messages), RFC 4155 (mailboxes), and RFC 2046, section 5.1 (parts),
+//! <https://www.rfc-editor.org/rfc/rfc2046>.
 
 use std::collections::BTreeSet;
 

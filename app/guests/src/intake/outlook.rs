@@ -1,4 +1,7 @@
 //! Mails as Outlook for Windows saves them: `.msg`, a compound file with a stream for each property.
+//!
+//! Sources: MS-OXPROPS for the ids of properties, and MS-OXMSG for the file,
+//! <https://learn.microsoft.com/en-us/openspecs/exchange_server_protocols/ms-oxmsg/b046868c-9fbf-41ae-9ffb-8de2bd4eec82>.
 
 use std::{
     borrow::Cow,

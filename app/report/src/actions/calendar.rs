@@ -2,6 +2,8 @@
 //!
 //! A plan has a task for each action, and an all-day entry on its due day for calendars without tasks. The file is in
 //! English, whatever the language of the window is.
+//!
+//! Source: RFC 5545, sections 3.6.1 (events) and 3.6.2 (tasks), <https://www.rfc-editor.org/rfc/rfc5545>.
 
 use muster_model::{
     plan::{ActionState, Grade},

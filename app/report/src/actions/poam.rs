@@ -3,6 +3,8 @@
 //! An action becomes an item with a risk and its remediation. A finding, a gap, a disagreement or an exercise
 //! that led to it becomes an observation. Ids are derived from those of the actions, so that they are the same in each
 //! file.
+//!
+//! Source: <https://pages.nist.gov/OSCAL-Reference/models/v1.1.2/plan-of-action-and-milestones/json-reference/>.
 
 use std::collections::BTreeMap;
 

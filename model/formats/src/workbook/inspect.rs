@@ -1,4 +1,7 @@
 //! Checks of a workbook before the XLSX library reads it: sizes, and cell references that the library doesn't check.
+//!
+//! Source for XLSX: Office Open XML, ECMA-376, part 1, clause 18,
+//! <https://ecma-international.org/publications-and-standards/standards/ecma-376/>.
 
 use std::io::{Cursor, Read as _};
 

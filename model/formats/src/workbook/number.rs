@@ -1,4 +1,7 @@
 //! Numbers of a workbook as a spreadsheet shows them: `0.85` in a percent cell is `85%`.
+//!
+//! Source of the number formats: ECMA-376, part 1, sections 18.8.30 and 18.8.31,
+//! <https://ecma-international.org/publications-and-standards/standards/ecma-376/>.
 
 use muster_model::scoring::Exact;
 

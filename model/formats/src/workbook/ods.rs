@@ -1,6 +1,9 @@
 //! Reader for `OpenDocument` spreadsheets (`.ods`).
 //!
 //! The reader of the XLSX library isn't used, because it expands repeated cells to gigabytes.
+//!
+//! Source: OASIS ODF 1.3, part 3, chapter 9 (tables),
+//! <https://docs.oasis-open.org/office/OpenDocument/v1.3/os/part3-schema/OpenDocument-v1.3-os-part3-schema.html>.
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "most kinds of XML events carry no cell")]
 

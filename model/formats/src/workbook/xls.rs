@@ -1,6 +1,9 @@
 //! Reader for the workbooks of Excel 97 to 2003 (`.xls`): a compound file with a stream of BIFF8 records.
 //!
 //! The reader of the XLSX library isn't used, because it allocates as much memory as the file asks for.
+//!
+//! Source: MS-XLS, section 2.4 (records),
+//! <https://learn.microsoft.com/en-us/openspecs/office_file_formats/ms-xls/cd03cb5f-ca02-4934-a391-bb674cb8aa06>.
 
 use std::{
     collections::BTreeMap,

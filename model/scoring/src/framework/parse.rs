@@ -26,7 +26,9 @@ impl Framework {
     /// Reads a pack. `file_name` may be empty; its extension tells the notation.
     ///
     /// # Errors
-    /// Every problem found, by line.
+    ///
+    /// The problems found, by line. A problem with the size, encoding, syntax or format version comes alone, because
+    /// the rest can't be checked.
     pub fn parse(bytes: &[u8], file_name: &str) -> Result<Self, Vec<PackProblem>> {
         let tree = parse_tree(bytes, file_name).map_err(|it| vec![it])?;
         Self::from_tree(&tree)

@@ -1,4 +1,11 @@
 //! The frameworks shipped with the program. Each is parsed on first use and then cached.
+//!
+//! Each pack names its origin under the key `source`. Those with scoring rules or tiers from elsewhere include:
+//!
+//! - CMMC status and SPRS points: 32 CFR 170.21 and 170.24, <https://www.ecfr.gov/current/title-32/part-170>
+//! - maturity indicator levels: C2M2 2.1, <https://www.energy.gov/ceser/cybersecurity-capability-maturity-model-c2m2>
+//! - scores of practices: OWASP SAMM 2, <https://owaspsamm.org/model/>
+//! - names of tiers, without thresholds: NIST CSF 2.0, section 3.2, <https://doi.org/10.6028/NIST.CSWP.29>
 
 use std::sync::{Arc, OnceLock};
 

@@ -1,4 +1,6 @@
 //! JSON parser that keeps the line of each value.
+//!
+//! Source: RFC 8259, <https://www.rfc-editor.org/rfc/rfc8259>.
 
 use std::collections::BTreeSet;
 

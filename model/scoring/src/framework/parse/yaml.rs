@@ -1,4 +1,6 @@
 //! YAML 1.2 parser that keeps the line of each value. It uses the core schema and expands aliases within limits.
+//!
+//! Source: YAML 1.2.2, section 10.3 (core schema), <https://yaml.org/spec/1.2.2/>.
 
 use std::collections::{BTreeMap, BTreeSet};
 
