@@ -15,6 +15,8 @@ mod presentation;
 pub mod problem;
 mod proof;
 mod rules;
+#[cfg(test)]
+mod schema;
 pub mod settings;
 pub mod shipped;
 
@@ -171,6 +173,7 @@ impl Framework {
 /// Content of a framework pack, as it is written.
 #[expect(clippy::struct_field_names, reason = "the first key of a pack names the format")]
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Pack {
     /// Format of the pack; this program reads 1.
     pub muster_pack: u32,
@@ -273,6 +276,7 @@ impl Pack {
 
 /// A node of the tree: dimension, topic, question or criterion.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Node {
     /// Stable id; a URN if the source has one.
     pub id: NodeId,
@@ -282,7 +286,7 @@ pub struct Node {
     /// Reference used by readers (“GV.OC-01”); may be empty.
     #[serde(default, rename = "ref", skip_serializing_if = "String::is_empty")]
     pub reference: String,
-    /// Subject of a question in a few words, such as “On-call cover”; see [`Framework::short_title`].
+    /// Subject of a question in a few words, such as “On-call cover”.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub title: LocalizedText,
     /// Name of a group, or the question.
@@ -315,7 +319,7 @@ pub struct Node {
     /// Labels by which baselines and the `where` filters of rules select nodes.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tags: Vec<String>,
-    /// Points that a measure with [`Operator::Deduct`] subtracts if the question isn't met.
+    /// Points that the operator `deduct` subtracts if the question isn't met.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub points: Option<Exact>,
     /// Points that `deduct` subtracts if the answer is the measure's partial option.
@@ -360,6 +364,7 @@ impl Node {
 
 /// Kind of answer that an open question accepts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum OpenAnswerKind {
     /// Free text.
@@ -372,6 +377,7 @@ pub enum OpenAnswerKind {
 
 /// Status of a node in the framework.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum NodeStatus {
     #[default]
@@ -395,6 +401,7 @@ impl NodeStatus {
 
 /// Evidence that a question asks for.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct EvidenceRule {
     /// Kind of evidence (`exercise-record`, `policy` …).
@@ -406,6 +413,7 @@ pub struct EvidenceRule {
 
 /// Condition on the answer to another question.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct DependsOn {
     /// The other question.
@@ -416,6 +424,7 @@ pub struct DependsOn {
 
 /// A scale: the options of a question, in order from low to high.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Scale {
     /// Options, lowest first.
     pub options: Vec<ScaleOption>,
@@ -448,6 +457,7 @@ impl Scale {
 
 /// Whether something is accepted.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Permission {
     #[default]
@@ -457,6 +467,7 @@ pub enum Permission {
 
 /// One option of a scale: a level.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct ScaleOption {
     /// Stable id.
@@ -480,6 +491,7 @@ pub struct ScaleOption {
 
 /// A condition under which an option counts as met.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct MetIf {
     /// Tag of the questions that the condition is for.
@@ -490,6 +502,7 @@ pub struct MetIf {
 
 /// An activity that must be repeated regularly.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Cadence {
     /// Nodes whose answers depend on the activity.
@@ -502,6 +515,7 @@ pub struct Cadence {
 
 /// A published figure of other organisations.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct BenchmarkFigure {
     /// Measure that it is compared with.
@@ -528,6 +542,7 @@ pub struct BenchmarkFigure {
 
 /// One row of a crosswalk: a node and its counterpart in another framework.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct CrosswalkRow {
     /// Node of this framework.
@@ -541,6 +556,7 @@ pub struct CrosswalkRow {
 
 /// Relation between two requirements.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Relation {
     /// Both ask for the same.
@@ -583,6 +599,7 @@ impl Relation {
 
 /// A selection of questions that narrows the framework, such as an impact level.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Baseline {
     #[serde(default)]

@@ -10,9 +10,10 @@ use crate::{
 
 /// The sentence that states a result, such as “{score} % of the applicable controls are implemented”.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Headline {
-    /// The sentence, without a full stop. Names in braces are [fields](HeadlineField).
+    /// The sentence, without a full stop. Names in braces are replaced, such as `{tier}` or `{score}`.
     pub text: LocalizedText,
     /// A reservation that stands right below it.
     #[serde(default, skip_serializing_if = "LocalizedText::is_empty")]
@@ -67,6 +68,7 @@ impl Framework {
 
 /// An obstacle that holds many organisations back, such as plans that were never tested.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Barrier {
     pub id: Name,

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// Proof without which an answer doesn't count as met.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum ProofKind {
     /// At least one piece of evidence.
@@ -18,6 +19,7 @@ pub enum ProofKind {
 
 /// Requirement for answering “not applicable”.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum NaRequirement {
     /// A reason.

@@ -16,6 +16,7 @@ use crate::{
 
 /// An ordered list of rungs, such as tiers or maturity levels. The result is the highest rung reached.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Ladder {
     pub id: LadderId,
@@ -78,6 +79,7 @@ word_enum!(
 
 /// A step of a ladder.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Rung {
     pub id: RungId,
@@ -92,6 +94,7 @@ pub struct Rung {
 
 /// A condition of a rung.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Condition {
     /// A measure reaches a value at each place below, with exceptions.
@@ -122,6 +125,7 @@ pub enum Condition {
 
 /// `{measure, min}` or `{measure, below}`.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct MeasureCondition {
     pub measure: MeasureId,
@@ -135,6 +139,7 @@ pub struct MeasureCondition {
 
 /// Limit of a measure.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(untagged, deny_unknown_fields)]
 pub enum ConditionLimit {
     /// A number.
@@ -145,6 +150,7 @@ pub enum ConditionLimit {
 
 /// `{each: {measure, min, except}}`.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct EachCondition {
     pub measure: MeasureId,
@@ -157,6 +163,7 @@ pub struct EachCondition {
 
 /// `{all_met: {where, blank}}`.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct AllMetCondition {
     /// Questions that have to be met; all if omitted.
@@ -169,6 +176,7 @@ pub struct AllMetCondition {
 
 /// `{share_met: {where, min, blank}}`.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct ShareMetCondition {
     /// Questions of which the share is taken; all if omitted.
@@ -183,6 +191,7 @@ pub struct ShareMetCondition {
 
 /// `{open: {points_max, but, never}}`: limit for the questions that may stay unmet.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct UnmetLimit {
     /// Questions worth at most this many points may be unmet.
@@ -197,6 +206,7 @@ pub struct UnmetLimit {
 
 /// A question that may be unmet: `3.13.11`, or `{node: 3.13.11, at_least: partly}`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(untagged, deny_unknown_fields)]
 pub enum UnmetException {
     /// The question may be unmet with any answer.
@@ -220,6 +230,7 @@ impl UnmetException {
 
 /// `{evidence: {kind, max_age_days, at_least}}`.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct EvidenceCondition {
     /// Kind of evidence that counts, such as `exercise`.
@@ -239,6 +250,7 @@ impl EvidenceCondition {
 
 /// `{answered: {share}}`.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct AnsweredCondition {
     /// Lowest share of answered questions among those that apply, 0 to 1.
@@ -247,6 +259,7 @@ pub struct AnsweredCondition {
 
 /// `{facts: {id, max}}`.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct FactCondition {
     /// Name of a number that is entered outside the questions, such as that of open findings.
@@ -257,6 +270,7 @@ pub struct FactCondition {
 
 /// `{ladder: {id, min}}`.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct LadderCondition {
     pub id: LadderId,
@@ -266,6 +280,7 @@ pub struct LadderCondition {
 
 /// `{each_ladder: {ladder, min}}`. Places without applicable questions are left out.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct EachLadderCondition {
     pub ladder: LadderId,

@@ -91,6 +91,7 @@ word_enum!(
 
 /// Effect of a missing answer on a measure.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum BlankPolicy {
     /// It counts as the lowest value.
@@ -109,6 +110,7 @@ pub enum BlankPolicy {
 
 /// Inputs of a measure.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(untagged)]
 pub enum MeasureSource {
     /// `items` (all questions below), `children` (the same measure one level down), or another measure:
@@ -137,6 +139,7 @@ impl MeasureSource {
 
 /// Filter for the nodes whose answers or measures count. All given criteria must match.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields)]
 pub struct InputFilter {
     /// Nodes of exactly this level.
@@ -158,6 +161,7 @@ pub struct InputFilter {
 
 /// A number computed from answers or other measures.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Measure {
     pub id: MeasureId,
@@ -221,6 +225,7 @@ pub struct Measure {
 
 /// Selection of inputs by their depth below the place of the measure.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct DepthSelection {
     /// Levels below the place; 1 is a child.
@@ -229,6 +234,7 @@ pub struct DepthSelection {
 
 /// Rounding rule.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct RoundingRule {
     /// Digits after the decimal point.
