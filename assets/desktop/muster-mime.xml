@@ -1,11 +1,12 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <mime-info xmlns="http://www.freedesktop.org/standards/shared-mime-info">
   <mime-type type="application/x-muster-ticket">
-    <comment>Muster ticket</comment>
-    <comment xml:lang="de">Muster-Ticket</comment>
+    <comment>Muster invitation</comment>
+    <comment xml:lang="de">Muster-Einladung</comment>
     <sub-class-of type="text/plain"/>
     <generic-icon name="x-office-document"/>
     <magic priority="60">
+      <match type="string" offset="0" value="# An invitation to join an organisation in Muster"/>
       <match type="string" offset="0" value="# A ticket to join a Muster workspace"/>
       <match type="string" offset="0" value="muster1"/>
     </magic>
@@ -21,7 +22,7 @@
     <glob pattern="*.muster-bundle"/>
   </mime-type>
   <mime-type type="application/x-muster-request">
-    <comment>Request to join a Muster workspace</comment>
+    <comment>Request to join an organisation in Muster</comment>
     <comment xml:lang="de">Muster-Beitrittsanfrage</comment>
     <generic-icon name="x-office-document"/>
     <magic priority="60">

@@ -65,11 +65,11 @@ pub const README: &str = "readme.txt";
 pub const README_TEXT: &str = "\
 This folder belongs to Muster, a program for assessing a security programme.\r\n\
 Muster keeps encrypted changes here, for colleagues or as a backup. Only the\r\n\
-members of the workspace, and the holder of its recovery code, can read them.\r\n\
+members of the organisation, and the holder of its recovery code, can read them.\r\n\
 \r\n\
 Please don't edit, move or delete these files. Muster tidies up by itself.\r\n\
 \r\n\
-To restore the workspace on a new computer, choose this folder and enter the\r\n\
+To restore the data on a new computer, choose this folder and enter the\r\n\
 recovery code, or run: muster restore FOLDER\r\n\
 Never keep the recovery code in this folder.\r\n";
 

@@ -109,7 +109,7 @@ impl Ticket {
     pub fn file_text(&self) -> String {
         let folder = if self.folder.is_some() { " --folder SHARED-FOLDER" } else { "" };
         format!(
-            "# A ticket to join a Muster workspace. Whoever has it can ask to join.\n\
+            "# An invitation to join an organisation in Muster. Whoever has it can ask to join.\n\
              # Open it with Muster, or run: muster join FILE --me NAME{folder}\n\
              {self}\n"
         )

@@ -37,9 +37,7 @@ fn a_submission_that_arrives_after_the_reveal_counts_once_it_is_accepted() {
         assert_eq!(people_counted(ana), json!(1));
         assert!(ana.ok(&["review", "status"]).contains("muster review accept-late \"Ben\""));
         assert!(
-            ana.run(&["review", "close"])
-                .err
-                .contains("Late submissions that don’t count yet: Ben")
+            ana.run(&["review", "close"]).err.contains("Late answers that don’t count yet: Ben")
         );
         assert_eq!(ben.run(&["review", "accept-late", "me"]).code, 1);
 
@@ -47,14 +45,11 @@ fn a_submission_that_arrives_after_the_reveal_counts_once_it_is_accepted() {
         ben.sync_with(ana);
         assert_eq!(people_counted(ana), json!(2));
         assert_eq!(ana.json(&["result"]), ben.json(&["result"]));
-        assert_all_views_say(
-            ben,
-            "Ana accepted the late answers of Ben, submitted without having seen",
-        );
+        assert_all_views_say(ben, "Ana accepted the late answers of Ben, sent without knowing");
         assert!(!ana.ok(&["review", "status"]).contains("too late"));
         assert_only_counted(
             ana,
-            "Answers of 1 person were accepted after the reveal.",
+            "Answers of 1 person were accepted after collecting had ended.",
             &["late answers"],
         );
     }
@@ -72,7 +67,7 @@ fn answers_given_after_the_reveal_are_marked_and_count_only_until_signing() {
         device.sync_with(ana);
     }
     ana.ok(&["review", "accept-late", "Ben"]);
-    assert_all_views_say(ana, "late answers of Ben, submitted after the reveal");
+    assert_all_views_say(ana, "late answers of Ben, sent after collecting had ended");
     ana.ok(&["sign", "--yes"]);
     let refused = ana.run(&["review", "accept-late", "Cleo"]);
     assert!(refused.code == 1 && refused.err.contains("is signed"), "{refused:?}");

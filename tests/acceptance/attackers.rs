@@ -460,7 +460,7 @@ async fn a_fake_host_cannot_make_a_device_join_another_workspace() {
     let join = ben.node.join(ticket, name, device, mode);
     let (joined, ()) = tokio::join!(join, send_foreign_genesis);
     let why = joined.unwrap_err().to_string();
-    assert!(why.contains("the beginning of another workspace"), "{why}");
+    assert!(why.contains("the beginning of another organisation"), "{why}");
     assert!(
         ben.node.watch_state().borrow().workspaces.is_empty(),
         "nothing is stored on Ben's device"

@@ -262,7 +262,7 @@ fn nothing_can_be_agreed_before_the_reveal() {
     let (_folder, ana) = blind_review_with_guest();
     let agree = ["agree", QUESTION, "4", "--kind", "majority", "--dissent", "Gus: level 1"];
     let refused = ana.run(&agree);
-    assert!(refused.code == 1 && refused.err.contains("Reveal the review first"), "{refused:?}");
+    assert!(refused.code == 1 && refused.err.contains("End collecting first"), "{refused:?}");
     ana.ok(&["review", "reveal", "--yes"]);
     ana.ok(&agree);
 }

@@ -222,7 +222,7 @@ fn a_summary_or_finding_waits_for_the_reveal_of_a_blind_review() {
     ana.ok(&["invite", "--offline"]);
     for change in [["summary", "Ben says 1."], ["add", "Ben says 1"], ["plan", "1"]] {
         let refused = ana.run(&[&["findings", "--early"], change.as_slice()].concat());
-        assert!(refused.err.contains("wait for the reveal"), "{}", refused.err);
+        assert!(refused.err.contains("wait until collecting ends"), "{}", refused.err);
     }
 }
 

@@ -177,7 +177,7 @@ fn no_command_changes_a_closed_review() {
         let output = ana.run(&[&["--offline"], args].concat());
         assert_eq!(output.code, 1, "{args:?}: {output:?}");
         assert!(
-            output.err.contains("closed") || output.err.contains("revealed"),
+            output.err.contains("finished") || output.err.contains("ollecting"),
             "{args:?}: {output:?}"
         );
         assert_eq!(fixed_result(ana), before, "{args:?}");
@@ -234,7 +234,7 @@ fn decisions_made_before_the_closing_arrived_are_listed_as_late() {
         output.err.contains("Too late to count in “2026 H2”: S2 (agreed answer)"),
         "{output:?}"
     );
-    assert!(output.err.contains("no effect, the review is closed"), "{output:?}");
+    assert!(output.err.contains("no effect, the review is finished"), "{output:?}");
 
     for device in [ana, ben] {
         let result = device.ok(&["result"]);

@@ -95,12 +95,12 @@ fn a_command_that_cannot_start_creates_no_files() {
             &["join", "muster3abc", "--me", "Ben"],
         ],
         &expect![[r"
-            1 muster: There is no workspace here yet.
-            1 muster: A workspace needs a name of 1 to 200 printable characters.
+            1 muster: There is no organisation here yet.
+            1 muster: An organisation needs a name of 1 to 200 printable characters.
             1 muster: A member needs a name of 1 to 200 printable characters.
-            1 muster: This is not a ticket; tickets begin with “muster1”.
-            1 muster: The ticket is incomplete or mistyped.
-            1 muster: The ticket was made by a newer version of Muster.
+            1 muster: This is not an invitation; an invitation's code begins with “muster1”.
+            1 muster: The invitation is incomplete or mistyped.
+            1 muster: The invitation was made by a newer version of Muster.
         "]],
     );
     assert!(!ana.dir.join("workspaces").exists(), "nothing was begun");
@@ -165,7 +165,7 @@ fn invalid_arguments_for_a_review_change_nothing() {
             2 muster: No single invitation begins with “zzz”.
             2 muster: An address looks like ENDPOINT@IP:PORT, as `muster address` prints it.
             1 muster: Exchanging changes needs the network, and --offline switches it off.
-            2 muster: There is no workspace “Other”.
+            2 muster: There is no organisation “Other”.
             2 muster: There is no review “2025”.
             1 muster: no such file can't be read: no such file or directory.
             1 muster: PLACE/sheet.csv is there already.
@@ -241,15 +241,15 @@ fn a_used_or_revoked_ticket_is_refused() {
         &cleo,
         &[&join(&used), &join(&revoked)],
         &expect![[r"
-        1 muster: The ticket was not accepted: it was already used.
-        1 muster: The ticket was not accepted: the invitation was revoked.
+        1 muster: The invitation was not accepted: it was already used.
+        1 muster: The invitation was not accepted: the invitation was revoked.
     "]],
     );
     check_errors(
         &ben,
         &[&join(&used)],
         &expect![[r"
-        1 muster: You are already a member of this workspace on this device.
+        1 muster: You are already a member of this organisation on this device.
     "]],
     );
     assert_eq!(cleo.json(&["workspace", "list"])["workspaces"], json!([]));

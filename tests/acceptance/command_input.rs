@@ -99,7 +99,7 @@ fn invalid_input_is_refused_with_an_explanation() {
         (&["answer", "S10", "abc"], "“abc” is not a number from 0 to 100"),
         (&["invite", "--uses", "0"], "can be used from 1 to 1000 times"),
         (&["review", "due", "3/4/2027"], "write a day like 2027-01-15"),
-        (&["--bind", "127.0.0.1", "sync"], "No other device is in this workspace yet"),
+        (&["--bind", "127.0.0.1", "sync"], "No other device is in this organisation yet"),
         (&["verify", pdf.to_str().unwrap()], "Only JSON reports can be checked"),
     ];
     for (args, explanation) in cases {
@@ -119,7 +119,7 @@ fn a_day_can_be_written_in_several_ways() {
 fn deleting_needs_an_open_review_or_a_named_assessment() {
     let (_temp_dir, ana) = start_review("five-dimensions");
     ana.ok(&["review", "close", "--yes"]);
-    check_refused(&ana, &["answers", "clear"], "is closed");
+    check_refused(&ana, &["answers", "clear"], "is finished");
     ana.ok(&["assessment", "create", "--framework", "cmmc-2-l1", "--title", "Third"]);
     let destroy = ["assessment", "destroy", "--without-export"];
     check_refused(&ana, &destroy, "--assessment");

@@ -56,9 +56,9 @@ fn repeating_a_closing_or_removal_never_affects_another_object() {
     let (_temp_dir, ana) = two_plants();
     let close = ["review", "close", "--yes"];
     let named = [&close[..], &["--review", "Munich H2"]].concat();
-    assert!(ana.ok(&named).contains("“Munich H2” of “Munich” is closed"));
+    assert!(ana.ok(&named).contains("“Munich H2” of “Munich” is finished"));
     let again = ana.run(&named);
-    assert!(again.code == 1 && again.err.contains("The review is closed"), "{again:?}");
+    assert!(again.code == 1 && again.err.contains("The review is finished"), "{again:?}");
     // Only one open review is left, so it needs no name. After that there is none to close.
     assert!(ana.ok(&close).contains("“Hamburg H2”"));
     assert_ne!(ana.run(&close).code, 0);

@@ -52,7 +52,7 @@ fn typing_errors_are_corrected_on_every_device() {
         );
     }
     let history = ben.ok(&["history"]);
-    assert!(history.contains("renamed the workspace “Harbor” to “Harbour”"), "{history}");
+    assert!(history.contains("renamed the organisation “Harbor” to “Harbour”"), "{history}");
     for taken in [
         ["workspace", "create", "harbour", "--me", "Ana"].as_slice(),
         &["assessment", "create", "--framework", FRAMEWORK, "--title", "security"],
@@ -182,7 +182,10 @@ fn a_correction_after_submitting_counts_only_until_the_reveal() {
     let corrected = counted_value();
     assert!(corrected.contains('5'), "{corrected}");
     let output = ana.ok(&["answer", "S2", "1"]);
-    assert!(output.contains("Saved, but not counted: “2026 H2” was revealed on "), "{output}");
+    assert!(
+        output.contains("Saved, but not counted: collecting in “2026 H2” ended on "),
+        "{output}"
+    );
     assert!(ana.ok(&["submit"]).contains("doesn't count yet"));
     assert_eq!(counted_value(), corrected);
     ana.ok(&["sign", "--yes"]);

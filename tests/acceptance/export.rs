@@ -69,7 +69,7 @@ fn only_answers_that_the_device_may_read_are_exported() {
     for device in [ben, ana] {
         let refused = device.run(&export);
         assert_eq!(refused.code, 1, "{refused:?}");
-        let sentence = "No file may hold Cleo's answers in “2026 H2” before the reveal";
+        let sentence = "No file may hold Cleo's answers in “2026 H2” until they are shown to all";
         assert!(refused.err.contains(sentence), "{refused:?}");
     }
     assert!(!file.exists());

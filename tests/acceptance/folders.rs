@@ -125,7 +125,7 @@ fn a_newcomer_is_led_to_the_folder_and_told_what_the_request_waits_for() {
     let output = cleo.run(&["result"]);
     assert!(output.code == 1 && output.err.contains("already used"), "{output:?}");
     cleo.ok(&["folder", "remove", folder]);
-    assert!(cleo.run(&["result"]).err.contains("There is no workspace here yet"));
+    assert!(cleo.run(&["result"]).err.contains("There is no organisation here yet"));
 }
 
 #[cfg(unix)]

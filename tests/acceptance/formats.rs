@@ -17,7 +17,7 @@ fn files_of_newer_versions_are_refused_with_an_explanation() {
     let ticket = "muster2abc".parse::<Ticket>().unwrap_err();
     check(
         advice::on_ticket(ticket).headline,
-        expect!["The ticket was made by a newer version of Muster"],
+        expect!["The invitation was made by a newer version of Muster"],
     );
     assert_eq!(KeysPayload::parse(&[2]).map(drop), Err(EnvelopeFlaw::NewerKeyPayloadFormat(2)));
     let pack = Framework::parse(b"muster_pack: 2\nid: x\n", "pack.yaml").map(drop).unwrap_err();
@@ -44,7 +44,7 @@ fn files_of_newer_versions_are_refused_with_an_explanation() {
     check(
         device.run(&["result"]).err,
         expect![[r"
-        muster: The only workspace here can't be opened: the key file was made by a newer version of Muster (format 3).
+        muster: The only organisation here can't be opened: the key file was made by a newer version of Muster (format 3).
         `muster doctor` says more.
     "]],
     );
@@ -56,7 +56,7 @@ fn files_of_newer_versions_are_refused_with_an_explanation() {
     check(
         device.run(&["result"]).err,
         expect![[r"
-        muster: The only workspace here can't be opened: the log was made by another version of Muster (format 6).
+        muster: The only organisation here can't be opened: the log was made by another version of Muster (format 6).
         `muster doctor` says more.
     "]],
     );

@@ -83,15 +83,15 @@ fn answers_are_recorded_for_guests_only_and_every_refusal_names_a_remedy() {
         Leave --for out for your own answers. For somebody without Muster: `muster members add NAME`.
         muster: Nobody here is called “Jana”.
         Add them first: `muster members add "Jana"`.
-        muster: A strict review has no guests: the facilitator who records their answers would know them before the reveal.
+        muster: A strict review has no guests: the facilitator who records their answers would know them before collecting ends.
         Nothing was changed.
-        muster: A strict review has no guests: the facilitator who records their answers would know them before the reveal.
+        muster: A strict review has no guests: the facilitator who records their answers would know them before collecting ends.
         Nothing was changed.
-        muster: A strict review has no guests: the facilitator who records their answers would know them before the reveal.
+        muster: A strict review has no guests: the facilitator who records their answers would know them before collecting ends.
         Nothing was changed.
         muster: Guests can only answer: other roles need Muster on their own device.
         Nothing was changed.
-        The network is switched off for this workspace. What Jana Novak wrote and neither this device nor an owner or facilitator has received yet will not count: sync first.
+        The network is switched off for this organisation. What Jana Novak wrote and neither this device nor an owner or facilitator has received yet will not count: sync first.
         muster: Jana Novak no longer takes part in “Harbour” after this.
         Answers from Jana Novak stay and count.
         To go on, use --yes.

@@ -61,7 +61,7 @@ fn a_device_that_an_owner_admitted_reads_nothing_early_and_the_record_names_it()
     }
     let sheet = ana.ok(&["report", "--record", "--format", "csv", "--out", "-"]);
     assert_eq!(sheet.matches("from a device that Ana admitted").count(), 1, "{sheet}");
-    for counted in ["Entries of 1 person may have come from", "The sign-off of 1 person came from"]
+    for counted in ["Entries of 1 person may have come from", "The signature of 1 person came from"]
     {
         assert_only_counted(ana, counted, &["Ana admitted", "“spare”"]);
     }
@@ -130,7 +130,7 @@ fn a_reveal_that_an_owner_undoes_is_named_in_the_record() {
         team.ben.sync_with(&team.ana);
         let report = team.ana.record();
         assert_eq!(
-            report.contains("Answers of Ben could be read before the reveal"),
+            report.contains("Answers of Ben could be read before collecting officially ended"),
             was_opened,
             "{report}"
         );

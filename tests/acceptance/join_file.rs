@@ -140,9 +140,9 @@ fn joining_after_the_review_was_closed_is_reported_to_both_sides() {
     let request = devices.request(ben, &devices.ticket(&["--dimensions", "all"]), "Ben");
     ana.ok(&["review", "close", "--yes"]);
     let accepted = ana.run(&["members", "accept", &request]);
-    assert!(accepted.err.contains("Ben joined after the review was closed"), "{accepted:?}");
+    assert!(accepted.err.contains("Ben joined after the review was finished"), "{accepted:?}");
     let joined = ben.ok(&["bundle", "import", &devices.file("Ben.muster-bundle")]);
-    assert!(joined.contains("The review that you were invited for is closed"), "{joined}");
+    assert!(joined.contains("The review that you were invited for is finished"), "{joined}");
 }
 
 #[test]
@@ -197,7 +197,7 @@ fn members_admitted_by_a_facilitator_stay_if_their_ticket_was_revoked_or_used_el
     // Cem's device doesn't know of the removal.
     let (ticket, back) = (ana.run_online(&["members", "reinvite", "Cem"]), devices.file("back"));
     let refused = cem.run(&["join", ticket.trim(), "--me", "Cem", "--out", &back]);
-    assert!(refused.code == 1 && refused.err.contains("muster workspace remove"), "{refused:?}");
+    assert!(refused.code == 1 && refused.err.contains("muster organisation remove"), "{refused:?}");
     // No further device can use the revoked ticket.
     let late = devices.request(&devices.device("late"), &revoked, "Late");
     for device in [ana, fay] {
@@ -264,9 +264,9 @@ fn late_repeated_and_misplaced_files_are_explained_and_lose_nothing() {
     }
     expect![[r"
         1 muster: The request to join was not accepted: the invitation was revoked.
-        1 muster: There is no such workspace on this device.
+        1 muster: There is no such organisation on this device.
         2 muster: PLACE/Ben.request asks to join, and is not a bundle.
-        1 muster: There is no such workspace on this device.
+        1 muster: There is no such organisation on this device.
         1 muster: The bundle was not made for this device.
     "]]
     .assert_eq(&output);
@@ -276,7 +276,7 @@ fn late_repeated_and_misplaced_files_are_explained_and_lose_nothing() {
         ben.ok(&["bundle", "import", answer]);
     }
     let output = ben.run(&["join", &ticket, "--me", "Ben", "--out", &other]);
-    assert!(output.err.contains("You are already a member of this workspace"), "{output:?}");
+    assert!(output.err.contains("You are already a member of this organisation"), "{output:?}");
 }
 
 #[test]
@@ -301,6 +301,6 @@ fn an_expired_ticket_is_refused_before_anything_is_written() {
     let output = devices.ben.run(&["join", &late, "--me", "Ben", "--out", &request]);
     assert_eq!(output.code, 1, "{output:?}");
     assert!(output.err.contains("it expired on 2026-01-01 00:00 UTC"), "{output:?}");
-    assert!(output.err.contains("Ask for a new ticket"), "{output:?}");
+    assert!(output.err.contains("Ask for a new invitation"), "{output:?}");
     assert!(!std::path::Path::new(&request).exists());
 }

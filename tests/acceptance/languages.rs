@@ -1,6 +1,7 @@
 //! Translations: the window shows no text that bypasses `tr!`, and every message exists in every language.
 
 mod source;
+mod vocabulary;
 
 use std::{
     collections::{BTreeMap, BTreeSet},

@@ -263,7 +263,7 @@ fn an_import_reports_a_changed_result_and_the_signatures_under_the_earlier_one()
         device.ok(&["--offline", "review", "close", "--yes"]);
     }
     let output = send_bundle(ana, cleo) + &send_bundle(cleo, ana);
-    assert_eq!(output.matches("The closed review “2026 H2” changed").count(), 1, "{output}");
+    assert_eq!(output.matches("The finished review “2026 H2” changed").count(), 1, "{output}");
     assert!(output.contains("These signatures are for the earlier result: "), "{output}");
     let again = send_bundle(ana, cleo) + &send_bundle(cleo, ana);
     assert!(!again.contains("changed"), "{again}");

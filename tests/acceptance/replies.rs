@@ -177,7 +177,10 @@ fn a_reply_that_answers_every_question_is_submitted_automatically() {
     // A mail in a format that can't be read.
     fs::write(replies.join("saved.msg"), b"\xd0\xcf\x11\xe0").unwrap();
     let output = ana.ok(&["answers", "import", replies.to_str().unwrap()]);
-    assert!(output.contains("every question is answered and will be submitted"), "{output}");
+    assert!(
+        output.contains("every question is answered, so the answers will count as sent"),
+        "{output}"
+    );
     assert!(output.contains("Save the mail as .eml"), "{output}");
     ana.ok(&["review", "reveal", "--yes"]);
 }
@@ -362,8 +365,8 @@ fn a_reply_is_recorded_only_for_its_sender() {
         write("named.csv", "question,level,respondent\nS1,1,Horst Maier\n".to_owned());
     for (file, options, reason) in [
         (&with_bens_code, &["--for", "Jana"][..], "a reply of Ben Adler, not of Jana Novak"),
-        (&with_unknown_code, &[], "a request from another workspace"),
-        (&with_unknown_code, &["--for", "Jana"], "a request from another workspace"),
+        (&with_unknown_code, &[], "a request from another organisation"),
+        (&with_unknown_code, &["--for", "Jana"], "a request from another organisation"),
         (&with_other_name, &[], "the answers of “Horst Maier”, not of Ana Sommer"),
     ] {
         let output = ana.run(&[&["answers", "import", file][..], options].concat());

@@ -327,7 +327,7 @@ fn every_text_a_person_can_enter_is_in_the_record() {
         let based = format!("Based on the answers of {FOUNDER} and {SECOND}");
         assert!(text.contains(&based), "{text}");
         assert!(text.contains(&format!("{SECOND}, 2")), "{text}");
-        for heading in ["Assessment created", "Scope", "Coverage", "Submitted", "Invitations"] {
+        for heading in ["Assessment created", "Scope", "Coverage", "Sent", "Invitations"] {
             assert!(text.contains(heading), "{} lacks {heading}", format.name());
         }
     }
@@ -501,8 +501,7 @@ fn a_german_report_translates_all_texts_except_those_of_people() {
         ] {
             assert!(text.contains(needle), "{} lacks {needle}: {text}", format.name());
         }
-        for needle in ["Majority with", "Based on", "Agreed answers", "Plan of action", "Submitted"]
-        {
+        for needle in ["Majority with", "Based on", "Agreed answers", "Plan of action", "Sent"] {
             assert!(!text.contains(needle), "{} says {needle}", format.name());
         }
     }

@@ -213,7 +213,7 @@ fn a_restore_that_can_not_work_says_why_and_leaves_nothing() {
         (bundle.clone(), "", "not a recovery code"),
         (path("part.bundle"), &code, "only the changes that one device lacked"),
         (path("cut.bundle"), &code, "truncated or altered"),
-        (path("empty"), &code, "holds no workspace"),
+        (path("empty"), &code, "holds no copy of an organisation's data"),
     ] {
         let output = laptop.run_with_input(code, &["restore", &source]);
         assert!(output.code == 1 && output.err.contains(reason), "{reason}: {output:?}");

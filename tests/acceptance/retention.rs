@@ -24,7 +24,7 @@ fn a_finished_assessment_is_exported_and_deleted_on_every_device() {
     let destroy = ["assessment", "destroy"];
     let output = team.ana.run(&[&destroy[..], &export_options].concat());
     assert_eq!(output.code, 1, "{output:?}");
-    assert!(output.err.contains("is not closed"), "{output:?}");
+    assert!(output.err.contains("is not finished"), "{output:?}");
     team.ana.ok(&["review", "close", "--yes"]);
     team.ben.sync_with(&team.ana);
     let output = team.ben.run(&[&destroy[..], &["--without-export", "--yes"]].concat());

@@ -143,13 +143,13 @@ fn a_command_for_a_locked_workspace_never_uses_another() {
     let unnamed = laptop.run(&["members", "list"]);
     assert_eq!(unnamed.code, 2, "one is open and one is locked: {unnamed:?}");
     assert!(
-        unnamed.err.contains("Harbour") && unnamed.err.contains("1 workspace is locked"),
+        unnamed.err.contains("Harbour") && unnamed.err.contains("1 organisation is locked"),
         "{unnamed:?}"
     );
     for name in ["Orchard", "Harb"] {
         let output = laptop.run(&["--workspace", name, "members", "list"]);
         assert_eq!(output.code, 2, "{output:?}");
-        assert!(output.err.contains("1 workspace is locked"), "{output:?}");
+        assert!(output.err.contains("1 organisation is locked"), "{output:?}");
     }
     assert!(laptop.ok(&["workspace", "list"]).contains("locked: "));
     laptop.ok(&["--workspace", "Harbour", "members", "list"]);

@@ -59,7 +59,7 @@ fn edits_after_two_signatures_are_shown_everywhere_and_the_signatures_stay_valid
     cleo.sync_with(ana);
     ben.sync_with(ana);
     let before = common_sign_off(&team);
-    assert_eq!(before["headline"], json!("Signed off by 2 people"));
+    assert_eq!(before["headline"], json!("Signed by 2 people"));
     // Cleo was not asked, and is no facilitator.
     let output = cleo.run(&["--offline", "sign", "--yes"]);
     assert_eq!(output.code, 1, "{output:?}");
@@ -71,10 +71,7 @@ fn edits_after_two_signatures_are_shown_everywhere_and_the_signatures_stay_valid
     cleo.sync_with(ana);
     ben.sync_with(ana);
     let after = common_sign_off(&team);
-    assert_eq!(
-        after["headline"],
-        json!("Signed off by 2 people · changed since sign-off: 1 answer")
-    );
+    assert_eq!(after["headline"], json!("Signed by 2 people · changed since signing: 1 answer"));
     assert_eq!(states(&after), [("Ben", "changed-since"), ("Ana", "changed-since")]);
     assert_eq!(after["people"][0]["fingerprint"], signed["fingerprint"]);
     for device in team.all() {

@@ -39,7 +39,10 @@ fn closing_asks_first_if_the_checks_find_something() {
     answer_all(&ana, 4);
     ana.ok(&["submit"]);
     let asked = ana.run(&["review", "close"]);
-    assert!(asked.code == 3 && asked.err.contains("can't be changed after closing"), "{asked:?}");
+    assert!(
+        asked.code == 3 && asked.err.contains("can't be changed once the review is finished"),
+        "{asked:?}"
+    );
 }
 
 #[test]

@@ -183,13 +183,13 @@ fn reports_name_targets_that_were_changed_after_the_closing() {
         let report = ["--offline", "--review", "2026 H2", "report", "--out", "-", "--format", "md"];
         [ana.ok(&report), ana.ok(&["--offline", "--review", "2026 H2", "gaps"])]
     };
-    let changed = "Targets were changed after the review was closed";
+    let changed = "Targets were changed after the review was finished";
     assert!(texts().iter().all(|it| !it.contains(changed)));
     ana.ok(&["--offline", "target", "staffing", "1"]);
     for text in texts() {
         let sentence = text.lines().find(|it| it.contains(changed)).unwrap();
         assert!(
-            sentence.contains("level 1, Ad hoc (at closing: level 4, Managed; changed on "),
+            sentence.contains("level 1, Ad hoc (when finished: level 4, Managed; changed on "),
             "{sentence}"
         );
     }

@@ -21,7 +21,9 @@ fn a_person_alone_gets_a_result_for_the_board() {
     seen += &mara.read();
     let page = mara.save("Save page for the board");
     assert!(mara.take_clicks() <= 4);
-    for word in ["submit", "reveal", "blind", "recovery code", "facilitator", "respondent"] {
+    for word in
+        ["submit", "reveal", "collecting", "blind", "recovery code", "facilitator", "respondent"]
+    {
         assert!(!seen.to_lowercase().contains(word), "“{word}” is in: {seen}");
     }
 

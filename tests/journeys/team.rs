@@ -34,7 +34,7 @@ impl Team {
         user.click("I was invited");
         user.paste(invitation);
         user.type_into("Your name", name);
-        user.click("Join this workspace");
+        user.click("Join this organisation");
         user.sees("Waiting to be admitted");
         user.take_clicks()
     }

@@ -130,7 +130,7 @@ fn the_reveal_asks_first_and_names_who_is_missing() {
     press(&mut window, "End collecting");
     assert!(shows(&window, "End collecting?"));
     assert!(shows(&window, "Done: 3 of 4."));
-    assert!(shows(&window, "Not submitted: Priya Raman"));
+    assert!(shows(&window, "Not sent or not delivered: Priya Raman"));
     press(&mut window, "Cancel");
     assert_eq!(fake_node.requested(), NO_REQUESTS);
     press(&mut window, "End collecting");
@@ -165,7 +165,7 @@ fn a_strict_review_says_that_only_what_is_submitted_counts() {
     let (mut window, _) =
         open_page(with_submissions(answer_everything(test_review), &[MARA]).node_state());
     press(&mut window, "End collecting");
-    assert!(shows_text(&window, "don’t count unless they submit first"));
+    assert!(shows_text(&window, "don’t count unless they send them first"));
 }
 
 #[test]
@@ -295,8 +295,8 @@ fn the_details_list_the_history_and_changes_without_effect() {
     });
     let (mut window, _) = open_page(test_review.node_state());
     press_key(&mut window, egui::Key::F4);
-    assert!(shows(&window, "Mara Okafor revealed “2026 H2”"));
-    assert!(shows_text(&window, " · no effect: the review is already revealed"));
+    assert!(shows(&window, "Mara Okafor ended collecting in “2026 H2”"));
+    assert!(shows_text(&window, " · no effect: collecting has already ended"));
 }
 
 #[test]
@@ -326,8 +326,8 @@ fn revealed_with_lane(change: impl FnOnce(&mut LaneView)) -> TestReview {
 #[test]
 fn answers_that_differ_from_the_submitted_ones_raise_an_alarm() {
     let altered =
-        "the reveal lists answers that differ from those submitted; the submitted ones count";
-    let left_out = "the reveal leaves out answers that were submitted; they count";
+        "collecting was ended with answers that differ from those sent; the sent ones count";
+    let left_out = "collecting was ended without answers that had been sent; they count";
     for (alarm, text) in [(ReviewAlarm::Altered, altered), (ReviewAlarm::LeftOut, left_out)] {
         let (window, _) = open_page(revealed_with_lane(|it| it.alarm = Some(alarm)).node_state());
         let headline = format!("Alarm about your own entry: {text}");
@@ -342,9 +342,9 @@ fn concurrent_verified_and_late_submissions_get_a_note_instead_of_an_alarm() {
     let (window, _) =
         open_page(revealed_with_lane(|it| it.alarm = Some(ReviewAlarm::Concurrent)).node_state());
     assert!(!shows_text(&window, "Alarm about"));
-    assert!(shows_text(&window, "Your own entry: the submission had not arrived"));
+    assert!(shows_text(&window, "Your own entry: the sent answers had not arrived"));
     let (window, _) = open_page(revealed_with_lane(|_| {}).node_state());
-    let checked = "Verified: the answers you submitted are the ones counted.";
+    let checked = "Verified: the answers you sent are the ones counted.";
     assert!(shows(&window, checked));
     let late = |it: &mut LaneView| {
         it.late.insert("leadership.ownership".parse().unwrap());
@@ -359,7 +359,7 @@ fn a_revoked_device_says_so_and_does_not_wait_for_admission() {
     workspace.me = None;
     workspace.device_exit = Some(DeviceExit::Revoked);
     let (window, _) = open_page(fake_node::node_state(vec![(workspace, NetworkMode::Off)]));
-    assert!(shows(&window, "This device is no longer in the workspace"));
+    assert!(shows(&window, "This device is no longer in the organisation"));
     assert!(!shows_text(&window, "An owner must admit you"));
 }
 
@@ -418,7 +418,7 @@ fn a_reveal_by_another_member_shows_a_message_and_is_listed_under_messages() {
     let (mut window, fake_node) = open_page(before);
     fake_node.set_node_state(after.node_state());
     window.run();
-    let revealed = "Jonas Weber revealed “2026 H2”";
+    let revealed = "Jonas Weber ended collecting in “2026 H2”";
     assert!(shows(&window, revealed), "a message appears immediately");
     window.state_mut().push_effect(Effect::Run(WindowCommand::Messages));
     window.run();

@@ -142,7 +142,7 @@ fn a_colleague_joins_and_answers_through_a_folder_while_only_one_window_is_open(
 
     let mut window = open_invitation(&ben, home, &invitation, "Ben");
     wait_for(&mut window, "Muster found it on this computer:");
-    press_anywhere(&mut window, "Join this workspace");
+    press_anywhere(&mut window, "Join this organisation");
     wait_for(&mut window, "Waiting to be admitted");
     drop(window);
     let mut window = open_offline(&ben);

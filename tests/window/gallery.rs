@@ -63,8 +63,8 @@ fn draw_answer_widgets(ui: &mut egui::Ui, typed: &mut String) {
         Button::danger("Remove").icon(icon::TRASH_2).ui(ui);
     });
     feedback::warning_card(ui, "Two devices said different things", "Choose which one counts");
-    feedback::note_card(ui, "Sealed until the reveal", "");
-    qr::code(ui, "Ticket as a QR code", &"muster1".repeat(20), 140.0);
+    feedback::note_card(ui, "Sealed until collecting ends", "");
+    qr::code(ui, "Invitation as a QR code", &"muster1".repeat(20), 140.0);
 }
 
 fn draw_result_widgets(ui: &mut egui::Ui) {

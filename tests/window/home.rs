@@ -27,7 +27,8 @@ fn every_workspace_is_listed_with_its_state_and_people() {
 #[test]
 fn a_damaged_workspace_stays_listed_with_what_is_wrong() {
     let (window, _) = open(fake_node::several_workspaces());
-    let message = "A workspace can't be opened: its database ends in the middle of a page";
+    let message =
+        "An organisation's data can't be opened: its database ends in the middle of a page";
     assert!(shows(&window, message));
 }
 
@@ -35,7 +36,7 @@ fn a_damaged_workspace_stays_listed_with_what_is_wrong() {
 fn the_only_workspace_is_opened_once_its_log_is_read() {
     let reading = NodeState { loading_count: 1, ..NodeState::default() };
     let (mut window, fake_node) = open(reading);
-    assert!(shows(&window, "Reading a workspace…"));
+    assert!(shows(&window, "Loading an organisation…"));
     assert_eq!(window.state().state().screen, Screen::Home, "Welcome is not shown while loading");
     let only = fake_node::workspace(1, "Northwind Hospitals", &["Mara Okafor"]);
     fake_node.set_node_state(fake_node::node_state(vec![(only, NetworkMode::Off)]));
@@ -56,7 +57,9 @@ fn no_workspace_is_opened_automatically_while_another_is_loading() {
     });
     let state = window.state().state();
     assert_eq!((state.screen, state.workspace), (Screen::Home, None));
-    assert!(shows(&window, "Open Northwind Hospitals") && shows(&window, "Reading a workspace…"));
+    assert!(
+        shows(&window, "Open Northwind Hospitals") && shows(&window, "Loading an organisation…")
+    );
 }
 
 #[test]
@@ -67,7 +70,7 @@ fn a_damaged_sole_workspace_is_reported_after_loading() {
     window.run();
     assert!(shows(
         &window,
-        "A workspace can't be opened: its database ends in the middle of a page"
+        "An organisation's data can't be opened: its database ends in the middle of a page"
     ));
 }
 

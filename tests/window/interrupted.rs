@@ -52,7 +52,7 @@ fn a_comment_stays_in_its_field_when_others_reveal_or_close_the_review() {
         assert_eq!(field_value(&window, "Comment"), "nobody knows 2", "{state:?}");
         assert_eq!(window.state().state().question, Some(node_id(QUESTION)), "no key is a command");
         if state == ReviewState::Closed {
-            assert!(shows(&window, "The review is closed"));
+            assert!(shows(&window, "The review is finished"));
             assert!(shows(&window, "Copy text"));
             assert_eq!(fake_node.requested().len(), requested, "{:#?}", fake_node.requested());
         }

@@ -108,16 +108,16 @@ fn a_ticket_is_previewed_before_joining() {
 #[test]
 fn joining_needs_a_name_and_then_opens_the_workspace() {
     let (mut window, fake_node) = open_preview(invite_preview());
-    assert!(window.get_by_label("Join this workspace").accesskit_node().is_disabled());
+    assert!(window.get_by_label("Join this organisation").accesskit_node().is_disabled());
     type_into(&mut window, "Your name", "Tom Brandt");
-    press(&mut window, "Join this workspace");
+    press(&mut window, "Join this organisation");
     let requested = fake_node.requested();
     assert_eq!(
         requested[1],
         "Join { ticket: Ticket(4d4d4d4d, 1 hosts), name: \"Tom Brandt\", \
          device: \"This computer\", mode: Lan }"
     );
-    assert!(shows(&window, "Joining and downloading the workspace"));
+    assert!(shows(&window, "Joining and downloading the organisation's data"));
     fake_node.set_node_state(fake_node::several_workspaces());
     let workspace = fake_node::workspace_id(2);
     reply::<Join>(&mut window, &fake_node, Ok(JoinProgress::Joined(workspace)));
@@ -134,7 +134,7 @@ fn a_device_that_waits_for_admission_names_the_inviter_and_can_ask_again() {
         open_preview(InvitePreview { auto_admit: false, ..invite_preview() });
     assert!(shows(&window, "An owner must approve your request."));
     type_into(&mut window, "Your name", "Tom Brandt");
-    press(&mut window, "Join this workspace");
+    press(&mut window, "Join this organisation");
     let waiting = JoinProgress::AwaitingApproval {
         workspace: other_workspace(),
         words: invite_preview().words,
@@ -148,7 +148,7 @@ fn a_device_that_waits_for_admission_names_the_inviter_and_can_ask_again() {
     let unreachable = Err(window_advice(&CommandError::Unreachable));
     reply::<Join>(&mut window, &fake_node, unreachable);
     assert!(shows(&window, headline), "the request still waits");
-    assert!(shows(&window, "Nobody answers at the addresses in the ticket"));
+    assert!(shows(&window, "Nobody answers at the addresses in the invitation"));
     press(&mut window, "Stop waiting");
     assert!(!shows(&window, headline));
 }
@@ -159,12 +159,15 @@ fn an_invalid_ticket_is_explained_without_a_request_to_the_node() {
     let incomplete: String = good.chars().take(70).collect();
     let without_hosts = Ticket { hosts: Vec::new(), ..ticket(other_workspace()) }.to_string();
     for (text, sentence) in [
-        ("please let me in", "This is not a ticket; tickets begin with “muster1”"),
+        (
+            "please let me in",
+            "This is not an invitation; an invitation's code begins with “muster1”",
+        ),
         (
             "https://example.org/muster1abc",
-            "This is a web address, not a ticket; tickets begin with “muster1”",
+            "This is a web address, not an invitation; an invitation's code begins with “muster1”",
         ),
-        (incomplete.as_str(), "The ticket is incomplete or mistyped"),
+        (incomplete.as_str(), "The invitation is incomplete or mistyped"),
         (without_hosts.as_str(), "This invitation works by file"),
     ] {
         let (mut window, fake_node) = open_join_page(NodeState::default());
@@ -182,8 +185,8 @@ fn a_refusal_is_shown_beside_the_field_of_the_ticket() {
     press(&mut window, "Continue");
     let used = CommandError::Ticket("it was used already".to_owned());
     reply::<PreviewTicket>(&mut window, &fake_node, Err(window_advice(&used)));
-    assert!(shows(&window, "The ticket was not accepted: it was used already"));
-    assert!(shows(&window, "Ask for a new ticket"));
+    assert!(shows(&window, "The invitation was not accepted: it was used already"));
+    assert!(shows(&window, "Ask for a new invitation"));
     press(&mut window, "Try again");
     assert_eq!(fake_node.requested().len(), 2);
 }
@@ -193,7 +196,7 @@ fn another_ticket_replaces_the_preview_of_the_first() {
     let (mut window, _) = open_preview(invite_preview());
     type_into(&mut window, "Invitation", "x");
     assert!(!shows(&window, "Northwind Hospitals"));
-    assert!(!shows(&window, "Join this workspace"));
+    assert!(!shows(&window, "Join this organisation"));
 }
 
 #[test]
@@ -212,7 +215,7 @@ fn a_member_can_join_by_keyboard_alone() {
     tab_to(&mut window, "Your name");
     window.event(egui::Event::Text("Tom".to_owned()));
     window.run();
-    tab_to(&mut window, "Join this workspace");
+    tab_to(&mut window, "Join this organisation");
     press_key(&mut window, egui::Key::Enter);
     assert!(fake_node.requested()[1].contains("name: \"Tom\""));
 }

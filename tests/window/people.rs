@@ -101,7 +101,7 @@ fn a_removed_device_shows_a_notice_on_every_page() {
         sync.peers.values_mut().next().unwrap().last_disconnect = Some(DisconnectReason::Removed);
     });
     let (mut window, _) = open_page(node_state);
-    let notice = "reports that this device was removed from the workspace. What you write here no longer reaches others";
+    let notice = "reports that this device was removed from the organisation. What you write here no longer reaches others";
     for screen in [Screen::People, Screen::Answer, Screen::Collect] {
         go_to(&mut window, screen);
         assert!(shows_text(&window, notice), "{screen:?}");

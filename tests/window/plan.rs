@@ -393,7 +393,7 @@ fn a_disagreement_becomes_an_action() {
         let (mut window, fake_node) = open_page(test_review().node_state());
         go_to(&mut window, Screen::Discuss);
         press_anywhere(&mut window, place);
-        press_anywhere(&mut window, "Action from this disagreement");
+        press_anywhere(&mut window, "Add to plan");
         assert_eq!(window.state().state().screen, Screen::Discuss, "the page stays");
         press(&mut window, "Save");
         let requested = fake_node.requested();

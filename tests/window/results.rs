@@ -80,10 +80,10 @@ fn respondents_without_answers_confirm_before_they_see_those_of_others() {
     test_review.review.sealed = false;
     let mut window = open_page(test_review.node_state());
     assert!(shows(&window, "Answer first?"));
-    assert!(!shows(&window, "Not revealed yet"));
+    assert!(!shows(&window, "Not shown to all yet"));
     press_anywhere(&mut window, "Show other people's answers");
     window.run();
-    assert!(shows(&window, "Not revealed yet") && !shows(&window, "Answer first?"));
+    assert!(shows(&window, "Not shown to all yet") && !shows(&window, "Answer first?"));
 }
 
 #[test]

@@ -112,7 +112,7 @@ impl Team {
     fn sign(&self, name: &str, note: &str) {
         let mut window = self.open_window(name);
         go_to(&mut window, Screen::Result);
-        press_anywhere(&mut window, "Sign off this review");
+        press_anywhere(&mut window, "Sign this review");
         wait_for(&mut window, "Sign now");
         type_into(&mut window, "A note with your signature", note);
         press(&mut window, "Sign now");
@@ -253,8 +253,8 @@ fn open_next_review(team: &Team) {
     go_to(&mut window, Screen::Collect);
     go_to(&mut window, Screen::Result);
     press(&mut window, "Finish review");
-    press(&mut window, "Close without signing…");
-    press(&mut window, "Close now");
+    press(&mut window, "Finish without signing…");
+    press(&mut window, "Finish now");
     wait_until(&mut window, |it| {
         workspace(it).reviews.values().all(|it| it.state == ReviewState::Closed)
     });

@@ -36,8 +36,7 @@ const VIEWERS: [Viewer; 5] = [
     Viewer::Removed,
 ];
 
-const REMOVED_DEVICE: &str =
-    "You were removed from this workspace: existing data stays readable, but nothing can be added";
+const REMOVED_DEVICE: &str = "You were removed from this organisation: existing data stays readable, but nothing can be added";
 
 fn set_viewer(workspace: &mut Workspace, viewer: Viewer) {
     let me = workspace.me.unwrap();
@@ -75,7 +74,7 @@ fn explanation(screen: Screen, viewer: Viewer) -> Option<&'static str> {
     use Viewer::{Member, Removed};
     let text = match (screen, viewer) {
         (Screen::Collect, Member(Respondent | Observer)) => {
-            "Only facilitators and owners can reveal or close a review."
+            "Only facilitators and owners can end collecting or finish a review."
         }
         (Screen::NewReview, Member(Respondent | Observer)) => {
             "Only facilitators and owners can open reviews"
@@ -87,12 +86,12 @@ fn explanation(screen: Screen, viewer: Viewer) -> Option<&'static str> {
         (Screen::Plan, Member(Respondent | Observer)) => {
             "Only facilitators and owners can edit the plan; the owner of an action can set its status"
         }
-        (Screen::Collect, Removed) => "This device is no longer in the workspace",
+        (Screen::Collect, Removed) => "This device is no longer in the organisation",
         (Screen::NewReview | Screen::Answer | Screen::Discuss | Screen::Plan, Removed) => {
             REMOVED_DEVICE
         }
         (_, Removed) => {
-            "You are no longer in this workspace. Jonas Weber removed you from this workspace; existing data stays"
+            "You are no longer in this organisation. Jonas Weber removed you from this organisation; existing data stays"
         }
         (_, Member(Owner | Facilitator | Respondent | Observer)) => return None,
     };
@@ -110,7 +109,7 @@ fn every_page_explains_to_every_role_which_actions_are_not_allowed() {
             if let Some(text) = explanation(screen, viewer) {
                 assert!(shows_text(&window, text), "{viewer:?} on {screen:?}: {text}");
             }
-            let has_banner = shows_text(&window, "You are no longer in this workspace");
+            let has_banner = shows_text(&window, "You are no longer in this organisation");
             assert_eq!(has_banner, viewer == Viewer::Removed, "{viewer:?} on {screen:?}");
         }
     }
@@ -153,11 +152,11 @@ fn a_respondent_can_neither_reveal_nor_close_a_review() {
     let (window, _) =
         open_page(node_state(Secrecy::Blind, ReviewState::Open, viewer), Screen::Collect);
     assert!(!shows(&window, "End collecting"));
-    assert!(shows(&window, "Only facilitators and owners can reveal or close a review."));
+    assert!(shows(&window, "Only facilitators and owners can end collecting or finish a review."));
     let (window, _) =
         open_page(node_state(Secrecy::Blind, ReviewState::Closed, viewer), Screen::Collect);
     assert!(
-        !shows(&window, "Only facilitators and owners can reveal or close a review."),
+        !shows(&window, "Only facilitators and owners can end collecting or finish a review."),
         "nothing is left to do"
     );
 }

@@ -85,7 +85,7 @@ fn the_palette_finds_a_command_by_a_few_letters() {
 fn the_palette_says_why_a_command_is_not_possible() {
     let (mut window, _) = open(fake_node::several_workspaces());
     press_shortcut(&mut window, Modifiers::COMMAND, egui::Key::K);
-    assert!(shows(&window, "Go to my answers: Open a workspace first"));
+    assert!(shows(&window, "Go to my answers: Open an organisation first"));
     press_key(&mut window, egui::Key::Escape);
     assert_eq!(window.state().state().overlay, Overlay::None);
 }
@@ -96,9 +96,9 @@ fn the_help_links_to_guides_and_back() {
     press_shortcut(&mut window, Modifiers::SHIFT, egui::Key::Questionmark);
     press(&mut window, "Run a review");
     assert!(shows(&window, "For everyone who prepares a review and leads the discussion."));
-    assert!(!shows(&window, "All workspaces: help and keys"));
+    assert!(!shows(&window, "All organisations: help and keys"));
     press(&mut window, "Back to keys");
-    assert!(shows(&window, "All workspaces: help and keys"));
+    assert!(shows(&window, "All organisations: help and keys"));
     press(&mut window, "Answer your questions");
     press(&mut window, "Close");
     assert_eq!(window.state().state().overlay, Overlay::None);
@@ -121,7 +121,7 @@ fn every_guide_shows_its_picture() {
 fn the_question_mark_key_lists_all_keys() {
     let (mut window, _) = open(fake_node::several_workspaces());
     press_shortcut(&mut window, Modifiers::SHIFT, egui::Key::Questionmark);
-    assert!(shows(&window, "All workspaces: help and keys"));
+    assert!(shows(&window, "All organisations: help and keys"));
     assert!(shows(&window, "Ctrl+K"));
     press(&mut window, "Close");
     assert_eq!(window.state().state().overlay, Overlay::None);
@@ -150,10 +150,10 @@ fn identical_refusals_show_one_message_which_stays_until_closed() {
     }
     window.run_steps(2);
     window.run();
-    assert!(shows(&window, "The review is closed"));
+    assert!(shows(&window, "The review is finished"));
     assert_eq!(window.state().state().toasts.all().count(), 1);
-    press(&mut window, "Close: The review is closed");
-    assert!(!shows(&window, "The review is closed"));
+    press(&mut window, "Close: The review is finished");
+    assert!(!shows(&window, "The review is finished"));
 }
 
 #[test]
@@ -262,7 +262,7 @@ fn the_sidebar_follows_role_and_stage() {
         test_review.workspace.members.get_mut(&me).unwrap().role = role;
         let (mut window, _) = open(test_review.node_state());
         open_workspace(&mut window, 1);
-        assert!(shows(&window, "Workspace menu"));
+        assert!(shows(&window, "Organisation menu"));
         let labels =
             window.query_all_by_role(Role::Tab).filter_map(|it| it.accesskit_node().label());
         (window.state().state().screen, labels.collect::<Vec<_>>().join(", "))
@@ -283,10 +283,10 @@ fn the_menu_of_the_workspace_leads_to_other_workspaces_and_pages() {
     let other = node_state.workspaces[&fake_node::workspace_id(2)].workspace.name.clone();
     let (mut window, _) = open(node_state);
     open_workspace(&mut window, 1);
-    press(&mut window, "Workspace menu");
+    press(&mut window, "Organisation menu");
     press(&mut window, "Browse frameworks");
     assert_eq!(window.state().state().screen, Screen::Frameworks);
-    press(&mut window, "Workspace menu");
+    press(&mut window, "Organisation menu");
     press(&mut window, &other);
     assert_eq!(window.state().state().workspace, Some(fake_node::workspace_id(2)));
 }

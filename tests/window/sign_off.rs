@@ -79,9 +79,9 @@ fn a_signature_stays_valid_for_the_signed_result_after_an_edit() {
     assert_eq!(sign_off(&window).unwrap().asked.keys().copied().collect::<Vec<_>>(), [me]);
     assert!(shows(&window, "Waiting for 1 signature"));
 
-    press_anywhere(&mut window, "Sign off this review");
+    press_anywhere(&mut window, "Sign this review");
     let signed_fingerprint = review(&window).unwrap().fingerprint.clone();
-    assert!(shows(&window, "Sign off this review?"));
+    assert!(shows(&window, "Sign this review?"));
     assert!(
         shows_text(&window, "to look at before you sign"),
         "the dialog shows the X-ray's findings"
@@ -96,7 +96,7 @@ fn a_signature_stays_valid_for_the_signed_result_after_an_edit() {
     );
     assert_eq!(signature.status, SignatureStatus::Holds);
     assert_eq!(sign_off(&window).unwrap().progress(), SignOffProgress::Signed);
-    assert!(shows(&window, "Signed off by 1 person"));
+    assert!(shows(&window, "Signed by 1 person"));
 
     answer(&mut window, "level1");
     wait_until(&mut window, |it| {
@@ -109,7 +109,7 @@ fn a_signature_stays_valid_for_the_signed_result_after_an_edit() {
     );
     assert_ne!(review(&window).unwrap().fingerprint, signed_fingerprint);
     window.run();
-    assert!(shows(&window, "Signed off by 1 person · changed since sign-off: 1 answer"));
+    assert!(shows(&window, "Signed by 1 person · changed since signing: 1 answer"));
 }
 
 #[test]
@@ -134,7 +134,7 @@ fn before_the_reveal_signing_is_not_offered() {
         open_workspace_on(&mut window, Screen::Result);
         assert_fits(&window);
         assert!(shows_text(&window, "once collecting has ended"));
-        assert!(!shows(&window, "Sign off this review"));
+        assert!(!shows(&window, "Sign this review"));
         assert!(fake_node.requested().iter().all(|it| !it.contains("SignOff")));
     }
 }

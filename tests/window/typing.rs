@@ -383,8 +383,8 @@ pub(super) fn report_all_saved(fake_node: &FakeNode) {
 fn the_first_field_of_a_form_has_the_focus_and_enter_submits() {
     let (mut window, fake_node) = open(fake_node::several_workspaces());
     super::open_workspace(&mut window, 1);
-    press(&mut window, "Workspace menu");
-    press(&mut window, "Rename workspace");
+    press(&mut window, "Organisation menu");
+    press(&mut window, "Rename organisation");
     send_in_one_frame(&mut window, keys(" east\n"));
     let requested = fake_node.requested();
     assert!(requested[0].contains("Rename") && requested[0].contains("east"), "{requested:?}");

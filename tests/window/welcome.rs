@@ -91,7 +91,7 @@ fn a_workspace_is_restored_from_a_colleague_and_an_error_keeps_the_input() {
     let workspace = fake_node::workspace_id(2);
     reply::<Restore>(&mut window, &fake_node, Ok(workspace));
     assert_eq!(window.state().state().workspace, Some(workspace));
-    assert!(shows(&window, "The workspace is restored"));
+    assert!(shows(&window, "The organisation's data is restored"));
     for text in ["It holds ", "The same recovery code keeps working", "sync with your colleagues"] {
         assert!(shows_text(&window, text), "{text}");
     }

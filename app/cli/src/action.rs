@@ -203,7 +203,7 @@ pub(super) struct ListActions {
 
 /// Change the given fields of an action
 ///
-/// Facilitators and owners of the workspace can change every field; the owner of an action its status, whatever their
+/// Facilitators and owners can change every field; the owner of an action its status, whatever their
 /// role.
 #[derive(Debug, Args)]
 pub(super) struct SetAction {

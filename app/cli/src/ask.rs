@@ -41,7 +41,7 @@ use super::{
 /// comes from their address; otherwise the import asks whose it is.
 #[derive(Debug, clap::Args)]
 pub(super) struct AskCommand {
-    /// Members to ask [default: all members with unanswered questions who haven't submitted]
+    /// Members to ask [default: all members with unanswered questions who haven't sent their answers]
     #[arg(value_name = "NAME")]
     names: Vec<String>,
     /// E-mail address of the one member named; only facilitators and owners can read it
@@ -50,7 +50,7 @@ pub(super) struct AskCommand {
     /// Write an Excel sheet for each guest to this folder, and no mails
     #[arg(long, value_name = "FOLDER", conflicts_with = "out")]
     sheets: Option<PathBuf>,
-    /// Folder for the drafts [default: a folder of the workspace, where they replace the last ones and are kept for an hour]
+    /// Folder for the drafts [default: a folder in the data directory, where they replace the last ones and are kept for an hour]
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Write a web page to this file on which the guest named can answer; without a name, any guest can

@@ -24,7 +24,7 @@ pub(super) enum BundleCommand {
     /// Every bundle also says what this device has. That confirms the answers which have arrived here, and lets the
     /// reply leave out the rest.
     ///
-    /// A bundle with all changes also restores the workspace: `muster restore` opens it with the recovery code.
+    /// A bundle with all changes also restores the organisation's data: `muster restore` opens it with the recovery code.
     Export {
         /// The file to write
         file: PathBuf,

@@ -233,9 +233,9 @@ fn nothing_to_choose(state: ReviewState) -> Failure {
     let remedy = match state {
         ReviewState::Open => "`muster conflicts` lists what has several values",
         ReviewState::Revealed => {
-            "Answers are fixed since the reveal: record the outcome with `muster agree`"
+            "Answers are fixed now that collecting has ended: record the outcome with `muster agree`"
         }
-        ReviewState::Closed => "The review is closed: nothing changes its result",
+        ReviewState::Closed => "The review is finished: nothing changes its result",
     };
     Failure::failed("There is nothing to choose for this question", remedy)
 }

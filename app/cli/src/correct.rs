@@ -46,7 +46,7 @@ pub(super) async fn rename_workspace(
     let synced = session.find_workspace(which)?;
     let (id, old_name) = (synced.workspace.id, &synced.workspace.name);
     let name = write_name(session, &synced.workspace, RenameTarget::Workspace, name).await?;
-    out.line(format!("Renamed the workspace “{old_name}” to “{name}”"))?;
+    out.line(format!("Renamed the organisation “{old_name}” to “{name}”"))?;
     out.json(json!({ "workspace": id, "name": name, "before": old_name }))
 }
 
@@ -63,7 +63,7 @@ pub(super) async fn rename_member(
     let name = write_name(session, &synced.workspace, RenameTarget::Member(id), name).await?;
     out.line(format!("Renamed {old_name} to {name}"))?;
     if synced.workspace.reviews.values().any(|it| !it.can_be_amended()) {
-        out.note("Reviews that are signed or closed keep the names that they had then.")?;
+        out.note("Reviews that are signed or finished keep the names that they had then.")?;
     }
     let warnings = super::people::warn_of_namesakes(&session.synced_workspace()?.workspace);
     warnings.iter().try_for_each(|it| out.note(it))?;
@@ -185,7 +185,7 @@ pub(super) async fn remove_review(
     let wanted = which.or(session.review_name());
     let review = find::review_for_step(workspace, wanted, is_open)?;
     if wanted.is_none() && !is_open(&review) {
-        let headline = format!("No review is open; “{}” is closed", review.title);
+        let headline = format!("No review is open; “{}” is finished", review.title);
         return Err(Failure::usage(
             headline,
             "Name the review to remove: `muster review remove TITLE`",

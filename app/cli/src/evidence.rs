@@ -55,7 +55,7 @@ pub(super) enum EvidenceCommand {
     List {
         /// Only evidence for this question
         question: Option<String>,
-        /// Show other people's evidence even if this review is blind and you haven't submitted yours yet
+        /// Show other people's evidence even if this review is blind and you haven't sent yours yet
         #[arg(long)]
         early: bool,
     },
@@ -69,7 +69,7 @@ pub(super) enum EvidenceCommand {
         /// Overwrite the file if it exists
         #[arg(long)]
         force: bool,
-        /// Open other people's evidence even if this review is blind and you haven't submitted yours yet
+        /// Open other people's evidence even if this review is blind and you haven't sent yours yet
         #[arg(long)]
         early: bool,
     },
@@ -345,7 +345,7 @@ fn list_evidence(
     out.table(&rows)?;
     if hides_others {
         out.note(
-            "Only your own evidence: this review is blind, and you haven't submitted your answers yet. --early shows all.",
+            "Only your own evidence: this review is blind, and you haven't sent your answers yet. --early shows all.",
         )?;
     }
     out.json(json!({ "evidence": json }))

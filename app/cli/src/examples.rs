@@ -15,26 +15,29 @@ const EXAMPLES: &CommandExamples = &[
         ],
     ),
     (
-        "workspace create",
+        "organisation create",
         &[(
-            "Start a workspace and keep its recovery code in a file",
-            "muster workspace create \"Harbour Logistics\" --me Ana --recovery-out code.txt",
+            "Set up an organisation and keep its recovery code in a file",
+            "muster organisation create \"Harbour Logistics\" --me Ana --recovery-out code.txt",
         )],
     ),
     (
-        "workspace rename",
-        &[("Correct the name of the workspace", "muster workspace rename \"Harbour Logistics\"")],
+        "organisation rename",
+        &[(
+            "Correct the name of the organisation",
+            "muster organisation rename \"Harbour Logistics\"",
+        )],
     ),
     (
-        "workspace new-recovery-code",
+        "organisation new-recovery-code",
         &[(
             "Replace a lost recovery code",
-            "muster workspace new-recovery-code --recovery-out code.txt",
+            "muster organisation new-recovery-code --recovery-out code.txt",
         )],
     ),
     (
-        "workspace protect",
-        &[("Ask for a passphrase at every start", "muster workspace protect --passphrase -")],
+        "organisation protect",
+        &[("Ask for a passphrase at every start", "muster organisation protect --passphrase -")],
     ),
     (
         "folder add",
@@ -64,7 +67,7 @@ const EXAMPLES: &CommandExamples = &[
     (
         "join",
         &[
-            ("See what a ticket is for", "muster join ben.muster-ticket --look"),
+            ("See what an invitation is for", "muster join ben.muster-ticket --look"),
             (
                 "Join through the team's folder",
                 "muster join ben.muster-ticket --me Ben --folder OneDrive/Security",
@@ -220,12 +223,18 @@ const EXAMPLES: &CommandExamples = &[
     ),
     ("review restore", &[("Restore it", "muster review restore \"2026 H3\"")]),
     ("review status", &[("See who is done", "muster review status")]),
-    ("review reveal", &[("Show everybody's answers to everybody", "muster review reveal")]),
+    (
+        "review end-collecting",
+        &[("End collecting, and show all answers to all members", "muster review end-collecting")],
+    ),
     (
         "review accept-late",
-        &[("Count answers that came after the reveal", "muster review accept-late Ben")],
+        &[("Count answers that came after collecting had ended", "muster review accept-late Ben")],
     ),
-    ("review close", &[("End the review", "muster review close")]),
+    (
+        "review finish-unsigned",
+        &[("Finish the review without a signature", "muster review finish-unsigned")],
+    ),
     (
         "answer",
         &[
@@ -290,7 +299,7 @@ const EXAMPLES: &CommandExamples = &[
             "muster evidence add P7 minutes.pdf --kind exercise-record --date 2026-10-20",
         )],
     ),
-    ("submit", &[("Submit your answers", "muster submit")]),
+    ("send", &[("Send your answers", "muster send")]),
     (
         "agree",
         &[(

@@ -25,7 +25,7 @@ pub(super) struct ExportCommand {
     /// Automerge file to write
     #[arg(long, value_name = "FILE")]
     automerge: PathBuf,
-    /// Member whose answers to export; in a blind or strict review only after the reveal [default: you]
+    /// Member whose answers to export; in a blind or strict review only after collecting has ended [default: you]
     #[arg(long, value_name = "MEMBER")]
     respondent: Option<String>,
     /// Export the assessment's shared decisions instead: agreed answers, comments, settings and the plan
@@ -78,10 +78,10 @@ impl ExportCommand {
             format!("{}'s answers in “{title}”", member.name)
         };
         if !workspace.may_pass_on(review, member.id) {
-            let headline = format!("No file may hold {description} before the reveal");
+            let headline = format!("No file may hold {description} until they are shown to all");
             return Err(Failure::failed(
                 headline,
-                "A facilitator reveals with `muster review reveal`",
+                "A facilitator does that with `muster review end-collecting`",
             ));
         }
         let lane = review.lanes.get(&member.id);

@@ -63,7 +63,7 @@ fn named_workspace(node_state: &NodeState, wanted: &str) -> Result<Arc<SyncedWor
     let locked = locked_workspaces(node_state);
     if let Some(id) = locked.iter().find(|it| match_name(&it.to_string(), wanted).is_some()) {
         let remedy = unlock_remedy(node_state, &[*id]);
-        return Err(Failure::failed(format!("Workspace {} is locked", id.short()), remedy));
+        return Err(Failure::failed(format!("Organisation {} is locked", id.short()), remedy));
     }
     // While a workspace is locked, one word of a name isn't enough: it may refer to the locked one.
     let by_name = |it: &Arc<SyncedWorkspace>| {
@@ -74,7 +74,7 @@ fn named_workspace(node_state: &NodeState, wanted: &str) -> Result<Arc<SyncedWor
         by_name(it).or_else(|| match_name(&it.workspace.id.to_string(), wanted))
     };
     let all = node_state.workspaces.values().cloned().collect();
-    match pick_match("workspace", wanted, all, fits, workspace_name) {
+    match pick_match("organisation", wanted, all, fits, workspace_name) {
         Err(Failure::Usage(advice)) if !locked.is_empty() => {
             let remedy = format!("{}. {}", describe_locked(node_state), advice.remedy);
             Err(Failure::usage(advice.headline, remedy))
@@ -96,25 +96,25 @@ fn only_workspace(node_state: &NodeState) -> Result<Arc<SyncedWorkspace>, Failur
                 Failure::failed(advice.headline, advice.remedy)
             }
             Some(unopened) => Failure::failed(
-                format!("The only workspace here can't be opened: {}", unopened.sentence),
+                format!("The only organisation here can't be opened: {}", unopened.sentence),
                 "`muster doctor` says more",
             ),
             None => match node_state.pending_joins.iter().max_by_key(|it| it.asked) {
                 Some(pending) => Failure::Failed(super::folder::explain_pending(pending)),
                 None => Failure::failed(
-                    "There is no workspace here yet",
-                    "Create one with `muster workspace create NAME --me NAME`, or `muster join TICKET`",
+                    "There is no organisation here yet",
+                    "Create one with `muster organisation create NAME --me NAME`, or `muster join INVITATION`",
                 ),
             },
         }),
         ([only], []) => Ok(Arc::clone(only)),
         _ => {
             let names: Vec<String> = all.iter().map(|it| workspace_name(it)).collect();
-            let mut remedy = format!("Choose one with --workspace: {}", list_names(&names));
+            let mut remedy = format!("Choose one with --organisation: {}", list_names(&names));
             if !locked.is_empty() {
                 remedy = format!("{remedy}. {}", describe_locked(node_state));
             }
-            Err(Failure::usage("There are several workspaces here", remedy))
+            Err(Failure::usage("There are several organisations here", remedy))
         }
     }
 }
@@ -134,7 +134,7 @@ fn describe_locked(node_state: &NodeState) -> String {
     let locked = locked_workspaces(node_state);
     let ids: Vec<String> = locked.iter().map(WorkspaceId::short).collect();
     let verb = if locked.len() == 1 { "is" } else { "are" };
-    let n = labels::count(locked.len(), "workspace", "workspaces");
+    let n = labels::count(locked.len(), "organisation", "organisations");
     format!("{n} {verb} locked ({}). {}", ids.join(", "), unlock_remedy(node_state, &locked))
 }
 

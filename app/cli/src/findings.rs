@@ -29,13 +29,13 @@ use super::{
 
 /// Write the summary, and choose, order and reword the findings
 ///
-/// Muster suggests both from the answers. They are signed with the result, and can't change after the review is closed.
+/// Muster suggests both from the answers. They are signed with the result, and can't change after the review is finished.
 /// A finding then keeps its number, and returns in later reviews until it is resolved.
 #[derive(Debug, clap::Args)]
 pub(super) struct FindingsCommand {
     #[command(subcommand)]
     change: Option<FindingsChange>,
-    /// Show findings from other people's answers even if this review is blind and you haven't submitted yours yet
+    /// Show findings from other people's answers even if this review is blind and you haven't sent yours yet
     #[arg(long)]
     early: bool,
 }

@@ -89,13 +89,13 @@ async fn add_folder(
     match kind {
         FolderKind::Backup if !has_backup => {
             out.line(format!("Your team shares {place}, so it stays a shared folder"))?;
-            out.note("It holds a complete copy of the workspace too. For a backup of your own, choose another folder.")?;
+            out.note("It holds a complete copy of the organisation's data too. For a backup of your own, choose another folder.")?;
         }
         FolderKind::Shared => {
             out.line(format!("“{name}” exchanges changes through {place} from now on"))?;
             out.note(
                 "Share this folder with your team. Members add it with `muster folder add PATH`; newcomers need a \
-                 ticket from `muster invite`.",
+                 invitation from `muster invite`.",
             )?;
         }
         FolderKind::Backup => {
@@ -118,7 +118,7 @@ async fn list_folders(session: &CliSession, out: &mut CliOutput) -> Result<(), F
     session.node().exchange_folders(session.synced_workspace()?.workspace.id).await?;
     let synced = session.synced_workspace()?;
     if synced.sync.folders.is_empty() {
-        out.line("This workspace uses no folder. `muster folder add PATH` adds one.")?;
+        out.line("This organisation uses no folder. `muster folder add PATH` adds one.")?;
     }
     for status in &synced.sync.folders {
         out.line(describe_status(&synced.workspace, status))?;

@@ -38,7 +38,7 @@ pub(super) struct GapsCommand {
     /// List every question
     #[arg(long)]
     all: bool,
-    /// Show gaps computed from other people's answers even if this review is blind and you haven't submitted yours yet
+    /// Show gaps computed from other people's answers even if this review is blind and you haven't sent yours yet
     #[arg(long)]
     early: bool,
 }

@@ -30,7 +30,7 @@ use super::{
     GlobalOptions, NetworkNeed, failure::Failure, files, out::CliOutput, session::CliSession,
 };
 
-/// Check every signature again and rebuild every view; or check a signed report, which needs no workspace
+/// Check every signature again and rebuild every view; or check a signed report, which needs no other data
 ///
 /// The command reads the whole log again. It needs no network.
 #[derive(Debug, clap::Args)]
@@ -58,7 +58,11 @@ impl VerifyCommand {
             out.line(format!("{files} checked, {} not here or damaged", found.files_missing))?;
         }
         if found.signatures > 0 || found.signatures_unchecked > 0 {
-            let n = labels::count(found.signatures, "sign-off holds", "sign-offs hold");
+            let n = labels::count(
+                found.signatures,
+                "signature under a result holds",
+                "signatures under results hold",
+            );
             let unchecked = match found.signatures_unchecked {
                 0 => String::new(),
                 n => format!(", {n} can't be checked here"),
@@ -84,8 +88,8 @@ impl VerifyCommand {
         }))?;
         if !alarms.is_empty() {
             let n = labels::count(alarms.len(), "entry", "entries");
-            let headline = format!("{n} of a reveal can't be what was submitted");
-            let remedy = "The submitted answers still count. Ask the person who revealed the review what happened";
+            let headline = format!("{n} from the end of collecting can't be what was sent");
+            let remedy = "The answers still count as they were sent. Ask the person who ended collecting what happened";
             return Err(Failure::failed(headline, remedy));
         }
         if ok {
@@ -125,8 +129,8 @@ const SYNC_REMEDY: &str = "Sync with another device: it sends what is missing he
 
 /// Check this installation, and say what to do about each problem
 ///
-/// Besides the workspaces, it checks the display, file dialogs, fonts, PDF, the keychain and the network. The
-/// command changes nothing. It sends nothing either, except to try the relay of a workspace that uses one.
+/// Besides the organisations' data, it checks the display, file dialogs, fonts, PDF, the keychain and the network. The
+/// command changes nothing. It sends nothing either, except to try the relay of an organisation that uses one.
 #[derive(Debug, clap::Args)]
 pub(super) struct DoctorCommand {
     /// Save a report for support: the checks and the diagnostic log, without answers, names or secrets
@@ -147,6 +151,15 @@ struct HealthFinding {
 }
 
 impl HealthFinding {
+    /// Returns the subject as users read it. JSON keeps the terms that scripts rely on.
+    fn label(&self) -> &'static str {
+        match self.subject {
+            "workspace" => "organisation",
+            "workspaces" => "organisations",
+            subject => subject,
+        }
+    }
+
     fn with_remedy(self, remedy: impl Into<String>) -> Self {
         Self { remedy: remedy.into(), ..self }
     }
@@ -182,7 +195,7 @@ impl DoctorCommand {
                     findings.extend(check_template(&session));
                     findings.extend(relay::check_relays(&session.node_state()).await);
                     findings.extend(session.removal_warning().map(|it| {
-                        bad_finding("removed", it).with_remedy("Ask an owner for a new ticket")
+                        bad_finding("removed", it).with_remedy("Ask an owner for a new invitation")
                     }));
                     node_state = session.node_state();
                     // The problems of the folders are among the findings.
@@ -200,7 +213,7 @@ impl DoctorCommand {
         );
         let verdict = print_findings(&findings, &data_dir, out);
         if let Some(path) = &self.report {
-            let checks: Vec<_> = findings.iter().map(|it| (it.mark(), it.subject)).collect();
+            let checks: Vec<_> = findings.iter().map(|it| (it.mark(), it.label())).collect();
             let report = diagnostics::support_report(&data_dir, &node_state, &checks);
             files::write_file(path, report.as_bytes(), self.force.into())?;
             out.note(format!("{}: {}", tr!("settings-support-saved"), path.display()))?;
@@ -225,7 +238,7 @@ fn print_findings(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     for it in findings {
-        out.line(format!("{}  {}: {}", it.mark(), it.subject, it.text))?;
+        out.line(format!("{}  {}: {}", it.mark(), it.label(), it.text))?;
         if !it.remedy.is_empty() {
             out.line(format!("       {}", it.remedy))?;
         }
@@ -261,9 +274,10 @@ fn check_writable(data_dir: &Path) -> HealthFinding {
     match muster_system::output_files::check_can_write(&existing.join("test"), &vec![0; TEST_SIZE])
     {
         Ok(()) if existing == data_dir => good_finding(subject, format!("{place} can be written")),
-        Ok(()) => {
-            good_finding(subject, format!("{place} is not there yet; the first workspace makes it"))
-        }
+        Ok(()) => good_finding(
+            subject,
+            format!("{place} is not there yet; it is created with the first organisation"),
+        ),
         Err(err) => bad_finding(
             subject,
             tr!(
@@ -322,8 +336,9 @@ fn check_clock(workspace: &Workspace) -> Option<HealthFinding> {
     let text =
         format!("“{}”: {}", workspace.name, muster_view::text::remarks::describe_clock(doubt));
     Some(
-        good_finding("clock", text)
-            .with_remedy("Check the date of this computer before you reveal, sign or close"),
+        good_finding("clock", text).with_remedy(
+            "Check the date of this computer before you end collecting, sign or finish",
+        ),
     )
 }
 
@@ -380,7 +395,7 @@ fn check_workspaces(session: &CliSession) -> Vec<HealthFinding> {
                 .with_remedy("Give its passphrase with `--unlock -` or `--passphrase-file FILE`")
         } else {
             bad_finding("damaged", text)
-                .with_remedy("Join again with a new ticket. Other members have what is missing")
+                .with_remedy("Join again with a new invitation. Other members have what is missing")
         });
     }
     if findings.is_empty() {

@@ -11,19 +11,19 @@ Assess the maturity of a security programme together, offline, without a server.
 Usage: muster [COMMAND]    Without a command, the window opens.
 
 A review, from start to finish. Each command names the next step.
-  workspace create   Set up your organisation
-  review open        Start a review, the same as last time
-  invite             Invite a colleague, who accepts with `muster join`
-  members add        Add a person without Muster, for a mail or an interview
-  answer             Answer a question
-  submit             Hand in your answers
-  review status      See who has answered
-  review reveal      End collecting, and let all members read all answers
-  agree              Record a decision; `check` records your own test
-  result             See the tier, the scores and the findings
-  review finish      Sign the result and close the review
-  report             Write a page for the board, slides or a full report
-  gaps               See what to improve next
+  organisation create    Set up your organisation
+  review open            Start a review, the same as last time
+  invite                 Invite a colleague, who accepts with `muster join`
+  members add            Add a person without Muster, for a mail or an interview
+  answer                 Answer a question
+  send                   Send your answers
+  review status          See who has answered
+  review end-collecting  End collecting, and let all members read all answers
+  agree                  Record a decision; `check` records your own test
+  result                 See the tier, the scores and the findings
+  review finish          Sign the result and finish the review
+  report                 Write a page for the board, slides or a full report
+  gaps                   See what to improve next
 
 `muster help COMMAND` explains one, and `muster help --all` lists all.
 `muster demo` plays an example, and `muster guide` has a guide for each role.
@@ -31,12 +31,12 @@ A review, from start to finish. Each command names the next step.
 
 /// Headings with their commands. Every command that isn't hidden is in one group.
 const GROUPS: [(&str, &[&str]); 7] = [
-    ("Set up", &["workspace", "framework", "assessment", "review"]),
+    ("Set up", &["organisation", "framework", "assessment", "review"]),
     (
         "Collect",
         &[
             "invite", "join", "members", "assign", "ask", "room", "answer", "answers", "evidence",
-            "submit",
+            "send",
         ],
     ),
     ("Discuss", &["disagreement", "agree", "check", "comment", "conflicts"]),

@@ -21,7 +21,7 @@ use super::{
     session::{CliSession, ReviewContext},
 };
 
-/// Show the events of the workspace, or all answers to a question in a review
+/// Show the events of the organisation, or all answers to a question in a review
 ///
 /// Events are in causal order. Their times are those of the devices on which they were recorded.
 #[derive(Debug, clap::Args)]
@@ -29,7 +29,7 @@ pub(super) struct HistoryCommand {
     /// Show all answers to this question in the review, replaced and agreed ones too, as far as this device can read them
     #[arg(long, value_name = "QUESTION")]
     question: Option<String>,
-    /// Read other people's answers even if this review is blind and you haven't submitted yours yet
+    /// Read other people's answers even if this review is blind and you haven't sent yours yet
     #[arg(long, requires = "question")]
     early: bool,
 }

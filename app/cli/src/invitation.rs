@@ -67,9 +67,9 @@ impl From<RoleArgument> for Role {
     }
 }
 
-/// Make a ticket that lets a person join
+/// Create an invitation that lets a person join
 ///
-/// The ticket is a secret. Each person who has it can join with its role until it is used up or expires. With a shared
+/// The invitation is a secret. Each person who has it can join with its role until it is used up or expires. With a shared
 /// folder (`muster folder add PATH`), you needn't be online when they do.
 #[derive(Debug, clap::Args)]
 pub(super) struct InviteCommand {
@@ -88,13 +88,13 @@ pub(super) struct InviteCommand {
     /// Note for yourself and other owners, such as the person's name
     #[arg(long, default_value = "")]
     note: String,
-    /// Create the ticket for another of your own devices
+    /// Create the invitation for another of your own devices
     #[arg(long, conflicts_with_all = ["role", "dimensions", "uses"])]
     own_device: bool,
     /// Print it as a QR code too
     #[arg(long)]
     qr: bool,
-    /// Write the ticket to this file
+    /// Write the invitation to this file
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     /// Overwrite the file if it exists
@@ -152,7 +152,7 @@ impl InviteCommand {
         if turns_network_on {
             session.node().set_mode(workspace, NetworkMode::Lan).await?;
             out.note(
-                "So that the ticket can be used, this workspace may use this network from now on. \
+                "So that the invitation can be used, Muster may use this network for this organisation from now on. \
                  `muster network off` undoes this.",
             )?;
         }
@@ -190,7 +190,7 @@ impl InviteCommand {
     ) -> Result<(), Failure> {
         let text = ticket.to_string();
         let too_long = |err: qrcode::types::QrError| {
-            Failure::failed(format!("The ticket does not fit a QR code: {err}"), "Use its text")
+            Failure::failed(format!("The invitation does not fit a QR code: {err}"), "Use its text")
         };
         if let Some(path) = &self.out {
             files::write_file(path, ticket.file_text().as_bytes(), self.force.into())?;
@@ -216,7 +216,7 @@ impl InviteCommand {
             1 => "Give it to one person only.".to_owned(),
             n => format!("It works {n} times, and an owner lets each person in."),
         };
-        out.note(format!("Whoever has this ticket can {permission}. {advice}"))?;
+        out.note(format!("Whoever has this invitation can {permission}. {advice}"))?;
         out.note(explain_route(ticket, if self.own_device { "" } else { " --me NAME" }))?;
         out.json(json!({ "ticket": text, "folder": ticket.folder }))
     }
@@ -226,11 +226,11 @@ impl InviteCommand {
 pub(super) fn explain_route(ticket: &Ticket, options: &str) -> String {
     match &ticket.folder {
         Some(name) => format!(
-            "Send the ticket, and share the folder “{name}”. On the new device: `muster join TICKET{options} --folder \
+            "Send the invitation, and share the folder “{name}”. On the new device: `muster join INVITATION{options} --folder \
              PATH`. The request is handled when a member next uses Muster, so you needn't stay online."
         ),
         None if ticket.hosts.is_empty() => format!(
-            "It names no device, so it works by file only: `muster join TICKET{options} --out FILE`. A shared folder is \
+            "It names no device, so it works by file only: `muster join INVITATION{options} --out FILE`. A shared folder is \
              easier: `muster folder add PATH`, then invite again."
         ),
         None => "It works while `muster serve` or the window runs here and can be reached. For people elsewhere, use a \
@@ -263,7 +263,7 @@ pub(super) async fn tell_other_hosts(
     let informed = synced.sync.peers.iter().filter(|(id, it)| it.has_everything && is_host(**id));
     for (device, _) in informed {
         let owner = super::network::device_owner(&synced.workspace, *device);
-        out.note(format!("{owner}'s device takes the ticket too, while this one is off."))?;
+        out.note(format!("{owner}'s device takes the invitation too, while this one is off."))?;
     }
     Ok(())
 }
@@ -347,13 +347,13 @@ async fn revoke_invitation(
     out.json(json!({ "revoked": invite }))
 }
 
-/// Join a workspace with a ticket
+/// Join an organisation with an invitation
 ///
-/// Members can't see you before you join. --look shows what the ticket is for, without joining.
+/// Members can't see you before you join. --look shows what the invitation is for, without joining.
 #[derive(Debug, clap::Args)]
 pub(super) struct JoinCommand {
-    /// Ticket, a file that contains it, or - for standard input
-    #[arg(value_name = "TICKET|FILE|-")]
+    /// Invitation, a file that contains it, or - for standard input
+    #[arg(value_name = "INVITATION|FILE|-")]
     ticket: String,
     /// Your name, as others will see it; not needed when adding another of your own devices
     #[arg(long, value_name = "NAME")]
@@ -364,7 +364,7 @@ pub(super) struct JoinCommand {
     /// Join through the team's shared folder, at this place on this computer; nothing goes over the network
     #[arg(long, value_name = "PATH", conflicts_with_all = ["look", "out"])]
     folder: Option<PathBuf>,
-    /// Show what the ticket is for, without joining
+    /// Show what the invitation is for, without joining
     #[arg(long)]
     look: bool,
     /// Write a request to join to this file, for a member to accept; nothing goes over the network
@@ -396,7 +396,7 @@ impl JoinCommand {
         let Some(name) = ticket.folder.clone() else {
             return self.join_by_network(session, ticket, out).await;
         };
-        let headline = format!("This ticket leads through the shared folder “{name}”");
+        let headline = format!("This invitation leads through the shared folder “{name}”");
         let remedy = "Add --folder PATH, with the place of that folder on this computer";
         if ticket.hosts.is_empty() || session.mode() == Some(NetworkMode::Off) {
             return Err(Failure::usage(headline, remedy));
@@ -439,7 +439,9 @@ impl JoinCommand {
         }
         out.line(format!("{}.\n{}.", advice.headline, advice.remedy))?;
         if self.me.is_none() {
-            out.note("Without --me, only a ticket for a further device of yours is accepted.")?;
+            out.note(
+                "Without --me, only an invitation for a further device of yours is accepted.",
+            )?;
         }
         Ok(())
     }
@@ -451,7 +453,7 @@ impl JoinCommand {
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
         if ticket.hosts.is_empty() {
-            let headline = "This ticket names no device, so it works by file only";
+            let headline = "This invitation names no device, so it works by file only";
             return Err(Failure::usage(
                 headline,
                 "Add --out FILE, and send the file to the inviter",
@@ -478,7 +480,7 @@ impl JoinCommand {
                 Err(Failure::Command(CommandError::Ticket(why)))
                     if self.me.is_none() && why == english_refusal(&Refusal::nameless_member()) =>
                 {
-                    let headline = "This ticket brings in a new member, who needs a name";
+                    let headline = "This invitation brings in a new member, who needs a name";
                     return Err(Failure::usage(headline, "Add --me NAME"));
                 }
                 progress => progress.map_err(|it| explain_rejoining(session, workspace, it))?,
@@ -491,7 +493,7 @@ impl JoinCommand {
         };
         out.json(json!({ "workspace": workspace, "joined": false, "verification_words": words }))?;
         let headline = format!("An owner must admit you first. Your words are: {words}");
-        let remedy = "Compare the words with the owner, then join again with the same ticket";
+        let remedy = "Compare the words with the owner, then join again with the same invitation";
         Err(Failure::decision(headline, remedy))
     }
 
@@ -518,7 +520,9 @@ impl JoinCommand {
              import BUNDLE` here. Your words are: {words}"
         ))?;
         if self.me.is_none() {
-            out.note("Without --me, only a ticket for a further device of yours is accepted.")?;
+            out.note(
+                "Without --me, only an invitation for a further device of yours is accepted.",
+            )?;
         }
         out.json(json!({
             "workspace": request.workspace, "joined": false, "verification_words": words, "file": path,
@@ -549,7 +553,7 @@ fn explain_rejoining(session: &CliSession, workspace: WorkspaceId, failure: Fail
         )
     };
     let remedy = format!(
-        "{purpose}: save your answers with `muster answers export answers.csv`, run `muster workspace remove \"{name}\" \
+        "{purpose}: save your answers with `muster answers export answers.csv`, run `muster organisation remove \"{name}\" \
          --yes`, repeat this command, and import them again with `muster answers import answers.csv`"
     );
     Failure::failed(headline, remedy)
@@ -563,7 +567,7 @@ fn note_former_members(workspace: &Workspace, out: &mut CliOutput) -> Result<(),
         return Ok(());
     }
     out.note(format!(
-        "With this ticket, a former member ({}) would count as another person. `muster members reinvite NAME` brings \
+        "With this invitation, a former member ({}) would count as another person. `muster members reinvite NAME` brings \
          them back with their answers",
         names.join(", ")
     ))
@@ -573,10 +577,10 @@ fn note_former_members(workspace: &Workspace, out: &mut CliOutput) -> Result<(),
 fn note_relays(ticket: &Ticket, mode: NetworkMode, out: &mut CliOutput) -> Result<(), Failure> {
     match (mode, &ticket.relay) {
         (NetworkMode::Relay, Some(relay)) => {
-            out.note(format!("The ticket leads through the inviter's own relay, {}", relay.url))
+            out.note(format!("The invitation leads through the inviter's own relay, {}", relay.url))
         }
         (NetworkMode::Public, _) => {
-            out.note("The ticket leads through the public relays of the company number 0")
+            out.note("The invitation leads through the public relays of the company number 0")
         }
         (NetworkMode::Off | NetworkMode::Lan | NetworkMode::Loopback | NetworkMode::Relay, _) => {
             Ok(())
@@ -602,7 +606,7 @@ async fn wait_for_reply<T>(
 fn explain_failed_join(err: CommandError) -> Failure {
     let CommandError::Relay(problem) = err else { return err.into() };
     let advice::Advice { headline, remedy } = advice::on_relay_problem(problem);
-    let otherwise = "Or join through your team's shared folder (`muster join TICKET --folder PATH`), or with a request \
+    let otherwise = "Or join through your team's shared folder (`muster join INVITATION --folder PATH`), or with a request \
                      file (`--out FILE`)";
     Failure::failed(headline, format!("{remedy}. {otherwise}"))
 }
@@ -627,12 +631,12 @@ fn print_joined(
         && me != given_name
     {
         out.note(format!(
-            "The ticket is for a further device of {me}; the name {given_name} isn't used."
+            "The invitation is for a further device of {me}; the name {given_name} isn't used."
         ))?;
     }
     if joined.as_ref().is_some_and(|it| it.sync.mode == NetworkMode::Lan) {
         out.note(
-            "So that your answers reach the others, this workspace may use this network from now on. \
+            "So that your answers reach the others, Muster may use this network for this organisation from now on. \
              `muster network off` undoes this.",
         )?;
     }
@@ -650,7 +654,7 @@ pub(super) fn describe_joined(workspace: &Workspace) -> String {
 }
 
 fn print_preview(preview: &InvitePreview, out: &mut CliOutput) -> Result<(), Failure> {
-    out.line(format!("Workspace: {}", preview.workspace))?;
+    out.line(format!("Organisation: {}", preview.workspace))?;
     out.line(format!("Invited by: {}", preview.inviter))?;
     out.line(format!("You would be: {}", labels::role_within(preview.role)))?;
     if !preview.dimensions.is_empty() {
@@ -675,7 +679,10 @@ fn read_ticket(given: &str) -> Result<Ticket, Failure> {
     // An argument with a file extension is a mistyped path: a ticket has no dot, unless it is part of a link.
     if path.extension().is_some() && !given.contains("://") {
         let headline = tr!("files-no-file", path = given);
-        return Err(Failure::failed(headline, "Give the path of the ticket, or the ticket itself"));
+        return Err(Failure::failed(
+            headline,
+            "Give the path of the invitation, or the invitation itself",
+        ));
     }
     find_ticket(given.as_bytes())
 }

@@ -89,8 +89,8 @@ use muster_view::text::{advice::english_refusal, screen::Screen, unfinished};
 
 /// Assess the maturity of a security programme together, offline, without a server.
 ///
-/// Without a command the window opens; `muster FILE` opens a ticket, bundle, request or framework in it. Every command
-/// works beside a running window on the same data directory. The window and `serve` see a new workspace at their next
+/// Without a command the window opens; `muster FILE` opens an invitation, bundle, request or framework in it. Every command
+/// works beside a running window on the same data directory. The window and `serve` see a new organisation at their next
 /// start.
 #[derive(Debug, Parser)]
 #[command(name = "muster", version, after_long_help = AFTER_HELP)]
@@ -115,7 +115,7 @@ How to name things:
   dimension  the id, or the beginning of id or title
   target     a level as above, or a tier of the dimension by id or name
   action     the beginning of id or title
-  review     the title, any word of it, or the id; without --review the one opened last that is not closed
+  review     the title, any word of it, or the id; without --review the one opened last that is not finished
 
 For machines: --json prints one object, always with \"format\": 1. New keys may come; a key never changes its \
 meaning within a format. Numbers that decide are exact decimals or fractions, as text. `result --json` has tier, \
@@ -156,18 +156,18 @@ impl From<bool> for UserConsent {
 #[derive(Debug, Clone, clap::Args)]
 #[command(next_help_heading = "Options of every command")]
 pub struct GlobalOptions {
-    /// Folder of the workspaces
+    /// Folder with the organisations' data
     #[arg(
         long,
         global = true,
         value_name = "DIR",
-        help = "Folder of the workspaces [env: MUSTER_DATA_DIR] [default: your user's data directory]"
+        help = "Folder with the organisations' data [env: MUSTER_DATA_DIR] [default: your user's data directory]"
     )]
     data_dir: Option<PathBuf>,
-    /// Workspace, by name or id; needed if there are several
-    #[arg(long, global = true, value_name = "NAME|ID")]
+    /// Organisation, by name or id; needed if there are several
+    #[arg(long = "organisation", alias = "workspace", global = true, value_name = "NAME|ID")]
     workspace: Option<String>,
-    /// Review, by title or id [default: the latest one that is not closed]
+    /// Review, by title or id [default: the latest one that is not finished]
     #[arg(long, global = true, value_name = "TITLE|ID")]
     review: Option<String>,
     /// Print one JSON object
@@ -179,16 +179,16 @@ pub struct GlobalOptions {
     /// Exchange only with programs on this computer (127.0.0.1)
     #[arg(long, global = true, value_name = "127.0.0.1", value_parser = parse_loopback)]
     bind: Option<IpAddr>,
-    /// Ask for the passphrase of a protected workspace, or read it from a pipe
+    /// Ask for the passphrase of a protected organisation, or read it from a pipe
     #[arg(long, global = true, value_name = "-", value_parser = files::parse_stdin_mark)]
     unlock: Option<String>,
-    /// File with the passphrase of a protected workspace
+    /// File with the passphrase of a protected organisation
     #[arg(
         long,
         global = true,
         value_name = "FILE",
         conflicts_with = "unlock",
-        help = "File with the passphrase of a protected workspace [env: MUSTER_PASSPHRASE_FILE]"
+        help = "File with the passphrase of a protected organisation [env: MUSTER_PASSPHRASE_FILE]"
     )]
     passphrase_file: Option<PathBuf>,
     /// Print exchanges with other devices and diagnostic details to standard error
@@ -221,7 +221,7 @@ impl GlobalOptions {
     /// Returns the passphrase of protected workspaces, if one was given.
     fn passphrase(&self) -> Result<Option<Passphrase>, Failure> {
         if self.unlock.is_some() {
-            return files::read_passphrase("Passphrase of the workspace:").map(Some);
+            return files::read_passphrase("Passphrase of the organisation:").map(Some);
         }
         let file = self.passphrase_file.clone();
         let file = file.or_else(|| path_from_env("MUSTER_PASSPHRASE_FILE"));
@@ -265,8 +265,8 @@ enum CliCommand {
 /// variant here, because clap ignores the doc comments of enums.
 #[derive(Debug, Subcommand)]
 enum DataCommand {
-    /// Create, list, show or remove workspaces
-    #[command(subcommand)]
+    /// Create, list, show or remove organisations
+    #[command(subcommand, name = "organisation", alias = "workspace")]
     Workspace(workspace::WorkspaceCommand),
     /// Work together through a shared folder, or keep a backup in one
     ///
@@ -287,7 +287,7 @@ enum DataCommand {
     /// Apply a framework to a scope
     #[command(subcommand)]
     Assessment(assessment::AssessmentCommand),
-    /// Open, follow, reveal and close reviews
+    /// Open and follow reviews, end collecting, and finish them
     #[command(subcommand)]
     Review(review::ReviewCommand),
     Answer(answer::AnswerCommand),
@@ -297,10 +297,11 @@ enum DataCommand {
     Answers(answer::sheet::AnswersCommand),
     /// Add files and links to answers, list them, and open them
     ///
-    /// Files are encrypted and synced with the workspace. Only members who can read the answer can open it.
+    /// Files are encrypted and synced with the organisation's other data. Only members who can read the answer can open it.
     #[command(subcommand)]
     Evidence(evidence::EvidenceCommand),
     Room(room::RoomCommand),
+    #[command(name = "send", alias = "submit")]
     Submit(review::SubmitCommand),
     Agree(board::AgreeCommand),
     Check(check::CheckCommand),
@@ -548,7 +549,7 @@ async fn run_in_session(
         out.note(notice)?;
     }
     let state_before = command.receives_changes().then(|| session.node_state());
-    // `submit` says itself where the answers are.
+    // `send` says itself where the answers are.
     let deliveries_before =
         (!matches!(command, DataCommand::Submit(_))).then(|| session.initial_state());
     let last_step = next_step::LastStep::of(&command);
@@ -653,7 +654,7 @@ mod tests {
             parse(&words).map(|it| format!("{:?}", it.command))
         };
         for group in [
-            "workspace",
+            "organisation",
             "folder",
             "members",
             "review",
@@ -666,6 +667,24 @@ mod tests {
             assert_eq!(group_alone, parsed(&format!("muster {group} list")).unwrap());
         }
         assert!(parsed("muster bundle").is_err(), "there is no list of bundles");
+    }
+
+    #[test]
+    fn the_names_of_the_first_release_still_work() {
+        let parsed =
+            |line: &str| format!("{:?}", CliArgs::try_parse_from(line.split(' ')).unwrap());
+        for (old, new) in [
+            ("muster workspace list", "muster organisation list"),
+            ("muster submit --workspace Quay", "muster send --organisation Quay"),
+            ("muster review reveal", "muster review end-collecting"),
+            ("muster review close", "muster review finish-unsigned"),
+            (
+                "muster report --out a.md --sections sign-off",
+                "muster report --out a.md --sections signatures",
+            ),
+        ] {
+            assert_eq!(parsed(old), parsed(new));
+        }
     }
 
     #[test]

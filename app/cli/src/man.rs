@@ -28,8 +28,11 @@ pub(super) fn write_manual(mut muster: Command, shortcuts: &[(String, &str)]) ->
         out.paragraph(part);
     }
     out.heading("ENVIRONMENT");
-    out.item("MUSTER_DATA_DIR", "Folder of the workspaces; --data-dir takes precedence.");
-    out.item("MUSTER_PASSPHRASE_FILE", "File with the passphrase of protected workspaces.");
+    out.item(
+        "MUSTER_DATA_DIR",
+        "Folder with the organisations' data; --data-dir takes precedence.",
+    );
+    out.item("MUSTER_PASSPHRASE_FILE", "File with the passphrase of protected organisations.");
     out.item(
         "MUSTER_LANGUAGE",
         "Language of the window, and of reports and sheets without --language: en or de.",

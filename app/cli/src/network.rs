@@ -107,7 +107,7 @@ impl SyncCommand {
         let devices = before.workspace.members.values().flat_map(Member::own_devices);
         if to.is_empty() && devices.count() < 2 {
             let remedy = "`muster invite` brings in a colleague, or another device of yours";
-            return Err(Failure::failed("No other device is in this workspace yet", remedy));
+            return Err(Failure::failed("No other device is in this organisation yet", remedy));
         }
         let summary = self.exchange(session, workspace, to).await?;
         let synced = finish_sync(session, &summary, out).await?;

@@ -101,7 +101,7 @@ pub(super) fn print(
     }
     let review = session.review_name().filter(|_| !command.starts_with("review open"));
     let mut words = vec![command];
-    for (option, name) in [("--workspace", session.workspace_name()), ("--review", review)] {
+    for (option, name) in [("--organisation", session.workspace_name()), ("--review", review)] {
         words.extend(name.map(|it| format!("{option} {}", quote_for_shell(Path::new(it)))));
     }
     out.note(format!("Next: `muster {}` {effect}.", words.join(" ")))
@@ -146,7 +146,7 @@ fn while_collecting(context: &ReviewContext, last: &LastStep) -> Option<NextStep
             return Some(step);
         }
         if workspace.awaited_members(review).contains(&me) {
-            return Some(step("submit", "hands in your answers"));
+            return Some(step("send", "passes your answers on for discussion"));
         }
     }
     if workspace.is_alone() {
@@ -162,15 +162,15 @@ fn while_collecting(context: &ReviewContext, last: &LastStep) -> Option<NextStep
     Some(match (awaited, last) {
         (0, _) if is_invitation_unused => step(
             "review status",
-            "shows who has joined; `muster review reveal` ends collecting without them",
+            "shows who has joined; `muster review end-collecting` ends collecting without them",
         ),
-        (0, _) => step("review reveal", "ends collecting"),
+        (0, _) => step("review end-collecting", "ends collecting"),
         (n, LastStep::SawStatus) => {
             let people = labels::count(n, "person", "people");
             step(
                 "ask",
                 format!(
-                    "writes to the {people} still missing; `muster review reveal` ends collecting without them"
+                    "writes to the {people} still missing; `muster review end-collecting` ends collecting without them"
                 ),
             )
         }
@@ -229,7 +229,7 @@ fn after_collecting(context: &ReviewContext, last: &LastStep) -> Option<NextStep
     Some(match (last, pending) {
         (LastStep::SawResult | LastStep::Reported | LastStep::SawGaps, _) if !leads => return None,
         (LastStep::SawResult | LastStep::Reported | LastStep::SawGaps, _) => {
-            step("review finish", "signs the result and closes the review")
+            step("review finish", "signs the result and finishes the review")
         }
         (LastStep::Discussed, Some(question)) => {
             let name = quote_for_shell(Path::new(&labels::short_name(question)));

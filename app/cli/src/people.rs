@@ -61,7 +61,7 @@ pub(super) enum MembersCommand {
     },
     /// Correct the name of a member
     ///
-    /// Members can correct their own name; facilitators and owners can correct any name. Signed and closed
+    /// Members can correct their own name; facilitators and owners can correct any name. Signed and finished
     /// reviews keep the former name, and so does `muster history`.
     Rename {
         /// Member: `me`, a name, any word of it, or the beginning of an id
@@ -101,7 +101,7 @@ pub(super) enum MembersCommand {
     Remove {
         /// Member: the full name, or the id
         who: String,
-        /// Also take their answers out of reviews that are neither signed nor closed; reports say so. This works for
+        /// Also take their answers out of reviews that are neither signed nor finished; reports say so. This works for
         /// a member who is removed already
         #[arg(long)]
         with_answers: bool,
@@ -117,14 +117,14 @@ pub(super) enum MembersCommand {
         #[arg(long)]
         yes: bool,
     },
-    /// Create a ticket for a member who lost all their devices, so they can rejoin with their answers
+    /// Create an invitation for a member who lost all their devices, so they can rejoin with their answers
     ///
-    /// This is also how a guest begins to use Muster: they join with the ticket, keep the answers that were recorded for
+    /// This is also how a guest begins to use Muster: they join with the invitation, keep the answers that were recorded for
     /// them, and answer on their own device from then on.
     Reinvite {
         /// Member: a name, or the beginning of a name or id
         who: String,
-        /// Write the ticket to this file instead of printing it
+        /// Write the invitation to this file instead of printing it
         #[arg(long, value_name = "FILE")]
         out: Option<std::path::PathBuf>,
         /// Overwrite the file if it exists
@@ -149,7 +149,7 @@ pub(super) enum MembersCommand {
     },
     /// Become an owner with the recovery code
     ///
-    /// This is for a device that is in the workspace. On a new device, use `muster restore`.
+    /// This is for a device that is in the organisation. On a new device, use `muster restore`.
     Recover {
         #[command(flatten)]
         code: CodeOption,

@@ -18,12 +18,14 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
         Refusal::RoleTooLow(Permission::SignOff(_)) => {
             "A facilitator asks with `muster sign --ask NAME`"
         }
-        Refusal::NotRevealed | Refusal::AgreedBeforeReveal => "`muster review reveal` reveals it",
+        Refusal::NotRevealed | Refusal::AgreedBeforeReveal => {
+            "`muster review end-collecting` shows the answers to all"
+        }
         Refusal::EarlierFinding => "Use `muster findings change NUMBER --state resolved`",
         Refusal::AcceptedWithoutResponse => "Add --response TEXT",
         Refusal::PlannedAlready => "Use --title, or change the action with `muster action set`",
-        Refusal::NotClosed { .. } => "Close its reviews with `muster review close` first",
-        Refusal::LateNotSubmitted => "Run `muster submit` on their device, and sync",
+        Refusal::NotClosed { .. } => "Finish its reviews with `muster review finish` first",
+        Refusal::LateNotSubmitted => "Run `muster send` on their device, and sync",
         Refusal::SameVersion => "Name another with --to",
         Refusal::OtherFramework => {
             "No more than half of the questions are the same. Create another assessment with `muster assessment create`"
@@ -72,7 +74,7 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
         Refusal::ClosedToSettings | Refusal::Setting(SettingError::NoReview(_)) => {
             "`muster review open TITLE` opens a review, which begins with what was set last"
         }
-        Refusal::JudgedBeforeReveal => "Once all have answered, use `muster review reveal`",
+        Refusal::JudgedBeforeReveal => "Once all have answered, use `muster review end-collecting`",
         Refusal::ExerciseRunning { .. } => {
             "A facilitator or owner ends it with `muster exercise end`"
         }
@@ -89,7 +91,7 @@ pub(super) fn for_caution(caution: &Caution) -> Option<&'static str> {
     Some(match caution {
         Caution::Clock(_) => "`muster doctor` compares the clock with the records.",
         // Assessments and reviews.
-        Caution::StaysSecret => "`muster review reveal` does that.",
+        Caution::StaysSecret => "`muster review end-collecting` does that.",
         Caution::UndecidedAnswers(_) | Caution::ConflictingAgreements(..) => {
             "`muster conflicts` shows both."
         }
@@ -110,7 +112,7 @@ pub(super) fn for_caution(caution: &Caution) -> Option<&'static str> {
         Caution::AnswersStay { can_exclude: true, .. } => {
             "--with-answers takes the answers out too."
         }
-        Caution::LastDevice(_) => "`muster members reinvite NAME` creates the ticket.",
+        Caution::LastDevice(_) => "`muster members reinvite NAME` creates the invitation.",
         _ => return None,
     })
 }

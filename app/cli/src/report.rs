@@ -59,7 +59,7 @@ impl ReportFormatArgument {
 /// be written as CSV or signed JSON. Its answers in Excel and CSV can be imported again with `muster answers import`.
 ///
 /// The same review with the same options gives the same file, byte for byte. Until every requested signature is there,
-/// each page is marked as a draft. Before the reveal of a blind review there is no result, and the record has only your own
+/// each page is marked as a draft. Until collecting ends in a blind review, there is no result, and the record has only your own
 /// answers. Sections can be chosen for PDF, HTML, Word, Markdown and Excel.
 #[derive(Debug, clap::Args)]
 pub(super) struct ReportCommand {
@@ -75,7 +75,7 @@ pub(super) struct ReportCommand {
     #[command(flatten)]
     language: LanguageOption,
     /// Sections: summary, findings, benchmarks, result, applicability, gaps, actions, trend, questions, people, method,
-    /// sign-off; with --record also disagreement, agreed, answers, comments, devices [default: all]
+    /// signatures; with --record also disagreement, agreed, answers, comments, devices [default: all]
     #[arg(long, value_name = "SECTION,…", value_delimiter = ',')]
     sections: Vec<ReportSection>,
     /// One page for the board
@@ -144,7 +144,7 @@ impl ReportCommand {
         }
         if context.review.hides_answers() {
             out.note(
-                "This review is blind and not revealed: the file has no result, and no answers of others.",
+                "This review is blind, and its answers haven't been shown to all: the file has no result, and no answers of others.",
             )?;
         }
         out.json(json!({
@@ -260,10 +260,7 @@ pub(super) fn verify_report(path: &Path, out: &mut CliOutput) -> Result<(), Fail
     for it in &found.sign_off {
         let what = if it.is_current { "this result" } else { "an earlier state of it" };
         let device = it.device.short();
-        out.line(format!(
-            "Signed off by {} (device {device}): {what}, {}",
-            it.name, it.fingerprint
-        ))?;
+        out.line(format!("Signed by {} (device {device}): {what}, {}", it.name, it.fingerprint))?;
     }
     let sign_off: Vec<serde_json::Value> = found
         .sign_off

@@ -23,7 +23,7 @@ use super::{
 /// Maximum size of a file with a recovery code, in bytes.
 const MAX_CODE_FILE: u64 = 4 << 10;
 
-/// Restore a workspace on a new device, with the recovery code
+/// Restore an organisation's data on a new device, with the recovery code
 ///
 /// Any complete copy will do: your backup folder, the team's shared folder, a bundle with all changes, a copy of a data
 /// folder, or a colleague's device while Muster runs there. This device becomes an owner's, and goes on using a backup

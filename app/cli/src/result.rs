@@ -46,7 +46,7 @@ pub(super) struct ResultCommand {
     /// Show the categories of another framework, each with the levels of the answers that relate to it
     #[arg(long = "as", value_name = "FRAMEWORK")]
     other_framework: Option<String>,
-    /// Show the result of other people's answers even if this review is blind and you haven't submitted yours yet
+    /// Show the result of other people's answers even if this review is blind and you haven't sent yours yet
     #[arg(long)]
     early: bool,
 }

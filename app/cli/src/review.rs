@@ -46,18 +46,19 @@ use super::{
 pub(super) enum ReviewCommand {
     Open(OpenCommand),
     Import(import::ImportCommand),
-    /// Show each member's progress and who has submitted
+    /// Show each member's progress and whose answers are ready
     Status,
-    /// Let all members read all answers
+    /// End collecting, and let all members read all answers
+    #[command(name = "end-collecting", alias = "reveal")]
     Reveal {
-        /// Reveal even if some people have not submitted, or the clock looks wrong
+        /// End it even if some people's answers haven't arrived, or the clock looks wrong
         #[arg(long)]
         yes: bool,
     },
-    /// Let answers count that were submitted too late for the reveal
+    /// Let answers count that arrived after collecting had ended
     ///
-    /// Facilitators and owners can do this until the review is signed or closed. It can't be undone. Status, X-ray and
-    /// the record says who accepted the answers, and whether their author could read the others' answers first.
+    /// Facilitators and owners can do this until the review is signed or finished. It can't be undone. Status, X-ray and
+    /// the record say who accepted the answers, and whether their author could read the others' answers first.
     AcceptLate {
         /// Member: a name, or the beginning of a name or id
         who: String,
@@ -65,9 +66,9 @@ pub(super) enum ReviewCommand {
         #[arg(long)]
         yes: bool,
     },
-    /// Sign the result and close the review, in one step
+    /// Sign the result and finish the review, in one step
     ///
-    /// It also submits your answers and those that you recorded, and lets all members read all answers. It can't be
+    /// It also counts your answers and those that you recorded as sent, ends collecting, and lets all members read all answers. It can't be
     /// undone. Others can still sign afterwards.
     Finish {
         /// Note with your signature
@@ -77,18 +78,19 @@ pub(super) enum ReviewCommand {
         #[arg(long)]
         yes: bool,
     },
-    /// Close the review and freeze its result. You can still add comments, targets and actions
+    /// Finish the review without signing, and freeze its result. You can still add comments, targets and actions
+    #[command(name = "finish-unsigned", alias = "close")]
     Close {
-        /// Close even if something is unfinished, the X-ray has findings, or the clock looks wrong
+        /// Finish even if something is unfinished, the X-ray has findings, or the clock looks wrong
         #[arg(long)]
         yes: bool,
     },
-    /// Rename a review, even a closed one
+    /// Rename a review, even a finished one
     ///
-    /// Future reports use the new title; if the review is signed or closed, they also name the earlier one.
+    /// Future reports use the new title; if the review is signed or finished, they also name the earlier one.
     #[command(allow_missing_positional = true)]
     Rename {
-        /// Current title or id [default: the latest one that is not closed]
+        /// Current title or id [default: the latest one that is not finished]
         #[arg(value_name = "REVIEW")]
         which: Option<String>,
         /// New title
@@ -107,10 +109,10 @@ pub(super) enum ReviewCommand {
     /// Remove a review that was opened by mistake
     ///
     /// Its answers, agreed answers and comments are hidden on every device and no longer count. Targets
-    /// and actions stay. Facilitators can remove an open review; owners can also remove a revealed or closed one. A
+    /// and actions stay. Facilitators can remove an open review; owners can also remove one after collecting has ended. A
     /// signed review can't be removed.
     Remove {
-        /// Title or id [default: the latest one that is not closed]
+        /// Title or id [default: the latest one that is not finished]
         #[arg(value_name = "REVIEW")]
         which: Option<String>,
         /// Remove it even if it has answers or has ended
@@ -167,10 +169,10 @@ pub(super) struct OpenCommand {
 #[derive(Debug, clap::Args)]
 #[group(id = "secrecy", multiple = false)]
 pub(super) struct SecrecyArguments {
-    /// Respondents can't see each other's answers before the reveal. Facilitators and owners can
+    /// Respondents can't see each other's answers until collecting ends. Facilitators and owners can
     #[arg(long)]
     blind: bool,
-    /// No member, not even a facilitator or owner, can see other people's answers before the reveal
+    /// No member, not even a facilitator or owner, can see other people's answers until collecting ends
     #[arg(long)]
     strict: bool,
     /// All members see answers as they come
@@ -246,7 +248,10 @@ impl OpenCommand {
         if self.short {
             let remedy =
                 "Open the review without it, then use `muster assessment set --baseline short`";
-            return Err(Failure::usage("--short is for a workspace without an assessment", remedy));
+            return Err(Failure::usage(
+                "--short is for an organisation without an assessment",
+                remedy,
+            ));
         }
         let found =
             match (&self.assessment, like.and_then(|it| workspace.assessments.get(&it.assessment)))
@@ -353,7 +358,7 @@ fn print_status(
         out.line(format!("Answers are wanted by {due}"))?;
     }
     notes::same_titles(context.workspace()).iter().try_for_each(|it| out.line(it))?;
-    let mut rows = vec![["member", "answered", "submitted", ""].map(str::to_owned).into()];
+    let mut rows = vec![["member", "answered", "ready", ""].map(str::to_owned).into()];
     let mut people = Vec::new();
     for lane in review.lanes.values() {
         rows.push(lane_row(context, lane));
@@ -470,7 +475,7 @@ fn list_reviews(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failur
         let assessment = has_several_assessments.then(|| assessment.to_owned());
         std::iter::once(title.to_owned()).chain(assessment).chain(rest).collect()
     };
-    let headings = ["id", "state", "secrecy", "submitted"].map(str::to_owned);
+    let headings = ["id", "state", "secrecy", "ready"].map(str::to_owned);
     let mut rows = vec![row("title", "assessment", headings)];
     for review in &all {
         let submitted = review.lanes.values().filter(|it| it.submitted.is_some()).count();
@@ -534,7 +539,7 @@ fn print_next_review(workspace: &Workspace, out: &mut CliOutput) -> Result<(), F
     if due.is_empty() {
         let open = workspace.reviews.values().find(|it| it.state != ReviewState::Closed);
         out.line(match open {
-            Some(it) => format!("“{}” is still {}.", it.title, labels::review_state(it.state)),
+            Some(it) => format!("“{}” is not finished yet.", it.title),
             None => "No review has taken place yet.".to_owned(),
         })?;
     }
@@ -556,18 +561,18 @@ fn note_open_questions(context: &ReviewContext, out: &mut CliOutput) -> Result<(
     }
 }
 
-/// Submit your answers as they are now
+/// Send your answers as they are now
 ///
 /// This tells the others that your answers are ready to be discussed. You can still change them while the review is
-/// open; a change is submitted automatically. After the reveal, a submission counts only if a facilitator accepts it.
+/// open; a change goes the same way. Answers sent after collecting has ended count only if a facilitator accepts them.
 ///
 /// You are done once a facilitator has your answers. This command and `muster review status` say where they are.
 #[derive(Debug, clap::Args)]
 pub(super) struct SubmitCommand {
-    /// Submit even if two of your devices have different answers
+    /// Send even if two of your devices have different answers
     #[arg(long, alias = "anyway")]
     yes: bool,
-    /// Submit the answers of a guest, who doesn't use Muster
+    /// Mark the answers of a guest, who doesn't use Muster, as ready
     #[arg(long = "for", value_name = "NAME")]
     guest: Option<String>,
 }
@@ -580,7 +585,7 @@ fn note_submission_state(
 ) -> Result<(), Failure> {
     let after = session.context()?;
     if let Some(advice) = before.respondent().and_then(|it| late::late_advice(&after, it)) {
-        out.line(format!("This came after the reveal and doesn't count yet. {advice}"))?;
+        out.line(format!("This came after collecting had ended, and doesn't count yet. {advice}"))?;
     }
     before.sealed_note().map_or(Ok(()), |it| out.note(it))
 }
@@ -616,8 +621,10 @@ impl SubmitCommand {
         let given = answers.filter(|(_, it)| it.now.answer.is_some()).map(|(question, _)| question);
         let unassigned = context.unassigned(&given.collect::<Vec<_>>()).len();
         let (whom, your, done) = match &context.guest {
-            Some(guest) => (guest.name.as_str(), "", format!("Submitted for {}", guest.name)),
-            None => ("you", "your ", "Submitted".to_owned()),
+            Some(guest) => {
+                (guest.name.as_str(), "", format!("Marked as ready on behalf of {}", guest.name))
+            }
+            None => ("you", "your ", "Marked as ready".to_owned()),
         };
         let and_unassigned = match unassigned {
             0 => String::new(),

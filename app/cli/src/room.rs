@@ -45,7 +45,7 @@ const HOW_TO_DECIDE: &str =
 /// number and Enter to let it in, `all` for all that take no name from another phone, or `no NUMBER` to turn it away.
 /// `muster members remove NAME --with-answers` takes a guest's answers out again.
 ///
-/// The command ends with Ctrl-C, at the reveal, or with `muster network off`. If you run it again, the room has the
+/// The command ends with Ctrl-C, when collecting ends, or with `muster network off`. If you run it again, the room has the
 /// same address, and phones continue where they were.
 #[derive(Debug, clap::Args)]
 pub(super) struct RoomCommand {

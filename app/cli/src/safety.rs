@@ -18,10 +18,10 @@ use super::{
 
 const ADD_BACKUP: &str = "`muster folder add PATH --backup` keeps an encrypted copy in a cloud folder or on another \
                           disk; keep the recovery code apart from it";
-const GET_CODE: &str = "The window offers it at the lower left, or `muster workspace new-recovery-code` prints a new one";
-const SET_PASSPHRASE: &str = "Set a passphrase with `muster workspace protect --passphrase -`";
+const GET_CODE: &str = "The window offers it at the lower left, or `muster organisation new-recovery-code` prints a new one";
+const SET_PASSPHRASE: &str = "Set a passphrase with `muster organisation protect --passphrase -`";
 const PROTECT_KEY: &str =
-    "Protect it with `muster workspace protect --keychain`, or with `--passphrase -`";
+    "Protect it with `muster organisation protect --keychain`, or with `--passphrase -`";
 
 /// Returns the next step for a finding; empty if none is needed.
 pub(super) fn remedy(finding: &SafetyFinding, safety: WorkspaceSafety<'_>) -> &'static str {

@@ -29,9 +29,9 @@ const SWITCH_ON: &str = "To switch it on: `muster network lan`. For this machine
 /// The command prints its address, and then a line with the time for each event. It stores and passes on changes that
 /// it can't read itself. End it with Ctrl-C or SIGTERM: nothing is lost.
 ///
-/// With several workspaces it serves the one named with --workspace, or all whose network is on or that have a shared
+/// With several organisations it serves the one named with --organisation, or all whose network is on or that have a shared
 /// folder. It never switches a network on: `muster network lan` does. `muster network off` ends it, unless there is a
-/// shared folder. A workspace that is created later is served from the next start on.
+/// shared folder. An organisation that is created later is served from the next start on.
 #[derive(Debug, clap::Args)]
 pub(super) struct ServeCommand {
     /// Address of another device to connect to; can be repeated
@@ -68,8 +68,8 @@ impl ServeCommand {
                 session.node().dial(*workspace, address).await?;
             }
         } else if !to.is_empty() {
-            let headline = "An address belongs to one workspace, and there are several";
-            return Err(Failure::usage(headline, "Name it with --workspace"));
+            let headline = "An address belongs to one organisation, and there are several";
+            return Err(Failure::usage(headline, "Name it with --organisation"));
         }
         for workspace in &served {
             let (workspace, node_state) = (*workspace, session.node_state());
@@ -149,7 +149,10 @@ fn served_workspaces(session: &CliSession) -> Result<Vec<WorkspaceId>, Failure> 
     let online = node_state.workspaces.iter().filter(|(_, it)| can_be_served(it));
     let online: Vec<WorkspaceId> = online.map(|(id, _)| *id).collect();
     if online.is_empty() {
-        return Err(Failure::decision("The network of every workspace is switched off", SWITCH_ON));
+        return Err(Failure::decision(
+            "The network is switched off for every organisation",
+            SWITCH_ON,
+        ));
     }
     Ok(online)
 }
@@ -220,7 +223,7 @@ fn systemd_unit(program: &Path, data_dir: &Path, workspace: Option<&str>) -> Str
         vec![quote_for_systemd(&program.to_string_lossy()), "--data-dir".to_owned()];
     arguments.push(quote_for_systemd(&data_dir.to_string_lossy()));
     if let Some(workspace) = workspace {
-        arguments.extend(["--workspace".to_owned(), quote_for_systemd(workspace)]);
+        arguments.extend(["--organisation".to_owned(), quote_for_systemd(workspace)]);
     }
     arguments.push("serve".to_owned());
     UNIT.replace("/usr/bin/muster serve", &arguments.join(" "))
@@ -247,7 +250,7 @@ mod tests {
         let line = text.lines().find(|it| it.starts_with("ExecStart")).unwrap();
         assert_eq!(
             line,
-            r#"ExecStart="/opt/my apps/muster" --data-dir "/srv/100%% \"ours\"" --workspace "Harbour" serve"#
+            r#"ExecStart="/opt/my apps/muster" --data-dir "/srv/100%% \"ours\"" --organisation "Harbour" serve"#
         );
     }
 }

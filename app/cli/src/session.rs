@@ -188,7 +188,7 @@ impl ReviewContext {
                     None => ". A facilitator can still accept it: `muster review status` shows how"
                         .to_owned(),
                 };
-                format!("Saved, but not counted: “{title}” was revealed on {day}{remedy}")
+                format!("Saved, but not counted: collecting in “{title}” ended on {day}{remedy}")
             }
         }
     }
@@ -268,9 +268,9 @@ pub(super) fn check_early_look(
         return Ok(());
     }
     let title = &review.title;
-    let headline = format!("“{title}” is blind, and you haven't submitted your own answers yet");
+    let headline = format!("“{title}” is blind, and you haven't sent your own answers yet");
     let remedy = "As a facilitator or owner you can read other people's answers already, but they can influence \
-                  yours. Answer first and run `muster submit`, or add --early";
+                  yours. Answer first and run `muster send`, or add --early";
     Err(Failure::decision(headline, remedy))
 }
 
@@ -306,7 +306,7 @@ impl CliSession {
             it.sync
                 .repair_notice
                 .as_ref()
-                .map(|it| format!("{}: {it}", name.unwrap_or("A workspace")))
+                .map(|it| format!("{}: {it}", name.unwrap_or("An organisation")))
         };
         let node_state = self.node_state();
         node_state.workspaces.values().filter_map(sentence).collect()

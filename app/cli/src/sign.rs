@@ -22,7 +22,7 @@ use super::{
     session::{CliSession, ReviewContext},
 };
 
-/// Sign a review off, ask others to, or see who did
+/// Sign the result of a review, ask others to, or see who did
 ///
 /// A signature covers every answer that counts, the agreed answers and the result. Later edits do not undo it: changes
 /// since then are listed, and `muster verify` can still compute what was signed.

@@ -53,7 +53,7 @@ pub(super) enum SitesCommand {
 ///
 /// A card has the tier, the score of each dimension, the share of answered questions, and the same figures of the
 /// previous review. It has no answers, notes or names of people. This device signs it, and only the device whose code
-/// you give can open it. The result is that of the last review that was revealed or closed, unless `--review` names
+/// you give can open it. The result is that of the last review in which collecting has ended, unless `--review` names
 /// another.
 #[derive(Debug, clap::Args)]
 pub(super) struct ExportCard {
@@ -62,7 +62,7 @@ pub(super) struct ExportCard {
     /// Headquarters' code, as printed there by `muster sites code`
     #[arg(long = "for", value_name = "CODE")]
     code: String,
-    /// Name of the site; a later card with another name renames the site [default: the name of the workspace]
+    /// Name of the site; a later card with another name renames the site [default: the name of the organisation]
     #[arg(long, value_name = "NAME")]
     site: Option<String>,
     /// Overwrite the file if it exists
@@ -110,7 +110,7 @@ impl ExportCard {
         let card = card.map_err(|err| match err {
             CardBuildError::NoResult => Failure::failed(
                 format!("“{}” has no result to share yet", review.title),
-                "Reveal or close the review first, and sync until nothing is sealed here",
+                "End collecting first, and sync until nothing is sealed here",
             ),
             CardBuildError::SiteName => {
                 Failure::usage("The name of the site is empty or too long", "Use --site NAME")
@@ -144,7 +144,7 @@ async fn card_opener_and_folder(session: &CliSession) -> Result<(AnswerOpener, P
 fn print_code(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
     let code = site_cards::card_code(&synced.workspace).ok_or_else(|| {
-        Failure::failed("This device is not a member of the workspace", "Join it first")
+        Failure::failed("This device is not a member of the organisation", "Join it first")
     })?;
     out.line(code)?;
     out.json(json!({ "code": code }))

@@ -34,9 +34,9 @@ use super::{
 
 #[derive(Debug, Subcommand)]
 pub(super) enum WorkspaceCommand {
-    /// Create a workspace: the members, keys and assessments of one organisation
+    /// Set up an organisation, with its own members, keys and assessments
     Create {
-        /// Name of the workspace
+        /// Name of the organisation
         name: String,
         /// Your name, as others will see it
         #[arg(long, value_name = "NAME")]
@@ -48,20 +48,20 @@ pub(super) enum WorkspaceCommand {
         #[arg(long, value_name = "FILE")]
         recovery_out: Option<PathBuf>,
     },
-    /// List the workspaces on this device
+    /// List the organisations on this device
     List,
-    /// Show a workspace: its members, assessments and reviews, and the state of synchronisation
+    /// Show an organisation: its members, assessments and reviews, and the state of synchronisation
     Show {
         /// Name or id [default: the only one]
         name: Option<String>,
     },
-    /// Rename a workspace for all members
+    /// Rename an organisation for all members
     ///
     /// Only owners can do this. Future reports use the new name; `muster history` keeps the previous one.
     #[command(allow_missing_positional = true)]
     Rename {
         /// Current name or id [default: the only one]
-        #[arg(value_name = "WORKSPACE")]
+        #[arg(value_name = "ORGANISATION")]
         which: Option<String>,
         /// New name
         #[arg(value_name = "NAME")]
@@ -78,13 +78,13 @@ pub(super) enum WorkspaceCommand {
         #[arg(long, value_name = "FILE")]
         recovery_out: Option<PathBuf>,
     },
-    /// Protect the key file of a workspace on this device with a passphrase, or remove the protection
+    /// Protect the key file of an organisation on this device with a passphrase, or remove the protection
     ///
     /// From then on every start needs the passphrase: `--unlock -` reads it from standard input,
     /// `MUSTER_PASSPHRASE_FILE` names a file that holds it, and the window asks for it. It can't be recovered; other
-    /// devices and the recovery code are not affected. With --keychain it needn't be typed: the workspace opens for the
+    /// devices and the recovery code are not affected. With --keychain it needn't be typed: the data opens for the
     /// user who is logged in here, not for a thief who copies the disk. In your default data folder Muster tries that by
-    /// itself, once, as soon as the workspace has a guest, an invitation, a finished review or many answers.
+    /// itself, once, as soon as the organisation has a guest, an invitation, a finished review or many answers.
     #[command(group(clap::ArgGroup::new("how").required(true).args(["passphrase", "keychain", "none"])))]
     Protect {
         /// Name or id [default: the only one]
@@ -99,9 +99,9 @@ pub(super) enum WorkspaceCommand {
         #[arg(long)]
         none: bool,
     },
-    /// Permanently delete a workspace from this device
+    /// Permanently delete an organisation's data from this device
     ///
-    /// One that is damaged or locked is named by the id that `muster workspace list` shows.
+    /// One that is damaged or locked is named by the id that `muster organisation list` shows.
     Remove {
         /// Name or id
         name: String,
@@ -123,7 +123,7 @@ impl WorkspaceCommand {
                 let request = session.node().create_workspace(name.clone(), me, device);
                 let (workspace, code) =
                     request_code(session, request, recovery_out.as_deref()).await?;
-                out.line(format!("Created workspace “{name}” ({workspace})"))?;
+                out.line(format!("Created organisation “{name}” ({workspace})"))?;
                 code.print(json!({ "workspace": workspace, "name": name }), out)
             }
             Self::NewRecoveryCode { name, recovery_out } => {
@@ -205,7 +205,7 @@ impl NewCode<'_> {
                 fields.insert("recovery".to_owned(), self.text.into());
             }
         }
-        out.note("If this computer is lost, `muster restore PATH` brings the workspace back from a backup, with this code.")?;
+        out.note("If this computer is lost, `muster restore PATH` brings the organisation's data back from a backup, with this code.")?;
         out.json(json)
     }
 }
@@ -284,7 +284,7 @@ fn list_workspaces(session: &CliSession, out: &mut CliOutput) -> Result<(), Fail
     } else if let Some(pending) = node_state.pending_joins.first().map(folder::explain_pending) {
         out.line(format!("{}.\n{}.", pending.headline, pending.remedy))?;
     } else if node_state.unopened.is_empty() {
-        out.line("There is no workspace here yet.")?;
+        out.line("There is no organisation here yet.")?;
     }
     for unopened in &node_state.unopened {
         out.line(match unopened.locked {
@@ -295,7 +295,7 @@ fn list_workspaces(session: &CliSession, out: &mut CliOutput) -> Result<(), Fail
             None => {
                 let id = unopened.id().map(|it| it.short()).unwrap_or_default();
                 format!(
-                    "damaged: {}: {}\nBefore you join again or restore a backup: `muster workspace remove {id}`",
+                    "damaged: {}: {}\nBefore you join again or restore a backup: `muster organisation remove {id}`",
                     unopened.path.display(),
                     unopened.sentence
                 )
@@ -401,17 +401,17 @@ async fn remove_workspace(
         session.node_state().unopened.iter().filter_map(UnopenedWorkspace::id).find(is_meant);
     if let Some(workspace) = unopened {
         if consent == UserConsent::Missing {
-            let headline = "This workspace would be deleted from this device for good";
+            let headline = "This organisation's data would be deleted from this device for good";
             let remedy = format!("{} To go on, use --yes", tr!("home-remove-unopened-about"));
             return Err(Failure::decision(headline, remedy));
         }
         session.node().remove_workspace(workspace).await?;
-        out.line("The workspace is gone from this device")?;
+        out.line("The organisation's data is gone from this device")?;
         return out.json(json!({ "removed": workspace }));
     }
     let synced = session.find_workspace(Some(name))?;
     let workspace = synced.workspace.id;
-    find::check_full_name("workspace", name, &synced.workspace.name, &workspace.short())?;
+    find::check_full_name("organisation", name, &synced.workspace.name, &workspace.short())?;
     muster_demo::may_delete(&synced.workspace)?;
     let destruction_progress = notes::destruction_progress(&synced);
     if consent == UserConsent::Missing {

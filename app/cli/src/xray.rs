@@ -22,7 +22,7 @@ use super::{
 /// questions that only one person answered, and answers that changed since the group agreed. They change nothing.
 #[derive(Debug, clap::Args)]
 pub(super) struct XrayCommand {
-    /// Check other people's answers even if this review is blind and you haven't submitted yours yet
+    /// Check other people's answers even if this review is blind and you haven't sent yours yet
     #[arg(long)]
     early: bool,
 }

@@ -114,9 +114,9 @@ impl DemoDevice {
     pub(super) fn workspace(&self, id: WorkspaceId) -> Result<Arc<Workspace>, DemoError> {
         let synced: Option<Arc<SyncedWorkspace>> =
             self.node.watch_state().borrow().workspaces.get(&id).cloned();
-        synced
-            .map(|it| Arc::clone(&it.workspace))
-            .ok_or_else(|| DemoError::Missing(format!("the workspace on {}", self.person.device)))
+        synced.map(|it| Arc::clone(&it.workspace)).ok_or_else(|| {
+            DemoError::Missing(format!("the organisation on {}", self.person.device))
+        })
     }
 
     /// Returns the current review of the workspace `id`, as this device sees it.

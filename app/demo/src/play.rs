@@ -159,7 +159,7 @@ async fn set_up_workspace(
     let (title, scope) = (ASSESSMENT.to_owned(), SCOPE.to_owned());
     let create = CreateAssessment { framework: Arc::clone(&framework), title, scope };
     facilitator.commit(workspace, create).await?;
-    report_step(&format!("{} ({}) begins the workspace “{name}”", founder.name, founder.post));
+    report_step(&format!("{} ({}) sets up the organisation “{name}”", founder.name, founder.post));
     let mut joined = Vec::new();
     for person in others {
         let (device, route) = if person.is_remote {
@@ -170,7 +170,10 @@ async fn set_up_workspace(
             join_workspace(&device, ticket).await?;
             (device, "over the network")
         };
-        report_step(&format!("{} ({}) joins with a ticket, {route}", person.name, person.post));
+        report_step(&format!(
+            "{} ({}) joins with an invitation, {route}",
+            person.name, person.post
+        ));
         joined.push(device);
     }
     earlier_reviews::open_all(&facilitator, workspace).await?;
@@ -179,7 +182,7 @@ async fn set_up_workspace(
         PEOPLE.len()
     ));
     open_review(&facilitator, workspace, REVIEW, Secrecy::Blind).await?;
-    report_step(&format!("{} opens “{REVIEW}”: blind, until she reveals it", founder.name));
+    report_step(&format!("{} opens “{REVIEW}”: blind, until she ends collecting", founder.name));
     for device in &joined {
         exchange_all(&facilitator, device, workspace).await?;
         device.review(workspace)?;
@@ -327,7 +330,10 @@ async fn answer_offline(
         device.commit(workspace, RecordAnswers { review, source: None, answers }).await?;
         device.commit(workspace, SubmitAnswers { review, guest: None }).await?;
         let n = person.answers.len();
-        report_step(&format!("{} answers {n} questions offline and submits", person.name));
+        report_step(&format!(
+            "{} answers {n} questions offline and chooses “Send my answers”",
+            person.name
+        ));
         device.stop().await;
     }
     Ok(())
@@ -387,13 +393,13 @@ async fn exchange_in_pairs(
     let review = device.review(workspace)?;
     let missing = review.lanes.values().filter(|it| it.submitted.is_none()).count();
     if missing > 0 {
-        return Err(DemoError::Missing(format!("what {missing} people submitted")));
+        return Err(DemoError::Missing(format!("what {missing} people sent")));
     }
     let framework = default_framework()?;
     earlier_reviews::close_all(&device, workspace, &framework).await?;
-    report_step("Two earlier reviews are signed and closed, for the trend");
+    report_step("Two earlier reviews are signed and finished, for the trend");
     device.commit(workspace, Reveal { review: review.id }).await?;
-    report_step(&format!("{} has what everybody submitted, and reveals the review", mara.name));
+    report_step(&format!("{} has everybody's answers, and ends collecting", mara.name));
     conclusions::record_all(&device, workspace, &framework).await?;
     report_step(
         "She records what the group agreed on, writes the findings, plans actions and signs",

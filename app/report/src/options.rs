@@ -178,6 +178,11 @@ impl ReportSection {
         }
     }
 
+    /// Returns its name on the command line, which also accepts the id.
+    fn name(self) -> &'static str {
+        if self == Self::SignOff { "signatures" } else { self.id() }
+    }
+
     /// Returns its heading.
     pub fn title(self) -> &'static str {
         match self {
@@ -207,10 +212,12 @@ impl FromStr for ReportSection {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        Self::ALL.into_iter().find(|it| it.id() == text.trim()).ok_or_else(|| {
-            let known: Vec<&str> = Self::ALL.into_iter().map(Self::id).collect();
-            format!("there is no section “{text}”; sections are {}", known.join(", "))
-        })
+        Self::ALL.into_iter().find(|it| [it.name(), it.id()].contains(&text.trim())).ok_or_else(
+            || {
+                let known: Vec<&str> = Self::ALL.into_iter().map(Self::name).collect();
+                format!("there is no section “{text}”; sections are {}", known.join(", "))
+            },
+        )
     }
 }
 

@@ -135,7 +135,7 @@ fn check_approvals(body: &Value) -> Result<Vec<CheckedApproval>, ReportCheckErro
         let name = person.get("name").and_then(Value::as_str).unwrap_or_default();
         let approval = check_approval(body, person, name);
         out.push(approval.ok_or_else(|| {
-            let places = vec![format!("the sign-off of {name}")];
+            let places = vec![format!("the signature of {name}")];
             ReportCheckError::Changed { places }
         })?);
     }

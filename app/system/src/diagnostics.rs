@@ -124,7 +124,7 @@ pub fn support_report(
         format!("Muster {VERSION} on {} {}, {:.0}", env::consts::OS, env::consts::ARCH, now()),
         "This report contains no answers, names, paths, addresses or secrets.\n".to_owned(),
         format!("Data folder: {:?}, cloud service: {cloud}", location.kind),
-        format!("Unopened workspaces: {} ({locked} locked)", state.unopened.len()),
+        format!("Unopened organisations: {} ({locked} locked)", state.unopened.len()),
     ];
     lines.extend(state.workspaces.values().map(|it| describe_workspace(it)));
     lines.extend(state.unfinished.iter().map(|it| format!("Unfinished: {:?}", it.kind)));
@@ -139,7 +139,7 @@ pub fn support_report(
 fn describe_workspace(synced: &SyncedWorkspace) -> String {
     let SyncedWorkspace { workspace, sync } = synced;
     format!(
-        "Workspace: members={} reviews={} warnings={} network={:?} key={:?} folders={} failing_folders={} \
+        "Organisation: members={} reviews={} warnings={} network={:?} key={:?} folders={} failing_folders={} \
          changes_only_here={} read_only={} repaired={}",
         workspace.members.len(),
         workspace.reviews.len(),

@@ -377,7 +377,7 @@ mod tests {
         let (mut node, woken) = start_node(dir.path());
         let task = send(&mut node, verify_unknown_workspace());
         let advice = wait_for_reply(&mut node, &woken, task).0.unwrap_err();
-        assert_eq!(advice.headline, "There is no such workspace on this device");
+        assert_eq!(advice.headline, "There is no such organisation on this device");
         assert!(!advice.remedy.is_empty());
     }
 

@@ -393,8 +393,8 @@ mod tests {
     fn without_a_workspace_every_command_says_what_is_missing() {
         let (state, node_state) = (WindowState::default(), NodeState::default());
         let why_not = |command: WindowCommand| command.why_not(&state, &node_state);
-        assert_eq!(why_not(WindowCommand::Go(Screen::Answer)), Some("Open a workspace first"));
-        assert_eq!(why_not(WindowCommand::SyncNow), Some("Open a workspace first"));
+        assert_eq!(why_not(WindowCommand::Go(Screen::Answer)), Some("Open an organisation first"));
+        assert_eq!(why_not(WindowCommand::SyncNow), Some("Open an organisation first"));
         assert_eq!(why_not(WindowCommand::Undo), Some("Nothing to undo"));
         assert_eq!(why_not(WindowCommand::Palette), None);
     }

@@ -11,12 +11,12 @@ advice-report-check-ask-again =
     Fordern Sie die Datei neu an und vergleichen Sie den Fingerabdruck mit dem Absender
 
 advice-no-workspace-remedy = Treten Sie mit einer Einladung bei. Eine eigene Sicherung stellen Sie mit dem Wiederherstellungscode wieder her: `muster restore PATH`
-advice-unopened = Dieser Arbeitsbereich lässt sich nicht öffnen: { $why }
+advice-unopened = Die Daten dieser Organisation lassen sich nicht öffnen: { $why }
 advice-unopened-remedy = Möglicherweise verwendet ihn ein anderes Programm. Versuchen Sie es gleich noch einmal
 advice-nothing-changed = Nichts wurde geändert
 advice-unreachable-remedy =
     Die einladende Person ist vielleicht offline oder in einem anderen Netz, oder eine Firewall blockiert Muster. Treten
-    Sie über den geteilten Ordner (`muster join TICKET --folder PATH`) oder mit einer Anfragedatei (`--out FILE`) bei,
+    Sie über den geteilten Ordner (`muster join EINLADUNG --folder PATH`) oder mit einer Anfragedatei (`--out FILE`) bei,
     oder bitten Sie um eine Einladung über ein Relay (`muster guide relay`)
 advice-ticket-refused-remedy = Bitten Sie um eine neue Einladung
 advice-request-refused-remedy = Erstellen Sie eine neue Einladung, wenn die Person beitreten soll
@@ -41,12 +41,12 @@ advice-bundle-damaged = Kopieren Sie die Datei erneut oder bitten Sie um eine ne
 advice-bundle-older = Bitten Sie um eine neue Datei, die mit dieser Version erstellt wurde
 advice-bundle-too-large = Erstellen Sie ein Bündel nur mit den fehlenden Änderungen: `muster bundle export DATEI --for NAME`
 advice-bundle-not-for-us = Ist dieses Gerät erst kürzlich beigetreten, bitten Sie um ein neues Bündel. Andernfalls wurde es vielleicht gesperrt: Fragen Sie die Leitung
-advice-restore-no-copy = In diesem Ordner liegt kein Arbeitsbereich
+advice-restore-no-copy = In diesem Ordner liegen keine Daten einer Organisation
 advice-restore-no-copy-remedy = Wählen Sie ein Bündel oder eine Kopie des Datenordners von Muster
 advice-restore-incomplete = Dieses Bündel enthält nur die Änderungen, die einem Gerät fehlten
 advice-restore-incomplete-remedy = Verwenden Sie ein Bündel mit allen Änderungen. Jedes Mitglied kann eines erstellen
 advice-restore-wrong-code = Dieser Wiederherstellungscode öffnet diese Sicherung nicht
-advice-restore-wrong-code-remedy = Prüfen Sie, ob beide zum selben Arbeitsbereich gehören. Sie brauchen den Code, der beim Erstellen der Sicherung galt
+advice-restore-wrong-code-remedy = Prüfen Sie, ob beide zur selben Organisation gehören. Sie brauchen den Code, der beim Erstellen der Sicherung galt
 advice-restore-which-owner = Muster muss wissen, wer aus der Leitung dieses Gerät benutzt: { $names }
 advice-restore-which-owner-remedy = Geben Sie Ihren Namen so ein, wie er hier steht
 advice-restore-already-here = „{ $name }“ ist schon auf diesem Gerät
@@ -60,7 +60,7 @@ advice-bundle-no-admission = Lesen Sie zuerst das Bündel ein, das Sie auf Ihre 
 advice-bundle-needs-passphrase = Verwenden Sie `--passphrase -` und geben Sie die Passphrase über die Standardeingabe ein
 advice-check-words = Prüfen Sie die Passphrase, auch Großschreibung und Leerzeichen
 advice-longer-words = Verwenden Sie mindestens zehn Zeichen, am besten vier oder mehr Wörter
-advice-bundle-other-workspace = Wählen Sie den Arbeitsbereich mit --workspace
+advice-bundle-other-workspace = Wählen Sie die Organisation mit --organisation
 advice-report-this = Bitte melden Sie diesen Fehler
 
 advice-file-not-here = Sie wird geladen, sobald ein Gerät mit der Datei verbunden ist. Sie können sie auch als Bündel anfordern
@@ -80,24 +80,24 @@ advice-store-full-remedy = Geben Sie Speicherplatz frei und wiederholen Sie die 
 advice-store-not-writable = Der Datenordner ist schreibgeschützt
 advice-store-not-writable-remedy =
     Prüfen Sie, wem er gehört und ob das Laufwerk schreibgeschützt ist, oder verwenden Sie --data-dir
-advice-store-damaged = Das Protokoll dieses Arbeitsbereichs ist beschädigt: { $what }
+advice-store-damaged = Das Protokoll dieser Organisation ist beschädigt: { $what }
 advice-store-damaged-remedy = Lesbare Daten bleiben erhalten. Gleichen Sie mit einem anderen Mitglied ab, um den Rest wiederherzustellen
-advice-store-format = Dieser Arbeitsbereich wurde von einer anderen Version von Muster geschrieben (Format { $found })
-advice-store-format-remedy = Verwenden Sie die andere Version; diese lässt den Arbeitsbereich unverändert
+advice-store-format = Die Daten dieser Organisation wurden von einer anderen Version von Muster geschrieben (Format { $found })
+advice-store-format-remedy = Verwenden Sie die andere Version; diese lässt die Daten unverändert
 advice-store-foreign = Im Datenordner liegt eine Datei, die nicht von Muster ist
 advice-store-foreign-remedy = Verschieben Sie die Datei oder wählen Sie mit --data-dir einen anderen Ordner
-advice-store-busy = Ein anderer Prozess schreibt noch in diesen Arbeitsbereich
+advice-store-busy = Ein anderer Prozess schreibt noch in die Daten dieser Organisation
 advice-store-busy-remedy = Versuchen Sie es gleich noch einmal
 advice-store-out-of-turn = Die letzte Änderung ist nicht gespeichert, ein Fehler im Protokoll: { $what }
 advice-store-out-of-turn-remedy = Starten Sie Muster neu; alle früheren Änderungen sind gespeichert. Bitte melden Sie diesen Fehler
 advice-store-io = Laufwerksfehler: { $why }
 advice-store-io-remedy = Prüfen Sie das Laufwerk; alles, was als gespeichert angezeigt wurde, ist geschrieben
 
-advice-key-missing = Die Schlüsseldatei dieses Arbeitsbereichs fehlt
+advice-key-missing = Die Schlüsseldatei dieser Organisation fehlt
 advice-key-restore = Stellen Sie sie aus einer Sicherung wieder her oder bitten Sie um eine Einladung für ein weiteres Gerät
-advice-key-damaged = Die Schlüsseldatei dieses Arbeitsbereichs ist beschädigt
+advice-key-damaged = Die Schlüsseldatei dieser Organisation ist beschädigt
 advice-key-newer-remedy = Verwenden Sie die Version, von der die Datei stammt, oder eine neuere
-advice-key-locked = Die Schlüsseldatei dieses Arbeitsbereichs ist mit einer Passphrase geschützt
+advice-key-locked = Die Schlüsseldatei dieser Organisation ist mit einer Passphrase geschützt
 advice-key-locked-remedy =
     Verwenden Sie `--unlock -` und geben Sie die Passphrase über die Standardeingabe ein, oder setzen Sie
     MUSTER_PASSPHRASE_FILE auf eine Datei, die sie enthält
@@ -156,7 +156,7 @@ advice-disconnect-left = { $who }: nicht mehr verbunden
 advice-disconnect-left-remedy = Sie müssen nichts tun: Die Geräte verbinden sich automatisch wieder
 advice-disconnect-stranger = { $who }: dieses Gerät ist dort nicht als Mitglied bekannt
 advice-disconnect-stranger-remedy = Sind Sie gerade erst beigetreten, warten Sie, bis das andere Gerät abgeglichen hat. Fragen Sie sonst die Leitung
-advice-disconnect-removed = { $who }: dieses Gerät gilt dort als aus dem Arbeitsbereich entfernt
+advice-disconnect-removed = { $who }: dieses Gerät gilt dort als aus der Organisation entfernt
 advice-disconnect-removed-remedy = Die Daten auf diesem Gerät bleiben lesbar. War es ein Versehen, kann die Leitung mit `muster members reinvite` neu einladen; `muster join` nennt dann die nächsten Schritte
 advice-disconnect-other-version = { $who }: dort läuft eine inkompatible Version von Muster
 advice-disconnect-other-version-remedy = Aktualisieren Sie die ältere Version; versuchen Sie es bis dahin mit einem Bündel
@@ -195,12 +195,12 @@ advice-headline-bundle-older = Die Datei stammt von einer früheren Version von 
 advice-headline-bundle-damaged = Die Datei ist unvollständig oder wurde verändert
 advice-headline-bundle-too-large = Die Datei überschreitet die maximale Größe eines Bündels
 advice-headline-bundle-not-for-us = Das Bündel ist nicht für dieses Gerät bestimmt
-advice-headline-bundle-device-removed = Dieses Gerät wurde aus dem Arbeitsbereich entfernt; das Bündel ist deshalb nicht dafür bestimmt
-advice-headline-bundle-no-admission = Mit diesem Bündel kann dieses Gerät dem Arbeitsbereich nicht beitreten
+advice-headline-bundle-device-removed = Dieses Gerät wurde aus der Organisation entfernt; das Bündel ist deshalb nicht dafür bestimmt
+advice-headline-bundle-no-admission = Mit diesem Bündel kann dieses Gerät der Organisation nicht beitreten
 advice-headline-bundle-needs-passphrase = Das Bündel ist mit einer Passphrase geschützt
 advice-headline-bundle-wrong-passphrase = Die Passphrase öffnet das Bündel nicht
 advice-headline-bundle-weak-passphrase = Die Passphrase ist zu kurz: Wer das Bündel findet, könnte sie erraten
-advice-headline-bundle-other-workspace = Die Datei gehört zu einem anderen Arbeitsbereich
+advice-headline-bundle-other-workspace = Die Datei gehört zu einer anderen Organisation
 advice-headline-bundle-not-sealed = Das Bündel ließ sich nicht versiegeln; auf Englisch: { $why }
 
 advice-headline-ticket-empty = Dieser Text enthält keinen Einladungscode
@@ -238,7 +238,7 @@ advice-headline-report-not-signed = Der Bericht ließ sich nicht signieren
 
 advice-headline-disconnect-leaving = dieses Gerät ging offline
 advice-headline-disconnect-stranger = das andere Gerät ist hier nicht als Mitglied bekannt
-advice-headline-disconnect-removed = das andere Gerät wurde aus dem Arbeitsbereich entfernt
+advice-headline-disconnect-removed = das andere Gerät wurde aus der Organisation entfernt
 advice-headline-disconnect-other-version = auf dem anderen Gerät läuft eine inkompatible Version von Muster
 advice-headline-disconnect-silent = das andere Gerät antwortet nicht mehr
 advice-headline-disconnect-quota = das andere Gerät hat sein Speicherlimit überschritten

@@ -30,12 +30,12 @@ ask-expects-number = Erwartet: eine Zahl
 ask-last-time = Letztes Mal: { $answer }
 ask-member = Bitte beantworten Sie Ihre Fragen in Muster.
 ask-promise-open =
-    Alle, die diesen Arbeitsbereich jetzt oder später in Muster nutzen, können Ihre Antworten und Kommentare mit Ihrem Namen
+    Alle, die dieser Organisation in Muster jetzt oder später angehören, können Ihre Antworten und Kommentare mit Ihrem Namen
     lesen und exportieren.
 ask-promise-blind = Bis das Sammeln endet, können nur Moderation und Leitung Ihre Antworten und Kommentare lesen.
 ask-promise-strict = Bis das Sammeln endet, können nur Sie Ihre Antworten und Kommentare lesen.
 ask-promise-then =
-    Danach können alle, die diesen Arbeitsbereich jetzt oder später in Muster nutzen, beides mit Ihrem Namen lesen und
+    Danach können alle, die dieser Organisation in Muster jetzt oder später angehören, beides mit Ihrem Namen lesen und
     exportieren.
 ask-promise-reports =
     Berichte sagen nicht, wer was geantwortet hat, können Sie aber ohne Namen zitieren. In einer kleinen Gruppe lässt es sich
@@ -62,7 +62,7 @@ ask-outdated = { $n ->
 }
 ask-from = { $file }, gesendet von { $address }
 ask-from-named = { $file }, gesendet von { $address } („{ $name }“)
-ask-complete = alle Fragen beantwortet, wird abgegeben
+ask-complete = alle Fragen beantwortet, die Antworten gelten dann als gesendet
 ask-for-review = für „{ $review }“
 ask-who = Es ist nicht klar, wer geantwortet hat
 ask-doubt-no-code = Es enthält keinen Code einer Anfrage und könnte daher von jeder Person stammen
@@ -76,7 +76,7 @@ ask-doubt-failed-check = Es enthält den Code von { $name }, aber laut Mailserve
 ask-doubt-forwarded = Es enthält den Code von { $name }, wurde aber von { $address } weitergeleitet
 ask-whose = Wessen Antworten sind das?
 ask-whose-of = Wessen Antworten stehen in { $origin }?
-ask-other-workspace = Es beantwortet eine Anfrage aus einem anderen Arbeitsbereich oder eine, die dieses Gerät noch nicht erhalten hat
+ask-other-workspace = Es beantwortet eine Anfrage aus einer anderen Organisation oder eine, die dieses Gerät noch nicht erhalten hat
 ask-which-review = Mehrere Durchgänge sind offen, und es geht nicht daraus hervor, welcher gemeint ist
 ask-not-a-guest = { $name } hat Muster und antwortet dort
 ask-removed = { $name } ist nicht mehr Mitglied
@@ -138,7 +138,7 @@ ask-page-written-about =
     Dort ablegen, wo Gäste sie im Browser öffnen können; Mailprogramme sperren solche Anhänge oft. Später die Antworten auf
     dieses Fenster ziehen und bei jeder angeben, von wem sie ist.
 ask-import-folder = Ordner mit Antworten einlesen…
-ask-open-workspace = Öffnen Sie den Arbeitsbereich, zu dem diese Antwort gehört
+ask-open-workspace = Öffnen Sie die Organisation, zu der diese Antwort gehört
 ask-open = { $name } öffnen
 ask-replies = Antworten
 ask-choose-review = Auf welchen Durchgang antworten sie?

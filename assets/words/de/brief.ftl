@@ -22,7 +22,7 @@ brief-slide-first-findings = Am wichtigsten: { $names }.
 brief-score-same = Der Gesamtwert beträgt { $now }, wie schon in { $last }.
 brief-score-rose = Der Gesamtwert ist seit { $last } von { $before } auf { $now } gestiegen.
 brief-score-fell = Der Gesamtwert ist seit { $last } von { $before } auf { $now } gesunken.
-brief-extremes = Am höchsten ist der Wert im Bereich { $highest }, am niedrigsten im Bereich { $lowest }.
+brief-extremes = Am höchsten ist der Wert in der Dimension { $highest }, am niedrigsten in der Dimension { $lowest }.
 brief-summary-outdated = Das Ergebnis hat sich geändert, seit diese Zusammenfassung geschrieben wurde.
 brief-prepared-by = Erstellt von
 brief-prepared-by-name = Erstellt von { $name }
@@ -107,14 +107,14 @@ brief-leans-lower = { $n ->
 }
 brief-way-higher = Höher
 brief-way-lower = Niedriger
-brief-caution-firmness-hidden = Die Gründe stehen im Ergebnis, sobald die Antworten aufgedeckt sind.
+brief-caution-firmness-hidden = Die Gründe stehen im Ergebnis, sobald das Sammeln beendet ist.
 brief-caution-firmness = Das Ergebnis ist weniger belastbar, als es aussieht
 
 # Reasons.
 brief-why-reached = { $tier } ist erreicht. { $reasons }
 brief-why-enough = { $title } liegt bei mindestens { $min }.
 brief-why-too-low = { $title } liegt unter { $min }.
-brief-why-none-below = Kein Bereich liegt unter { $min }.
+brief-why-none-below = Keine Dimension liegt unter { $min }.
 brief-why-excused = { $names } { $n ->
     [one] liegt
    *[other] liegen
@@ -160,7 +160,7 @@ brief-justification = Begründung
 # Slides.
 brief-slide-findings = Oberste Priorität: { $title }
 brief-slide-further-findings = Weitere Feststellungen
-brief-slide-scores = So stehen die einzelnen Bereiche da
+brief-slide-scores = So stehen die einzelnen Dimensionen da
 brief-bands = { $tier } beginnt bei { $min }.
 brief-slide-roadmap = { $n ->
     [one] Eine Maßnahme ist geplant
@@ -182,7 +182,7 @@ brief-changed-part = Geändert: { $part }
 brief-late-part = { $part }, von { $name }: { $what }
 brief-conflict = Zwei Personen haben { $part } gleichzeitig geändert. Die andere Fassung lautet: „{ $text }“
 brief-refusal-closed = der Durchgang ist abgeschlossen; Zusammenfassung, Feststellungen und Prüfungen lassen sich nicht mehr ändern
-brief-refusal-secret = alle Mitglieder können Zusammenfassung, Feststellungen und Prüfungen lesen; sie müssen daher bis zum Aufdecken warten
+brief-refusal-secret = alle Mitglieder können Zusammenfassung, Feststellungen und Prüfungen lesen; sie müssen daher bis zum Ende des Sammelns warten
 brief-refusal-no-title = eine Feststellung braucht einen Titel oder eine Frage, die unter dem erwarteten Niveau liegt
 brief-rights-judge = nur Moderation und Leitung schreiben Zusammenfassung, Feststellungen und Prüfungen
 brief-limited-summary = die Zusammenfassung

@@ -13,10 +13,10 @@ caution-destroys = { $n ->
 caution-destroys-means =
     Antworten, vereinbarte Antworten, Kommentare, Ziele, Maßnahmen und Nachweise werden auf jedem Gerät gelöscht, das
     davon erfährt. Das lässt sich nicht rückgängig machen. Sicherungen und andere Kopien bleiben bestehen.
-caution-unsubmitted = Nicht abgegeben: { $names }
+caution-unsubmitted = Nicht gesendet oder nicht angekommen: { $names }
 caution-unsubmitted-count =
     Was bisher beantwortet ist, zählt, soweit es hier angekommen ist. Spätere Änderungen bleiben erhalten, zählen aber nicht.
-caution-unsubmitted-sealed = Diese Antworten zählen nur, wenn sie vorher abgegeben werden: Sonst kann sie niemand lesen.
+caution-unsubmitted-sealed = Diese Antworten zählen nur, wenn sie vorher gesendet werden: Sonst kann sie niemand lesen.
 caution-unsubmitted-closing = Was bis jetzt nicht gesendet ist, zählt nicht.
 caution-undecided = Zwei Antworten auf dieselbe Frage: { $names }
 caution-undecided-means =
@@ -25,9 +25,9 @@ caution-lost = Antworten, die mit einem Gerät verloren gingen: { $names }
 caution-lost-means = Noch lässt sich auf einem anderen Gerät erneut antworten. Sonst fehlen diese Antworten endgültig.
 caution-absent = Antworten, die nur ein anderes Gerät öffnen kann: { $names }
 caution-absent-means = Gleichen Sie zuerst das andere Gerät ab. Sonst fehlen die Antworten im Ergebnis, bis es abgleicht.
-caution-secret = Dieser Durchgang wurde nicht aufgedeckt
+caution-secret = Sie haben das Sammeln nicht beendet
 caution-secret-means =
-    Die Antworten bleiben bis dahin versiegelt. Decken Sie den Durchgang zuerst auf, damit alle dasselbe Ergebnis sehen.
+    Die Antworten bleiben versiegelt, bis sie allen gezeigt werden. Beenden Sie zuerst das Sammeln, damit alle dasselbe Ergebnis sehen.
 caution-late-means = Nach dem Abschließen lassen sie sich nicht mehr annehmen.
 caution-two-agreed = Vereinbarte Antworten mit zwei Werten: { $questions }
 caution-two-agreed-means = Wählen Sie zuerst einen aus. Sonst bleibt es bei dem Wert, der jetzt zählt.
@@ -62,7 +62,7 @@ caution-withdraws-guest = { $n ->
 caution-withdraws-means = Zurückgenommene Antworten zählen nicht mehr. Sie bleiben im Verlauf.
 caution-conflicts-own = Ihre Geräte haben verschiedene Antworten auf: { $questions }
 caution-conflicts-guest = Für { $name } wurden verschiedene Antworten erfasst auf: { $questions }
-caution-conflicts-means = Wählen Sie vor der Abgabe, welche zählt.
+caution-conflicts-means = Wählen Sie vor dem Senden, welche zählt.
 caution-sheet-respondent = Das sind die Antworten von „{ $named }“, nicht von { $name }
 caution-sheet-review = Diese Antworten wurden in „{ $named }“ gegeben, nicht in „{ $review }“
 caution-replaces-newer = { $n ->
@@ -80,7 +80,7 @@ caution-step-down-means = Das kann nur ein anderes Mitglied der Leitung.
 caution-new-code = Die Leitung kann den Wiederherstellungscode kennen, darum wird er ersetzt
 caution-new-code-means = Der neue Code wird einmal gezeigt.
 caution-senior = { $name } ist länger dabei als Sie und kann das rückgängig machen: Dazu genügt es, Sie auf einem Gerät zu entfernen, das diese Änderung noch nicht hat
-caution-senior-means = Wenn Sie { $name } nicht vertrauen, legen Sie einen neuen Arbeitsbereich an.
+caution-senior-means = Wenn Sie { $name } nicht vertrauen, legen Sie die Organisation in Muster neu an.
 caution-leave = Sie verlieren auf allen Ihren Geräten den Zugang zu „{ $workspace }“
 caution-leave-means = Die Daten darauf bleiben lesbar, werden aber nicht mehr aktualisiert. Nur die Leitung kann Sie wieder aufnehmen.
 caution-removal = { $name } nimmt danach nicht mehr an „{ $workspace }“ teil
@@ -91,7 +91,7 @@ caution-answers-stay-means = Was { $name } schrieb, zählt nur, wenn Leitung ode
 caution-excluded = Die Antworten von { $name } zählen dann in { $reviews } nicht mehr
 caution-excluded-means = Berichte weisen darauf hin.
 caution-key-holder = Nur Geräte von { $name } können die Antworten dieser Person in „{ $review }“ öffnen
-caution-key-holder-means = Decken Sie zuerst auf und gleichen Sie mit diesen Geräten ab, sonst zählen diese Antworten nie.
+caution-key-holder-means = Beenden Sie zuerst das Sammeln und gleichen Sie mit diesen Geräten ab, sonst zählen diese Antworten nie.
 caution-revocation = „{ $device }“ von { $name } verliert den Zugang endgültig
 caution-revocation-means =
     Vorhandene Daten bleiben auf dem Gerät lesbar, künftige Änderungen nicht. Seine Änderungen, die Sie hier schon sehen,

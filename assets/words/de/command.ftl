@@ -1,7 +1,7 @@
 # Die Seiten, was der Weg dorthin heißt, und alle anderen Befehle der Palette.
 
 command-page-welcome = Willkommen
-command-page-home = Alle Arbeitsbereiche
+command-page-home = Alle Organisationen
 command-page-join = Beitreten
 command-page-overview = Sammeln
 command-page-new-review = Neuer Durchgang
@@ -17,8 +17,8 @@ command-page-people = Geräte und Austausch
 command-page-room = Der Raum
 command-page-settings = Einstellungen
 
-command-go-welcome = Arbeitsbereich anlegen
-command-go-home = Alle Arbeitsbereiche anzeigen
+command-go-welcome = Organisation anlegen
+command-go-home = Alle Organisationen anzeigen
 command-go-join = Einladung annehmen
 command-go-overview = Antworten sammeln
 command-go-new-review = Neuen Durchgang eröffnen
@@ -36,7 +36,7 @@ command-go-people = Zu Geräte und Austausch
 command-go-room = Telefone zulassen
 command-go-settings = Einstellungen öffnen
 
-command-why-workspace-first = Zuerst einen Arbeitsbereich öffnen
+command-why-workspace-first = Zuerst eine Organisation öffnen
 command-why-no-conflicts = Nirgends stehen mehrere Werte
 command-why-review-first = Zuerst einen Durchgang eröffnen
 command-why-closed-since = Die letzte Änderung gehört zu einem Durchgang, der inzwischen abgeschlossen ist
@@ -66,7 +66,7 @@ command-do-quit = Muster schließen
 command-why-read-only = Nur zum Lesen geöffnet
 command-why-nothing-to-undo = Es gibt nichts rückgängig zu machen
 command-why-nothing-to-redo = Es wurde nichts zurückgenommen
-command-why-network-off = Dieser Arbeitsbereich hat keinen Ordner, und sein Netz ist aus
+command-why-network-off = Für diese Organisation nutzt Muster weder einen Ordner noch das Netz
 command-why-off-already = Es ist schon aus
 command-why-on-already = Es ist schon an
 command-why-largest = Größer geht es nicht
@@ -80,13 +80,13 @@ command-key-alt = Alt
 
 # Words that commands are also found by.
 
-command-find-welcome = anfangen, anlegen, neuer Arbeitsbereich, Sicherung wiederherstellen, Backup
-command-find-home = Arbeitsbereiche, Mandanten, wechseln, umbenennen, löschen
-command-find-join = Einladung, Code, Ticket importieren
-command-find-overview = Personen hinzufügen, einladen, Ticket, QR-Code, Kollegin, Dimensionen zuteilen, wer antwortet was, per E-Mail fragen, Erinnerung, Interview, Gast, ohne Muster, Antworten importieren, Stand, Fortschritt, Sammeln beenden, aufdecken, Frist
+command-find-welcome = anfangen, anlegen, neue Organisation, Sicherung wiederherstellen, Backup
+command-find-home = Organisationen, Mandanten, wechseln, umbenennen, löschen
+command-find-join = Code, Einladung importieren
+command-find-overview = Personen hinzufügen, einladen, Einladung, QR-Code, Kollegin, Dimensionen zuteilen, wer antwortet was, per E-Mail fragen, Erinnerung, Interview, Gast, ohne Muster, Antworten importieren, Stand, Fortschritt, Sammeln beenden, Antworten zeigen, Frist
 command-find-new-review = Bewertung, beginnen, Runde, Umfrage
 command-find-frameworks = importieren, Norm, Katalog, Fragebogen, ISO, NIST, CSV, OSCAL
-command-find-answer = Fragen, Fragebogen, Nachweis, anhängen, abgeben
+command-find-answer = Fragen, Fragebogen, Nachweis, anhängen, senden
 command-find-agree = Workshop, Besprechung, Konsens, entscheiden, Präsentation, Uneinigkeit, Unterschiede, Heatmap
 command-find-conflicts = zusammenführen, Duplikate, mehrere Werte
 command-find-results = Punktzahl, Stufe, Reifegrad, Fingerabdruck, unterschreiben, Benchmark, Diagramm
@@ -116,6 +116,6 @@ command-find-do-follow-system = Design, automatisch
 command-find-do-light = Design, Tag, weiß
 command-find-do-dark = Design, Nacht, schwarz
 command-find-do-contrast = Barrierefreiheit, lesbar
-command-find-do-verify = Integrität, Manipulation, Arbeitsbereich prüfen
+command-find-do-verify = Integrität, Manipulation, Organisation prüfen
 command-find-do-import-review = Vorjahr, Arbeitsmappe, Excel, Tabelle, Trend
 command-find-do-quit = beenden, Fenster schließen

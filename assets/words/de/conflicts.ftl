@@ -28,9 +28,9 @@ conflicts-guest = Antwort von { $name }: von zwei Personen gleichzeitig erfasst
 conflicts-agreed = Vereinbarte Antwort: von zwei Personen gleichzeitig festgehalten
 conflicts-hidden =
     { $name } hat in „{ $title }“ auf mehreren Geräten dieselbe Frage verschieden beantwortet. Nur { $name } kann wählen, bis
-    zur Aufdeckung.
+    zum Ende des Sammelns.
 conflicts-fixed =
-    { $name } hat { $questions } in „{ $title }“ vor der Aufdeckung verschieden beantwortet. Wählen lässt sich nicht mehr: Es
+    { $name } hat { $questions } in „{ $title }“ während des Sammelns verschieden beantwortet. Wählen lässt sich nicht mehr: Es
     bleibt bei der Antwort, die zählt, solange die Gruppe keine vereinbart.
 conflicts-you = Selbst
 conflicts-unknown = Unbekannt

@@ -1,6 +1,6 @@
 # Namen und Fristen berichtigen, einen Durchgang entfernen, Antworten zurücknehmen
 
-correct-workspace = Arbeitsbereich umbenennen
+correct-workspace = Organisation umbenennen
 correct-member = Namen berichtigen
 correct-device = Gerät umbenennen
 correct-review = Durchgang bearbeiten

@@ -1,4 +1,4 @@
-# Abgegebene Antworten auf dem Weg zur Moderation: gespeichert, gesendet, angekommen.
+# Antworten auf dem Weg zur Moderation: gespeichert, gesendet, angekommen.
 
 delivery-send = Senden Sie Ihre Antworten an { $name }
 delivery-send-file = Sie sind nur auf diesem Gerät gespeichert. Speichern Sie sie als Datei und geben Sie diese per E-Mail oder USB-Stick weiter.

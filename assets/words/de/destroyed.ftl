@@ -20,7 +20,7 @@ destroyed-keep = Abbrechen
 destroyed-first =
     Zuerst wird alles in einen Ordner geschrieben: von jedem Durchgang die Akte mit allen Namen, dieselbe signiert für
     Maschinen, und die Nachweise, die hier sind.
-destroyed-secret = Nie aufgedeckt: { $titles }. Ohne Aufdeckung enthält der Export daraus nur die eigenen Antworten.
+destroyed-secret = Antworten nie allen gezeigt: { $titles }. Solange das so bleibt, enthält der Export daraus nur die eigenen Antworten.
 destroyed-folder = Ordner
 destroyed-folder-hint = /home/ana/sicherheit-2026
 destroyed-choose = Ordner wählen

@@ -2,16 +2,16 @@
 # the type that each group names. Use these messages with `tr_or!`.
 
 # CommandError
-errors-no-workspace = Diesen Arbeitsbereich gibt es auf diesem Gerät nicht
+errors-no-workspace = Diese Organisation gibt es auf diesem Gerät nicht
 errors-unreachable = Unter den Adressen in der Einladung antwortet kein Gerät
 errors-ticket-refused = Die Einladung wurde nicht angenommen: { $why }
 errors-request-refused = Die Beitrittsanfrage wurde nicht angenommen: { $why }
-errors-network-off = Das Netz ist für diesen Arbeitsbereich ausgeschaltet
-errors-no-relay = Für diesen Arbeitsbereich ist kein Relay festgelegt
+errors-network-off = Das Netz ist für diese Organisation ausgeschaltet
+errors-no-relay = Für diese Organisation ist kein Relay festgelegt
 errors-network-broken = Das Netz lässt sich nicht verwenden: { $why }
 errors-network-busy = Muster läuft schon auf diesem Datenordner und gleicht für ihn ab
 errors-data-dir = Der Ordner { $path } lässt sich nicht verwenden: { $why }
-errors-read-only = Dieser Arbeitsbereich ist schreibgeschützt: { $why }
+errors-read-only = Die Daten dieser Organisation sind schreibgeschützt: { $why }
 errors-no-randomness = Das Betriebssystem liefert keine Zufallszahlen: { $why }
 errors-stopped = Muster wird beendet
 

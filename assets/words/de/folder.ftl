@@ -10,13 +10,13 @@ folder-unwritable = Muster kann nicht in den Ordner { $path } schreiben: { $why 
 folder-unwritable-remedy = Prüfen Sie, ob Sie darin Dateien ändern dürfen und ob auf dem Laufwerk noch Platz ist.
 folder-not-found = Es gibt keinen Ordner { $path }
 folder-not-found-remedy = Prüfen Sie den Pfad und ob das Laufwerk verbunden ist, oder legen Sie den Ordner zuerst an.
-folder-not-this-workspace = Der Ordner { $path } enthält nichts von dem Arbeitsbereich, zu dem Sie eingeladen sind
+folder-not-this-workspace = Der Ordner { $path } enthält keine Daten der Organisation, zu der Sie eingeladen sind
 folder-not-this-workspace-remedy = Wählen Sie den geteilten Ordner Ihres Teams. Wurde er eben erst für Sie freigegeben, warten Sie, bis sein Inhalt angekommen ist.
 folder-inside-data = Der Ordner { $path } liegt im Datenordner von Muster und ginge mit ihm verloren
 folder-inside-data-remedy = Wählen Sie einen Ordner eines Cloud-Dienstes, auf einem Netzlaufwerk oder auf einem USB-Stick.
 folder-incomplete = Die Kopie in { $path } ist unvollständig oder beschädigt, daher lässt sich nichts daraus wiederherstellen
 folder-incomplete-remedy = Lädt ein Cloud-Dienst sie noch herunter, später noch einmal versuchen. Sonst eine andere Kopie oder eine frühere Version wählen.
-folder-not-added = Dieser Arbeitsbereich verwendet den Ordner { $path } nicht
+folder-not-added = Diese Organisation verwendet den Ordner { $path } nicht
 folder-not-added-remedy = Wählen Sie einen aus der Liste seiner Ordner.
 folder-current = Auf dem neuesten Stand
 folder-behind = Änderungen warten darauf, geschrieben zu werden
@@ -25,7 +25,7 @@ folder-unused = noch kein anderes Gerät verwendet ihn
 folder-not-used-by = Noch nicht hinzugefügt von { $names }.
 folder-how-to-add =
     Ab jetzt tauschen wir „{ $workspace }“ über den geteilten Ordner „{ $name }“ aus. Er muss auf Ihren Computer synchronisiert sein.
-    Klicken Sie in Muster auf den Namen des Arbeitsbereichs, dann auf „{ $page }“ und „{ $button }“, und wählen Sie diesen Ordner. Das ist nur einmal nötig.
+    Klicken Sie in Muster auf den Namen der Organisation, dann auf „{ $page }“ und „{ $button }“, und wählen Sie diesen Ordner. Das ist nur einmal nötig.
 folder-used-by = verwendet von { $names }
 folder-join-waiting = Die Beitrittsanfrage wartet im Ordner „{ $name }“, bis ein Mitglied Muster wieder verwendet
 folder-join-words = Muss die Leitung zustimmen, fragt sie vielleicht nach diesen Wörtern: { $words }
@@ -37,7 +37,7 @@ folder-destruction-limits = Muster löscht den Inhalt auch aus seinen Ordnern. K
 folder-file-skipped = { $file } wurde übersprungen: { $why }
 folder-file-empty = die Datei ist leer
 folder-file-damaged = die Datei ist unvollständig oder beschädigt
-folder-file-foreign = die Datei gehört nicht zu diesem Arbeitsbereich
+folder-file-foreign = die Datei gehört nicht zu dieser Organisation
 folder-file-too-large = die Datei ist größer als jede Datei von Muster
 folder-file-not-a-file = es ist keine gewöhnliche Datei
 folder-file-newer = die Datei braucht eine neuere Version von Muster

@@ -2,7 +2,7 @@
 
 help-welcome = Ermitteln Sie Ihre Stufe allein oder gemeinsam, nehmen Sie eine Einladung an, oder sehen Sie sich ein Beispiel an. Nichts davon nutzt das Netz.
 help-home =
-    Alle Arbeitsbereiche auf diesem Gerät. Jede Organisation hat einen eigenen; die Daten bleiben getrennt. Ein Bündel
+    Alle Organisationen auf diesem Gerät. Die Daten bleiben getrennt. Ein Bündel
     können Sie überall im Fenster ablegen.
 help-join = Fügen Sie die erhaltene Einladung ein. Nennt sie einen geteilten Ordner, wählen Sie diesen. Andernfalls sehen Sie zuerst, wer Sie wozu einlädt. An sechs Wörtern prüfen Sie beide, dass dasselbe Gerät gemeint ist.
 help-overview = Personen hinzufügen, Weg und Dimensionen wählen und sehen, wer noch fehlt. Danach das Sammeln beenden.
@@ -17,13 +17,13 @@ help-exercise =
     Einen schweren Vorfall Schritt für Schritt durchspielen: Entscheidungen und Feststellungen eintragen und bestätigte
     Antworten als geprüft kennzeichnen.
 help-exercise-key-r = Gute Reaktion zeigen oder verbergen
-help-sites = Ergebnisse vieler Standorte nebeneinander: Jeder schickt ein Standortblatt mit seinen Werten, ohne Namen.
+help-sites = Ergebnisse vieler Standorte nebeneinander: Jeder sendet ein Standortblatt mit seinen Werten, ohne Namen.
 help-plan = Nächste Schritte aus Feststellungen und Lücken, Ihre Ziele sowie Maßnahmen mit Zuständigen und Terminen.
 help-people =
     Mitglieder, ihr Stand, noch nicht abgeglichene Änderungen und die Netze, die Muster nutzen darf. Ist der
     Wiederherstellungscode verloren, erstellt die Leitung hier einen neuen. Der alte gilt dann nicht mehr.
-help-room = Alle in einer Besprechung antworten auf ihrem Telefon, ohne etwas zu installieren. Danach die Antworten gemeinsam aufdecken.
-help-settings = Aussehen, Namen, Ordner und Netze dieses Geräts. Nichts davon gehört zu einem Arbeitsbereich.
+help-room = Alle in einer Besprechung antworten auf ihrem Telefon, ohne etwas zu installieren. Danach das Sammeln beenden und die Antworten gemeinsam ansehen.
+help-settings = Aussehen, Namen, Ordner und Netze dieses Geräts. Nichts davon gehört zu einer Organisation.
 
 help-key-up-down = Auf Ab
 help-key-enter = Enter

@@ -1,23 +1,23 @@
 # Start: alle Arbeitsbereiche auf diesem Gerät.
 
-home-title = Arbeitsbereiche
-home-about = Jede Organisation hat einen eigenen Arbeitsbereich. Die Daten bleiben getrennt.
-home-new = Neuer Arbeitsbereich
+home-title = Organisationen
+home-about = Jede hat ihre eigenen Mitglieder und Durchgänge. Die Daten bleiben getrennt.
+home-new = Neue Organisation
 home-join = Beitreten
 home-join-hint = Mit einer Einladung oder Datei
 home-frameworks = Rahmenwerke
 home-frameworks-hint = Ansehen oder importieren
-home-empty = Auf diesem Gerät gibt es noch keinen Arbeitsbereich. Legen Sie einen an oder treten Sie mit einer Einladung bei.
-home-begin = Arbeitsbereich anlegen
+home-empty = Auf diesem Gerät gibt es noch keine Organisation. Legen Sie eine an oder treten Sie mit einer Einladung bei.
+home-begin = Organisation anlegen
 home-reading = { $n ->
-    [one] Ein Arbeitsbereich wird gelesen …
-   *[other] { $n } Arbeitsbereiche werden gelesen …
+    [one] Eine Organisation wird geladen …
+   *[other] { $n } Organisationen werden geladen …
 }
 home-reading-about = Nach einem Update oder einem unerwarteten Abbruch prüft Muster alle Daten.
-home-damaged = Ein Arbeitsbereich lässt sich nicht öffnen: { $why }
+home-damaged = Die Daten einer Organisation lassen sich nicht öffnen: { $why }
 home-damaged-remedy =
     Der Ordner ist unverändert: { $path }. Um die Daten zurückzuholen, entfernen Sie ihn. Stellen Sie dann eine Sicherung wieder her, oder treten Sie mit einer neuen Einladung bei.
-home-locked = Ein Arbeitsbereich mit Passphrase
+home-locked = Eine Organisation mit Passphrase
 home-locked-about = Der Name erscheint nach dem Entsperren. Ordner: { $folder }
 home-unlock = Entsperren
 home-passphrase-title = Passphrase eingeben
@@ -27,7 +27,7 @@ home-passphrase = Passphrase
 home-passphrase-missing = Geben Sie zuerst die Passphrase ein
 home-remove-dialog = Von diesem Gerät entfernen
 home-remove-title = { $name } von diesem Gerät entfernen?
-home-remove-unopened = Diesen Arbeitsbereich von diesem Gerät entfernen?
+home-remove-unopened = Die Daten dieser Organisation von diesem Gerät entfernen?
 home-remove-unopened-about =
     Er lässt sich nicht öffnen. Muster kann daher nicht sagen, welche Änderungen nur hier liegen. Sie gingen endgültig verloren.
 home-remove = Entfernen

@@ -38,9 +38,9 @@ invite-letter-folder =
     sein. Sie werden aufgenommen, sobald jemand aus dem Team Muster startet.
 invite-letter-network = 2. Geben Sie Ihren Namen ein und treten Sie bei. Muster muss dazu auch auf dem einladenden Computer laufen.
 invite-letter-file = 2. Geben Sie Ihren Namen ein, wählen Sie „Beitrittsanfrage speichern“ und senden Sie die Datei zurück. Mit der Antwort treten Sie bei.
-invite-letter-command = Auf der Befehlszeile: muster join TICKET --me NAME
-invite-letter-command-folder = Auf der Befehlszeile: muster join TICKET --me NAME --folder PFAD
-invite-letter-command-file = Auf der Befehlszeile: muster join TICKET --me NAME --out DATEI
+invite-letter-command = Auf der Befehlszeile: muster join EINLADUNG --me NAME
+invite-letter-command-folder = Auf der Befehlszeile: muster join EINLADUNG --me NAME --folder PFAD
+invite-letter-command-file = Auf der Befehlszeile: muster join EINLADUNG --me NAME --out DATEI
 invite-letter-secret = Geben Sie diese Einladung nicht weiter: Wer sie hat, kann um Aufnahme bitten.
 invite-ready = { $n ->
     [0] Es wurde keine Einladung erstellt

@@ -17,8 +17,8 @@ overview-not-enough = Dieses Rahmenwerk verlangt { $n } Antworten je Frage. Das 
 overview-alarm-mine = Alarm zu Ihrem Eintrag: { $alarm }
 overview-alarm-other = Alarm zum Eintrag von { $name }: { $alarm }
 overview-alarm-remedy =
-    Signaturen lassen sich nicht fälschen, daher zählen die abgegebenen Antworten auf jedem Gerät. Informieren Sie die
-    anderen Mitglieder und fragen Sie die Moderation, was beim Aufdecken geschehen ist.
+    Signaturen lassen sich nicht fälschen, daher zählen die gesendeten Antworten auf jedem Gerät. Informieren Sie die
+    anderen Mitglieder und fragen Sie die Moderation, was beim Beenden des Sammelns geschehen ist.
 overview-note-mine = Ihr Eintrag: { $note }
 overview-late-mine = { $n ->
     [one] Zu spät geändert, zählt nicht: { $n } Ihrer Antworten
@@ -32,10 +32,10 @@ overview-late = { $n ->
     [one] Zu spät geändert, zählt nicht: { $n } Antwort von { $name }
    *[other] Zu spät geändert, zählt nicht: { $n } Antworten von { $name }
 }
-overview-mine-checked = Geprüft: Gezählt werden die Antworten, die Sie abgegeben haben.
-overview-mine-taken = Nicht abgegeben: Ihre Antworten zählen so, wie sie bei der Aufdeckung vorlagen.
-overview-mine-closed = Nicht abgegeben: Ihre Antworten zählen so, wie sie beim Abschluss vorlagen.
-overview-mine-no-part = Nicht abgegeben: Ihre Antworten zählen nicht.
+overview-mine-checked = Geprüft: Gezählt werden die Antworten, die Sie gesendet haben.
+overview-mine-taken = Nicht gesendet: Ihre Antworten zählen so, wie sie am Ende des Sammelns vorlagen.
+overview-mine-closed = Nicht gesendet: Ihre Antworten zählen so, wie sie beim Abschluss vorlagen.
+overview-mine-no-part = Nicht gesendet: Ihre Antworten zählen nicht.
 overview-lost = { $n ->
     [one] { $n } Ihrer Änderungen in „{ $title }“ zählt nicht mehr
    *[other] { $n } Ihrer Änderungen in „{ $title }“ zählen nicht mehr
@@ -55,5 +55,5 @@ overview-again-days-ago = { $n ->
    *[other] Der nächste Durchgang war vor { $n } Tagen fällig, am { $day }
 }
 overview-again-months-ago = Der nächste Durchgang war vor { $n } Monaten fällig, am { $day }
-overview-out = Dieses Gerät ist nicht mehr im Arbeitsbereich
+overview-out = Dieses Gerät ist nicht mehr in der Organisation
 overview-result = Ergebnis ansehen

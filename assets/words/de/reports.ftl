@@ -82,7 +82,7 @@ reports-framework-version = { $title }, Version { $version }
 reports-from-to = Von–bis
 reports-answer-code = Code der Antworten: { $code }
 reports-guest = { $role }, Gast
-reports-submitted = Abgegeben
+reports-submitted = Gesendet
 reports-highest = Höchster Wert
 reports-holds = Erfüllt
 reports-how = Zustandekommen
@@ -162,14 +162,14 @@ reports-sealed =
        *[other] Auf dem Gerät, das diesen Bericht erstellt hat, waren die Antworten von { $n } Personen nicht lesbar.
     }
 reports-secrecy-blind =
-    blind: Wer antwortete, sah die Antworten der anderen erst nach der Aufdeckung; Moderation und Leitung konnten sie
+    blind: Wer antwortete, sah die Antworten der anderen erst nach dem Ende des Sammelns; Moderation und Leitung konnten sie
     vorher lesen
 reports-secrecy-blind-named =
-    blind: Wer antwortete, sah die Antworten der anderen erst nach der Aufdeckung; Moderation und Leitung konnten sie
+    blind: Wer antwortete, sah die Antworten der anderen erst nach dem Ende des Sammelns; Moderation und Leitung konnten sie
     vorher lesen ({ $names })
 reports-secrecy-open = offen: Mitglieder konnten jede Antwort jederzeit lesen
-reports-secrecy-strict = streng blind: vor der Aufdeckung konnte niemand die Antworten der anderen sehen, auch Moderation und Leitung nicht
-reports-secrecy-strict-broken = streng blind, aber einige Antworten waren vor der maßgeblichen Aufdeckung lesbar
+reports-secrecy-strict = streng blind: vor dem Ende des Sammelns konnte niemand die Antworten der anderen sehen, auch Moderation und Leitung nicht
+reports-secrecy-strict-broken = streng blind, aber einige Antworten waren vor dem maßgeblichen Ende des Sammelns lesbar
 reports-result-seen = Ich habe das Ergebnis vom { $day } mit dem Fingerabdruck { $code } zur Kenntnis genommen.
 reports-set-by = { $value } (gesetzt von { $name })
 reports-set-too = { $one }; zur selben Zeit { $other }
@@ -231,7 +231,7 @@ reports-uses-left =
        *[other] noch { $n }-mal verwendbar, bis { $until }
     }
 reports-value = Wert
-reports-answers-hidden = Dieser Durchgang ist blind und nicht aufgedeckt. Das Ergebnis und die Antworten anderer fehlen deshalb.
+reports-answers-hidden = Dieser Durchgang ist blind, und die Antworten wurden nicht allen gezeigt. Das Ergebnis und die Antworten anderer fehlen deshalb.
 reports-watermark = ENTWURF
 reports-what = Angabe
 reports-what-we-do = Was wir tun werden
@@ -254,8 +254,8 @@ reports-record-title = Akte: { $title }
 reports-sheet-record = Akte
 reports-imported = Dieser Durchgang wurde aus einer Tabelle importiert. Er hat keine Teilnehmenden.
 reports-counted-late = { $n ->
-    [one] Antworten von { $n } Person wurden nach der Aufdeckung angenommen.
-   *[other] Antworten von { $n } Personen wurden nach der Aufdeckung angenommen.
+    [one] Antworten von { $n } Person wurden nach dem Ende des Sammelns angenommen.
+   *[other] Antworten von { $n } Personen wurden nach dem Ende des Sammelns angenommen.
 }
 reports-counted-excluded = { $n ->
     [one] Die Antworten von { $n } Person wurden herausgenommen und zählen nicht.
@@ -270,8 +270,8 @@ reports-counted-signers = { $n ->
    *[other] Die Freigabe von { $n } Personen stammt von einem Gerät, das ein anderes Mitglied aufgenommen hat.
 }
 reports-counted-early = { $n ->
-    [one] Die Antworten von { $n } Person waren vor der maßgeblichen Aufdeckung lesbar.
-   *[other] Die Antworten von { $n } Personen waren vor der maßgeblichen Aufdeckung lesbar.
+    [one] Die Antworten von { $n } Person waren vor dem maßgeblichen Ende des Sammelns lesbar.
+   *[other] Die Antworten von { $n } Personen waren vor dem maßgeblichen Ende des Sammelns lesbar.
 }
 reports-confusable-names = Einige Mitglieder haben oder hatten Namen, die sich verwechseln lassen. Die Akte nennt sie.
 reports-of-one-person = einer Person

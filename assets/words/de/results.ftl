@@ -21,8 +21,8 @@ results-findings-suggested = Aus den Antworten vorgeschlagen. Zum Ändern oder V
 results-findings-chosen = Zum Umformulieren, Verschieben oder Schließen anklicken.
 results-findings-add = Feststellung hinzufügen
 results-findings-edit = Feststellung bearbeiten: { $title }
-results-findings-plan = In den Plan
-results-findings-plan-name = In den Plan aufnehmen: { $title }
+results-findings-plan = Einplanen
+results-findings-plan-name = Einplanen: { $title }
 results-findings-planned = Im Plan
 results-findings-unsaved = Speichern oder verwerfen Sie zuerst Ihren Text
 results-findings-summary-hint = Wo Sie stehen und was Sie vom Management brauchen. Bleibt das Feld leer, schlägt Muster einen Text vor.
@@ -48,10 +48,10 @@ results-finish-unsigned = Ohne Freigabe…
 results-finish-unsigned-title = Diesen Durchgang ohne Freigabe abschließen?
 results-finish-unsigned-means = Danach lässt sich nichts mehr ändern. Berichte bleiben bis zur Freigabe als Entwurf gekennzeichnet.
 results-finish-unsigned-now = Jetzt abschließen
-results-finish-reveal = Antworten aufdecken…
-results-finish-reveal-title = Antworten für die Freigabe aufdecken?
-results-finish-reveal-means = Danach können alle in diesem Arbeitsbereich sämtliche Antworten lesen. Das lässt sich nicht rückgängig machen.
-results-finish-reveal-now = Jetzt aufdecken
+results-finish-reveal = Zur Freigabe vorlegen…
+results-finish-reveal-title = Diesen Durchgang zur Freigabe vorlegen?
+results-finish-reveal-means = Danach können alle Mitglieder sämtliche Antworten lesen. Das lässt sich nicht rückgängig machen.
+results-finish-reveal-now = Jetzt vorlegen
 results-share-title = Teilen
 results-share-dialog = Ergebnis teilen
 results-share-page = Seite fürs Management speichern
@@ -108,17 +108,17 @@ results-holds = erfüllt
 results-holds-not = nicht erfüllt
 results-holds-open = noch offen
 results-version = Version { $version }
-results-seal-headline = Versiegelt bis zur Aufdeckung
+results-seal-headline = Versiegelt bis zum Ende des Sammelns
 results-seal-own =
-    Die Antworten der anderen bleiben bis zur Aufdeckung verborgen. Dieses Ergebnis beruht nur auf Ihren Antworten.
+    Die Antworten der anderen bleiben bis zum Ende des Sammelns verborgen. Dieses Ergebnis beruht nur auf Ihren Antworten.
 results-seal-part = { $n ->
     [one] Die Antworten von { $n } Person sind auf diesem Gerät noch nicht lesbar. Dies ist daher nicht das gemeinsame Ergebnis. Es wird aktualisiert, sobald der Schlüssel eintrifft.
    *[other] Die Antworten von { $n } Personen sind auf diesem Gerät noch nicht lesbar. Dies ist daher nicht das gemeinsame Ergebnis. Es wird aktualisiert, sobald die Schlüssel eintreffen.
 }
 results-seal-part-headline = Ein Teil der Antworten ist versiegelt
-results-seal-early = Als Moderation sehen Sie die Antworten vorab. Behandeln Sie sie bis zur Aufdeckung vertraulich.
+results-seal-early = Als Moderation sehen Sie die Antworten vorab. Behandeln Sie sie bis zum Ende des Sammelns vertraulich.
 results-finish-result-moved = Der Durchgang ist noch nicht abgeschlossen, weil sich das Ergebnis gerade geändert hat: Ein Nachweis ist inzwischen zu alt, oder ein Test von Ihnen geht jetzt anderen Antworten vor. Sehen Sie es sich an und schließen Sie dann erneut ab.
-results-seal-early-headline = Noch nicht aufgedeckt
+results-seal-early-headline = Noch nicht für alle sichtbar
 results-coverage = { $answered } der { $of } gestellten und zutreffenden, von { $n } { $n ->
     [one] Person
    *[other] Personen
@@ -192,7 +192,7 @@ results-xray-headline = { $n ->
    *[other] { $n } auffällige Punkte
 }
 results-xray-undecided = Ungelöste Konflikte
-results-xray-not-submitted = Nicht abgegeben
+results-xray-not-submitted = Nicht gesendet oder nicht angekommen
 results-xray-unanswered = Unbeantwortet oder nicht bekannt
 results-xray-unassigned = Niemandem zugeteilt
 results-xray-agreement-outdated = Antwort seit der Vereinbarung geändert
@@ -207,11 +207,11 @@ results-xray-below-target = Ziel verfehlt, keine Maßnahme geplant
 results-xray-overdue = Überfällige Maßnahmen
 results-xray-late = Zu spät geändert, zählt nicht
 results-xray-unapproved-device = Von einem Gerät, das ein anderes Mitglied aufgenommen hat
-results-xray-late-submission = Verspätete Abgaben, die noch nicht zählen
-results-xray-accepted-late = Angenommene verspätete Abgaben
+results-xray-late-submission = Verspätete Antworten, die noch nicht zählen
+results-xray-accepted-late = Angenommene verspätete Antworten
 results-xray-excluded = Ausgeschlossene Antworten
 results-xray-why-undecided = Bis zur Klärung zählt der spätere Wert. Er kann falsch sein.
-results-xray-why-not-submitted = Nicht abgegebene Antworten fehlen möglicherweise im Ergebnis.
+results-xray-why-not-submitted = Die Antworten dieser Personen fehlen möglicherweise im Ergebnis.
 results-xray-why-unanswered = Fehlende Antworten können die Stufe noch ändern.
 results-xray-why-unassigned = Nicht zugeteilte Fragen werden leicht übersehen.
 results-xray-why-agreement-outdated = Die Vereinbarung ist möglicherweise überholt.
@@ -226,13 +226,13 @@ results-xray-why-below-target = Das Ergebnis bleibt hinter dem Ziel zurück.
 results-xray-why-overdue = Die Maßnahme ist nicht erledigt, oder ihr Status ist veraltet.
 results-xray-why-late = Die Änderung bleibt sichtbar, zählt aber nicht.
 results-xray-why-unapproved-device = Muster kann nicht erkennen, wer dieses Gerät benutzt hat. Fragen Sie vor der Freigabe bei der Person nach.
-results-xray-why-late-submission = Sie kamen nach der Aufdeckung. Nach Freigabe oder Abschluss können sie nicht mehr zählen.
-results-xray-why-accepted-late = Sie zählen, obwohl sie nach der Aufdeckung kamen.
+results-xray-why-late-submission = Sie kamen nach dem Ende des Sammelns. Nach Freigabe oder Abschluss können sie nicht mehr zählen.
+results-xray-why-accepted-late = Sie zählen, obwohl sie nach dem Ende des Sammelns kamen.
 results-xray-why-excluded = Ohne sie kann das Ergebnis anders ausfallen.
-results-xray-accept-late = Sind verspätete Antworten abgegeben, kann die Moderation sie bis zur Freigabe oder zum Abschluss annehmen.
+results-xray-accept-late = Sind verspätete Antworten gesendet, kann die Moderation sie bis zur Freigabe oder zum Abschluss annehmen.
 results-xray-only-note = Hier ist nichts zu korrigieren. Berichte weisen darauf hin.
 results-xray-agree = Neue Antworten zählen nicht mehr. Halten Sie fest, was die Gruppe vereinbart.
-results-xray-late-remedy = Halten Sie fest, was die Gruppe vereinbart. Bis zur Freigabe kann die Moderation die Antworten auch annehmen, sobald sie abgegeben sind.
+results-xray-late-remedy = Halten Sie fest, was die Gruppe vereinbart. Bis zur Freigabe kann die Moderation die Antworten auch annehmen, sobald sie gesendet sind.
 results-xray-plan = Neue Antworten zählen nicht mehr. Planen Sie eine Prüfung als Maßnahme ein.
 results-xray-next-review = In diesem Durchgang lässt sich das nicht mehr ändern. Greifen Sie es im nächsten auf.
 

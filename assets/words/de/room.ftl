@@ -3,7 +3,7 @@
 room-title = Der Raum
 room-about =
     Alle scannen einen Code mit dem Telefon und antworten dort, ohne etwas zu installieren. Sie lassen neue Namen zu und
-    sehen, wie weit alle sind. Danach decken Sie die Antworten gemeinsam auf.
+    sehen, wie weit alle sind. Danach beenden Sie das Sammeln und sehen sich die Antworten gemeinsam an.
 room-network =
     Die Telefone müssen im selben Netz sein wie dieser Computer. Die Antworten sind verschlüsselt. Die Seite selbst ist
     es nicht: Ein Angreifer in diesem Netz könnte sie austauschen.
@@ -11,7 +11,7 @@ room-network =
 room-start = Telefone zulassen
 room-starting = Die Seite wird vorbereitet
 room-failed = Telefone erreichen diesen Computer nicht
-room-no-review = Telefone können antworten, sobald eine Runde offen ist.
+room-no-review = Telefone können antworten, sobald ein Durchgang offen ist.
 room-why-not-network = Das Netz ist ausgeschaltet
 room-code = QR-Code der Seite
 room-scan = Code scannen oder Adresse eingeben

@@ -25,16 +25,16 @@ safety-code-in-folder = Der Wiederherstellungscode darf nicht in { $path } liege
 safety-code-in-folder-remedy = Bewahren Sie ihn auf Papier, in einem Passwortmanager oder auf einem anderen Datenträger auf
 safety-no-keychain = Der Schlüssel bleibt ungeschützt, weil der Schlüsselbund dieses Computers gesperrt ist oder fehlt
 safety-no-keychain-remedy = Wählen Sie links unten „Keine Passphrase“, um es erneut zu versuchen oder eine Passphrase zu setzen
-safety-keychain-locked = Der Schlüssel dieses Arbeitsbereichs liegt im Schlüsselbund; dieser ist gesperrt oder hat ihn nicht mehr
+safety-keychain-locked = Der Schlüssel dieser Organisation liegt im Schlüsselbund; dieser ist gesperrt oder hat ihn nicht mehr
 safety-keychain-locked-remedy =
-    Entsperren Sie den Schlüsselbund und versuchen Sie es erneut. Ist er verloren, verschieben Sie den Ordner des Arbeitsbereichs
-    aus dem Datenordner. Stellen Sie ihn dann mit dem Wiederherstellungscode wieder her oder bitten Sie um eine neue Einladung
-safety-keychain-title = Arbeitsbereich mit Schlüssel im Schlüsselbund
+    Entsperren Sie den Schlüsselbund und versuchen Sie es erneut. Ist er verloren, verschieben Sie den Ordner der Organisation
+    aus dem Datenordner. Stellen Sie die Daten dann daraus mit dem Wiederherstellungscode wieder her oder bitten Sie um eine neue Einladung
+safety-keychain-title = Organisation mit Schlüssel im Schlüsselbund
 safety-keychain-folder = Ordner: { $path }
 safety-keychain-retry = Erneut versuchen
 
 safety-title = Ihre Daten sichern
-safety-about = Geht dieser Computer verloren, stellen Sie „{ $name }“ mit einer Sicherung und dem Wiederherstellungscode wieder her. Jeder Arbeitsbereich braucht seine eigenen.
+safety-about = Geht dieser Computer verloren, stellen Sie „{ $name }“ mit einer Sicherung und dem Wiederherstellungscode wieder her. Jede Organisation braucht ihre eigenen.
 safety-code-title = Wiederherstellungscode
 safety-code-about = Bewahren Sie ihn getrennt von der Sicherung auf: Wer beides hat, kann die Antworten lesen. Nach Ihrer Bestätigung wird er von diesem Gerät gelöscht.
 safety-code-confirm = Der Code ist notiert, gedruckt oder gespeichert
@@ -51,7 +51,7 @@ safety-folder-other = Anderen Ordner wählen
 safety-folder-none = Diesen Ordner nicht verwenden
 safety-key-title = Schutz des Geräteschlüssels
 safety-key-keychain = Schlüsselbund
-safety-key-keychain-about = Der Arbeitsbereich öffnet sich nach der Anmeldung von selbst, aber nicht von einem gestohlenen Datenträger.
+safety-key-keychain-about = Die Daten der Organisation öffnen sich nach der Anmeldung von selbst, aber nicht von einem gestohlenen Datenträger.
 safety-key-passphrase = Passphrase
 safety-key-passphrase-about = Muster fragt bei jedem Start danach. Eine vergessene Passphrase lässt sich nicht wiederherstellen.
 safety-key-plain = Keiner

@@ -1,7 +1,7 @@
 # Einstellungen: Aussehen, Namen, Netze, Ordner.
 
 settings-title = Einstellungen
-settings-about = Für dieses Gerät. Nichts davon gehört zu einem Arbeitsbereich.
+settings-about = Für dieses Gerät. Nichts davon gehört zu einer Organisation.
 settings-search = Einstellungen durchsuchen
 settings-search-hint = Eine Einstellung suchen: dunkel, Netz, Ordner
 settings-none = Keine passende Einstellung gefunden.
@@ -36,7 +36,7 @@ settings-me = Ihr Name
 settings-me-hint = Für die anderen Mitglieder sichtbar
 settings-device = Dieses Gerät
 settings-device-hint = Laptop
-settings-names-about = Vorschlag für den nächsten Arbeitsbereich; die anderen sehen ihn dort.
+settings-names-about = Vorschlag für die nächste Organisation; die anderen sehen ihn dort.
 
 settings-network = Netz
 settings-network-about = { $mode }: { $means }. { $here }
@@ -52,7 +52,7 @@ settings-proxy-enter = Proxy eingeben
 settings-proxy-remove = Proxy entfernen
 settings-proxy-title = Relays über einen Proxy erreichen
 settings-proxy-about =
-    Er gilt für alle Arbeitsbereiche, auch beim Beitreten und Wiederherstellen. Braucht er eine Anmeldung,
+    Er gilt für alle Organisationen, auch beim Beitreten und Wiederherstellen. Braucht er eine Anmeldung,
     http://NAME:PASSWORT@HOST:PORT schreiben; das Passwort liegt dann unverschlüsselt im Datenordner.
 settings-proxy-address = Adresse des Proxys
 settings-proxy-hint = http://proxy.example.org:8080
@@ -61,14 +61,14 @@ settings-proxy-use = Diesen Proxy verwenden
 settings-files = Dateien
 settings-data-folder = Datenordner
 settings-data-folder-about =
-    Enthält die Arbeitsbereiche und ihre Schlüssel. Wer diesen Ordner lesen kann, kann die Antworten lesen und in Ihrem
+    Enthält die Daten und Schlüssel Ihrer Organisationen. Wer diesen Ordner lesen kann, kann die Antworten lesen und in Ihrem
     Namen handeln, sofern weder Schlüsselbund noch Passphrase den Schlüssel schützen. Verschlüsseln Sie die Festplatte.
 settings-file = Einstellungsdatei
 settings-file-about = Enthält die Einstellungen dieser Seite. Ohne sie startet Muster mit den Standardeinstellungen.
 settings-backup = Sicherung
 settings-backup-about =
-    Muster hält eine verschlüsselte Kopie eines Arbeitsbereichs in einem Cloud-Ordner oder auf einem anderen Datenträger
-    aktuell. Mit dem Wiederherstellungscode stellt sie den Arbeitsbereich auf einem neuen Computer wieder her.
+    Muster hält eine verschlüsselte Kopie der Daten einer Organisation in einem Cloud-Ordner oder auf einem anderen Datenträger
+    aktuell. Mit dem Wiederherstellungscode stellen Sie die Daten daraus auf einem neuen Computer wieder her.
 settings-copy = Kopieren
 settings-copy-name = Kopieren: { $what }
 settings-copied = Der Pfad
@@ -90,7 +90,7 @@ settings-reset-about = Stellt die Standardeinstellungen wieder her. Ihre Daten u
 settings-reset-button = Einstellungen zurücksetzen
 settings-reset-title = Alle Einstellungen zurücksetzen?
 settings-reset-means =
-    Aussehen, Sprache, Textgröße, Hinweise und was zu öffentlichen Relays gesagt wurde. Arbeitsbereiche, Schlüssel und
+    Aussehen, Sprache, Textgröße, Hinweise und was zu öffentlichen Relays gesagt wurde. Organisationen, Schlüssel und
     Namen bleiben, wie sie sind.
 settings-reset-yes = Zurücksetzen
 settings-support = Hilfe bei Fehlern

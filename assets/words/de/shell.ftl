@@ -2,7 +2,7 @@
 
 shell-muster = Muster
 shell-back = Zurück
-shell-workspace-menu = Menü des Arbeitsbereichs
+shell-workspace-menu = Menü der Organisation
 shell-review-menu = Menü des Durchgangs
 shell-show-review = { $title } anzeigen
 shell-ask-others = Andere befragen
@@ -10,8 +10,8 @@ shell-count = { $n } von { $of }
 shell-step-done = erledigt
 shell-step-left = noch { $n }
 shell-read-only = Schreibgeschützt geöffnet: { $why }
-shell-out = Sie gehören nicht mehr zu diesem Arbeitsbereich. { $why }.
-shell-removed = { $device } meldet, dass dieses Gerät aus dem Arbeitsbereich entfernt wurde. Ihre Änderungen erreichen die anderen nicht mehr.
+shell-out = Sie gehören nicht mehr zu dieser Organisation. { $why }.
+shell-removed = { $device } meldet, dass dieses Gerät aus der Organisation entfernt wurde. Ihre Änderungen erreichen die anderen nicht mehr.
 shell-example = Dies ist das Beispiel: erfundene Personen, keine Daten von Ihnen.
 shell-example-remove = Beispiel entfernen
 shell-no-relay = Relay nicht verbunden
@@ -38,7 +38,7 @@ shell-public-use = Öffentliche Relays verwenden
 shell-recovery-dialog = Wiederherstellungscode
 shell-recovery-title = Ihr Wiederherstellungscode
 shell-recovery-about =
-    Geht dieses Gerät verloren, stellt dieser Code den Arbeitsbereich aus einer Sicherung oder von einem anderen Gerät
+    Geht dieses Gerät verloren, stellt dieser Code die Daten der Organisation aus einer Sicherung oder von einem anderen Gerät
     wieder her. Er wird nur einmal angezeigt und nirgends gespeichert. Notieren Sie ihn auf Papier und bewahren Sie ihn
     getrennt von den Sicherungen auf: Wer beides hat, kann die Antworten lesen.
 shell-recovery-done = Code ist notiert
@@ -100,9 +100,9 @@ shell-find-remove-review-synonyms = Durchgang löschen
 shell-find-question = Frage
 shell-find-action = Maßnahme
 shell-find-review = Durchgang
-shell-find-workspace = Arbeitsbereich
+shell-find-workspace = Organisation
 shell-no-match = Keine Treffer
-shell-bell-workspace = In diesem Arbeitsbereich
+shell-bell-workspace = In dieser Organisation
 shell-draft-not-stored = Ihr ungespeicherter Text kann nicht als Entwurf gesichert werden
 shell-settings-not-saved = Ihre Einstellungen können nicht gespeichert werden
 shell-not-stored-remedy = Die Änderungen gehen beim Beenden verloren. Prüfen Sie den freien Speicherplatz und die Berechtigungen des Datenordners

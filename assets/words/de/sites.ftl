@@ -1,7 +1,7 @@
 # sites
 
 sites-title = Standorte
-sites-subtitle = Jeder Standort schickt sein Ergebnis als Standortblatt. Hier stehen alle nebeneinander.
+sites-subtitle = Jeder Standort sendet sein Ergebnis als Standortblatt. Hier stehen alle nebeneinander.
 sites-none = Es gibt noch keine Standortblätter. Die Standorte brauchen dafür den Code unten.
 sites-add = Standortblatt hinzufügen
 sites-choose = Standortblatt auswählen
@@ -38,16 +38,16 @@ sites-code = Code für andere Standorte
 sites-code-about = Mit diesem Code schreiben Standorte ihr Standortblatt. Nur dieses Gerät kann es öffnen.
 sites-copy = Kopieren
 
-sites-own = Standortblatt dieses Arbeitsbereichs
+sites-own = Standortblatt dieser Organisation
 sites-own-about = Es enthält die Stufe, die Werte der Dimensionen und den Anteil beantworteter Fragen, jetzt und beim letzten Mal. Antworten und Namen von Personen enthält es nicht.
 sites-own-code = Code der Zentrale
 sites-own-code-first = Zuerst den Code der Zentrale eingeben
 sites-own-name = Name des Standorts
 sites-own-save = Standortblatt speichern
 sites-own-saved = Das Standortblatt liegt in { $path }
-sites-own-send = Jetzt an die Zentrale schicken. Wörter zum Vergleich: { $words }
+sites-own-send = Jetzt an die Zentrale senden. Wörter zum Vergleich: { $words }
 sites-own-not-saved = Das Standortblatt lässt sich nicht schreiben
-sites-own-no-result = Noch ist kein Durchgang mit Antworten aufgedeckt oder abgeschlossen, oder einige Antworten sind auf diesem Gerät versiegelt
+sites-own-no-result = Noch ist in keinem Durchgang mit Antworten das Sammeln beendet, oder einige Antworten sind auf diesem Gerät versiegelt
 sites-own-review = Ergebnis des Durchgangs „{ $review }“
 sites-own-bad-name = Der Name des Standorts ist zu lang
 sites-own-bad-code = Das ist nicht der Code eines Geräts. Er beginnt mit „age1“

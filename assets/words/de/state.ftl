@@ -68,10 +68,10 @@ state-open-relay =
 state-relay-connecting = Verbindung zum Relay wird aufgebaut…
 state-relay-connected = Online: das Relay ist verbunden
 state-relay-shared =
-    Das ist das Relay des Arbeitsbereichs. Die Geräte der Mitglieder erfahren beim nächsten Abgleich davon und wechseln
+    Das ist das Relay der Organisation. Die Geräte der Mitglieder erfahren beim nächsten Abgleich davon und wechseln
     dorthin, wenn sie ein eigenes Relay verwenden.
 state-relay-not-shared = Nur dieses Gerät verwendet dieses Relay. Leitung oder Moderation können eines für alle festlegen.
-state-relay-differs = Das Relay des Arbeitsbereichs ist { $url }.
+state-relay-differs = Das Relay der Organisation ist { $url }.
 state-switch-on = Schalten Sie es unter „Geräte und Austausch“ ein
 state-join-otherwise =
     Die einladende Person ist vielleicht offline oder in einem anderen Netz, oder eine Firewall blockiert Muster. Treten
@@ -81,7 +81,7 @@ state-stays-readable = Gespeicherte Daten bleiben lesbar
 state-muster-file = Wählen Sie eine Datei, die mit Muster erstellt wurde
 state-bundle-words = Geben Sie die Passphrase des Bündels ein
 state-bundle-smaller = Erstellen Sie ein Bündel nur mit den Änderungen, die dem Empfänger fehlen
-state-bundle-elsewhere = Öffnen Sie den zugehörigen Arbeitsbereich und wählen Sie es dort aus
+state-bundle-elsewhere = Öffnen Sie die zugehörige Organisation und wählen Sie es dort aus
 state-undo-my-answer = eigene Antwort
 state-undo-my-answers = { $n } eigene Antworten
 state-undo-answers-of = { $n ->

@@ -1,6 +1,6 @@
 # Glossary: these words and no others.
 #
-#   workspace      Arbeitsbereich          review          Durchgang (never: Review, Prüfung)
+#   organisation   Organisation            review          Durchgang (never: Review, Prüfung)
 #   framework      Rahmenwerk              assessment      Bewertung
 #   dimension      Dimension               question        Frage
 #   level          Reifegrad, short Grad   tier            Stufe
@@ -8,12 +8,12 @@
 #   answer         Antwort                 agreed answer   vereinbarte Antwort
 #   disagreement   Abweichung              conflict        Konflikt
 #   dissent        Gegenstimme             left open       offen gelassen
-#   submit        abgeben                 agree           vereinbaren
-#   sealed         versiegelt              reveal          aufdecken, die Aufdeckung
-#   blind round    blinde Runde            coverage        Abdeckung
+#   send           senden                  agree           vereinbaren
+#   sealed         versiegelt              end collecting  Sammeln beenden, das Ende des Sammelns
+#   blind review   blinder Durchgang       coverage        Abdeckung
 #   target         Ziel                    gap             Lücke
 #   action         Maßnahme                plan            Maßnahmenplan
-#   sign off       freigeben, Freigabe     snapshot        Momentaufnahme
+#   sign           freigeben, Freigabe     snapshot        Momentaufnahme
 #   fingerprint    Fingerabdruck           evidence        Nachweis
 #   basis          Grundlage: behauptet · belegt · geprüft
 #   member         Mitglied                people          Personen; People & sync: Geräte und Austausch
@@ -21,7 +21,7 @@
 #   respondent     Auskunft                observer        Beobachtung
 #   assign         zuteilen, Zuteilung     not applicable  nicht anwendbar
 #   don't know     weiß nicht              finding         Feststellung
-#   ticket         Einladung               bundle          Bündel
+#   invitation     Einladung               bundle          Bündel
 #   device         Gerät                   relay           Relay
 #   sync           abgleichen, Abgleich    recovery code   Wiederherstellungscode
 #   site           Standort                site card       Standortblatt (headquarters: Zentrale)
@@ -30,6 +30,7 @@
 #   exercise       Übung                   scenario        Szenario
 #   shared folder  geteilter Ordner        board           Management (Leitung is the role)
 #   baseline       Fragenauswahl           ladder          Stufenmodell
+#   finish         abschließen             add to plan     einplanen
 #   saved · sent · delivered               gespeichert · gesendet · angekommen
 #
 # Tone: plain and short. Infinitives on buttons („Öffnen“); instructions address the user as „Sie“
@@ -57,9 +58,9 @@ words-role-within-observer = Beobachtung
 words-role-within-respondent = Auskunft
 words-role-within-facilitator = Moderation
 words-role-within-owner = Leitung
-words-role-means-observer = Liest Ergebnisse, sobald sie aufgedeckt sind
+words-role-means-observer = Liest Ergebnisse, sobald das Sammeln beendet ist
 words-role-means-respondent = Beantwortet die eigenen Dimensionen
-words-role-means-facilitator = Moderiert Durchgänge: teilt zu, deckt auf, schließt ab
+words-role-means-facilitator = Moderiert Durchgänge: teilt zu, beendet das Sammeln, schließt ab
 words-role-means-owner = Verwaltet die Mitglieder und alles Weitere
 
 words-decision-agreed = vereinbart
@@ -69,7 +70,7 @@ words-decision-left-open = offen gelassen
 
 words-review-of = { $review } von „{ $assessment }“
 words-state-open = offen
-words-state-revealed = aufgedeckt
+words-state-revealed = Sammeln beendet
 words-state-closed = abgeschlossen
 
 words-secrecy-open = Offen
@@ -86,9 +87,9 @@ words-own-lost =
     Antworten von einem gesperrten Gerät sind nicht mehr lesbar. Bitte beantworten Sie die offenen Fragen erneut.
 words-secrecy-means-open = Alle sehen jede Antwort sofort.
 words-secrecy-means-blind =
-    Wer antwortet, sieht die Antworten der anderen erst nach der Aufdeckung. Moderation und Leitung sehen sie schon vorher.
+    Wer antwortet, sieht die Antworten der anderen erst nach dem Ende des Sammelns. Moderation und Leitung sehen sie schon vorher.
 words-secrecy-means-strict =
-    Vor der Aufdeckung sieht niemand die Antworten der anderen, auch Moderation und Leitung nicht. Antworten,
+    Vor dem Ende des Sammelns sieht niemand die Antworten der anderen, auch Moderation und Leitung nicht. Antworten,
     die nur ein verlorenes Gerät lesen konnte, gehen verloren.
 
 words-level = Reifegrad { $n }

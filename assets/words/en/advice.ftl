@@ -9,18 +9,18 @@ advice-report-check-json = Only JSON reports can be checked. They say who answer
 advice-report-check-update = Update Muster, then check it again
 advice-report-check-ask-again = Ask the author to send the file again, and compare the fingerprint with them
 
-advice-no-workspace-remedy = Join it with a ticket. If this is your backup, restore it with the recovery code: `muster restore PATH`
-advice-unopened = This workspace can't be opened: { $why }
+advice-no-workspace-remedy = Join it with an invitation. If this is your backup, restore it with the recovery code: `muster restore PATH`
+advice-unopened = This organisation's data can't be opened: { $why }
 advice-unopened-remedy = Another program may be using it: try again in a moment
 advice-nothing-changed = Nothing was changed
 advice-unreachable-remedy =
     The inviter may be offline or in another network, or a firewall may block Muster. Join through your team's shared
-    folder (`muster join TICKET --folder PATH`) or with a request file (`--out FILE`), or ask for a ticket that leads
+    folder (`muster join INVITATION --folder PATH`) or with a request file (`--out FILE`), or ask for an invitation that leads
     through a relay (`muster guide relay`)
-advice-ticket-refused-remedy = Ask for a new ticket
-advice-request-refused-remedy = To let them join, create a new ticket for them
+advice-ticket-refused-remedy = Ask for a new invitation
+advice-request-refused-remedy = To let them join, create a new invitation for them
 advice-network-off-remedy = Switch it on with `muster network lan`, or for one exchange with `muster sync --once`
-advice-other-version = The device that created the ticket runs an incompatible version of Muster
+advice-other-version = The device that created the invitation runs an incompatible version of Muster
 advice-other-version-remedy = Use the same version on both devices; newer versions can open older data
 advice-no-relay-remedy =
     Set one with `muster network relay https://relay.example.org`; add `--token -` if it requires a token
@@ -37,12 +37,12 @@ advice-bundle-damaged = Copy the file again, or ask for a new one
 advice-bundle-older = Ask for a new file, made with this version
 advice-bundle-too-large = Write a bundle with only the missing changes: `muster bundle export FILE --for NAME`
 advice-bundle-not-for-us = If this device joined only recently, ask for a new bundle. If it was a member before, it may have been revoked: ask an owner
-advice-restore-no-copy = This folder holds no workspace
+advice-restore-no-copy = This folder holds no copy of an organisation's data
 advice-restore-no-copy-remedy = Choose a bundle, or a copy of Muster’s data folder
 advice-restore-incomplete = This bundle holds only the changes that one device lacked
 advice-restore-incomplete-remedy = Use a bundle with all changes. Any member can write one
 advice-restore-wrong-code = This recovery code doesn’t open this backup
-advice-restore-wrong-code-remedy = Check that both belong to the same workspace. A backup opens with the code that was valid when it was made
+advice-restore-wrong-code-remedy = Check that both belong to the same organisation. A backup opens with the code that was valid when it was made
 advice-restore-which-owner = Muster needs to know which owner you are: { $names }
 advice-restore-which-owner-remedy = Enter your name as it is written here
 advice-restore-already-here = “{ $name }” is already on this device
@@ -56,7 +56,7 @@ advice-bundle-no-admission = First import the bundle sent in reply to your reque
 advice-bundle-needs-passphrase = Use `--passphrase -` and enter the passphrase on standard input
 advice-check-words = Check the passphrase, including case and spaces
 advice-longer-words = Use at least ten characters; four or more words work well
-advice-bundle-other-workspace = Choose the workspace with --workspace
+advice-bundle-other-workspace = Choose the organisation with --organisation
 advice-report-this = Please report this
 
 advice-file-not-here = It will arrive when a device that has it connects, or you can ask for it in a bundle
@@ -75,24 +75,24 @@ advice-store-full = The last change was not saved: the disk is full
 advice-store-full-remedy = Free some space, then repeat the change; all earlier changes are saved
 advice-store-not-writable = The data directory is read-only
 advice-store-not-writable-remedy = Check who owns it and whether its disk is mounted read-only, or use --data-dir
-advice-store-damaged = The log of this workspace is damaged: { $what }
+advice-store-damaged = The log of this organisation is damaged: { $what }
 advice-store-damaged-remedy = Readable data is kept. Sync with another member to restore the rest
-advice-store-format = This workspace was written by another version of Muster (format { $found })
-advice-store-format-remedy = Use that version; this version leaves the workspace unchanged
+advice-store-format = This organisation's data was written by another version of Muster (format { $found })
+advice-store-format-remedy = Use that version; this version leaves the data unchanged
 advice-store-foreign = The data directory contains a file that doesn't belong to Muster
 advice-store-foreign-remedy = Move the file, or choose another directory with --data-dir
-advice-store-busy = Another process is still writing to this workspace
+advice-store-busy = Another process is still writing to this organisation's data
 advice-store-busy-remedy = Try again in a moment
 advice-store-out-of-turn = The last change was not saved: the log was asked to { $what }
 advice-store-out-of-turn-remedy = Restart Muster; all earlier changes are saved. Please report this
 advice-store-io = The disk failed: { $why }
 advice-store-io-remedy = Check the disk; everything shown as saved was written to it
 
-advice-key-missing = The key file of this workspace is missing
+advice-key-missing = The key file of this organisation is missing
 advice-key-restore = Restore it from a backup, or ask for an invitation as an additional device
-advice-key-damaged = The key file of this workspace is damaged
+advice-key-damaged = The key file of this organisation is damaged
 advice-key-newer-remedy = Use that version, or a newer one
-advice-key-locked = The key file of this workspace is protected by a passphrase
+advice-key-locked = The key file of this organisation is protected by a passphrase
 advice-key-locked-remedy =
     Use `--unlock -` and enter the passphrase on standard input, or set MUSTER_PASSPHRASE_FILE to a file that contains
     it
@@ -101,9 +101,9 @@ advice-key-not-protected-remedy = The file is unchanged. Please report this
 advice-key-taken-remedy = Choose another data directory with --data-dir
 advice-key-io-remedy = Check who owns the data directory, and check the disk for errors
 
-advice-ticket-whole = Copy the whole ticket: one word that begins with muster1
-advice-ticket-web = Open the address in a browser and copy the ticket from there
-advice-ticket-damaged = Copy the whole ticket again, or ask for the ticket as a file
+advice-ticket-whole = Copy the invitation's whole code: one word that begins with muster1
+advice-ticket-web = Open the address in a browser and copy the invitation from there
+advice-ticket-damaged = Copy the whole invitation again, or ask for it as a file
 advice-address-whole = Copy the whole line that `muster address` prints on the other device
 advice-address-correct = Correct it, or copy what `muster address` prints on the other device
 advice-relay-ask = Ask the relay's administrator for its address
@@ -149,7 +149,7 @@ advice-disconnect-left = { $who } went offline
 advice-disconnect-left-remedy = No action needed: the devices reconnect automatically
 advice-disconnect-stranger = { $who } does not recognise this device as a member's
 advice-disconnect-stranger-remedy = If you have just joined, wait until their device has synced; otherwise ask an owner
-advice-disconnect-removed = { $who } reports that this device was removed from the workspace
+advice-disconnect-removed = { $who } reports that this device was removed from the organisation
 advice-disconnect-removed-remedy = Data on this device stays readable. If the removal was a mistake, an owner can invite you back with `muster members reinvite`; `muster join` then shows the next steps
 advice-disconnect-other-version = { $who } runs an incompatible version of Muster
 advice-disconnect-other-version-remedy = Update the older version; until then, try a bundle
@@ -187,21 +187,21 @@ advice-headline-bundle-older = The file was made by an earlier version of Muster
 advice-headline-bundle-damaged = The file was truncated or altered
 advice-headline-bundle-too-large = The file exceeds the size limit for bundles
 advice-headline-bundle-not-for-us = The bundle was not made for this device
-advice-headline-bundle-device-removed = This device was removed from the workspace and can't open the bundle
-advice-headline-bundle-no-admission = The bundle does not admit this device to its workspace
+advice-headline-bundle-device-removed = This device was removed from the organisation and can't open the bundle
+advice-headline-bundle-no-admission = The bundle does not admit this device to its organisation
 advice-headline-bundle-needs-passphrase = The bundle is protected by a passphrase
 advice-headline-bundle-wrong-passphrase = The passphrase does not open the bundle
 advice-headline-bundle-weak-passphrase =
     The passphrase is too short: anyone who finds the bundle can try to guess it
-advice-headline-bundle-other-workspace = The file belongs to another workspace
+advice-headline-bundle-other-workspace = The file belongs to another organisation
 advice-headline-bundle-not-sealed = The bundle could not be sealed: { $why }
 
-advice-headline-ticket-empty = There is no ticket in this text
-advice-headline-ticket-web-address = This is a web address, not a ticket; tickets begin with “muster1”
-advice-headline-ticket-foreign = This is not a ticket; tickets begin with “muster1”
-advice-headline-ticket-too-long = This is too long for a ticket
-advice-headline-ticket-damaged = The ticket is incomplete or mistyped
-advice-headline-ticket-newer = The ticket was made by a newer version of Muster
+advice-headline-ticket-empty = There is no invitation in this text
+advice-headline-ticket-web-address = This is a web address, not an invitation; an invitation's code begins with “muster1”
+advice-headline-ticket-foreign = This is not an invitation; an invitation's code begins with “muster1”
+advice-headline-ticket-too-long = This is too long for an invitation
+advice-headline-ticket-damaged = The invitation is incomplete or mistyped
+advice-headline-ticket-newer = The invitation was made by a newer version of Muster
 
 advice-headline-address-shape = An address looks like ENDPOINT@IP:PORT, as `muster address` prints it
 advice-headline-address-endpoint = The part before the @ is not a device's key of 64 hexadecimal digits
@@ -231,7 +231,7 @@ advice-headline-report-not-signed = The report could not be signed
 
 advice-headline-disconnect-leaving = this device went offline
 advice-headline-disconnect-stranger = the other device is not recognised as a member’s
-advice-headline-disconnect-removed = the other device was removed from the workspace
+advice-headline-disconnect-removed = the other device was removed from the organisation
 advice-headline-disconnect-other-version = the other device runs an incompatible version of Muster
 advice-headline-disconnect-silent = the other device stopped responding
 advice-headline-disconnect-quota = the other device exceeded its quota

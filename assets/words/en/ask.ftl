@@ -28,10 +28,10 @@ ask-expects-number = Expected: a number
 ask-last-time = Last time: { $answer }
 ask-member = Please open Muster and answer your questions there.
 ask-promise-open =
-    Everyone who has this workspace in Muster, now or later, can read and export your answers and comments with your name.
-ask-promise-blind = Until collecting ends, only those who run the review or the workspace can read your answers and comments.
+    Everyone who has joined this organisation in Muster, or joins later, can read and export your answers and comments with your name.
+ask-promise-blind = Until collecting ends, only those who run the review or manage the organisation in Muster can read your answers and comments.
 ask-promise-strict = Until collecting ends, only you can read your answers and comments.
-ask-promise-then = After that, everyone who has this workspace in Muster, now or later, can read and export them with your name.
+ask-promise-then = After that, everyone who has joined this organisation in Muster, or joins later, can read and export them with your name.
 ask-promise-reports =
     Reports don’t say who answered what, but may quote you without your name. In a small group, readers may still guess.
 ask-promise-tell = Tell { $name } first: “{ $promise }”
@@ -53,7 +53,7 @@ ask-same = { $n } already recorded
 ask-outdated = { $n } kept as recorded
 ask-from = { $file }, sent from { $address }
 ask-from-named = { $file }, sent from { $address } (“{ $name }”)
-ask-complete = every question is answered and will be submitted
+ask-complete = every question is answered, so the answers will count as sent
 ask-for-review = for “{ $review }”
 ask-who = It isn’t clear who answered
 ask-doubt-no-code = It has no code of a request, so anyone could have written it
@@ -67,7 +67,7 @@ ask-doubt-failed-check = It has the code of { $name }, but the mail server repor
 ask-doubt-forwarded = It has the code of { $name }, but was forwarded from { $address }
 ask-whose = Whose answers are these?
 ask-whose-of = Whose answers are in { $origin }?
-ask-other-workspace = It answers a request from another workspace, or one that this device hasn’t received yet
+ask-other-workspace = It answers a request from another organisation, or one that this device hasn’t received yet
 ask-which-review = Several reviews are open, and it doesn’t say which one it answers
 ask-not-a-guest = { $name } answers directly in Muster
 ask-removed = { $name } isn’t a member any more
@@ -129,7 +129,7 @@ ask-page-written-about =
     Put it where guests can open it in a browser; mail programs often block such attachments. Later, drop their replies on
     this window and say whose each one is.
 ask-import-folder = Import a folder of replies…
-ask-open-workspace = Open the workspace that this reply belongs to
+ask-open-workspace = Open the organisation that this reply belongs to
 ask-open = Open { $name }
 ask-replies = Replies
 ask-choose-review = Which review do they answer?

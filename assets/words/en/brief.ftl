@@ -110,14 +110,14 @@ brief-leans-lower = { $n ->
 }
 brief-way-higher = Higher
 brief-way-lower = Lower
-brief-caution-firmness-hidden = Result gives the reasons once the answers are revealed.
+brief-caution-firmness-hidden = Result gives the reasons once collecting has ended.
 brief-caution-firmness = The result is less firm than it looks
 
 # Reasons.
 brief-why-reached = { $tier } is reached. { $reasons }
 brief-why-enough = { $title } is at least { $min }.
 brief-why-too-low = { $title } is below { $min }.
-brief-why-none-below = No area is below { $min }.
+brief-why-none-below = No dimension is below { $min }.
 brief-why-excused = { $names } { $n ->
     [one] is
    *[other] are
@@ -163,7 +163,7 @@ brief-justification = Justification
 # Slides.
 brief-slide-findings = First priority: { $title }
 brief-slide-further-findings = These findings come next
-brief-slide-scores = This is where each area stands
+brief-slide-scores = This is where each dimension stands
 brief-bands = { $tier } begins at { $min }.
 brief-slide-roadmap = { $n ->
     [one] One action is planned
@@ -184,8 +184,8 @@ brief-part-job-title = a job title
 brief-changed-part = Changed: { $part }
 brief-late-part = { $part }, by { $name }: { $what }
 brief-conflict = Two people changed { $part } at the same time. The other version reads: “{ $text }”
-brief-refusal-closed = the review is closed, so its summary, findings and checks can't change
-brief-refusal-secret = all members can read the summary, findings and checks, so they have to wait for the reveal
+brief-refusal-closed = the review is finished, so its summary, findings and checks can't change
+brief-refusal-secret = all members can read the summary, findings and checks, so they have to wait until collecting ends
 brief-refusal-no-title = a finding needs a title, or a question that is rated below the expected level
 brief-rights-judge = only facilitators and owners write the summary, findings and checks
 brief-limited-summary = the summary

@@ -13,9 +13,9 @@ caution-destroys = { $n ->
 caution-destroys-means =
     Answers, agreed answers, comments, targets, actions and evidence are wiped from every device that receives the
     order. This can't be undone. Backups and other copies are not affected.
-caution-unsubmitted = Not submitted: { $names }
+caution-unsubmitted = Not sent or not delivered: { $names }
 caution-unsubmitted-count = Their answers count if they have reached this device. Later changes are kept but not counted.
-caution-unsubmitted-sealed = Their answers don’t count unless they submit first: nobody else can read them.
+caution-unsubmitted-sealed = Their answers don’t count unless they send them first: nobody else can read them.
 caution-unsubmitted-closing = Answers they have not sent yet won't count.
 caution-undecided = Two answers to the same question: { $names }
 caution-undecided-means =
@@ -25,14 +25,14 @@ caution-lost = Answers that were lost with a device: { $names }
 caution-lost-means = They can still answer again on another device. Otherwise, these answers are lost permanently.
 caution-absent = Answers that only another device can open: { $names }
 caution-absent-means = Sync that device first. Otherwise, the result lacks these answers until it syncs.
-caution-secret = This review has not been revealed
-caution-secret-means = Its answers stay sealed until it is. Reveal it first, so that all members see the same result.
-caution-late-means = They can't be accepted after closing.
+caution-secret = You haven't ended collecting
+caution-secret-means = The answers stay sealed until they are shown to all. End collecting first, so that all members see the same result.
+caution-late-means = They can't be accepted once the review is finished.
 caution-two-agreed = Agreed answers with two values: { $questions }
 caution-two-agreed-means = Choose one first. Otherwise, the value that counts now is final.
 caution-findings-closing = { $n ->
-    [one] The X-ray shows { $n } finding that can't be changed after closing
-   *[other] The X-ray shows { $n } findings that can't be changed after closing
+    [one] The X-ray shows { $n } finding that can't be changed once the review is finished
+   *[other] The X-ray shows { $n } findings that can't be changed once the review is finished
 }
 caution-findings-signing = { $n ->
     [one] { $n } thing to look at before you sign
@@ -61,7 +61,7 @@ caution-withdraws-guest = { $n ->
 caution-withdraws-means = Withdrawn answers no longer count. The history keeps them.
 caution-conflicts-own = Your devices have different answers to: { $questions }
 caution-conflicts-guest = Different answers of { $name } were recorded to: { $questions }
-caution-conflicts-means = Choose which one counts before you submit.
+caution-conflicts-means = Choose which one counts before you send your answers.
 caution-sheet-respondent = These are the answers of “{ $named }”, not of { $name }
 caution-sheet-review = These answers were given in “{ $named }”, not in “{ $review }”
 caution-replaces-newer = { $n ->
@@ -79,7 +79,7 @@ caution-step-down-means = Another owner has to do that.
 caution-new-code = An owner may know the recovery code, so it is replaced
 caution-new-code-means = The new code is shown once.
 caution-senior = { $name } joined before you, and can undo this by removing you on a device that hasn’t received it
-caution-senior-means = If you distrust { $name }, start a new workspace.
+caution-senior-means = If you distrust { $name }, set up the organisation anew in Muster.
 caution-leave = You lose access to “{ $workspace }” on all your devices
 caution-leave-means = Data on them stays readable but is no longer updated. Only an owner can bring you back.
 caution-removal = { $name } no longer takes part in “{ $workspace }” after this
@@ -90,7 +90,7 @@ caution-answers-stay-means = Changes by { $name } count only if an owner or faci
 caution-excluded = The answers of { $name } will no longer count in { $reviews }
 caution-excluded-means = Reports will say so.
 caution-key-holder = Only devices of { $name } can open their answers in “{ $review }”
-caution-key-holder-means = Reveal the review and sync with them first, or these answers will never count.
+caution-key-holder-means = End collecting and sync with them first, or these answers will never count.
 caution-revocation = “{ $device }” of { $name } loses access for good
 caution-revocation-means =
     Data already on the device stays readable there. It can’t read future changes. What it wrote and you can already see

@@ -1,7 +1,7 @@
 # The pages, what going there is called, and every other command of the palette.
 
 command-page-welcome = Welcome
-command-page-home = All workspaces
+command-page-home = All organisations
 command-page-join = Join
 command-page-overview = Collect
 command-page-new-review = New review
@@ -17,8 +17,8 @@ command-page-people = Devices and exchange
 command-page-room = The room
 command-page-settings = Settings
 
-command-go-welcome = Create a workspace
-command-go-home = Show all workspaces
+command-go-welcome = Add an organisation
+command-go-home = Show all organisations
 command-go-join = Accept an invitation
 command-go-overview = Collect answers
 command-go-new-review = Open a new review
@@ -36,10 +36,10 @@ command-go-people = Go to Devices and exchange
 command-go-room = Let phones in
 command-go-settings = Open settings
 
-command-why-workspace-first = Open a workspace first
+command-why-workspace-first = Open an organisation first
 command-why-no-conflicts = There are no conflicts
 command-why-review-first = Open a review first
-command-why-closed-since = The last change is in a review that has since been closed
+command-why-closed-since = The last change is in a review that has since been finished
 
 command-do-palette = Find a command
 command-do-find = Filter this list
@@ -66,7 +66,7 @@ command-do-quit = Quit Muster
 command-why-read-only = Open read-only
 command-why-nothing-to-undo = Nothing to undo
 command-why-nothing-to-redo = Nothing to redo
-command-why-network-off = This workspace has no folder, and its network is off
+command-why-network-off = Muster uses neither a folder nor the network for this organisation
 command-why-off-already = Already off
 command-why-on-already = Already on
 command-why-largest = Already at maximum
@@ -80,16 +80,16 @@ command-key-alt = Alt
 
 # Words that commands are also found by.
 
-command-find-welcome = start, begin, new workspace, restore a backup
-command-find-home = workspaces, clients, switch, rename, delete workspace
-command-find-join = invitation, code, import ticket
-command-find-overview = add people, invite, ticket, QR code, colleague, assign dimensions, who answers what, ask by mail, e-mail, reminder, interview, guest, somebody without Muster, import replies, status, progress, end collecting, reveal, deadline
+command-find-welcome = start, begin, new organisation, create, restore a backup
+command-find-home = organisations, clients, switch, rename, remove, delete organisation
+command-find-join = code, import invitation
+command-find-overview = add people, invite, invitation, QR code, colleague, assign dimensions, who answers what, ask by mail, e-mail, reminder, interview, guest, somebody without Muster, import replies, status, progress, end collecting, show answers, deadline
 command-find-new-review = assessment, start, round, survey
 command-find-frameworks = import, standard, catalogue, questionnaire, ISO, NIST, CSV, OSCAL
-command-find-answer = questions, questionnaire, evidence, attach, hand in, submit
+command-find-answer = questions, questionnaire, evidence, attach, send
 command-find-agree = workshop, meeting, consensus, decide, presentation, disagreement, differences, heat map
 command-find-conflicts = merge, duplicates, several values
-command-find-results = score, tier, maturity, fingerprint, sign off, benchmark, chart
+command-find-results = score, tier, maturity, fingerprint, sign, finish, benchmark, chart
 command-find-history = trend, past, previous
 command-find-sites = portfolio, headquarters, site card, subsidiaries, locations
 command-find-plan = actions, tasks, measures, board, export, calendar, POA&M, CSV, goals, baseline, gap analysis, short form
@@ -116,6 +116,6 @@ command-find-do-follow-system = theme, automatic
 command-find-do-light = theme, day, white
 command-find-do-dark = theme, night, black
 command-find-do-contrast = accessibility, readable
-command-find-do-verify = integrity, tampering, check workspace
+command-find-do-verify = integrity, tampering, check organisation
 command-find-do-import-review = last year, workbook, Excel, spreadsheet, trend
 command-find-do-quit = exit, close window

@@ -28,9 +28,9 @@ conflicts-guest = { $name }’s answer: two people recorded it at the same time
 conflicts-agreed = The agreed answer: two people recorded it at the same time
 conflicts-hidden =
     { $name } gave different answers to the same question in “{ $title }” on several devices. Only { $name } can choose, until
-    the reveal.
+    collecting ends.
 conflicts-fixed =
-    { $name } gave different answers to { $questions } in “{ $title }” before the reveal. It is too late to choose
+    { $name } gave different answers to { $questions } in “{ $title }” before collecting ended. It is too late to choose
     between them: the current one counts unless the group agrees on an answer.
 conflicts-you = You
 conflicts-unknown = Unknown person

@@ -1,6 +1,6 @@
 # Correcting names and due dates, removing a review, taking back answers
 
-correct-workspace = Rename workspace
+correct-workspace = Rename organisation
 correct-member = Correct name
 correct-device = Rename device
 correct-review = Edit review

@@ -1,7 +1,7 @@
 # The end of an assessment: its content destroyed on every device.
 destroyed-title = Retention
 destroyed-what-it-does =
-    All reviews of these assessments are closed. You can destroy an assessment's answers, agreed answers, comments and
+    All reviews of these assessments are finished. You can destroy an assessment's answers, agreed answers, comments and
     plan on every device. The record of who did what and when, and who signed which result, is kept.
 destroyed-button = Destroy the content of “{ $title }”
 destroyed-by =
@@ -18,7 +18,7 @@ destroyed-type-first = Type the title first
 destroyed-do = Destroy forever
 destroyed-keep = Cancel
 destroyed-first = Everything is first exported to a folder: the record of each review with all names, a signed machine-readable copy, and the evidence on this device.
-destroyed-secret = Never revealed: { $titles }. Unless you reveal first, the export has only your own answers from there.
+destroyed-secret = Answers never shown to all: { $titles }. Unless you show them first, the export has only your own answers from there.
 destroyed-folder = Folder
 destroyed-folder-hint = /home/ana/security-2026
 destroyed-choose = Choose a folder

@@ -2,7 +2,7 @@
 
 early-title = Answer first?
 early-text =
-    This review is blind, and you have not submitted your own answers yet. As a facilitator or owner you can already read
+    This review is blind, and you have not sent your own answers yet. As a facilitator or owner you can already read
     what other people answered. Reading it first can influence your answers.
 early-answer-first = Answer first
 early-show = Show other people's answers

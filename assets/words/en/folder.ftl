@@ -10,13 +10,13 @@ folder-unwritable = Muster can't write to the folder { $path }: { $why }
 folder-unwritable-remedy = Check that you may change files in it, and that its drive isn't full.
 folder-not-found = There is no folder { $path }
 folder-not-found-remedy = Check the path and that its drive is connected, or create the folder first.
-folder-not-this-workspace = The folder { $path } holds nothing of the workspace that you are invited to
+folder-not-this-workspace = The folder { $path } holds no data of the organisation that you are invited to
 folder-not-this-workspace-remedy = Choose the folder that your team shares. If it was shared with you just now, wait until its content has arrived.
 folder-inside-data = The folder { $path } lies in Muster's own data folder, and would be lost with it
 folder-inside-data-remedy = Choose a folder of a cloud service, on a file share or on a stick.
 folder-incomplete = The copy in { $path } is incomplete or damaged, so nothing can be restored from it
 folder-incomplete-remedy = If a cloud service is still fetching it, try again later. Otherwise choose another copy, or an earlier version of this one.
-folder-not-added = This workspace doesn't use the folder { $path }
+folder-not-added = This organisation doesn't use the folder { $path }
 folder-not-added-remedy = Choose one from the list of its folders.
 folder-current = Up to date
 folder-behind = Changes are waiting to be written
@@ -25,7 +25,7 @@ folder-unused = no other device uses it yet
 folder-not-used-by = Not yet added by { $names }.
 folder-how-to-add =
     From now on we exchange “{ $workspace }” through the shared folder “{ $name }”. It has to be synced to your computer.
-    In Muster, click the workspace's name, then “{ $page }” and “{ $button }”, and choose that folder. You do this only once.
+    In Muster, click the organisation's name, then “{ $page }” and “{ $button }”, and choose that folder. You do this only once.
 folder-used-by = used by { $names }
 folder-join-waiting = Your request to join waits in the folder “{ $name }” until a member next uses Muster
 folder-join-words = If an owner has to approve you, they may ask for these words: { $words }
@@ -37,7 +37,7 @@ folder-destruction-limits = Muster also deletes the content from its folders. Co
 folder-file-skipped = Skipped { $file }: { $why }
 folder-file-empty = it is empty
 folder-file-damaged = it is incomplete or damaged
-folder-file-foreign = it doesn't belong to this workspace
+folder-file-foreign = it doesn't belong to this organisation
 folder-file-too-large = it is larger than any file of Muster
 folder-file-not-a-file = it isn't an ordinary file
 folder-file-newer = it needs a newer version of Muster

@@ -2,7 +2,7 @@
 
 help-welcome = Find your tier alone or with others, accept an invitation, or look at an example. Nothing here uses the network.
 help-home =
-    All workspaces on this device. Each organisation has its own, and they share no data. You can drop a bundle anywhere
+    All organisations on this device. They share no data. You can drop a bundle anywhere
     in the window.
 help-join = Paste the invitation that you received. If it names a shared folder, choose that folder. Otherwise, you first see who invites you to what. Six words let you both check that you mean the same device.
 help-overview = Add people, choose how and what each of them answers, and see who is still missing. Then end collecting.
@@ -20,7 +20,7 @@ help-plan = Next steps from findings and gaps, your targets, and actions with ow
 help-people =
     Members, their sync status, unsynced changes, and the networks Muster may use. If the recovery code is lost, an
     owner can create a new one here. The old one then stops working.
-help-room = People in a meeting answer on their phones, without installing anything. Then reveal the answers together.
+help-room = People in a meeting answer on their phones, without installing anything. Then end collecting and look at the answers together.
 help-settings = Appearance, names, folders and networks. These settings apply to this device only.
 
 help-key-up-down = Up Down

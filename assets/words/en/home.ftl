@@ -1,23 +1,23 @@
 # Home: every workspace on this device, and those that can't be opened.
 
-home-title = Workspaces
-home-about = Each organisation has its own workspace. They share no data.
-home-new = New workspace
+home-title = Organisations
+home-about = Each has its own people and reviews. They share no data.
+home-new = New organisation
 home-join = Join
-home-join-hint = With a ticket or file
+home-join-hint = With an invitation
 home-frameworks = Frameworks
 home-frameworks-hint = Browse or import frameworks
-home-empty = No workspace on this device yet. Create one, or join one with a ticket.
-home-begin = Create a workspace
+home-empty = No organisation on this device yet. Add one, or join one with an invitation.
+home-begin = Add an organisation
 home-reading = { $n ->
-    [one] Reading a workspace…
-   *[other] Reading { $n } workspaces…
+    [one] Loading an organisation…
+   *[other] Loading { $n } organisations…
 }
 home-reading-about = Muster checks all data after an update or an unexpected shutdown.
-home-damaged = A workspace can't be opened: { $why }
+home-damaged = An organisation's data can't be opened: { $why }
 home-damaged-remedy =
     Its folder is untouched: { $path }. To get the data back, remove it, and then restore a backup or join with a new invitation.
-home-locked = Passphrase-protected workspace
+home-locked = Organisation protected by a passphrase
 home-locked-about = Its name appears once it is unlocked. Folder: { $folder }
 home-unlock = Unlock
 home-passphrase-title = Enter the passphrase
@@ -26,7 +26,7 @@ home-passphrase = Passphrase
 home-passphrase-missing = Enter the passphrase first
 home-remove-dialog = Remove from this device
 home-remove-title = Remove { $name } from this device?
-home-remove-unopened = Remove this workspace from this device?
+home-remove-unopened = Remove this organisation's data from this device?
 home-remove-unopened-about =
     It can't be opened, so Muster can't tell which changes exist only here. They would be lost permanently.
 home-remove = Remove
@@ -43,7 +43,7 @@ home-revealed = Discussing
 home-closed = Finished
 home-read-only = Read-only
 home-lost-example = This is the example. It contains none of your data.
-home-lost-nothing = Other members have all your changes. To rejoin, you need a new ticket.
+home-lost-nothing = Other members have all your changes. To rejoin, you need a new invitation.
 home-lost-changes = { $n ->
     [one] { $n } change of yours exists only here and would be lost permanently.
    *[other] { $n } changes of yours exist only here and would be lost permanently.

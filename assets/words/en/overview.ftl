@@ -15,8 +15,8 @@ overview-not-enough = This framework needs { $n } answers per question. That is 
 overview-alarm-mine = Alarm about your own entry: { $alarm }
 overview-alarm-other = Alarm about the entry of { $name }: { $alarm }
 overview-alarm-remedy =
-    Signatures can't be forged, so the submitted answers count on every device. Tell the other members, and ask the
-    facilitator who revealed the review what happened.
+    Signatures can't be forged, so the answers count as they were sent, on every device. Tell the other members, and ask the
+    facilitator who ended collecting what happened.
 overview-note-mine = Your own entry: { $note }
 overview-late-mine = { $n ->
     [one] Changed too late to count: { $n } answer by you
@@ -30,10 +30,10 @@ overview-late = { $n ->
     [one] Changed too late to count: { $n } answer by { $name }
    *[other] Changed too late to count: { $n } answers by { $name }
 }
-overview-mine-checked = Verified: the answers you submitted are the ones counted.
-overview-mine-taken = You did not submit: your answers count as received at the reveal.
-overview-mine-closed = You did not submit: your answers count as they were when the review was closed.
-overview-mine-no-part = You did not submit, so your answers do not count.
+overview-mine-checked = Verified: the answers you sent are the ones counted.
+overview-mine-taken = You didn't send your answers: they count as they had arrived when collecting ended.
+overview-mine-closed = You didn't send your answers: they count as they were when the review was finished.
+overview-mine-no-part = You didn't send your answers, so they don't count.
 overview-lost = { $n ->
     [one] { $n } change of yours in “{ $title }” no longer counts
    *[other] { $n } changes of yours in “{ $title }” no longer count
@@ -53,5 +53,5 @@ overview-again-days-ago = { $n ->
    *[other] The next review was due { $n } days ago, on { $day }
 }
 overview-again-months-ago = The next review was due { $n } months ago, on { $day }
-overview-out = This device is no longer in the workspace
+overview-out = This device is no longer in the organisation
 overview-result = View result

@@ -120,7 +120,7 @@ people-unreachable-relay = The relay isn't connected, so only devices in this ne
 people-wish-unknown = with an invitation that this device hasn't received yet
 people-wish-device = as another device for { $name }
 people-wish-role = as { $role }, invited by { $by }
-people-wish-late = { $wish }, with a ticket that expired on { $day }
+people-wish-late = { $wish }, with an invitation that expired on { $day }
 people-exchange-bundle = A bundle
 people-exchange-folder = A folder
 people-exchange-equal = both are up to date
@@ -193,14 +193,14 @@ people-syncing-first = Syncing with the other devices first
 people-revoke-button = Revoke now
 people-back-title = Invite { $name } again?
 people-back-means = For a member who lost every device: { $name } returns with the same identity and all their answers.
-people-back-words = Anyone with the ticket can ask to join as { $name }. You compare six words before you accept.
-people-back-once = The ticket is valid for 7 days and one use.
+people-back-words = Anyone with the invitation can ask to join as { $name }. You compare six words before you accept.
+people-back-once = The invitation is valid for 7 days and one use.
 people-back-marked = A review's record will say that you admitted this device, until { $name } approves it on an earlier one.
 people-back-warning = { $n ->
     [one] { $name } has { $n } active device. Revoke any lost device, or its finder can read future changes.
    *[other] { $name } has { $n } active devices. Revoke any lost device, or its finder can read future changes.
 }
-people-back-undo = The ticket can be revoked until it is used.
+people-back-undo = The invitation can be revoked until it is used.
 people-back-button = Create the invitation
 people-take-over-title = Invite { $name } to answer with Muster?
 people-take-over-means = { $name } keeps all answers given so far. Others can no longer record answers for { $name }.
@@ -209,13 +209,13 @@ people-renew-means = { $n ->
     [one] It grants the { $role } role, with { $n } use left until { $until }.
    *[other] It grants the { $role } role, with { $n } uses left until { $until }.
 }
-people-renew-in-your-name = Anyone with the ticket can use it again, with you as the inviter.
-people-renew-warning = If you don't know who has the ticket, create a new one instead.
+people-renew-in-your-name = Anyone with the invitation can use it again, with you as the inviter.
+people-renew-warning = If you don't know who has the invitation, create a new one instead.
 people-renew-undo = It can be revoked until it is used.
 people-renew-button = Reactivate now
 people-recover-title = Become an owner with the recovery code?
 people-recover-code = The code was shown once, when it was created: 28 letters and digits in groups of four.
-people-recover-means = You become an owner of this workspace, with full permissions. All members can see this.
+people-recover-means = You become an owner of this organisation in Muster, with full permissions. All members can see this.
 people-recover-undo = An owner can give you another role again.
 people-recover-button = Become an owner
 people-reopen-title = Enter the recovery code once more?

@@ -36,7 +36,7 @@ report-means-json = All entered data, for other programs.
 report-means-markdown = Plain text with markup, for a wiki.
 report-note-blind = Answers are still being collected
 report-note-blind-means = Files have no result yet, and the record has only your own answers.
-report-note-changed = The result changed since it was signed off
+report-note-changed = The result changed since it was signed
 report-note-changed-means = Every page is marked as a draft. Have it signed again for a final report.
 report-note-unsigned = This is still a draft
 report-note-unsigned-means = Saved files say so until the review is signed.
@@ -56,7 +56,7 @@ report-section-benchmarks = Beside other organisations
 report-section-people = People
 report-section-devices = Devices and invitations
 report-section-method = How figures are calculated
-report-section-sign-off = Sign-off
+report-section-sign-off = Signatures
 report-count-parts = { $n ->
     [one] { $n } part
    *[other] { $n } parts

@@ -67,7 +67,7 @@ reports-dissent-head = Dissent
 reports-does-not-apply = does not apply
 reports-draft = Draft: { $why }
 reports-draft-open = Draft: the review isn't finished, and can still change
-reports-draft-unsigned = Draft: nobody has signed this review off
+reports-draft-unsigned = Draft: nobody has signed this review
 reports-due = Due
 reports-effort = Effort
 reports-evidence = Evidence: { $list }
@@ -82,7 +82,7 @@ reports-framework-version = { $title }, version { $version }
 reports-from-to = From–to
 reports-answer-code = code of the answers: { $code }
 reports-guest = { $role }, guest
-reports-submitted = Submitted
+reports-submitted = Sent
 reports-highest = Highest
 reports-holds = Met
 reports-how = How it was decided
@@ -161,12 +161,12 @@ reports-sealed =
         [one] The answers of { $n } person couldn't be read on the device that created this report.
        *[other] The answers of { $n } people couldn't be read on the device that created this report.
     }
-reports-secrecy-blind = blind: respondents could not see each other's answers before the reveal; facilitators and owners could
+reports-secrecy-blind = blind: respondents could not see each other's answers until collecting ended; facilitators and owners could
 reports-secrecy-blind-named =
-    blind: respondents could not see each other's answers before the reveal; facilitators and owners could ({ $names })
+    blind: respondents could not see each other's answers until collecting ended; facilitators and owners could ({ $names })
 reports-secrecy-open = open: members could read every answer at any time
-reports-secrecy-strict = strictly blind: nobody, not even facilitators and owners, could see other people's answers before the reveal
-reports-secrecy-strict-broken = strictly blind, but some answers could be read before the reveal that counts
+reports-secrecy-strict = strictly blind: nobody, not even facilitators and owners, could see other people's answers until collecting ended
+reports-secrecy-strict-broken = strictly blind, but some answers could be read before collecting officially ended
 reports-result-seen = I have seen the result as of { $day }, with the fingerprint { $code }.
 reports-set-by = { $value } (set by { $name })
 reports-set-too = { $one }; at the same time { $other }
@@ -228,7 +228,7 @@ reports-uses-left =
        *[other] { $n } uses left, until { $until }
     }
 reports-value = Value
-reports-answers-hidden = This review is blind and hasn't been revealed. Its result and other people's answers are left out.
+reports-answers-hidden = This review is blind, and its answers haven't been shown to all. Its result and other people's answers are left out.
 reports-watermark = DRAFT
 reports-what = Item
 reports-what-we-do = What we will do
@@ -251,8 +251,8 @@ reports-record-title = Record: { $title }
 reports-sheet-record = Record
 reports-imported = This review was imported from a table. It has no participants.
 reports-counted-late = { $n ->
-    [one] Answers of { $n } person were accepted after the reveal.
-   *[other] Answers of { $n } people were accepted after the reveal.
+    [one] Answers of { $n } person were accepted after collecting had ended.
+   *[other] Answers of { $n } people were accepted after collecting had ended.
 }
 reports-counted-excluded = { $n ->
     [one] The answers of { $n } person were taken out and don't count.
@@ -263,12 +263,12 @@ reports-counted-marked = { $n ->
    *[other] Entries of { $n } people may have come from a device that another member admitted.
 }
 reports-counted-signers = { $n ->
-    [one] The sign-off of { $n } person came from a device that another member admitted.
-   *[other] The sign-off of { $n } people came from a device that another member admitted.
+    [one] The signature of { $n } person came from a device that another member admitted.
+   *[other] The signatures of { $n } people came from a device that another member admitted.
 }
 reports-counted-early = { $n ->
-    [one] The answers of { $n } person could be read before the reveal that counts.
-   *[other] The answers of { $n } people could be read before the reveal that counts.
+    [one] The answers of { $n } person could be read before collecting officially ended.
+   *[other] The answers of { $n } people could be read before collecting officially ended.
 }
 reports-confusable-names = Some members have, or have had, names that look alike. The record names them.
 reports-of-one-person = one person

@@ -44,13 +44,13 @@ results-finish-fingerprint-later = The result gets today's date, and with it a n
 results-finish-now = Sign and finish
 results-finish-running = The review is being finished
 results-finish-done = Finished
-results-finish-unsigned = Close without signing…
-results-finish-unsigned-title = Close this review without signing?
+results-finish-unsigned = Finish without signing…
+results-finish-unsigned-title = Finish this review without signing?
 results-finish-unsigned-means = Nothing in it can be changed afterwards. Its reports stay marked as drafts until it is signed.
-results-finish-unsigned-now = Close now
+results-finish-unsigned-now = Finish now
 results-finish-reveal = Release for signing…
 results-finish-reveal-title = Release this review for signing?
-results-finish-reveal-means = Everyone in this workspace can then read all answers. This can't be undone.
+results-finish-reveal-means = All members can then read all answers. This can't be undone.
 results-finish-reveal-now = Release now
 results-share-title = Share
 results-share-dialog = Share the result
@@ -107,16 +107,16 @@ results-holds = met
 results-holds-not = not met
 results-holds-open = not known yet
 results-version = version { $version }
-results-seal-headline = Sealed until the reveal
-results-seal-own = Other people's answers are hidden until the reveal. This result is computed from your answers only.
+results-seal-headline = Sealed until collecting ends
+results-seal-own = Other people's answers are hidden until collecting ends. This result is computed from your answers only.
 results-seal-part = { $n ->
     [one] The answers of { $n } person can't be read on this device yet, so this is not the shared result. It updates automatically when their keys arrive.
    *[other] The answers of { $n } people can't be read on this device yet, so this is not the shared result. It updates automatically when their keys arrive.
 }
 results-seal-part-headline = Some answers are sealed
-results-seal-early = As a facilitator you see answers early. Keep them confidential until the reveal.
+results-seal-early = As a facilitator you see answers early. Keep them confidential until collecting ends.
 results-finish-result-moved = The review isn't finished yet, because the result has just changed: some evidence is too old as of today, or a test of yours now outranks other answers. Look at it, then finish again.
-results-seal-early-headline = Not revealed yet
+results-seal-early-headline = Not shown to all yet
 results-coverage = { $answered } of the { $of } that are asked and apply, by { $n } { $n ->
     [one] person
    *[other] people
@@ -154,7 +154,7 @@ results-peers-about = Peer figures show what is common, not what is sufficient.
 results-xray-go = { $what }: { $places }. Go to { $page }
 
 results-sign = Sign…
-results-sign-name = Sign off this review
+results-sign-name = Sign this review
 results-ask-name = Ask somebody to sign
 results-sign-off-means =
     A signature pins every answer that counts and the result. Later edits are flagged but don't undo it.
@@ -168,10 +168,10 @@ results-mark-broken = invalid
 results-unask = Stop asking { $name }
 results-note-quoted = “{ $note }”
 results-and-more = and { $n } more
-results-dialog = Sign off
+results-dialog = Sign the review
 results-dialog-about =
-    You sign the current answers, decisions and result. Later edits are shown as changed since sign-off.
-results-dialog-head = Sign off this review?
+    You sign the current answers, decisions and result. Later edits are shown as changed since signing.
+results-dialog-head = Sign this review?
 results-dialog-same = The same code means the same signed content.
 results-dialog-xray-none = The checks found nothing to look at.
 results-dialog-note = A note with your signature
@@ -188,7 +188,7 @@ results-xray-headline = { $n ->
    *[other] { $n } things to look at
 }
 results-xray-undecided = Unresolved conflicts
-results-xray-not-submitted = Not submitted
+results-xray-not-submitted = Not sent or not delivered
 results-xray-unanswered = Unanswered or not known
 results-xray-unassigned = Nobody is assigned
 results-xray-agreement-outdated = An answer changed since the group agreed
@@ -203,11 +203,11 @@ results-xray-below-target = Below its target, and nothing is planned
 results-xray-overdue = Overdue actions
 results-xray-late = Changed too late to count
 results-xray-unapproved-device = From a device that another member admitted
-results-xray-late-submission = Late submissions that don’t count yet
-results-xray-accepted-late = Late submissions that were accepted
+results-xray-late-submission = Late answers that don’t count yet
+results-xray-accepted-late = Late answers that were accepted
 results-xray-excluded = Answers that were taken out
 results-xray-why-undecided = The later value counts until one is chosen; it may be the wrong one.
-results-xray-why-not-submitted = Unsubmitted answers may be missing from the result.
+results-xray-why-not-submitted = These people's answers may be missing from the result.
 results-xray-why-unanswered = Missing answers can still change the tier.
 results-xray-why-unassigned = Unassigned questions are easily overlooked.
 results-xray-why-agreement-outdated = The group's decision may no longer apply.
@@ -215,24 +215,24 @@ results-xray-why-not-agreed = A middle value hides that people see things differ
 results-xray-why-never-tested = A level this high means little until it has been tested.
 results-xray-why-evidence-old = Old evidence may no longer reflect current practice.
 results-xray-why-due = These tasks were last done too long ago. You can sign all the same.
-results-xray-why-single-respondent = A single answer can't reveal a disagreement.
+results-xray-why-single-respondent = A single answer can't show a disagreement.
 results-xray-why-no-reason = Later readers can't tell whether it was left out on purpose.
 results-xray-why-many-not-applicable = These questions are excluded from the figures, which can inflate them.
 results-xray-why-below-target = The result falls short of the group's target.
 results-xray-why-overdue = The action is not done, or its status is out of date.
 results-xray-why-late = The change is kept and shown, but does not count.
 results-xray-why-unapproved-device = Muster can’t tell who used that device. Ask the person before you sign.
-results-xray-why-late-submission = They came after the reveal. Once the review is signed or closed, they can’t count any more.
-results-xray-why-accepted-late = They count, although they came after the reveal.
+results-xray-why-late-submission = They came after collecting had ended. Once the review is signed or finished, they can’t count any more.
+results-xray-why-accepted-late = They count, although they came after collecting had ended.
 results-xray-why-excluded = The result may differ without them.
-results-xray-accept-late = Once they are submitted, a facilitator can accept late answers until the review is signed or closed.
+results-xray-accept-late = Once they are sent, a facilitator can accept late answers until the review is signed or finished.
 results-xray-only-note = There is nothing to correct. Reports mention it.
 results-xray-agree = New answers don’t count any more: record what the group agrees on.
-results-xray-late-remedy = Record what the group agrees on. Or, until the review is signed, a facilitator can accept the answers once they are submitted.
+results-xray-late-remedy = Record what the group agrees on. Or, until the review is signed, a facilitator can accept the answers once they are sent.
 results-xray-plan = New answers don’t count any more: plan to test it.
 results-xray-next-review = This review can’t change that any more: address it in the next one.
 
-results-signed-none = Not signed off
+results-signed-none = Not signed
 results-signed-none-holds = Signed, but no signature is valid here
 results-signed-waiting = { $n ->
     [one] Waiting for { $n } signature
@@ -240,16 +240,16 @@ results-signed-waiting = { $n ->
 }
 results-signed-some = Signed by { $n } of { $of }
 results-signed-off = { $n ->
-    [one] Signed off by { $n } person
-   *[other] Signed off by { $n } people
+    [one] Signed by { $n } person
+   *[other] Signed by { $n } people
 }
 results-signed-since-beside = { $n ->
-    [one] { $n } other change since sign-off
-   *[other] { $n } other changes since sign-off
+    [one] { $n } other change since signing
+   *[other] { $n } other changes since signing
 }
 results-signed-since = { $n ->
-    [one] changed since sign-off: { $n } answer
-   *[other] changed since sign-off: { $n } answers
+    [one] changed since signing: { $n } answer
+   *[other] changed since signing: { $n } answers
 }
 results-signed-asked-by = asked by { $name }, { $day }
 results-signed-at = signed { $at }

@@ -3,7 +3,7 @@
 room-title = The room
 room-about =
     People scan a code with their phone and answer there, without installing anything. You let new names in and see how
-    far everyone is. Then you reveal the answers together.
+    far everyone is. Then you end collecting and look at the answers together.
 room-network =
     The phones must be on the same network as this computer. Their answers are encrypted. The page itself is not, so
     an attacker on this network could replace it.

@@ -25,16 +25,16 @@ safety-code-in-folder = The recovery code must not be kept in { $path }, togethe
 safety-code-in-folder-remedy = Keep it on paper, in a password manager or on another disk
 safety-no-keychain = The key stays a plain file, because this computer's keychain is locked or missing
 safety-no-keychain-remedy = Choose “No passphrase” at the lower left to try again or to set a passphrase
-safety-keychain-locked = The key of this workspace is in the keychain, which is locked or no longer has it
+safety-keychain-locked = The key of this organisation is in the keychain, which is locked or no longer has it
 safety-keychain-locked-remedy =
-    Unlock the keychain and try again. If it is lost, move the workspace's folder out of the data folder; then restore
+    Unlock the keychain and try again. If it is lost, move the organisation's folder out of the data folder; then restore
     from it with the recovery code, or ask for a new invitation
-safety-keychain-title = Workspace with its key in the keychain
+safety-keychain-title = Organisation with its key in the keychain
 safety-keychain-folder = Folder: { $path }
 safety-keychain-retry = Try again
 
 safety-title = Keep your work safe
-safety-about = If this computer is lost, a backup and the recovery code bring back “{ $name }”. Each workspace needs its own.
+safety-about = If this computer is lost, a backup and the recovery code bring back “{ $name }”. Each organisation needs its own.
 safety-code-title = Recovery code
 safety-code-about = Keep it apart from the backup: together they open the answers. Once you confirm, it is erased from this device.
 safety-code-confirm = I have written down, printed or saved the code
@@ -51,7 +51,7 @@ safety-folder-other = Choose another folder
 safety-folder-none = Don't use this folder
 safety-key-title = Protection of this device's key
 safety-key-keychain = Keychain
-safety-key-keychain-about = The workspace opens by itself while you are logged in, but not for a thief with the disk.
+safety-key-keychain-about = The organisation's data opens by itself while you are logged in, but not for a thief with the disk.
 safety-key-passphrase = Passphrase
 safety-key-passphrase-about = Muster asks for it at every start. A forgotten passphrase can't be recovered.
 safety-key-plain = None

@@ -1,7 +1,7 @@
 # Settings: looks, names, networks, folders.
 
 settings-title = Settings
-settings-about = These settings apply to this device only, not to a workspace.
+settings-about = These settings apply to this device only, not to an organisation.
 settings-search = Search settings
 settings-search-hint = Search for a setting: dark, network, folder
 settings-none = No settings match your search.
@@ -37,7 +37,7 @@ settings-me = Your name
 settings-me-hint = As others know you
 settings-device = This device
 settings-device-hint = Laptop
-settings-names-about = The default for your next workspace, visible to its members.
+settings-names-about = The default for your next organisation, visible to its members.
 
 settings-network = Network
 settings-network-about = { $mode }: { $means }. { $here }
@@ -53,7 +53,7 @@ settings-proxy-enter = Enter a proxy
 settings-proxy-remove = Remove the proxy
 settings-proxy-title = Reach relays through a proxy
 settings-proxy-about =
-    It applies to all workspaces, and to joining and restoring. If it needs a login, write http://USER:PASSWORD@HOST:PORT;
+    It applies to all organisations, and to joining and restoring. If it needs a login, write http://USER:PASSWORD@HOST:PORT;
     the password is stored unencrypted in the data folder.
 settings-proxy-address = Address of the proxy
 settings-proxy-hint = http://proxy.example.org:8080
@@ -62,14 +62,14 @@ settings-proxy-use = Use this proxy
 settings-files = Files
 settings-data-folder = Data folder
 settings-data-folder-about =
-    Your workspaces and their keys. Anyone who can read this folder can read the answers and act as you, unless the
+    The data and keys of your organisations. Anyone who can read this folder can read the answers and act as you, unless the
     keychain or a passphrase protects the key. Use your system's disk encryption.
 settings-file = Settings file
 settings-file-about = Stores the settings on this page. Without it, Muster uses the defaults.
 settings-backup = Backup
 settings-backup-about =
-    Muster keeps an encrypted copy of a workspace in a cloud folder or on another disk. With the recovery code, it restores
-    the workspace on a new computer.
+    Muster keeps an encrypted copy of an organisation's data in a cloud folder or on another disk. With the recovery code, it restores
+    that data on a new computer.
 settings-copy = Copy
 settings-copy-name = Copy: { $what }
 settings-copied = The path
@@ -91,7 +91,7 @@ settings-reset-about = Restores the default settings. Your work and names aren't
 settings-reset-button = Reset settings
 settings-reset-title = Reset all settings?
 settings-reset-means =
-    Resets appearance, language, text size, hints and consent to public relays. Workspaces, keys and names are kept.
+    Resets appearance, language, text size, hints and consent to public relays. Organisations, keys and names are kept.
 settings-reset-yes = Reset all
 settings-support = Support
 settings-support-about = A text file that lists recent failures, without answers, names or secrets. Muster doesn't send it anywhere.

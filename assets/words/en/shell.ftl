@@ -2,7 +2,7 @@
 
 shell-muster = Muster
 shell-back = Back
-shell-workspace-menu = Workspace menu
+shell-workspace-menu = Organisation menu
 shell-review-menu = Review menu
 shell-show-review = Show { $title }
 shell-ask-others = Ask others
@@ -10,8 +10,8 @@ shell-count = { $n } of { $of }
 shell-step-done = done
 shell-step-left = { $n } left
 shell-read-only = Open read-only: { $why }
-shell-out = You are no longer in this workspace. { $why }.
-shell-removed = { $device } reports that this device was removed from the workspace. What you write here no longer reaches others.
+shell-out = You are no longer in this organisation. { $why }.
+shell-removed = { $device } reports that this device was removed from the organisation. What you write here no longer reaches others.
 shell-example = This is the example: fictional people, none of your data.
 shell-example-remove = Remove the example
 shell-no-relay = Relay not connected
@@ -38,7 +38,7 @@ shell-public-use = Use public relays
 shell-recovery-dialog = Recovery code
 shell-recovery-title = Your recovery code
 shell-recovery-about =
-    If this device is lost, this code restores the workspace from a backup or from a colleague's device. It is shown
+    If this device is lost, this code restores the organisation's data from a backup or from a colleague's device. It is shown
     once and stored nowhere. Write it on paper and keep it away from the backups: together they open the answers.
 shell-recovery-done = I have written it down
 shell-recovery-save = Save as file
@@ -99,9 +99,9 @@ shell-find-remove-review-synonyms = delete review
 shell-find-question = Question
 shell-find-action = Action
 shell-find-review = Review
-shell-find-workspace = Workspace
+shell-find-workspace = Organisation
 shell-no-match = Nothing matches your search
-shell-bell-workspace = In this workspace
+shell-bell-workspace = In this organisation
 shell-draft-not-stored = Your unsaved text can't be kept as a draft
 shell-settings-not-saved = Your settings can't be saved
 shell-not-stored-remedy = The changes will be lost when Muster closes. Check the free disk space and the permissions of the data folder

@@ -38,7 +38,7 @@ sites-code = Code for other sites
 sites-code-about = Sites need this code to write their cards. Only this device can open them.
 sites-copy = Copy
 
-sites-own = Card of this workspace
+sites-own = Card of this organisation
 sites-own-about = The card has the tier, the scores of the dimensions and the share of answered questions, now and last time. It has no answers and no names of people.
 sites-own-code = Headquarters code
 sites-own-code-first = Enter the headquarters code first
@@ -47,7 +47,7 @@ sites-own-save = Save card
 sites-own-saved = The card is in { $path }
 sites-own-send = Send it to headquarters. Words to compare: { $words }
 sites-own-not-saved = The card can’t be written
-sites-own-no-result = No review with answers is revealed or closed yet, or some answers are sealed on this device
+sites-own-no-result = Collecting hasn't ended in any review with answers yet, or some answers are sealed on this device
 sites-own-review = Result of the review “{ $review }”
 sites-own-bad-name = The name of the site is too long
 sites-own-bad-code = This is not a device code. A code begins with “age1”

@@ -68,20 +68,20 @@ state-open-relay =
 state-relay-connecting = Connecting to the relay…
 state-relay-connected = Online: the relay is connected
 state-relay-shared =
-    This is the workspace's relay. Members' devices learn of it with their next sync, and move to it if they use an own
+    This is the organisation's relay. Members' devices learn of it with their next sync, and move to it if they use an own
     relay.
 state-relay-not-shared = Only this device uses this relay. An owner or facilitator can set one for all members.
-state-relay-differs = The workspace's relay is { $url }.
+state-relay-differs = The organisation's relay is { $url }.
 state-switch-on = Switch it on under Devices and exchange
 state-join-otherwise =
     The inviter may be offline or in another network, or a firewall may block Muster. Join with a request file,
     or ask for a new invitation that leads through a shared folder or a relay
-state-join-again = Join it with a ticket. If this is your backup, choose Restore a backup on the Welcome page
+state-join-again = Join it with an invitation. If this is your backup, choose Restore a backup on the Welcome page
 state-stays-readable = Saved data stays readable
 state-muster-file = Choose a file created by Muster
 state-bundle-words = Enter the passphrase it was created with
 state-bundle-smaller = Write a bundle with only what the recipient lacks
-state-bundle-elsewhere = Open the workspace it belongs to, then choose it there
+state-bundle-elsewhere = Open the organisation it belongs to, then choose it there
 state-undo-my-answer = my answer
 state-undo-my-answers = my { $n } answers
 state-undo-answers-of = { $n ->

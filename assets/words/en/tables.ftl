@@ -1,7 +1,7 @@
 # Tables from other tools, and importing an earlier review.
 
 tables-title = Import an earlier review
-tables-means = The table becomes a closed review on its date, and later reviews are compared with it. All members can read it.
+tables-means = The table becomes a finished review on its date, and later reviews are compared with it. All members can read it.
 tables-source = Source
 tables-not-yours = These levels come from a table. They are not your answers.
 tables-other-questions = This file isn’t about the questions of any framework here

@@ -22,9 +22,9 @@ words-role-within-observer = observer
 words-role-within-respondent = respondent
 words-role-within-facilitator = facilitator
 words-role-within-owner = owner
-words-role-means-observer = Reads results once they are revealed
+words-role-means-observer = Reads results once collecting has ended
 words-role-means-respondent = Answers their own dimensions
-words-role-means-facilitator = Runs reviews: assigns, reveals, closes
+words-role-means-facilitator = Runs reviews: assigns, ends collecting, finishes
 words-role-means-owner = Manages members and everything else
 
 words-decision-agreed = agreed
@@ -34,8 +34,8 @@ words-decision-left-open = left open
 
 words-review-of = { $review } of “{ $assessment }”
 words-state-open = open
-words-state-revealed = revealed
-words-state-closed = closed
+words-state-revealed = collecting ended
+words-state-closed = finished
 
 words-secrecy-open = Open
 words-secrecy-blind = Blind
@@ -50,9 +50,9 @@ words-own-elsewhere-ended =
 words-own-lost = Answers that you gave on a revoked device can’t be read any more. Answer the open questions again.
 words-secrecy-means-open = Everyone sees every answer immediately.
 words-secrecy-means-blind =
-    Respondents can't see each other's answers before the reveal. Facilitators and owners can.
+    Respondents can't see each other's answers until collecting ends. Facilitators and owners can.
 words-secrecy-means-strict =
-    Nobody, not even facilitators and owners, can see other people's answers before the reveal. Answers that
+    Nobody, not even facilitators and owners, can see other people's answers until collecting ends. Answers that
     only a lost device could read are lost.
 
 words-level = level { $n }
@@ -60,9 +60,9 @@ words-level-label = level { $n }, { $label }
 words-not-applicable = not applicable: { $reason }
 words-dont-know = don't know
 words-kind-exercise-record = exercise record
-words-targets-later = Targets were changed after the review was closed, which its fingerprint does not show: { $changes }.
-words-target-later = { $title }: { $now } (at closing: { $before }; changed on { $day })
-words-target-cleared = { $title }: none (at closing: { $before })
+words-targets-later = Targets were changed after the review was finished, which its fingerprint does not show: { $changes }.
+words-target-later = { $title }: { $now } (when finished: { $before }; changed on { $day })
+words-target-cleared = { $title }: none (when finished: { $before })
 words-target-none = none
 words-taken-back = withdrawn
 words-no-answer = no answer

@@ -59,7 +59,7 @@ impl RecoverySecret {
     /// Returns the text of a file that keeps `code`, with a comment that names its workspace.
     pub fn file_text(code: &str, workspace_name: &str) -> String {
         format!(
-            "{code}\n# Recovery code of the Muster workspace “{workspace_name}”. Keep it away from the computer.\n"
+            "{code}\n# Recovery code of “{workspace_name}” in Muster. Keep it away from the computer.\n"
         )
     }
 

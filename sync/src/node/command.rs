@@ -364,28 +364,28 @@ fn is_zero(count: &usize) -> bool {
 /// Reason why a command failed.
 #[derive(Debug, thiserror::Error)]
 pub enum CommandError {
-    #[error("there is no such workspace on this device")]
+    #[error("there is no such organisation on this device")]
     NoWorkspace,
-    #[error("the workspace can't be opened: {0}")]
+    #[error("the organisation's data can't be opened: {0}")]
     Unopened(String),
     /// `Display` leaves out the reason, whose sentence only the package `app` has.
     #[error("the edit was refused")]
     Refused(Refusal),
-    #[error("nobody answers at the addresses in the ticket")]
+    #[error("nobody answers at the addresses in the invitation")]
     Unreachable,
     /// A device was reached whose version has no protocol in common with this one.
     #[error(
-        "the device that made the ticket runs another version of Muster, and the two have no language in common"
+        "the device that made the invitation runs another version of Muster, and the two have no language in common"
     )]
     OtherVersion,
-    #[error("the ticket was not accepted: {0}")]
+    #[error("the invitation was not accepted: {0}")]
     Ticket(String),
     /// A request file isn't accepted.
     #[error("the request to join was not accepted: {0}")]
     Request(String),
-    #[error("the network is switched off for this workspace")]
+    #[error("the network is switched off for this organisation")]
     NetworkOff,
-    #[error("no relay is set for this workspace")]
+    #[error("no relay is set for this organisation")]
     NoRelay,
     /// No device was reached, and neither was the relay. `Display` leaves out the reason, as for `Refused`.
     #[error("there is no connection to the relay")]
@@ -400,7 +400,7 @@ pub enum CommandError {
     #[error("the bundle can't be used")]
     Bundle(BundleError),
     /// `Display` leaves out the reason, as for `Refused`.
-    #[error("the workspace can't be restored")]
+    #[error("the organisation's data can't be restored")]
     Restore(RestoreError),
     /// `Display` leaves out the reason, as for `Refused`.
     #[error("the folder can't be used")]
@@ -411,7 +411,7 @@ pub enum CommandError {
     Store(#[from] crate::store::StoreError),
     #[error(transparent)]
     Identity(#[from] crate::identity::IdentityError),
-    #[error("this workspace is open read-only: {0}")]
+    #[error("this organisation's data is open read-only: {0}")]
     ReadOnly(String),
     #[error(transparent)]
     NoRandomness(#[from] super::randomness::RandomnessError),

@@ -35,7 +35,7 @@ pub(super) fn open_workspace(
             SqliteStore::open(&log)?
         }
         Err(StoreError::NotWritable) => {
-            read_only = Some("the folder of this workspace can't be written to".to_owned());
+            read_only = Some("the folder of this organisation can't be written to".to_owned());
             SqliteStore::open_read_only(&log)?
         }
         Err(err @ StoreError::Full) => {

@@ -196,7 +196,7 @@ impl Replica {
             return self.answer_restore_preview(request);
         }
         if request.workspace != self.workspace {
-            return refuse_edit("it is for another workspace");
+            return refuse_edit("it is for another organisation");
         }
         let control = self.control();
         if self.me().is_none() {
@@ -259,7 +259,7 @@ impl Replica {
         if verify(&*self.crypto, self.workspace, &request.claim()) {
             Ok(())
         } else {
-            refuse_edit("the proof that you hold the ticket does not hold")
+            refuse_edit("the proof that you hold the invitation does not hold")
         }
     }
 
@@ -286,7 +286,7 @@ impl Replica {
     fn genesis_record(&mut self) -> Result<Vec<u8>, WriteError> {
         let id = EnvelopeId::from_bytes(*self.workspace.as_bytes());
         let record = self.store.read_record(id)?;
-        record.map_or_else(|| refuse_edit("the first envelope of the workspace is not here"), Ok)
+        record.map_or_else(|| refuse_edit("the first envelope of the organisation is not here"), Ok)
     }
 
     /// Admits a device whose request was waiting for approval.

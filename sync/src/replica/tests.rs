@@ -289,7 +289,7 @@ fn a_ticket_admits_one_device_to_its_workspace() {
     foreign.workspace = WorkspaceId::from_bytes([7; 32]);
     assert_eq!(
         refusal_words(ana.answer_join_request(&foreign, NOW)),
-        "it is for another workspace"
+        "it is for another organisation"
     );
 }
 

@@ -71,7 +71,7 @@ impl Company {
         let signed = self.on("Ben").json(&["sign", "--yes"])["fingerprint"].clone();
         assert!(signed.as_str().is_some_and(|it| !it.is_empty()), "{signed}");
         let sign_off = self.on("Ana").json(&["sign", "--yes"])["sign_off"].clone();
-        assert_eq!(sign_off["headline"], json!("Signed off by 2 people"));
+        assert_eq!(sign_off["headline"], json!("Signed by 2 people"));
         self.on("Ana").ok(&["review", "close", "--yes"]);
         for name in devices {
             let device = self.on(name);

@@ -404,9 +404,8 @@ fn import_notes(change: &AnswerChange, entry: &AnswerEntry) -> Vec<String> {
         old_evidence.iter().filter(|it| it.file_ref().is_some() && !after.evidence.contains(it));
     notes.extend(removed.map(|it| format!("{question}: {it} is taken out of your answer")));
     let unknown = after.evidence.iter().filter(|it| it.names_file() && !old_evidence.contains(it));
-    notes.extend(
-        unknown
-            .map(|it| format!("{question}: {it} is not in this workspace; only its name is kept")),
-    );
+    notes.extend(unknown.map(|it| {
+        format!("{question}: {it} is not among this organisation's files; only its name is kept")
+    }));
     notes
 }

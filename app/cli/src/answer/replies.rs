@@ -252,7 +252,9 @@ fn have_same_sender(one: &ReceivedResponse, other: &ReceivedResponse) -> bool {
 }
 
 fn describe_foreign(source: &str) -> String {
-    format!("{source} answers a request from another workspace, or one that hasn't been synced yet")
+    format!(
+        "{source} answers a request from another organisation, or one that hasn't been synced yet"
+    )
 }
 
 /// Returns the question to the user if a reply isn't imported because its respondent, workspace or review is unclear.

@@ -45,7 +45,7 @@ pub(crate) enum AnswersCommand {
     ///
     /// A reply counts for a guest if it has the secret code of their request and, for a mail, comes from the address at
     /// which they were asked. Otherwise it isn't imported, and the exit code is 3: say whose it is with --for NAME. If
-    /// the workspace has guests, a facilitator's own sheet needs --for me, unless it was exported with their name.
+    /// the organisation has guests, a facilitator's own sheet needs --for me, unless it was exported with their name.
     ///
     /// Your own sheet (CSV or XLSX) is imported completely or not at all. Columns: question, level, na, `dont_know`,
     /// note, basis, date, evidence, text; `na` holds the reason why the question does not apply. A column that is not
@@ -70,7 +70,7 @@ pub(crate) enum AnswersCommand {
         #[arg(long, value_name = "NAME")]
         respondent: Option<String>,
         /// Replace answers that may be newer, and import those of another review. With --for: also those that are
-        /// from another workspace or person
+        /// from another organisation or person
         #[arg(long)]
         yes: bool,
         /// Attach each guest's mail or file as evidence to the first answer that it changes; all who can read the
@@ -97,7 +97,7 @@ pub(crate) enum AnswersCommand {
     },
     /// Withdraw all your answers in a review, for example after trying it out
     ///
-    /// This also withdraws answers that you have submitted, until the reveal. `muster history` keeps the former answers.
+    /// This also withdraws answers that you have sent, until collecting ends. `muster history` keeps the former answers.
     Clear {
         /// Withdraw a guest's answers instead
         #[arg(long = "for", value_name = "NAME")]

@@ -19,7 +19,7 @@ use crate::{
 
 /// Destroy the answers, decisions and plan of a finished assessment, on every device
 ///
-/// Only an owner can do this, once each review of the assessment is closed. First the readable record of each review, a
+/// Only an owner can do this, once each review of the assessment is finished. First the readable record of each review, a
 /// signed JSON report, and all evidence files on this device are written to a folder. Then every device that receives
 /// the order wipes answers, agreed answers, comments, targets, actions and evidence from its disk. The history keeps
 /// who did what and when, and who signed which result.

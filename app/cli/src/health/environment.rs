@@ -69,13 +69,16 @@ fn check_pdf() -> HealthFinding {
 fn check_keychain() -> HealthFinding {
     let problem = match keychain::check_access() {
         Ok(()) => {
-            return good_finding("keychain", "it can keep the passphrases of protected workspaces");
+            return good_finding(
+                "keychain",
+                "it can keep the passphrases of protected organisations",
+            );
         }
         Err(KeychainError::Unavailable(_)) => "there is none that Muster can use".to_owned(),
         Err(err) => err.to_string(),
     };
     good_finding("keychain", problem).with_remedy(
-        "Protect workspaces with a passphrase instead: `muster workspace protect --passphrase -`",
+        "Protect organisations with a passphrase instead: `muster organisation protect --passphrase -`",
     )
 }
 

@@ -20,7 +20,7 @@ const MAX_TOKEN: u64 = 4096;
 enum ModeArgument {
     /// No network: exchange by file only
     Off,
-    /// This network: devices nearby, and addresses that you type or that are in tickets
+    /// This network: devices nearby, and addresses that you type or that are in invitations
     Lan,
     /// This network, and devices elsewhere through a relay that your organisation runs
     Relay,
@@ -30,27 +30,27 @@ enum ModeArgument {
     Loopback,
 }
 
-/// Show or set the network mode: which networks this workspace may use
+/// Show or set the network mode: which networks Muster may use for this organisation
 ///
 /// Nothing leaves this machine before you invite, join, sync or switch the network on.
 ///
 /// Your organisation can run a relay of its own: `muster guide relay` says how. The relay that an owner or facilitator
-/// sets becomes the workspace's. The operator of a relay learns the keys and internet addresses of the devices, and when
+/// sets becomes the organisation's. The operator of a relay learns the keys and internet addresses of the devices, and when
 /// they exchange how much. The operator can't read or change anything.
 ///
 /// Relays are reached through the system's proxy, if the environment names one, and with its root certificates.
 /// `muster doctor` tries each step of the connection.
 #[derive(Debug, clap::Args)]
 pub(crate) struct NetworkCommand {
-    /// Network that this workspace may use from now on
+    /// Network that Muster may use for this organisation from now on
     mode: Option<ModeArgument>,
-    /// Address of the relay, for `relay` [default: the last one, or the workspace's]
+    /// Address of the relay, for `relay` [default: the last one, or the organisation's]
     #[arg(value_name = "URL")]
     url: Option<String>,
     /// Token for the relay, from standard input: `--token -`
     #[arg(long, value_name = "-", requires = "url")]
     token: Option<String>,
-    /// Proxy on the way to relays, for all workspaces and for joining; `-` reads it from standard input, and `system`
+    /// Proxy on the way to relays, for all organisations and for joining; `-` reads it from standard input, and `system`
     /// returns to the environment's
     #[arg(long, value_name = "URL|-|system", conflicts_with = "token")]
     proxy: Option<String>,

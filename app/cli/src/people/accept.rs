@@ -90,7 +90,7 @@ impl AcceptCommand {
             None => "They",
         };
         out.note(format!(
-            "{by_folder} join again with the same ticket. If they sent a request file, `muster members accept FILE` \
+            "{by_folder} join again with the same invitation. If they sent a request file, `muster members accept FILE` \
              writes the bundle that answers it."
         ))?;
         print_admission_notes(session, workspace.id, &device, out)?;

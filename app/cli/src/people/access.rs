@@ -43,7 +43,7 @@ pub(super) async fn recover_ownership(
     if node_state.workspaces.is_empty() && node_state.unopened.is_empty() {
         let remedy =
             "Restore one from a bundle or a colleague's device: `muster restore PATH|ADDRESS`";
-        return Err(Failure::usage("This device is in no workspace yet", remedy));
+        return Err(Failure::usage("This device is in no organisation yet", remedy));
     }
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
@@ -217,7 +217,9 @@ pub(super) async fn renew_invite(
         "The invitation is active again, in your name: {uses} left, until {}",
         local_time::format_minute(expires)
     ))?;
-    out.note("Whoever has its ticket can use it. If you don't know who that is, make a new one.")?;
+    out.note(
+        "Whoever has the invitation can use it. If you don't know who that is, make a new one.",
+    )?;
     out.json(json!({ "renewed": id, "uses_left": invite.uses_left, "expires": expires }))
 }
 
@@ -247,7 +249,7 @@ pub(super) async fn reinvite_member(
         out.line(&text)?;
     }
     out.note(format!(
-        "Whoever has this ticket can ask to be {name} on a new device. Compare the words before you accept, and \
+        "Whoever has this invitation can ask to be {name} on a new device. Compare the words before you accept, and \
          revoke the devices that are lost. {}",
         tr!("people-back-marked", name = name)
     ))?;

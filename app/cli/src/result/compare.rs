@@ -33,7 +33,7 @@ pub(crate) struct CompareCommand {
     before: Option<String>,
     /// The later review, by title or id [default: the latest]
     after: Option<String>,
-    /// Compare other people's answers even if a review is blind and you haven't submitted yours yet
+    /// Compare other people's answers even if a review is blind and you haven't sent yours yet
     #[arg(long)]
     early: bool,
 }

@@ -28,13 +28,13 @@ const MAX_NAMES: usize = 10;
 
 /// List the questions on which people disagree, the most important first
 ///
-/// Before the reveal of a blind review it covers only the answers that this device can read.
+/// Until collecting ends in a blind review, it covers only the answers that this device can read.
 #[derive(Debug, clap::Args)]
 pub(crate) struct DisagreementCommand {
     /// List all questions with two or more answers, also those on which people agree
     #[arg(long)]
     all: bool,
-    /// Read other people's answers even if this review is blind and you haven't submitted yours yet
+    /// Read other people's answers even if this review is blind and you haven't sent yours yet
     #[arg(long)]
     early: bool,
 }

@@ -1,4 +1,4 @@
-//! `muster review reveal`, `finish` and `close`. They freeze the answers that count, so they ask for confirmation if
+//! `muster review end-collecting`, `finish` and `finish-unsigned`. They freeze the answers that count, so they ask for confirmation if
 //! something is unfinished.
 
 use muster_model::{
@@ -31,13 +31,15 @@ pub(super) async fn reveal_review(
         .map_err(warn_of_finality)?;
     let title = labels::review_title(context.workspace(), &context.review);
     if context.review.state == ReviewState::Closed {
-        out.line(format!("{title} is revealed: everybody can read it. It stays closed"))?;
+        out.line(format!("Everybody can now read the answers in {title}. It stays finished"))?;
     } else if review.sealed {
         out.line(format!(
-            "{title} is revealed. Sealed answers open at the next exchange with their authors"
+            "Collecting has ended in {title}. Sealed answers open at the next exchange with their authors"
         ))?;
     } else {
-        out.line(format!("{title} is revealed: everybody sees everything from now on"))?;
+        out.line(format!(
+            "Collecting has ended in {title}: everybody sees everything from now on"
+        ))?;
     }
     crate::check::note_new_checks(session, &context, out)?;
     let missing = member_names(&context, context.workspace().awaited_members(review));
@@ -59,10 +61,10 @@ pub(super) async fn close_review(
         .commit(context.workspace(), &CloseReview { review: review.id }, consent)
         .await
         .map_err(warn_of_finality)?;
-    out.line(format!("{} is closed", labels::review_title(context.workspace(), review)))?;
+    out.line(format!("{} is finished", labels::review_title(context.workspace(), review)))?;
     let missing = member_names(&context, context.workspace().awaited_members(review));
     if review.is_secret() {
-        out.line("It was not revealed: `muster review reveal` still lets everybody read what was submitted")?;
+        out.line("Its answers stay sealed: `muster review end-collecting` still lets everybody read what was sent")?;
     }
     out.json(json!({ "review": context.review.id, "state": "closed", "missing": missing }))
 }
@@ -82,7 +84,7 @@ pub(super) async fn finish_review(
     let review = &context.review;
     if review.state == ReviewState::Closed {
         let title = labels::review_title(context.workspace(), review);
-        out.line(format!("{title} is signed and closed. Fingerprint: {}", review.fingerprint))?;
+        out.line(format!("{title} is signed and finished. Fingerprint: {}", review.fingerprint))?;
     } else {
         out.line(tr!("results-finish-result-moved"))?;
     }

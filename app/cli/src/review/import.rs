@@ -29,7 +29,7 @@ use crate::{
 
 /// Import an earlier review from a workbook or CSV file of another tool
 ///
-/// It becomes a closed review on its date, and later reviews are compared with it. Muster finds the sheet, the
+/// It becomes a finished review on its date, and later reviews are compared with it. Muster finds the sheet, the
 /// framework and the column of ids by their content, and proposes the other columns and a level for each value. If it
 /// isn't sure, it prints its proposal and asks; without a terminal it exits with 3, also with --yes. A confirmed mapping
 /// is remembered for tables with the same headings.
@@ -325,7 +325,7 @@ impl ImportCommand {
         let review = import.to_review(workspace, preferred, title, self.date);
         session.commit(workspace, &review, self.yes.into()).await?;
         import.remember();
-        out.line(format!("Imported “{}” as a closed review of {}.", review.title, self.date))?;
+        out.line(format!("Imported “{}” as a finished review of {}.", review.title, self.date))?;
         out.json(mapping_json(&import))
     }
 

@@ -43,7 +43,7 @@ pub(super) async fn accept_late(
 pub(crate) fn late_advice(context: &ReviewContext, member: MemberId) -> Option<String> {
     let (workspace, review) = (context.workspace(), &context.review);
     let command = match workspace.late_remedy(review, member)? {
-        LateRemedy::Submit | LateRemedy::AwaitSubmission => "muster submit".to_owned(),
+        LateRemedy::Submit | LateRemedy::AwaitSubmission => "muster send".to_owned(),
         LateRemedy::Accept | LateRemedy::AwaitAcceptance => {
             format!("muster review accept-late \"{}\"", labels::member_name(workspace, member))
         }

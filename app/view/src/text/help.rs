@@ -19,8 +19,8 @@ pub struct PageHelp {
 /// Returns the help for `screen`.
 pub fn page_help(screen: Screen) -> PageHelp {
     let (about, command) = match screen {
-        Screen::Welcome => (tr!("help-welcome"), "muster workspace create"),
-        Screen::Home => (tr!("help-home"), "muster workspace list"),
+        Screen::Welcome => (tr!("help-welcome"), "muster organisation create"),
+        Screen::Home => (tr!("help-home"), "muster organisation list"),
         Screen::Join => (tr!("help-join"), "muster join"),
         Screen::Collect => (tr!("help-overview"), "muster review status"),
         Screen::NewReview => (tr!("help-new-review"), "muster review open"),

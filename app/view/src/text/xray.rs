@@ -145,7 +145,7 @@ pub fn remedy_command(check: XrayCheck, state: ReviewState, first: Option<&str>)
     let question = first.unwrap_or("QUESTION");
     match remedy(check, state) {
         XrayRemedy::ResolveConflict => "muster conflicts".to_owned(),
-        XrayRemedy::Submit => "muster submit, on their device".to_owned(),
+        XrayRemedy::Submit => "muster send, on their device".to_owned(),
         XrayRemedy::Answer => format!("muster answer {question} LEVEL"),
         XrayRemedy::GiveReason => {
             format!("muster answer {question} --na REASON, on the device of whoever said so")
@@ -158,7 +158,7 @@ pub fn remedy_command(check: XrayCheck, state: ReviewState, first: Option<&str>)
             "muster review accept-late MEMBER".to_owned()
         }
         XrayRemedy::AcceptLate => {
-            "muster submit, on their device; then, before signing: muster review accept-late MEMBER"
+            "muster send, on their device; then, before signing: muster review accept-late MEMBER"
                 .to_owned()
         }
         XrayRemedy::CheckDevice => {

@@ -256,7 +256,7 @@ impl NodeActor {
         let id = attempt.ticket.workspace;
         let first = SealedEnvelope::parse(genesis).and_then(|it| it.verify(id)).ok();
         let Some(first) = first.filter(VerifiedEnvelope::is_genesis) else {
-            let sentence = "the other device showed the beginning of another workspace";
+            let sentence = "the other device showed the beginning of another organisation";
             return Err(CommandError::Ticket(sentence.to_owned()));
         };
         self.create_workspace_if_new(id, attempt.identity.clone(), first)

@@ -86,7 +86,7 @@ impl NodeActor {
             (JoinAnswer::Waiting { .. }, JoinDecision::AsTicketAllows) => None,
             (JoinAnswer::Refused(reason), _) => return Err(CommandError::Request(reason)),
             (JoinAnswer::Preview(_) | JoinAnswer::Restorable(_), _) => {
-                let reason = "it only asks what the ticket is for";
+                let reason = "it only asks what the invitation is for";
                 return Err(CommandError::Request(reason.to_owned()));
             }
         };
