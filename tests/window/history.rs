@@ -66,6 +66,7 @@ fn the_latest_review_is_compared_with_the_one_before_it() {
     assert!(shows(&window, "Why the tier changed"));
     assert!(shows_text(&window, "Before: not met"));
     assert!(shows_text(&window, "After: met"));
+    assert!(shows_text(&window, "2026 H1: 2.0 · "), "the trend rounds as the result does");
     assert!(shows_text(&window, "Improved: "));
     assert!(!shows_text(&window, "Worse: "));
     assert_eq!(fake_node.requested(), NO_REQUESTS);

@@ -8,7 +8,7 @@ use muster_model::{
 };
 use muster_view::{
     review::{
-        comparison::{self, ComparedReview, ComparisonPage, ComparisonRow, ReviewPair},
+        comparison::{self, ComparedReview, ComparisonPage, ReviewPair},
         results::{self, ConditionResult},
     },
     text::{i18n::tr, result_json::comparison_json},
@@ -97,7 +97,7 @@ fn print_comparison(page: &ComparisonPage, out: &mut CliOutput) -> Result<(), Fa
     }
     let mut rows = vec![Vec::from(["", "before", "after", ""].map(str::to_owned))];
     for it in &page.dimensions {
-        let [before, after] = figures(it);
+        let [before, after] = it.texts.clone();
         rows.push(vec![it.title.clone(), before, after, it.label.to_owned()]);
     }
     out.line("")?;
@@ -113,14 +113,9 @@ fn print_comparison(page: &ComparisonPage, out: &mut CliOutput) -> Result<(), Fa
             } else {
                 let causes =
                     if it.causes.is_empty() { String::new() } else { format!(" ({})", it.causes) };
-                out.line(format!("  {}: {}{causes}", it.title, figures(it).join(" → ")))?;
+                out.line(format!("  {}: {}{causes}", it.title, it.texts.join(" → ")))?;
             }
         }
     }
     Ok(())
-}
-
-/// Returns the figures before and after.
-fn figures(row: &ComparisonRow) -> [String; 2] {
-    [&row.before, &row.after].map(|it| comparison::format_compared_figure(it.as_ref()))
 }

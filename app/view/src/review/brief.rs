@@ -29,6 +29,7 @@ use muster_model::{
 };
 use serde::Serialize;
 
+pub(crate) use self::scores::format_score;
 pub use self::{
     change::{MovedSubject, TrendPoint, describe_causes, name_causes},
     context::{BarrierText, FeaturedAnswers, PeerComparison, quotable_answers},

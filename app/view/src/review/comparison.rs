@@ -9,7 +9,7 @@ use muster_model::{
         retrospect::PastResult,
     },
     framework::{Framework, RulePlace},
-    ids::ReviewId,
+    ids::{NodeId, ReviewId},
     scoring::{Exact, ReviewOutcome, ScoringInputs, Tier},
     workspace::{Review, Workspace},
 };
@@ -92,6 +92,16 @@ impl ComparedReview {
             headline: brief::describe_headline(workspace, review),
         })
     }
+
+    /// Formats the figure of `node`. The score of a dimension is rounded as in the result of this review.
+    fn format_figure(&self, node: &NodeId, figure: Option<&Exact>) -> String {
+        let Some(figure) = figure else { return "–".to_owned() };
+        let mut measures = self.outcome.measures.iter();
+        measures
+            .find(|it| it.node.as_ref() == Some(node) && it.value.as_ref() == Some(figure))
+            .and_then(|it| brief::format_score(&self.framework, it))
+            .unwrap_or_else(|| labels::format_figure(figure))
+    }
 }
 
 /// Returns the reviews that can be compared, the latest first, with title and scope.
@@ -170,6 +180,8 @@ pub struct ComparisonRow {
     pub before: Option<Exact>,
     /// Figure after, if there is one.
     pub after: Option<Exact>,
+    /// Both figures as text; a dash for one that is missing.
+    pub texts: [String; 2],
     /// Kind of change.
     pub movement: Movement,
     /// The same as a word. It is “improved” or “worse” only if progress accounts for the change.
@@ -269,6 +281,10 @@ fn comparison_row(pair: &ReviewPair, it: &ComparedNode, causes: &Causes) -> Comp
         title: title.unwrap_or_else(|| it.id.to_string()),
         before: it.before.clone(),
         after: it.after.clone(),
+        texts: [
+            pair.before.format_figure(&it.id, it.before.as_ref()),
+            pair.after.format_figure(&it.id, it.after.as_ref()),
+        ],
         movement: it.movement,
         label: match (it.movement, &it.after) {
             (Movement::Unchanged, None) => "",
@@ -299,11 +315,6 @@ fn group_changes(
         [(movement, real), (movement, others)]
     };
     movements.into_iter().flat_map(group).filter(|(_, rows)| !rows.is_empty()).collect()
-}
-
-/// Returns a figure of a comparison as text; a dash if there is none.
-pub fn format_compared_figure(figure: Option<&Exact>) -> String {
-    figure.map_or_else(|| "–".to_owned(), labels::format_figure)
 }
 
 /// Returns the label that the rows of a group share.

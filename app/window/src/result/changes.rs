@@ -232,8 +232,8 @@ fn draw_table(
                     text::body(ui, &it.title);
                     text::optional(ui, text::small, &it.causes);
                 });
-                row.text(text::muted, &comparison::format_compared_figure(it.before.as_ref()));
-                row.text(text::body, &comparison::format_compared_figure(it.after.as_ref()));
+                row.text(text::muted, &it.texts[0]);
+                row.text(text::body, &it.texts[1]);
                 row.cell(|ui| {
                     ui.horizontal(|ui| {
                         text::icon(ui, movement_icon(it.movement));

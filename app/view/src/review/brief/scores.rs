@@ -4,7 +4,7 @@ use muster_model::{
     framework::{Condition, ConditionLimit, Framework, HeadlineField, Node},
     gaps,
     ids::{MeasureId, NodeId, RungId},
-    scoring::{Exact, FigureLimits, ReviewOutcome},
+    scoring::{Exact, FigureLimits, MeasureOutcome, ReviewOutcome},
     setting::TargetLevel,
 };
 use serde::Serialize;
@@ -56,6 +56,12 @@ pub struct ScoreRow {
     pub tier: String,
     #[serde(skip)]
     range: Option<(Exact, Exact)>,
+}
+
+/// Formats the value of `measure` as the brief does; `None` if it has none.
+pub(crate) fn format_score(framework: &Framework, measure: &MeasureOutcome) -> Option<String> {
+    let format = ScoreFormat::new(framework, &measure.measure, measure.range.as_ref());
+    measure.value.as_ref().map(|it| format.with_unit(it))
 }
 
 /// Notation of the scores of one measure.
