@@ -22,7 +22,10 @@ use muster_model::{
 use muster_sync::{
     node::state::SyncedWorkspace, request_book::RequestBook, ticket::verification_words,
 };
-use muster_view::text::{i18n::tr, screen::Screen};
+use muster_view::{
+    review::navigation::UserPart,
+    text::{i18n::tr, screen::Screen},
+};
 
 use crate::{
     bridge::requests::ReadRequestBook,
@@ -206,7 +209,10 @@ fn draw_header(
     chosen: &mut Option<CollectAction>,
 ) {
     let read_only = cx.read_only();
-    layout::title_with_controls(ui, Screen::Collect.title(), |ui| {
+    // The title is that of the entry in the sidebar.
+    let is_alone = cx.workspace().is_some_and(|it| UserPart::of(it) == UserPart::Alone);
+    let title = if is_alone { tr!("shell-ask-others") } else { Screen::Collect.title() };
+    layout::title_with_controls(ui, title, |ui| {
         draw_menu(ui, tr!("collect-more"), &page.menu, read_only, chosen);
         for offer in &page.buttons {
             offer.draw(ui, Button::secondary(&offer.label), read_only, chosen);
