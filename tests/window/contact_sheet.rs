@@ -9,6 +9,7 @@
     clippy::cast_sign_loss,
     reason = "coordinates are small, and negative ones become 0"
 )]
+#![expect(clippy::disallowed_types, reason = "the tests of one process share a list of pictures")]
 
 use std::{collections::BTreeMap, env, fs, path::PathBuf, sync::Mutex};
 
@@ -84,6 +85,7 @@ impl Plugin for Camera {
 }
 
 fn render(ctx: &Context, output: &FullOutput) -> Vec<[u8; 3]> {
+    #[expect(clippy::redundant_closure_for_method_calls, reason = "the path fixes a lifetime")]
     let glyphs = ctx.fonts(|it| it.image());
     let mut pixels = vec![[255; 3]; WIDTH * HEIGHT];
     for clipped in ctx.tessellate(output.shapes.clone(), 1.0) {
