@@ -2,8 +2,10 @@
 
 use std::borrow::Cow;
 
-use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
+use expect_test::expect_file;
+use schemars::{JsonSchema, Schema, SchemaGenerator, generate::SchemaSettings, json_schema};
 
+use super::{Pack, parse::FORMAT};
 use crate::{ids::Name, scoring::Exact};
 
 impl JsonSchema for Name {
@@ -28,4 +30,21 @@ impl JsonSchema for Exact {
             "pattern": "^-?[0-9]+([./][0-9]+)?$",
         })
     }
+}
+
+#[test]
+fn the_published_schema_matches_the_types() {
+    // Draft 7 has the widest support in editors.
+    let generator = SchemaSettings::draft07().into_generator();
+    let mut schema = generator.into_root_schema_for::<Pack>().to_value();
+    schema["title"] = "Muster framework pack".into();
+    schema["properties"]["muster_pack"]["const"] = FORMAT.into();
+    // These keys are optional in the types, so that the checks can explain why they are needed.
+    for (part, key) in [("", "languages"), ("", "scales"), ("/definitions/Measure", "blank")] {
+        let required = &mut schema.pointer_mut(part).unwrap()["required"];
+        required.as_array_mut().unwrap().push(key.into());
+    }
+    schema.sort_all_objects();
+    expect_file!["../../../../assets/frameworks/pack.schema.json"]
+        .assert_eq(&format!("{schema:#}\n"));
 }
