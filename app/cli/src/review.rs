@@ -68,8 +68,8 @@ pub(super) enum ReviewCommand {
     },
     /// Sign the result and finish the review, in one step
     ///
-    /// It also counts your answers and those that you recorded as sent, ends collecting, and lets all members read all answers. It can't be
-    /// undone. Others can still sign afterwards.
+    /// It also counts your answers and those that you recorded as sent, ends collecting, and lets all members read all
+    /// answers. It can't be undone. Others can still sign afterwards.
     Finish {
         /// Note with your signature
         #[arg(long, value_name = "TEXT")]

@@ -1,5 +1,5 @@
-//! `muster review end-collecting`, `finish` and `finish-unsigned`. They freeze the answers that count, so they ask for confirmation if
-//! something is unfinished.
+//! `muster review end-collecting`, `finish` and `finish-unsigned`. They freeze the answers that count, so they ask
+//! for confirmation if something is unfinished.
 
 use muster_model::{
     ids::MemberId,
