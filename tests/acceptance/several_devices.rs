@@ -230,7 +230,8 @@ fn a_member_removed_by_mistake_can_return_on_the_same_device() {
     // The message names these commands.
     let sheet = ben.dir.with_file_name("answers.csv");
     let sheet = sheet.to_str().unwrap();
-    for command in [&["answers", "export", sheet][..], &["workspace", "remove", "Harbour", "--yes"]]
+    for command in
+        [&["answers", "export", sheet][..], &["organisation", "remove", "Harbour", "--yes"]]
     {
         assert!(output.err.contains(&command[..2].join(" ")), "{output:?}");
         ben.ok(&[&["--offline"], command].concat());

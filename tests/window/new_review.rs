@@ -159,7 +159,7 @@ fn a_new_review_is_written_with_its_assessment_and_leads_to_the_next_step() {
         let (mut window, fake_node) = open_filled_page(workspace());
         let requested = start(&mut window, &fake_node);
         assert!(requested.contains("CreateAssessment") && requested.contains("Whole organisation"));
-        assert!(requested.contains("due: Some(Date { year: 2026, month: 12, day: 15 })"));
+        assert!(requested.contains("due: Some(Date(2026-12-15))"));
         assert!(shows(&window, "Starting the review"));
 
         let (created, opened) = (EnvelopeId::from_bytes([5; 32]), EnvelopeId::from_bytes([6; 32]));

@@ -277,7 +277,7 @@ fn exchanges_are_listed_with_their_outcome_and_network_problems_are_shown() {
     press_anywhere(&mut window, "Show 16 more: Syncs in the last 30 days");
     assert!(shows(&window, last));
     let closed = "Laptop of Jonas Weber, direct: 0 changes received, 1 sent · this device closed the connection: the other \
-                  device was removed from the workspace";
+                  device was removed from the organisation";
     assert!(shows(&window, closed));
 }
 

@@ -223,7 +223,7 @@ fn an_action_is_written_with_the_keyboard_alone() {
     press_shortcut(&mut window, egui::Modifiers::COMMAND, egui::Key::Enter);
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 1, "{requested:?}");
-    for part in ["Title(\"Test the backups\")", "Due(Some(Date { year: 2027", "Review(Some("] {
+    for part in ["Title(\"Test the backups\")", "Due(Some(Date(2027", "Review(Some("] {
         assert!(requested[0].contains(part), "{requested:?}");
     }
     assert!(!requested[0].contains("Effort"), "empty fields are not written: {requested:?}");
@@ -295,7 +295,7 @@ fn concurrently_set_values_are_shown_with_both_authors() {
     assert_eq!(fake_node.requested(), NO_REQUESTS);
     press_anywhere(&mut window, "Count the keys: Open");
     press_anywhere(&mut window, "Keep 2027-01-01 by Mara Okafor");
-    assert!(fake_node.requested()[0].contains("Due(Some(Date { year: 2027, month: 1"));
+    assert!(fake_node.requested()[0].contains("Due(Some(Date(2027-01"));
 }
 
 #[test]
@@ -380,7 +380,7 @@ fn conflicting_values_of_an_action_are_listed_on_the_page_conflicts() {
             continue;
         }
         press_anywhere(&mut window, "Keep that: 2027-03-01");
-        assert!(fake_node.requested()[0].contains("Due(Some(Date { year: 2027, month: 3"));
+        assert!(fake_node.requested()[0].contains("Due(Some(Date(2027-03"));
         press_anywhere(&mut window, "Rewrite: Due date");
         assert_eq!(window.state().state().screen, Screen::Plan);
         assert!(shows(&window, "History"));

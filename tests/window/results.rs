@@ -168,10 +168,7 @@ fn an_answer_that_needs_a_date_links_to_the_date_field() {
     window.run();
     press_key(&mut window, egui::Key::Enter);
     let requested = fake_node.requested();
-    assert!(
-        requested[0].contains("basis: Tested(Date { year: 2026, month: 10, day: 1 }"),
-        "{requested:#?}"
-    );
+    assert!(requested[0].contains("basis: Tested(Date(2026-10-01)"), "{requested:#?}");
 }
 
 #[test]
@@ -199,10 +196,7 @@ fn a_future_test_date_is_not_saved_and_can_be_corrected() {
     window.run();
     press_key(&mut window, egui::Key::Enter);
     let requested = fake_node.requested();
-    assert!(
-        requested[0].contains("basis: Tested(Date { year: 2026, month: 10, day: 1 }"),
-        "{requested:#?}"
-    );
+    assert!(requested[0].contains("basis: Tested(Date(2026-10-01)"), "{requested:#?}");
 }
 
 #[test]

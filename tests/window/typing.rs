@@ -455,10 +455,7 @@ fn typing_replaces_the_date_of_a_test_and_a_future_date_is_not_saved() {
     press_shortcut(&mut window, Modifiers::COMMAND, Key::A);
     send_in_one_frame(&mut window, keys("yesterday\n"));
     let requested = fake_node.requested();
-    assert!(
-        requested.last().unwrap().contains("Tested(Date { year: 2026, month: 11, day: 20 }"),
-        "{requested:#?}"
-    );
+    assert!(requested.last().unwrap().contains("Tested(Date(2026-11-20)"), "{requested:#?}");
 }
 
 #[test]
@@ -473,7 +470,7 @@ fn a_recurring_activity_offers_its_last_date_once_it_has_a_level() {
     press(&mut window, OFFER);
     send_in_one_frame(&mut window, keys("yesterday\n"));
     let requested = fake_node.requested();
-    assert!(requested.last().unwrap().contains("month: 11, day: 20"), "{requested:#?}");
+    assert!(requested.last().unwrap().contains("Date(2026-11-20)"), "{requested:#?}");
 }
 
 #[test]

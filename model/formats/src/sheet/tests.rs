@@ -180,7 +180,7 @@ fn other_delimiters_and_spellings_are_read() {
          measurement.review;x;;;x;;;;\r\n\
          staffing.preparing-share;x;;;;;;;35 %\r\n",
         &expect![[r#"
-            processes.exercises: Option(Name("level4")) "" Tested(Date { year: 2026, month: 3, day: 1 }) ["Record A", "Record B"]
+            processes.exercises: Option(Name("level4")) "" Tested(Date(2026-03-01)) ["Record A", "Record B"]
             processes.travel: NotApplicable { reason: "nobody travels" } "" Claimed []
             measurement.review: DontKnow "" Claimed []
             staffing.preparing-share: Number("35") "" Claimed []
@@ -346,7 +346,7 @@ fn dates_numbers_and_levels_are_read_as_spreadsheets_write_them() {
          leadership.plan;any words;3 – Defined;;01.03.2026\r\n\
          staffing.preparing-share;;12,5;;\r\n",
         &expect![[r#"
-            leadership.plan: Option(Name("level3")) "" Tested(Date { year: 2026, month: 3, day: 1 }) []
+            leadership.plan: Option(Name("level3")) "" Tested(Date(2026-03-01)) []
             staffing.preparing-share: Number("12.5") "" Claimed []
             0 blank
         "#]],

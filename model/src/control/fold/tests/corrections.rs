@@ -67,7 +67,7 @@ fn every_name_can_be_corrected_and_the_history_keeps_the_former_one() {
         fay: Renamed { what: Scope, from: Some(""), to: "Plant" }
         fay: Renamed { what: Scope, from: Some("Plant"), to: "" }
         fay: Renamed { what: Review, from: Some("2026 H2"), to: "2027 H1" }
-        fay: MovedDue(Some("2027 H1"), Some(Date { year: 2027, month: 3, day: 1 }))
+        fay: MovedDue(Some("2027 H1"), Some(Date(2027-03-01)))
         fay: MovedDue(Some("2027 H1"), None)
     "#]]
     .assert_eq(&(described.join("\n") + "\n"));
