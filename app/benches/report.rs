@@ -254,6 +254,7 @@ fn review(framework: &Framework, assessment: AssessmentId, people: u16) -> Revie
         late_submissions: BTreeSet::new(),
         amendments: Vec::new(),
         opened_early: BTreeSet::new(),
+        withheld: None,
         withdrawn_on: BTreeSet::new(),
         is_private: false,
         fixed_names: None,

@@ -22,7 +22,7 @@ use egui::{Event, MouseWheelUnit, Pos2, RawInput, Rect, Vec2};
 use muster_model::{
     control::op::Role,
     time::Timestamp,
-    workspace::{LaneAccess, Review, ReviewState, Workspace},
+    workspace::{LaneAccess, Review, ReviewState, visible::Visible},
 };
 use muster_sync::node::state::{NodeEvent, NodeState, SyncState, SyncedWorkspace};
 use muster_view::text::screen::Screen;
@@ -196,7 +196,7 @@ fn node_state(size: ReviewSize) -> NodeState {
         })
         .collect();
     let id = workspace.id;
-    let workspace: Arc<Workspace> = Arc::new(workspace);
+    let workspace = Visible::for_user(Arc::new(workspace));
     let synced = Arc::new(SyncedWorkspace { workspace, sync: SyncState::default() });
     NodeState { workspaces: [(id, synced)].into(), ..NodeState::default() }
 }

@@ -8,8 +8,10 @@
 //! - Anything that can reach other people has no answers but its author's, and nothing computed from them. This covers
 //!   reports, exports, site cards, agreed answers, and answers that are carried into the next review.
 //!
+//! [`Visible`](crate::workspace::visible::Visible) applies both rules to the snapshot that views are made from.
+//!
 //! Secrecy hides other people's answers. Where there are none to hide, the user has the result, the findings and every
-//! report without a reveal: see [`Review::hides_answers`]. Agreed answers and signatures always need the reveal.
+//! report without a reveal: see [`Review::is_private`]. Agreed answers and signatures always need the reveal.
 
 mod answers;
 mod members;
@@ -278,7 +280,7 @@ impl Visibility {
 
 impl ReviewRecord {
     /// Returns the answers that a member with `role` may see.
-    pub fn visibility(&self, role: Option<Role>) -> Visibility {
+    pub(crate) fn visibility(&self, role: Option<Role>) -> Visibility {
         Visibility::new(self.secrecy, self.reveal.as_ref(), role)
     }
 
@@ -290,7 +292,7 @@ impl ReviewRecord {
 
 impl Review {
     /// Returns the answers that a member with `role` may see.
-    pub fn visibility(&self, role: Option<Role>) -> Visibility {
+    pub(crate) fn visibility(&self, role: Option<Role>) -> Visibility {
         Visibility::new(self.secrecy, self.revealed.as_ref(), role)
     }
 
@@ -301,24 +303,25 @@ impl Review {
 
     /// Returns whether the answers, and all that is computed from them, must not be passed on: the review is secret,
     /// and not [private](Self::is_private).
-    pub fn hides_answers(&self) -> bool {
+    pub(crate) fn hides_answers(&self) -> bool {
         self.is_secret() && !self.is_private
     }
 }
 
 impl Workspace {
     /// Returns the answers of `review` that this device's member may see.
-    pub fn visibility(&self, review: &Review) -> Visibility {
+    pub(crate) fn visibility(&self, review: &Review) -> Visibility {
         review.visibility(self.my_role())
     }
 
     /// Returns whether this device's member may see the result of `review`, at least on screen.
-    pub fn shows_result(&self, review: &Review) -> bool {
-        !review.hides_answers() || self.visibility(review) != Visibility::OwnOnly
+    pub(crate) fn shows_result(&self, review: &Review) -> bool {
+        review.withheld.is_none()
+            && (!review.hides_answers() || self.visibility(review) != Visibility::OwnOnly)
     }
 
     /// Returns whether this device's member may put the answers of `author` in `review` into a file or another review.
-    pub fn may_pass_on(&self, review: &Review, author: MemberId) -> bool {
+    pub(crate) fn may_pass_on(&self, review: &Review, author: MemberId) -> bool {
         !review.hides_answers() || self.me == Some(author)
     }
 }

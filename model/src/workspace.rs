@@ -16,6 +16,7 @@ pub mod participation;
 mod snapshot_bytes;
 pub mod snapshot_diff;
 pub mod views;
+pub mod visible;
 pub mod warning;
 
 use std::{
@@ -367,7 +368,7 @@ pub struct Review {
     /// Visibility of answers before the reveal.
     pub secrecy: Secrecy,
     /// Whether secrecy has nothing to protect: only the user takes part, or also guests while no other person has
-    /// Muster or is invited. See [`Self::hides_answers`].
+    /// Muster or is invited. Its result then needs no reveal.
     pub is_private: bool,
     pub state: ReviewState,
     /// Due date for answers. Later answers aren't rejected.
@@ -389,6 +390,9 @@ pub struct Review {
     /// Whether some answers that count are missing here or can't be decrypted. The result may then differ from the one
     /// that other members see.
     pub sealed: bool,
+    /// Set if [`visible::Visible`] took other people's answers out.
+    #[serde(skip)]
+    pub withheld: Option<visible::Seal>,
     /// Hash of framework, counted heads of every lane, and board; hexadecimal.
     pub inputs_hash: String,
     /// Speakable code of `inputs_hash` and tier: equal codes mean equal inputs and tier.

@@ -354,6 +354,20 @@ fn front_ends_test_no_role() {
     assert!(problems.is_empty(), "ask `muster_model::rights` instead:\n{}", problems.join("\n"));
 }
 
+/// `Visible` has no secret answers, so no view needs a check. These names would get round it, or repeat its rule.
+#[test]
+fn front_ends_neither_reach_hidden_answers_nor_decide_what_is_hidden() {
+    let names =
+        ["unredacted", "Replica", "StreamId::lane", "Visibility", "shows_result", "may_pass_on"];
+    let mut problems = Vec::new();
+    for (path, code) in front_end_code() {
+        let uses = [".hides_answers(", ".withheld"].into_iter().filter(|it| code.contains(it));
+        let found = names.into_iter().filter(|it| mentions(&code, it)).chain(uses);
+        problems.extend(found.map(|it| format!("{path} names {it}")));
+    }
+    assert!(problems.is_empty(), "use `workspace::visible` instead:\n{}", problems.join("\n"));
+}
+
 #[test]
 fn front_ends_build_no_edit_except_to_undo() {
     let undo = ["app/window/src/state/undo", "app/window/src/app/undo"];

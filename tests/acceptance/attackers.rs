@@ -68,7 +68,7 @@ impl TestNode {
 
     pub(crate) fn snapshot(&self) -> Workspace {
         let all = self.node.watch_state().borrow().clone();
-        Workspace::clone(&all.workspaces.values().next().unwrap().workspace)
+        Workspace::clone(all.workspaces.values().next().unwrap().workspace.unredacted())
     }
 
     /// Returns the envelopes of the edit.

@@ -14,7 +14,10 @@ use muster_view::text::advice::english_refusal;
 use muster_world::{World, run_in_parallel};
 use serde_json::{Value, json};
 
-use crate::devices::{Device, FRAMEWORK, Team, read_files, start_review};
+use crate::{
+    devices::{Device, FRAMEWORK, Team, read_files, start_review},
+    framework_versions::write_new_version,
+};
 
 const QUESTION: &str = "staffing.capacity";
 const CLEOS_NOTE: &str = "quince-marmalade";
@@ -42,8 +45,25 @@ const RESULT_COMMANDS: [&[&str]; 6] = [
     &["history", "--question", QUESTION],
 ];
 
+/// Further commands whose output is computed from answers.
+const DERIVED_COMMANDS: [&[&str]; 13] = [
+    &["review", "status"],
+    &["review", "list"],
+    &["assessment", "list"],
+    &["history"],
+    &["findings"],
+    &["gaps"],
+    &["xray"],
+    &["check"],
+    &["compare", "2026 H2", "2026 H2"],
+    &["evidence", "list"],
+    &["conflicts"],
+    &["target", "list"],
+    &["action", "list"],
+];
+
 /// Runs each command twice, for text and for JSON. Returns the commands with their output.
-fn run_commands(device: &Device, commands: &[&'static [&'static str]]) -> Vec<(String, String)> {
+fn run_commands(device: &Device, commands: &[&[&str]]) -> Vec<(String, String)> {
     let with_json = commands.iter().flat_map(|it| [it.to_vec(), [*it, &["--json"]].concat()]);
     run_in_parallel(with_json.map(|args| {
         move || {
@@ -150,16 +170,43 @@ fn respondents_can_read_each_other_only_after_the_reveal() {
 }
 
 #[test]
-fn output_for_a_respondent_does_not_depend_on_the_answers_of_others() {
+fn output_does_not_depend_on_the_answers_of_others() {
     let team = Team::new(&["--blind"]);
-    team.ben.ok(&["--offline", "answer", QUESTION, "3"]);
-    // Cleo answers once 1 and once 5, in copies of the same workspace.
-    let outputs = ["1", "5"].map(|level| {
-        let Team { ben, cleo, .. } = &team.copy();
-        cleo.ok(&["--offline", "answer", QUESTION, level, "--note", "so it is"]);
-        ben.sync_with(cleo);
-        // `STATUS_COMMANDS` are left out: they print times, which differ between the copies.
-        run_commands(ben, &RESULT_COMMANDS)
+    for device in [&team.ana, &team.ben] {
+        device.ok(&["--offline", "answer", QUESTION, "3"]);
+    }
+    team.ana.ok(&["--offline", "target", "staffing", "4"]);
+    team.ana.ok(&["--offline", "action", "add", "Hire", "--gap", QUESTION]);
+    // With a submission, the facilitator reads everything. Only her files are compared then.
+    let submitted = team.copy();
+    submitted.ana.ok(&["--offline", "submit", "--yes"]);
+    let folder = tempfile::tempdir().unwrap();
+    let version = write_new_version(&team.ana, folder.path());
+    let migrate = ["assessment", "migrate", "--to", &version, "--dry-run"];
+    let commands = [&RESULT_COMMANDS[..], &DERIVED_COMMANDS].concat();
+
+    // Cleo answers differently in copies of the same workspace.
+    let outputs = [("1", BENS_NOTE), ("5", CLEOS_NOTE)].map(|(level, note)| {
+        let Team { ana, ben, cleo, .. } = &team.copy();
+        let answer = ["--offline", "answer", QUESTION, level, "--note", note, "--evidence", note];
+        cleo.ok(&answer);
+        for device in [ben, ana] {
+            device.sync_with(cleo);
+        }
+        let mut outputs = run_commands(ben, &commands);
+        outputs.extend(run_commands(ana, &commands));
+        outputs.extend(run_commands(ana, &[&migrate]));
+        assert!(!snapshot_text(ana).contains(note));
+
+        let Team { ana: reader, cleo, .. } = &submitted.copy();
+        cleo.ok(&answer);
+        reader.sync_with(cleo);
+        assert!(reader.ok(&["history", "--question", QUESTION]).contains(note));
+        for options in [&["html"][..], &["md", "--record"], &["csv", "--record"]] {
+            let args = [&["report", "--out", "-", "--format"], options].concat();
+            outputs.push((args.join(" "), reader.ok(&args)));
+        }
+        outputs
     });
     for ((command, with_1), (_, with_5)) in outputs[0].iter().zip(&outputs[1]) {
         assert!(with_1 == with_5, "`{command}` differs: {with_1}\n---\n{with_5}");

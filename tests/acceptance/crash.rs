@@ -59,13 +59,12 @@ fn saved_numbers(device: &Device) -> BTreeSet<u64> {
         let node = node::start_node(options).await.unwrap();
         let node_state = node.watch_state().borrow().clone();
         let snapshot = &node_state.workspaces.values().next().unwrap().workspace;
-        let workspace = snapshot.id;
         let review = snapshot.current_review().unwrap();
         let framework = snapshot.framework_of(review).unwrap();
         let questions: Vec<NodeId> = framework.questions().iter().map(|it| it.id.clone()).collect();
         let mut numbers = BTreeSet::new();
         for question in questions {
-            let history = node.history(workspace, review.id, question, None).await.unwrap();
+            let history = node.history(snapshot.unredacted(), review.id, question).await.unwrap();
             for past in history.lanes.iter().flat_map(|(_, it)| it) {
                 let answer_note = past.value.answer.as_ref().map_or("", |it| it.note.as_str());
                 numbers.extend(

@@ -10,7 +10,7 @@ use crate::devices::{Device, Team};
 
 /// Writes version 2 of the framework: S2 is reworded, S3 split into S3 and S3b, L4 and L5 merged into L45, and M3
 /// removed. Returns the path.
-fn write_new_version(device: &Device, folder: &Path) -> String {
+pub(crate) fn write_new_version(device: &Device, folder: &Path) -> String {
     let path = folder.join("two.json").to_str().unwrap().to_owned();
     device.ok(&["framework", "export", "five-dimensions", &path]);
     let mut pack: Value = serde_json::from_slice(&fs::read(&path).unwrap()).unwrap();

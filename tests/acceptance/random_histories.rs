@@ -67,7 +67,7 @@ impl NodeDevice {
 
     fn snapshot(&self) -> Workspace {
         let node_state = self.node.watch_state().borrow().clone();
-        Workspace::clone(&node_state.workspaces.values().next().unwrap().workspace)
+        Workspace::clone(node_state.workspaces.values().next().unwrap().workspace.unredacted())
     }
 
     /// Tries an edit, and returns whether it was accepted.

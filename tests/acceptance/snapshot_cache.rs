@@ -131,7 +131,7 @@ fn run_without_waiting(device: &Device, shutdown: Shutdown) -> Workspace {
         let (reveal, answer, history, ()) = tokio::join!(
             edit(Edit::Reveal(review)),
             edit(Edit::Answer { review, answers }),
-            node.history(workspace, review, question, None),
+            node.history(&snapshot, review, question),
             async {
                 if shutdown == Shutdown::WithTheCommands {
                     node.stop().await;

@@ -22,7 +22,9 @@ use super::{
 const TESTED_QUESTION: &str = "processes.exercises";
 
 fn workspace(window: &Harness<'_, App>) -> Workspace {
-    Workspace::clone(&window.state().node_state().workspaces.values().next().unwrap().workspace)
+    Workspace::clone(
+        window.state().node_state().workspaces.values().next().unwrap().workspace.unredacted(),
+    )
 }
 
 fn review(window: &Harness<'_, App>) -> Review {

@@ -23,7 +23,7 @@ use muster_model::{
     time::{Date, Timestamp},
     workspace::{
         Assessment, BoardView, HistoryLine, LaneAccess, LaneView, Member, Review, ReviewState,
-        Workspace,
+        Workspace, visible::Visible,
     },
 };
 use muster_sync::{
@@ -88,7 +88,7 @@ impl FakeNodeState {
         let Edit::Answer { review, answers } = edit else { panic!("not an answer: {edit:?}") };
         let node_state = Arc::make_mut(&mut self.node_state);
         let synced_workspace = node_state.workspaces.get_mut(&workspace_id(1)).unwrap();
-        let workspace = Arc::make_mut(&mut Arc::make_mut(synced_workspace).workspace);
+        let mut workspace = Workspace::clone(synced_workspace.workspace.unredacted());
         let review = Arc::make_mut(workspace.reviews.get_mut(review).unwrap());
         let lane = review.lanes.get_mut(&workspace.me.unwrap()).unwrap();
         for (question, answer) in answers {
@@ -103,6 +103,7 @@ impl FakeNodeState {
             Arc::make_mut(&mut lane.answers).insert(question.clone(), answer_state);
         }
         lane.counted = Arc::clone(&lane.answers);
+        Arc::make_mut(synced_workspace).workspace = Visible::for_user(Arc::new(workspace));
     }
 
     /// Reports the next applied change to the window as saved.
@@ -415,6 +416,7 @@ pub(super) fn open_review(
         lanes: lanes.collect(),
         late_submissions: BTreeSet::new(),
         opened_early: BTreeSet::new(),
+        withheld: None,
         withdrawn_on: BTreeSet::new(),
         is_private: false,
         amendments: Vec::new(),
@@ -455,7 +457,10 @@ pub(super) fn sync_state(workspace: &Workspace, mode: NetworkMode) -> SyncState 
 pub(super) fn node_state(workspaces: Vec<(Workspace, NetworkMode)>) -> NodeState {
     let synced_workspaces = workspaces.into_iter().map(|(workspace, mode)| {
         let sync = sync_state(&workspace, mode);
-        (workspace.id, Arc::new(SyncedWorkspace { workspace: Arc::new(workspace), sync }))
+        (
+            workspace.id,
+            Arc::new(SyncedWorkspace { workspace: Visible::for_user(Arc::new(workspace)), sync }),
+        )
     });
     NodeState { workspaces: synced_workspaces.collect(), ..NodeState::default() }
 }

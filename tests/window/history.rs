@@ -31,7 +31,7 @@ use super::{
 fn workspace_at_level(level: u32) -> Workspace {
     let node_state =
         TestReview::begin(Secrecy::Open, ReviewState::Closed).answer_all(level).node_state();
-    Workspace::clone(&node_state.workspaces.values().next().unwrap().workspace)
+    Workspace::clone(node_state.workspaces.values().next().unwrap().workspace.unredacted())
 }
 
 /// Returns a workspace with reviews of these titles, oldest first. All answers of a review have the level
@@ -174,7 +174,7 @@ fn an_assessment_is_exported_before_it_is_destroyed_and_kept_if_that_fails() {
 fn a_respondent_can_not_destroy_an_assessment_and_destroyed_ones_stay_listed() {
     let mut node_state = node_state_with(&[("2026 H1", 2), ("2026 H2", 3)]);
     let shown = node_state.workspaces.values().next().unwrap();
-    let mut workspace = Workspace::clone(&shown.workspace);
+    let mut workspace = Workspace::clone(shown.workspace.unredacted());
     set_own_role(&mut workspace, Role::Respondent);
     let by = workspace.me.unwrap();
     let (_, assessment) = workspace.assessments.pop_first().unwrap();

@@ -71,7 +71,11 @@ pub(super) fn stored_workspaces(data_dir: &Path) -> Vec<Workspace> {
         let node = node::start_node(offline_options(data_dir)).await.unwrap();
         let node_state = node.watch_state().borrow().clone();
         node.stop().await;
-        node_state.workspaces.values().map(|it| Workspace::clone(&it.workspace)).collect()
+        node_state
+            .workspaces
+            .values()
+            .map(|it| Workspace::clone(it.workspace.unredacted()))
+            .collect()
     })
 }
 
@@ -372,7 +376,9 @@ fn a_bundle_carries_answers_from_one_window_to_the_other() {
 }
 
 fn shown_workspace(window: &Harness<'_, App>, devices: &TwoDevices) -> Workspace {
-    Workspace::clone(&window.state().node_state().workspaces[&devices.workspace].workspace)
+    Workspace::clone(
+        window.state().node_state().workspaces[&devices.workspace].workspace.unredacted(),
+    )
 }
 
 #[test]

@@ -45,6 +45,7 @@ mod review_cycle;
 mod rights;
 mod room;
 mod safety;
+mod secrecy;
 mod settings;
 mod shell;
 mod sign_off;

@@ -157,7 +157,9 @@ impl Team {
 }
 
 fn workspace(window: &Harness<'_, App>) -> Workspace {
-    Workspace::clone(&window.state().node_state().workspaces.values().next().unwrap().workspace)
+    Workspace::clone(
+        window.state().node_state().workspaces.values().next().unwrap().workspace.unredacted(),
+    )
 }
 
 fn current_review(window: &Harness<'_, App>) -> Review {

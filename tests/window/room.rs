@@ -126,7 +126,9 @@ fn workspace_with(recorded: Option<(AnswerRoute, u32)>) -> Workspace {
             Some(Recording { route, by, date: NOW.date(), sent: None, changed_by: None });
         test_review = test_review.answer(JONAS, S1, Answer { recording, ..level(number) });
     }
-    Workspace::clone(&test_review.node_state().workspaces[&fake_node::workspace_id(1)].workspace)
+    Workspace::clone(
+        test_review.node_state().workspaces[&fake_node::workspace_id(1)].workspace.unredacted(),
+    )
 }
 
 impl Meeting {

@@ -79,7 +79,7 @@ pub(super) async fn edit(node: &NodeHandle, workspace: WorkspaceId, edit: Edit) 
 
 pub(super) fn synced_workspace(node: &NodeHandle) -> Workspace {
     let node_state = node.watch_state().borrow().clone();
-    Workspace::clone(&node_state.workspaces.values().next().unwrap().workspace)
+    Workspace::clone(node_state.workspaces.values().next().unwrap().workspace.unredacted())
 }
 
 impl TwoDevices {

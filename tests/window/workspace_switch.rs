@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use egui::{Key, Modifiers};
+use muster_model::workspace::{Workspace, visible::Visible};
 use muster_sync::node::{
     command::NetworkMode,
     state::{NodeEvent, NodeState, UnopenedWorkspace},
@@ -23,7 +24,9 @@ use super::{
 fn two_workspaces(test_review: TestReview) -> NodeState {
     let mut node_state = test_review.node_state();
     let mut copy = Arc::clone(&node_state.workspaces[&workspace_id(1)]);
-    Arc::make_mut(&mut Arc::make_mut(&mut copy).workspace).id = workspace_id(2);
+    let workspace =
+        Workspace { id: workspace_id(2), ..Workspace::clone(copy.workspace.unredacted()) };
+    Arc::make_mut(&mut copy).workspace = Visible::for_user(Arc::new(workspace));
     node_state.workspaces.insert(workspace_id(2), copy);
     node_state
 }

@@ -10,10 +10,10 @@ use muster_model::{
     answer::{Answer, AnswerRoute, AnswerState},
     evidence::{Evidence, EvidenceContent, MAX_FILE},
     framework::Node,
-    ids::{FileId, MemberId, NodeId, ReviewId},
+    ids::{FileId, MemberId, NodeId},
     intent::{AddEvidence, RecordAnswers},
     time::Date,
-    workspace::LaneView,
+    workspace::{LaneView, visible::Seal},
 };
 use muster_sync::node::command::{Attached, AttachedFile, AttachedTo, OpenedFile};
 use muster_system::local_time;
@@ -27,7 +27,7 @@ use super::{
     files, find,
     guest::ForGuest,
     out::CliOutput,
-    session::{self, CliSession, ReviewContext, check_early_look},
+    session::{self, CliSession, ReviewContext, ask_to_read_early},
 };
 
 /// Minimum length of a prefix that identifies a file or a piece of evidence, in characters.
@@ -107,12 +107,14 @@ impl EvidenceCommand {
                 add_file(session, &context, question, file, out).await
             }
             Self::List { question, early } => {
+                let context = context.read_early(early.into());
                 let only =
                     question.map(|it| find::question(&context.framework, &it)).transpose()?;
-                list_evidence(&context, only, early.into(), out)
+                list_evidence(&context, only, out)
             }
             Self::Get { id, out: to, force, early } => {
-                let evidence = find_file(&context, &id, early.into())?;
+                let context = context.read_early(early.into());
+                let evidence = find_file(&context, &id)?;
                 let (name, bytes) = open_file(session, &context, evidence).await?;
                 if to.as_os_str() == "-" {
                     return out.raw(&bytes);
@@ -298,19 +300,16 @@ fn listed_evidence<'a>(lane: &'a LaneView, question: &NodeId) -> Vec<ListedEvide
 fn list_evidence(
     context: &ReviewContext,
     only: Option<&Node>,
-    early: UserConsent,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let hides_others = context.check_early_look(early).is_err();
-    let is_shown = |it: &MemberId| !hides_others || context.workspace().me == Some(*it);
     let mut rows = Vec::new();
     let mut json: Vec<Value> = Vec::new();
     for question in context.framework.questions() {
         if only.is_some_and(|it| it.id != question.id) {
             continue;
         }
-        let lanes = context.review.lanes.iter().filter(|it| is_shown(it.0));
-        let of_answers = lanes.map(|(member, lane)| (member, listed_evidence(lane, &question.id)));
+        let lanes = context.review.scored_lanes();
+        let of_answers = lanes.map(|lane| (&lane.member, listed_evidence(lane, &question.id)));
         let of_check = context.review.check_of(&question.id).map(|it| {
             (
                 &it.by,
@@ -343,7 +342,7 @@ fn list_evidence(
         out.line("No answer that can be read here names evidence.")?;
     }
     out.table(&rows)?;
-    if hides_others {
+    if context.workspace().reading(&context.review) == Err(Seal::AnswerFirst) {
         out.note(
             "Only your own evidence: this review is blind, and you haven't sent your answers yet. --early shows all.",
         )?;
@@ -377,61 +376,37 @@ fn describe_piece(context: &ReviewContext, member: MemberId, piece: &Evidence) -
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct EvidenceFile {
     file: FileId,
-    /// Whether it belongs to another member's answer in a blind review in which the user hasn't submitted yet.
-    is_hidden: bool,
     /// Member who attached it.
     owner: MemberId,
-    /// Review of the answer.
-    review: ReviewId,
 }
 
 /// Finds the file whose id begins with `id`. In a blind review, files of others are refused until the user has
 /// submitted, unless `--early` is given.
-fn find_file(
-    context: &ReviewContext,
-    id: &str,
-    early: UserConsent,
-) -> Result<EvidenceFile, Failure> {
+fn find_file(context: &ReviewContext, id: &str) -> Result<EvidenceFile, Failure> {
     let id = id.trim().to_lowercase();
     let workspace = context.workspace();
     let mut found: Vec<EvidenceFile> = Vec::new();
     for review in workspace.reviews.values() {
-        let hides_others = check_early_look(workspace, review, early).is_err();
         for check in review.inputs.iter().flat_map(|it| it.checks.values()) {
-            let (files, owner, review) =
-                (check.evidence.iter().filter_map(Evidence::file_ref), check.by, review.id);
-            found.extend(files.map(|it| EvidenceFile {
-                file: it.id,
-                is_hidden: false,
-                owner,
-                review,
-            }));
+            let files = check.evidence.iter().filter_map(Evidence::file_ref);
+            found.extend(files.map(|it| EvidenceFile { file: it.id, owner: check.by }));
         }
-        for (member, lane) in &review.lanes {
-            let is_hidden = hides_others && workspace.me != Some(*member);
-            let answer_states = lane.answers.values().chain(lane.counted.values());
-            let values =
-                answer_states.flat_map(|it| std::iter::once(&it.now).chain(&it.conflicting_values));
-            let pieces = values.filter_map(|it| it.answer.as_ref()).flat_map(|it| &it.evidence);
-            let files = pieces.filter_map(Evidence::file_ref);
-            let (owner, review) = (*member, review.id);
-            found.extend(files.map(|it| EvidenceFile { file: it.id, is_hidden, owner, review }));
+        for lane in review.scored_lanes() {
+            found.extend(lane.files().map(|it| EvidenceFile { file: it.id, owner: lane.member }));
         }
     }
-    found.retain(|it| id.len() >= MIN_PREFIX_CHARS && it.file.to_string().starts_with(&id));
-    // Several answers may refer to the same file. Visible ones are sorted before hidden ones, so that the file isn't
-    // hidden if any of them is visible.
+    let is_wanted = |it: FileId| id.len() >= MIN_PREFIX_CHARS && it.to_string().starts_with(&id);
+    found.retain(|it| is_wanted(it.file));
+    // Several answers may refer to the same file.
     found.sort();
     found.dedup_by_key(|it| it.file);
+    if found.is_empty()
+        && let Some(review) = context.synced.workspace.review_withholding(is_wanted)
+    {
+        ask_to_read_early(workspace, review)?;
+    }
     match found.as_slice() {
-        [only] => {
-            if only.is_hidden
-                && let Some(review) = workspace.reviews.get(&only.review)
-            {
-                check_early_look(workspace, review, early)?;
-            }
-            Ok(*only)
-        }
+        [only] => Ok(*only),
         [] => Err(Failure::failed(
             format!("No answer that can be read here names a file {id}"),
             "See `muster evidence list`",

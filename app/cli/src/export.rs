@@ -77,19 +77,19 @@ impl ExportCommand {
         } else {
             format!("{}'s answers in “{title}”", member.name)
         };
-        if !workspace.may_pass_on(review, member.id) {
+        let Ok(stream) = workspace.lane_to_export(review, member.id) else {
             let headline = format!("No file may hold {description} until they are shown to all");
             return Err(Failure::failed(
                 headline,
                 "A facilitator does that with `muster review end-collecting`",
             ));
-        }
+        };
         let lane = review.lanes.get(&member.id);
         if lane.is_some_and(|it| it.access == LaneAccess::Sealed) {
             let headline = format!("This device can't read {description} yet");
             return Err(Failure::failed(headline, ""));
         }
-        Ok(ExportedDocument { stream: StreamId::lane(review.id, member.id), description })
+        Ok(ExportedDocument { stream, description })
     }
 }
 

@@ -193,8 +193,7 @@ impl FindingsCommand {
         session: &CliSession,
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
-        let context = session.context()?;
-        context.check_early_look(self.early.into())?;
+        let context = session.context()?.with_all_answers(self.early.into())?;
         let review = context.review.id;
         let (id, change) = match self.change {
             None => return print_judgement(&context, out),

@@ -45,8 +45,7 @@ pub(super) struct GapsCommand {
 
 impl GapsCommand {
     pub(super) fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
-        let context = session.context()?;
-        context.check_early_look(self.early.into())?;
+        let context = session.context()?.with_all_answers(self.early.into())?;
         let (workspace, framework, review) =
             (context.workspace(), &context.framework, &context.review);
         let mut gaps = review::marked_gaps(workspace, framework, review);

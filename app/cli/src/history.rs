@@ -8,10 +8,7 @@ use muster_model::{
     },
 };
 use muster_system::local_time;
-use muster_view::{
-    review::early_access,
-    text::{explain, i18n::tr, labels, marked_devices, news},
-};
+use muster_view::text::{explain, i18n::tr, labels, marked_devices, news};
 use serde_json::{Value, json};
 
 use super::{
@@ -41,12 +38,11 @@ impl HistoryCommand {
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
         let Some(wanted) = self.question else { return print_history(session, out).await };
-        let context = session.context()?;
-        context.check_early_look(self.early.into())?;
+        let context = session.context()?.with_all_answers(self.early.into())?;
         let question = find::question(&context.framework, &wanted)?;
         let history = session
             .node()
-            .history(context.workspace().id, context.review.id, question.id.clone(), None)
+            .history(context.workspace(), context.review.id, question.id.clone())
             .await?;
         print_question(&context, question, &history, out)
     }
@@ -57,11 +53,6 @@ async fn print_history(session: &CliSession, out: &mut CliOutput) -> Result<(), 
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
     let mut agreed = session.node().agreement_history(workspace.id).await?;
-    // Agreed answers of a blind review could influence a facilitator who still has to answer.
-    agreed.retain(|it| {
-        let review = workspace.reviews.get(&it.review);
-        review.is_some_and(|it| !early_access::should_answer_first(workspace, it))
-    });
     agreed.sort_by_key(|it| it.at);
     let mut remaining = agreed.iter().peekable();
     let mut json = Vec::new();

@@ -142,7 +142,7 @@ impl ReportCommand {
         } else if self.template.is_some() {
             out.note("A template applies only to slides, so it was not used.")?;
         }
-        if context.review.hides_answers() {
+        if context.review.shareable().is_err() {
             out.note(
                 "This review is blind, and its answers haven't been shown to all: the file has no result, and no answers of others.",
             )?;

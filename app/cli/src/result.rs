@@ -150,8 +150,7 @@ impl AlarmJson {
 
 impl ResultCommand {
     pub(super) fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
-        let context = session.context()?;
-        context.check_early_look(self.early.into())?;
+        let context = session.context()?.with_all_answers(self.early.into())?;
         let outcome = context.review.result.as_ref().ok_or_else(no_result)?;
         let partial = results::partial_result(context.workspace(), &context.review);
         let partial = partial.as_deref();

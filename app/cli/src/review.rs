@@ -23,10 +23,7 @@ use muster_model::{
 };
 use muster_system::local_time;
 use muster_view::{
-    review::{
-        defaults::{self, QuestionSet},
-        participation::shows_progress,
-    },
+    review::defaults::{self, QuestionSet},
     text::{explain::describe_alarm, labels},
 };
 use serde_json::{Value, json};
@@ -373,7 +370,7 @@ fn print_status(
     if let Some(note) = context.sealed_note() {
         out.line(note)?;
     }
-    let coverage = review.result.as_ref().map(|it| it.coverage);
+    let coverage = context.synced.workspace.coverage(review.id);
     if let Some(coverage) = coverage {
         out.line(format!(
             "{} of {} questions have an answer that can be read here",
@@ -404,7 +401,7 @@ fn answer_progress(context: &ReviewContext, lane: &LaneView) -> (usize, usize) {
 fn lane_row(context: &ReviewContext, lane: &LaneView) -> Vec<String> {
     let (answered, assigned) = answer_progress(context, lane);
     let is_me = context.workspace().me == Some(lane.member);
-    let is_shown = shows_progress(context.workspace(), &context.review, lane);
+    let is_shown = context.workspace().shows_progress(&context.review, lane);
     let progress = match assigned {
         _ if !is_shown => format!("? of {assigned}"),
         0 => format!("{answered}, none assigned"),
@@ -446,7 +443,7 @@ fn lane_row(context: &ReviewContext, lane: &LaneView) -> Vec<String> {
 
 fn lane_json(context: &ReviewContext, lane: &LaneView) -> Value {
     let (answered, assigned) = answer_progress(context, lane);
-    let answered = shows_progress(context.workspace(), &context.review, lane).then_some(answered);
+    let answered = context.workspace().shows_progress(&context.review, lane).then_some(answered);
     json!({
         "member": lane.member,
         "name": labels::lane_name(context.workspace(), &context.review, lane.member),

@@ -20,7 +20,7 @@ use muster_model::{
     intent::{Caution, EditPlan, Intent, IntentContext, RecordAnswers},
     rights::Permission,
     setting::ReviewSettings,
-    workspace::{LaneAccess, Review, ReviewState, Workspace},
+    workspace::{LaneAccess, Review, ReviewState, Workspace, visible::Seal},
 };
 use muster_sync::node::command::Committed;
 use muster_sync::node::{
@@ -30,11 +30,8 @@ use muster_sync::node::{
     unfinished::StepKind,
 };
 use muster_system::{keychain, local_time};
+use muster_view::text::labels::{self, join_names};
 use muster_view::text::{advice::Advice, caution::describe_caution};
-use muster_view::{
-    review::early_access,
-    text::labels::{self, join_names},
-};
 use tokio::sync::broadcast::error::RecvError;
 
 use super::{
@@ -251,22 +248,24 @@ impl ReviewContext {
         Self { framework, ..self }
     }
 
-    /// Calls [`check_early_look`] for this review.
-    pub(super) fn check_early_look(&self, consent: UserConsent) -> Result<(), Failure> {
-        check_early_look(self.workspace(), &self.review, consent)
+    /// Adds the answers that wait for the user's own, if there is `consent` (`--early`).
+    pub(super) fn read_early(self, consent: UserConsent) -> Self {
+        let synced = self.synced.read_early(|_| consent == UserConsent::Given);
+        let review = synced.workspace.reviews.get(&self.review.id).cloned().unwrap_or(self.review);
+        Self { synced, review, ..self }
+    }
+
+    /// Like [`Self::read_early`], but asks for the consent if answers wait for it.
+    pub(super) fn with_all_answers(self, consent: UserConsent) -> Result<Self, Failure> {
+        let context = self.read_early(consent);
+        ask_to_read_early(context.workspace(), &context.review)?;
+        Ok(context)
     }
 }
 
-/// Fails if `review` is blind and the user, a facilitator or owner, would read other people's answers before submitting
-/// their own. `consent` (`--early`) allows it.
-pub(super) fn check_early_look(
-    workspace: &Workspace,
-    review: &Review,
-    consent: UserConsent,
-) -> Result<(), Failure> {
-    if consent == UserConsent::Given || !early_access::should_answer_first(workspace, review) {
-        return Ok(());
-    }
+/// Asks for `--early` if that would add other people's answers to `review`.
+pub(super) fn ask_to_read_early(workspace: &Workspace, review: &Review) -> Result<(), Failure> {
+    let Err(Seal::AnswerFirst) = workspace.reading(review) else { return Ok(()) };
     let title = &review.title;
     let headline = format!("“{title}” is blind, and you haven't sent your own answers yet");
     let remedy = "As a facilitator or owner you can read other people's answers already, but they can influence \

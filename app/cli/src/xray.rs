@@ -29,8 +29,7 @@ pub(super) struct XrayCommand {
 
 impl XrayCommand {
     pub(super) fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
-        let context = session.context()?;
-        context.check_early_look(self.early.into())?;
+        let context = session.context()?.with_all_answers(self.early.into())?;
         let findings = xray::run_checks(
             context.workspace(),
             &context.framework,

@@ -143,10 +143,8 @@ impl ReportFacts {
         let source = ReportSource { review: &signed, ..source };
         let ReportSource { workspace, review, framework } = source;
         let plan = workspace.reported_plan(review);
-        let is_blind = review.hides_answers();
-        let result = review.result.as_deref().filter(|_| !is_blind);
-        let mut results_page = results::ResultsPage::new(workspace, review, framework);
-        results_page.result = results_page.result.filter(|_| !is_blind);
+        let result = review.result.as_deref();
+        let results_page = results::ResultsPage::new(workspace, review, framework);
         Self {
             workspace: workspace.name.clone(),
             assessment: assessment_facts(workspace, review),
@@ -171,7 +169,7 @@ impl ReportFacts {
 }
 
 fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFacts {
-    let is_conclusive = !review.hides_answers() && !review.sealed;
+    let is_conclusive = !review.sealed;
     let judged = |key| review.settings.judged_text(&key).unwrap_or_default();
     ReviewFacts {
         prepared_by: judged(JudgementKey::PreparedBy).to_owned(),
@@ -186,7 +184,7 @@ fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFacts {
         as_of: local_time::judged_on(review),
         fingerprint: if is_conclusive { review.fingerprint.clone() } else { String::new() },
         inputs_hash: if is_conclusive { review.inputs_hash.clone() } else { String::new() },
-        hides_answers: review.hides_answers(),
+        hides_answers: workspace.reading(review).is_err(),
         sealed: review.sealed,
         imported: review.is_imported(),
         changed_titles: remarks::describe_changed_titles(workspace, review),

@@ -10,9 +10,8 @@ use std::{
 };
 
 use muster_model::{
-    evidence::Evidence,
     ids::{AssessmentId, FileId},
-    workspace::{Review, Workspace},
+    workspace::{LaneView, Review, Workspace, visible::Visible},
 };
 use muster_sync::node::NodeHandle;
 use muster_system::output_files::{self, portable_name};
@@ -117,7 +116,8 @@ impl FinalExport<'_> {
         let assessment = self.workspace.assessments.get(&self.assessment);
         let framework = assessment.and_then(|it| self.workspace.frameworks.get(&it.framework));
         let framework = framework.ok_or(FinalExportError::NoFramework)?;
-        let evidence = evidence_files(self.workspace, &reviews);
+        let evidence =
+            evidence_files(&Visible::for_others(self.workspace.clone()), self.assessment);
         self.check_evidence(&evidence).await?;
         let mut written = 0_usize;
         for (number, review) in (1..).zip(&reviews) {
@@ -199,19 +199,17 @@ impl FinalExport<'_> {
 
 /// Returns a warning if the export of `assessment` would lack answers because a review was never revealed.
 pub fn secret_reviews_warning(workspace: &Workspace, assessment: AssessmentId) -> Option<String> {
-    let secret =
-        workspace.reviews.values().filter(|it| it.assessment == assessment && it.hides_answers());
+    let secret = workspace
+        .reviews
+        .values()
+        .filter(|it| it.assessment == assessment && it.shareable().is_err());
     let titles: Vec<String> = secret.map(|it| tr!("words-quoted", text = &it.title)).collect();
     (!titles.is_empty()).then(|| tr!("destroyed-secret", titles = titles.join(", ")))
 }
 
-/// Returns the files that are attached to answers as evidence, with their names. Files of secret answers are left out.
-fn evidence_files(workspace: &Workspace, reviews: &[&Review]) -> BTreeMap<FileId, String> {
-    let lanes = reviews.iter().flat_map(|review| {
-        review.lanes.values().filter(|it| workspace.may_pass_on(review, it.member))
-    });
-    let states = lanes.flat_map(|it| it.answers.values().chain(it.counted.values()));
-    let versions = states.flat_map(|it| std::iter::once(&it.now).chain(&it.conflicting_values));
-    let evidence = versions.filter_map(|it| it.answer.as_ref()).flat_map(|it| &it.evidence);
-    evidence.filter_map(Evidence::file_ref).map(|it| (it.id, it.name.clone())).collect()
+/// Returns the files that are attached to answers as evidence, with their names.
+fn evidence_files(seen: &Visible, assessment: AssessmentId) -> BTreeMap<FileId, String> {
+    let reviews = seen.reviews.values().filter(|it| it.assessment == assessment);
+    let files = reviews.flat_map(|it| it.lanes.values()).flat_map(LaneView::files);
+    files.map(|it| (it.id, it.name)).collect()
 }

@@ -35,7 +35,7 @@ use muster_model::{
     framework::Framework,
     ids::{MemberId, ReviewId},
     plan::{Action, ActionAssignee},
-    workspace::{Review, Workspace},
+    workspace::{Review, Workspace, visible::Visible},
 };
 
 pub use self::actions::calendar::CalendarReminder;
@@ -129,9 +129,11 @@ impl<'a> ReportSource<'a> {
         plan.ranked_actions()
     }
 
-    /// Runs `work` with Muster's texts and those of frameworks in `language`.
-    fn in_language<R>(self, language: Locale, work: impl FnOnce(ReportSource<'_>) -> R) -> R {
-        let workspace = translate_workspace(self.workspace, language.code(), None);
+    /// Runs `work` on what the readers of a file may see, with Muster's texts and those of frameworks in `language`.
+    fn for_readers<R>(self, language: Locale, work: impl FnOnce(ReportSource<'_>) -> R) -> R {
+        let mut workspace = translate_workspace(self.workspace, language.code(), None);
+        workspace.reviews.entry(self.review.id).or_insert_with(|| self.review.clone().into());
+        let workspace = Visible::for_others(workspace);
         let review = workspace.reviews.get(&self.review.id).map_or(self.review, AsRef::as_ref);
         let framework = workspace.framework_of(review).map_or(self.framework, AsRef::as_ref);
         let source = ReportSource { workspace: &workspace, review, framework };
@@ -156,7 +158,7 @@ fn make_with_history(
     history: &PageHistory,
 ) -> Result<FinishedReport, ReportError> {
     let language = if format.is_for_people() { options.language } else { Locale::English };
-    source.in_language(language, |source| write_report(source, options, format, history))
+    source.for_readers(language, |source| write_report(source, options, format, history))
 }
 
 /// Makes a report to be passed on, with the codes of all visits of a web page.
@@ -278,7 +280,7 @@ fn write_report(
 
 /// Makes the document without a file, for a preview.
 pub fn document(source: ReportSource<'_>, options: &ReportOptions) -> Document {
-    source.in_language(options.language, |source| {
+    source.for_readers(options.language, |source| {
         ReportContent::new(source, options.extent, &PageHistory::new()).document(options)
     })
 }

@@ -34,8 +34,7 @@ pub(crate) async fn read_history(node: &NodeHandle, source: ReportSource<'_>) ->
         answers.filter(|it| visit_of(it.1).is_some()).map(|it| it.0).collect();
     let mut history = PageHistory::new();
     for question in questions {
-        let read =
-            node.history(source.workspace.id, source.review.id, question.clone(), None).await;
+        let read = node.history(source.workspace, source.review.id, question.clone()).await;
         for (member, past) in read.map(|it| it.lanes).unwrap_or_default() {
             let answers = past.iter().filter_map(|it| it.value.answer.as_deref().cloned());
             history.insert((member, question.clone()), answers.collect());

@@ -1,7 +1,6 @@
 //! The content of the record: that of a deliverable, and all entries of people with their names. It is for members.
 //!
-//! **Invariant:** every field that a person can fill in is included. Sealed answers are left out here, so that no later
-//! step has to.
+//! **Invariant:** every field that a person can fill in is included.
 
 mod actions;
 mod people;
@@ -90,7 +89,7 @@ impl RecordFacts {
     pub(super) fn new(source: ReportSource<'_>, history: &PageHistory) -> Self {
         let ReportSource { review, framework, .. } = source;
         let report = ReportFacts::new(source);
-        let result = review.result.clone().filter(|_| !review.hides_answers());
+        let result = review.result.clone();
         let inputs = review.inputs.as_deref().filter(|_| result.is_some());
         let name = |it| source.name_of(it);
         let formatter = DecisionFormatter { framework, name: &name };

@@ -9,7 +9,6 @@ pub mod conflicts;
 pub mod crosswalk_reading;
 pub mod defaults;
 pub mod discussion;
-pub mod early_access;
 pub mod exercise;
 mod mapping_memory;
 pub mod navigation;

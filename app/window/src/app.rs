@@ -250,7 +250,8 @@ impl App {
         let now = ctx.input(|it| it.time);
         self.follow_workspace();
         let was_loading = self.node_state.loading_count > 0;
-        let translated = self.translator.translate(self.bridge.poll(), self.state.locale());
+        let visible = self.shared.early_reading.apply(self.bridge.poll());
+        let translated = self.translator.translate(visible, self.state.locale());
         let previous = std::mem::replace(&mut self.node_state, translated);
         if !Arc::ptr_eq(&previous, &self.node_state) {
             for (workspace, sentence) in news::news_since(&previous, &self.node_state) {

@@ -137,7 +137,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     };
     let ShownReview { workspace, review, .. } = shown;
     // Before the reveal, a respondent would see their own answers as the result.
-    let is_hidden = !workspace.shows_result(review) || (review.hides_answers() && review.sealed);
+    let is_hidden = workspace.reading(review).is_err();
     let today = local_time::local_day(cx.now);
     let page = cx
         .drafts
@@ -213,7 +213,7 @@ fn draw_actions(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevie
         cx.push_effect(Effect::Go(Screen::NewReview));
     }
     // A report has no result while other people's answers are hidden, so the next step is to end collecting.
-    if review.hides_answers() {
+    if review.shareable().is_err() {
         if Button::primary(tr!("results-collect")).ignores_enter().ui(ui).clicked() {
             cx.push_effect(Effect::Go(Screen::Collect));
         }

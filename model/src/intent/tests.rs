@@ -122,6 +122,7 @@ impl TestWorkspace {
             lanes: BTreeMap::new(),
             late_submissions: BTreeSet::new(),
             opened_early: BTreeSet::new(),
+            withheld: None,
             withdrawn_on: BTreeSet::new(),
             is_private: false,
             amendments: Vec::new(),

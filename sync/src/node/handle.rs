@@ -10,7 +10,7 @@ use muster_model::{
     edit::{Edit, GuestEdit},
     ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
     intent::{EditPlan, PlannedInvitation},
-    workspace::{GuestHistory, QuestionHistory, decisions::PastAgreement},
+    workspace::{GuestHistory, QuestionHistory, Workspace, decisions::PastAgreement},
 };
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
 
@@ -304,16 +304,32 @@ impl NodeHandle {
 
 /// Content that isn't part of the snapshot.
 impl NodeHandle {
-    /// Returns all answers that were ever given to a question by the member `of`; `None` for all members.
+    /// Returns all answers that were ever given to a question, except those that are withheld from the snapshot `seen`.
     pub async fn history(
+        &self,
+        seen: &Workspace,
+        review: ReviewId,
+        question: NodeId,
+    ) -> Result<QuestionHistory, CommandError> {
+        let history = self.run_in(seen.id, move |open| {
+            Ok(open.replica.read_fully(|it| it.history(review, &question, None))?)
+        });
+        Ok(history.await?.redacted(seen, review))
+    }
+
+    /// Returns the user's answers to a question over time, and the agreed ones.
+    pub async fn own_history(
         &self,
         workspace: WorkspaceId,
         review: ReviewId,
         question: NodeId,
-        of: Option<MemberId>,
     ) -> Result<QuestionHistory, CommandError> {
         self.run_in(workspace, move |open| {
-            Ok(open.replica.read_fully(|it| it.history(review, &question, of))?)
+            let me = open.workspace.me;
+            let mut history = open.replica.read_fully(|it| it.history(review, &question, me))?;
+            // Without a member, all lanes were read.
+            history.lanes.retain(|(member, _)| me == Some(*member));
+            Ok(history)
         })
         .await
     }

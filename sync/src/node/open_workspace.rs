@@ -30,7 +30,7 @@ use std::{
 use muster_model::{
     ids::{DeviceId, EnvelopeId, FileId, KeyId, WorkspaceId},
     time::Timestamp,
-    workspace::Workspace,
+    workspace::{Workspace, visible::Visible},
 };
 use serde::{Deserialize, Serialize};
 
@@ -175,8 +175,10 @@ impl OpenWorkspace {
         let introduction = local_values::read_value(&mut replica, INTRODUCTION)?;
         let workspace = Arc::new(replica.snapshot());
         let files = WorkspaceFiles::open(FileStore::new(dir.files_path()))?;
-        let synced =
-            SyncedWorkspace { workspace: Arc::clone(&workspace), sync: SyncState::default() };
+        let synced = SyncedWorkspace {
+            workspace: Visible::for_user(Arc::clone(&workspace)),
+            sync: SyncState::default(),
+        };
         let mut open = Self {
             dir,
             replica,
@@ -230,9 +232,10 @@ impl OpenWorkspace {
 
     /// Replaces the current snapshot by the cached `snapshot` if they are equal. The window compares snapshots by
     /// pointer, so this keeps the results that it has already computed.
-    pub(super) fn reuse_snapshot(&mut self, snapshot: &Arc<Workspace>) {
-        if self.workspace == *snapshot {
-            self.workspace = Arc::clone(snapshot);
+    pub(super) fn reuse_snapshot(&mut self, snapshot: &Visible) {
+        if self.workspace == *snapshot.unredacted() {
+            self.workspace = Arc::clone(snapshot.unredacted());
+            Arc::make_mut(&mut self.synced).workspace = snapshot.clone();
             self.synced = Arc::new(self.current_state());
         }
     }
@@ -497,7 +500,17 @@ impl OpenWorkspace {
             network_problem: health.problem.or_else(|| self.network_problem.clone()),
             exchanges: Arc::clone(&self.exchanges),
         };
-        SyncedWorkspace { workspace: Arc::clone(&self.workspace), sync }
+        SyncedWorkspace { workspace: self.visible(), sync }
+    }
+
+    /// Returns the part of the snapshot that the user may see. It keeps its pointer while the snapshot is unchanged.
+    fn visible(&self) -> Visible {
+        let published = &self.synced.workspace;
+        if Arc::ptr_eq(published.unredacted(), &self.workspace) {
+            published.clone()
+        } else {
+            Visible::for_user(Arc::clone(&self.workspace))
+        }
     }
 
     /// Returns the snapshot to cache for the next start. `None` if the next start has to read the log anyway: it was

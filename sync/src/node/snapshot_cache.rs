@@ -20,7 +20,7 @@ use std::{
     time::UNIX_EPOCH,
 };
 
-use muster_model::workspace::{Workspace, views::CompleteLanes};
+use muster_model::workspace::{Workspace, views::CompleteLanes, visible::Visible};
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -108,7 +108,7 @@ impl PendingSnapshot {
         if end != self.end || LogState::read_state(dir)? != state {
             return Err(io::Error::other("another process wrote to the log"));
         }
-        let workspace = self.synced.workspace.to_bytes();
+        let workspace = self.synced.workspace.unredacted().to_bytes();
         let workspace = workspace.ok_or_else(|| io::Error::other("it has no written form"))?;
         let sync = serde_json::to_vec(&self.synced.sync)?;
         let lanes = self.lanes.clone();
@@ -167,7 +167,7 @@ impl CachedWorkspace {
         {
             return None;
         }
-        let workspace = Arc::new(Workspace::from_bytes(&workspace)?);
+        let workspace = Visible::for_user(Arc::new(Workspace::from_bytes(&workspace)?));
         let mut sync: SyncState = serde_json::from_slice(&sync).ok()?;
         // The same rule as in `NetworkSettings::mode_for_run`: an explicit "off" can't be overridden.
         if !sync.is_mode_chosen || sync.mode != NetworkMode::Off {
@@ -180,7 +180,7 @@ impl CachedWorkspace {
     /// Returns the reviews for opening the workspace, if the log is unchanged.
     pub(super) fn saved_reviews(&self) -> Option<SavedReviews> {
         self.is_current().then(|| SavedReviews {
-            workspace: Arc::clone(&self.synced.workspace),
+            workspace: Arc::clone(self.synced.workspace.unredacted()),
             lanes: self.lanes.clone(),
             last_row: self.end.last_row,
             unsent: self.end.unsent,
@@ -241,7 +241,7 @@ mod tests {
         let dir = WorkspaceDir::new(folder.path(), founding.workspace);
         let key = identity.local_key();
         let mut opened = opening::create_workspace(&dir, identity, &founding.envelopes).unwrap();
-        let workspace = Arc::new(opened.replica.snapshot());
+        let workspace = Visible::for_user(Arc::new(opened.replica.snapshot()));
         drop(opened);
         let last_row = u64::try_from(founding.envelopes.len()).unwrap();
         let synced = SyncedWorkspace { workspace, sync: SyncState::default() };

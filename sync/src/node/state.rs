@@ -9,7 +9,7 @@ use std::{
 use muster_model::{
     ids::{DeviceId, FileId, MemberId, ReviewId, WorkspaceId},
     time::Timestamp,
-    workspace::{Review, Workspace},
+    workspace::{Review, visible::Visible},
 };
 
 use super::{
@@ -96,19 +96,26 @@ impl UnopenedWorkspace {
 /// The snapshot of a workspace, published together with its synchronisation state.
 #[derive(Debug, Clone, PartialEq)]
 pub struct SyncedWorkspace {
-    pub workspace: Arc<Workspace>,
+    /// The part of the snapshot that the user may see.
+    pub workspace: Visible,
     pub sync: SyncState,
 }
 
 impl SyncedWorkspace {
-    /// Returns the workspace with the names that members have in `review` (see [`Workspace::with_names_of`]).
+    /// Returns the workspace with the names that members have in `review` (see [`muster_model::workspace::Workspace::with_names_of`]).
     pub fn with_names_of(self: Arc<Self>, review: &Review) -> Arc<Self> {
         match self.workspace.with_names_of(review) {
-            Some(renamed) => {
-                Arc::new(Self { workspace: Arc::new(renamed), sync: self.sync.clone() })
-            }
+            Some(renamed) => Arc::new(Self {
+                workspace: self.workspace.reworded(renamed),
+                sync: self.sync.clone(),
+            }),
             None => self,
         }
+    }
+
+    /// Returns the workspace with the reviews that the user has decided to read early (see [`Visible::read_early`]).
+    pub fn read_early(&self, is_chosen: impl Fn(ReviewId) -> bool) -> Arc<Self> {
+        Arc::new(Self { workspace: self.workspace.read_early(is_chosen), sync: self.sync.clone() })
     }
 
     /// Returns a device that reported that this one was removed from the workspace, over the network or by a bundle.

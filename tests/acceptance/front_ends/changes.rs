@@ -93,7 +93,7 @@ pub(super) fn read_workspace(data_dir: &Path) -> Workspace {
         node.stop().await;
         node_state
     });
-    Workspace::clone(&node_state.workspaces.values().next().unwrap().workspace)
+    Workspace::clone(node_state.workspaces.values().next().unwrap().workspace.unredacted())
 }
 
 /// Returns one line for each value of the snapshot, such as `reviews: ReviewId(1a2b3c4d): Review secrecy: Blind`.

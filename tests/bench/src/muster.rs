@@ -131,7 +131,7 @@ fn runtime() -> tokio::runtime::Runtime {
 
 fn current_workspace(node: &NodeHandle) -> Option<Arc<Workspace>> {
     let state = node.watch_state().borrow().clone();
-    state.workspaces.values().next().map(|it| Arc::clone(&it.workspace))
+    state.workspaces.values().next().map(|it| Arc::clone(it.workspace.unredacted()))
 }
 
 fn current_review(workspace: &Workspace) -> &Review {

@@ -135,7 +135,7 @@ impl MigrateCommand {
             "rules_changed": changed_rule_names(plan.before, &plan.after),
             "carried_over": { "settings": carried_over.settings.len(), "actions": carried_over.actions, "dropped_settings": carried_over.dropped_settings.len() },
             "assigned": assignments.assigned, "dropped_assignments": assignments.gone,
-            "sealed": plan.last_review.is_some_and(|it| it.sealed), "dry_run": self.dry_run, "created": created,
+            "sealed": plan.last_review.is_some_and(Review::is_partial), "dry_run": self.dry_run, "created": created,
         }))
     }
 }
@@ -324,7 +324,7 @@ impl<'a> MigrationPlan<'a> {
             let what = self.before.node(node).map_or_else(|| node.to_string(), labels::short_name);
             out.line(format!("  {who} was asked {what}, of which nothing is left"))?;
         }
-        if self.last_review.is_some_and(|it| it.sealed) {
+        if self.last_review.is_some_and(Review::is_partial) {
             out.line(
                 "Answers that are sealed here are not counted; their own devices offer them.",
             )?;

@@ -20,7 +20,7 @@ use crate::{
     failure::Failure,
     find,
     out::CliOutput,
-    session::{CliSession, check_early_look},
+    session::{CliSession, ask_to_read_early},
 };
 
 /// Compare two reviews: what is better, worse, new, and why the tier changed
@@ -40,11 +40,11 @@ pub(crate) struct CompareCommand {
 
 impl CompareCommand {
     pub(crate) fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
-        let synced = session.synced_workspace()?;
+        let synced = session.synced_workspace()?.read_early(|_| self.early);
         let workspace = &synced.workspace;
         let (earlier, later) = self.find_reviews(workspace)?;
         for review in [&earlier, &later] {
-            check_early_look(workspace, review, self.early.into())?;
+            ask_to_read_early(workspace, review)?;
         }
         let (before, after) = (compared(workspace, &earlier)?, compared(workspace, &later)?);
         let pair = ReviewPair { before, after };

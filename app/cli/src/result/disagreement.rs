@@ -41,8 +41,7 @@ pub(crate) struct DisagreementCommand {
 
 impl DisagreementCommand {
     pub(crate) fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
-        let context = session.context()?;
-        context.check_early_look(self.early.into())?;
+        let context = session.context()?.with_all_answers(self.early.into())?;
         let mut rows: Vec<&Disagreement> = context
             .review
             .disagreements

@@ -77,6 +77,8 @@ pub(super) async fn finish_review(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let context = session.selected_review_preferring(|it| it.state != ReviewState::Closed)?;
+    // The signature covers all answers.
+    let context = context.read_early(UserConsent::Given);
     let mut finish = FinishReview::suggested(context.workspace(), &context.review);
     finish.note = note.unwrap_or(finish.note);
     session.commit(context.workspace(), &finish, consent).await.map_err(warn_of_finality)?;

@@ -19,10 +19,10 @@ pub(crate) struct Participant {
     pub job_title: String,
 }
 
-/// Lists the participants alphabetically. An imported review has none, and one with hidden answers shows none.
+/// Lists the participants alphabetically. An imported review has none, and one without a result shows none.
 pub(super) fn list_participants(source: ReportSource<'_>) -> Vec<Participant> {
     let review = source.review;
-    if review.is_imported() || review.hides_answers() {
+    if review.is_imported() || review.result.is_none() {
         return Vec::new();
     }
     let participant = |member: MemberId| {

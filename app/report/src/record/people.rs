@@ -94,8 +94,7 @@ fn person_facts(source: ReportSource<'_>, history: &PageHistory, member: &Member
         Some(_) | None => labels::node_title(framework, id),
     };
     let sealed = lane.is_some_and(|it| it.access == LaneAccess::Sealed);
-    let is_own = source.workspace.me == Some(member.id);
-    let readable = lane.filter(|_| !sealed && (is_own || !review.hides_answers()));
+    let readable = lane.filter(|_| !sealed);
     let removed = member.removed.as_ref();
     let marks = source.workspace.marks.values().filter(|it| it.member == member.id);
     let job_title = review.settings.judged_text(&JudgementKey::JobTitle(member.id));

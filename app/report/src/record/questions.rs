@@ -11,7 +11,7 @@ use muster_model::{
     ids::{EditId, MemberId, NodeId},
     scoring::Exact,
     time::{Date, Timestamp},
-    workspace::{LaneAccess, LaneView},
+    workspace::LaneView,
 };
 use muster_view::text::{explain, labels, marked_devices};
 use serde::Serialize;
@@ -189,10 +189,9 @@ pub(super) fn gather_questions(source: ReportSource<'_>) -> Vec<QuestionFacts> {
 struct QuestionReader<'a> {
     source: ReportSource<'a>,
     spreads: BTreeMap<&'a NodeId, AnswerSpread>,
-    /// Lanes whose answers may be shown, in the order of the report.
+    /// Lanes in the order of the report.
     lanes: Vec<(MemberId, &'a LaneView)>,
     comments: BTreeMap<&'a NodeId, Vec<CommentFacts>>,
-    is_blind: bool,
 }
 
 impl QuestionFacts {
@@ -205,16 +204,12 @@ impl QuestionFacts {
 
 impl<'a> QuestionReader<'a> {
     fn new(source: ReportSource<'a>) -> Self {
-        let is_blind = source.review.hides_answers();
-        let spreads = source.review.disagreements.iter().enumerate().filter(|_| !is_blind);
+        let spreads = source.review.disagreements.iter().enumerate();
         let seniority = |id: MemberId| {
             let member = source.workspace.members.get(&id);
             (member.map_or(usize::MAX, |it| it.seniority), id)
         };
-        let may_show = |it: &&LaneView| {
-            it.access == LaneAccess::Mine || (it.access == LaneAccess::Readable && !is_blind)
-        };
-        let lanes = source.review.lanes.values().filter(may_show);
+        let lanes = source.review.lanes.values();
         let mut lanes: Vec<(MemberId, &LaneView)> = lanes.map(|it| (it.member, it)).collect();
         lanes.sort_by_key(|(member, _)| seniority(*member));
         let mut comments: BTreeMap<&NodeId, Vec<CommentFacts>> = BTreeMap::new();
@@ -228,7 +223,6 @@ impl<'a> QuestionReader<'a> {
             source,
             lanes,
             comments,
-            is_blind,
         }
     }
 
@@ -236,8 +230,7 @@ impl<'a> QuestionReader<'a> {
     fn question_facts(&self, id: &NodeId, dimension: Option<&Node>) -> QuestionFacts {
         let ReportSource { review, framework, .. } = self.source;
         let node = framework.node(id);
-        let outcome = review.result.as_ref().filter(|_| !self.is_blind);
-        let outcome = outcome.and_then(|it| it.questions.get(id));
+        let outcome = review.result.as_ref().and_then(|it| it.questions.get(id));
         let (state, value) = state_and_value(outcome);
         let answers: Vec<RespondentAnswer> = self
             .lanes
@@ -333,9 +326,6 @@ impl<'a> QuestionReader<'a> {
 
     /// Returns the answers that `agreed` was based on, in the order of people.
     fn underlying_answers(&self, agreed: &Agreement) -> Vec<UnderlyingAnswer> {
-        if self.is_blind {
-            return Vec::new();
-        }
         let members = &self.source.workspace.members;
         let mut all: Vec<&(MemberId, EditId)> = agreed.based_on.iter().collect();
         all.sort_by_key(|it| members.get(&it.0).map_or(usize::MAX, |it| it.seniority));
@@ -348,11 +338,7 @@ impl<'a> QuestionReader<'a> {
 
     /// Returns the names of respondents who have changed their answer since the agreement.
     fn changed_since(&self, id: &NodeId, agreed: &Agreement) -> Vec<String> {
-        let all = if self.is_blind {
-            BTreeSet::new()
-        } else {
-            self.source.review.changed_since_agreement(id, agreed)
-        };
+        let all = self.source.review.changed_since_agreement(id, agreed);
         all.into_iter().map(|it| self.respondent_name(it)).collect()
     }
 

@@ -64,8 +64,7 @@ pub(crate) struct SignatureProof {
 /// Collects requests to sign, signatures and their proofs.
 pub(super) fn gather_signatures(source: ReportSource<'_>) -> SignOffFacts {
     let ReportSource { workspace, review, framework } = source;
-    let is_shown = !review.hides_answers();
-    let guest_note = recording::list_guests(review, &|it| source.name_of(it)).filter(|_| is_shown);
+    let guest_note = recording::list_guests(review, &|it| source.name_of(it));
     let Some(sign_off) = workspace.sign_offs.get(&review.id) else {
         let headline = sign_off::describe_progress(None);
         let people = Vec::new();

@@ -33,10 +33,7 @@ pub fn suggest_title(
 /// Returns the recommendation of the framework for `question` at the level that it has reached in `review`. A secret
 /// review has none, because all members read the plan and the recommendation gives the level away.
 fn framework_advice(framework: &Framework, review: &Review, question: &NodeId) -> Option<String> {
-    if review.hides_answers() {
-        return None;
-    }
-    let outcome = review.result.as_ref()?.questions.get(question)?;
+    let outcome = review.shareable().ok()?.result.as_ref()?.questions.get(question)?;
     let QuestionValue::Value { value: Some(value), .. } = &outcome.value else { return None };
     let node = framework.node(question)?;
     let reached = |it: &&ScaleOption| it.value.as_ref().is_some_and(|at| at <= value);

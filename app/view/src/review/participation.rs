@@ -1,20 +1,10 @@
-//! Progress of respondents, and members who were asked a question and gave no answer.
+//! Members who were asked a question and gave no answer.
 
 use muster_model::{
     framework::Node,
     ids::NodeId,
-    rights::Visibility,
-    workspace::{LaneAccess, LaneView, Member, Review, Workspace},
+    workspace::{LaneAccess, Member, Review, Workspace},
 };
-
-/// Returns whether the number of answers in `lane` is shown. A count gives away no answer, so every member who may read
-/// the lane sees it, even before they have submitted.
-pub fn shows_progress(workspace: &Workspace, review: &Review, lane: &LaneView) -> bool {
-    if workspace.me == Some(lane.member) {
-        return !workspace.has_sealed_answers(review.id);
-    }
-    lane.access != LaneAccess::Sealed && workspace.visibility(review) != Visibility::OwnOnly
-}
 
 /// Returns the members who were asked `question` in `review` and gave no answer that counts, as far as this device
 /// knows. In a review without assignments, all members who may answer are asked.

@@ -12,7 +12,7 @@ use muster_model::{
         ConditionOutcome, DimensionOutcome, Exact, LadderOutcome, MeasureOutcome, QuestionValue,
         ReviewOutcome, RungOutcome, Tier,
     },
-    workspace::{LaneAccess, Review, Workspace},
+    workspace::{LaneAccess, Review, Workspace, visible::Reading},
 };
 
 use crate::{
@@ -261,28 +261,22 @@ pub fn partial_result(workspace: &Workspace, review: &Review) -> Option<String> 
 
 /// Returns whether this device computes the result without some of the answers that count.
 fn is_partial(workspace: &Workspace, review: &Review) -> bool {
-    review.sealed || !workspace.shows_result(review)
+    review.sealed || workspace.reading(review).is_err()
 }
 
 fn seal_notice(workspace: &Workspace, review: &Review) -> Option<SealNotice> {
     let sealed = review.lanes.values().filter(|it| it.access == LaneAccess::Sealed).count();
-    let is_blind = review.hides_answers();
-    let notice = |headline: &str, sentence: String| {
-        Some(SealNotice { headline: headline.to_owned(), sentence })
+    let (headline, sentence) = match workspace.reading(review) {
+        Err(_) => (tr!("results-seal-headline"), tr!("results-seal-own").to_owned()),
+        Ok(Reading::Early) => {
+            (tr!("results-seal-early-headline"), tr!("results-seal-early").to_owned())
+        }
+        Ok(Reading::Shared) if review.sealed => {
+            (tr!("results-seal-part-headline"), tr!("results-seal-part", n = sealed.max(1)))
+        }
+        Ok(Reading::Shared) => return None,
     };
-    if is_blind && is_partial(workspace, review) {
-        let sentence = tr!("results-seal-own");
-        return notice(tr!("results-seal-headline"), sentence.to_owned());
-    }
-    if review.sealed {
-        let sentence = tr!("results-seal-part", n = sealed.max(1));
-        return notice(tr!("results-seal-part-headline"), sentence);
-    }
-    if is_blind {
-        let sentence = tr!("results-seal-early");
-        return notice(tr!("results-seal-early-headline"), sentence.to_owned());
-    }
-    None
+    Some(SealNotice { headline: headline.to_owned(), sentence })
 }
 
 impl ReviewResult {

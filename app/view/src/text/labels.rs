@@ -577,11 +577,13 @@ fn describe_addressed(
     link: &AddressedFinding,
 ) -> String {
     let is_listed = |it: &&Arc<Review>| {
-        !it.hides_answers()
-            && workspace.framework_of(it).is_some_and(|it| it.hash() == framework.hash())
+        workspace.framework_of(it).is_some_and(|it| it.hash() == framework.hash())
     };
     let find = |it: &Arc<Review>| {
-        Some((it.ordinal, it.findings(framework).into_iter().find(|it| it.id == link.id)?))
+        Some((
+            it.ordinal,
+            it.shareable().ok()?.findings(framework).into_iter().find(|it| it.id == link.id)?,
+        ))
     };
     let Some((_, finding)) =
         workspace.reviews.values().filter(is_listed).filter_map(find).max_by_key(|it| it.0)

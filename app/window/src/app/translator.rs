@@ -50,7 +50,8 @@ impl TranslatedState {
                 let translation = &it.translation.workspaces.get(id)?.workspace;
                 Some(TranslatedWorkspace { original, translation })
             });
-            let workspace = Arc::new(translate_workspace(&synced.workspace, language, last));
+            let workspace =
+                synced.workspace.reworded(translate_workspace(&synced.workspace, language, last));
             *synced = Arc::new(SyncedWorkspace { workspace, sync: synced.sync.clone() });
         }
         Self { language, original, translation: Arc::new(translation) }

@@ -74,8 +74,8 @@ requests! {
     Verify { workspace: WorkspaceId } = verify -> VerifyReport;
     ReadDraft { workspace: WorkspaceId } = read_draft -> Vec<u8>;
 
-    History { workspace: WorkspaceId, review: ReviewId, question: NodeId, of: Option<MemberId> }
-        = history -> QuestionHistory;
+    History { workspace: WorkspaceId, review: ReviewId, question: NodeId }
+        = own_history -> QuestionHistory;
     ReadGuestHistory { workspace: WorkspaceId } = guest_history -> Arc<GuestHistory>;
     ReadRequestBook { workspace: WorkspaceId } = request_book -> Arc<RequestBook>;
     RecordRequests { workspace: WorkspaceId, review: ReviewId, asked: Vec<AskedMember> }
@@ -186,7 +186,7 @@ impl Request for ExportAssessment {
             self.progress.report(path.display().to_string());
             (context.wake)();
         };
-        let (workspace, assessment, folder) = (&*synced.workspace, self.assessment, &*self.folder);
+        let (workspace, assessment, folder) = (&synced.workspace, self.assessment, &*self.folder);
         let export = FinalExport { node, workspace, assessment, folder };
         export.write(&mut report_file).await.map(drop).map_err(|err| err.advice())
     }

@@ -55,7 +55,7 @@ impl DiscussPage {
         });
         let teams = review.inputs.as_deref().map(|it| groups::group_choices(it, names));
         Self {
-            remark: review_note(review).map_or_else(influence, str::to_owned),
+            remark: review_note(workspace, review).map_or_else(influence, str::to_owned),
             undecided: undecided_count(review),
             in_words: cards.filter(|it| !it.answers.is_empty()).collect(),
             has_teams: teams.is_some_and(|it| !it.is_empty()),

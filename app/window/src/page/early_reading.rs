@@ -1,13 +1,11 @@
 //! Confirmation before a facilitator who hasn't answered yet reads other answers of a blind review.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, sync::Arc};
 
 use egui::Ui;
-use muster_model::{ids::ReviewId, workspace::Workspace};
-use muster_view::{
-    review::early_access,
-    text::{i18n::tr, screen::Screen},
-};
+use muster_model::{ids::ReviewId, workspace::visible::Seal};
+use muster_sync::node::state::NodeState;
+use muster_view::text::{i18n::tr, screen::Screen};
 
 use crate::{
     command::Effect,
@@ -24,16 +22,25 @@ use crate::{
 #[derive(Debug, Default)]
 pub struct EarlyReadingDraft {
     accepted: BTreeSet<ReviewId>,
+    /// The last state of the node, and the same with those reviews. It keeps the pages' caches valid between frames.
+    last: Option<(Arc<NodeState>, Arc<NodeState>)>,
 }
 
 impl EarlyReadingDraft {
-    /// Returns the reviews whose results stay hidden until the user answers, or decides to read them early.
-    pub(crate) fn hidden_reviews(&self, workspace: &Workspace) -> BTreeSet<ReviewId> {
-        let all = workspace
-            .reviews
-            .values()
-            .filter(|it| early_access::should_answer_first(workspace, it));
-        all.map(|it| it.id).filter(|it| !self.accepted.contains(it)).collect()
+    /// Returns `published` with the answers that the user decided to read.
+    pub(crate) fn apply(&mut self, published: Arc<NodeState>) -> Arc<NodeState> {
+        if self.accepted.is_empty() {
+            return published;
+        }
+        self.last.take_if(|it| !Arc::ptr_eq(&it.0, &published));
+        let (_, opened) = self.last.get_or_insert_with(|| {
+            let mut opened = NodeState::clone(&published);
+            for synced in opened.workspaces.values_mut() {
+                *synced = synced.read_early(|it| self.accepted.contains(&it));
+            }
+            (published, Arc::new(opened))
+        });
+        Arc::clone(opened)
     }
 }
 
@@ -46,8 +53,7 @@ pub(crate) fn draw_confirmation<D>(
 ) -> bool {
     let shows_answers = matches!(screen, Screen::Discuss | Screen::Result);
     let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return false };
-    let is_accepted = cx.shared.early_reading.accepted.contains(&review.id);
-    if !shows_answers || is_accepted || !early_access::should_answer_first(workspace, review) {
+    if !shows_answers || workspace.reading(review) != Err(Seal::AnswerFirst) {
         return false;
     }
     let id = review.id;
@@ -64,8 +70,13 @@ pub(crate) fn draw_confirmation<D>(
             }
             if Button::secondary(tr!("early-show")).icon(icon::EYE).ui(ui).clicked() {
                 cx.shared.early_reading.accepted.insert(id);
+                cx.shared.early_reading.last = None;
             }
         });
     });
+    if cx.shared.early_reading.accepted.contains(&id) {
+        // The answers come with the next frame.
+        ui.ctx().request_repaint();
+    }
     true
 }

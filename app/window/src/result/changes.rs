@@ -55,14 +55,12 @@ const MAX_LISTED: usize = 8;
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(workspace) = cx.workspace() else { return };
     let current_review = cx.review().map(|it| it.id);
-    let hidden = cx.shared.early_reading.hidden_reviews(workspace);
-    let mut choices = comparison::comparable_reviews(workspace);
-    choices.retain(|(id, _)| !hidden.contains(id));
+    let choices = comparison::comparable_reviews(workspace);
     choose_default_pair(&mut cx.drafts.changes, workspace, current_review);
     // A hidden result can't be compared, even if it was chosen before.
     let ChangesDraft { before, after, .. } = &mut cx.drafts.changes;
     for chosen in [before, after] {
-        *chosen = chosen.filter(|it| !hidden.contains(it));
+        *chosen = chosen.filter(|it| choices.iter().any(|(id, _)| id == it));
     }
     if choices.len() < 2 {
         text::muted(ui, tr!("history-two-needed"));
@@ -82,7 +80,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             draw_comparison(ui, &page, draft);
         }
     }
-    if let Some(review) = cx.review().filter(|it| !hidden.contains(&it.id)) {
+    if let Some(review) = cx.review() {
         draw_trend(ui, cx, review);
     }
     destroy_assessment::ui(ui, cx, workspace);

@@ -118,9 +118,9 @@ fn requested_history<'a>(
     let needed = Some((workspace.id, review, question.clone(), key));
     if cx.drafts.details.requested != needed {
         cx.drafts.details.requested = needed;
-        let (workspace, of) = (workspace.id, workspace.me);
+        let workspace = workspace.id;
         cx.drafts.details.history =
-            cx.call(History { workspace, review, question: question.clone(), of });
+            cx.call(History { workspace, review, question: question.clone() });
         return None;
     }
     let history = cx.drafts.details.history.poll();

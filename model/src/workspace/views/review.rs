@@ -364,6 +364,7 @@ fn build_review(
         late_submissions: record.late_submissions(),
         amendments: record.amendments.clone(),
         opened_early: record.opened_early.clone(),
+        withheld: None,
         withdrawn_on: withdrawing_devices(cached),
         fixed_names: record.fixed_names.clone(),
         inputs: None,

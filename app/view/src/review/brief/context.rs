@@ -122,6 +122,7 @@ pub fn quotable_answers<'a>(
     framework: &'a Framework,
     review: &Review,
 ) -> Vec<(&'a Node, BTreeMap<String, bool>)> {
+    let Ok(review) = review.shareable() else { return Vec::new() };
     let list = |id: &NodeId| {
         let mut texts = BTreeMap::new();
         for (_, answer) in review.inputs.iter().filter_map(|it| it.answers_to(id)).flatten() {
@@ -130,7 +131,7 @@ pub fn quotable_answers<'a>(
             }
         }
         texts.extend(review.settings.quotations(id).iter().map(|it| (it.clone(), true)));
-        (!texts.is_empty() && !review.hides_answers()).then_some((framework.node(id)?, texts))
+        (!texts.is_empty()).then_some((framework.node(id)?, texts))
     };
     framework.pack().featured.iter().filter_map(list).collect()
 }

@@ -17,7 +17,7 @@ const MAX_DOUBTS: usize = 3;
 
 /// Returns the sentences on the firmness of `review`; none while its answers are hidden.
 pub fn doubts_before_signing(workspace: &Workspace, review: &Review) -> Vec<Statement> {
-    let now = ScoredReview::new(workspace, review).filter(|_| !review.hides_answers());
+    let now = review.shareable().ok().and_then(|it| ScoredReview::new(workspace, it));
     now.map(describe_firmness).unwrap_or_default()
 }
 

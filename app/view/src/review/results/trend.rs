@@ -19,7 +19,7 @@ const MAX_POINTS: usize = 8;
 /// versions of the framework. Empty if there is only one result.
 pub fn trend_points(workspace: &Workspace, review: &Review) -> Vec<TrendReview> {
     let mut all = workspace.review_series(review);
-    all.retain(|it| !it.sealed && workspace.shows_result(it));
+    all.retain(|it| !it.sealed && workspace.reading(it).is_ok());
     let points: Vec<TrendReview> = all
         .iter()
         .skip(all.len().saturating_sub(MAX_POINTS))

@@ -13,10 +13,7 @@ use muster_model::{
     workspace::{Invite, Member, OwnAnswersAccess, amendments::LateRemedy},
 };
 use muster_system::local_time;
-use muster_view::{
-    review::participation::shows_progress,
-    text::{i18n::tr, labels},
-};
+use muster_view::text::{i18n::tr, labels};
 
 use super::CollectContext;
 use crate::{
@@ -278,7 +275,7 @@ fn member_state(
     let questions = questions_for(review, framework, member.id);
     let progress =
         Progress::count(framework, &questions, |it| review.answer_of(member.id, it).is_some());
-    let is_known = lane.is_none_or(|it| shows_progress(workspace, review, it));
+    let is_known = lane.is_none_or(|it| workspace.shows_progress(review, it));
     let counted = |word: &str| if is_known { with_count(word, progress) } else { word.to_owned() };
     let has_lost =
         is_me && workspace.own_sealed_answers.get(&review.id) == Some(&OwnAnswersAccess::Lost);

@@ -140,7 +140,7 @@ impl AgreeCard {
 
 /// Returns the level of `question` in the previous result, as a number.
 fn last_level(workspace: &Workspace, review: &Review, question: &NodeId) -> Option<String> {
-    let before = workspace.previous_result(review).filter(|it| !it.is_secret())?;
+    let before = workspace.previous_result(review)?;
     let outcome = before.result.as_ref()?.questions.get(question)?;
     let QuestionValue::Value { value: Some(value), .. } = &outcome.value else { return None };
     let framework = workspace.framework_of(before)?;

@@ -10,8 +10,7 @@ use muster_model::{
     edit::Decision,
     framework::{Framework, Node},
     ids::{MemberId, NodeId, OptionId},
-    rights::Visibility,
-    workspace::{LaneAccess, LaneView, Review, Workspace},
+    workspace::{LaneAccess, LaneView, Review, Workspace, visible::Reading},
 };
 use muster_view::{
     review::{
@@ -271,13 +270,12 @@ fn agreement(review: &Review, question: &Node) -> Option<Decision> {
 /// Returns the sentence to show instead of answers before the reveal; `None` if they are visible.
 pub fn blind_phase_notice(workspace: &Workspace, review: &Review) -> Option<&'static str> {
     // A respondent gets the notice even if no answer is sealed yet. Otherwise the page would show only their own.
-    let is_visible = !review.sealed && workspace.visibility(review) == Visibility::Early;
-    (review.is_secret() && !is_visible).then_some(tr!("compare-sealed"))
+    workspace.reading(review).is_err().then_some(tr!("compare-sealed"))
 }
 
 /// Returns a note on the answers shown: read early, or partly sealed.
-pub fn review_note(review: &Review) -> Option<&'static str> {
-    if review.is_secret() {
+pub fn review_note(workspace: &Workspace, review: &Review) -> Option<&'static str> {
+    if workspace.reading(review) == Ok(Reading::Early) {
         return Some(tr!("compare-early"));
     }
     let has_sealed = review.lanes.values().any(|it| it.access == LaneAccess::Sealed);

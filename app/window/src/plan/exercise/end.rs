@@ -104,10 +104,10 @@ fn draw_finished(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, context: ShownRe
         ui.scroll_to_cursor_animation(Some(Align::Center), ScrollAnimation::none());
     }
     let review = context.review;
-    let tier = review.result.as_ref().and_then(|it| it.tier.as_ref());
+    let tier = review.shareable().ok().and_then(|it| it.result.as_ref()?.tier.as_ref());
     let sentence = match tier {
         _ if is_attaching_record(cx) => tr!("exercise-attaching").to_owned(),
-        Some(tier) if !review.hides_answers() && !review.sealed => {
+        Some(tier) if !review.sealed => {
             let name = labels::tier_name(context.framework, &tier.id).unwrap_or(&tier.name);
             tr!("exercise-finished-tier", tier = name)
         }

@@ -146,7 +146,7 @@ pub fn fixed_content(format: ReportFormat) -> &'static str {
 
 /// Returns headline and sentence of a note about the state of the review, if it isn't signed.
 pub fn review_note(workspace: &Workspace, review: &Review) -> Option<(&'static str, &'static str)> {
-    if review.hides_answers() {
+    if review.shareable().is_err() {
         return Some((tr!("report-note-blind"), tr!("report-note-blind-means")));
     }
     let progress =

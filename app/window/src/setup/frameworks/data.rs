@@ -72,7 +72,7 @@ impl PartialEq for FrameworkUse {
 
 /// Returns the frameworks in `packs` and in all workspaces, each once.
 pub fn all_frameworks(packs: &FrameworkPacks, node_state: &NodeState) -> Vec<FrameworkUse> {
-    let workspaces = || node_state.workspaces.values().map(|it| &it.workspace);
+    let workspaces = || node_state.workspaces.values().map(|it| &*it.workspace);
     let mut frameworks = packs.all();
     for framework in workspaces().flat_map(|it| it.frameworks.values()) {
         if !frameworks.iter().any(|it| it.hash() == framework.hash()) {

@@ -68,6 +68,7 @@ fn workspace(option: Option<&str>) -> Workspace {
         lanes: BTreeMap::from([(ME, lane(option))]),
         late_submissions: BTreeSet::new(),
         opened_early: BTreeSet::new(),
+        withheld: None,
         withdrawn_on: BTreeSet::new(),
         is_private: false,
         amendments: Vec::new(),

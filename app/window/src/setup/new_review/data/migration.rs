@@ -234,7 +234,7 @@ fn migration_notes(last: Option<&Review>, from: &Framework, to: &Framework) -> V
     let mut notes = Vec::new();
     match last {
         None => notes.push(tr!("new-review-none-before").to_owned()),
-        Some(it) if it.sealed => notes.push(tr!("new-review-sealed-uncounted").to_owned()),
+        Some(it) if it.is_partial() => notes.push(tr!("new-review-sealed-uncounted").to_owned()),
         Some(_) => {}
     }
     let rules = changed_rule_names(from, to);
