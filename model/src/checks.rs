@@ -2,6 +2,7 @@
 
 use std::{collections::BTreeMap, iter::once};
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::{
@@ -17,7 +18,7 @@ use crate::{
 const MAX_SUGGESTED: usize = 10;
 
 /// Reason to check a question, the weightiest first.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum CheckReason {
     /// It was checked on two devices at the same time.

@@ -5,6 +5,7 @@
 
 use std::{cmp::Ordering, collections::BTreeMap, fmt};
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub use crate::gaps::Grade;
@@ -21,7 +22,7 @@ pub const MAX_TITLE: usize = 200;
 pub const MAX_TEXT: usize = 10_000;
 
 /// Reason for an action.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case", tag = "kind", content = "value")]
 pub enum ActionOrigin {
     /// The gap of a question or dimension.
@@ -37,7 +38,7 @@ pub enum ActionOrigin {
 }
 
 /// A finding with the exercise in which it was made.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 pub struct LinkedFinding {
     /// Action that records the exercise.
     pub exercise: ActionId,
@@ -82,7 +83,7 @@ impl ActionOrigin {
 }
 
 /// Owner of an action.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case", tag = "kind", content = "value")]
 pub enum ActionAssignee {
     /// A member of the workspace.
@@ -126,7 +127,9 @@ impl ActionState {
 }
 
 /// A field of an action.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
 #[serde(rename_all = "kebab-case")]
 pub enum ActionField {
     /// Title in one line.
@@ -333,7 +336,7 @@ pub struct ActionStep {
 }
 
 /// Comment on an action.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct ActionComment {
     pub text: String,
     /// Author; `None` if unknown.

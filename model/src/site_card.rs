@@ -7,6 +7,7 @@ mod tests;
 
 use std::{collections::BTreeSet, iter::successors};
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -29,7 +30,7 @@ const MAX_DIMENSIONS: usize = 500;
 const MAX_TEXT: usize = 300;
 
 /// Result of a site.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SiteCard {
     /// Workspace in which the card was written.
@@ -55,7 +56,7 @@ pub struct SiteCard {
 }
 
 /// Result of a site in one review.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SiteResult {
     /// Day of the result.
@@ -73,7 +74,7 @@ pub struct SiteResult {
 }
 
 /// Figures of one dimension.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SiteDimension {
     pub id: NodeId,

@@ -39,6 +39,7 @@ use muster_model::{
     ids::{DeviceId, EnvelopeId, FileId, KeyId, MemberId, StreamId, WorkspaceId},
     time::Timestamp,
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub use self::{
@@ -76,7 +77,7 @@ Never keep the recovery code in this folder.\r\n";
 const DAY_MS: u64 = 24 * 3_600_000;
 
 /// Purpose of a folder.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum FolderKind {
     /// Members exchange their changes through it.
@@ -116,7 +117,7 @@ pub enum FolderError {
 }
 
 /// Reason why a file is skipped.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum FileFlaw {
     Empty,
@@ -139,7 +140,7 @@ pub enum FileFlaw {
 }
 
 /// A file of a folder that couldn't be taken in.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct SkippedFile {
     /// Path below the workspace's folder, with `/` between its parts.
     pub path: String,

@@ -39,6 +39,7 @@ pub use crosswalk::{ImportedCrosswalk, read_crosswalks};
 pub use day::parse_day;
 pub use fault::{ImportFault, ImportHint};
 pub use list::{ColumnRole, ListDoubt, ListPreview};
+use schemars::JsonSchema;
 use serde::Serialize;
 pub use wording::{FrameworkWithWording, OFFICIAL, WordingError, attach_wording};
 
@@ -56,7 +57,7 @@ pub struct SourceFile<'a> {
 }
 
 /// Detected format of a file.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum SourceFormat {
     /// Framework pack of Muster.
@@ -132,7 +133,7 @@ pub struct ImportedFramework {
 
 /// Numbers of items found, in the terms of the source. Some sources ask several questions about one requirement, so
 /// `questions` may differ from `assessable`, the nodes that respondents answer.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct ImportCounts {
     /// Nodes of the tree.
     pub nodes: usize,
@@ -151,7 +152,7 @@ pub struct ImportCounts {
 }
 
 /// An item that wasn't imported, or not unchanged.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct SkippedItem {
     /// Place in the source; empty for the whole.
     pub place: String,

@@ -12,6 +12,7 @@ mod sections;
 use std::collections::BTreeSet;
 
 use muster_model::{compare::GENERATED_ID_PREFIX, ids::Name};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub(super) use self::columns::begins_with_total;
@@ -28,7 +29,7 @@ use super::{
 const PREVIEW_ROWS: usize = 8;
 
 /// Role of a column.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum ColumnRole {
     /// Id of the row.
@@ -66,7 +67,7 @@ pub enum ColumnRole {
 }
 
 /// A preview of the import of a list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct ListPreview {
     /// Names of the columns.
     pub header: Vec<String>,

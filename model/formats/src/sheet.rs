@@ -60,7 +60,7 @@ pub const REVIEW: &str = "review";
 const EXPORTED: &str = "exported";
 
 /// A problem in a sheet.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, schemars::JsonSchema)]
 pub struct SheetProblem {
     /// Line of the file, beginning with 1; 0 for a problem of the whole file.
     pub line: u64,

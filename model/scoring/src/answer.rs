@@ -7,6 +7,7 @@ use std::{
     sync::Arc,
 };
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -19,7 +20,7 @@ pub use check_code::answer_code;
 pub use check_code::short_code;
 
 /// Value of an answer. An unanswered question has no value.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum AnswerValue {
     /// An option of the question's scale. Never a number: numbers change with the scale.
@@ -45,7 +46,9 @@ impl AnswerValue {
 }
 
 /// Basis of an answer.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
 #[serde(rename_all = "kebab-case")]
 pub enum AnswerBasis {
     /// Stated by the respondent, without proof.
@@ -58,7 +61,9 @@ pub enum AnswerBasis {
 }
 
 /// Channel through which a guest gave an answer.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
 #[serde(rename_all = "kebab-case")]
 pub enum AnswerRoute {
     /// The guest said it in a conversation.
@@ -81,7 +86,9 @@ impl AnswerRoute {
 }
 
 /// Record of how a guest gave an answer. Guests don't run Muster, so another member writes for them.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
 pub struct Recording {
     /// Channel through which the answer was given.
     pub route: AnswerRoute,
@@ -96,7 +103,7 @@ pub struct Recording {
 }
 
 /// One respondent's answer to one question.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 pub struct Answer {
     pub value: AnswerValue,
     /// Reason given by the respondent; may be empty.

@@ -9,6 +9,7 @@
 
 use std::fmt;
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize, Serializer};
 
 use crate::{ids::FileId, time::Date};
@@ -22,7 +23,7 @@ pub const MAX_FILE: u64 = 25 * 1024 * 1024;
 const MAX_NAME: usize = 120;
 
 /// One piece of evidence, as stored in the answer.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Deserialize, JsonSchema)]
 #[serde(transparent)]
 pub struct Evidence(String);
 

@@ -15,7 +15,6 @@ mod presentation;
 pub mod problem;
 mod proof;
 mod rules;
-#[cfg(test)]
 mod schema;
 pub mod settings;
 pub mod shipped;
@@ -36,6 +35,7 @@ pub use rules::{
     NaPolicy, NaRule, Operator, OptionField, RespondentRules, RoundMode, RoundingRule, RulePlace,
     Rung, ShareMetCondition, UnmetException, UnmetLimit, VoiceUnit, WeightSource,
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 pub use shipped::{shipped_framework, shipped_frameworks};
 
@@ -555,8 +555,9 @@ pub struct CrosswalkRow {
 }
 
 /// Relation between two requirements.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
 #[serde(rename_all = "snake_case")]
 pub enum Relation {
     /// Both ask for the same.

@@ -11,6 +11,7 @@ mod grade;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 pub use self::grade::Grade;
@@ -45,7 +46,7 @@ pub struct Gaps {
 }
 
 /// A dimension and its target.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, JsonSchema)]
 pub struct DimensionGap {
     /// The dimension.
     pub id: NodeId,
@@ -71,7 +72,7 @@ pub struct DimensionGap {
 }
 
 /// A question below its target.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, JsonSchema)]
 pub struct QuestionGap {
     /// The question.
     pub id: NodeId,
@@ -93,7 +94,7 @@ pub struct QuestionGap {
 }
 
 /// An open action for a question.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct PlannedAction {
     pub action: ActionId,
     /// Estimated cost of doing it; `None` if it wasn't estimated.

@@ -7,6 +7,7 @@
 
 use std::collections::BTreeMap;
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize, Serializer};
 
 use crate::{
@@ -21,7 +22,7 @@ use crate::{
 pub const CHECK_VALIDITY_DAYS: i64 = 365;
 
 /// A part of the judgement.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum JudgementKey {
     /// Its value is a [`JudgementValue::Summary`], or [`JudgementValue::Removed`] to have none.
@@ -63,7 +64,7 @@ impl JudgementKey {
 }
 
 /// Content of a part of the judgement.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum JudgementValue {
     Text(String),
@@ -110,7 +111,7 @@ impl JudgementValue {
 }
 
 /// A facilitator's own rating of a question. It outranks answers and decisions.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Check {
     pub level: OptionId,
     pub method: CheckMethod,
@@ -138,7 +139,7 @@ impl Check {
 }
 
 /// Way in which a question was checked.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum CheckMethod {
     /// It was tried out or observed.
@@ -149,7 +150,9 @@ pub enum CheckMethod {
 }
 
 /// Way in which a group decided.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
 #[serde(rename_all = "kebab-case")]
 pub enum Decision {
     /// All members agree.
@@ -163,7 +166,7 @@ pub enum Decision {
 }
 
 /// Key of a [`Carried`] part.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum CarriedKey {
     Decision(NodeId),
@@ -176,7 +179,7 @@ pub enum CarriedKey {
 pub type ChosenLevels = BTreeMap<MemberId, Option<OptionId>>;
 
 /// A copy of an earlier review's judgement, so that a result never depends on another review.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Carried {
     /// Title of the review in which it was made.
     pub since: String,
@@ -186,7 +189,7 @@ pub struct Carried {
 }
 
 /// Content of a [`Carried`] part.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum CarriedContent {
     Decision {
@@ -219,7 +222,7 @@ pub enum CarriedContent {
 }
 
 /// A finding as version 0.1.0 stored it. It is only read.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct LegacyFinding {
     position: usize,
     questions: Vec<NodeId>,
@@ -230,7 +233,7 @@ pub struct LegacyFinding {
 }
 
 /// A finding. Where a text is empty or the severity is `None`, Muster's suggestion for the first question applies.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Finding {
     /// Place in the list, the lowest first. Equal ones are ordered by their ids.
     pub position: usize,
@@ -256,7 +259,7 @@ impl Finding {
 }
 
 /// A facilitator's verdict on a finding.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum FindingStatus {
     Open,
@@ -265,7 +268,9 @@ pub enum FindingStatus {
 }
 
 /// Seriousness of a finding, the lowest first.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
 #[serde(rename_all = "kebab-case")]
 pub enum Severity {
     Low,

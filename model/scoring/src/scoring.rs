@@ -32,6 +32,7 @@ use std::{
     sync::Arc,
 };
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub use exact::Exact;
@@ -204,7 +205,7 @@ impl ReviewOutcome {
 }
 
 /// An activity that must be repeated, or evidence that must be renewed.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct DueItem {
     /// The question.
     pub question: NodeId,
@@ -219,7 +220,7 @@ pub struct DueItem {
 }
 
 /// A rung of a ladder, such as a tier, that was reached.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Tier {
     pub id: RungId,
     /// Name in the language that the framework prefers.
@@ -327,7 +328,7 @@ pub struct ConditionOutcome {
 }
 
 /// Numbers of answered questions and respondents.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct Coverage {
     /// Questions with a value.
     pub answered: usize,
@@ -339,7 +340,7 @@ pub struct Coverage {
 }
 
 /// Range of rungs that are possible while answers are missing.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct ProvisionalTiers {
     /// Lowest possible rung; `None` if it may be that no rung is reached.
     pub worst: Option<Tier>,
@@ -366,7 +367,7 @@ pub struct QuestionOutcome {
 }
 
 /// Value of a question.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum QuestionValue {
     /// A level, or several combined.

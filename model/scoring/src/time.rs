@@ -3,11 +3,23 @@
 use std::{fmt, str::FromStr};
 
 use jiff::{SignedDuration, civil};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// A time that an author claimed: milliseconds since 1970-01-01 UTC.
 #[derive(
-    Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
+    Debug,
+    Clone,
+    Copy,
+    Default,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    JsonSchema,
 )]
 #[serde(transparent)]
 pub struct Timestamp(pub u64);
@@ -78,7 +90,9 @@ const EPOCH: civil::Date = civil::date(1970, 1, 1);
 const FIRST_DAY: civil::Date = civil::date(1, 1, 1);
 
 /// A day of the Gregorian calendar, 0001-01-01 to 9999-12-31, written `YYYY-MM-DD`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema,
+)]
 #[serde(try_from = "String", into = "String")]
 pub struct Date(civil::Date);
 

@@ -11,6 +11,7 @@ use std::{
     rc::Rc,
 };
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::question_words::{QuestionWords, WordRarity};
@@ -38,7 +39,7 @@ thread_local! {
 }
 
 /// Reason why two questions correspond.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum MatchedBy {
     /// They have the same id.

@@ -1,12 +1,13 @@
 //! Differences between two snapshots: the preview of a merge, in numbers and names.
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{LaneView, ReviewState, Workspace};
 use crate::{answer::AnswerState, ids::NodeId};
 
 /// New content of a snapshot.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct SnapshotDiff {
     /// Number of answers that are new or changed.
     pub answers: usize,

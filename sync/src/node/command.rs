@@ -24,7 +24,17 @@ use crate::{
 };
 
 /// Network mode. Nothing leaves the machine before the user chooses one.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(
+    Debug,
+    Clone,
+    Copy,
+    Default,
+    PartialEq,
+    Eq,
+    serde::Serialize,
+    serde::Deserialize,
+    schemars::JsonSchema,
+)]
 #[serde(rename_all = "kebab-case")]
 pub enum NetworkMode {
     /// No network; changes travel by file only.
@@ -280,7 +290,9 @@ pub struct ImportedBundle {
 }
 
 /// Preview of an invitation, sent by the host before joining.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(
+    Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize, schemars::JsonSchema,
+)]
 pub struct InvitePreview {
     /// Name of the workspace.
     pub workspace: String,
@@ -329,7 +341,7 @@ pub struct FolderSummary {
     pub sent: usize,
 }
 
-#[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize, schemars::JsonSchema)]
 pub struct VerifyReport {
     /// Envelopes read and checked.
     pub envelopes: usize,

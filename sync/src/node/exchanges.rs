@@ -5,6 +5,7 @@
 //! the connection. The log is only shown to the user (`muster log`), so deleting it loses no data.
 
 use muster_model::{ids::DeviceId, time::Timestamp};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{engine::session::PeerProgress, wire::DisconnectReason};
@@ -35,7 +36,7 @@ pub struct ExchangeRecord {
 }
 
 /// The way by which envelopes travelled.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Transport {
     /// Between two processes on this machine.

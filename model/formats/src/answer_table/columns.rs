@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::framework::Framework;
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{AnswerTable, TableMapping, ids::IdIndex, levels, words};
@@ -32,7 +33,9 @@ const MAX_VALUES: usize = 200;
 const MAX_LEVEL_TEXT: usize = 160;
 
 /// Content of a column.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
 #[serde(rename_all = "kebab-case")]
 pub enum ColumnPurpose {
     /// Id of the question.

@@ -5,6 +5,7 @@ use muster_model::{
     ids::NodeId,
     scoring::Exact,
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{TableFile, words};
@@ -19,7 +20,9 @@ pub(super) const SEVERAL_MARKS: &str = " + ";
 const MAX_STATUS_WORDS: usize = 4;
 
 /// Meaning of a value.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
 #[serde(rename_all = "kebab-case")]
 pub enum LevelChoice {
     /// The level with this number on the scale of the value.
@@ -33,7 +36,7 @@ pub enum LevelChoice {
 }
 
 /// A distinct value of the columns of levels and targets, for the questions of one scale.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct MappedValue {
     /// Text of the cells, followed by the levels if they aren't those of most questions.
     pub text: String,

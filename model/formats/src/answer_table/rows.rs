@@ -8,6 +8,7 @@ use muster_model::{
     framework::{Framework, Node},
     ids::{NodeId, OptionId},
 };
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{
@@ -25,7 +26,7 @@ const MANY_TITLES: usize = 3;
 const FEW_ROWS: usize = 10;
 
 /// Reason why a row gives no answer.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum SkipReason {
     /// It has a level, but its id names no question.
@@ -51,7 +52,7 @@ pub enum SkipReason {
 }
 
 /// A row of the file.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 pub struct RowPlace {
     /// Name of the sheet; empty if the table has only one.
     pub sheet: String,

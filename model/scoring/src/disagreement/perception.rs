@@ -5,6 +5,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::{
@@ -17,7 +18,7 @@ use crate::{
 };
 
 /// Criterion for groups: role or team.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum GroupBy {
     /// Role of the members.
@@ -50,7 +51,7 @@ impl GroupBy {
 }
 
 /// Differences between the answers of two groups.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct GroupPerception {
     pub by: GroupBy,
     /// Names of the two groups, in alphabetical order.
@@ -65,7 +66,7 @@ pub struct GroupPerception {
 }
 
 /// Difference between two groups on one question.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct QuestionDifference {
     pub question: NodeId,
     /// Its dimension.
@@ -77,7 +78,7 @@ pub struct QuestionDifference {
 }
 
 /// Summary of a group's answers to a question.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct GroupView {
     /// Median, as a level number.
     pub median: Exact,

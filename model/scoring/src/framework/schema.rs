@@ -23,10 +23,18 @@ impl JsonSchema for Exact {
         "Exact".into()
     }
 
-    fn json_schema(_: &mut SchemaGenerator) -> Schema {
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        let (description, types): (_, &[_]) = if generator.contract().is_serialize() {
+            (
+                "An exact number as text: a decimal such as 2.6, or else a fraction such as 7/3.",
+                &["string"],
+            )
+        } else {
+            ("A whole number, or a decimal or fraction in quotes.", &["string", "integer"])
+        };
         json_schema!({
-            "description": "A whole number, or a decimal or fraction in quotes.",
-            "type": ["string", "integer"],
+            "description": description,
+            "type": types,
             "pattern": "^-?[0-9]+([./][0-9]+)?$",
         })
     }

@@ -1,9 +1,12 @@
 //! Grades of the effort and the impact of an action.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// Grade of effort or impact.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
 #[serde(rename_all = "kebab-case")]
 pub enum Grade {
     Low,
