@@ -283,6 +283,15 @@ impl ImportedContent {
     }
 }
 
+/// A person who is added or invited.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Contact {
+    /// Name, as other members will see it.
+    pub name: String,
+    /// Mail address; empty if unknown.
+    pub address: String,
+}
+
 /// A facilitator's change for a guest: a member without Muster.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum GuestEdit {
@@ -292,6 +301,15 @@ pub enum GuestEdit {
         name: String,
         /// Dimensions assigned to the guest in every open review.
         dimensions: Vec<NodeId>,
+    },
+    /// Keeps the way in which guests answer a review, and their addresses. Only facilitators and owners can read both.
+    SetRoute {
+        /// The review concerned.
+        review: ReviewId,
+        /// Channel through which the guests are to answer.
+        route: AnswerRoute,
+        /// The guests. They are found by name, because the same plan may add them.
+        guests: Vec<Contact>,
     },
     /// Records a guest's answers as one change.
     Answer {

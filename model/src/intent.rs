@@ -38,7 +38,7 @@ mod submit_answers;
 mod tests;
 
 pub use self::{
-    add_guest::AddGuest,
+    add_guest::{AddGuest, AddGuests},
     agree::{Agree, AgreeOnUnanimous, CommentOnQuestion, WithdrawAgreement},
     assessment::{CreateAssessment, DestroyAssessment, Migrate},
     caution::Caution,
@@ -105,6 +105,13 @@ pub trait Intent {
     fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal>;
 }
 
+/// Several intents of one kind are carried out together or not at all.
+impl<I: Intent> Intent for Vec<I> {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        self.iter().try_fold(EditPlan::default(), |all, it| Ok(all.then(it.plan(context)?)))
+    }
+}
+
 /// Edits that are written in one transaction, and the cautions that the user has to accept first.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct EditPlan {
@@ -129,6 +136,13 @@ impl EditPlan {
     pub(crate) fn with_cautions(mut self, cautions: impl IntoIterator<Item = Caution>) -> Self {
         self.cautions.extend(cautions);
         self
+    }
+
+    /// Appends `next`, so that both are written in one transaction. Both have to be planned from the same snapshot.
+    #[must_use]
+    pub fn then(mut self, next: Self) -> Self {
+        self.edits.extend(next.edits);
+        self.with_cautions(next.cautions)
     }
 
     /// Returns the edits in the order in which they are written.

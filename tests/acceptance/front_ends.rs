@@ -1,5 +1,5 @@
-//! The window and the command line behave alike: a use case stores the same changes in both, or has the same cautions,
-//! or is refused for the same reason.
+//! The window and the command line behave alike: a use case has the same doubts and cautions in both, stores the same
+//! changes and has the same outcome, or is refused for the same reason.
 //!
 //! The cases are the rows of `front_ends/table.txt`, which explains its format. Each front end plays a row on its own
 //! copy of a data folder. `MUSTER_ROWS=WORDS` selects the rows whose first line contains these words.
@@ -28,6 +28,8 @@ use crate::devices::{CommandOutput, Device, copy_folder, read_files};
 
 /// Number of rows that are played at the same time.
 const WORKERS: usize = 4;
+/// Name of the folder that rows call `$folder`.
+const SCRATCH: &str = "scratch";
 
 #[test]
 fn both_front_ends_have_the_same_outcome_in_every_row() {
@@ -53,13 +55,18 @@ fn both_front_ends_have_the_same_outcome_in_every_row() {
 #[test]
 fn every_intent_has_a_row_unless_only_one_front_end_offers_it() {
     let table = Table::read();
-    let sources = read_sources(&repository().join("model/src"));
+    let packages = ["model/src", "app/view/src", "app/report/src", "app/guests/src"];
+    let sources = packages.map(|it| read_sources(&repository().join(it))).concat();
     let names_after = |marker: &str| -> BTreeSet<&str> {
         let rests = sources.split(marker).skip(1);
         rests.filter_map(|it| it.split(|it: char| !it.is_alphanumeric()).next()).collect()
     };
-    let intents = names_after(" Intent for ");
-    assert!(intents.contains("SetDue"), "the search finds no intents");
+    let types = &names_after("pub struct ") | &names_after("pub enum ");
+    let intents = &(&names_after(" Intent for ") | &names_after("Case for ")) & &types;
+    assert!(
+        ["SetDue", "AddFolder", "AddPeople"].iter().all(|it| intents.contains(it)),
+        "{intents:?}"
+    );
 
     let named = || table.rows.iter().flat_map(|row| row.intents().map(move |it| (it, row)));
     let stored: BTreeSet<&str> =
@@ -69,9 +76,8 @@ fn every_intent_has_a_row_unless_only_one_front_end_offers_it() {
     assert!(missing.is_empty(), "no row of front_ends/table.txt stores {missing:?}");
     assert!(stored.is_disjoint(&one_sided), "a row plays an intent of only one front end");
 
-    let types = &names_after("pub struct ") | &names_after("pub enum ");
     for name in named().map(|(it, _)| it).chain(one_sided) {
-        assert!(types.contains(name), "the model has no type {name}");
+        assert!(types.contains(name), "there is no type {name}");
     }
 }
 
@@ -108,16 +114,26 @@ fn play(table: &Table, row: &Row) {
     let mut window = Window::open(&for_window);
     let before = Snapshot::new(window.workspace(), &table.ignored);
     let device = Device::new(for_commands);
+    // Both front ends get an empty folder with the same path, because their sentences name it.
+    let scratch = device.dir.with_file_name(SCRATCH);
+    fs::create_dir(&scratch).unwrap();
     let outcome = run_commands(row, fixture, &device, &before);
+    let file_count = fs::read_dir(&scratch).unwrap().count();
+    fs::remove_dir_all(&scratch).unwrap();
+    fs::create_dir(&scratch).unwrap();
 
     for step in &row.steps {
         match step {
             Step::Go(page) => window.go(page),
             Step::Press(name) => window.press(name),
-            Step::Type { field, text } => window.replace_text(field, text),
+            Step::Type { field, text } => {
+                window.replace_text(field, &text.replace("$folder", scratch.to_str().unwrap()));
+            }
             Step::Key(keys) => window.press_keys(keys),
             Step::Drop(file) => window.drop_file(&fixture.join(file)),
-            Step::Confirm(name) => {
+            Step::Noted(text) => window.expect_texts(&outcome.note_with(text)),
+            Step::Outcome(text) => window.expect_texts(&outcome.lines_from(text)),
+            Step::Confirm(name) | Step::Accept(name) => {
                 window.expect_texts(&outcome.headlines);
                 let early = before.changes_to(window.workspace());
                 assert!(early.is_empty(), "the window didn't wait for the confirmation:\n{early}");
@@ -136,6 +152,7 @@ fn play(table: &Table, row: &Row) {
 
     window.happens(|it| before.changes_to(it.workspace()) == outcome.changes);
     let texts = window.close();
+    assert_eq!(fs::read_dir(&scratch).unwrap().count(), file_count, "files in $folder");
     let stored = before.changes_in(&for_window);
     assert!(
         stored == outcome.changes,
@@ -150,15 +167,31 @@ struct Outcome {
     /// Headlines of the refusal or of the cautions.
     headlines: Vec<String>,
     changes: Changes,
+    /// Output of the last command.
+    output: CommandOutput,
+}
+
+impl Outcome {
+    /// Returns the sentences of the note that contains `text`.
+    fn note_with(&self, text: &str) -> Vec<String> {
+        let note = self.output.err.lines().find(|it| it.contains(text)).expect(&self.output.err);
+        note.trim_end_matches('.').split(". ").map(str::to_owned).collect()
+    }
+
+    /// Returns the line of the result that contains `text`, and all lines after it.
+    fn lines_from(&self, text: &str) -> Vec<String> {
+        assert!(self.output.out.contains(text), "{:?}", self.output);
+        self.output.out.lines().skip_while(|it| !it.contains(text)).map(str::to_owned).collect()
+    }
 }
 
 /// Runs the commands of a row, and checks that they end as the row says.
 fn run_commands(row: &Row, fixture: &Path, device: &Device, before: &Snapshot<'_>) -> Outcome {
-    let mut headlines = Vec::new();
+    let (mut headlines, mut last) = (Vec::new(), None);
     for command in &row.commands {
         let mut words = command.clone();
         let mut question = String::new();
-        if row.has_cautions() || !row.stores() {
+        if row.consent().is_some() || !row.stores() {
             let output = run(device, fixture, &words);
             assert_eq!(output.code, if row.stores() { 3 } else { 1 }, "{words:?}: {output:?}");
             let changes = before.changes_in(&device.dir);
@@ -167,10 +200,10 @@ fn run_commands(row: &Row, fixture: &Path, device: &Device, before: &Snapshot<'_
             let (first, rest) = message.split_once('\n').unwrap();
             headlines.push(first.trim_end_matches('.').to_owned());
             if !row.stores() {
-                return Outcome { headlines, changes };
+                return Outcome { headlines, changes, output };
             }
             rest.clone_into(&mut question);
-            words.push("--yes".to_owned());
+            words.extend(row.consent().map(str::to_owned));
         }
         let output = run(device, fixture, &words);
         assert_eq!(output.code, 0, "{words:?}: {output:?}");
@@ -180,8 +213,9 @@ fn run_commands(row: &Row, fixture: &Path, device: &Device, before: &Snapshot<'_
             .map(|it| it.trim_end_matches('.'))
             .filter(|it| output.err.lines().any(|note| note.starts_with(it)));
         headlines.extend(repeated.map(str::to_owned));
+        last = Some(output);
     }
-    Outcome { headlines, changes: before.changes_in(&device.dir) }
+    Outcome { headlines, changes: before.changes_in(&device.dir), output: last.unwrap() }
 }
 
 /// Runs a command without a network. `folder` has the files that its arguments name.
@@ -192,7 +226,7 @@ fn run(device: &Device, folder: &Path, words: &[String]) -> CommandOutput {
             let mut invitations = read_workspace(&device.dir).invites.into_values();
             invitations.find(|it| !it.note.is_empty()).unwrap().id.to_string()
         }
-        None => word.clone(),
+        None => word.replace("$folder", device.dir.with_file_name(SCRATCH).to_str().unwrap()),
     };
     let words: Vec<String> = words.iter().map(expand).collect();
     let arguments: Vec<&str> = words.iter().map(String::as_str).chain(["--offline"]).collect();

@@ -39,6 +39,7 @@ const TRANSLATED: &[&str] = &[
     "view/src/text/refusal.rs",
     "view/src/text/safety.rs",
     "view/src/text/screen.rs",
+    "view/src/use_case",
     "window/src/answer",
     "window/src/answer.rs",
     "window/src/app",

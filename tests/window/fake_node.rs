@@ -8,6 +8,7 @@ use std::{
     sync::Arc,
 };
 
+use muster_guests::ask::Ask;
 use muster_model::{
     answer::{AnswerState, AnswerVersion},
     control::{
@@ -26,6 +27,7 @@ use muster_model::{
         Workspace, visible::Visible,
     },
 };
+use muster_report::{make_report, share::ShareReport};
 use muster_sync::{
     answer_opener::AnswerOpener,
     identity::{Identity, SignedStatement},
@@ -39,8 +41,8 @@ use muster_view::text::advice::Advice;
 use muster_window::bridge::{
     AnyCall, Call, NodeBridge, Request,
     requests::{
-        Commit, ReadAnswerOpener, ReadDraft, ReadGuestHistory, ReadRequestBook, RecordOpening,
-        RecordRequests, Sign, SyncBeforeRemoval,
+        Commit, ReadAnswerOpener, ReadDraft, ReadGuestHistory, ReadRequestBook, RecordRequests,
+        Run, Sign, SyncBeforeRemoval,
     },
 };
 
@@ -148,15 +150,23 @@ impl FakeNodeState {
             || self.answer(|_, it: Sign| SignedStatement::sign(identity().signer(), &it.bytes))
             || self.answer(|_, _: ReadGuestHistory| Arc::default())
             || self.answer(|node, _: ReadRequestBook| node.request_book())
-            || self.answer(|node, it: RecordOpening| {
-                node.openings.push(it.opening.clone());
-                node.request_book()
+            || self.answer(|node, Run(it): Run<Ask>| {
+                let (workspace, review, opening) =
+                    (it.workspace.id, it.review.id, it.opening.clone());
+                let request = RecordRequests { workspace, review, asked: it.requests(), opening };
+                it.write_files(node.record_requests(&request)).unwrap()
+            })
+            || self.answer(|_, Run(it): Run<ShareReport>| {
+                let report = make_report(it.source(), &it.options, it.format).unwrap();
+                std::fs::write(it.file.as_ref().unwrap(), &report.bytes).unwrap();
+                (report, false)
             })
             || self.answer(|node, it: RecordRequests| node.record_requests(&it))
             || self.answer(|node, it: SyncBeforeRemoval| node.sync_with_online_peers(it.workspace))
     }
 
     fn record_requests(&mut self, request: &RecordRequests) -> Arc<RequestBook> {
+        self.openings.extend(request.opening.clone());
         self.request_notes
             .extend(request.asked.iter().filter_map(|it| it.to_note(request.review, NOW)));
         self.sent_requests.extend(request.asked.iter().zip(1..).map(|(it, number)| SentRequest {

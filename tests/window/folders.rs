@@ -17,10 +17,16 @@ use muster_sync::{
     },
     ticket::Ticket,
 };
-use muster_view::text::{i18n::LanguageSetting, screen::Screen};
+use muster_view::{
+    text::{i18n::LanguageSetting, screen::Screen},
+    use_case::{
+        UseCase as _,
+        add_folder::{AddFolder, FolderSetup},
+    },
+};
 use muster_window::{
     app::App,
-    bridge::requests::{AddFolder, ExchangeFolders},
+    bridge::requests::{ExchangeFolders, Run},
     files,
     task::window_advice,
 };
@@ -252,10 +258,33 @@ fn a_missing_folder_is_announced_above_the_page_and_replaced_by_the_one_that_is_
     choose_folder(&mut window, "Choose the folder again", moved.path());
     wait_for_text(&mut window, "Setting up the folder");
     assert_eq!(fake_node.requested().len(), 1, "the old one stays until the new one works");
-    reply::<AddFolder>(&mut window, &fake_node, Ok(FolderSummary { received: 0, sent: 9 }));
+    reply::<Run<AddFolder>>(&mut window, &fake_node, Ok(FolderSetup::default()));
     let requested = fake_node.requested();
     assert!(requested[0].contains(&format!("path: {:?}, kind: Shared", moved.path())));
-    assert!(requested[1].starts_with("RemoveFolder") && requested[1].contains(SHARED));
+    assert!(requested[0].contains(&format!("replaces: Some({SHARED:?})")));
+    assert!(shows_text(&window, "“Northwind” exchanges changes through"));
+}
+
+#[test]
+fn a_replaced_folder_stays_until_the_new_one_works() {
+    let [data, old, new] = [(); 3].map(|()| tempfile::tempdir().unwrap());
+    super::two_devices::block_on(async {
+        let node = super::two_devices::start_online(data.path()).await;
+        let created = node.create_workspace("Northwind".into(), "Mara".into(), "Laptop".into());
+        let (workspace, kind) = (created.await.unwrap().workspace, FolderKind::Shared);
+        node.add_folder(workspace, old.path().to_owned(), kind).await.unwrap();
+        for (path, used) in [
+            (new.path().join("missing"), &old),
+            (old.path().join("."), &old),
+            (new.path().to_owned(), &new),
+        ] {
+            let case = AddFolder { workspace, path, kind, replaces: Some(old.path().to_owned()) };
+            assert_eq!(case.run(&node).await.is_ok(), case.path.exists());
+            let folders = node.watch_state().borrow().workspaces[&workspace].sync.folders.clone();
+            assert!(folders.len() == 1 && folders[0].path == used.path(), "{folders:?}");
+        }
+        node.stop().await;
+    });
 }
 
 #[test]
@@ -349,7 +378,7 @@ fn the_workspace_opens_when_the_admission_arrives() {
     window.step();
     window.run();
     assert_eq!(window.state().state().screen, Screen::Collect);
-    assert!(shows(&window, "You have joined Northwind"));
+    assert!(shows_text(&window, "You joined “Northwind” as "));
 }
 
 /// Returns a ticket that names a folder and no device.

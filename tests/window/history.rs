@@ -15,9 +15,16 @@ use muster_model::{
     time::Timestamp,
     workspace::{Assessment, Review, ReviewState, Workspace},
 };
-use muster_sync::node::{command::NetworkMode, state::NodeState};
+use muster_report::destroy::Destroy;
+use muster_sync::node::{
+    command::{Committed, NetworkMode},
+    state::NodeState,
+};
 use muster_view::text::{advice::Advice, screen::Screen};
-use muster_window::{app::App, bridge::requests::ExportAssessment};
+use muster_window::{
+    app::App,
+    bridge::requests::{Commit, Run},
+};
 
 use super::{
     DEFAULT_SIZE, SMALL_SIZES, assert_fits,
@@ -143,21 +150,26 @@ fn an_assessment_is_exported_before_it_is_destroyed_and_kept_if_that_fails() {
     press(&mut window, "Destroy forever");
     let requested = fake_node.requested();
     assert!(
-        requested.len() == 1 && requested[0].starts_with("ExportAssessment {"),
+        requested.len() == 1 && requested[0].starts_with("Destroy { export: "),
         "{requested:?}"
     );
     assert!(requested[0].contains("/tmp/out"), "{requested:?}");
     let failed = Advice::new("The folder is full", "Nothing was destroyed");
-    fake_node.reply::<ExportAssessment>(Err(failed));
+    fake_node.reply::<Run<Destroy>>(Err(failed));
     window.run_steps(3);
     assert!(shows(&window, "The folder is full"));
     assert_eq!(fake_node.requested().len(), 1, "nothing is destroyed");
     press(&mut window, "Destroy forever");
-    fake_node.reply::<ExportAssessment>(Ok(()));
+    fake_node.reply::<Run<Destroy>>(Ok(4));
     window.run_steps(3);
     let requested = fake_node.requested();
     assert!(requested.len() == 3 && requested[2].contains("Destroy("), "{requested:?}");
-    assert!(shows(&window, "Exported to /tmp/out"));
+    assert!(!shows_text(&window, "is destroyed on this device"));
+    super::reply::<Commit>(&mut window, &fake_node, Ok(Committed::default()));
+    assert!(
+        shows_text(&window, "is destroyed on this device")
+            && shows_text(&window, "Exported to /tmp/out")
+    );
 
     // If the dialog is closed during the export, nothing is destroyed: the fourth request is the export.
     press_anywhere(&mut window, "Destroy the content of");
@@ -165,7 +177,7 @@ fn an_assessment_is_exported_before_it_is_destroyed_and_kept_if_that_fails() {
     type_into(&mut window, "Type its title to confirm", &title);
     press(&mut window, "Destroy forever");
     press(&mut window, "Cancel");
-    fake_node.reply::<ExportAssessment>(Ok(()));
+    fake_node.reply::<Run<Destroy>>(Ok(4));
     window.run_steps(3);
     assert_eq!(fake_node.requested().len(), 4);
 }

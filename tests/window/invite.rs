@@ -19,7 +19,7 @@ use muster_sync::{
     ticket::Ticket,
 };
 use muster_view::text::screen::Screen;
-use muster_window::{app::App, bridge::requests::MakeTicket, task::window_advice};
+use muster_window::{app::App, bridge::requests::MakeTickets, task::window_advice};
 
 use super::{
     SMALL_SIZES, assert_fits,
@@ -108,7 +108,7 @@ fn invite_tom(node_state: NodeState, ticket: Ticket) -> (Harness<'static, App>, 
     let (mut window, fake_node) = open_collect(node_state);
     enter_people(&mut window, "Tom <tom@example.com>");
     press(&mut window, "Invite");
-    reply::<MakeTicket>(&mut window, &fake_node, Ok(ticket));
+    reply::<MakeTickets>(&mut window, &fake_node, Ok(vec![ticket]));
     (window, fake_node)
 }
 
@@ -139,8 +139,23 @@ fn each_person_of_a_pasted_list_is_invited_for_all_dimensions() {
     press(&mut window, "Invite");
     let (requested, all) =
         (fake_node.requested(), format!("{:?}", workspace().dimensions_for_newcomer()));
-    assert_eq!(requested.len(), 2, "{requested:#?}");
-    assert!(requested.iter().all(|it| it.contains(&all) && !it.contains('@')), "{requested:#?}");
+    assert_eq!(requested.len(), 1, "one transaction: {requested:#?}");
+    assert!(
+        requested.iter().all(|it| it.matches(&all).count() == 2 && !it.contains('@')),
+        "{requested:#?}"
+    );
+}
+
+#[test]
+fn guests_are_added_with_their_addresses_in_one_transaction() {
+    let (mut window, fake_node) = open_collect(online(workspace()));
+    enter_people(&mut window, "Ida <ida@example.com>; Omar");
+    press(&mut window, "Excel");
+    press(&mut window, "Add");
+    assert_eq!(fake_node.state().plans.len(), 1);
+    let [ida, omar, route] = fake_node.requested().try_into().unwrap();
+    assert!(ida.contains("Ida") && omar.contains("Omar"), "{ida} {omar}");
+    assert!(route.contains("route: Sheet") && route.contains("ida@example.com"), "{route}");
 }
 
 #[test]
@@ -155,7 +170,7 @@ fn the_summary_of_an_invitation_follows_the_chosen_options() {
     press(&mut window, "30 days");
     press(&mut window, "Invite");
     let expected = format!(
-        r#"dimensions: [Name("leadership")], uses: 1, expires: {:?}, auto_admit: true, note: "Tom" }} }}"#,
+        r#"dimensions: [Name("leadership")], uses: 1, expires: {:?}, auto_admit: true, note: "Tom" }}] }}"#,
         NOW.plus_millis(THIRTY_DAYS_MS)
     );
     assert!(fake_node.requested()[0].ends_with(&expected), "{:?}", fake_node.requested());
@@ -194,9 +209,9 @@ fn an_invitation_is_also_a_code_and_a_file_and_is_shown_again() {
 fn an_invitation_of_an_earlier_session_is_replaced_when_it_is_sent_again() {
     let (mut window, fake_node) = open_collect(online(with_invitation(|_| {})));
     press(&mut window, "Send again: Tom");
-    assert_eq!(fake_node.requested().len(), 1, "the earlier one stays until there is a new one");
-    reply::<MakeTicket>(&mut window, &fake_node, Ok(Ticket { secret: [3; 16], ..ticket() }));
-    assert!(fake_node.requested()[1].contains("RevokeInvite("));
+    assert_eq!(fake_node.requested().len(), 1, "one transaction makes one and revokes the other");
+    reply::<MakeTickets>(&mut window, &fake_node, Ok(vec![Ticket { secret: [3; 16], ..ticket() }]));
+    assert!(fake_node.requested()[0].contains("RevokeInvite("));
     assert!(shows(&window, "The earlier invitation no longer works."));
 }
 
@@ -207,7 +222,11 @@ fn an_invitation_that_names_an_earlier_way_is_replaced_when_it_is_sent_again() {
         let (mut window, fake_node) = invite_tom(online(with_invitation(|_| {})), earlier);
         press(&mut window, "Done");
         press(&mut window, "Send again: Tom");
-        reply::<MakeTicket>(&mut window, &fake_node, Ok(Ticket { secret: [3; 16], ..ticket() }));
+        reply::<MakeTickets>(
+            &mut window,
+            &fake_node,
+            Ok(vec![Ticket { secret: [3; 16], ..ticket() }]),
+        );
         assert!(shows(&window, "The earlier invitation no longer works."));
     }
 }
@@ -251,7 +270,7 @@ fn a_respondent_can_only_add_an_own_device_and_is_told_that_it_acts_for_them() {
     open_workspace_on(&mut window, Screen::People);
     press(&mut window, "Add my other device");
     assert!(fake_node.requested()[0].contains(&format!("member: {me:?}")));
-    reply::<MakeTicket>(&mut window, &fake_node, Ok(ticket()));
+    reply::<MakeTickets>(&mut window, &fake_node, Ok(vec![ticket()]));
     assert!(shows_text(&window, "and act as Mara Okafor"));
 }
 
@@ -261,7 +280,7 @@ fn a_refused_invitation_is_explained_and_the_list_is_kept() {
     enter_people(&mut window, "Tom");
     press(&mut window, "Invite");
     let refused = CommandError::Refused("only facilitators invite".into());
-    reply::<MakeTicket>(&mut window, &fake_node, Err(window_advice(&refused)));
+    reply::<MakeTickets>(&mut window, &fake_node, Err(window_advice(&refused)));
     assert!(shows(&window, "Only facilitators invite"));
     press(&mut window, "Done");
     assert!(shows(&window, "1 person: Tom"));
@@ -324,7 +343,7 @@ fn inviting_fits_a_small_window() {
         press_anywhere(&mut window, "More options");
         assert_fits(&window);
         press(&mut window, "Invite");
-        reply::<MakeTicket>(&mut window, &fake_node, Ok(ticket()));
+        reply::<MakeTickets>(&mut window, &fake_node, Ok(vec![ticket()]));
         assert!(shows(&window, "Copy text: Tom"));
         assert_fits(&window);
     }

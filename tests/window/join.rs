@@ -12,10 +12,10 @@ use muster_sync::{
     },
     ticket::Ticket,
 };
-use muster_view::text::screen::Screen;
+use muster_view::{text::screen::Screen, use_case::join::Join};
 use muster_window::{
     app::App,
-    bridge::requests::{Join, PreviewTicket},
+    bridge::requests::{PreviewTicket, Run},
     task::window_advice,
 };
 
@@ -115,14 +115,15 @@ fn joining_needs_a_name_and_then_opens_the_workspace() {
     assert_eq!(
         requested[1],
         "Join { ticket: Ticket(4d4d4d4d, 1 hosts), name: \"Tom Brandt\", \
-         device: \"This computer\", mode: Lan }"
+         device: \"This computer\", way: Network(Lan) }"
     );
     assert!(shows(&window, "Joining and downloading the organisation's data"));
     fake_node.set_node_state(fake_node::several_workspaces());
     let workspace = fake_node::workspace_id(2);
-    reply::<Join>(&mut window, &fake_node, Ok(JoinProgress::Joined(workspace)));
+    reply::<Run<Join>>(&mut window, &fake_node, Ok(JoinProgress::Joined(workspace)));
     assert_eq!(window.state().state().workspace, Some(workspace));
     assert_ne!(window.state().state().screen, Screen::Join);
+    assert!(shows(&window, "You joined “Harbour Logistics” as owner"));
     go_to(&mut window, Screen::Join);
     assert!(!shows(&window, "Northwind Hospitals is open"), "the page is empty again");
     assert!(window.get_by_label("Continue").accesskit_node().is_disabled());
@@ -139,14 +140,14 @@ fn a_device_that_waits_for_admission_names_the_inviter_and_can_ask_again() {
         workspace: other_workspace(),
         words: invite_preview().words,
     };
-    reply::<Join>(&mut window, &fake_node, Ok(waiting));
+    reply::<Run<Join>>(&mut window, &fake_node, Ok(waiting));
     let headline = "Waiting for Mara Okafor or another owner of Northwind Hospitals to admit you";
     assert!(shows(&window, headline));
     assert!(shows(&window, "amber canal dune fern holly iris"));
     press(&mut window, "Ask again");
     assert_eq!(fake_node.requested().len(), 3);
     let unreachable = Err(window_advice(&CommandError::Unreachable));
-    reply::<Join>(&mut window, &fake_node, unreachable);
+    reply::<Run<Join>>(&mut window, &fake_node, unreachable);
     assert!(shows(&window, headline), "the request still waits");
     assert!(shows(&window, "Nobody answers at the addresses in the invitation"));
     press(&mut window, "Stop waiting");

@@ -12,10 +12,10 @@ use muster_sync::{
     },
     replica::RestoreError,
 };
-use muster_view::text::screen::Screen;
+use muster_view::{text::screen::Screen, use_case::restore::Restore};
 use muster_window::{
     app::App,
-    bridge::requests::{CreateExample, Restore},
+    bridge::requests::{CreateExample, Run},
     task::window_advice,
 };
 
@@ -81,7 +81,7 @@ fn a_workspace_is_restored_from_a_colleague_and_an_error_keeps_the_input() {
     assert!(fake_node.requested()[0].starts_with("Restore"), "{:?}", fake_node.requested());
 
     let error = window_advice(&CommandError::Restore(RestoreError::Unreachable));
-    reply::<Restore>(&mut window, &fake_node, Err(error));
+    reply::<Run<Restore>>(&mut window, &fake_node, Err(error));
     assert!(shows(&window, "The device at this address doesn’t answer"));
     assert_eq!(field_value(&window, "Recovery code"), code);
 
@@ -89,9 +89,9 @@ fn a_workspace_is_restored_from_a_colleague_and_an_error_keeps_the_input() {
     window.run_steps(2);
     fake_node.set_node_state(fake_node::several_workspaces());
     let workspace = fake_node::workspace_id(2);
-    reply::<Restore>(&mut window, &fake_node, Ok(workspace));
+    reply::<Run<Restore>>(&mut window, &fake_node, Ok(workspace));
     assert_eq!(window.state().state().workspace, Some(workspace));
-    assert!(shows(&window, "The organisation's data is restored"));
+    assert!(shows(&window, "“Harbour Logistics” is restored. You are Mara Okafor, an owner"));
     for text in ["It holds ", "The same recovery code keeps working", "sync with your colleagues"] {
         assert!(shows_text(&window, text), "{text}");
     }
@@ -109,7 +109,7 @@ fn a_lone_user_restores_from_home_and_is_not_sent_to_colleagues() {
     let restored = fake_node::workspace(9, "Harbour", &["Mara Okafor"]);
     let (workspace, mode) = (restored.id, muster_sync::node::command::NetworkMode::Off);
     fake_node.set_node_state(fake_node::node_state(vec![(restored, mode)]));
-    reply::<Restore>(&mut window, &fake_node, Ok(workspace));
+    reply::<Run<Restore>>(&mut window, &fake_node, Ok(workspace));
     assert!(shows_text(&window, "It holds 1 person, 0 reviews, 0 answers and 0 attached files"));
     assert!(shows_text(&window, "is lost, revoke it") && !shows_text(&window, "colleagues"));
 }

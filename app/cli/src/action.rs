@@ -20,7 +20,13 @@ use muster_model::{
 };
 use muster_sync::node::{clock, randomness::new_action_id};
 use muster_system::local_time;
-use muster_view::{review::action_title::suggest_title, text::labels};
+use muster_view::{
+    review::{action_title::suggest_title, brief::BriefFinding},
+    text::labels,
+    use_case::{Outcome, add_action},
+};
+use schemars::JsonSchema;
+use serde::Serialize;
 use serde_json::json;
 
 use super::{
@@ -267,10 +273,18 @@ impl ActionCommand {
     }
 }
 
-/// Adds an action with the `prepared` fields, unless `title` or `options` give others.
-pub(super) async fn add_prepared(
+/// The action for a finding, with all its fields.
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct FindingPlanned {
+    #[serde(flatten)]
+    outcome: Outcome<add_action::ActionAdded>,
+    action: Option<serde_json::Value>,
+}
+
+/// Adds the action for a finding. `title` and `options` replace suggested fields.
+pub(super) async fn add_for_finding(
     session: &CliSession,
-    mut prepared: Vec<ActionEntry>,
+    finding: &BriefFinding,
     title: Option<String>,
     options: &ActionOptions,
     out: &mut CliOutput,
@@ -279,9 +293,15 @@ pub(super) async fn add_prepared(
     let plan_session = PlanSession { session, planning: &planning, now: clock::now() };
     let mut entries = plan_session.option_entries(options)?;
     entries.extend(title.map(ActionEntry::Title));
-    prepared.retain(|it| entries.iter().all(|given| given.field() != it.field()));
-    entries.extend(prepared);
-    plan_session.save(new_action_id()?, entries, "added", out).await?;
+    let review = session.context()?.review;
+    let case = add_action::AddAction::for_finding(&review, finding, entries)?;
+    let outcome = session.run(&case, UserConsent::Missing).await?;
+    out.describe(&outcome)?;
+    let (synced, id) = (session.synced_workspace()?, outcome.facts.id);
+    out.note(format!("`muster action show {}` shows it.", id.short()))?;
+    let added = synced.workspace.plans.get(&review.assessment).and_then(|it| it.actions.get(&id));
+    let action = added.map(|it| print::action_json(&planning, it, local_time::today()));
+    out.json(FindingPlanned { outcome, action })?;
     plan_session.print_notes(options, out)
 }
 

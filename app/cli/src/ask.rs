@@ -1,31 +1,19 @@
 //! `muster ask`: mails and sheets for people who still have questions to answer.
 
-use std::{
-    fs,
-    path::{Path, PathBuf},
-    sync::Arc,
-};
+use std::{path::PathBuf, sync::Arc};
 
-use muster_guests::intake::{
-    outbox::{self, OutgoingFile},
-    page::{PageDestination, PageRequest},
-    request::{self, MissingRespondent, RequestContext},
-    sender::is_address,
+use muster_guests::{
+    ask::{Ask, AskTarget, RequestFile},
+    intake::request::{self, MissingRespondent},
 };
 use muster_model::{ids::MemberId, rights::Permission};
-use muster_sync::{
-    node::clock,
-    request_book::{AskedMember, RequestBook},
-};
-use muster_view::text::{
-    i18n::{self, tr},
-    labels,
-};
-use serde_json::{Value, json};
+use muster_sync::node::clock;
+use muster_view::text::{i18n::tr, labels};
 
 use super::{
+    UserConsent,
     failure::Failure,
-    files, find,
+    find,
     language::LanguageOption,
     out::CliOutput,
     session::{CliSession, ReviewContext},
@@ -75,67 +63,72 @@ impl AskCommand {
         session: &CliSession,
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
-        let context = session.context()?.in_language(self.language);
-        let (review, is_for_guests) =
-            (context.review.id, self.page.is_some() || self.sheets.is_some());
-        let permission =
-            if is_for_guests { Permission::AskGuests(review) } else { Permission::Ask(review) };
-        context.workspace().may(permission)?;
-        if session.node().request_book(context.workspace().id).await?.has_unreadable {
+        let context = session.context()?;
+        let (workspace, review) = (context.workspace(), &context.review);
+        // The use case refuses too, but an error about a name would come first.
+        workspace.may(Permission::Ask(review.id))?;
+        if session.node().request_book(workspace.id).await?.has_unreadable {
             out.note(tr!("ask-older-requests"))?;
         }
-        if let Some(opening) = self.opening.clone() {
-            session.node().record_opening(context.workspace().id, review, opening).await?;
-        }
-        if let Some(path) = &self.page {
-            return self.write_page(session, &context, path, out).await;
-        }
-        let workspace_folder = session.folder_of(context.workspace().id);
-        let missing = request::missing(context.workspace(), &context.review, &context.framework);
-        let recipients = self.find_recipients(&context, missing)?;
-        let members: Vec<MemberId> = recipients.iter().map(|it| it.member.id).collect();
-        let requests = self.record_requests(session, &context, &members).await?;
-        let request_context = RequestContext {
-            workspace: context.workspace(),
-            review: &context.review,
-            framework: &context.framework,
-            requests: &requests,
+        let target = match (&self.page, &self.sheets, &self.out) {
+            (Some(file), _, _) => AskTarget::Page(file.clone(), self.find_page_guest(&context)?),
+            (None, Some(folder), _) => AskTarget::Sheets(folder.clone()),
+            (None, None, Some(folder)) => AskTarget::Mails(folder.clone()),
+            (None, None, None) => AskTarget::Outbox(session.folder_of(workspace.id)),
         };
-        let composed = i18n::with_locale(self.language.locale(), || match &self.sheets {
-            Some(_) => outbox::compose_sheets(request_context, &recipients),
-            None => outbox::compose(request_context, &recipients, clock::now()),
-        });
-        let files = composed
-            .map_err(|err| Failure::failed(format!("The requests can't be composed: {err}"), ""))?;
-        let paths = self.write_files(&workspace_folder, &files)?;
-        for (file, path) in files.iter().zip(&paths) {
-            let recipient = recipients.iter().find(|it| Some(it.member.id) == file.member);
-            self.print_file(file, path, recipient, out)?;
+        let mut recipients = Vec::new();
+        let members = if let AskTarget::Page(_, guest) = target {
+            Vec::from_iter(guest)
+        } else {
+            recipients = self.find_recipients(
+                &context,
+                request::missing(workspace, review, &context.framework),
+            )?;
+            recipients.iter().map(|it| it.member.id).collect()
+        };
+        if self.address.is_some() && members.len() != 1 {
+            return Err(Failure::usage(
+                "--address is for one member",
+                "Name the member: `muster ask NAME --address ADDRESS`",
+            ));
         }
-        out.line(match (files.is_empty(), &self.sheets) {
-            (true, _) => tr!("ask-nobody"),
-            (false, None) if self.out.is_none() => "Send the drafts from your mail program; Muster deletes them after an hour. Import replies with `muster answers import`",
-            (false, None) => "Send the drafts from your mail program. Import replies with `muster answers import`",
-            (false, Some(_)) => "Import the returned sheets with `muster answers import FOLDER`",
-        })?;
-        let json = files.iter().zip(&paths).map(|(file, path)| {
-            let draft = file.draft.as_ref();
-            let (text, link) = (draft.map(|it| &it.text.body), draft.map(|it| it.to_link().url));
-            json!({ "file": path, "member": file.member, "text": text, "mailto": link })
-        });
-        out.json(json!({ "files": json.collect::<Vec<Value>>() }))
+        let case = Ask {
+            workspace: Arc::clone(&context.synced.workspace),
+            review: Arc::clone(review),
+            framework: Arc::clone(&context.framework),
+            members: members.into_iter().map(|it| (it, self.address.clone())).collect(),
+            opening: self.opening.clone(),
+            target,
+            overwrite: self.force.into(),
+            language: self.language.locale(),
+            now: clock::now(),
+        };
+        let outcome = session.run(&case, UserConsent::Missing).await?;
+        for file in &outcome.facts.files {
+            self.print_file(
+                file,
+                recipients.iter().find(|it| Some(it.member.id) == file.member),
+                out,
+            )?;
+        }
+        out.describe(&outcome)?;
+        if !outcome.facts.files.is_empty() {
+            out.note(next_step(&case.target))?;
+        }
+        out.json(outcome)
     }
 
     /// Prints the line of a file that was written, and the text of its mail if it is wanted.
     fn print_file(
         &self,
-        file: &OutgoingFile,
-        path: &Path,
+        file: &RequestFile,
         recipient: Option<&MissingRespondent<'_>>,
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
+        let path = &file.path;
         let subject = match recipient {
             Some(it) => labels::count(it.questions.len(), "question", "questions"),
+            None if self.page.is_some() => "a page for the browser".to_owned(),
             None if path.extension().is_some_and(|it| it == "ics") => {
                 "the day on which answers are due".to_owned()
             }
@@ -155,53 +148,25 @@ impl AskCommand {
         Ok(())
     }
 
-    /// Writes a web page for the answers of one guest, or of all guests.
-    async fn write_page(
-        &self,
-        session: &CliSession,
-        context: &ReviewContext,
-        path: &Path,
-        out: &mut CliOutput,
-    ) -> Result<(), Failure> {
-        let (workspace, review, framework) =
-            (context.workspace(), &context.review, &context.framework);
-        let guest = match self.names.as_slice() {
-            [] => None,
-            [name] => Some(find::member(workspace, name)?),
+    /// Returns the guest whom a web page is for; `None` if it is for all guests.
+    fn find_page_guest(&self, context: &ReviewContext) -> Result<Option<MemberId>, Failure> {
+        let member = match self.names.as_slice() {
+            [] => return Ok(None),
+            [name] => find::member(context.workspace(), name)?,
             [_, _, ..] => {
                 let remedy =
                     "Write one for each, or leave the names out for a page that asks for the name";
                 return Err(Failure::usage("A page is for one guest or for everybody", remedy));
             }
         };
-        if let Some(member) = guest.filter(|it| !it.guest) {
+        if !member.guest {
             let headline = format!("{} answers with Muster and needs no page", member.name);
             return Err(Failure::failed(
                 headline,
                 "For somebody without Muster: `muster members add NAME`",
             ));
         }
-        let questions = match guest {
-            Some(guest) => request::questions_for(review, framework, guest.id),
-            None => review.questions(framework),
-        };
-        let n = labels::count(questions.len(), "question", "questions");
-        let members = Vec::from_iter(guest.map(|it| it.id));
-        let requests = self.record_requests(session, context, &members).await?;
-        let destination = PageDestination::Reply(&requests);
-        let page = PageRequest { workspace, review, framework, guest, questions, destination };
-        files::write_file(path, page.write().as_bytes(), self.force.into())?;
-        out.line(format!("{}  {n}", path.display()))?;
-        out.note(
-            "Put it where the guest can open it in a browser; mail programs and phones often block such attachments. \
-             `muster answers import` imports the replies",
-        )?;
-        out.note(match guest {
-            Some(guest) => format!("The page is personal, so give it only to {}", guest.name),
-            None => "The page can't prove who answers, so you will be asked whose each reply is"
-                .to_owned(),
-        })?;
-        out.json(json!({ "files": [{ "file": path, "member": guest.map(|it| it.id) }] }))
+        Ok(Some(member.id))
     }
 
     /// Selects the recipients from `missing`, the respondents with unanswered questions: those that the arguments name,
@@ -228,56 +193,24 @@ impl AskCommand {
         missing.retain(|it| wanted.contains(&it.member.id));
         Ok(missing)
     }
+}
 
-    /// Records the requests to `members`, with the address from `--address`, and returns all requests.
-    async fn record_requests(
-        &self,
-        session: &CliSession,
-        context: &ReviewContext,
-        members: &[MemberId],
-    ) -> Result<Arc<RequestBook>, Failure> {
-        if self.address.is_some() && members.len() != 1 {
-            return Err(Failure::usage(
-                "--address is for one member",
-                "Name the member: `muster ask NAME --address ADDRESS`",
-            ));
+fn next_step(target: &AskTarget) -> &'static str {
+    match target {
+        AskTarget::Outbox(_) => {
+            "Send them from your mail program; Muster deletes them after an hour. Import replies with `muster answers import`"
         }
-        if let Some(address) = self.address.as_ref().filter(|it| !is_address(it)) {
-            return Err(Failure::usage(format!("“{address}” isn't an e-mail address"), ""));
+        AskTarget::Mails(_) => {
+            "Send them from your mail program. Import replies with `muster answers import`"
         }
-        let asked = members.iter().map(|it| AskedMember {
-            member: *it,
-            address: self.address.clone(),
-            route: None,
-            is_sent: true,
-        });
-        let (workspace, review) = (context.workspace().id, context.review.id);
-        Ok(session.node().record_requests(workspace, review, asked.collect()).await?)
-    }
-
-    /// Writes the drafts or sheets, and returns their paths.
-    fn write_files(
-        &self,
-        workspace_folder: &Path,
-        files: &[OutgoingFile],
-    ) -> Result<Vec<PathBuf>, Failure> {
-        let Some(folder) = self.sheets.as_ref().or(self.out.as_ref()) else {
-            let folder = outbox::folder(workspace_folder);
-            return outbox::replace(&folder, files)
-                .map_err(|err| Failure::file("written", &folder, &err));
-        };
-        fs::create_dir_all(folder).map_err(|err| Failure::file("written", folder, &err))?;
-        let paths: Vec<PathBuf> = files.iter().map(|it| folder.join(&it.name)).collect();
-        let existing = paths.iter().find(|it| it.exists()).filter(|_| !self.force);
-        if let Some(path) = existing {
-            return Err(Failure::failed(
-                format!("{} is there already", path.display()),
-                "To replace it, add --force",
-            ));
+        AskTarget::Sheets(_) => "Import the returned sheets with `muster answers import FOLDER`",
+        AskTarget::Page(_, Some(_)) => {
+            "The page is personal, so put it where only this guest can open it; mail programs and phones often block such \
+             attachments. `muster answers import` imports the replies"
         }
-        for (file, path) in files.iter().zip(&paths) {
-            files::write_file(path, &file.bytes, self.force.into())?;
+        AskTarget::Page(_, None) => {
+            "Put it where guests can open it; mail programs and phones often block such attachments. The page can't prove \
+             who answers, so `muster answers import` asks whose each reply is"
         }
-        Ok(paths)
     }
 }

@@ -5,7 +5,10 @@ use std::{io, path::Path};
 use muster_model::refusal::Refusal;
 use muster_sync::node::{command::CommandError, randomness::RandomnessError};
 use muster_view::text::advice::{self, Advice, io_message};
-use muster_view::text::{i18n::tr, refusal};
+use muster_view::{
+    text::{i18n::tr, refusal},
+    use_case::CaseError,
+};
 
 use super::remedies;
 
@@ -95,6 +98,19 @@ impl Failure {
 impl From<CommandError> for Failure {
     fn from(err: CommandError) -> Self {
         Self::Command(err)
+    }
+}
+
+impl From<CaseError> for Failure {
+    fn from(err: CaseError) -> Self {
+        match err {
+            CaseError::Node(err) => Self::Command(err),
+            CaseError::FileExists(path) => Self::failed(
+                format!("{} is there already", path.display()),
+                "Choose another name, or use --force",
+            ),
+            CaseError::Other(advice) => Self::Failed(advice),
+        }
     }
 }
 

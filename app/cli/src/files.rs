@@ -1,8 +1,7 @@
 //! Reading and writing of the files that arguments name, with limits of size; and the default data directory.
 
 use std::{
-    fs,
-    io::{self, BufRead as _, IsTerminal as _, Read as _, Write as _},
+    io::{self, BufRead as _, IsTerminal as _, Read as _},
     path::{MAIN_SEPARATOR, Path, PathBuf},
 };
 
@@ -13,7 +12,9 @@ use muster_system::{
     input_files::{self, is_stream},
     installation, output_files,
 };
+use muster_view::use_case::CaseError;
 
+pub(super) use self::output_files::Overwrite;
 use super::failure::Failure;
 
 /// Returns the data directory: the given one, the one beside a portable program, or else the default for this user.
@@ -192,21 +193,6 @@ fn too_large(limit: u64, name: &str) -> Failure {
     Failure::failed(headline, "Check that it is the right file")
 }
 
-/// Whether an existing file may be replaced.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Overwrite {
-    /// The command fails if the file exists.
-    Never,
-    /// The file is replaced, because of `--force`.
-    Allowed,
-}
-
-impl From<bool> for Overwrite {
-    fn from(force: bool) -> Self {
-        if force { Self::Allowed } else { Self::Never }
-    }
-}
-
 /// Fails if `path` has one of the `known` extensions other than `wanted`, the extension of the format from `--format`.
 pub(super) fn check_extension(path: &Path, wanted: &str, known: &[&str]) -> Result<(), Failure> {
     let extension = path.extension().map(|it| it.to_string_lossy().to_lowercase());
@@ -224,28 +210,20 @@ pub(super) fn check_can_write(path: &Path, overwrite: Overwrite) -> Result<(), F
     if is_stream(path) {
         return Ok(());
     }
-    let target = resolve_target(path, overwrite)?;
-    output_files::check_can_write(&target, &[]).map_err(|err| Failure::file("written", path, &err))
-}
-
-/// Returns the path to write to. A symbolic link is followed, so that it is kept.
-fn resolve_target(path: &Path, overwrite: Overwrite) -> Result<PathBuf, Failure> {
     if overwrite == Overwrite::Never && path.symlink_metadata().is_ok() {
-        let headline = format!("{} is there already", path.display());
-        return Err(Failure::failed(headline, "Choose another name, or use --force"));
+        return Err(CaseError::FileExists(path.to_owned()).into());
     }
-    muster_system::symlink::resolve_links(path).map_err(|err| Failure::file("written", path, &err))
+    let target = muster_system::symlink::resolve_links(path);
+    target
+        .and_then(|it| output_files::check_can_write(&it, &[]))
+        .map_err(|err| Failure::file("written", path, &err))
 }
 
 /// Writes a file atomically, readable by its owner only, and checks it by reading it again. Pipes and devices are
 /// written directly.
 pub(super) fn write_file(path: &Path, bytes: &[u8], overwrite: Overwrite) -> Result<(), Failure> {
-    let to_failure = |err: io::Error| Failure::file("written", path, &err);
-    if is_stream(path) {
-        let mut stream = fs::OpenOptions::new().write(true).open(path).map_err(to_failure)?;
-        return stream.write_all(bytes).and_then(|()| stream.flush()).map_err(to_failure);
-    }
-    output_files::write_file(&resolve_target(path, overwrite)?, bytes).map_err(to_failure)
+    output_files::save_file(path, bytes, overwrite)
+        .map_err(|err| CaseError::not_written(path, &err).into())
 }
 
 #[cfg(test)]

@@ -231,8 +231,8 @@ impl FindingsCommand {
             Some(FindingsChange::Plan { finding, title, fields }) => {
                 // Planning refuses too, but the search below would tell whether a hidden finding exists.
                 context.workspace().may(Permission::WriteFindings(review))?;
-                let entries = find_finding(&context, &finding)?.action_entries();
-                return action::add_prepared(session, entries, title, &fields, out).await;
+                let finding = find_finding(&context, &finding)?;
+                return action::add_for_finding(session, &finding, title, &fields, out).await;
             }
             Some(FindingsChange::Add { title, fields }) => {
                 let change = fields.into_change(&context, title)?;

@@ -5,18 +5,26 @@ use std::path::{Path, PathBuf};
 use clap::Subcommand;
 use muster_model::{rights::Permission, workspace::Workspace};
 use muster_sync::{
-    folder::{FolderError, FolderKind, FolderProblem, ROOT_PREFIX},
+    folder::{FolderKind, FolderProblem},
     node::{
         clock,
-        command::CommandError,
         state::{FolderStatus, NodeState, PendingJoin, SyncedWorkspace},
     },
 };
 use muster_system::local_time;
-use muster_view::text::{advice::Advice, folder};
+use muster_view::{
+    text::{advice::Advice, folder},
+    use_case::{
+        Outcome,
+        add_folder::{AddFolder, FolderAdded, is_same_place},
+    },
+};
+use schemars::JsonSchema;
+use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::{
+    UserConsent,
     failure::Failure,
     files::quote_for_shell,
     out::{CliOutput, end_sentence},
@@ -62,6 +70,14 @@ impl FolderCommand {
     }
 }
 
+/// A new folder, with the state of all folders.
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct FolderAddedToList {
+    #[serde(flatten)]
+    outcome: Outcome<FolderAdded>,
+    folders: Vec<Value>,
+}
+
 async fn add_folder(
     session: &CliSession,
     path: &Path,
@@ -69,37 +85,19 @@ async fn add_folder(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let workspace = session.synced_workspace()?.workspace.id;
-    let summary = match session.node().add_folder(workspace, path.to_owned(), kind).await {
-        Err(CommandError::Folder(FolderError::Unusable {
-            problem: FolderProblem::Missing,
-            ..
-        })) => {
-            let headline = format!("There is no folder {}", path.display());
-            return Err(Failure::failed(headline, "Create it or connect its drive, and try again"));
-        }
-        added => added?,
-    };
+    let case = AddFolder { workspace, path: path.to_owned(), kind, replaces: None };
+    let outcome = session.run(&case, UserConsent::Missing).await?;
+    out.describe(&outcome)?;
     let synced = session.synced_workspace()?;
-    let (name, place) = (&synced.workspace.name, path.display());
-    let has_backup = synced
-        .sync
-        .folders
-        .iter()
-        .any(|it| it.kind == FolderKind::Backup && is_same_place(&it.path, path));
     match kind {
-        FolderKind::Backup if !has_backup => {
-            out.line(format!("Your team shares {place}, so it stays a shared folder"))?;
-            out.note("It holds a complete copy of the organisation's data too. For a backup of your own, choose another folder.")?;
-        }
+        _ if kind != outcome.facts.kind => {}
         FolderKind::Shared => {
-            out.line(format!("“{name}” exchanges changes through {place} from now on"))?;
             out.note(
-                "Share this folder with your team. Members add it with `muster folder add PATH`; newcomers need a \
+                "Share this folder with your team. Members add it with `muster folder add PATH`; newcomers need an \
                  invitation from `muster invite`.",
             )?;
         }
         FolderKind::Backup => {
-            out.line(format!("“{name}” is backed up to {place} from now on"))?;
             let restore = format!("`muster restore {}`", quote_for_shell(path));
             out.note(if synced.workspace.may(Permission::ReplaceRecoveryCode).is_ok() {
                 format!("{restore} and the recovery code bring it back. Keep the code elsewhere.")
@@ -108,10 +106,7 @@ async fn add_folder(
             })?;
         }
     }
-    out.json(json!({
-        "added": path.display().to_string(), "kind": kind, "received": summary.received, "sent": summary.sent,
-        "folders": folders_json(&synced),
-    }))
+    out.json(FolderAddedToList { outcome, folders: folders_json(&synced) })
 }
 
 async fn list_folders(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
@@ -152,15 +147,6 @@ async fn remove_folder(
         ))?;
     }
     out.json(json!({ "removed": place.to_string() }))
-}
-
-/// Returns whether the user means the folder at `stored` by `path`, which may also be Muster's subfolder in it.
-fn is_same_place(stored: &Path, path: &Path) -> bool {
-    let resolve = |it: &Path| it.canonicalize().or_else(|_missing| std::path::absolute(it)).ok();
-    let is_subfolder = folder::name(path).starts_with(ROOT_PREFIX);
-    let around =
-        resolve(path).filter(|_| is_subfolder).and_then(|it| it.parent().map(Path::to_owned));
-    [resolve(path), around].contains(&resolve(stored))
 }
 
 /// Describes a folder in one line: its problem, or its place and state.

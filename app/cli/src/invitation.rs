@@ -5,7 +5,6 @@
 
 use std::{
     path::{Path, PathBuf},
-    sync::Arc,
     time::Duration,
 };
 
@@ -20,18 +19,23 @@ use muster_model::{
 use muster_sync::{
     node::{
         clock,
-        command::{CommandError, InvitePreview, JoinProgress, NetworkMode},
+        command::{CommandError, InvitePreview, NetworkMode},
     },
     ticket::{self, Ticket},
 };
 use muster_system::local_time;
-use muster_view::text::{
-    advice::{self, english_refusal},
-    folder::shared_folder,
-    i18n::tr,
-    labels, members, news,
+use muster_view::{
+    text::{
+        advice::{self, english_refusal},
+        folder::shared_folder,
+        i18n::tr,
+        labels, members,
+    },
+    use_case::join::{self, Join, JoinState, JoinWay},
 };
 use qrcode::{EcLevel, QrCode, render::unicode::Dense1x2};
+use schemars::JsonSchema;
+use serde::Serialize;
 use serde_json::json;
 
 use super::{
@@ -375,6 +379,14 @@ pub(super) struct JoinCommand {
     force: bool,
 }
 
+/// A file that asks to join.
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct JoinFileWritten {
+    #[serde(flatten)]
+    state: JoinState,
+    file: String,
+}
+
 impl JoinCommand {
     /// Returns whether the command connects to another device.
     pub(super) fn needs_network(&self) -> bool {
@@ -402,14 +414,22 @@ impl JoinCommand {
             return Err(Failure::usage(headline, remedy));
         }
         match self.join_by_network(session, ticket, out).await {
-            Ok(()) => out.note(format!(
-                "The team also uses the shared folder “{name}”. If you can open it: `muster folder add PATH`."
+            Ok(()) => out.note(
+                "Once you have joined, `muster folder add PATH` adds the team's shared folder.",
+            ),
+            Err(Failure::Command(
+                CommandError::Unreachable | CommandError::Network(_) | CommandError::Relay(_),
+            )) => Err(Failure::failed(
+                format!("{headline}, and no device answers on the network"),
+                remedy,
             )),
-            Err(Failure::Command(CommandError::Unreachable | CommandError::Network(_) | CommandError::Relay(_))) => {
-                Err(Failure::failed(format!("{headline}, and no device answers on the network"), remedy))
-            }
             Err(failure) => Err(failure),
         }
+    }
+
+    fn to_case(&self, ticket: Ticket, way: JoinWay) -> Join {
+        let device = self.device.clone().unwrap_or_else(device_name);
+        Join { ticket, name: self.me.clone().unwrap_or_default(), device, way }
     }
 
     /// Leaves a request in a shared folder. A later command finds the answer.
@@ -421,16 +441,22 @@ impl JoinCommand {
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
         let workspace = ticket.workspace;
-        if !session.has_just_joined(workspace) {
-            let name = self.me.clone().unwrap_or_default();
-            let device = self.device.clone().unwrap_or_else(device_name);
-            let asked = session.node().join_by_folder(ticket, name, device, path.to_owned()).await;
-            asked.map_err(|err| explain_rejoining(session, workspace, err.into()))?;
+        let case = self.to_case(ticket, JoinWay::Folder(path.to_owned()));
+        if session.has_just_joined(workspace)
+            && let Some(synced) = session.node_state().workspaces.get(&workspace)
+        {
+            // The news of the folder, which every command prints first, has the headline already.
+            let outcome = join::joined(&synced.workspace, &case.name);
+            outcome.warnings.iter().try_for_each(|it| out.note(it))?;
+            return out.json(outcome);
         }
+        let asked = session.run(&case, UserConsent::Missing).await;
+        let outcome = asked.map_err(|it| explain_rejoining(session, workspace, it))?;
         let node_state = session.node_state();
         let pending = node_state.pending_joins.iter().filter(|it| it.workspace == workspace);
         let Some(pending) = pending.max_by_key(|it| it.asked) else {
-            return print_joined(session, workspace, self.me.as_deref(), out);
+            out.describe(&outcome)?;
+            return out.json(outcome);
         };
         let advice = folder::explain_pending(pending);
         out.json(folder::pending_json(pending))?;
@@ -466,33 +492,31 @@ impl JoinCommand {
             Some(mode) => mode,
             None => ticket.required_mode(),
         };
-        note_relays(&ticket, mode, out)?;
         if self.look {
+            join::describe_relay(&ticket, mode).iter().try_for_each(|it| out.note(it))?;
             let preview = wait_for_reply(session.node().preview_ticket(ticket, mode), out).await?;
             return print_preview(&preview, out);
         }
-        let name = self.me.clone().unwrap_or_default();
-        let device = self.device.unwrap_or_else(device_name);
-        let workspace = ticket.workspace;
-        let progress =
-            match wait_for_reply(session.node().join(ticket, name, device, mode), out).await {
-                // Only the inviting device knows whether the ticket is for a new member, who needs a name.
-                Err(Failure::Command(CommandError::Ticket(why)))
-                    if self.me.is_none() && why == english_refusal(&Refusal::nameless_member()) =>
-                {
-                    let headline = "This invitation brings in a new member, who needs a name";
-                    return Err(Failure::usage(headline, "Add --me NAME"));
-                }
-                progress => progress.map_err(|it| explain_rejoining(session, workspace, it))?,
-            };
-        let words = match progress {
-            JoinProgress::Joined(_) => {
-                return print_joined(session, workspace, self.me.as_deref(), out);
+        let (workspace, case) = (ticket.workspace, self.to_case(ticket, JoinWay::Network(mode)));
+        let outcome = match wait_for_reply(session.run(&case, UserConsent::Missing), out).await {
+            // Only the inviting device knows whether the ticket is for a new member, who needs a name.
+            Err(Failure::Command(CommandError::Ticket(why)))
+                if self.me.is_none() && why == english_refusal(&Refusal::nameless_member()) =>
+            {
+                let headline = "This invitation brings in a new member, who needs a name";
+                return Err(Failure::usage(headline, "Add --me NAME"));
             }
-            JoinProgress::AwaitingApproval { words, .. } => words,
+            progress => progress.map_err(|it| explain_rejoining(session, workspace, it))?,
         };
-        out.json(json!({ "workspace": workspace, "joined": false, "verification_words": words }))?;
-        let headline = format!("An owner must admit you first. Your words are: {words}");
+        if outcome.facts.joined {
+            out.describe(&outcome)?;
+            if mode == NetworkMode::Lan {
+                out.note("`muster network off` switches the network off again.")?;
+            }
+            return out.json(outcome);
+        }
+        let headline = outcome.headline.clone();
+        out.json(outcome)?;
         let remedy = "Compare the words with the owner, then join again with the same invitation";
         Err(Failure::decision(headline, remedy))
     }
@@ -524,9 +548,10 @@ impl JoinCommand {
                 "Without --me, only an invitation for a further device of yours is accepted.",
             )?;
         }
-        out.json(json!({
-            "workspace": request.workspace, "joined": false, "verification_words": words, "file": path,
-        }))
+        out.json(JoinFileWritten {
+            state: JoinState::waiting(request.workspace, words),
+            file: file.to_string(),
+        })
     }
 }
 
@@ -573,24 +598,9 @@ fn note_former_members(workspace: &Workspace, out: &mut CliOutput) -> Result<(),
     ))
 }
 
-/// Names the relay or relays that packets go through, if they may leave this network.
-fn note_relays(ticket: &Ticket, mode: NetworkMode, out: &mut CliOutput) -> Result<(), Failure> {
-    match (mode, &ticket.relay) {
-        (NetworkMode::Relay, Some(relay)) => {
-            out.note(format!("The invitation leads through the inviter's own relay, {}", relay.url))
-        }
-        (NetworkMode::Public, _) => {
-            out.note("The invitation leads through the public relays of the company number 0")
-        }
-        (NetworkMode::Off | NetworkMode::Lan | NetworkMode::Loopback | NetworkMode::Relay, _) => {
-            Ok(())
-        }
-    }
-}
-
 /// Waits for the reply, and prints a notice if it takes longer than [`NOTICE_DELAY`].
-async fn wait_for_reply<T>(
-    request: impl Future<Output = Result<T, CommandError>>,
+async fn wait_for_reply<T, E: Into<Failure>>(
+    request: impl Future<Output = Result<T, E>>,
     out: &mut CliOutput,
 ) -> Result<T, Failure> {
     tokio::pin!(request);
@@ -603,54 +613,20 @@ async fn wait_for_reply<T>(
 }
 
 /// Adds the ways that need no relay to an error about the relay.
-fn explain_failed_join(err: CommandError) -> Failure {
-    let CommandError::Relay(problem) = err else { return err.into() };
+fn explain_failed_join(err: impl Into<Failure>) -> Failure {
+    let failure = err.into();
+    let Failure::Command(CommandError::Relay(problem)) = failure else { return failure };
     let advice::Advice { headline, remedy } = advice::on_relay_problem(problem);
     let otherwise = "Or join through your team's shared folder (`muster join INVITATION --folder PATH`), or with a request \
                      file (`--out FILE`)";
     Failure::failed(headline, format!("{remedy}. {otherwise}"))
 }
 
-/// Prints the joined workspace. `given_name` is the name from `--me`.
-fn print_joined(
-    session: &CliSession,
-    id: WorkspaceId,
-    given_name: Option<&str>,
-    out: &mut CliOutput,
-) -> Result<(), Failure> {
-    let joined = session.node_state().workspaces.get(&id).map(Arc::clone);
-    let workspace = joined.as_ref().map(|it| &it.workspace);
-    let name = workspace.map_or_else(String::new, |it| it.name.clone());
-    let role = workspace.and_then(|it| it.own_member()).map(|it| it.role);
-    // The news of the folder, which every command prints first, has said this already.
-    if let Some(workspace) = workspace.filter(|_| !session.has_just_joined(id)) {
-        out.line(describe_joined(workspace))?;
-    }
-    let me = workspace.and_then(|it| it.own_member()).map(|it| it.name.as_str());
-    if let (Some(me), Some(given_name)) = (me, given_name.map(str::trim))
-        && me != given_name
-    {
-        out.note(format!(
-            "The invitation is for a further device of {me}; the name {given_name} isn't used."
-        ))?;
-    }
-    if joined.as_ref().is_some_and(|it| it.sync.mode == NetworkMode::Lan) {
-        out.note(
-            "So that your answers reach the others, Muster may use this network for this organisation from now on. \
-             `muster network off` undoes this.",
-        )?;
-    }
-    out.json(json!({ "workspace": id, "name": name, "role": role, "joined": true }))
-}
-
 /// Names the joined workspace and the role in it. Adds a note if the review that the invitation was for no longer takes
 /// answers.
 pub(super) fn describe_joined(workspace: &Workspace) -> String {
-    let role = workspace.own_member().map(|it| labels::role_within(it.role));
-    let as_role = role.map_or_else(String::new, |it| format!(" as {it}"));
-    let missed = news::describe_missed_assignment(workspace, workspace.device);
-    let missed = missed.map_or_else(String::new, |it| format!("\n{it}"));
-    format!("You joined “{}”{as_role}{missed}", workspace.name)
+    let outcome = join::joined(workspace, "");
+    format!("{}\n{}", outcome.headline, outcome.paragraph()).trim_end().to_owned()
 }
 
 fn print_preview(preview: &InvitePreview, out: &mut CliOutput) -> Result<(), Failure> {
@@ -690,10 +666,7 @@ fn read_ticket(given: &str) -> Result<Ticket, Failure> {
 /// Finds the ticket in a text, such as a mail: the whole text, or the first word that is a ticket.
 fn find_ticket(bytes: &[u8]) -> Result<Ticket, Failure> {
     let (text, _) = muster_system::input_files::decode_text(bytes);
-    let as_ticket = text.parse();
-    let found =
-        as_ticket.or_else(|err| text.split_whitespace().find_map(|it| it.parse().ok()).ok_or(err));
-    found.map_err(|err| Failure::Failed(advice::on_ticket(err)))
+    join::parse_ticket(&text.replace('\r', "")).map_err(Failure::Failed)
 }
 
 #[cfg(test)]

@@ -9,25 +9,13 @@ use muster_model::{
     workspace::{Review, ReviewState, Workspace, participation::AnswerCount},
 };
 use muster_sync::{
-    node::state::{NodeEvent, NodeState, SyncedWorkspace},
+    node::state::{NodeEvent, NodeState},
     ticket,
 };
 use muster_system::local_time;
 use muster_view::{review::questions_below, text::labels};
 
 use super::{failure::Failure, out::CliOutput};
-
-/// Describes the number of other devices that have received the order to delete; `None` if nothing was
-/// deleted or there are no other devices.
-pub(super) fn destruction_progress(synced: &SyncedWorkspace) -> Option<String> {
-    let others = synced.sync.peers.len();
-    if synced.workspace.destroyed.is_empty() || others == 0 {
-        return None;
-    }
-    let reached = synced.sync.peers.values().filter(|it| it.has_everything).count();
-    let devices = if others == 1 { "other device" } else { "other devices" };
-    Some(format!("The order to destroy has reached {reached} of {others} {devices}"))
-}
 
 /// Names the people with answers that count although nothing is assigned to them; `None` if there are none.
 pub(super) fn unassigned(workspace: &Workspace, review: &Review) -> Option<String> {

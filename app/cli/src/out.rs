@@ -9,6 +9,7 @@ use std::{
     io::{self, IsTerminal as _, Write},
 };
 
+use muster_view::use_case::Outcome;
 use serde::Serialize;
 use serde_json::{Map, Value};
 use unicode_width::UnicodeWidthStr as _;
@@ -88,6 +89,13 @@ impl CliOutput {
             return Ok(());
         }
         Ok(writeln!(self.results, "{}", mask_control(&text.to_string()))?)
+    }
+
+    /// Prints the sentences of an outcome, with its warnings as notes.
+    pub fn describe<F>(&mut self, outcome: &Outcome<F>) -> Result<(), Failure> {
+        self.line(&outcome.headline)?;
+        outcome.details.iter().try_for_each(|it| self.line(it))?;
+        outcome.warnings.iter().try_for_each(|it| self.note(end_sentence(it)))
     }
 
     /// Prints the bytes of a file. Control characters are masked if standard output is a terminal.

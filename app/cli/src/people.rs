@@ -5,15 +5,19 @@ mod access;
 
 use clap::Subcommand;
 use muster_model::{
+    edit::Contact,
     ids::NodeId,
-    intent::{AddGuest, Assign, DecideRequest, RemoveMember, SetTeam},
+    intent::{AddGuests, Assign, DecideRequest, RemoveMember, SetTeam},
     names::is_same_name,
     rights::Permission,
     workspace::{JoinRequest, Member, Workspace},
 };
 use muster_sync::{node::state::SyncedWorkspace, ticket};
 use muster_system::local_time;
-use muster_view::text::{explain, folder, i18n::tr, labels, marked_devices, members, remarks};
+use muster_view::{
+    text::{explain, folder, i18n::tr, labels, marked_devices, members, remarks},
+    use_case::add_people::AddPeople,
+};
 use serde_json::{Value, json};
 
 use super::{
@@ -242,31 +246,23 @@ async fn add_guest(
 ) -> Result<(), Failure> {
     let before = session.synced_workspace()?;
     before.workspace.may(Permission::AddGuest)?;
-    let mut intent = AddGuest::suggested(&before.workspace, name);
+    let person = Contact { name: name.to_owned(), address: String::new() };
+    let mut intent = AddGuests::suggested(&before.workspace, vec![person]);
     if let Some(dimensions) = invitation::find_dimensions(&before.workspace, dimensions)? {
         intent.dimensions = dimensions;
     }
-    session.commit(&before.workspace, &intent, UserConsent::Missing).await?;
-    let synced = session.synced_workspace()?;
-    let entry_before = |it: &&Member| before.workspace.members.get(&it.id);
-    let is_added = |it: &&Member| {
-        it.guest && it.removed.is_none() && entry_before(it).is_none_or(|it| it.removed.is_some())
-    };
-    let Some(guest) = synced.workspace.members.values().find(is_added) else {
-        return out.line(format!("{} is a guest now", name.trim()));
-    };
-    let name = &guest.name;
-    let command = format!("`muster answer QUESTION LEVEL --for \"{name}\"`");
-    if entry_before(&guest).is_some() {
-        out.line(format!("{name} is a guest again, with the earlier answers: {command}"))?;
-        out.note(format!(
-            "Is it another {name}? Remove this one, and add the other with a surname or department."
-        ))?;
-    } else {
-        out.line(format!("{name} is a guest now: {command}"))?;
-    }
-    warn_of_namesakes(&synced.workspace).iter().try_for_each(|it| out.note(it))?;
-    out.json(json!({ "member": guest.id, "name": name }))
+    let outcome = session
+        .run(&AddPeople::new(&before.workspace, intent, Vec::new()), UserConsent::Missing)
+        .await?;
+    out.describe(&outcome)?;
+    out.note(format!(
+        "To record an answer: `muster answer QUESTION LEVEL --for \"{}\"`",
+        outcome.facts.name
+    ))?;
+    warn_of_namesakes(&session.synced_workspace()?.workspace)
+        .iter()
+        .try_for_each(|it| out.note(it))?;
+    out.json(outcome)
 }
 
 async fn set_team(

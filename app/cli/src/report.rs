@@ -7,19 +7,16 @@ use std::{
 };
 
 use clap::ValueEnum;
-use muster_formats::slide_template::SlideTemplate;
 use muster_report::{
-    EmptySections, ReportExtent, ReportFormat, ReportOptions, ReportSection, logo::Logo, template,
+    EmptySections, ReportExtent, ReportFormat, ReportOptions, ReportSection, logo::Logo,
+    share::ShareReport, template,
 };
-use muster_system::local_time;
-use muster_view::{
-    review::brief::plan_since_signing,
-    text::{i18n::tr, labels},
-};
+use muster_view::text::labels;
 use serde_json::json;
 
 use super::{
-    failure::Failure, files, language::LanguageOption, out::CliOutput, session::CliSession,
+    UserConsent, failure::Failure, files, language::LanguageOption, out::CliOutput,
+    session::CliSession,
 };
 
 /// Format of a report, as an argument.
@@ -103,69 +100,39 @@ impl ReportCommand {
     ) -> Result<(), Failure> {
         let file = &self.out;
         let format = self.chosen_format(file)?;
-        let options = ReportOptions {
-            template: self.read_template(session, format)?.map(Arc::new),
-            ..self.options()?
-        };
+        let mut options = self.options()?;
+        match &self.template {
+            Some(path) if format == ReportFormat::Pptx => {
+                let own =
+                    template::read_template(path).map_err(|err| Failure::Failed(err.advice()))?;
+                options.template = Some(Arc::new(own));
+            }
+            Some(_) => out.note("A template applies only to slides, so it is not used.")?,
+            None => {}
+        }
         let to_stdout = file.as_os_str() == "-";
         if !to_stdout {
             // This is checked first, because making the report can take minutes.
             files::check_can_write(file, self.force.into())?;
         }
         let context = session.context()?;
-        let source = muster_report::ReportSource {
-            workspace: context.workspace(),
-            review: &context.review,
-            framework: &context.framework,
+        let case = ShareReport {
+            workspace: Arc::clone(&context.synced.workspace),
+            review: context.review,
+            framework: context.framework,
+            options,
+            format,
+            template_dir: (!self.without_template).then(|| session.data_dir().to_owned()),
+            file: (!to_stdout).then(|| file.clone()),
+            overwrite: self.force.into(),
         };
-        let finished = muster_report::make_signed_report(session.node(), source, &options, format)
-            .await
-            .map_err(|err| Failure::Failed(err.advice()))?;
-        if let Some(why) = &finished.chart_error {
-            out.note(tr!("report-charts-in-words", why = why))?;
-        }
-        if self.record {
-            out.note(tr!("reports-record-notice"))?;
-        } else if let Some(it) =
-            plan_since_signing(source.workspace, source.review, local_time::today())
-        {
-            out.note(format!("{it} `muster result` shows where it stands today."))?;
-        }
-        let bytes = finished.bytes;
+        let outcome = session.run(&case, UserConsent::Missing).await?;
         if to_stdout {
-            return out.raw(&bytes);
+            outcome.warnings.iter().try_for_each(|it| out.note(it))?;
+            return out.raw(&outcome.facts.content);
         }
-        files::write_file(file, &bytes, self.force.into())?;
-        out.line(format!("{} is in {}: {}", format.name(), file.display(), finished.counts))?;
-        if options.template.is_some() {
-            out.note("It uses your own template.")?;
-        } else if self.template.is_some() {
-            out.note("A template applies only to slides, so it was not used.")?;
-        }
-        if context.review.shareable().is_err() {
-            out.note(
-                "This review is blind, and its answers haven't been shown to all: the file has no result, and no answers of others.",
-            )?;
-        }
-        out.json(json!({
-            "record": self.record,
-            "file": file.display().to_string(), "extension": format.extension(), "bytes": bytes.len(),
-            "parts": finished.counts.parts, "questions": finished.counts.questions, "answers": finished.counts.answers,
-        }))
-    }
-
-    /// Reads the given template, or the one in the data directory. Only slides have one.
-    fn read_template(
-        &self,
-        session: &CliSession,
-        format: ReportFormat,
-    ) -> Result<Option<SlideTemplate>, Failure> {
-        if format != ReportFormat::Pptx || self.without_template {
-            return Ok(None);
-        }
-        let path = self.template.clone().or_else(|| template::find_default(session.data_dir()));
-        let read = path.as_deref().map(template::read_template).transpose();
-        read.map_err(|err| Failure::Failed(err.advice()))
+        out.describe(&outcome)?;
+        out.json(outcome)
     }
 
     fn chosen_format(&self, file: &Path) -> Result<ReportFormat, Failure> {

@@ -6,17 +6,16 @@ use muster_model::workspace::{Member, Workspace};
 use muster_sync::{
     bundle::{BundleCover, LockKind, Passphrase},
     identity::RecoverySecret,
-    node::{
-        command::{CommandError, RestoreRequest, RestoreSource},
-        state::SyncedWorkspace,
-    },
+    node::command::{CommandError, RestoreRequest, RestoreSource},
     replica::RestoreError,
 };
-use muster_view::text::{advice, i18n::tr, labels, restore::RestoreSummary};
-use serde_json::json;
+use muster_view::{
+    text::{advice, i18n::tr},
+    use_case::restore::{Restore, RestoreSummary},
+};
 
 use super::{
-    bundle::read_bundle, failure::Failure, files, out::CliOutput, session::CliSession,
+    UserConsent, bundle::read_bundle, failure::Failure, files, out::CliOutput, session::CliSession,
     workspace::device_name,
 };
 
@@ -100,15 +99,21 @@ impl RestoreCommand {
         self.ask_for_secrets(&mut source, out)?;
         let device = self.device.unwrap_or_else(device_name);
         let request = RestoreRequest { source, code, owner: self.me, device };
-        let workspace = match session.node().restore(request).await {
-            Err(err @ CommandError::Restore(RestoreError::WhichOwner(_))) => {
+        let outcome = match session.run(&Restore(request), UserConsent::Missing).await {
+            Err(Failure::Command(err @ CommandError::Restore(RestoreError::WhichOwner(_)))) => {
                 return Err(Failure::decision(advice::on_command(&err).headline, "Add --me NAME"));
             }
             restored => restored?,
         };
-        let restored = session.node_state().workspaces.get(&workspace).cloned();
-        let restored = restored.ok_or(CommandError::NoWorkspace)?;
-        print_restored(session, &*super::safety::finish_backup(session, restored).await, out)
+        out.describe(&outcome)?;
+        let restored = session.node_state().workspaces.get(&outcome.facts.workspace).cloned();
+        let synced =
+            super::safety::finish_backup(session, restored.ok_or(CommandError::NoWorkspace)?).await;
+        super::safety::print_status(session, &synced, out)?;
+        if !outcome.facts.is_incomplete {
+            advise_revocation(&synced.workspace, &outcome.facts, out)?;
+        }
+        out.json(outcome)
     }
 
     /// Reads the bundle or parses the address. This comes first, so that no code is typed in vain.
@@ -153,35 +158,6 @@ impl RestoreCommand {
         }
         Ok(())
     }
-}
-
-/// Prints the content of the restored workspace, what it lacks, and the next step.
-fn print_restored(
-    session: &CliSession,
-    synced: &SyncedWorkspace,
-    out: &mut CliOutput,
-) -> Result<(), Failure> {
-    let workspace = &synced.workspace;
-    let me = workspace.own_member().map_or("", |it| it.name.as_str());
-    out.line(format!("“{}” is restored. You are {me}, an owner", workspace.name))?;
-    let summary = RestoreSummary::new(synced);
-    for sentence in summary.sentences() {
-        out.line(sentence)?;
-    }
-    super::safety::print_status(session, synced, out)?;
-    for review in workspace.reviews.values() {
-        if let Some(note) = labels::sealed_note(workspace, review) {
-            out.note(format!("“{}”: {note}", review.title))?;
-        }
-    }
-    if !summary.is_incomplete {
-        advise_revocation(workspace, &summary, out)?;
-    }
-    out.json(json!({
-        "workspace": workspace.id, "name": workspace.name, "member": workspace.me, "role": workspace.own_member().map(|it| it.role),
-        "latest_change": summary.latest_change, "files_missing": summary.files_missing,
-        "is_incomplete": summary.is_incomplete,
-    }))
 }
 
 /// Advises the user to revoke their earlier devices if they are lost.

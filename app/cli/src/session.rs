@@ -5,6 +5,7 @@
 
 mod closing;
 mod received;
+pub(crate) mod use_case;
 
 use std::{
     convert::Infallible,

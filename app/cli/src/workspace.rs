@@ -26,7 +26,7 @@ use super::{
     UserConsent, correct,
     failure::Failure,
     files::{self, Overwrite},
-    find, folder, notes,
+    find, folder,
     out::CliOutput,
     safety,
     session::CliSession,
@@ -413,7 +413,7 @@ async fn remove_workspace(
     let workspace = synced.workspace.id;
     find::check_full_name("organisation", name, &synced.workspace.name, &workspace.short())?;
     muster_demo::may_delete(&synced.workspace)?;
-    let destruction_progress = notes::destruction_progress(&synced);
+    let destruction_progress = muster_report::destroy::describe_progress(&synced);
     if consent == UserConsent::Missing {
         let lost = match synced.sync.only_here {
             0 => "Others have all of your changes".to_owned(),

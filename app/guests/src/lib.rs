@@ -1,4 +1,5 @@
 //! People who answer without Muster: requests to them, their replies, and the room in which they answer on their phones.
 
+pub mod ask;
 pub mod intake;
 pub mod room;

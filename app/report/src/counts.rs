@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use muster_view::text::i18n::tr;
+
 use super::{
     document::Document,
     options::{ReportOptions, ReportSection},
@@ -25,16 +27,13 @@ pub struct ReportCounts {
 
 impl fmt::Display for ReportCounts {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let all = [
-            (self.parts, "part", "parts"),
-            (self.questions, "question", "questions"),
-            (self.answers.filter(|it| *it > 0), "answer", "answers"),
-            (self.pages, "page", "pages"),
+        let parts = [
+            self.parts.map(|n| tr!("report-count-parts", n = n)),
+            self.questions.map(|n| tr!("report-count-questions", n = n)),
+            self.answers.filter(|n| *n > 0).map(|n| tr!("report-count-answers", n = n)),
+            self.pages.map(|n| tr!("report-count-pages", n = n)),
         ];
-        let parts = all.into_iter().filter_map(|(n, one, many)| Some((n?, one, many)));
-        let parts: Vec<String> =
-            parts.map(|(n, one, many)| muster_view::text::labels::count(n, one, many)).collect();
-        f.write_str(&parts.join(", "))
+        f.write_str(&parts.into_iter().flatten().collect::<Vec<_>>().join(", "))
     }
 }
 

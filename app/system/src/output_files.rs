@@ -14,6 +14,37 @@ use tempfile::NamedTempFile;
 /// Maximum number of characters before and after the last dot of a [`portable_name`].
 const MAX_NAME: usize = 60;
 
+/// Whether an existing file may be replaced.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Overwrite {
+    Never,
+    /// The user has agreed, in the file dialog or with `--force`.
+    Allowed,
+}
+
+impl From<bool> for Overwrite {
+    fn from(force: bool) -> Self {
+        if force { Self::Allowed } else { Self::Never }
+    }
+}
+
+/// Writes to a path that the user has named. A symbolic link is followed, so that it is kept. Pipes and devices are
+/// written directly.
+///
+/// # Errors
+///
+/// [`io::ErrorKind::AlreadyExists`] if there is a file that may not be replaced.
+pub fn save_file(path: &Path, bytes: &[u8], overwrite: Overwrite) -> io::Result<()> {
+    if crate::input_files::is_stream(path) {
+        let mut stream = fs::OpenOptions::new().write(true).open(path)?;
+        return stream.write_all(bytes).and_then(|()| stream.flush());
+    }
+    if overwrite == Overwrite::Never && path.symlink_metadata().is_ok() {
+        return Err(io::ErrorKind::AlreadyExists.into());
+    }
+    write_file(&crate::symlink::resolve_links(path)?, bytes)
+}
+
 /// Writes or replaces the file at `path`.
 pub fn write_file(path: &Path, bytes: &[u8]) -> io::Result<()> {
     let (_, new) = write_beside(path, bytes)?.keep()?;

@@ -1,5 +1,5 @@
 //! Everything that users read, for the window, the command line and reports: texts in each language, views of a review,
-//! and charts.
+//! charts, and the use cases with their doubts and outcomes.
 //!
 //! **Invariant:** nothing here depends on a toolkit or on a parser of arguments.
 
@@ -9,3 +9,4 @@ pub mod file_kind;
 pub mod library;
 pub mod review;
 pub mod text;
+pub mod use_case;

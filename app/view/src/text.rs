@@ -25,7 +25,6 @@ pub mod promise;
 pub mod recording;
 pub mod refusal;
 pub mod remarks;
-pub mod restore;
 pub mod result_json;
 pub mod rich_text;
 pub mod safety;

@@ -76,7 +76,7 @@ pub enum Effect {
     /// Shows a message with a headline and a remedy.
     ShowMessage(ToastKind, String, String),
     /// Shows a headline and a sentence about the change before it, with a button that undoes the change.
-    ShowUndoable(&'static str, String),
+    ShowUndoable(String, String),
     /// Shows a message with a headline and a remedy about the file that was saved at this path, and offers to open it.
     ShowSavedFile(PathBuf, String, String),
     /// Opens a file in the program that the desktop uses for it.

@@ -77,6 +77,12 @@ fn choose_save_path(ctx: &Context, name: &str) -> Box<dyn FnOnce() -> Option<Pat
     choose_path(ctx, tr!("files-save-title"), PathKind::NewFile(name.to_owned()))
 }
 
+/// Lets the user choose where to save a file, and returns the path.
+pub fn choose_new_file(ctx: &Context, name: &str) -> Task<PathBuf, String> {
+    let wait_for_path = choose_save_path(ctx, name);
+    Task::spawn(ctx.clone(), move || wait_for_path().map(Ok))
+}
+
 /// Lets the user choose where to save a file, then makes its content and writes it. `make` also returns a value for the
 /// caller.
 pub fn save_with<T: Send + 'static>(

@@ -25,6 +25,7 @@ pub mod packs;
 pub mod question_list;
 pub mod rights;
 pub(crate) mod table_mapping;
+pub mod use_case;
 
 use std::{mem::swap, sync::Arc};
 
@@ -84,6 +85,8 @@ pub struct SharedDrafts {
     pub evidence: evidence::EvidenceDraft,
     /// The frameworks on this device.
     pub packs: packs::FrameworkPacks,
+    /// Use cases that are being carried out, in any workspace.
+    pub cases: use_case::RunningCases,
 }
 
 impl SharedDrafts {
@@ -92,6 +95,8 @@ impl SharedDrafts {
         swap(self, other);
         // Copies that other programs have open belong to the device.
         swap(&mut self.evidence, &mut other.evidence);
+        // Each use case knows its workspace.
+        swap(&mut self.cases, &mut other.cases);
     }
 }
 

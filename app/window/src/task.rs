@@ -11,9 +11,12 @@ use std::{
 };
 
 use muster_sync::{bundle::BundleError, node::command::CommandError};
-use muster_view::text::{
-    advice::{self, Advice},
-    i18n::tr,
+use muster_view::{
+    text::{
+        advice::{self, Advice},
+        i18n::tr,
+    },
+    use_case::CaseError,
 };
 
 /// Work in progress, or its result. Only [`Self::poll`] and [`Self::take`] notice that it has ended.
@@ -149,6 +152,21 @@ impl<T> Responder<T> {
     /// Ends the task with `result`. Returns `false` if the task was dropped, so that the result is discarded.
     pub fn respond(self, result: Result<T, Advice>) -> bool {
         self.0.try_send(Some(result)).is_ok()
+    }
+}
+
+/// Returns advice about a use case that was refused or has failed.
+pub fn case_advice(err: CaseError) -> Advice {
+    match err {
+        CaseError::Node(err) => window_advice(&err),
+        CaseError::FileExists(path) => Advice::new(
+            tr!(
+                "ask-sheet-exists",
+                name = path.file_name().unwrap_or_default().display().to_string()
+            ),
+            "",
+        ),
+        CaseError::Other(advice) => advice,
     }
 }
 

@@ -10,6 +10,11 @@ collect-add-found = { $n ->
 }
 collect-add-first = Geben Sie zuerst einen Namen ein
 collect-add-taken = { $names } nehmen schon teil oder stehen doppelt in der Liste
+collect-add-returns = { $name } war schon einmal Gast und kehrt mit den früheren Antworten zurück
+collect-add-returns-remedy = Ergänzen Sie bei einer anderen Person dieses Namens den Nachnamen oder die Abteilung.
+collect-added-one = { $name } ist jetzt Gast
+collect-added-several = { $n } Gäste wurden hinzugefügt
+collect-added-again = { $name } ist wieder Gast, mit den früheren Antworten
 collect-add-way = Wie sie antworten
 collect-add-more = Weitere Optionen
 collect-add-role = Rolle

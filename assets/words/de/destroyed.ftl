@@ -30,3 +30,10 @@ destroyed-where-first = Wählen Sie zuerst einen Ordner oder „Ohne Export“
 destroyed-underway = Es wird geschrieben
 destroyed-writing = Wird geschrieben: { $file }
 destroyed-written = Geschrieben in { $folder }
+destroyed-done = Der Inhalt von „{ $title }“ ist auf diesem Gerät vernichtet
+destroyed-partly = Der Inhalt von „{ $title }“ ist noch nicht vollständig vernichtet
+destroyed-others = Jedes Gerät vernichtet seine Kopie, sobald es den Auftrag erhält
+destroyed-reached = Der Auftrag zur Vernichtung hat { $reached } von { $n } { $n ->
+    [one] anderen Gerät
+   *[other] anderen Geräten
+} erreicht

@@ -78,7 +78,14 @@ join-folder-cancel-title = Die Anfrage zurückziehen?
 join-folder-cancel-means = Muster entfernt sie aus dem Ordner. Sie können später auf diesem Computer mit derselben Einladung erneut anfragen.
 join-folder-cancel-not = Weiter warten
 join-folder-cancel = Anfrage zurückziehen
-join-folder-joined = Sie sind { $name } beigetreten
+join-done = Sie sind „{ $name }“ beigetreten
+join-done-as = Sie sind „{ $name }“ beigetreten (Rolle: { $role })
+join-done-waiting = Ihre Anfrage muss erst angenommen werden. Ihre Wörter lauten: { $words }
+join-done-network = Damit Ihre Antworten ankommen, darf Muster für diese Organisation ab jetzt dieses Netzwerk nutzen
+join-done-folder = Das Team nutzt auch den geteilten Ordner „{ $name }“. Fügen Sie ihn hinzu, wenn Sie Zugriff darauf haben
+join-done-other-name = Die Einladung gilt für ein weiteres Gerät von { $me }; der Name { $typed } wird nicht verwendet
+join-through-relay = Die Einladung führt über das eigene Relay der einladenden Person, { $url }
+join-through-public = Die Einladung führt über die öffentlichen Relays der Firma number 0
 
 join-file = Per Datei beitreten
 join-file-about =

@@ -28,7 +28,6 @@ people-folder-choose-shared = Geteilten Ordner wählen
 people-folder-choose-backup = Sicherungsordner wählen
 people-folder-choosing = Die Ordnerauswahl ist geöffnet
 people-folder-adding = Der Ordner „{ $name }“ wird eingerichtet
-people-folder-added = Muster verwendet jetzt den Ordner „{ $name }“
 people-folder-syncing = Abgleich mit dem Ordner läuft
 people-folder-nothing-new = Nichts Neues im Ordner
 people-folder-moved = { $n ->

@@ -35,8 +35,8 @@ welcome-restore-owner-hint = Nur nötig, wenn mehrere Personen zur Leitung gehö
 welcome-restore-choose-first = Wählen Sie zuerst eine Sicherung oder geben Sie eine Adresse ein
 welcome-restore-button = Wiederherstellen
 welcome-restoring = Wird wiederhergestellt …
-welcome-restored = Die Daten der Organisation sind wiederhergestellt
 welcome-restored-holds = Inhalt: { $people }, { $reviews }, { $answers } und { $files }
+welcome-restored = „{ $name }“ ist wiederhergestellt. Dieses Gerät gehört jetzt zu { $me }
 welcome-restored-files =
     { $n ->
         [one] { $n } angehängte Datei

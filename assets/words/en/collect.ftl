@@ -10,6 +10,11 @@ collect-add-found = { $n ->
 }
 collect-add-first = Enter a name first
 collect-add-taken = { $names } are in the review already, or twice in the list
+collect-add-returns = { $name } was a guest before, and comes back with the earlier answers
+collect-add-returns-remedy = Another person of this name needs a surname or a department added.
+collect-added-one = { $name } is a guest now
+collect-added-several = { $n } guests were added
+collect-added-again = { $name } is a guest again, with the earlier answers
 collect-add-way = How they answer
 collect-add-more = More options
 collect-add-role = Role

@@ -28,3 +28,10 @@ destroyed-where-first = Choose a folder first, or skip the export
 destroyed-underway = Export in progress
 destroyed-writing = Exporting: { $file }
 destroyed-written = Exported to { $folder }
+destroyed-done = The content of “{ $title }” is destroyed on this device
+destroyed-partly = The content of “{ $title }” is not completely destroyed yet
+destroyed-others = Each device destroys its copy as soon as it receives the order
+destroyed-reached = The order to destroy has reached { $reached } of { $n } { $n ->
+    [one] other device
+   *[other] other devices
+}

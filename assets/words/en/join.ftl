@@ -78,7 +78,14 @@ join-folder-cancel-title = Cancel your request?
 join-folder-cancel-means = Muster takes it out of the folder. You can ask again later with the same invitation, on this computer.
 join-folder-cancel-not = Keep waiting
 join-folder-cancel = Cancel the request
-join-folder-joined = You have joined { $name }
+join-done = You joined “{ $name }”
+join-done-as = You joined “{ $name }” as { $role }
+join-done-waiting = An owner must admit you first. Your words are: { $words }
+join-done-network = So that your answers reach the others, Muster may use this network for this organisation from now on
+join-done-folder = The team also uses the shared folder “{ $name }”. Add it if you can open it
+join-done-other-name = The invitation is for a further device of { $me }; the name { $typed } isn't used
+join-through-relay = The invitation leads through the inviter's own relay, { $url }
+join-through-public = The invitation leads through the public relays of the company number 0
 
 join-file = Join by file
 join-file-about =

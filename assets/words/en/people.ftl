@@ -28,7 +28,6 @@ people-folder-choose-shared = Choose the shared folder
 people-folder-choose-backup = Choose the backup folder
 people-folder-choosing = The folder dialog is open
 people-folder-adding = Setting up the folder “{ $name }”
-people-folder-added = Muster now uses the folder “{ $name }”
 people-folder-syncing = Syncing with the folder
 people-folder-nothing-new = Nothing new in the folder
 people-folder-moved = { $n ->

@@ -35,8 +35,8 @@ welcome-restore-owner-hint = Yours; only needed if there are several owners
 welcome-restore-choose-first = Choose a backup or enter an address first
 welcome-restore-button = Restore
 welcome-restoring = Restoring…
-welcome-restored = The organisation's data is restored
 welcome-restored-holds = It holds { $people }, { $reviews }, { $answers } and { $files }
+welcome-restored = “{ $name }” is restored. You are { $me }, an owner
 welcome-restored-files =
     { $n ->
         [one] { $n } attached file

@@ -1,11 +1,12 @@
-//! Adding a guest, and the dimensions that any new person answers.
+//! Adding guests, and the dimensions that any new person answers.
 
-use super::{EditPlan, Intent, IntentContext};
+use super::{Assign, EditPlan, Intent, IntentContext, RevokeInvitation};
 use crate::{
+    answer::AnswerRoute,
     control::op::Secrecy,
-    edit::{Edit, GuestEdit},
+    edit::{Contact, Edit, GuestEdit},
     framework::Framework,
-    ids::NodeId,
+    ids::{InviteId, NodeId, ReviewId},
     names::{checked_name, is_same_name},
     refusal::{NamedItem, Refusal},
     rights::Permission,
@@ -54,6 +55,63 @@ impl Intent for AddGuest {
             return Err(Refusal::StrictHasNoGuests);
         }
         Ok(EditPlan::new(context, vec![Edit::Guest(GuestEdit::Add { name, dimensions })]))
+    }
+}
+
+/// Adds several guests with the way in which they answer: all of them, or none.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AddGuests {
+    /// People with different names. Their addresses are kept only together with a route.
+    pub people: Vec<Contact>,
+    /// Dimensions that each answers in every open review.
+    pub dimensions: Vec<NodeId>,
+    /// The way in which they answer a review; `None` leaves it open.
+    pub route: Option<(ReviewId, AnswerRoute)>,
+    /// An invitation that is revoked, because its recipient becomes a guest instead.
+    pub replaces: Option<InviteId>,
+}
+
+impl AddGuests {
+    /// Adds guests with the dimensions of [`AddGuest::suggested`], and without a route.
+    pub fn suggested(workspace: &Workspace, people: Vec<Contact>) -> Self {
+        let dimensions = AddGuest::suggested(workspace, "").dimensions;
+        Self { people, dimensions, route: None, replaces: None }
+    }
+
+    /// Returns the intent that takes the user's own questions away if they begin with interviews: an assessor isn't
+    /// one of the respondents.
+    fn unassign_interviewer(&self, workspace: &Workspace) -> Option<Assign> {
+        let (id, route) = self.route?;
+        let (review, member) = (workspace.reviews.get(&id)?, workspace.me?);
+        let has_answers = review.lanes.get(&member).is_some_and(|it| !it.answers.is_empty());
+        let is_first = workspace.is_alone() && self.replaces.is_none();
+        if route != AnswerRoute::Interview || !is_first || has_answers {
+            return None;
+        }
+        let remove = review.assignments.get(&member)?.iter().cloned().collect();
+        Some(Assign { review: id, member, add: Vec::new(), remove })
+    }
+}
+
+impl Intent for AddGuests {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let mut plan =
+            Vec::from_iter(self.unassign_interviewer(context.workspace)).plan(context)?;
+        let mut guests: Vec<Contact> = Vec::new();
+        for person in &self.people {
+            let guest = AddGuest { name: person.name.clone(), dimensions: self.dimensions.clone() };
+            plan = plan.then(guest.plan(context)?);
+            let name = checked_name(&person.name, NamedItem::Member)?;
+            if guests.iter().any(|it| is_same_name(&it.name, &name)) {
+                return Err(Refusal::name_taken(NamedItem::Member, &name));
+            }
+            guests.push(Contact { name, address: person.address.clone() });
+        }
+        if let Some((review, route)) = self.route {
+            context.workspace.may(Permission::AskGuests(review))?;
+            plan.edits.push(Edit::Guest(GuestEdit::SetRoute { review, route, guests }));
+        }
+        Ok(plan.then(Vec::from_iter(self.replaces.map(RevokeInvitation)).plan(context)?))
     }
 }
 

@@ -44,14 +44,7 @@ pub struct Corrections {
 
 impl Intent for Corrections {
     fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
-        let names = self.names.iter().map(|it| it.plan(context));
-        let mut all = EditPlan::default();
-        for plan in names.chain(self.due.map(|it| it.plan(context))) {
-            let EditPlan { edits, cautions } = plan?;
-            all.edits.extend(edits);
-            all.cautions.extend(cautions);
-        }
-        Ok(all)
+        Ok(self.names.plan(context)?.then(Vec::from_iter(self.due).plan(context)?))
     }
 }
 

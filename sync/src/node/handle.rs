@@ -275,28 +275,20 @@ impl NodeHandle {
         self.run_in(workspace, |open| open.attach_file(attached)).await
     }
 
-    /// Keeps the facilitator's own opening for requests, and returns all requests.
-    pub async fn record_opening(
-        &self,
-        workspace: WorkspaceId,
-        review: ReviewId,
-        opening: String,
-    ) -> Result<Arc<RequestBook>, CommandError> {
-        self.run_in(workspace, move |open| {
-            open.write(|it| it.record_opening(review, &opening, clock::now())).map(Arc::new)
-        })
-        .await
-    }
-
-    /// Records that members are asked for their answers by mail, sheet or web page, and returns all requests.
+    /// Records that members are asked for their answers by mail, sheet or web page, and returns all requests. `opening`
+    /// replaces the facilitator's own words with which requests begin.
     pub async fn record_requests(
         &self,
         workspace: WorkspaceId,
         review: ReviewId,
         asked: Vec<AskedMember>,
+        opening: Option<String>,
     ) -> Result<Arc<RequestBook>, CommandError> {
         self.run_in(workspace, move |open| {
-            open.write(|it| it.record_requests(review, &asked, clock::now())).map(Arc::new)
+            open.write(|it| {
+                it.record_with_opening(review, &asked, opening.as_deref(), clock::now())
+            })
+            .map(Arc::new)
         })
         .await
     }
@@ -418,6 +410,20 @@ impl NodeHandle {
         let ticket = self.run(move |actor| actor.make_ticket(workspace, invitation)).await?;
         self.folder_turns.ask_for_turn(Urgency::Now);
         Ok(ticket)
+    }
+
+    /// Makes a ticket for each of `invitations`, in their order. One transaction writes `plan` and all invitations.
+    pub async fn make_tickets(
+        &self,
+        workspace: WorkspaceId,
+        plan: EditPlan,
+        invitations: Vec<PlannedInvitation>,
+    ) -> Result<Vec<Ticket>, CommandError> {
+        let tickets = self
+            .run(move |actor| actor.make_tickets(workspace, plan.into_edits(), invitations))
+            .await?;
+        self.folder_turns.ask_for_turn(Urgency::Now);
+        Ok(tickets)
     }
 
     /// Asks the hosts of a ticket about its workspace, without joining.

@@ -12,12 +12,15 @@ use std::collections::BTreeSet;
 
 use data_encoding::BASE64;
 use muster_model::{
+    answer::AnswerRoute,
     control::{
         fold::{ControlState, RejectReason},
         op::{DeviceCard, Role},
     },
     document::BoardEdit,
+    edit::Contact,
     ids::{AssessmentId, DeviceId, KeyId, ReviewId},
+    names::is_same_name,
     refusal::Refusal,
     time::Timestamp,
 };
@@ -74,20 +77,6 @@ impl Replica {
         book
     }
 
-    /// Keeps the text with which requests begin from now on, with the assessment of `review`. An empty text restores the
-    /// default.
-    pub fn record_opening(
-        &mut self,
-        review: ReviewId,
-        opening: &str,
-        now: Timestamp,
-    ) -> Result<RequestBook, WriteError> {
-        let batch =
-            RequestBatch { opening: Some(opening.trim().to_owned()), ..RequestBatch::default() };
-        self.in_transaction(|it| it.write_batch(review, batch, now))?;
-        Ok(self.request_book())
-    }
-
     /// Makes sure that each of `asked` has a request in `review`, and that the review has a key for web pages.
     ///
     /// A member keeps their code, unless the address changes or the code is [exposed](RequestExposure).
@@ -97,11 +86,56 @@ impl Replica {
         asked: &[AskedMember],
         now: Timestamp,
     ) -> Result<RequestBook, WriteError> {
-        let requests = self.missing_requests(review, asked)?;
-        let notes = asked.iter().filter_map(|it| it.to_note(review, now)).collect();
-        let batch = RequestBatch { requests, notes, ..RequestBatch::default() };
+        self.record_with_opening(review, asked, None, now)
+    }
+
+    /// Like [`Self::record_requests`]. The same entry keeps `opening`, the text with which requests begin from now on. An
+    /// empty text restores the default.
+    pub fn record_with_opening(
+        &mut self,
+        review: ReviewId,
+        asked: &[AskedMember],
+        opening: Option<&str>,
+        now: Timestamp,
+    ) -> Result<RequestBook, WriteError> {
+        let opening = opening.map(|it| it.trim().to_owned());
+        let batch = RequestBatch { opening, ..self.new_batch(review, asked, now)? };
         self.in_transaction(|it| it.write_batch(review, batch, now))?;
         Ok(self.request_book())
+    }
+
+    /// Keeps route and addresses of `guests`, in the running transaction.
+    pub(super) fn write_routes(
+        &mut self,
+        review: ReviewId,
+        route: AnswerRoute,
+        guests: Vec<Contact>,
+        now: Timestamp,
+    ) -> Result<(), WriteError> {
+        let mut asked = Vec::new();
+        for Contact { name, address } in guests {
+            let mut members =
+                self.control().members.values().filter(|it| it.guest && it.removed.is_none());
+            let member = members
+                .find(|it| is_same_name(&it.name, &name))
+                .ok_or(Refusal::AssignedStranger)?
+                .id;
+            let address = (!address.is_empty()).then_some(address);
+            asked.push(AskedMember { member, address, route: Some(route), is_sent: false });
+        }
+        let batch = self.new_batch(review, &asked, now)?;
+        self.write_batch(review, batch, now)
+    }
+
+    fn new_batch(
+        &self,
+        review: ReviewId,
+        asked: &[AskedMember],
+        now: Timestamp,
+    ) -> Result<RequestBatch, WriteError> {
+        let requests = self.missing_requests(review, asked)?;
+        let notes = asked.iter().filter_map(|it| it.to_note(review, now)).collect();
+        Ok(RequestBatch { requests, notes, ..RequestBatch::default() })
     }
 
     fn write_batch(

@@ -65,6 +65,9 @@ impl Replica {
     pub(super) fn edit_guest(&mut self, edit: GuestEdit, now: Timestamp) -> WriteResult {
         match edit {
             GuestEdit::Add { name, dimensions } => self.add_guest(&name, &dimensions, now),
+            GuestEdit::SetRoute { review, route, guests } => {
+                self.write_routes(review, route, guests, now).map(|()| Vec::new())
+            }
             GuestEdit::Answer { guest, review, answers, route, date } => {
                 let by = self.me().ok_or(Refusal::NotAdmitted)?;
                 let answers = with_recording(

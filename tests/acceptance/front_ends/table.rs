@@ -8,7 +8,7 @@ use tempfile::TempDir;
 pub(super) struct Table {
     fixtures: Vec<Fixture>,
     pub(super) rows: Vec<Row>,
-    /// Intents that only one front end offers.
+    /// Intents that only one front end offers, or that a row can't play.
     pub(super) one_sided: Vec<String>,
     /// Fields of the snapshot that aren't compared.
     pub(super) ignored: Vec<String>,
@@ -52,6 +52,9 @@ pub(super) enum Step {
     Key(String),
     Drop(String),
     Confirm(String),
+    Accept(String),
+    Noted(String),
+    Outcome(String),
     Stored(Vec<String>),
     Disabled(String),
     Shown,
@@ -73,7 +76,8 @@ impl Table {
                     table.fixtures.push(Fixture::parse(name, Some(base), &body));
                 }
                 ["row", ref title @ ..] => table.rows.push(Row::parse(title.join(" "), &body)),
-                ["only", "window" | "command", intent, _reason] => {
+                ["only", "window" | "command", intent, _reason]
+                | ["elsewhere", intent, _reason] => {
                     table.one_sided.push(intent.to_owned());
                 }
                 ["ignore", ref fields @ ..] => table.ignored.extend(owned(fields)),
@@ -128,7 +132,13 @@ impl Row {
         }
         let has_outcome = matches!(
             row.steps.last(),
-            Some(Step::Stored(_) | Step::Disabled(_) | Step::Shown | Step::Absent(_))
+            Some(
+                Step::Stored(_)
+                    | Step::Outcome(_)
+                    | Step::Disabled(_)
+                    | Step::Shown
+                    | Step::Absent(_)
+            )
         );
         assert!(has_outcome && !row.commands.is_empty(), "incomplete row: {}", row.title);
         row
@@ -140,11 +150,15 @@ impl Row {
 
     /// Returns whether the use case is carried out, and not refused.
     pub(super) fn stores(&self) -> bool {
-        self.steps.iter().any(|it| matches!(it, Step::Stored(_)))
+        self.steps.iter().any(|it| matches!(it, Step::Stored(_) | Step::Outcome(_)))
     }
 
-    pub(super) fn has_cautions(&self) -> bool {
-        self.steps.iter().any(|it| matches!(it, Step::Confirm(_)))
+    /// Returns the option that settles the row's cautions or guesses, if it has any.
+    pub(super) fn consent(&self) -> Option<&'static str> {
+        if self.steps.iter().any(|it| matches!(it, Step::Accept(_))) {
+            return Some("--accept");
+        }
+        self.steps.iter().any(|it| matches!(it, Step::Confirm(_))).then_some("--yes")
     }
 }
 
@@ -157,6 +171,9 @@ impl Step {
             ["key", keys] => Self::Key(keys.into()),
             ["drop", file] => Self::Drop(file.into()),
             ["confirm", name] => Self::Confirm(name.into()),
+            ["accept", name] => Self::Accept(name.into()),
+            ["noted", text] => Self::Noted(text.into()),
+            ["outcome", text] => Self::Outcome(text.into()),
             ["stored", ref words @ ..] => Self::Stored(owned(words)),
             ["disabled", name] => Self::Disabled(name.into()),
             ["shown"] => Self::Shown,

@@ -10,7 +10,7 @@ use egui_kittest::{
 use muster_model::workspace::Workspace;
 use muster_sync::node::command::{NetworkMode, NodeOptions};
 use muster_view::text::{advice::english_refusal, i18n::Locale, screen::Screen};
-use muster_window::app::App;
+use muster_window::{app::App, files};
 use muster_window_tests::{drop_file, open_with_node};
 
 /// Pause between two frames while the window works in the background. Its node ends the pause early.
@@ -36,6 +36,8 @@ impl Window {
     /// Opens the only workspace in `data_dir`.
     pub(super) fn open(data_dir: &Path) -> Self {
         let mut window = Self(open_with_node(offline(data_dir)));
+        files::ask_in_window(&window.0.ctx);
+        window.0.state_mut().state_mut().data_dir = Some(data_dir.to_owned());
         let workspace = window.workspace().id;
         window.0.state_mut().state_mut().open(workspace);
         window

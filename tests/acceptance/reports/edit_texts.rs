@@ -103,7 +103,9 @@ fn guest_edit_texts(edit: &GuestEdit) -> Vec<String> {
             out.extend([route.to_owned(), date.to_string()]);
             out
         }
-        GuestEdit::Submit { guest: _, review: _ } => Vec::new(),
+        // Routes and addresses are for facilitators, and stay out of reports.
+        GuestEdit::SetRoute { review: _, route: _, guests: _ }
+        | GuestEdit::Submit { guest: _, review: _ } => Vec::new(),
     }
 }
 

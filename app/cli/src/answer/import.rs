@@ -32,7 +32,7 @@ use crate::{
     failure::Failure,
     files,
     out::CliOutput,
-    review::import::{TableArguments, print_mapping, refuse_table},
+    review::import::{TableArguments, confirm_mapping, print_mapping, refuse_table},
     session::{self, CliSession, ReviewContext},
 };
 
@@ -182,7 +182,7 @@ fn read_table(
     source.table.apply(table)?;
     print_mapping(table, out)?;
     if options.mode == SheetImportMode::Apply {
-        source.table.confirm(table, &options.rows, options.consent, out)?;
+        confirm_mapping(table, &options.rows, options.consent, out)?;
         table.remember();
     }
     if !table.reading.content.targets.is_empty() {

@@ -1,20 +1,18 @@
 //! `muster assessment destroy`: exports an assessment, then deletes its answers on every device.
 
-use std::path::PathBuf;
+use std::{path::PathBuf, sync::Arc};
 
 use clap::ArgGroup;
-use muster_model::intent::DestroyAssessment;
-use muster_report::final_export::{FinalExport, FinalExportError, secret_reviews_warning};
-use muster_sync::node::unfinished::StepKind;
-use muster_view::text::{folder, labels};
-use serde_json::json;
+use muster_report::destroy::Destroy;
+use muster_view::text::folder;
 
 use super::AssessmentArgument;
 use crate::{
+    UserConsent,
     failure::Failure,
-    find, notes,
-    out::CliOutput,
-    session::{self, CliSession},
+    find,
+    out::{CliOutput, OutputFormat},
+    session::CliSession,
 };
 
 /// Destroy the answers, decisions and plan of a finished assessment, on every device
@@ -54,66 +52,26 @@ impl DestroyCommand {
         if let Some(wanted) = self.assessment.name() {
             find::check_full_name("assessment", wanted, &assessment.title, &assessment.id.short())?;
         }
-        let plan = session::plan(workspace, &DestroyAssessment { assessment: assessment.id })?;
-        if let (Some(warning), Some(_)) =
-            (secret_reviews_warning(workspace, assessment.id), &self.export)
-        {
-            out.note(warning)?;
-        }
-        if let Some(limits) = folder::describe_destruction_limits(&synced.sync) {
-            out.note(limits)?;
-        }
-        session::confirm_cautions(workspace, plan.cautions(), self.yes.into())?;
-        let written = match &self.export {
-            Some(folder) => {
-                let mut paths: Vec<PathBuf> = Vec::new();
-                let (node, assessment) = (session.node(), assessment.id);
-                let final_export = FinalExport { node, workspace, assessment, folder };
-                let written = final_export.write(&mut |path| paths.push(path.to_owned())).await;
-                for path in paths {
-                    out.line(format!("Written: {}", path.display()))?;
-                }
-                written.map_err(|err| export_failure(&err))?
-            }
-            None => 0,
+        let case = Destroy {
+            workspace: Arc::clone(workspace),
+            assessment: assessment.id,
+            export: self.export,
+            on_written: Box::new(|path| {
+                // The export goes on if the terminal is gone.
+                drop(
+                    CliOutput::standard(OutputFormat::Text)
+                        .note(format!("Written: {}", path.display())),
+                );
+            }),
         };
-        session.commit_confirmed(workspace.id, plan).await?;
-        session
-            .require_finished(workspace.id, &[StepKind::WipeLog, StepKind::DeleteDestroyedFiles])?;
-        let reviews = workspace.reviews.values().filter(|it| it.assessment == assessment.id);
-        let synced = session.synced_workspace()?;
-        out.line(format!(
-            "What was in “{}” is destroyed here. Every other device does the same when it next syncs",
-            assessment.title
-        ))?;
-        if let Some(progress) = notes::destruction_progress(&synced) {
-            let carrier = match folder::shared_folder(&synced.sync) {
-                Some(_) => "The shared folder",
-                None => "`muster sync`",
-            };
-            out.line(format!("{progress}. {carrier} passes it on."))?;
+        let outcome = session.run(&case, UserConsent::from(self.yes)).await?;
+        if !outcome.warnings.is_empty() {
+            return Err(Failure::Unfinished);
         }
-        out.json(json!({
-            "assessment": assessment.id, "title": assessment.title, "reviews": reviews.count(), "files": written,
-        }))
+        out.describe(&outcome)?;
+        if !synced.sync.peers.is_empty() && folder::shared_folder(&synced.sync).is_none() {
+            out.note("`muster sync` passes the order on.")?;
+        }
+        out.json(outcome)
     }
-}
-
-/// Returns the error for an incomplete export. Nothing was deleted.
-fn export_failure(err: &FinalExportError) -> Failure {
-    let remedy = match err {
-        FinalExportError::Folder { .. } => {
-            "Name a folder that can be written; nothing was destroyed"
-        }
-        FinalExportError::Write { .. } => {
-            "Name an empty folder that can be written; nothing was destroyed"
-        }
-        FinalExportError::NoFramework => "Sync first; nothing was destroyed",
-        FinalExportError::Missing { .. } => {
-            "Nothing was destroyed. Sync with a device that has it, then begin again with another folder; or say \
-             --without-export"
-        }
-        FinalExportError::Report(_) => return Failure::Failed(err.advice()),
-    };
-    Failure::failed(labels::capitalize(&err.to_string()), remedy)
 }

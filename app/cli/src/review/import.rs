@@ -1,6 +1,9 @@
 //! `muster review import`, and the options with which a table from another tool is mapped.
 
-use std::path::{Path, PathBuf};
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
 use muster_formats::{
     SourceFile,
@@ -11,8 +14,8 @@ use muster_model::{rights::Permission, time::Date};
 use muster_view::{
     review::table_import::{TableImport, TableProblem},
     text::{i18n::tr, labels},
+    use_case::import_table::{ImportTable, TableRead},
 };
-use serde_json::{Value, json};
 
 use crate::{
     UserConsent,
@@ -24,7 +27,7 @@ use crate::{
     failure::Failure,
     find,
     out::CliOutput,
-    session::{self, CliSession},
+    session::{self, CliSession, use_case::Accepted},
 };
 
 /// Import an earlier review from a workbook or CSV file of another tool
@@ -145,6 +148,7 @@ impl TableArguments {
             let all = ColumnPurpose::ALL.map(|it| it.name().to_owned());
             let purpose = purpose.ok_or_else(|| unknown("purpose", name, all))?;
             mapping.columns.remove(&purpose);
+            import.is_level_column_chosen |= purpose == ColumnPurpose::Level;
             if column != "none" {
                 let all = (0..import.table().headings.len()).map(|it| import.column_name(Some(it)));
                 let found = import
@@ -176,53 +180,28 @@ impl TableArguments {
         import.set_mapping(mapping);
         Ok(())
     }
+}
 
-    /// Names the parts of the mapping that are only proposed.
-    fn doubts(&self, import: &TableImport) -> Result<Vec<&'static str>, Failure> {
-        let reading = &import.reading;
-        let is_named =
-            split_pairs(&self.columns)?.iter().any(|it| it.0 == ColumnPurpose::Level.name());
-        let has_rival_sheet = import.tables.iter().any(|it| it.is_rival_of(import.table()));
-        let doubts = [
-            ("the framework", import.is_framework_guessed && !import.is_remembered),
-            ("the sheet", has_rival_sheet && self.sheet.is_none()),
-            (
-                "the column of levels",
-                reading.has_rival_column && !is_named && !import.is_remembered,
-            ),
-            ("the levels marked “proposed”", reading.has_proposed_values()),
-            ("the rows in doubt", reading.has_doubtful_rows()),
-        ];
-        Ok(doubts.into_iter().filter(|it| it.1).map(|it| it.0).collect())
+/// Asks about a mapping that is only proposed, or that leaves out many rows. `consent` covers only the latter.
+pub(crate) fn confirm_mapping(
+    import: &TableImport,
+    rows: &RowOptions,
+    consent: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let (accepted, doubts) =
+        (Accepted { cautions: consent, doubts: rows.accept.into() }, import.doubts());
+    let Err(decision) =
+        accepted.check(&doubts, ", or correct it with --sheet, --columns and --levels")
+    else {
+        return Ok(());
+    };
+    let lines: Vec<&str> = doubts.iter().map(|it| it.advice.headline.as_str()).collect();
+    if is_confirmed(&format!("{}.\nIs the table read correctly?", lines.join(".\n")), out)? {
+        return Ok(());
     }
-
-    /// Asks about a mapping that is only proposed, or that leaves out many rows. `consent` covers only the latter.
-    pub(crate) fn confirm(
-        &self,
-        import: &TableImport,
-        rows: &RowOptions,
-        consent: UserConsent,
-        out: &mut CliOutput,
-    ) -> Result<(), Failure> {
-        let doubts = self.doubts(import)?;
-        let loses_rows = import.reading.leaves_out_much() && consent == UserConsent::Missing;
-        if rows.accept || (doubts.is_empty() && !loses_rows) {
-            return Ok(());
-        }
-        let (question, option) = if doubts.is_empty() {
-            ("Import the table although many rows are left out?".to_owned(), "--yes")
-        } else {
-            (format!("Is the table read correctly? Check {}", doubts.join(", ")), "--accept")
-        };
-        if is_confirmed(&question, out)? {
-            return Ok(());
-        }
-        out.json(mapping_json(import))?;
-        let remedy = format!(
-            "Nothing was changed. Confirm this with {option}, or correct it with --sheet, --columns and --levels"
-        );
-        Err(Failure::decision(question, remedy))
-    }
+    out.json(TableRead::from(import))?;
+    Err(decision)
 }
 
 /// Asks a question on the terminal, if there is one. Returns whether the user agreed.
@@ -283,15 +262,6 @@ pub(crate) fn refuse_table(problem: TableProblem, file: &Path) -> Failure {
     }
 }
 
-fn mapping_json(import: &TableImport) -> Value {
-    let reading = &import.reading;
-    json!({
-        "sheets": import.table().sheets, "columns": import.mapping().columns, "values": reading.values,
-        "answers": reading.answers(), "targets": reading.content.targets.len(), "left_out": reading.skipped,
-        "unused_columns": reading.unused_columns,
-    })
-}
-
 impl ImportCommand {
     pub(super) async fn run(
         self,
@@ -318,15 +288,16 @@ impl ImportCommand {
         if self.dry_run {
             session::plan(workspace, &import.to_review(workspace, preferred, title, self.date))?;
             out.line("Nothing was changed.")?;
-            return out.json(mapping_json(&import));
+            return out.json(TableRead::from(&import));
         }
-        self.table.confirm(&import, &self.rows, self.yes.into(), out)?;
+        confirm_mapping(&import, &self.rows, self.yes.into(), out)?;
         self.settle_open_rows(&mut import, out)?;
         let review = import.to_review(workspace, preferred, title, self.date);
-        session.commit(workspace, &review, self.yes.into()).await?;
-        import.remember();
-        out.line(format!("Imported “{}” as a finished review of {}.", review.title, self.date))?;
-        out.json(mapping_json(&import))
+        let accepted = Accepted { cautions: self.yes.into(), doubts: UserConsent::Given };
+        let outcome =
+            session.run(&ImportTable { table: Arc::new(import), review }, accepted).await?;
+        out.describe(&outcome)?;
+        out.json(outcome)
     }
 
     /// Prints the rows that are open or were changed; all of them in a dry run.
@@ -363,7 +334,7 @@ impl ImportCommand {
         if open == 0 {
             return Ok(());
         }
-        out.json(mapping_json(import))?;
+        out.json(TableRead::from(&*import))?;
         Err(Failure::decision(
             format!("{} still open", labels::count(open, "line is", "lines are")),
             "Nothing was changed. Use --set QUESTION=ANSWER for single rows, or --skip-open",

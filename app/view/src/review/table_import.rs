@@ -28,7 +28,8 @@ use super::{
 };
 use crate::{
     library,
-    text::{explain, i18n::tr, labels},
+    text::{advice::Advice, explain, i18n::tr, labels},
+    use_case::{Doubt, DoubtKind},
 };
 
 /// Number of questions from which a table fits an assessment so well that no other framework is tried.
@@ -57,7 +58,11 @@ pub struct TableImport {
     /// Whether the mapping was confirmed for an earlier table with these headings.
     pub is_remembered: bool,
     /// Whether only a few ids speak for the framework, and it isn't the first that was tried.
-    pub is_framework_guessed: bool,
+    is_framework_guessed: bool,
+    /// Whether the user has chosen the sheet.
+    is_sheet_chosen: bool,
+    /// Whether the user has chosen the column of levels.
+    pub is_level_column_chosen: bool,
     file: TableFile,
     file_name: String,
     table: AnswerTable,
@@ -119,13 +124,15 @@ impl TableImport {
             reading: TableReading::default(),
             is_remembered: false,
             is_framework_guessed,
+            is_sheet_chosen: false,
+            is_level_column_chosen: false,
             file,
             file_name: Path::new(source.path).file_name().unwrap_or_default().display().to_string(),
             table,
             mapping: TableMapping::default(),
             memory: MappingMemory::new(data_dir),
         };
-        import.choose_table(0);
+        import.read_table(0);
         Ok(import)
     }
 
@@ -164,6 +171,11 @@ impl TableImport {
 
     /// Reads the table at `position` in [`Self::tables`], with the remembered or the proposed mapping.
     pub fn choose_table(&mut self, position: usize) {
+        (self.is_sheet_chosen, self.is_level_column_chosen) = (true, false);
+        self.read_table(position);
+    }
+
+    fn read_table(&mut self, position: usize) {
         let Some(table) = self.tables.get(position) else { return };
         self.table = table.clone();
         let known = self.memory.read::<TableMapping>(&self.table.layout_key(&self.framework));
@@ -183,6 +195,34 @@ impl TableImport {
     pub fn set_mapping(&mut self, mapping: TableMapping) {
         self.reading = self.table.read(&self.file, &self.framework, &mapping);
         self.mapping = mapping;
+    }
+
+    /// Returns the parts of the mapping that are only guessed, and then whether many rows are lost.
+    pub fn doubts(&self) -> Vec<Doubt> {
+        let (reading, mut doubts) = (&self.reading, Vec::new());
+        let mut add =
+            |kind, headline: &str| doubts.push(Doubt { kind, advice: Advice::new(headline, "") });
+        if self.is_framework_guessed && !self.is_remembered {
+            let name = self.framework.localized(&self.framework.pack().title);
+            add(DoubtKind::Guess, &tr!("tables-doubt-framework", name = name));
+        }
+        if !self.is_sheet_chosen && self.tables.iter().any(|it| it.is_rival_of(&self.table)) {
+            add(DoubtKind::Guess, &tr!("tables-doubt-sheet", name = self.table.sheets.join(", ")));
+        }
+        if reading.has_rival_column && !self.is_level_column_chosen && !self.is_remembered {
+            let name = self.column_name(self.mapping.columns.get(&ColumnPurpose::Level).copied());
+            add(DoubtKind::Guess, &tr!("tables-doubt-column", name = name));
+        }
+        if reading.has_proposed_values() {
+            add(DoubtKind::Guess, tr!("tables-doubt-levels"));
+        }
+        if reading.has_doubtful_rows() {
+            add(DoubtKind::Guess, tr!("tables-doubt-rows"));
+        }
+        if reading.leaves_out_much() {
+            add(DoubtKind::Loss, tr!("tables-doubt-loss"));
+        }
+        doubts
     }
 
     /// Remembers columns and levels for tables with the same headings. The file gets only hashes of the table's texts.

@@ -62,7 +62,7 @@ impl App {
                 self.state.toasts.show(kind, &headline, &remedy, now);
             }
             Effect::ShowUndoable(headline, sentence) => {
-                self.state.toasts.show_undoable(headline, &sentence, now);
+                self.state.toasts.show_undoable(&headline, &sentence, now);
             }
             Effect::ShowSavedFile(path, headline, remedy) => {
                 self.state.toasts.show_saved_file(path, &headline, &remedy, now);

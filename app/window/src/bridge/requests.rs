@@ -1,43 +1,36 @@
 //! The requests that the window sends to the node. Most call one method of [`NodeHandle`] with their fields.
 
-use std::{
-    path::{Path, PathBuf},
-    sync::Arc,
-};
+use std::{fmt, path::PathBuf, sync::Arc};
 
 use muster_model::{
-    framework::Framework,
-    ids::{AssessmentId, EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
+    ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
     intent::{EditPlan, PlannedInvitation},
-    workspace::{GuestHistory, QuestionHistory, Review, Workspace},
-};
-use muster_report::{
-    FinishedReport, ReportFormat, ReportOptions, ReportSource, final_export::FinalExport,
-    make_signed_report,
+    workspace::{GuestHistory, QuestionHistory},
 };
 use muster_sync::{
     answer_opener::AnswerOpener,
     bundle::Passphrase,
-    folder::FolderKind,
     identity::{RecoverySecret, SignedStatement},
     node::{
         NodeHandle,
         command::{
-            Attached, AttachedFile, BundleImportMode, CommandError, Committed, DeviceAddress,
-            ExportedFile, FolderSummary, ImportedBundle, InvitePreview, JoinDecision, JoinFile,
-            JoinProgress, NetworkMode, NewRecoveryCode, OpenedFile, ProxyUrl, Relay,
-            RestoreRequest, SyncSummary, VerifyReport,
+            Attached, AttachedFile, BundleImportMode, Committed, DeviceAddress, ExportedFile,
+            FolderSummary, ImportedBundle, InvitePreview, JoinDecision, JoinFile, NetworkMode,
+            NewRecoveryCode, OpenedFile, ProxyUrl, Relay, SyncSummary, VerifyReport,
         },
         state::SafetyStep,
     },
     request_book::{AskedMember, RequestBook},
     ticket::Ticket,
 };
-use muster_view::text::{advice::Advice, i18n::tr};
+use muster_view::{
+    text::{advice::Advice, i18n::tr},
+    use_case::UseCase,
+};
 use tokio::sync::watch;
 
 use super::{Request, RequestContext};
-use crate::task::window_advice;
+use crate::task::{case_advice, window_advice};
 
 /// Defines a request for each line `Name { arguments } = method -> Reply;`.
 macro_rules! requests {
@@ -78,29 +71,23 @@ requests! {
         = own_history -> QuestionHistory;
     ReadGuestHistory { workspace: WorkspaceId } = guest_history -> Arc<GuestHistory>;
     ReadRequestBook { workspace: WorkspaceId } = request_book -> Arc<RequestBook>;
-    RecordRequests { workspace: WorkspaceId, review: ReviewId, asked: Vec<AskedMember> }
+    RecordRequests { workspace: WorkspaceId, review: ReviewId, asked: Vec<AskedMember>, opening: Option<String> }
         = record_requests -> Arc<RequestBook>;
-    RecordOpening { workspace: WorkspaceId, review: ReviewId, opening: String }
-        = record_opening -> Arc<RequestBook>;
     OpenFile { workspace: WorkspaceId, file: FileId } = open_file -> OpenedFile;
     Sign { workspace: WorkspaceId, bytes: Vec<u8> } = sign -> SignedStatement;
     ReadAnswerOpener { workspace: WorkspaceId } = answer_opener -> AnswerOpener;
 
-    MakeTicket { workspace: WorkspaceId, invitation: PlannedInvitation } = make_ticket -> Ticket;
+    MakeTickets { workspace: WorkspaceId, plan: EditPlan, invitations: Vec<PlannedInvitation> }
+        = make_tickets -> Vec<Ticket>;
     PreviewTicket { ticket: Ticket, mode: NetworkMode } = preview_ticket -> InvitePreview;
-    Join { ticket: Ticket, name: String, device: String, mode: NetworkMode } = join -> JoinProgress;
     WriteRequestFile { ticket: Ticket, name: String, device: String } = write_request_file -> JoinFile;
     AnswerRequestFile { bytes: Vec<u8>, decision: JoinDecision } = answer_request_file -> JoinFile;
-    JoinByFolder { ticket: Ticket, name: String, device: String, path: PathBuf }
-        = join_by_folder -> JoinProgress;
     CancelJoin { workspace: WorkspaceId } = cancel_join -> ();
-    Restore { request: RestoreRequest } = restore -> WorkspaceId;
     Recover { workspace: WorkspaceId, code: RecoverySecret } = recover -> ();
     ReadKeptCode { workspace: WorkspaceId } = kept_recovery_code -> Option<RecoverySecret>;
     NoteSafetyStep { workspace: WorkspaceId, step: SafetyStep } = note_safety_step -> ();
     ReplaceRecoveryCode { workspace: WorkspaceId } = replace_recovery_code -> NewRecoveryCode;
 
-    AddFolder { workspace: WorkspaceId, path: PathBuf, kind: FolderKind } = add_folder -> FolderSummary;
     RemoveFolder { workspace: WorkspaceId, path: PathBuf } = remove_folder -> ();
     ExchangeFolders { workspace: WorkspaceId } = exchange_folders -> FolderSummary;
     SetMode { workspace: WorkspaceId, mode: NetworkMode } = set_mode -> ();
@@ -162,54 +149,24 @@ impl Request for CreateExample {
     }
 }
 
-/// Exports an assessment into a folder before it is destroyed.
-#[derive(Debug)]
-pub struct ExportAssessment {
-    /// The workspace concerned.
-    pub workspace: WorkspaceId,
-    /// The assessment to export.
-    pub assessment: AssessmentId,
-    /// Target folder.
-    pub folder: PathBuf,
-    /// Receives the path of each file that is written.
-    pub progress: Progress,
-}
+/// Calls [`UseCase::run`].
+pub struct Run<C>(pub Arc<C>);
 
-impl Request for ExportAssessment {
-    type Reply = ();
-
-    async fn run(self, context: RequestContext) -> Result<(), Advice> {
-        let node = &context.node;
-        let synced = node.watch_state().borrow().workspaces.get(&self.workspace).cloned();
-        let synced = synced.ok_or_else(|| window_advice(&CommandError::NoWorkspace))?;
-        let mut report_file = |path: &Path| {
-            self.progress.report(path.display().to_string());
-            (context.wake)();
-        };
-        let (workspace, assessment, folder) = (&synced.workspace, self.assessment, &*self.folder);
-        let export = FinalExport { node, workspace, assessment, folder };
-        export.write(&mut report_file).await.map(drop).map_err(|err| err.advice())
+impl<C: UseCase> fmt::Debug for Run<C> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(f)
     }
 }
 
-/// Makes a report with the signature of this device.
-#[derive(Debug)]
-pub struct MakeSignedReport {
-    pub workspace: Arc<Workspace>,
-    pub review: Arc<Review>,
-    /// Framework of the review.
-    pub framework: Arc<Framework>,
-    pub options: ReportOptions,
-    pub format: ReportFormat,
-}
+impl<C: UseCase> Request for Run<C> {
+    type Reply = C::Done;
 
-impl Request for MakeSignedReport {
-    type Reply = FinishedReport;
-
-    async fn run(self, context: RequestContext) -> Result<FinishedReport, Advice> {
-        let Self { workspace, review, framework, options, format } = &self;
-        let source = ReportSource { workspace, review, framework };
-        let report = make_signed_report(&context.node, source, options, *format).await;
-        report.map_err(|err| err.advice())
+    async fn run(self, context: RequestContext) -> Result<C::Done, Advice> {
+        // The work may block for minutes, so it gets a thread of its own.
+        let runtime = tokio::runtime::Handle::current();
+        let work = move || runtime.block_on(self.0.run(&context.node)).map_err(case_advice);
+        tokio::task::spawn_blocking(work)
+            .await
+            .unwrap_or_else(|_panic| Err(Advice::new(tr!("files-task-failed"), "")))
     }
 }

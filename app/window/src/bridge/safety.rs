@@ -1,11 +1,8 @@
-//! Requests that set up the backup and protect the key. They may wait for the system's keychain.
-
-use std::path::PathBuf;
+//! Requests that erase the kept recovery code and protect the key. They may wait for the system's keychain.
 
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
     bundle::Passphrase,
-    folder::FolderKind,
     identity::IdentityError,
     node::{command::CommandError, state::SafetyStep},
 };
@@ -27,12 +24,10 @@ pub enum KeyChoice {
     Plain,
 }
 
-/// Carries out the choices of the dialog about backup and key. If the folder can't be used, nothing has changed.
+/// Carries out the choices of the dialog about the recovery code and the key.
 #[derive(Debug)]
 pub struct SecureWorkspace {
     pub workspace: WorkspaceId,
-    /// New backup folder, if any.
-    pub folder: Option<PathBuf>,
     /// Whether the user has confirmed that they have the recovery code, which is then erased.
     pub has_code: bool,
     /// New protection of the key; `None` leaves it as it is.
@@ -46,9 +41,6 @@ impl Request for SecureWorkspace {
     async fn run(self, context: RequestContext) -> Result<Option<Advice>, Advice> {
         let (node, workspace) = (&context.node, self.workspace);
         let explain = |err: CommandError| window_advice(&err);
-        if let Some(path) = self.folder {
-            node.add_folder(workspace, path, FolderKind::Backup).await.map_err(explain)?;
-        }
         let chosen = SafetyStep::KeyProtection;
         if self.key.is_some() {
             // This comes first: without the code, the key would move into the keychain whatever the user chose.

@@ -130,18 +130,20 @@ pub(super) fn perform(
         CollectAction::SetRoute(member, route) => {
             let asked =
                 vec![AskedMember { member, address: None, route: Some(route), is_sent: false }];
-            let request = RecordRequests { workspace: workspace.id, review: review.id, asked };
+            let request =
+                RecordRequests { workspace: workspace.id, review: review.id, asked, opening: None };
             cx.drafts.page.requests.reading = cx.call(request);
         }
         CollectAction::ReplaceInvitation(id, route) => add::replace_invitation(cx, id, route),
         CollectAction::Assign { member, dimensions, is_assigned } => {
-            assign_all_explicitly(cx, workspace, review, page);
+            let mut all = assign_all_explicitly(cx, workspace, review, page);
             let draft = &mut cx.drafts.page;
             draft.sent_at = ctx.input(|it| it.time);
             draft.pending.extend(dimensions.iter().map(|it| ((member, it.clone()), is_assigned)));
             let (add, remove) =
                 if is_assigned { (dimensions, Vec::new()) } else { (Vec::new(), dimensions) };
-            cx.commit(&Assign { review: review.id, member, add, remove });
+            all.push(Assign { review: review.id, member, add, remove });
+            cx.commit(&all);
         }
         CollectAction::SendAgain(id) => invite::send_again(cx, id),
         CollectAction::Revoke(id) => cx.commit(&RevokeInvitation(id)),
@@ -159,23 +161,23 @@ pub(super) fn perform(
     ctx.request_repaint();
 }
 
-/// In a review without assignments every member is asked everything. Writes that down, because the first assignment
-/// would otherwise leave the others without questions.
+/// In a review without assignments every member is asked everything. Returns the intents that write that down, because
+/// the first assignment would otherwise leave the others without questions.
 fn assign_all_explicitly(
-    cx: &mut PageContext<'_, Drafts>,
+    cx: &PageContext<'_, Drafts>,
     workspace: &Workspace,
     review: &Review,
     page: &CollectPage,
-) {
+) -> Vec<Assign> {
     if !review.assignments.is_empty() || !cx.drafts.page.pending.is_empty() {
-        return;
+        return Vec::new();
     }
-    for member in workspace
+    let add: Vec<_> = page.dimensions.iter().map(|it| it.0.clone()).collect();
+    let members = workspace
         .members
-        .values()
-        .filter(|it| workspace.may_be_assigned(it.id, review.secrecy).is_ok())
-    {
-        let add = page.dimensions.iter().map(|it| it.0.clone()).collect();
-        cx.commit(&Assign { review: review.id, member: member.id, add, remove: Vec::new() });
-    }
+        .keys()
+        .filter(|it| workspace.may_be_assigned(**it, review.secrecy).is_ok());
+    members
+        .map(|it| Assign { review: review.id, member: *it, add: add.clone(), remove: Vec::new() })
+        .collect()
 }

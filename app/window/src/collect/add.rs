@@ -8,28 +8,31 @@ use egui::Ui;
 use muster_model::{
     answer::AnswerRoute,
     control::op::Role,
-    ids::{InviteId, NodeId, ReviewId},
-    intent::{AddGuest, Assign, CreateTicket, EditPlan, Invitee, RevokeInvitation},
-    names::is_same_name,
-    refusal::{NamedItem, Refusal},
+    edit::Contact,
+    ids::{InviteId, NodeId},
+    intent::{AddGuests, CreateTicket, Invitee},
     rights::Permission,
     workspace::Workspace,
 };
-use muster_sync::{node::command::Committed, request_book::AskedMember};
-use muster_view::text::{i18n::tr, labels, refusal};
+use muster_view::{
+    text::{i18n::tr, labels},
+    use_case::{
+        Doubt,
+        add_people::{AddPeople, check_names},
+    },
+};
 
 use super::{
     Drafts,
     data::{GUEST_ROUTES, route_label},
 };
 use crate::{
-    bridge::requests::RecordRequests,
     collect::invite::{
         self,
-        data::{Recipient, WantedInvitation, describe_rights, plan_ticket},
+        data::{WantedInvitation, describe_rights, plan_ticket},
     },
-    page::{PageContext, names},
-    task::Task,
+    page::{PageContext, cautions, names},
+    task::case_advice,
     theme::{self, icon},
     widgets::{
         Button,
@@ -46,12 +49,10 @@ const ROLES: [Role; 4] = [Role::Respondent, Role::Facilitator, Role::Owner, Role
 /// Height of the dialog without the part that scrolls.
 const HEIGHT_AROUND_FORM: f32 = 220.0;
 
-/// The dialog, and the guests that it is adding.
+/// The dialog, while it is open.
 #[derive(Debug, Default)]
 pub(super) struct AddDraft {
     form: Option<AddForm>,
-    /// Guests whose address and route are recorded as soon as they are members.
-    adding: Vec<NewGuest>,
 }
 
 /// Input of the dialog.
@@ -69,18 +70,10 @@ struct AddForm {
     days: u64,
 }
 
-#[derive(Debug)]
-struct NewGuest {
-    person: Recipient,
-    route: AnswerRoute,
-    review: ReviewId,
-    written: Task<Committed>,
-}
-
 /// The changes that the input describes.
 enum Additions {
     Invitations(Vec<WantedInvitation>),
-    Guests(AnswerRoute, Vec<(Recipient, EditPlan)>),
+    Guests(AddGuests, Vec<Doubt>),
 }
 
 impl AddDraft {
@@ -103,7 +96,6 @@ impl AddDraft {
 
 /// Draws the dialog while it is open. It keeps its input, hidden, until the invitations are made.
 pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    record_routes(ui, cx);
     if cx.drafts.invite.is_open() {
         if cx.drafts.page.add.form.is_some() {
             dialog::mark_unsaved_text(ui);
@@ -125,23 +117,17 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         let is_confirmed = dialog::confirm(ui, confirm)?;
         Some(if is_confirmed { additions.ok() } else { None })
     });
-    if matches!(result, DialogResult::With(Some(_))) {
-        names::save(cx);
-    }
     match result {
         DialogResult::Open => cx.drafts.page.add.form = Some(form),
         DialogResult::Dismissed | DialogResult::With(None) => {}
         DialogResult::With(Some(Additions::Invitations(wanted))) => {
             cx.drafts.page.add.form = Some(form);
             invite::begin(cx, wanted);
+            cx.drafts.invite.renames = names::confirm(cx);
         }
-        DialogResult::With(Some(Additions::Guests(route, guests))) => {
-            if route == AnswerRoute::Interview {
-                become_interviewer(cx, workspace);
-            }
-            for (person, plan) in guests {
-                add_guest(cx, person, route, plan);
-            }
+        DialogResult::With(Some(Additions::Guests(guests, _))) => {
+            let renames = names::confirm(cx);
+            cx.run(AddPeople::new(workspace, guests, renames));
         }
     }
 }
@@ -171,6 +157,9 @@ fn draw_form(
         && let Some(first) = wanted.first().filter(|_| form.shows_more)
     {
         text::small(ui, &describe_rights(workspace, &first.terms));
+    }
+    if let Ok(Additions::Guests(_, doubts)) = &additions {
+        cautions::draw_doubts(ui, workspace, &[], doubts);
     }
     missing_name.map_or(additions, |it| Err(it.to_owned()))
 }
@@ -258,36 +247,19 @@ fn plan_additions(
     cx: &PageContext<'_, Drafts>,
     workspace: &Workspace,
     form: &AddForm,
-    people: &[Recipient],
+    people: &[Contact],
 ) -> Result<Additions, String> {
-    if let Some(reason) = cx.read_only().or(people.is_empty().then_some(tr!("collect-add-first"))) {
+    if let Some(reason) = cx.read_only() {
         return Err(reason.to_owned());
     }
-    let mut taken: Vec<&str> = workspace
-        .members
-        .values()
-        .filter(|it| it.removed.is_none())
-        .map(|it| it.name.as_str())
-        .collect();
-    let mut repeated = Vec::new();
-    for person in people {
-        if taken.iter().any(|it| is_same_name(it, &person.name)) {
-            repeated.push(person.name.as_str());
-        }
-        taken.push(&person.name);
-    }
-    match repeated.as_slice() {
-        [] => {}
-        [name] => return Err(refusal::headline(&Refusal::name_taken(NamedItem::Member, name))),
-        names => return Err(tr!("collect-add-taken", names = labels::join_names(names))),
-    }
     let Some(route) = form.route else {
+        check_names(workspace, people).map_err(|err| case_advice(err).headline)?;
         let mut ticket = CreateTicket::suggested(workspace, Invitee::NewMember(form.role));
         ticket.dimensions.retain(|it| !form.left_out.contains(it));
         // Text that isn't a number is refused like no uses.
         (ticket.uses, ticket.valid_ms) =
             (form.uses.trim().parse().unwrap_or(0), form.days * DAY_MS);
-        let plan = |person: &Recipient| {
+        let plan = |person: &Contact| {
             let terms = plan_ticket(
                 workspace,
                 &CreateTicket { note: person.name.clone(), ..ticket.clone() },
@@ -297,36 +269,11 @@ fn plan_additions(
         };
         return people.iter().map(plan).collect::<Result<_, _>>().map(Additions::Invitations);
     };
-    let plan = |person: &Recipient| {
-        let mut guest = AddGuest::suggested(workspace, &person.name);
-        guest.dimensions.retain(|it| !form.left_out.contains(it));
-        Ok((person.clone(), cx.plan(&guest)?))
-    };
-    people.iter().map(plan).collect::<Result<_, _>>().map(|it| Additions::Guests(route, it))
-}
-
-/// Takes the user's own questions away if they begin with interviews: an assessor isn't one of the respondents. Their
-/// row offers to assign the questions again.
-fn become_interviewer(cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
-    let (Some(review), Some(member)) = (cx.review(), workspace.me) else { return };
-    let has_answers = review.lanes.get(&member).is_some_and(|it| !it.answers.is_empty());
-    if let Some(own) =
-        review.assignments.get(&member).filter(|_| workspace.is_alone() && !has_answers)
-    {
-        let remove = own.iter().cloned().collect();
-        cx.commit(&Assign { review: review.id, member, add: Vec::new(), remove });
-    }
-}
-
-fn add_guest(
-    cx: &mut PageContext<'_, Drafts>,
-    person: Recipient,
-    route: AnswerRoute,
-    plan: EditPlan,
-) {
-    let Some(review) = cx.review().map(|it| it.id) else { return };
-    let written = cx.commit_task(plan);
-    cx.drafts.page.add.adding.push(NewGuest { person, route, review, written });
+    let route = cx.review().map(|it| (it.id, route));
+    let mut guests = AddGuests { route, ..AddGuests::suggested(workspace, people.to_vec()) };
+    guests.dimensions.retain(|it| !form.left_out.contains(it));
+    let preview = cx.preview(&AddPeople::new(workspace, guests.clone(), Vec::new()))?;
+    Ok(Additions::Guests(guests, preview.doubts))
 }
 
 /// Adds the recipient of an invitation as a guest who answers by `route`, and revokes the invitation.
@@ -335,41 +282,16 @@ pub(super) fn replace_invitation(
     id: InviteId,
     route: AnswerRoute,
 ) {
-    let Some(invite) = cx.workspace().and_then(|it| it.invites.get(&id)) else { return };
-    let guest = AddGuest { name: invite.note.clone(), dimensions: invite.dimensions.clone() };
-    // Committing a refused intent shows the reason.
-    let Ok(plan) = cx.plan(&guest) else { return cx.commit(&guest) };
-    let person = Recipient { name: guest.name, address: cx.drafts.invite.address_of(id) };
-    add_guest(cx, person, route, plan);
-    cx.commit(&RevokeInvitation(id));
-}
-
-/// Records address and route of the new guests, once all of them are written.
-fn record_routes(ui: &Ui, cx: &mut PageContext<'_, Drafts>) {
-    let adding = &mut cx.drafts.page.add.adding;
-    if adding.iter_mut().any(|it| it.written.poll().is_running()) {
-        return;
-    }
-    let guests = std::mem::take(adding);
-    let (Some(workspace), Some(first)) = (cx.workspace(), guests.first()) else { return };
-    let mut asked = Vec::new();
-    for NewGuest { person, route, written, .. } in &guests {
-        let mut members = workspace.members.values().filter(|it| it.guest && it.removed.is_none());
-        if let Some(failure) = written.error() {
-            cx.show_failure(failure.clone());
-        } else if let Some(member) = members.find(|it| is_same_name(&it.name, &person.name)) {
-            let address = (!person.address.is_empty()).then(|| person.address.clone());
-            asked.push(AskedMember {
-                member: member.id,
-                address,
-                route: Some(*route),
-                is_sent: false,
-            });
-        }
-    }
-    if !asked.is_empty() {
-        let request = RecordRequests { workspace: workspace.id, review: first.review, asked };
-        cx.drafts.page.requests.reading = cx.call(request);
-        ui.ctx().request_repaint();
-    }
+    let Some(workspace) = cx.workspace() else { return };
+    let Some(invite) = workspace.invites.get(&id) else { return };
+    let guests = AddGuests {
+        people: vec![Contact {
+            name: invite.note.clone(),
+            address: cx.drafts.invite.address_of(id),
+        }],
+        dimensions: invite.dimensions.clone(),
+        route: cx.review().map(|it| (it.id, route)),
+        replaces: Some(id),
+    };
+    cx.run(AddPeople::new(workspace, guests, Vec::new()));
 }

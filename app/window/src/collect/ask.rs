@@ -11,10 +11,10 @@ mod replies;
 use std::{path::PathBuf, sync::Arc};
 
 use egui::{Context, ScrollArea, Ui};
-use muster_guests::intake::ReceivedFiles;
+use muster_guests::{ask::RequestsWritten, intake::ReceivedFiles};
 use muster_model::ids::MemberId;
 use muster_sync::request_book::RequestBook;
-use muster_view::{file_kind::FileKind, text::i18n::tr};
+use muster_view::{file_kind::FileKind, text::i18n::tr, use_case::Outcome};
 
 use super::Drafts;
 use crate::{
@@ -56,8 +56,10 @@ enum AskStage {
     Closed,
     /// The members who are asked, with their addresses.
     Choosing(Vec<AskRow>),
+    /// The user chooses the folder for sheets or the web page.
+    Placing(RequestMedium, Vec<AskRow>, Task<PathBuf, String>),
     /// Mails, sheets or the web page are being written.
-    Writing(Task<WrittenRequests, String>),
+    Writing(RequestMedium, Vec<AskRow>, Task<Outcome<RequestsWritten>>),
     /// The files are ready to be sent.
     Written(WrittenRequests),
     /// The user chooses a file or folder with replies.
@@ -78,10 +80,6 @@ enum AskStage {
 enum AskStep {
     /// Looks up the addresses of these members.
     Choose(RequestMedium, Vec<MemberId>),
-    /// Records the mails to these members, after their opening.
-    Record(Vec<AskRow>),
-    /// Writes the files for these members.
-    Write(RequestMedium, Vec<AskRow>),
     Read(DroppedReplies),
 }
 
@@ -92,11 +90,20 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     cx.drafts.ask.stage = match stage {
         AskStage::Closed => AskStage::Closed,
         AskStage::Choosing(rows) => mails::draw_choice(ui, cx, rows),
-        AskStage::Writing(mut pending) => match pending.take() {
-            None if pending.is_running() => AskStage::Writing(pending),
+        AskStage::Placing(medium, rows, mut pending) => match pending.take() {
+            None if pending.is_running() => AskStage::Placing(medium, rows, pending),
             None => AskStage::Closed,
-            Some(Ok(mails)) => AskStage::Written(mails),
+            Some(Ok(folder)) => mails::write_requests(cx, medium, rows, folder, None),
             Some(Err(sentence)) => AskStage::Failed(sentence),
+        },
+        AskStage::Writing(medium, rows, mut pending) => match pending.take() {
+            None if pending.is_running() => AskStage::Writing(medium, rows, pending),
+            None => AskStage::Closed,
+            Some(Ok(outcome)) => {
+                ui.ctx().request_repaint();
+                mails::show_written(cx, medium, rows, outcome)
+            }
+            Some(Err(failure)) => AskStage::Failed(failure.headline),
         },
         AskStage::Written(mails) => mails::draw_written(ui, cx, mails),
         AskStage::Picking(mut pending) => match pending.take() {
@@ -141,14 +148,8 @@ fn continue_with(ctx: &Context, cx: &mut PageContext<'_, Drafts>, step: AskStep)
             let mut rows = data::rows_to_ask(workspace, review, &book);
             rows.retain(|it| members.contains(&it.member));
             ctx.request_repaint();
-            mails::confirm_addresses(cx, medium, rows, &book)
+            mails::confirm_addresses(ctx, cx, medium, rows, &book)
         }
-        AskStep::Record(rows) => {
-            cx.drafts.ask.opening = None;
-            ctx.request_repaint();
-            mails::record_requests(cx, RequestMedium::Mails, rows)
-        }
-        AskStep::Write(medium, rows) => mails::write_requests(ctx, cx, medium, rows, book),
         AskStep::Read(dropped) => replies::read_replies(ctx, cx, dropped, book),
     }
 }

@@ -9,8 +9,9 @@ use std::{collections::BTreeMap, path::PathBuf};
 use egui::{Context, Ui};
 use muster_guests::intake::{mail_draft::MailDraft, outbox, request::RequestText};
 use muster_model::{
+    edit::Contact,
     ids::InviteId,
-    intent::{CreateTicket, Invitee, RevokeInvitation},
+    intent::{CreateTicket, Invitee, Rename, RevokeInvitation},
     workspace::Workspace,
 };
 use muster_sync::{node::state::SyncedWorkspace, ticket::Ticket};
@@ -21,7 +22,7 @@ use muster_view::{
 
 use super::{Drafts, SyncActivity};
 use crate::{
-    bridge::requests::MakeTicket,
+    bridge::requests::MakeTickets,
     command::Effect,
     files,
     page::PageContext,
@@ -33,7 +34,7 @@ use crate::{
         feedback, layout, picker, popup, qr, text,
     },
 };
-use data::{NewTicket, Recipient, WantedInvitation};
+use data::{NewTicket, WantedInvitation};
 
 /// Width of the dialogs.
 const DIALOG_WIDTH: f32 = 580.0;
@@ -46,10 +47,14 @@ pub struct InviteDraft {
     way: way::WayQuestion,
     /// Invitations that wait until the way of exchange is chosen.
     wanted: Vec<WantedInvitation>,
+    /// Names that are saved with them.
+    pub(super) renames: Vec<Rename>,
     /// Invitations that the node is writing.
-    making: Vec<(WantedInvitation, Task<Ticket>)>,
+    making: Vec<WantedInvitation>,
+    /// Their tickets.
+    tickets: Task<Vec<Ticket>>,
     /// The tickets of this session. Their secrets are stored nowhere else.
-    made: BTreeMap<InviteId, (Recipient, Ticket)>,
+    made: BTreeMap<InviteId, (Contact, Ticket)>,
     /// Those of them that the dialog lists.
     shown: Vec<InviteId>,
     /// Whether one of those replaces an earlier invitation.
@@ -79,6 +84,7 @@ impl InviteDraft {
 /// Makes invitations. If the workspace has no way of exchange yet, the user chooses one first.
 pub fn begin(cx: &mut PageContext<'_, Drafts>, wanted: Vec<WantedInvitation>) {
     cx.drafts.invite.wanted = wanted;
+    cx.drafts.invite.renames.clear();
 }
 
 /// Invites another device of the user.
@@ -112,8 +118,7 @@ pub(crate) fn send_again(cx: &mut PageContext<'_, Drafts>, id: InviteId) {
         note: invite.note.clone(),
         ..CreateTicket::suggested(workspace, Invitee::NewMember(invite.role))
     };
-    let recipient =
-        Recipient { name: invite.note.clone(), address: cx.drafts.invite.address_of(id) };
+    let recipient = Contact { name: invite.note.clone(), address: cx.drafts.invite.address_of(id) };
     match data::plan_ticket(workspace, &ticket, cx.now) {
         Ok(terms) => begin(cx, vec![WantedInvitation { recipient, terms, replaces: Some(id) }]),
         Err(reason) => cx.show_failure(Advice::new(reason, "")),
@@ -127,12 +132,10 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, activity: SyncActivity)
     if !way::ask_if_needed(ui, cx, synced, activity) {
         return;
     }
-    for wanted in std::mem::take(&mut cx.drafts.invite.wanted) {
-        let task = cx
-            .call(MakeTicket { workspace: synced.workspace.id, invitation: wanted.terms.clone() });
-        cx.drafts.invite.making.push((wanted, task));
+    if !cx.drafts.invite.wanted.is_empty() {
+        request_tickets(cx, &synced.workspace);
     }
-    if cx.drafts.invite.making.iter_mut().any(|it| it.1.poll().is_running()) {
+    if cx.drafts.invite.tickets.poll().is_running() {
         return dialog::progress(ui, tr!("invite-letter"), tr!("invite-being-made"));
     }
     receive_tickets(cx);
@@ -141,22 +144,34 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, activity: SyncActivity)
     }
 }
 
+/// Writes the wanted invitations, revokes those that they replace, and saves typed names, all in one transaction.
+fn request_tickets(cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
+    let wanted = std::mem::take(&mut cx.drafts.invite.wanted);
+    let replaced: Vec<_> =
+        wanted.iter().filter_map(|it| it.replaces.map(RevokeInvitation)).collect();
+    let plan = cx.plan(&cx.drafts.invite.renames).and_then(|it| Ok(it.then(cx.plan(&replaced)?)));
+    let invitations = wanted.iter().map(|it| it.terms.clone()).collect();
+    cx.drafts.invite.making = wanted;
+    cx.drafts.invite.tickets = match plan {
+        Ok(plan) => cx.call(MakeTickets { workspace: workspace.id, plan, invitations }),
+        Err(reason) => Task::Done(Err(Advice::new(reason, ""))),
+    };
+}
+
 fn receive_tickets(cx: &mut PageContext<'_, Drafts>) {
-    for (wanted, mut task) in std::mem::take(&mut cx.drafts.invite.making) {
-        match task.take() {
-            Some(Ok(ticket)) => {
-                if let Some(earlier) = wanted.replaces {
-                    cx.commit(&RevokeInvitation(earlier));
-                }
-                cx.drafts.page.finish_adding();
-                let draft = &mut cx.drafts.invite;
+    let draft = &mut cx.drafts.invite;
+    let making = std::mem::take(&mut draft.making);
+    match draft.tickets.take() {
+        Some(Ok(tickets)) => {
+            for (wanted, ticket) in making.into_iter().zip(tickets) {
                 draft.has_replaced = wanted.replaces.is_some();
                 draft.shown.push(ticket.invite_id());
                 draft.made.insert(ticket.invite_id(), (wanted.recipient, ticket));
             }
-            Some(Err(failure)) => cx.drafts.invite.failure = Some(failure),
-            None => {}
+            cx.drafts.page.finish_adding();
         }
+        Some(Err(failure)) => draft.failure = Some(failure),
+        None => {}
     }
 }
 

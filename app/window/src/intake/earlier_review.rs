@@ -1,6 +1,6 @@
 //! The dialog that maps a table of another tool, and imports it as an earlier review or passes it on as a reply.
 
-use std::path::PathBuf;
+use std::{path::PathBuf, sync::Arc};
 
 use egui::{Context, Ui};
 use muster_formats::{
@@ -9,8 +9,7 @@ use muster_formats::{
     sheet,
 };
 use muster_guests::intake::{self, table_rows};
-use muster_model::{intent::EditPlan, workspace::ReviewState};
-use muster_sync::node::command::Committed;
+use muster_model::{ids::ReviewId, workspace::ReviewState};
 use muster_system::local_time;
 use muster_view::{
     review::{
@@ -20,6 +19,10 @@ use muster_view::{
     text::{
         day::parse_relative_day,
         i18n::{self, tr},
+    },
+    use_case::{
+        Outcome,
+        import_table::{ImportTable, TableRead},
     },
 };
 
@@ -31,7 +34,7 @@ use crate::{
     command::Effect,
     files,
     page::{
-        PageContext, day_field,
+        PageContext, cautions, day_field,
         table_mapping::{self, DIALOG_WIDTH, LIST_WIDTH, WIDE_LIST, draw_grid, draw_list},
     },
     route::Route,
@@ -65,7 +68,7 @@ struct UnknownTable {
 
 #[derive(Debug)]
 enum ReadFile {
-    Table(Box<TableImport>, PathBuf),
+    Table(Arc<TableImport>, PathBuf),
     Unknown(UnknownTable),
     /// A dropped file that isn't a table of another tool.
     Reply(PathBuf),
@@ -73,13 +76,13 @@ enum ReadFile {
 
 #[derive(Debug)]
 struct ImportForm {
-    import: Box<TableImport>,
+    import: Arc<TableImport>,
     path: PathBuf,
     /// Whether all rows are shown, not only the open and the changed ones.
     is_expanded: bool,
     date: String,
     title: String,
-    saving: Task<Committed>,
+    saving: Task<Outcome<TableRead>>,
 }
 
 /// Returns a function that reads a file in the background.
@@ -92,7 +95,7 @@ fn table_reader(
     move |path, bytes| {
         let source = SourceFile { path: &path.to_string_lossy(), bytes };
         match TableImport::open(&source, frameworks.into_iter().flatten(), data_dir.as_deref()) {
-            Ok(import) => Ok(ReadFile::Table(Box::new(import), path)),
+            Ok(import) => Ok(ReadFile::Table(Arc::new(import), path)),
             Err(TableProblem::OtherQuestions) => {
                 Ok(ReadFile::Unknown(UnknownTable { path, groups: None }))
             }
@@ -161,28 +164,28 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(mut form) = cx.drafts.earlier_review.form.take() else { return };
     form.saving.poll();
     match form.saving.take() {
-        Some(Ok(saved)) => return finish(cx, &form, &saved),
+        Some(Ok(outcome)) => return show_imported(cx, outcome.facts.review),
         Some(Err(failure)) => cx.show_failure(failure),
         None => {}
     }
-    let mut plan = Ok(EditPlan::default());
+    let mut case = Err(String::new());
     let result = dialog::show(ui, tr!("tables-title"), DIALOG_WIDTH, |ui| {
         dialog::head(ui, tr!("tables-title"), tr!("tables-means"));
         if draw_other_use(ui, cx, &form) {
             return Some(false);
         }
-        plan = draw_form(ui, cx, &mut form);
-        let why_not = plan.as_ref().err().map(String::as_str);
+        case = draw_form(ui, cx, &mut form);
+        let why_not = case.as_ref().err().map(String::as_str);
         if let Some(problem) = why_not {
             text::small(ui, problem);
         }
         let import = Button::primary(tr!("tables-import")).ignores_enter().why_not(why_not);
         dialog::confirm(ui, import)
     });
-    match (result, plan) {
+    match (result, case) {
         (DialogResult::With(false) | DialogResult::Dismissed, _) => return,
-        (DialogResult::With(true), Ok(plan)) if !form.saving.is_running() => {
-            form.saving = cx.commit_task(plan);
+        (DialogResult::With(true), Ok(case)) if !form.saving.is_running() => {
+            form.saving = cx.run(case);
         }
         (DialogResult::With(true) | DialogResult::Open, _) => {}
     }
@@ -230,17 +233,11 @@ fn draw_other_use(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, form: &ImportFo
     is_chosen
 }
 
-/// Reports the import. The review shown stays, unless the imported one has nothing to do with it.
-fn finish(cx: &mut PageContext<'_, Drafts>, form: &ImportForm, saved: &Committed) {
-    form.import.remember();
-    let Some(workspace) = cx.workspace() else { return };
-    let Some(id) = defaults::opened_review(workspace, &saved.envelopes) else { return };
-    let Some(review) = workspace.reviews.get(&id) else { return };
-    let headline = tr!("tables-done", title = &review.title);
-    let unused = form.import.unused_columns().map(|it| format!("\n{it}")).unwrap_or_default();
-    cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, form.import.summary() + &unused));
+/// Shows the imported review if the review shown has nothing to do with it.
+fn show_imported(cx: &mut PageContext<'_, Drafts>, id: Option<ReviewId>) {
+    let Some(review) = id.and_then(|it| cx.workspace()?.reviews.get(&it)) else { return };
     if cx.review().is_none_or(|it| it.assessment != review.assessment) {
-        cx.push_effect(Effect::ShowReview(id));
+        cx.push_effect(Effect::ShowReview(review.id));
     }
 }
 
@@ -248,7 +245,8 @@ fn draw_form(
     ui: &mut Ui,
     cx: &PageContext<'_, Drafts>,
     form: &mut ImportForm,
-) -> Result<EditPlan, String> {
+) -> Result<ImportTable, String> {
+    let workspace = cx.workspace().ok_or(tr!("command-why-workspace-first"))?;
     let today = local_time::local_day(cx.now);
     let default_title = parse_relative_day(&form.date, today).map(defaults::half_year);
     ui.columns_const(|[left, right]| {
@@ -261,7 +259,9 @@ fn draw_form(
         );
     });
     dialog::scrolled(ui, 420.0, |ui| {
-        draw_mapping(ui, &mut form.import);
+        // The scope keeps the ids of the lists below when a doubt is settled.
+        ui.scope(|ui| cautions::draw_doubts(ui, workspace, &[], &form.import.doubts()));
+        draw_mapping(ui, Arc::make_mut(&mut form.import));
         draw_rows(ui, form);
         for line in form.import.omissions() {
             text::small(ui, &line);
@@ -271,9 +271,10 @@ fn draw_form(
     let open = (open > 0).then(|| format!(" · {}", tr!("reply-open-lines", n = open)));
     text::strong(ui, &(form.import.summary() + &open.unwrap_or_default()));
     let day = parse_relative_day(&form.date, today).ok_or(tr!("tables-needs-date"))?;
-    let workspace = cx.workspace().ok_or(tr!("command-why-workspace-first"))?;
     let preferred = cx.review().map(|it| it.assessment);
-    cx.plan(&form.import.to_review(workspace, preferred, &form.title, day))
+    let review = form.import.to_review(workspace, preferred, &form.title, day);
+    let case = ImportTable { table: Arc::clone(&form.import), review };
+    cx.preview(&case).map(|_| case)
 }
 
 /// Draws the rows as the preview of a reply does.
@@ -290,7 +291,7 @@ fn draw_rows(ui: &mut Ui, form: &mut ImportForm) {
         n += person.rows.len() - rows.len();
         text::strong(ui, name.unwrap_or(tr!("tables-answers")));
         if let Some(answer) = ui.push_id(name, |ui| table.draw(ui, &rows)).inner {
-            table_rows::set_answers(&mut form.import, name, [answer]);
+            table_rows::set_answers(Arc::make_mut(&mut form.import), name, [answer]);
         }
     }
     form.is_expanded |= n > 0 && Button::link(&tr!("reply-show-all", n = n)).ui(ui).clicked();
@@ -301,7 +302,7 @@ fn draw_mapping(ui: &mut Ui, import: &mut TableImport) {
     let shown =
         import.tables.iter().position(|it| it.sheets == import.table().sheets).unwrap_or_default();
     let mut chosen = shown;
-    draw_doubts(ui, import, &mut mapping);
+    draw_doubtful_rows(ui, import, &mut mapping);
     table_mapping::draw_halves(
         ui,
         &mut mapping,
@@ -311,6 +312,9 @@ fn draw_mapping(ui: &mut Ui, import: &mut TableImport) {
     if chosen != shown {
         import.choose_table(chosen);
     } else if mapping != *import.mapping() {
+        let level = &ColumnPurpose::Level;
+        import.is_level_column_chosen |=
+            mapping.columns.get(level) != import.mapping().columns.get(level);
         import.set_mapping(mapping);
     }
 }
@@ -355,7 +359,7 @@ fn draw_values(ui: &mut Ui, import: &TableImport, mapping: &mut TableMapping) {
 }
 
 /// Offers to take the rows that are only in doubt.
-fn draw_doubts(ui: &mut Ui, import: &TableImport, mapping: &mut TableMapping) {
+fn draw_doubtful_rows(ui: &mut Ui, import: &TableImport, mapping: &mut TableMapping) {
     let doubts = [
         (SkipReason::EarlierId, tr!("tables-take-earlier"), &mut mapping.takes_earlier_ids),
         (SkipReason::OtherTitle, tr!("tables-take-titles"), &mut mapping.takes_other_titles),

@@ -5,7 +5,10 @@ use muster_model::{
     intent::{Caution, EditPlan, Intent},
     workspace::Workspace,
 };
-use muster_view::text::{caution::describe_caution, i18n::tr};
+use muster_view::{
+    text::{caution::describe_caution, i18n::tr},
+    use_case::Doubt,
+};
 
 use super::PageContext;
 use crate::widgets::{
@@ -24,6 +27,22 @@ pub(crate) fn draw_lines(ui: &mut Ui, workspace: &Workspace, cautions: &[Caution
         let advice = describe_caution(workspace, caution);
         feedback::warning_card(ui, &advice.headline, &advice.remedy);
     }
+}
+
+/// Draws cautions and doubts in one box.
+pub(crate) fn draw_doubts(
+    ui: &mut Ui,
+    workspace: &Workspace,
+    cautions: &[Caution],
+    doubts: &[Doubt],
+) {
+    let mut all: Vec<_> = cautions.iter().map(|it| describe_caution(workspace, it)).collect();
+    all.extend(doubts.iter().map(|it| it.advice.clone()));
+    let Some((first, others)) = all.split_first() else { return };
+    let others = others.iter().flat_map(|it| [it.headline.as_str(), &it.remedy]);
+    let lines: Vec<&str> =
+        [first.remedy.as_str()].into_iter().chain(others).filter(|it| !it.is_empty()).collect();
+    feedback::warning_card(ui, &first.headline, &lines.join("\n"));
 }
 
 /// Draws a dialog with the cautions or the refusal of `intent`, and commits it once the user presses the button `label`.

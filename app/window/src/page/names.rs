@@ -3,10 +3,7 @@
 
 use egui::Ui;
 use muster_model::{
-    control::op::RenameTarget,
-    intent::{Corrections, Rename},
-    names::is_same_name,
-    workspace::Workspace,
+    control::op::RenameTarget, intent::Rename, names::is_same_name, workspace::Workspace,
 };
 use muster_sync::node::{command::Committed, state::NodeState};
 use muster_view::text::{
@@ -87,9 +84,10 @@ pub fn save<D>(cx: &mut PageContext<'_, D>) {
     drop(save_with_task(cx));
 }
 
-/// Saves the names like [`save`], for a caller that has to wait for them. The task is idle if there are none to save.
-pub fn save_with_task<D>(cx: &mut PageContext<'_, D>) -> Task<Committed> {
-    let Some(workspace) = cx.workspace() else { return Task::Idle };
+/// Returns the changes for the names that were typed, and remembers the user's own. The caller writes them together with
+/// its other edits.
+pub fn confirm<D>(cx: &mut PageContext<'_, D>) -> Vec<Rename> {
+    let Some(workspace) = cx.workspace() else { return Vec::new() };
     let (organisation, me) =
         (cx.shared.names.organisation.trim(), cx.shared.names.me.trim().to_owned());
     let mut names = Vec::new();
@@ -100,10 +98,16 @@ pub fn save_with_task<D>(cx: &mut PageContext<'_, D>) -> Task<Committed> {
         names.push(Rename { of: RenameTarget::Member(member), to: me.clone() });
         cx.remember_names(&me, &cx.state.settings.device);
     }
+    names
+}
+
+/// Saves the names like [`save`], for a caller that has to wait for them. The task is idle if there are none to save.
+pub fn save_with_task<D>(cx: &mut PageContext<'_, D>) -> Task<Committed> {
+    let names = confirm(cx);
     if names.is_empty() {
         return Task::Idle;
     }
-    match cx.plan(&Corrections { names, due: None }) {
+    match cx.plan(&names) {
         Ok(plan) => cx.commit_task(plan),
         Err(reason) => {
             cx.show_failure(Advice::new(tr!("shell-no-change"), reason));

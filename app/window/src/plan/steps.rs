@@ -7,16 +7,16 @@ use muster_model::{
     rights::Permission,
     workspace::{Review, Workspace},
 };
-use muster_sync::node::randomness::new_action_id;
 use muster_view::{
     review::brief::{Brief, BriefFinding, GapAdvice, Statement},
     text::i18n::tr,
+    use_case::add_action::AddAction,
 };
 
 use super::{Drafts, data::PlanContext, targets::data::TargetsPage};
 use crate::{
-    command::Effect,
     page::PageContext,
+    task::case_advice,
     theme::{self, icon},
     widgets::{Button, layout, list, text},
 };
@@ -140,13 +140,8 @@ fn draw_step(ui: &mut Ui, step: &NextStep, why_not: Option<&str>) -> bool {
 }
 
 fn add_to_plan(cx: &mut PageContext<'_, Drafts>, context: &PlanContext<'_>, step: &NextStep) {
-    let id = match new_action_id() {
-        Ok(id) => id,
-        Err(err) => return cx.show_error(&err.into()),
-    };
-    let intent = context.change_actions(step.entries.iter().map(|it| (id, it.clone())).collect());
-    cx.commit(&intent);
-    if cx.plan(&intent).is_ok() {
-        cx.push_effect(Effect::ShowUndoable(tr!("plan-added"), step.title.clone()));
+    match AddAction::new(context.review, step.entries.clone()) {
+        Ok(case) => drop(cx.run(case)),
+        Err(err) => cx.show_failure(case_advice(err)),
     }
 }

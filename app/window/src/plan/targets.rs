@@ -280,7 +280,7 @@ fn draw_baselines(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsP
             change_setting(cx, Setting::Baselines(chosen.clone()));
             let sentence = cx.framework().map(|it| data::describe_asked(it, &chosen));
             cx.push_effect(Effect::ShowUndoable(
-                tr!("shell-asked-changed"),
+                tr!("shell-asked-changed").to_owned(),
                 sentence.unwrap_or_default(),
             ));
         }

@@ -1,23 +1,27 @@
 //! Section of Result that destroys a finished assessment on every device, after an export, and lists destroyed ones.
 
-use std::path::{Path, PathBuf};
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
 use egui::Ui;
 use muster_model::{
     control::fold::{DestroyedAssessment, SignatureRecord},
     ids::AssessmentId,
-    intent::{DestroyAssessment, EditPlan},
     rights::Permission,
     workspace::{Assessment, ReviewState, Workspace},
 };
-use muster_report::final_export;
+use muster_report::destroy::{AssessmentDestroyed, Destroy};
 use muster_system::local_time;
-use muster_view::text::{folder, i18n::tr, labels};
+use muster_view::{
+    text::{i18n::tr, labels},
+    use_case::Outcome,
+};
 
 use super::Drafts;
 use crate::{
-    bridge::requests::{ExportAssessment, Progress},
-    command::Effect,
+    bridge::requests::Progress,
     files,
     page::{PageContext, cautions},
     task::Task,
@@ -49,12 +53,10 @@ struct DestroyDialog {
     skips_export: bool,
     /// The file dialog that chooses the folder, while it is open.
     choosing: Task<String, String>,
-    /// The export. The assessment is destroyed after it.
-    export: Task<()>,
+    /// The export, and the destruction after it.
+    export: Task<Outcome<AssessmentDestroyed>>,
     /// The file that is being written.
     progress: Progress,
-    /// The plan that the user confirmed, while the export is being written.
-    confirmed: EditPlan,
 }
 
 impl DestroyDialog {
@@ -67,8 +69,17 @@ impl DestroyDialog {
             choosing: Task::Idle,
             export: Task::Idle,
             progress: Progress::default(),
-            confirmed: EditPlan::default(),
         }
+    }
+
+    fn to_case(&self, ctx: egui::Context, workspace: Arc<Workspace>) -> Destroy {
+        let progress = self.progress.clone();
+        let on_written = Box::new(move |path: &Path| {
+            progress.report(path.display().to_string());
+            ctx.request_repaint();
+        });
+        let export = (!self.skips_export).then(|| PathBuf::from(self.folder.trim()));
+        Destroy { workspace, assessment: self.assessment, export, on_written }
     }
 
     /// Returns the reason why the assessment called `title` can't be destroyed yet, if there is one.
@@ -173,23 +184,21 @@ fn signed_tier<'a>(
 fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let Some(mut dialog) = cx.drafts.destroy_assessment.dialog.take() else { return };
     let Some(assessment) = workspace.assessments.get(&dialog.assessment) else { return };
-    if finish_export(cx, &mut dialog) {
+    let Some(synced) = cx.synced_workspace() else { return };
+    if let Some(Ok(folder)) = dialog.choosing.take() {
+        dialog.folder = folder;
+    }
+    if dialog.export.take_value().is_some() {
         return;
     }
-    let Ok(plan) = cx.plan(&DestroyAssessment { assessment: assessment.id }) else { return };
-    let folder_limits =
-        cx.synced_workspace().and_then(|it| folder::describe_destruction_limits(&it.sync));
+    let ctx = ui.ctx().clone();
+    let to_case = |it: &DestroyDialog| it.to_case(ctx.clone(), Arc::clone(&synced.workspace));
+    let Ok(preview) = cx.preview(&to_case(&dialog)) else { return cx.cancel::<Destroy>() };
     let result = dialog::show(ui, tr!("destroyed-dialog"), 480.0, |ui| {
         let title = tr!("destroyed-dialog-title", title = &assessment.title);
         dialog::head(ui, &title, "");
-        cautions::draw_lines(ui, workspace, plan.cautions());
-        if let Some(limits) = folder_limits {
-            text::body(ui, limits);
-        }
+        cautions::draw_doubts(ui, workspace, preview.plan.cautions(), &preview.doubts);
         ui.add_enabled_ui(!dialog.export.is_running(), |ui| draw_export_choice(ui, &mut dialog));
-        if let Some(warning) = final_export::secret_reviews_warning(workspace, assessment.id) {
-            feedback::warning_card(ui, &warning, "");
-        }
         field::field(ui, tr!("destroyed-dialog-type"), &assessment.title, &mut dialog.typed_title);
         feedback::failure(ui, dialog.export.error());
         if dialog.export.is_running() {
@@ -202,18 +211,13 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, workspace: &Worksp
     });
     match result {
         DialogResult::Open => cx.drafts.destroy_assessment.dialog = Some(dialog),
-        DialogResult::With(true) if dialog.skips_export => cx.commit_confirmed(plan),
+        DialogResult::With(true) if dialog.skips_export => drop(cx.run(to_case(&dialog))),
         DialogResult::With(true) => {
-            let folder = PathBuf::from(dialog.folder.trim());
-            let (assessment, progress) = (dialog.assessment, Progress::default());
-            dialog.confirmed = plan;
-            dialog.progress = progress.clone();
-            dialog.export =
-                cx.call(ExportAssessment { workspace: workspace.id, assessment, folder, progress });
+            dialog.export = cx.run(to_case(&dialog));
             cx.drafts.destroy_assessment.dialog = Some(dialog);
         }
         // An export that has begun continues, but nothing is destroyed.
-        DialogResult::With(false) | DialogResult::Dismissed => {}
+        DialogResult::With(false) | DialogResult::Dismissed => cx.cancel::<Destroy>(),
     }
 }
 
@@ -233,20 +237,4 @@ fn draw_export_choice(ui: &mut Ui, dialog: &mut DestroyDialog) {
     if let Some(skips_export) = field::tick(ui, tr!("destroyed-without"), dialog.skips_export) {
         dialog.skips_export = skips_export;
     }
-}
-
-/// Stores the folder once the user has chosen it, and destroys the assessment once its export is written. Returns
-/// whether the assessment was destroyed, so that the dialog closes.
-fn finish_export(cx: &mut PageContext<'_, Drafts>, dialog: &mut DestroyDialog) -> bool {
-    if let Some(Ok(folder)) = dialog.choosing.take() {
-        dialog.folder = folder;
-    }
-    if dialog.export.take_value().is_none() {
-        return false;
-    }
-    let headline = tr!("destroyed-written", folder = dialog.folder.trim());
-    let folder = PathBuf::from(dialog.folder.trim());
-    cx.push_effect(Effect::ShowSavedFile(folder, headline, String::new()));
-    cx.commit_confirmed(std::mem::take(&mut dialog.confirmed));
-    true
 }

@@ -1,19 +1,18 @@
 //! The findings on Result. A click on one opens its editor, and a button beside it turns it into an action.
 
 use egui::Ui;
-use muster_model::{
-    findings::FindingState, intent::ChangeActions, judgement::Severity, rights::Permission,
-};
-use muster_sync::node::randomness::new_action_id;
+use muster_model::{findings::FindingState, judgement::Severity, rights::Permission};
 use muster_view::{
     review::brief::{Brief, BriefFinding},
     text::{i18n::tr, labels, screen::Screen},
+    use_case::add_action::AddAction,
 };
 
 use super::{Drafts, ShownReview, editor};
 use crate::{
     command::Effect,
     page::PageContext,
+    task::case_advice,
     theme::{self, icon},
     widgets::{Button, card, feedback, layout, status, table, text},
 };
@@ -182,12 +181,8 @@ fn draw_action(
     {
         return;
     }
-    match new_action_id() {
-        Ok(id) => cx.commit(&ChangeActions {
-            assessment: review.assessment,
-            review: Some(review.id),
-            entries: it.action_entries().into_iter().map(|entry| (id, entry)).collect(),
-        }),
-        Err(err) => cx.show_error(&err.into()),
+    match AddAction::for_finding(review, it, Vec::new()) {
+        Ok(case) => drop(cx.run(case)),
+        Err(err) => cx.show_failure(case_advice(err)),
     }
 }

@@ -10,6 +10,7 @@ use muster_model::{
 use muster_sync::node::command::Committed;
 use muster_view::{
     review::brief::describe_headline,
+    text::advice::Advice,
     text::{caution::describe_caution, i18n::tr},
 };
 
@@ -143,11 +144,14 @@ fn draw_finishing(
     match result {
         DialogResult::Open => FinishDialog::Finish(intent, task),
         DialogResult::With(Choice::Finish) => {
-            names::save(cx);
+            let renames = names::confirm(cx);
             // Another review that still runs would otherwise take its place.
             cx.push_effect(Effect::ShowReview(intent.review));
             // The note may have changed in this frame.
-            let task = cx.plan(&intent).map_or(Task::Idle, |it| cx.commit_task(it));
+            let task = match cx.plan(&renames).and_then(|it| Ok(it.then(cx.plan(&intent)?))) {
+                Ok(plan) => cx.commit_task(plan),
+                Err(reason) => Task::Done(Err(Advice::new(reason, ""))),
+            };
             FinishDialog::Finish(intent, task)
         }
         DialogResult::With(Choice::CloseUnsigned) => {

@@ -13,7 +13,9 @@ use egui::{ScrollArea, Ui};
 use muster_formats::slide_template::SlideTemplate;
 use muster_model::{ids::ReviewId, rights::Permission, workspace::ReviewState};
 use muster_report::{
-    Document, FinishedReport, ReportExtent, ReportFormat, ReportOptions, ReportSection, logo::Logo,
+    Document, ReportExtent, ReportFormat, ReportOptions, ReportSection,
+    logo::Logo,
+    share::{ReportSaved, ShareReport, review_note},
 };
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
@@ -23,11 +25,11 @@ use muster_view::{
         advice::Advice,
         i18n::{self, Locale, tr},
     },
+    use_case::{FollowUp, Outcome},
 };
 
 use super::Drafts;
 use crate::{
-    bridge::requests::MakeSignedReport,
     command::Effects,
     files,
     page::{PageContext, memo::BackgroundMemo, names},
@@ -95,10 +97,12 @@ pub struct ShareDraft {
     template_dialog: Task<(String, Arc<SlideTemplate>), String>,
     /// The report that the user asked for. It waits until the names that they typed are saved.
     requested: Option<(ReportForm, Task<Committed>)>,
-    /// The report that is being written, with its path.
-    running_export: Task<(PathBuf, FinishedReport), String>,
+    /// The report whose file the user is choosing.
+    choosing: Option<(ShareReport, Task<PathBuf, String>)>,
+    /// The report that is being written.
+    running_export: Task<Outcome<ReportSaved>>,
     /// Result of the last export, or the reason why a chosen file can't be used.
-    result: Option<Result<(PathBuf, FinishedReport), String>>,
+    result: Option<Result<Outcome<ReportSaved>, String>>,
 }
 
 /// Draws the dialog while it is open.
@@ -115,6 +119,12 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         data_dir: cx.state.data_dir.clone(),
     };
     cx.drafts.share.store_results();
+    if let Some((case, mut chosen)) =
+        cx.drafts.share.choosing.take_if(|it| !it.1.poll().is_running())
+        && let Some(path) = chosen.take_value()
+    {
+        cx.drafts.share.running_export = cx.run_quietly(ShareReport { file: Some(path), ..case });
+    }
     if cx.drafts.share.finishing.take() == Some(review.id) {
         if review.state == ReviewState::Closed {
             cx.drafts.share.open();
@@ -199,7 +209,8 @@ fn draw_buttons(
     let missing_name = ui.scope(|ui| names::draw_fields(ui, cx)).inner;
     text::optional(ui, text::small, missing_name.unwrap_or_default());
     let draft = &mut cx.drafts.share;
-    let is_writing = draft.running_export.is_running() || draft.requested.is_some();
+    let is_writing =
+        draft.running_export.is_running() || draft.requested.is_some() || draft.choosing.is_some();
     let why_not = missing_name.or(is_writing.then_some(tr!("report-being-written")));
     if let Some(form) = draw_file_choice(ui, draft, why_not) {
         let naming = names::save_with_task(cx);
@@ -213,7 +224,7 @@ fn draw_buttons(
         local_time::local_day(cx.now),
     );
     text::optional(ui, text::muted, &moved.unwrap_or_default());
-    let (headline, sentence) = data::review_note(&input.workspace.workspace, &input.review)?;
+    let (headline, sentence) = review_note(&input.workspace.workspace, &input.review)?;
     layout::rule(ui);
     text::strong(ui, headline);
     text::muted(ui, sentence);
@@ -277,7 +288,9 @@ impl ShareDraft {
 
     /// Stores the results of background threads.
     fn store_results(&mut self) {
-        self.result = self.running_export.take().or(self.result.take());
+        if let Some(result) = self.running_export.take() {
+            self.result = Some(result.map_err(|it| files::describe_failure(&it)));
+        }
         match self.logo_dialog.take() {
             Some(Ok(logo)) => self.options.logo = Some(logo),
             Some(Err(reason)) => self.result = Some(Err(reason)),
@@ -307,25 +320,11 @@ impl ShareDraft {
     }
 }
 
-/// Asks for a path, then creates and writes the report on a background thread.
+/// Asks for the path of the report.
 fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, form: &ReportForm, input: ReportInput) {
-    let (options, format) = (form.to_report_options(), form.format);
-    let name = form.file_name(&input.review);
-    // Only the node has the key to sign with.
-    let signed = format.is_signed().then(|| {
-        let ReportInput { workspace, review, framework, .. } = input.clone();
-        let (workspace, options) = (Arc::clone(&workspace.workspace), options.clone());
-        cx.call(MakeSignedReport { workspace, review, framework, options, format })
-    });
-    let create = move || {
-        let mut report = match signed {
-            Some(task) => task.wait().map_err(|it| files::describe_failure(&it))?,
-            None => input.create_report(&options, format)?,
-        };
-        Ok((std::mem::take(&mut report.bytes), report))
-    };
+    let path = files::choose_new_file(ui.ctx(), &form.file_name(&input.review));
     cx.drafts.share.result = None;
-    cx.drafts.share.running_export = files::save_with(ui.ctx(), &name, create);
+    cx.drafts.share.choosing = Some((input.into_case(form), path));
 }
 
 fn draw_export_state(ui: &mut Ui, draft: &ShareDraft, effects: &mut Effects) {
@@ -334,16 +333,12 @@ fn draw_export_state(ui: &mut Ui, draft: &ShareDraft, effects: &mut Effects) {
         ui.add_space(theme::XS);
     }
     match &draft.result {
-        Some(Ok((path, report))) => {
-            let mut sentence = tr!("report-whole", counts = data::describe_counts(&report.counts));
-            if let Some(why) = &report.chart_error {
-                sentence.push(' ');
-                sentence.push_str(&tr!("report-charts-in-words", why = why));
+        Some(Ok(outcome)) => {
+            text::strong(ui, &outcome.headline);
+            text::small(ui, &outcome.paragraph());
+            if let Some(FollowUp::Open(path)) = &outcome.follow_up {
+                ui.horizontal_wrapped(|ui| files::draw_saved_file_actions(ui, effects, path));
             }
-            let headline = tr!("report-saved", path = path.display().to_string());
-            text::strong(ui, &headline);
-            text::small(ui, &sentence);
-            ui.horizontal_wrapped(|ui| files::draw_saved_file_actions(ui, effects, path));
             ui.add_space(theme::XS);
         }
         Some(Err(reason)) => {

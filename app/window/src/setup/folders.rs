@@ -12,11 +12,17 @@ use muster_sync::{
         state::{FolderStatus, SyncedWorkspace},
     },
 };
-use muster_view::text::{advice::Advice, folder, i18n::tr};
+use muster_view::{
+    text::{advice::Advice, folder, i18n::tr},
+    use_case::{
+        Outcome,
+        add_folder::{AddFolder, FolderAdded},
+    },
+};
 
 use super::{Drafts, safety};
 use crate::{
-    bridge::requests::{AddFolder, ExchangeFolders, RemoveFolder},
+    bridge::requests::{ExchangeFolders, RemoveFolder},
     command::Effect,
     files,
     page::PageContext,
@@ -55,7 +61,7 @@ struct NewFolder {
 #[derive(Debug)]
 enum AddStep {
     Choosing(Task<PathBuf, String>),
-    Adding(PathBuf, Task<FolderSummary>),
+    Adding(PathBuf, Task<Outcome<FolderAdded>>),
 }
 
 impl FoldersDraft {
@@ -125,20 +131,15 @@ fn continue_adding(
                 return Some(new_folder);
             }
             let path = choosing.take()?.ok()?;
-            let task = cx.call(AddFolder { workspace, path: path.clone(), kind });
+            let replaces = new_folder.replaces.take();
+            let task = cx.run(AddFolder { workspace, path: path.clone(), kind, replaces });
             Some(NewFolder { step: AddStep::Adding(path, task), ..new_folder })
         }
-        AddStep::Adding(path, task) => {
-            match task.take() {
-                None => return Some(new_folder),
-                Some(Err(failure)) => cx.show_failure(failure),
-                Some(Ok(_)) => {
-                    cx.show_done(tr!("people-folder-added", name = folder::name(path)));
-                    if let Some(path) = new_folder.replaces.filter(|it| it != path) {
-                        cx.send(RemoveFolder { workspace, path });
-                    }
-                }
+        AddStep::Adding(_, task) => {
+            if task.poll().is_running() {
+                return Some(new_folder);
             }
+            cx.show_failure(task.take()?.err()?);
             None
         }
     }

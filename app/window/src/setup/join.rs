@@ -8,11 +8,15 @@ use std::time::Duration;
 use egui::Ui;
 use muster_model::ids::WorkspaceId;
 use muster_sync::ticket::Ticket;
-use muster_view::{file_kind::FileKind, text::i18n::tr};
+use muster_view::{
+    file_kind::FileKind,
+    text::i18n::tr,
+    use_case::join::{Join, JoinWay, describe_relay},
+};
 
 use super::{Drafts, join_file};
 use crate::{
-    bridge::requests::{Join, PreviewTicket},
+    bridge::requests::PreviewTicket,
     command::Effect,
     files,
     page::PageContext,
@@ -141,6 +145,11 @@ fn draw_ticket(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, stage: &JoinStage)
     else {
         return;
     };
+    text::optional(
+        ui,
+        text::small,
+        &describe_relay(ticket, ticket.required_mode()).unwrap_or_default(),
+    );
     if is_pressed {
         draft.previewed = Some(ticket.clone());
         let (ticket, mode) = (ticket.clone(), ticket.required_mode());
@@ -235,9 +244,9 @@ fn send_request(ui: &Ui, cx: &mut PageContext<'_, Drafts>, ticket: Ticket) {
     let draft = &mut cx.drafts.join;
     draft.requested_at = ui.input(|it| it.time);
     let (name, device) = (draft.me.trim().to_owned(), cx.state.settings.device_name());
-    let mode = ticket.required_mode();
+    let way = JoinWay::Network(ticket.required_mode());
     cx.remember_names(&name, &device);
-    cx.drafts.join.joining = cx.call(Join { ticket, name, device, mode });
+    cx.drafts.join.joining = cx.run_quietly(Join { ticket, name, device, way });
 }
 
 /// Draws a join request that waits for a decision, and repeats it from time to time.

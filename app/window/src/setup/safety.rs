@@ -6,15 +6,23 @@ mod data;
 use std::path::{Path, PathBuf};
 
 use egui::{Context, Ui};
+use muster_model::ids::WorkspaceId;
 use muster_sync::{
+    folder::FolderKind,
     identity::{KeyProtection, RecoverySecret},
     node::state::SafetyStep,
 };
-use muster_view::text::{
-    advice::Advice,
-    i18n::tr,
-    safety::{self, SafetyFinding, WorkspaceSafety},
-    screen::Screen,
+use muster_view::{
+    text::{
+        advice::Advice,
+        i18n::tr,
+        safety::{self, SafetyFinding, WorkspaceSafety},
+        screen::Screen,
+    },
+    use_case::{
+        Outcome,
+        add_folder::{AddFolder, FolderAdded},
+    },
 };
 
 use self::data::SafetyForm;
@@ -25,7 +33,7 @@ use super::{
 use crate::{
     bridge::{
         requests::{NoteSafetyStep, ReadKeptCode},
-        safety::MoveKeyToKeychain,
+        safety::{MoveKeyToKeychain, SecureWorkspace},
     },
     command::Effects,
     files,
@@ -53,6 +61,8 @@ pub struct SafetyDraft {
     has_asked: bool,
     /// The automatic move of the key. A failure isn't reported: the status line says that the key is unprotected.
     moving_key: Option<Task<()>>,
+    /// The backup folder that is being added, and the choices that are carried out only if that works.
+    adding: Option<(Task<Outcome<FolderAdded>>, SecureWorkspace)>,
     /// The user's choices while they are carried out. They go on if the dialog is closed.
     securing: Task<Option<Advice>>,
 }
@@ -123,18 +133,22 @@ pub fn draw_status(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 /// Moves the key into the keychain when that is due, and reports the outcome of the dialog.
 pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
     let Some(safety) = shown_safety(cx) else { return };
+    if let Some((mut adding, request)) =
+        cx.drafts.safety.adding.take_if(|it| !it.0.poll().is_running())
+    {
+        cx.drafts.safety.securing = match adding.take() {
+            Some(Ok(_)) => cx.call(request),
+            Some(Err(failure)) => Task::Done(Err(failure)),
+            None => Task::Idle,
+        };
+    }
     let draft = &mut cx.drafts.safety;
     match (draft.securing.take(), &mut draft.dialog) {
         (None, _) => {}
         (Some(Err(failure)), Some(dialog)) => dialog.problem = Some(failure),
         (Some(Err(failure)), None) => cx.show_failure(failure),
         (Some(Ok(key_problem)), _) => {
-            let has_new_folder = draft.dialog.take().is_some_and(|it| it.form.folder.is_some());
-            let mut findings = safety.findings().into_iter();
-            let backed_up = findings.rfind(|it| matches!(it, SafetyFinding::BackedUp(_)));
-            if let Some(finding) = backed_up.filter(|_| has_new_folder) {
-                cx.show_done(finding.describe(&safety.synced.workspace.name));
-            }
+            draft.dialog = None;
             if let Some(Advice { headline, remedy }) = key_problem {
                 cx.show_warning(&headline, &remedy);
             }
@@ -171,12 +185,25 @@ pub(crate) fn open_if_due(screen: Screen, ctx: &Context, cx: &mut PageContext<'_
     }
 }
 
+fn apply_choices(cx: &mut PageContext<'_, Drafts>, workspace: WorkspaceId, form: &SafetyForm) {
+    let request = form.to_request(workspace);
+    match form.folder.clone() {
+        Some(path) => {
+            let adding =
+                cx.run(AddFolder { workspace, path, kind: FolderKind::Backup, replaces: None });
+            cx.drafts.safety.adding = Some((adding, request));
+        }
+        None => cx.drafts.safety.securing = cx.call(request),
+    }
+}
+
 /// Draws the dialog if it is open.
 pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(safety) = shown_safety(cx) else { return };
     let Some(mut open) = cx.drafts.safety.dialog.take() else { return };
     open.poll();
-    let waiting = cx.drafts.safety.securing.is_running().then(|| tr!("safety-working").to_owned());
+    let is_working = cx.drafts.safety.securing.is_running() || cx.drafts.safety.adding.is_some();
+    let waiting = is_working.then(|| tr!("safety-working").to_owned());
     let result = dialog::show(ui, tr!("safety-title"), 560.0, |ui| {
         dialog::head(
             ui,
@@ -198,8 +225,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             open.problem =
                 open.copies.saved_file().filter(|it| it.exists()).and_then(|it| check(it).err());
             if open.problem.is_none() {
-                cx.drafts.safety.securing =
-                    cx.call(open.form.to_request(safety.synced.workspace.id));
+                apply_choices(cx, safety.synced.workspace.id, &open.form);
             }
         }
         DialogResult::With(false) | DialogResult::Dismissed => return,

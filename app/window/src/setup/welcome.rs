@@ -4,7 +4,10 @@ pub(crate) mod restore;
 
 use egui::{Event, Label, RichText, Ui};
 use muster_model::ids::WorkspaceId;
-use muster_view::text::{i18n::tr, labels::capitalize, screen::Screen};
+use muster_view::{
+    text::{i18n::tr, labels::capitalize, screen::Screen},
+    use_case::{Outcome, restore::RestoreSummary},
+};
 
 use super::{
     Drafts,
@@ -47,7 +50,7 @@ pub struct WelcomeDraft {
     /// The new workspace, until the window shows it.
     created: Option<WorkspaceId>,
     /// Restoring of a workspace. It goes on if its dialog is closed.
-    restoring: Task<WorkspaceId>,
+    restoring: Task<Outcome<RestoreSummary>>,
     example: Task<WorkspaceId>,
     /// Latest step of creating the example.
     example_progress: Progress,

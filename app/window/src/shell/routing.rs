@@ -24,13 +24,15 @@ use crate::{
 
 /// Acts on the replies that count on whichever page the user is by now. Called before every frame.
 pub fn finish_tasks(cx: &mut ShellContext<'_>) {
+    cx.advance_cases();
     welcome::finish_tasks(&mut cx.for_setup());
     safety::finish_tasks(&mut cx.for_setup());
     reply_check::finish_tasks(&mut cx.for_intake());
     result::editor::finish_tasks(&mut cx.for_result());
     discuss::checks::finish_tasks(&mut cx.for_discuss());
-    if let Some(workspace) = cx.drafts.setup.join.update_request() {
-        cx.push_effect(Effect::Open(workspace));
+    if let Some(outcome) = cx.drafts.setup.join.update_request() {
+        cx.push_effect(Effect::Open(outcome.facts.workspace));
+        cx.show_outcome(&outcome);
     }
     join::by_folder::finish_tasks(&mut cx.for_setup());
     folders::finish_tasks(&mut cx.for_setup());

@@ -166,10 +166,8 @@ impl UndoHistory {
             ),
             Edit::Agree { review, agreed } => {
                 let board = &workspace.reviews.get(review)?.board;
-                (
-                    Edit::Agree { review: *review, agreed: current_agreements(board, agreed) },
-                    UndoSubject::Agreed(agreed.len()),
-                )
+                let old = current_agreements(board, agreed);
+                (Edit::Agree { review: *review, agreed: old }, UndoSubject::Agreed(agreed.len()))
             }
             Edit::Assign { .. } => (reverse_edit(edit)?, UndoSubject::Assignment),
             Edit::AskToSign { .. } => (reverse_edit(edit)?, UndoSubject::AskedToSign),
@@ -197,7 +195,9 @@ impl UndoHistory {
             Edit::RenewInvite(invite) => (Edit::RevokeInvite(*invite), UndoSubject::Invitation),
             Edit::Comment { .. }
             | Edit::CommentAction { .. }
-            | Edit::Guest(GuestEdit::Add { .. } | GuestEdit::Submit { .. })
+            | Edit::Guest(
+                GuestEdit::Add { .. } | GuestEdit::SetRoute { .. } | GuestEdit::Submit { .. },
+            )
             | Edit::Invite { .. }
             | Edit::RevokeInvite(_)
             | Edit::Accept(_)

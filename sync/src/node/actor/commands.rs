@@ -105,10 +105,37 @@ impl NodeActor {
         id: WorkspaceId,
         invitation: PlannedInvitation,
     ) -> Result<Ticket, CommandError> {
+        let (ticket, edit) = self.prepare_ticket(id, invitation)?;
+        self.apply_edits(id, vec![edit])?;
+        Ok(ticket)
+    }
+
+    pub(in crate::node) fn make_tickets(
+        &mut self,
+        id: WorkspaceId,
+        mut edits: Vec<Edit>,
+        invitations: Vec<PlannedInvitation>,
+    ) -> Result<Vec<Ticket>, CommandError> {
+        let mut tickets = Vec::new();
+        for invitation in invitations {
+            let (ticket, edit) = self.prepare_ticket(id, invitation)?;
+            tickets.push(ticket);
+            edits.push(edit);
+        }
+        self.apply_edits(id, edits)?;
+        Ok(tickets)
+    }
+
+    /// Returns a new ticket, and the edit that makes it valid.
+    fn prepare_ticket(
+        &mut self,
+        id: WorkspaceId,
+        invitation: PlannedInvitation,
+    ) -> Result<(Ticket, Edit), CommandError> {
         let ticket =
             Ticket { expires: Some(invitation.expires), ..self.open_workspace(id)?.new_ticket()? };
-        self.apply_edits(id, vec![invitation.into_edit(ticket.invite_id())])?;
-        Ok(ticket)
+        let edit = invitation.into_edit(ticket.invite_id());
+        Ok((ticket, edit))
     }
 
     pub(in crate::node) async fn set_mode(

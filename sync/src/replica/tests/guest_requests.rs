@@ -149,9 +149,9 @@ fn the_route_and_the_time_of_asking_are_kept_without_changing_the_code() {
 #[test]
 fn the_latest_opening_is_kept_and_an_empty_one_restores_the_default() {
     let mut it = Asking::new();
-    it.ana.record_opening(it.review, "The board meets in May. ", NOW).unwrap();
+    it.ana.record_with_opening(it.review, &[], Some("The board meets in May. "), NOW).unwrap();
     assert_eq!(it.ask(None).opening(), Some("The board meets in May."));
-    let book = it.ana.record_opening(it.review, "", NOW).unwrap();
+    let book = it.ana.record_with_opening(it.review, &[], Some(""), NOW).unwrap();
     assert_eq!((book.opening(), book.openings().len()), (None, 2));
 }
 

@@ -1,21 +1,18 @@
 //! Reads names and mail addresses from a list that was typed, or pasted from a mail program or a spreadsheet.
 
 use muster_guests::intake::sender::is_address;
-use muster_model::names::is_same_name;
-
-use crate::collect::invite::data::Recipient;
+use muster_model::{edit::Contact, names::is_same_name};
 
 /// Returns the people in `text`, each once. Line breaks and semicolons separate them, and so does each address.
-pub(super) fn parse_people(text: &str) -> Vec<Recipient> {
-    let mut people: Vec<Recipient> = Vec::new();
+pub(super) fn parse_people(text: &str) -> Vec<Contact> {
+    let mut people: Vec<Contact> = Vec::new();
     for line in text.lines() {
         // A single address in a cell of its own makes the line one person: `Ida Berg;ida@example.com`.
         let is_one_row = line.matches('@').count() == 1 && line.split(';').any(is_address);
         let entries = if is_one_row { vec![line] } else { line.split(';').collect() };
         for person in entries.into_iter().flat_map(parse_entry) {
-            let is_repeated = |it: &Recipient| {
-                is_same_name(&it.name, &person.name) && it.address == person.address
-            };
+            let is_repeated =
+                |it: &Contact| is_same_name(&it.name, &person.name) && it.address == person.address;
             if !people.iter().any(is_repeated) {
                 people.push(person);
             }
@@ -24,12 +21,12 @@ pub(super) fn parse_people(text: &str) -> Vec<Recipient> {
     people
 }
 
-fn parse_entry(entry: &str) -> Vec<Recipient> {
+fn parse_entry(entry: &str) -> Vec<Contact> {
     let is_separator = |it: char| it.is_whitespace() || "<>,;\"()".contains(it);
     let (mut people, mut rest) = (Vec::new(), entry);
     while let Some(address) = rest.split(is_separator).find(|it| is_address(it)) {
         let (before, after) = rest.split_once(address).unwrap_or_default();
-        people.push(Recipient { name: clean_name(before), address: address.to_owned() });
+        people.push(Contact { name: clean_name(before), address: address.to_owned() });
         rest = after;
     }
     let is_last_named = people.last().is_some_and(|it| !it.name.is_empty());
@@ -42,7 +39,7 @@ fn parse_entry(entry: &str) -> Vec<Recipient> {
         let is_list = has_full_names || rest.matches(',').count() > 1;
         let names = if is_list { rest.split(',').collect() } else { vec![rest] };
         people.extend(
-            names.into_iter().map(|it| Recipient { name: clean_name(it), address: String::new() }),
+            names.into_iter().map(|it| Contact { name: clean_name(it), address: String::new() }),
         );
     }
     for person in people.iter_mut().rev().take(1).filter(|it| it.name.is_empty()) {

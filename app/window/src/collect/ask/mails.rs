@@ -1,20 +1,27 @@
 //! Mails that ask members for their answers: choosing the recipients' addresses, and listing the written drafts.
 
-use std::sync::Arc;
+use std::{path::PathBuf, sync::Arc};
 
 use egui::{Context, OpenUrl, Ui};
-use muster_guests::intake::{mail_draft::MailDraft, request};
+use muster_guests::{
+    ask::{Ask, AskTarget, RequestFile, RequestsWritten},
+    intake::{mail_draft::MailDraft, request},
+};
 use muster_model::ids::MemberId;
-use muster_sync::request_book::{AskedMember, RequestBook};
-use muster_view::text::i18n::tr;
+use muster_sync::request_book::RequestBook;
+use muster_system::output_files::Overwrite;
+use muster_view::{
+    text::i18n::{self, tr},
+    use_case::Outcome,
+};
 
 use super::{
     AskStage, AskStep, DIALOG_WIDTH,
-    data::{self, AskRow, RequestMedium, WrittenFile, WrittenRequests},
+    data::{self, AskRow, RequestMedium, WrittenRequests},
     draw_list,
 };
 use crate::{
-    bridge::requests::{ReadRequestBook, RecordOpening, RecordRequests},
+    bridge::requests::ReadRequestBook,
     collect::Drafts,
     command::Effect,
     files,
@@ -38,17 +45,23 @@ pub fn begin(cx: &mut PageContext<'_, Drafts>, medium: RequestMedium, members: V
 
 /// Asks for the addresses of `rows` if one is unknown. A single address is always shown, so that it can be corrected.
 pub(super) fn confirm_addresses(
+    ctx: &Context,
     cx: &mut PageContext<'_, Drafts>,
     medium: RequestMedium,
     rows: Vec<AskRow>,
     book: &RequestBook,
 ) -> AskStage {
-    if medium == RequestMedium::Mails
-        && (rows.len() <= 1 || book.has_unreadable || rows.iter().any(|it| it.address.is_empty()))
+    if medium != RequestMedium::Mails {
+        AskStage::Placing(
+            medium,
+            rows,
+            files::open_folder_with(ctx, tr!("ask-folder"), |it| Ok(it.to_owned())),
+        )
+    } else if rows.len() <= 1 || book.has_unreadable || rows.iter().any(|it| it.address.is_empty())
     {
         AskStage::Choosing(rows)
     } else {
-        record_requests(cx, medium, rows)
+        write_requests(cx, medium, rows, cx.state.workspace_folder().unwrap_or_default(), None)
     }
 }
 
@@ -101,62 +114,64 @@ pub(super) fn draw_choice(
     cx.drafts.ask.opening = (opening != kept).then(|| opening.clone());
     match result {
         DialogResult::Open => AskStage::Choosing(rows),
-        DialogResult::With(true) if opening != kept => {
-            cx.drafts.ask.book =
-                cx.call(RecordOpening { workspace: workspace.id, review: review.id, opening });
-            AskStage::Waiting(AskStep::Record(rows))
+        DialogResult::With(true) => {
+            let folder = cx.state.workspace_folder().unwrap_or_default();
+            write_requests(cx, RequestMedium::Mails, rows, folder, cx.drafts.ask.opening.clone())
         }
-        DialogResult::With(true) => record_requests(cx, RequestMedium::Mails, rows),
         DialogResult::Dismissed | DialogResult::With(false) => AskStage::Closed,
     }
 }
 
-/// Lets the node record the requests to `rows` with their addresses. The files are written afterwards.
-pub(super) fn record_requests(
+/// Begins to ask `rows`. `folder` takes the files; for mails it is the folder of the workspace.
+pub(super) fn write_requests(
     cx: &mut PageContext<'_, Drafts>,
     medium: RequestMedium,
     rows: Vec<AskRow>,
+    folder: PathBuf,
+    opening: Option<String>,
 ) -> AskStage {
-    let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else {
+    let (Some(synced), Some(shown)) = (cx.synced_workspace(), cx.shown()) else {
         return AskStage::Closed;
     };
-    let asked = rows.iter().map(|it| AskedMember {
-        member: it.member,
-        address: Some(it.address.clone()),
-        route: None,
-        is_sent: true,
+    // Not translated: a file name.
+    let page = format!("muster-{}.html", shown.review.id.short());
+    let (target, overwrite) = match medium {
+        RequestMedium::Mails => (AskTarget::Outbox(folder), Overwrite::Allowed),
+        RequestMedium::Sheets => (AskTarget::Sheets(folder), Overwrite::Never),
+        RequestMedium::Page => (AskTarget::Page(folder.join(page), None), Overwrite::Allowed),
+    };
+    let task = cx.run_quietly(Ask {
+        workspace: Arc::clone(&synced.workspace),
+        review: Arc::clone(shown.review),
+        framework: Arc::clone(shown.framework),
+        members: rows.iter().map(|it| (it.member, Some(it.address.clone()))).collect(),
+        opening,
+        target,
+        overwrite,
+        language: i18n::current_locale(),
+        now: cx.now,
     });
-    let (workspace, review) = (workspace.id, review.id);
-    cx.drafts.ask.book = cx.call(RecordRequests { workspace, review, asked: asked.collect() });
-    AskStage::Waiting(AskStep::Write(medium, rows))
+    AskStage::Writing(medium, rows, task)
 }
 
-/// Begins to write the files for the requests to `rows`, which `book` contains.
-pub(super) fn write_requests(
-    ctx: &Context,
+/// Returns the step that lists the files of `outcome`.
+pub(super) fn show_written(
     cx: &mut PageContext<'_, Drafts>,
     medium: RequestMedium,
     rows: Vec<AskRow>,
-    book: Arc<RequestBook>,
+    outcome: Outcome<RequestsWritten>,
 ) -> AskStage {
-    let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else {
-        return AskStage::Closed;
-    };
-    let (workspace, review) = (Arc::clone(&synced.workspace), review.id);
+    let RequestsWritten { files, book } = outcome.facts;
     cx.drafts.page.show_requests(Arc::clone(&book));
-    let (recorded, now) = (data::RecordedRequests { workspace, review, rows, book }, cx.now);
-    AskStage::Writing(match medium {
-        RequestMedium::Mails => {
-            let folder = cx.state.workspace_folder().unwrap_or_default();
-            Task::spawn(ctx.clone(), move || Some(recorded.write_mails(&folder, now)))
-        }
-        RequestMedium::Sheets => {
-            files::open_folder_with(ctx, tr!("ask-folder"), move |it| recorded.write_sheets(it))
-        }
-        RequestMedium::Page => {
-            files::open_folder_with(ctx, tr!("ask-folder"), move |it| recorded.write_page(it))
-        }
-    })
+    // An edited opening stays a draft until it is stored.
+    cx.drafts.ask.opening.take_if(|it| it.trim() == book.opening().unwrap_or_default());
+    cx.drafts.ask.book = Task::Done(Ok(book));
+    let (about, rows) = match medium {
+        RequestMedium::Mails => (tr!("ask-written-about"), rows),
+        RequestMedium::Sheets => (tr!("ask-sheets-written-about"), Vec::new()),
+        RequestMedium::Page => (tr!("ask-page-written-about"), Vec::new()),
+    };
+    AskStage::Written(WrittenRequests { title: outcome.headline, about, files, rows })
 }
 
 /// Draws the files that were written, with buttons that open them.
@@ -165,8 +180,8 @@ pub(super) fn draw_written(
     cx: &mut PageContext<'_, Drafts>,
     written: WrittenRequests,
 ) -> AskStage {
-    let result = dialog::show(ui, written.title, DIALOG_WIDTH, |ui| {
-        dialog::head(ui, written.title, written.about);
+    let result = dialog::show(ui, &written.title, DIALOG_WIDTH, |ui| {
+        dialog::head(ui, &written.title, written.about);
         draw_list(ui, |ui| {
             for file in &written.files {
                 draw_file(ui, cx, file);
@@ -192,7 +207,7 @@ pub(super) fn draw_written(
 }
 
 /// Draws a file with the ways to send it.
-fn draw_file(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, file: &WrittenFile) {
+fn draw_file(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, file: &RequestFile) {
     ui.horizontal_wrapped(|ui| {
         let name = tr!("ask-open", name = &file.name);
         if Button::ghost(tr!("files-open")).name(&name).ui(ui).clicked() {

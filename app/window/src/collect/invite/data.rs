@@ -2,6 +2,7 @@
 
 use muster_model::{
     control::op::Role,
+    edit::Contact,
     ids::{InviteId, NodeId},
     intent::{CreateTicket, IntentContext, PlannedInvitation},
     rights::Permission,
@@ -17,20 +18,12 @@ use crate::collect::devices::{
     member_actions::data::MemberAction,
 };
 
-/// A person who is added or invited.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Recipient {
-    pub name: String,
-    /// Mail address; empty if unknown.
-    pub address: String,
-}
-
 /// An invitation that is still to be made.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WantedInvitation {
-    pub recipient: Recipient,
+    pub recipient: Contact,
     pub terms: PlannedInvitation,
-    /// An earlier invitation that is revoked once this one is made.
+    /// An earlier invitation that is revoked together with making this one.
     pub replaces: Option<InviteId>,
 }
 
@@ -39,7 +32,7 @@ impl WantedInvitation {
     pub fn for_device(workspace: &Workspace, terms: PlannedInvitation) -> Self {
         let name =
             terms.member.map(|it| labels::member_label(workspace, it).name).unwrap_or_default();
-        Self { recipient: Recipient { name, address: String::new() }, terms, replaces: None }
+        Self { recipient: Contact { name, address: String::new() }, terms, replaces: None }
     }
 }
 
@@ -63,7 +56,7 @@ pub struct InvitationRow {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewTicket {
     pub id: InviteId,
-    pub recipient: Recipient,
+    pub recipient: Contact,
     /// Subject of the mail.
     pub subject: String,
     /// Text of the ticket.
@@ -191,7 +184,7 @@ impl NewTicket {
     pub fn new(
         workspace: &Workspace,
         ticket: &Ticket,
-        recipient: &Recipient,
+        recipient: &Contact,
         now: Timestamp,
     ) -> Option<Self> {
         if ticket.workspace != workspace.id {

@@ -3,19 +3,14 @@
 use std::{collections::BTreeSet, path::PathBuf, sync::Arc};
 
 use muster_formats::slide_template::SlideTemplate;
-use muster_model::{
-    framework::Framework,
-    signing::{SignOff, SignOffProgress},
-    workspace::{Review, Workspace},
-};
+use muster_model::{framework::Framework, workspace::Review};
 use muster_report::{
-    EmptySections, FinishedReport, ReportCounts, ReportExtent, ReportFormat, ReportOptions,
-    ReportSection, logo::Logo, template,
+    EmptySections, ReportExtent, ReportFormat, ReportOptions, ReportSection, logo::Logo,
+    share::ShareReport,
 };
 use muster_sync::node::state::SyncedWorkspace;
+use muster_system::output_files::Overwrite;
 use muster_view::text::i18n::{self, Locale, tr};
-
-use crate::files::describe_failure;
 
 /// Options chosen by the user.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -62,15 +57,9 @@ impl ReportForm {
             sections,
             empty_sections: EmptySections::LeftOut,
             logo: self.logo.as_ref().map(|it| it.1.clone()),
-            template: self.slide_template().cloned(),
+            template: self.slide_template.as_ref().map(|it| Arc::clone(&it.1)),
             language: self.report_language(),
         }
-    }
-
-    /// Returns the chosen template, if the format uses it.
-    fn slide_template(&self) -> Option<&Arc<SlideTemplate>> {
-        let chosen = self.slide_template.as_ref().map(|it| &it.1);
-        chosen.filter(|_| self.format == ReportFormat::Pptx)
     }
 
     /// Returns the language of the report.
@@ -97,17 +86,6 @@ impl ReportForm {
         };
         format!("{kind}-{title}.{}", self.format.extension())
     }
-}
-
-/// Describes the content of a finished report.
-pub fn describe_counts(counts: &ReportCounts) -> String {
-    let parts = [
-        counts.parts.map(|n| tr!("report-count-parts", n = n)),
-        counts.questions.map(|n| tr!("report-count-questions", n = n)),
-        counts.answers.filter(|n| *n > 0).map(|n| tr!("report-count-answers", n = n)),
-        counts.pages.map(|n| tr!("report-count-pages", n = n)),
-    ];
-    parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
 }
 
 /// Returns the short name of a format.
@@ -142,24 +120,6 @@ pub fn format_purpose(format: ReportFormat) -> &'static str {
 /// Describes the content of a format whose sections can't be chosen.
 pub fn fixed_content(format: ReportFormat) -> &'static str {
     if format == ReportFormat::Pptx { tr!("report-parts-slides") } else { tr!("report-parts-all") }
-}
-
-/// Returns headline and sentence of a note about the state of the review, if it isn't signed.
-pub fn review_note(workspace: &Workspace, review: &Review) -> Option<(&'static str, &'static str)> {
-    if review.shareable().is_err() {
-        return Some((tr!("report-note-blind"), tr!("report-note-blind-means")));
-    }
-    let progress =
-        workspace.sign_offs.get(&review.id).map_or(SignOffProgress::None, SignOff::progress);
-    match progress {
-        SignOffProgress::Signed => None,
-        SignOffProgress::Changed => {
-            Some((tr!("report-note-changed"), tr!("report-note-changed-means")))
-        }
-        SignOffProgress::None | SignOffProgress::Waiting { .. } => {
-            Some((tr!("report-note-unsigned"), tr!("report-note-unsigned-means")))
-        }
-    }
 }
 
 /// Input of a report. Cloning it is cheap, so that it can be moved to another thread.
@@ -197,22 +157,17 @@ impl ReportInput {
         muster_report::document(self.source(), options)
     }
 
-    /// Creates a report without a signature. The error is a sentence.
-    pub fn create_report(
-        &self,
-        options: &ReportOptions,
-        format: ReportFormat,
-    ) -> Result<FinishedReport, String> {
-        let mut options = options.clone();
-        if format == ReportFormat::Pptx
-            && options.template.is_none()
-            && let Some(path) = self.data_dir.as_deref().and_then(template::find_default)
-        {
-            let own =
-                template::read_template(&path).map_err(|err| describe_failure(&err.advice()))?;
-            options.template = Some(Arc::new(own));
+    /// Returns the use case that saves the report of `form`. It still lacks its file.
+    pub fn into_case(self, form: &ReportForm) -> ShareReport {
+        ShareReport {
+            workspace: Arc::clone(&self.workspace.workspace),
+            review: self.review,
+            framework: self.framework,
+            options: form.to_report_options(),
+            format: form.format,
+            template_dir: self.data_dir,
+            file: None,
+            overwrite: Overwrite::Allowed,
         }
-        muster_report::make_report(self.source(), &options, format)
-            .map_err(|err| describe_failure(&err.advice()))
     }
 }

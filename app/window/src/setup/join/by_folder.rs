@@ -6,21 +6,23 @@ use std::{collections::BTreeSet, path::PathBuf};
 
 use egui::Ui;
 use muster_model::ids::WorkspaceId;
-use muster_sync::{
-    folder::FolderProblem,
-    node::{command::JoinProgress, state::PendingJoin},
-    ticket::Ticket,
+use muster_sync::{folder::FolderProblem, node::state::PendingJoin, ticket::Ticket};
+use muster_view::{
+    text::{folder, i18n::tr, screen::Screen},
+    use_case::{
+        Outcome,
+        join::{Join, JoinState, JoinWay, joined},
+    },
 };
-use muster_view::text::{folder, i18n::tr, screen::Screen};
 
 use super::draw_names;
 use crate::{
-    bridge::requests::{CancelJoin, JoinByFolder},
+    bridge::requests::CancelJoin,
     command::Effect,
     files,
     page::PageContext,
     setup::Drafts,
-    state::{sync_status, toasts::ToastKind},
+    state::sync_status,
     task::Task,
     theme::{self, icon},
     widgets::{
@@ -41,7 +43,7 @@ pub(super) struct FolderJoinDraft {
     suggestion: Option<PathBuf>,
     /// The folder dialog, while it is open.
     choosing: Task<PathBuf, String>,
-    request: Task<JoinProgress>,
+    request: Task<Outcome<JoinState>>,
     /// Whether the user wants to join without the folder.
     is_declined: bool,
     /// Whether the field for a ticket is shown although a request waits.
@@ -72,12 +74,10 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
         send_request(cx, path);
     }
     let draft = &mut cx.drafts.join;
-    if let Some(progress) = draft.by_folder.request.take_value() {
-        let (JoinProgress::Joined(workspace) | JoinProgress::AwaitingApproval { workspace, .. }) =
-            progress;
+    if let Some(outcome) = draft.by_folder.request.take_value() {
         draft.text.clear();
         draft.by_folder.reset();
-        draft.by_folder.awaited.insert(workspace);
+        draft.by_folder.awaited.insert(outcome.facts.workspace);
     }
     open_joined_workspaces(cx);
 }
@@ -85,7 +85,7 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
 /// Announces workspaces that have admitted this device. Opens one unless the user works on something else.
 fn open_joined_workspaces(cx: &mut PageContext<'_, Drafts>) {
     let pending: BTreeSet<_> = cx.node_state.pending_joins.iter().map(|it| it.workspace).collect();
-    let awaited = &mut cx.drafts.join.by_folder.awaited;
+    let mut awaited = std::mem::take(&mut cx.drafts.join.by_folder.awaited);
     for synced in cx.node_state.workspaces.values() {
         let workspace = &synced.workspace;
         if workspace.me.is_none()
@@ -97,10 +97,10 @@ fn open_joined_workspaces(cx: &mut PageContext<'_, Drafts>) {
         if matches!(cx.state.screen, Screen::Join | Screen::Home) {
             cx.effects.push(Effect::Open(workspace.id));
         }
-        let headline = tr!("join-folder-joined", name = &workspace.name);
-        cx.effects.push(Effect::ShowMessage(ToastKind::Done, headline, String::new()));
+        cx.show_outcome(&joined(workspace, ""));
     }
     awaited.extend(pending);
+    cx.drafts.join.by_folder.awaited = awaited;
 }
 
 fn send_request(cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
@@ -108,7 +108,8 @@ fn send_request(cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
     let Some(ticket) = draft.by_folder.ticket.clone() else { return };
     let (name, device) = (draft.me.trim().to_owned(), cx.state.settings.device_name());
     cx.remember_names(&name, &device);
-    cx.drafts.join.by_folder.request = cx.call(JoinByFolder { ticket, name, device, path });
+    cx.drafts.join.by_folder.request =
+        cx.run_quietly(Join { ticket, name, device, way: JoinWay::Folder(path) });
 }
 
 /// Draws the step after a ticket that names the folder `name` was entered.

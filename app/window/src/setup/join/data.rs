@@ -5,16 +5,15 @@
 
 use muster_model::{control::op::Role, ids::WorkspaceId};
 use muster_sync::{
-    node::{
-        command::{InvitePreview, JoinProgress},
-        state::NodeState,
-    },
+    node::{command::InvitePreview, state::NodeState},
     ticket::{Ticket, TicketError},
 };
-use muster_view::text::{
-    advice::{self, Advice},
-    i18n::tr,
-    labels,
+use muster_view::{
+    text::{advice::Advice, i18n::tr, labels},
+    use_case::{
+        Outcome,
+        join::{JoinState, parse_ticket},
+    },
 };
 
 use super::by_folder::FolderJoinDraft;
@@ -36,7 +35,7 @@ pub struct JoinDraft {
     /// The request for the preview of that ticket.
     pub preview: Task<InvitePreview>,
     /// The latest request to join.
-    pub joining: Task<JoinProgress>,
+    pub joining: Task<Outcome<JoinState>>,
     /// The file dialog, while it is open.
     pub opening: Task<files::FileContent, String>,
     /// The dialog in which the user chooses a file: a ticket, or the bundle that admits them.
@@ -224,27 +223,24 @@ impl JoinDraft {
         }
     }
 
-    /// Updates the input after replies of the node. Returns the workspace if the user has just joined it.
-    pub fn update_request(&mut self) -> Option<WorkspaceId> {
+    /// Updates the input after replies of the node. Returns the outcome if the user has just joined.
+    pub fn update_request(&mut self) -> Option<Outcome<JoinState>> {
         self.preview.poll();
-        match self.joining.take_value()? {
-            JoinProgress::Joined(workspace) => {
-                *self = Self { me: self.me.clone(), has_suggestions: true, ..Self::default() };
-                Some(workspace)
-            }
-            JoinProgress::AwaitingApproval { words, .. } => {
-                if let (None, Some(ticket)) = (&self.waiting, &self.previewed) {
-                    let preview = self.preview.value();
-                    self.waiting = Some(JoinRequest {
-                        ticket: ticket.clone(),
-                        workspace: preview.map(|it| it.workspace.clone()).unwrap_or_default(),
-                        inviter: preview.map(|it| it.inviter.clone()).unwrap_or_default(),
-                        words,
-                    });
-                }
-                None
-            }
+        let outcome = self.joining.take_value()?;
+        if outcome.facts.joined {
+            *self = Self { me: self.me.clone(), has_suggestions: true, ..Self::default() };
+            return Some(outcome);
         }
+        if let (None, Some(ticket)) = (&self.waiting, &self.previewed) {
+            let preview = self.preview.value();
+            self.waiting = Some(JoinRequest {
+                ticket: ticket.clone(),
+                workspace: preview.map(|it| it.workspace.clone()).unwrap_or_default(),
+                inviter: preview.map(|it| it.inviter.clone()).unwrap_or_default(),
+                words: outcome.facts.verification_words?,
+            });
+        }
+        None
     }
 }
 
@@ -261,19 +257,6 @@ impl JoinRequest {
     }
 }
 
-/// Parses `text` as a ticket, or finds one among its words, as in a mail.
-pub fn parse_ticket(text: &str) -> Result<Ticket, Advice> {
-    let whole_text: Result<Ticket, TicketError> = text.parse();
-    let ticket = whole_text.or_else(|err| {
-        let mut words = text.split_whitespace().take(MAX_WORDS);
-        // Mail programs may break the ticket into several lines.
-        let mut paragraphs = text.split("\n\n").take(MAX_WORDS);
-        let word = words.find_map(|it| it.trim_matches(QUOTES).parse().ok());
-        word.or_else(|| paragraphs.find_map(|it| it.parse().ok())).ok_or(err)
-    });
-    ticket.map_err(advice::on_ticket)
-}
-
 /// Returns whether `text` contains a ticket, or is a damaged one. Welcome uses it to recognise a ticket that was pasted
 /// into a field for a name.
 pub fn is_ticket(text: &str) -> bool {
@@ -287,14 +270,8 @@ pub fn is_ticket(text: &str) -> bool {
     }
 }
 
-/// Number of words of a text among which a ticket is looked for.
-const MAX_WORDS: usize = 20_000;
-
 /// Shortest text, in bytes, that is taken for a ticket rather than a name.
 const MIN_TICKET: usize = 61;
-
-/// Characters that can surround a ticket in a text.
-const QUOTES: &[char] = &['<', '>', '(', ')', '"', '\'', '“', '”', '.', ',', ';', ':', '`'];
 
 fn ticket_text(bytes: &[u8]) -> String {
     let (text, _) = muster_system::input_files::decode_text(bytes);

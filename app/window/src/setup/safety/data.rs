@@ -61,7 +61,7 @@ impl SafetyForm {
             KeyProtection::Passphrase => KeyChoice::Passphrase(Passphrase::new(&self.passphrase)),
             KeyProtection::Plain => KeyChoice::Plain,
         });
-        SecureWorkspace { workspace, folder: self.folder.clone(), has_code: self.has_code, key }
+        SecureWorkspace { workspace, has_code: self.has_code, key }
     }
 }
 

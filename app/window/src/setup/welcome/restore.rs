@@ -7,15 +7,14 @@ use egui::Ui;
 use muster_sync::{
     bundle::{LockKind, Passphrase},
     identity::RecoverySecret,
-    node::{
-        command::{DeviceAddress, RestoreRequest, RestoreSource},
-        state::SyncedWorkspace,
-    },
+    node::command::{DeviceAddress, RestoreRequest, RestoreSource},
 };
-use muster_view::text::{advice, i18n::tr, restore::RestoreSummary};
+use muster_view::{
+    text::{advice, i18n::tr},
+    use_case::restore::Restore,
+};
 
 use crate::{
-    bridge::requests::Restore,
     command::Effect,
     files,
     page::PageContext,
@@ -24,7 +23,6 @@ use crate::{
         Drafts,
         bundles::data::{LockedBundle, read_bundle_file},
     },
-    state::toasts::ToastKind,
     task::Task,
     theme::{self, icon},
     widgets::{
@@ -135,7 +133,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         DialogResult::Open => {}
         DialogResult::With(true) => {
             if let Some(request) = draft.to_request(cx.state.settings.device_name()) {
-                cx.drafts.welcome.restoring = cx.call(Restore { request });
+                cx.drafts.welcome.restoring = cx.run_quietly(Restore(request));
             }
         }
         DialogResult::Dismissed | DialogResult::With(false) => {
@@ -148,38 +146,27 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 
 /// Closes the dialog and opens the workspace once it is restored. A failure becomes a message if the dialog is closed.
 pub(super) fn finish_restoring(cx: &mut PageContext<'_, Drafts>) {
-    if let Some(workspace) = cx.drafts.welcome.restoring.take_value() {
+    if let Some(mut outcome) = cx.drafts.welcome.restoring.take_value() {
         cx.drafts.restore = None;
-        cx.push_effect(Effect::Open(workspace));
-        let synced = cx.node_state.workspaces.get(&workspace);
+        cx.push_effect(Effect::Open(outcome.facts.workspace));
         // The earlier device is listed at once where it can be revoked.
-        if let Some(me) = synced.and_then(|it| it.workspace.me) {
+        if let Some(me) = outcome.facts.member {
             cx.route(Route::DevicesOf(me));
         }
-        let text = synced.map(|it| describe_restored(it)).unwrap_or_default();
-        cx.push_effect(Effect::ShowMessage(
-            ToastKind::Done,
-            tr!("welcome-restored").to_owned(),
-            text,
-        ));
+        if !outcome.facts.is_incomplete {
+            let next = if outcome.facts.has_colleagues {
+                tr!("welcome-restored-next")
+            } else {
+                tr!("welcome-restored-next-alone")
+            };
+            outcome.details.push(next.to_owned());
+        }
+        cx.show_outcome(&outcome);
     } else if cx.drafts.restore.is_none()
         && let Some(Err(failure)) = cx.drafts.welcome.restoring.take()
     {
         cx.show_failure(failure);
     }
-}
-
-/// Describes a restored workspace and the next steps.
-fn describe_restored(synced: &SyncedWorkspace) -> String {
-    let summary = RestoreSummary::new(synced);
-    let mut sentences = summary.sentences();
-    let next = if summary.has_colleagues {
-        tr!("welcome-restored-next")
-    } else {
-        tr!("welcome-restored-next-alone")
-    };
-    sentences.extend((!summary.is_incomplete).then(|| next.to_owned()));
-    sentences.join(". ")
 }
 
 /// Draws the buttons that choose a backup, and the fields that the chosen source needs.

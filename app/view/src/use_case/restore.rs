@@ -1,39 +1,88 @@
-//! Summary of a workspace that was just restored, for the window and the command line. The sentences have no full
-//! stops.
+//! Restoring a workspace on a new device, with the recovery code.
 
 use muster_model::{
-    control::history_event::EventKind, ids::DeviceId, time::Timestamp, workspace::Workspace,
+    control::{history_event::EventKind, op::Role},
+    ids::{DeviceId, EnvelopeId, MemberId, WorkspaceId},
+    time::Timestamp,
+    workspace::Workspace,
 };
 use muster_sync::{
     files::FileStatus,
     folder::{FileFlaw, SkippedFile},
-    node::state::SyncedWorkspace,
+    node::{NodeHandle, command::RestoreRequest, state::SyncedWorkspace},
 };
 use muster_system::local_time;
+use schemars::JsonSchema;
+use serde::Serialize;
 
-use crate::text::i18n::tr;
+use super::{CaseContext, CaseError, Outcome, UseCase};
+use crate::text::{i18n::tr, labels};
+
+/// Restores a workspace. This device becomes an owner's.
+#[derive(Debug)]
+pub struct Restore(pub RestoreRequest);
+
+impl UseCase for Restore {
+    type Done = WorkspaceId;
+    type Facts = RestoreSummary;
+    const NEEDS_WORKSPACE: bool = false;
+
+    async fn run(&self, node: &NodeHandle) -> Result<WorkspaceId, CaseError> {
+        Ok(node.restore(self.0.clone()).await?)
+    }
+
+    fn outcome(
+        &self,
+        context: CaseContext<'_>,
+        done: WorkspaceId,
+        _saved: &[EnvelopeId],
+    ) -> Result<Outcome<RestoreSummary>, CaseError> {
+        let synced = context.within(done).synced()?;
+        let (workspace, summary) = (&synced.workspace, RestoreSummary::new(synced));
+        let (details, mut warnings) = (summary.details(), summary.warnings());
+        for review in workspace.reviews.values() {
+            let title = tr!("words-quoted", text = &review.title);
+            warnings
+                .extend(labels::sealed_note(workspace, review).map(|it| format!("{title}: {it}")));
+        }
+        let me = workspace.own_member().map_or("", |it| it.name.as_str());
+        let headline = tr!("welcome-restored", name = &workspace.name, me = me);
+        Ok(Outcome { details, warnings, ..Outcome::new(summary, headline) })
+    }
+}
 
 /// Contents of a restored workspace.
-#[derive(Debug)]
+#[derive(Debug, Serialize, JsonSchema)]
 pub struct RestoreSummary {
+    pub workspace: WorkspaceId,
+    name: String,
+    /// The owner whose device this is now.
+    pub member: Option<MemberId>,
+    role: Option<Role>,
+    #[serde(skip)]
     people: usize,
+    #[serde(skip)]
     reviews: usize,
     /// Number of answers that can be read on this device.
+    #[serde(skip)]
     answers: usize,
+    #[serde(skip)]
     files_here: usize,
     pub files_missing: usize,
     /// Time of the latest change in the copy.
     pub latest_change: Option<Timestamp>,
     /// Whether another member has a device to sync with.
+    #[serde(skip)]
     pub has_colleagues: bool,
     /// Whether changes are known to be missing. Revoking the earlier device would lose them for good.
     pub is_incomplete: bool,
     /// Whether the folder holds files that the code doesn't open.
+    #[serde(skip)]
     has_locked_files: bool,
 }
 
 impl RestoreSummary {
-    pub fn new(synced: &SyncedWorkspace) -> Self {
+    fn new(synced: &SyncedWorkspace) -> Self {
         let (workspace, files) = (&synced.workspace, &synced.sync.files);
         let lanes = workspace.reviews.values().flat_map(|it| it.lanes.values());
         let answers = lanes.flat_map(|it| it.answers.values());
@@ -44,6 +93,10 @@ impl RestoreSummary {
             |it: &SkippedFile| it.path.ends_with(".muster") && !it.path.starts_with("requests/");
         let flaws = || skipped().filter(|it| may_hold_changes(it)).map(|it| it.flaw);
         Self {
+            workspace: workspace.id,
+            name: workspace.name.clone(),
+            member: workspace.me,
+            role: workspace.own_member().map(|it| it.role),
             is_incomplete: workspace.lacks_changes() || flaws().next().is_some(),
             has_locked_files: flaws().any(|it| it == FileFlaw::NoKey),
             people: workspace.members.values().filter(|it| it.removed.is_none()).count(),
@@ -56,8 +109,8 @@ impl RestoreSummary {
         }
     }
 
-    /// Describes the contents, the age of the copy, and the missing files.
-    pub fn sentences(&self) -> Vec<String> {
+    /// Describes the contents and the age of the copy.
+    fn details(&self) -> Vec<String> {
         let mut sentences = vec![tr!(
             "welcome-restored-holds",
             people = tr!("bundles-n-people", n = self.people),
@@ -67,6 +120,15 @@ impl RestoreSummary {
         )];
         let latest = self.latest_change.map(local_time::format_minute);
         sentences.extend(latest.map(|it| tr!("welcome-restored-latest", time = it)));
+        if !self.has_locked_files {
+            sentences.push(tr!("welcome-restored-code").to_owned());
+        }
+        sentences
+    }
+
+    /// Describes what is missing.
+    fn warnings(&self) -> Vec<String> {
+        let mut sentences = Vec::new();
         if self.files_missing > 0 {
             sentences.push(tr!("welcome-restored-missing", n = self.files_missing));
             sentences.push(if self.has_colleagues {
@@ -78,13 +140,10 @@ impl RestoreSummary {
         if self.has_locked_files {
             sentences.push(tr!("welcome-restored-locked").to_owned());
             sentences.push(tr!("welcome-restored-locked-next").to_owned());
-            return sentences;
-        }
-        if self.is_incomplete {
+        } else if self.is_incomplete {
             sentences.push(tr!("welcome-restored-incomplete").to_owned());
             sentences.push(tr!("welcome-restored-incomplete-next").to_owned());
         }
-        sentences.push(tr!("welcome-restored-code").to_owned());
         sentences
     }
 }

@@ -1,0 +1,164 @@
+//! The use case that saves a report, the page for the board, slides or the record.
+
+use std::{path::PathBuf, sync::Arc};
+
+use muster_model::{
+    framework::Framework,
+    ids::EnvelopeId,
+    signing::{SignOff, SignOffProgress},
+    workspace::{Review, ReviewState, Workspace},
+};
+use muster_sync::node::NodeHandle;
+use muster_system::output_files::{self, Overwrite};
+use muster_view::{
+    review::brief::plan_since_signing,
+    text::i18n::tr,
+    use_case::{CaseContext, CaseError, Doubt, FollowUp, Outcome, Preview, UseCase},
+};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::{
+    FinishedReport, ReportError, ReportExtent, ReportFormat, ReportOptions, ReportSource,
+    make_signed_report, template,
+};
+
+/// Makes a file about a review.
+#[derive(Debug)]
+pub struct ShareReport {
+    pub workspace: Arc<Workspace>,
+    pub review: Arc<Review>,
+    pub framework: Arc<Framework>,
+    pub options: ReportOptions,
+    pub format: ReportFormat,
+    /// Data directory whose template slides use, unless the options have one; `None` for the shipped template.
+    pub template_dir: Option<PathBuf>,
+    /// The file to write; `None` leaves the content to the caller.
+    pub file: Option<PathBuf>,
+    pub overwrite: Overwrite,
+}
+
+/// A report that was saved.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct ReportSaved {
+    /// Whether it is the record, which says who answered what.
+    record: bool,
+    file: String,
+    extension: &'static str,
+    /// Size of the file.
+    bytes: usize,
+    /// Number of sections or sheets, if the format has them.
+    parts: Option<usize>,
+    questions: Option<usize>,
+    answers: Option<usize>,
+    #[serde(skip)]
+    pub content: Vec<u8>,
+}
+
+impl From<ReportError> for CaseError {
+    fn from(err: ReportError) -> Self {
+        Self::Other(err.advice())
+    }
+}
+
+impl ShareReport {
+    /// Returns the input of the report.
+    pub fn source(&self) -> ReportSource<'_> {
+        ReportSource {
+            workspace: &self.workspace,
+            review: &self.review,
+            framework: &self.framework,
+        }
+    }
+}
+
+impl UseCase for ShareReport {
+    /// The report, and whether it uses a template of the user.
+    type Done = (FinishedReport, bool);
+    type Facts = ReportSaved;
+    const IS_CHANGE: bool = false;
+
+    fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
+        let seen = context.seen()?;
+        let state = review_note(seen, &self.review)
+            .map(|(headline, sentence)| Doubt::note(headline, sentence));
+        let moved = plan_since_signing(seen, &self.review, context.today());
+        let mut doubts = Vec::from_iter(state);
+        if self.options.extent == ReportExtent::Record {
+            doubts.push(Doubt::note(tr!("reports-record-notice"), ""));
+        } else {
+            doubts.extend(moved.map(|it| Doubt::note(it, "")));
+        }
+        Ok(Preview { doubts, ..Preview::default() })
+    }
+
+    async fn run(&self, node: &NodeHandle) -> Result<Self::Done, CaseError> {
+        let mut options = self.options.clone();
+        if self.format != ReportFormat::Pptx {
+            options.template = None;
+        } else if options.template.is_none()
+            && let Some(path) = self.template_dir.as_deref().and_then(template::find_default)
+        {
+            options.template = Some(Arc::new(template::read_template(&path)?));
+        }
+        let report = make_signed_report(node, self.source(), &options, self.format).await?;
+        if let Some(path) = &self.file {
+            output_files::save_file(path, &report.bytes, self.overwrite)
+                .map_err(|err| CaseError::not_written(path, &err))?;
+        }
+        Ok((report, options.template.is_some()))
+    }
+
+    fn outcome(
+        &self,
+        _context: CaseContext<'_>,
+        done: Self::Done,
+        _saved: &[EnvelopeId],
+    ) -> Result<Outcome<ReportSaved>, CaseError> {
+        let (FinishedReport { bytes, counts, chart_error }, has_template) = done;
+        let facts = ReportSaved {
+            record: self.options.extent == ReportExtent::Record,
+            file: self.file.as_ref().map(|it| it.display().to_string()).unwrap_or_default(),
+            extension: self.format.extension(),
+            bytes: bytes.len(),
+            parts: counts.parts,
+            questions: counts.questions,
+            answers: counts.answers,
+            content: bytes,
+        };
+        let mut details = vec![tr!("report-whole", counts = counts.to_string())];
+        if has_template {
+            details.push(tr!("report-own-template").to_owned());
+        }
+        Ok(Outcome {
+            headline: tr!("report-saved", path = &facts.file),
+            details,
+            warnings: Vec::from_iter(chart_error.map(|it| tr!("report-charts-in-words", why = it))),
+            follow_up: self.file.clone().map(FollowUp::Open),
+            facts,
+        })
+    }
+}
+
+/// Returns headline and sentence of a note about the state of the review, if it isn't signed.
+pub fn review_note(workspace: &Workspace, review: &Review) -> Option<(&'static str, &'static str)> {
+    if review.shareable().is_err() {
+        let headline = if review.state == ReviewState::Closed {
+            tr!("report-note-secret")
+        } else {
+            tr!("report-note-blind")
+        };
+        return Some((headline, tr!("report-note-blind-means")));
+    }
+    let progress =
+        workspace.sign_offs.get(&review.id).map_or(SignOffProgress::None, SignOff::progress);
+    match progress {
+        SignOffProgress::Signed => None,
+        SignOffProgress::Changed => {
+            Some((tr!("report-note-changed"), tr!("report-note-changed-means")))
+        }
+        SignOffProgress::None | SignOffProgress::Waiting { .. } => {
+            Some((tr!("report-note-unsigned"), tr!("report-note-unsigned-means")))
+        }
+    }
+}

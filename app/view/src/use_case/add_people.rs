@@ -1,0 +1,101 @@
+//! Adding people who answer without Muster, and the rule for the names of all new people.
+
+use muster_model::{
+    edit::Contact,
+    ids::{EnvelopeId, MemberId},
+    intent::{AddGuests, Rename},
+    names::is_same_name,
+    refusal::{NamedItem, Refusal},
+    workspace::{Member, Workspace},
+};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::{CaseContext, CaseError, Doubt, EditCase, Outcome, Preview};
+use crate::text::{advice::Advice, i18n::tr, labels};
+
+/// Adds guests in one transaction.
+#[derive(Debug)]
+pub struct AddPeople {
+    guests: AddGuests,
+    renames: Vec<Rename>,
+    /// Names of removed guests who come back.
+    returning: Vec<String>,
+}
+
+/// The guest who was added; of several, the first.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct GuestAdded {
+    pub member: Option<MemberId>,
+    pub name: String,
+}
+
+impl AddPeople {
+    /// Adds `guests`. `renames` replace the placeholders of the first start, which the guests would otherwise read.
+    pub fn new(workspace: &Workspace, guests: AddGuests, renames: Vec<Rename>) -> Self {
+        let was_guest = |name: &&str| {
+            workspace
+                .members
+                .values()
+                .any(|it| it.guest && it.removed.is_some() && is_same_name(&it.name, name))
+        };
+        let returning = guests
+            .people
+            .iter()
+            .map(|it| it.name.trim())
+            .filter(was_guest)
+            .map(str::to_owned)
+            .collect();
+        Self { guests, renames, returning }
+    }
+}
+
+impl EditCase for AddPeople {
+    type Facts = GuestAdded;
+
+    fn plan(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
+        check_names(context.seen()?, &self.guests.people)?;
+        let plan = context.plan(&self.renames)?.then(context.plan(&self.guests)?);
+        let note = |name: &String| {
+            Doubt::note(tr!("collect-add-returns", name = name), tr!("collect-add-returns-remedy"))
+        };
+        Ok(Preview { plan, doubts: self.returning.iter().map(note).collect() })
+    }
+
+    fn conclude(&self, workspace: &Workspace, _saved: &[EnvelopeId]) -> Outcome<GuestAdded> {
+        let typed = self.guests.people.first().map_or("", |it| it.name.trim());
+        let first = current_members(workspace).find(|it| is_same_name(&it.name, typed));
+        let name = first.map_or(typed, |it| &it.name).to_owned();
+        let mut again = self.returning.iter().map(|it| tr!("collect-added-again", name = it));
+        let headline = match self.guests.people.len() {
+            1 => again.next().unwrap_or_else(|| tr!("collect-added-one", name = &name)),
+            n => tr!("collect-added-several", n = n),
+        };
+        let facts = GuestAdded { member: first.map(|it| it.id), name };
+        Outcome { details: again.collect(), ..Outcome::new(facts, headline) }
+    }
+}
+
+fn current_members(workspace: &Workspace) -> impl Iterator<Item = &Member> {
+    workspace.members.values().filter(|it| it.removed.is_none())
+}
+
+/// Refuses a list that is empty, repeats a name, or has that of a member. The error has all such names.
+pub fn check_names(workspace: &Workspace, people: &[Contact]) -> Result<(), CaseError> {
+    let mut taken: Vec<&str> = current_members(workspace).map(|it| it.name.as_str()).collect();
+    let mut repeated = Vec::new();
+    for name in people.iter().map(|it| it.name.trim()) {
+        if taken.iter().any(|it| is_same_name(it, name)) {
+            repeated.push(name);
+        }
+        taken.push(name);
+    }
+    match repeated.as_slice() {
+        [] if people.is_empty() => Err(Advice::new(tr!("collect-add-first"), "").into()),
+        [] => Ok(()),
+        [name] => Err(Refusal::name_taken(NamedItem::Member, name).into()),
+        names => {
+            Err(Advice::new(tr!("collect-add-taken", names = labels::join_names(names)), "").into())
+        }
+    }
+}
