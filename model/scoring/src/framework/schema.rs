@@ -1,11 +1,11 @@
 //! The JSON Schema of packs, for editors. It is derived from the types, whose comments become its descriptions.
+//!
+//! The schema of the command line's output also uses those of names and numbers.
 
 use std::borrow::Cow;
 
-use expect_test::expect_file;
-use schemars::{JsonSchema, Schema, SchemaGenerator, generate::SchemaSettings, json_schema};
+use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 
-use super::{Pack, parse::FORMAT};
 use crate::{ids::Name, scoring::Exact};
 
 impl JsonSchema for Name {
@@ -42,6 +42,11 @@ impl JsonSchema for Exact {
 
 #[test]
 fn the_published_schema_matches_the_types() {
+    use expect_test::expect_file;
+    use schemars::generate::SchemaSettings;
+
+    use super::{Pack, parse::FORMAT};
+
     // Draft 7 has the widest support in editors.
     let generator = SchemaSettings::draft07().into_generator();
     let mut schema = generator.into_root_schema_for::<Pack>().to_value();
