@@ -23,16 +23,13 @@ use muster_system::local_time;
 use muster_view::{
     review::{action_title::suggest_title, brief::BriefFinding},
     text::labels,
-    use_case::{Outcome, add_action},
+    use_case::add_action,
 };
-use schemars::JsonSchema;
-use serde::Serialize;
-use serde_json::json;
 
 use super::{
     UserConsent, arguments,
     failure::Failure,
-    files, find, notes,
+    files, find, json, notes,
     out::CliOutput,
     session::{CliSession, PlanningContext},
 };
@@ -179,15 +176,7 @@ pub(super) struct AddAction {
 
 /// List actions: open ones first, and of these the ones with the most impact for their effort
 ///
-/// Impact and effort count as medium until they are graded. `--json` has `as_of, all, actions [{id, title, description,
-/// origin {kind, value}, review, node, owner {kind, value}, owner_name, due, effort, impact, status, closed, overdue,
-/// conflicts {field: [{value, by, at}]}, history [{field, value, by, at, replaced, is_current}], comments
-/// [{text, by, at}], has_newer_content}]`; `action show --json` prints one such action.
-///
-/// For the origin `exercise-finding`, `of` is `{exercise, text}`.
-/// `all` is the number of actions before filtering. `node` is the part of the framework that the action is about.
-/// `conflicts` has the fields that were set to different values concurrently. `has_newer_content` is true if a newer
-/// version of Muster wrote something that this version can't show.
+/// Impact and effort count as medium until they are graded.
 #[derive(Debug, Args)]
 pub(super) struct ListActions {
     /// Only your own actions
@@ -273,14 +262,6 @@ impl ActionCommand {
     }
 }
 
-/// The action for a finding, with all its fields.
-#[derive(Serialize, JsonSchema)]
-pub(crate) struct FindingPlanned {
-    #[serde(flatten)]
-    outcome: Outcome<add_action::ActionAdded>,
-    action: Option<serde_json::Value>,
-}
-
 /// Adds the action for a finding. `title` and `options` replace suggested fields.
 pub(super) async fn add_for_finding(
     session: &CliSession,
@@ -301,7 +282,7 @@ pub(super) async fn add_for_finding(
     out.note(format!("`muster action show {}` shows it.", id.short()))?;
     let added = synced.workspace.plans.get(&review.assessment).and_then(|it| it.actions.get(&id));
     let action = added.map(|it| print::action_json(&planning, it, local_time::today()));
-    out.json(FindingPlanned { outcome, action })?;
+    out.json(json::FindingPlanned { outcome, action })?;
     plan_session.print_notes(options, out)
 }
 
@@ -394,7 +375,7 @@ impl PlanSession<'_> {
             self.session.commit(self.planning.workspace(), &intent, UserConsent::Missing);
         let saved = committed.await?.envelopes;
         out.line(format!("{} “{}”: comment saved here", action.id.short(), action.title))?;
-        out.json(json!({ "id": action.id, "saved": saved }))
+        out.json(json::PlanItemSaved { id: action.id, saved: &saved })
     }
 
     async fn set(&self, args: SetAction, out: &mut CliOutput) -> Result<(), Failure> {
@@ -515,7 +496,7 @@ impl PlanSession<'_> {
         out.line(format!("{} “{title}” is {verb}", id.short()))?;
         let today = local_time::local_day(self.now);
         let json = action.map(|it| print::action_json(self.planning, it, today));
-        out.json(json!({ "id": id, "action": json, "saved": saved }))
+        out.json(json::ActionSaved { id, action: json, saved: &saved })
     }
 }
 

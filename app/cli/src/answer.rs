@@ -29,13 +29,13 @@ use muster_view::{
         labels, promise,
     },
 };
-use serde_json::{Value, json};
 
 use super::{
     UserConsent, arguments, conflicts,
     failure::Failure,
     find,
     guest::ForGuest,
+    json,
     out::{CliOutput, cut_to_width},
     session::{CliSession, ReviewContext},
 };
@@ -164,7 +164,7 @@ impl AnswerCommand {
             }
             None => out.line(format!("{name}: taken back. {saved_here}"))?,
         }
-        out.json(json!({ "question": question.id, "answer": answer, "saved": saved }))
+        out.json(json::AnswerSaved { question: &question.id, answer, saved: &saved })
     }
 
     /// Returns the answer of the previous review, with the given note, basis and evidence.
@@ -449,7 +449,7 @@ fn show_answer(
     if versions.iter().all(|it| it.answer.is_none()) && versions.len() < 2 {
         out.line(describe_missing_answer(context))?;
     }
-    let mut json: Vec<Value> = Vec::new();
+    let mut values = Vec::new();
     for (number, version) in (1..).zip(&versions) {
         let text = match &version.answer {
             Some(answer) => {
@@ -470,7 +470,12 @@ fn show_answer(
             out.line(format!("{who}: {text}"))?;
         }
         show_evidence(version, out)?;
-        json.push(json!({ "number": number, "answer": version.answer, "device": device, "at": version.at }));
+        values.push(json::NumberedAnswer {
+            number,
+            answer: version.answer.as_deref(),
+            device,
+            at: version.at,
+        });
     }
     note_late_answer(context, question, out)?;
     let done = brief::describe_done_actions(context.workspace(), &context.review, &question.id);
@@ -490,10 +495,8 @@ fn show_answer(
             "These were written in two places at once. It is too late to choose between them",
         )?;
     }
-    out.json(json!({
-        "question": question.id, "values": json, "conflict": conflict,
-        "last_time": previous.map(|it| json!({ "answer": it.answer, "question": it.change })),
-    }))?;
+    let last_time = previous.map(|it| json::LastAnswer { answer: &it.answer, question: it.change });
+    out.json(json::AnswerShown { question: &question.id, values, conflict, last_time })?;
     if conflict {
         return Err(conflict_failure(context, question));
     }

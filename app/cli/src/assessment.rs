@@ -8,17 +8,13 @@ use std::sync::Arc;
 
 use clap::Subcommand;
 use muster_model::{
-    control::fold::{ReviewRecord, SignatureRecord},
-    ids::AssessmentId,
-    intent::CreateAssessment,
-    rights::Permission,
+    control::fold::ReviewRecord, ids::AssessmentId, intent::CreateAssessment, rights::Permission,
 };
 use muster_system::local_time;
 use muster_view::{review::defaults, text::labels};
-use serde_json::{Value, json};
 
 use super::{
-    UserConsent, correct, failure::Failure, framework, out::CliOutput, session::CliSession,
+    UserConsent, correct, failure::Failure, framework, json, out::CliOutput, session::CliSession,
 };
 
 #[derive(Debug, Subcommand)]
@@ -118,7 +114,10 @@ impl AssessmentCommand {
                 if let Some(note) = labels::unscored_questions(&framework, &questions) {
                     out.line(note)?;
                 }
-                out.json(json!({ "assessment": created, "framework": framework.hash() }))
+                out.json(json::AssessmentCreated {
+                    assessment: created,
+                    framework: framework.hash(),
+                })
             }
             Self::Rename { title, scope, assessment } => {
                 let (title, scope) = (title.as_deref(), scope.as_deref());
@@ -138,7 +137,7 @@ fn list_assessments(session: &CliSession, out: &mut CliOutput) -> Result<(), Fai
     let workspace = &synced.workspace;
     let header = ["title", "id", "scope", "framework", "reviews", ""];
     let mut rows = vec![header.map(str::to_owned).into()];
-    let mut json: Vec<Value> = Vec::new();
+    let mut assessments = Vec::new();
     for assessment in workspace.assessments.values() {
         let framework = workspace.frameworks.get(&assessment.framework);
         let name = framework.map_or_else(
@@ -157,22 +156,22 @@ fn list_assessments(session: &CliSession, out: &mut CliOutput) -> Result<(), Fai
             reviews.to_string(),
             successor.map_or_else(String::new, |it| format!("goes on as {}", it.id.short())),
         ]);
-        let mut assessment_json = json!({
-            "id": assessment.id, "title": assessment.title, "scope": assessment.scope,
-            "framework": { "hash": assessment.framework, "title": name }, "reviews": reviews,
-            "created": assessment.created,
+        assessments.push(json::ListedAssessment {
+            id: assessment.id,
+            title: &assessment.title,
+            scope: &assessment.scope,
+            framework: json::FrameworkTitle { hash: assessment.framework, title: name },
+            reviews,
+            created: assessment.created,
+            successor: successor.map(|it| it.id),
         });
-        if let (Some(next), Some(fields)) = (successor, assessment_json.as_object_mut()) {
-            fields.insert("successor".to_owned(), json!(next.id));
-        }
-        json.push(assessment_json);
     }
-    if json.is_empty() {
+    if assessments.is_empty() {
         out.line("There is no assessment yet.")?;
     } else {
         out.table(&rows)?;
     }
-    let mut destroyed: Vec<Value> = Vec::new();
+    let mut destroyed = Vec::new();
     for it in workspace.destroyed.values() {
         let by = labels::member_name(workspace, it.by);
         let (title, id) = (&it.assessment.title, it.assessment.id);
@@ -182,23 +181,29 @@ fn list_assessments(session: &CliSession, out: &mut CliOutput) -> Result<(), Fai
             id.short(),
             local_time::local_day(it.at)
         ))?;
-        destroyed.push(json!({
-            "id": id, "title": title, "scope": it.assessment.scope, "by": it.by, "at": it.at,
-            "reviews": it.remaining_reviews().into_iter().map(destroyed_review_json).collect::<Vec<_>>(),
-        }));
+        destroyed.push(json::Destruction {
+            id,
+            title,
+            scope: &it.assessment.scope,
+            by: it.by,
+            at: it.at,
+            reviews: it.remaining_reviews().into_iter().map(destroyed_review_json).collect(),
+        });
     }
-    let mut output = json!({ "assessments": json });
-    if let (false, Some(fields)) = (destroyed.is_empty(), output.as_object_mut()) {
-        fields.insert("destroyed".to_owned(), destroyed.into());
-    }
-    out.json(output)
+    out.json(json::AssessmentList { assessments, destroyed })
 }
 
 /// Returns a review of a destroyed assessment as JSON.
-fn destroyed_review_json(review: &ReviewRecord) -> Value {
-    let signed = |it: &SignatureRecord| json!({ "by": it.by, "at": it.at, "tier": it.state.tier });
-    json!({
-        "id": review.id, "title": review.title, "as_of": review.as_of,
-        "signed": review.signed.iter().map(signed).collect::<Vec<_>>(),
-    })
+fn destroyed_review_json(review: &ReviewRecord) -> json::DestroyedReview<'_> {
+    let signed = review.signed.iter().map(|it| json::SignedTier {
+        by: it.by,
+        at: it.at,
+        tier: it.state.tier.as_ref(),
+    });
+    json::DestroyedReview {
+        id: review.id,
+        title: &review.title,
+        as_of: review.as_of,
+        signed: signed.collect(),
+    }
 }

@@ -11,12 +11,11 @@ use muster_model::{
 };
 use muster_system::local_time;
 use muster_view::{review::brief, text::labels};
-use serde_json::json;
 
 use super::{
     UserConsent,
     failure::Failure,
-    find,
+    find, json,
     out::CliOutput,
     session::{CliSession, ReviewContext},
 };
@@ -126,7 +125,7 @@ impl AgreeCommand {
                 .iter()
                 .try_for_each(|it| out.note(format!("{it}. That stands; --clear withdraws it.")))?;
         }
-        out.json(json!({ "question": question.id, "agreed": agreed, "saved": saved }))
+        out.json(json::AgreementSaved { question: &question.id, agreed, saved: &saved })
     }
 
     fn intent(&self, context: &ReviewContext, question: &Node) -> Result<Agree, Failure> {
@@ -191,7 +190,11 @@ impl CommentCommand {
         let saved =
             session.commit(context.workspace(), &comment, UserConsent::Missing).await?.envelopes;
         out.line(format!("{}: comment saved here", labels::short_name(question)))?;
-        out.json(json!({ "question": question.id, "text": comment.text.trim(), "saved": saved }))
+        out.json(json::CommentSaved {
+            question: &question.id,
+            text: comment.text.trim(),
+            saved: &saved,
+        })
     }
 }
 
@@ -200,17 +203,17 @@ fn show_comments(
     question: &Node,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let mut json = Vec::new();
+    let mut comments = Vec::new();
     for (node, by, at, text) in &context.review.board.comments {
         if *node != question.id {
             continue;
         }
         let name = by.map_or_else(String::new, |it| labels::member_name(context.workspace(), it));
         out.line(format!("{name}, {}: {text}", local_time::format_minute(*at)))?;
-        json.push(json!({ "by": by, "name": name, "at": at, "text": text }));
+        comments.push(json::Comment { by: *by, name, at: *at, text });
     }
-    if json.is_empty() {
+    if comments.is_empty() {
         out.line("There are no comments yet.")?;
     }
-    out.json(json!({ "question": question.id, "comments": json }))
+    out.json(json::CommentList { question: &question.id, comments })
 }

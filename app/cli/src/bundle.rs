@@ -11,10 +11,9 @@ use muster_sync::{
 use muster_view::text::{
     delivery::describe_reply, explain::describe_bundle_refusals, i18n::tr, labels, news,
 };
-use serde_json::json;
 
 use super::{
-    delivery, failure::Failure, files, find, invitation, out::CliOutput, session::CliSession,
+    delivery, failure::Failure, files, find, invitation, json, out::CliOutput, session::CliSession,
 };
 
 #[derive(Debug, Subcommand)]
@@ -120,10 +119,13 @@ fn save_bundle(
     }
     let size = bytes.len().div_ceil(1024);
     out.line(format!("{} holds {contents}, {size} KiB", file.display()))?;
-    out.json(json!({
-        "file": file, "envelopes": envelopes, "bytes": bytes.len(), "files": attached,
-        "files_left_out": left_out,
-    }))
+    out.json(json::BundleExported {
+        file: file.display().to_string(),
+        envelopes,
+        bytes: bytes.len(),
+        files: attached,
+        files_left_out: left_out,
+    })
 }
 
 /// Reads a bundle. A file of another kind is refused after its first bytes.
@@ -184,18 +186,8 @@ async fn import_bundle(
     if mode == BundleImportMode::DryRun {
         out.note(tr!("bundles-nothing-changed"))?;
     }
-    let summary = SummaryJson { summary: &summary, refused };
-    out.json(
-        json!({ "workspace": workspace, "dry_run": mode == BundleImportMode::DryRun, "summary": summary }),
-    )
-}
-
-/// Summary of an import, with the reasons for refused parts as sentences.
-#[derive(serde::Serialize)]
-struct SummaryJson<'a> {
-    #[serde(flatten)]
-    summary: &'a BundleSummary,
-    refused: Vec<String>,
+    let summary = json::BundleContents { summary: &summary, refused };
+    out.json(json::BundleImported { workspace, dry_run: mode == BundleImportMode::DryRun, summary })
 }
 
 /// Summarises an import in one line. Answers and decisions come first. `unreadable` is the number of changes that this

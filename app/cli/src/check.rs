@@ -16,12 +16,11 @@ use muster_view::{
     review::brief::{BriefCheck, describe_check_reason},
     text::{i18n::tr, xray::question_subject},
 };
-use serde_json::json;
 
 use super::{
     UserConsent, arguments,
     failure::Failure,
-    files, find,
+    files, find, json,
     out::CliOutput,
     result::brief::print_section,
     session::{CliSession, ReviewContext},
@@ -143,9 +142,11 @@ fn print_checks(
         format!("{}: {}", question_subject(framework, id), describe_check_reason(*why))
     });
     print_section(tr!("agree-checks-suggested"), &lines.collect::<Vec<_>>(), out)?;
-    let suggested: Vec<_> =
-        suggested.iter().map(|(id, why)| json!({ "question": id, "reason": why })).collect();
-    out.json(json!({ "checks": checks, "suggested": suggested }))
+    let suggested: Vec<_> = suggested
+        .iter()
+        .map(|(id, why)| json::SuggestedCheck { question: id, reason: *why })
+        .collect();
+    out.json(json::CheckList { checks, suggested })
 }
 
 /// Names the user's tests that have become checks since `before`.

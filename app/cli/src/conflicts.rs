@@ -17,12 +17,11 @@ use muster_view::{
     review::conflicts::{ConflictCase, ConflictPlace, conflict_cases},
     text::{i18n::tr, labels},
 };
-use serde_json::{Value, json};
 
 use super::{
     UserConsent,
     failure::Failure,
-    find,
+    find, json,
     out::CliOutput,
     session::{CliSession, ReviewContext},
 };
@@ -90,21 +89,21 @@ impl ConflictsCommand {
 fn list_conflicts(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failure> {
     let cases = conflict_cases(workspace);
     cases.iter().try_for_each(|it| print_case(it, out))?;
-    let mut json: Vec<Value> =
-        workspace.conflicts().iter().map(|it| conflict_json(workspace, it)).collect();
-    json.extend(workspace.conflicting_fields().iter().map(|it| field_json(workspace, it)));
+    let (answers, fields) = (workspace.conflicts(), workspace.conflicting_fields());
+    let mut conflicts: Vec<_> = answers.iter().map(|it| conflict_json(workspace, it)).collect();
+    conflicts.extend(fields.iter().map(|it| field_json(workspace, it)));
     let unlisted = labels::unlisted_conflicts(workspace);
     for it in &unlisted {
         out.line(it)?;
     }
-    if json.is_empty() && unlisted.is_empty() {
+    if conflicts.is_empty() && unlisted.is_empty() {
         out.line("No conflicts.")?;
     }
-    out.json(json!({
-        "conflicts": json,
-        "hidden_until_reveal": workspace.hidden_conflicts(),
-        "frozen_by_reveal": workspace.fixed_conflicts(),
-    }))?;
+    out.json(json::ConflictList {
+        conflicts,
+        hidden_until_reveal: workspace.hidden_conflicts(),
+        frozen_by_reveal: workspace.fixed_conflicts(),
+    })?;
     let waiting = cases.iter().filter(|it| it.why_not.is_none()).count();
     if waiting == 0 {
         return Ok(());
@@ -132,7 +131,10 @@ fn print_case(case: &ConflictCase, out: &mut CliOutput) -> Result<(), Failure> {
     case.why_not.iter().try_for_each(|it| out.line(format!("  {it}")))
 }
 
-fn field_json(workspace: &Workspace, conflict: &ConflictingField) -> Value {
+fn field_json<'a>(
+    workspace: &Workspace,
+    conflict: &'a ConflictingField,
+) -> json::ListedConflict<'a> {
     let review = workspace.reviews.values().find(|review| review.assessment == conflict.assessment);
     let framework = review.and_then(|it| workspace.framework_of(it));
     let mut values = Vec::new();
@@ -141,13 +143,21 @@ fn field_json(workspace: &Workspace, conflict: &ConflictingField) -> Value {
             labels::describe_entry(workspace, framework, &authored.entry)
         });
         let by = authored.by.map(|by| labels::member_name(workspace, by));
-        values.push(json!({
-            "number": number, "by": authored.by, "name": by, "at": authored.at, "value": text,
-        }));
+        values.push(json::RivalField {
+            number,
+            by: authored.by,
+            name: by,
+            at: authored.at,
+            value: text,
+        });
     }
-    json!({
-        "kind": "action", "assessment": conflict.assessment, "action": conflict.action, "title": conflict.title,
-        "field": conflict.field, "can_resolve": workspace.may(Permission::ChooseForGroup).is_ok(), "values": values,
+    json::ListedConflict::Action(json::FieldConflict {
+        assessment: conflict.assessment,
+        action: conflict.action,
+        title: &conflict.title,
+        field: conflict.field,
+        can_resolve: workspace.may(Permission::ChooseForGroup).is_ok(),
+        values,
     })
 }
 
@@ -180,7 +190,7 @@ async fn keep_field(
         "The {field} of “{}” is settled. The others stay in its history",
         conflict.title
     ))?;
-    out.json(json!({ "action": conflict.action, "field": field, "kept": number, "saved": saved }))
+    out.json(json::FieldKept { action: conflict.action, field, kept: number, saved: &saved })
 }
 
 /// Settles the respondent's conflicting answers to `question` with the value `number`.
@@ -225,7 +235,7 @@ async fn keep_value(
     };
     let others = format!("the others stay in `muster history --question {name}`");
     out.line(format!("{name}: {kept}. Saved here; {others}"))?;
-    out.json(json!({ "question": conflict.question, "kept": number, "saved": saved }))
+    out.json(json::AnswerKept { question: &conflict.question, kept: number, saved: &saved })
 }
 
 /// Returns the error for a question without a conflict that can be settled.
@@ -245,31 +255,37 @@ fn device_name<'a>(workspace: &'a Workspace, version: &ConflictingValue) -> Opti
     devices.find(|it| Some(it.device) == version.device).map(|it| it.name.as_str())
 }
 
-fn conflict_json(workspace: &Workspace, conflict: &Conflict) -> Value {
-    let (kind, member) = match conflict.subject {
-        ConflictSubject::Answer(member) | ConflictSubject::GuestAnswer(member) => {
-            ("answer", Some(member))
-        }
-        ConflictSubject::Agreed => ("agreed", None),
+fn conflict_json<'a>(workspace: &'a Workspace, conflict: &'a Conflict) -> json::ListedConflict<'a> {
+    let member = match conflict.subject {
+        ConflictSubject::Answer(member) | ConflictSubject::GuestAnswer(member) => Some(member),
+        ConflictSubject::Agreed => None,
     };
     let mut values = Vec::new();
     for (number, it) in (1..).zip(&conflict.values) {
         let by = it.by.map(|by| labels::member_name(workspace, by));
-        let mut value = json!({
-            "number": number, "by": it.by, "name": by, "device": it.device,
-            "device_name": device_name(workspace, it), "at": it.at,
+        let content = match &it.content {
+            ConflictContent::Answer(it) => json::RivalContent::Answer(it.as_ref()),
+            ConflictContent::Agreed(it) => json::RivalContent::Agreed(it.as_ref()),
+        };
+        values.push(json::RivalAnswer {
+            number,
+            by: it.by,
+            name: by,
+            device: it.device,
+            device_name: device_name(workspace, it),
+            at: it.at,
+            content,
         });
-        if let Value::Object(fields) = &mut value {
-            let (key, content) = match &it.content {
-                ConflictContent::Answer(answer) => ("answer", json!(answer)),
-                ConflictContent::Agreed(agreed) => ("agreed", json!(agreed)),
-            };
-            fields.insert(key.to_owned(), content);
-        }
-        values.push(value);
     }
-    json!({
-        "review": conflict.review, "question": conflict.question, "kind": kind, "member": member,
-        "can_resolve": workspace.may(conflict.permission()).is_ok(), "values": values,
-    })
+    let json = json::AnswerConflict {
+        review: conflict.review,
+        question: &conflict.question,
+        member,
+        can_resolve: workspace.may(conflict.permission()).is_ok(),
+        values,
+    };
+    match member {
+        Some(_) => json::ListedConflict::Answer(json),
+        None => json::ListedConflict::Agreed(json),
+    }
 }

@@ -8,12 +8,11 @@ use muster_model::{
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_view::text::labels;
-use serde_json::json;
 
 use super::{
     UserConsent, arguments,
     failure::Failure,
-    find,
+    find, json,
     out::CliOutput,
     session::{CliSession, ReviewContext},
 };
@@ -47,7 +46,7 @@ pub(super) async fn rename_workspace(
     let (id, old_name) = (synced.workspace.id, &synced.workspace.name);
     let name = write_name(session, &synced.workspace, RenameTarget::Workspace, name).await?;
     out.line(format!("Renamed the organisation “{old_name}” to “{name}”"))?;
-    out.json(json!({ "workspace": id, "name": name, "before": old_name }))
+    out.json(json::WorkspaceRenamed { workspace: id, name: &name, before: old_name })
 }
 
 /// Renames a member.
@@ -67,7 +66,7 @@ pub(super) async fn rename_member(
     }
     let warnings = super::people::warn_of_namesakes(&session.synced_workspace()?.workspace);
     warnings.iter().try_for_each(|it| out.note(it))?;
-    out.json(json!({ "member": id, "name": name, "before": old_name }))
+    out.json(json::MemberRenamed { member: id, name: &name, before: old_name })
 }
 
 /// Renames a device: this one, unless another one is named.
@@ -84,7 +83,7 @@ pub(super) async fn rename_device(
     let (id, old_name) = (card.device, &card.name);
     let name = write_name(session, workspace, RenameTarget::Device(id), name).await?;
     out.line(format!("Renamed the device “{old_name}” to “{name}”"))?;
-    out.json(json!({ "device": id, "name": name, "before": old_name }))
+    out.json(json::DeviceRenamed { device: id, name: &name, before: old_name })
 }
 
 /// Corrects the title or the scope of an assessment.
@@ -114,10 +113,12 @@ pub(super) async fn rename_assessment(
             scope => format!("The scope of “{new_title}” is “{scope}”"),
         })?;
     }
-    out.json(json!({
-        "assessment": id, "title": new_title, "scope": new_scope,
-        "before": { "title": assessment.title, "scope": assessment.scope },
-    }))
+    out.json(json::AssessmentRenamed {
+        assessment: id,
+        title: &new_title,
+        scope: &new_scope,
+        before: json::FormerTitle { title: &assessment.title, scope: &assessment.scope },
+    })
 }
 
 /// Renames a review.
@@ -135,7 +136,7 @@ pub(super) async fn rename_review(
     if workspace.sign_offs.get(&review.id).is_some_and(|it| !it.signatures.is_empty()) {
         out.note("Signatures still hold: they cover the result, not the title.")?;
     }
-    out.json(json!({ "review": review.id, "title": title, "before": review.title }))
+    out.json(json::ReviewRenamed { review: review.id, title: &title, before: &review.title })
 }
 
 /// Argument of `review due`: a day, or `none`.
@@ -169,7 +170,7 @@ pub(super) async fn set_due(
         Some(due) => format!("{title} is due on {due}"),
         None => format!("{title} has no due date any more"),
     })?;
-    out.json(json!({ "review": review.id, "due": due, "before": review.due }))
+    out.json(json::DueChanged { review: review.id, due, before: review.due })
 }
 
 /// Removes a review that was opened by mistake.
@@ -195,9 +196,11 @@ pub(super) async fn remove_review(
     out.line(format!("Removed the review {}", labels::review_title(workspace, &review)))?;
     let kept = if review.is_imported() { "Actions stay" } else { "Targets and actions stay" };
     out.note(format!("`muster review restore` brings it back. {kept}."))?;
-    out.json(json!({
-        "removed": review.id, "title": review.title, "respondents": review.respondents().len(),
-    }))
+    out.json(json::ReviewRemoved {
+        removed: review.id,
+        title: &review.title,
+        respondents: review.respondents().len(),
+    })
 }
 
 /// Brings a removed review back.
@@ -211,7 +214,7 @@ pub(super) async fn restore_review(
     let (id, review) = find::removed_review(workspace, which.or(session.review_name()))?;
     session.commit(workspace, &RestoreReview { review: id }, UserConsent::Missing).await?;
     out.line(format!("Restored the review “{}”", review.title))?;
-    out.json(json!({ "restored": id, "title": review.title }))
+    out.json(json::ReviewRestored { restored: id, title: &review.title })
 }
 
 /// Takes back every answer that the respondent gave in a review: this device's member, or a guest.
@@ -231,7 +234,7 @@ pub(super) async fn clear_answers(
             (_, Some(note)) => format!("Nothing can be withdrawn on this device. {note}"),
             (None, None) => format!("You have no answers in “{}”", review.title),
         })?;
-        return out.json(json!({ "review": review.id, "cleared": 0 }));
+        return out.json(json::AnswersCleared { review: review.id, cleared: 0, resubmitted: None });
     }
     let count = labels::count(n, "answer", "answers");
     let whose = match guest {
@@ -243,5 +246,9 @@ pub(super) async fn clear_answers(
     // A change after the submission is submitted automatically.
     let lane = context.respondent().and_then(|it| review.lanes.get(&it));
     let is_resubmitted = lane.is_some_and(|it| it.submitted.is_some());
-    out.json(json!({ "review": review.id, "cleared": n, "resubmitted": is_resubmitted }))
+    out.json(json::AnswersCleared {
+        review: review.id,
+        cleared: n,
+        resubmitted: Some(is_resubmitted),
+    })
 }

@@ -13,9 +13,8 @@ use muster_view::text::{
     delivery::{self, DeliveryNote, ResultPart},
     labels,
 };
-use serde_json::{Value, json};
 
-use super::files::quote_for_shell;
+use super::{files::quote_for_shell, json};
 
 /// Returns `note`, followed by the command that writes the file which it offers, named `stem`.
 pub(super) fn with_command(workspace: &Workspace, note: &DeliveryNote, stem: &str) -> String {
@@ -106,16 +105,16 @@ fn progress<'a>(workspace: &'a Workspace, review: &Review) -> impl PartialEq + u
     (ResultPart::of(workspace, review), review.state, signed)
 }
 
-/// Returns `saved`, `sent` or `delivered` with the facilitator; null if no submission in `review` has to travel.
-pub(super) fn to_json(synced: &SyncedWorkspace, review: &Review) -> Value {
-    let Some(delivery) = synced.sync.deliveries.get(&review.id) else { return Value::Null };
+/// Returns `saved`, `sent` or `delivered` with the facilitator; `None` if no submission in `review` has to travel.
+pub(super) fn to_json(synced: &SyncedWorkspace, review: &Review) -> Option<json::AnswerDelivery> {
+    let delivery = synced.sync.deliveries.get(&review.id)?;
     let state = match delivery.stage {
-        DeliveryStage::Saved | DeliveryStage::Leaving => "saved",
+        DeliveryStage::Saved | DeliveryStage::Leaving => json::DeliveryState::Saved,
         DeliveryStage::InUnusedFolder
         | DeliveryStage::WithColleague(_)
         | DeliveryStage::InBundle
-        | DeliveryStage::InFolder => "sent",
-        DeliveryStage::Delivered => "delivered",
+        | DeliveryStage::InFolder => json::DeliveryState::Sent,
+        DeliveryStage::Delivered => json::DeliveryState::Delivered,
     };
-    json!({ "state": state, "facilitator": delivery.facilitator })
+    Some(json::AnswerDelivery { state, facilitator: delivery.facilitator })
 }

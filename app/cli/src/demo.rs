@@ -5,9 +5,8 @@ use std::path::{Path, PathBuf};
 use muster_demo::DemoResult;
 use muster_system::diagnostics;
 use muster_view::text::labels;
-use serde_json::{Value, json};
 
-use super::{failure::Failure, files::quote_for_shell, out::CliOutput};
+use super::{failure::Failure, files::quote_for_shell, json, out::CliOutput};
 
 /// Watch four people on four devices come to one result, on this machine only
 ///
@@ -92,28 +91,34 @@ fn print_result(dir: &Path, result: &DemoResult, out: &mut CliOutput) -> Result<
         out.line(format!("             {program} --data-dir {folder} disagreement"))?;
     }
     let shared = result.devices.first().filter(|_| result.is_shared());
-    let devices: Vec<Value> = result
+    let devices: Vec<_> = result
         .devices
         .iter()
         .map(|it| {
             let folder = dir.join(it.folder).display().to_string();
-            json!({
-                "person": it.person, "post": it.post, "data_dir": folder, "tier": it.tier,
-                "fingerprint": it.fingerprint, "answered": it.answered, "applicable": it.applicable,
-                "sealed": it.sealed, "synced_with": it.partners,
-            })
+            json::DemoDevice {
+                person: it.person,
+                post: it.post,
+                data_dir: folder,
+                tier: it.tier.as_deref(),
+                fingerprint: &it.fingerprint,
+                answered: it.answered,
+                applicable: it.applicable,
+                sealed: it.sealed,
+                synced_with: &it.partners,
+            }
         })
         .collect();
-    out.json(json!({
-        "equal": result.is_shared(),
-        "tier": shared.and_then(|it| it.tier.clone()),
-        "fingerprint": shared.map(|it| &it.fingerprint),
-        "dir": dir.display().to_string(),
-        "workspace": result.workspace,
-        "devices": devices,
-        "exchanges": result.exchanges,
-        "disagreements": result.disagreements,
-        "splits_tier": result.tier_splits,
-        "duration_ms": result.duration_ms,
-    }))
+    out.json(json::DemoPlayed {
+        equal: result.is_shared(),
+        tier: shared.and_then(|it| it.tier.clone()),
+        fingerprint: shared.map(|it| it.fingerprint.as_str()),
+        dir: dir.display().to_string(),
+        workspace: result.workspace,
+        devices,
+        exchanges: &result.exchanges,
+        disagreements: result.disagreements,
+        splits_tier: result.tier_splits,
+        duration_ms: &result.duration_ms,
+    })
 }

@@ -19,13 +19,13 @@ use muster_sync::node::command::{Attached, AttachedFile, AttachedTo, OpenedFile}
 use muster_system::local_time;
 use muster_view::text::{file_status, i18n::tr, labels};
 use serde::Serialize;
-use serde_json::{Value, json};
 
 use super::{
     UserConsent, arguments,
     failure::Failure,
     files, find,
     guest::ForGuest,
+    json,
     out::CliOutput,
     session::{self, CliSession, ReviewContext, ask_to_read_early},
 };
@@ -122,9 +122,12 @@ impl EvidenceCommand {
                 files::write_file(&to, &bytes, force.into())?;
                 muster_system::output_files::mark_as_foreign(&to);
                 out.line(format!("{} holds {name}, {} bytes", to.display(), bytes.len()))?;
-                out.json(json!({
-                    "file": evidence.file, "name": name, "bytes": bytes.len(), "out": to,
-                }))
+                out.json(json::EvidenceWritten {
+                    file: evidence.file,
+                    name: &name,
+                    bytes: bytes.len(),
+                    out: to.display().to_string(),
+                })
             }
             Self::Remove { question, which, guest } => {
                 let context = context.for_guest(&ForGuest::named(guest), AnswerRoute::Interview)?;
@@ -181,11 +184,11 @@ async fn add_link(
     let saved = session.commit(context.workspace(), &add, UserConsent::Missing).await?.envelopes;
     if saved.is_empty() {
         out.line(format!("{}: {piece} is there already", labels::short_name(question)))?;
-        return out.json(json!({ "question": question.id, "added": piece, "saved": [] }));
+        return out.json(json::LinkAdded { question: &question.id, added: &piece, saved: &[] });
     }
     out.line(format!("{}: {piece}. {}", labels::short_name(question), context.saved_notice()))?;
     note_incomplete_record(question, answer, piece.clone(), out)?;
-    out.json(json!({ "question": question.id, "added": piece, "saved": saved }))
+    out.json(json::LinkAdded { question: &question.id, added: &piece, saved: &saved })
 }
 
 /// Reads a file that is to be attached to the respondent's answer. Fails early if it would be refused.
@@ -237,8 +240,12 @@ async fn add_file(
             "{}: {name} is there already (file {short})",
             labels::short_name(question)
         ))?;
-        return out
-            .json(json!({ "question": question.id, "file": file, "name": name, "saved": [] }));
+        return out.json(json::FileAttached {
+            question: &question.id,
+            file,
+            name: &name,
+            saved: &[],
+        });
     }
     out.line(format!(
         "{}: {name} (file {short}). {}",
@@ -246,7 +253,7 @@ async fn add_file(
         context.saved_notice()
     ))?;
     note_incomplete_record(question, answer, described, out)?;
-    out.json(json!({ "question": question.id, "file": file, "name": name, "saved": envelopes }))
+    out.json(json::FileAttached { question: &question.id, file, name: &name, saved: &envelopes })
 }
 
 /// A piece of evidence in the list.
@@ -261,7 +268,8 @@ struct ListedEvidence<'a> {
 /// Change of evidence that came too late to count.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-enum LateEvidence {
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) enum LateEvidence {
     Added,
     Removed,
 }
@@ -303,7 +311,7 @@ fn list_evidence(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let mut rows = Vec::new();
-    let mut json: Vec<Value> = Vec::new();
+    let mut evidence = Vec::new();
     for question in context.framework.questions() {
         if only.is_some_and(|it| it.id != question.id) {
             continue;
@@ -322,19 +330,22 @@ fn list_evidence(
         for (member, pieces) in of_answers.chain(of_check) {
             for it in pieces {
                 let who = labels::lane_name(context.workspace(), &context.review, *member);
-                let (status, mut piece_json) = describe_piece(context, *member, it.piece);
-                let remarks = [status.as_str(), it.late.map_or("", LateEvidence::remark)];
+                let described = content_json(context, *member, it.piece);
+                let remarks = [described.status_text(), it.late.map_or("", LateEvidence::remark)];
                 let remarks: Vec<&str> = remarks.into_iter().filter(|it| !it.is_empty()).collect();
                 let (name, piece) = (labels::short_name(question), it.piece.to_string());
                 rows.push(vec![name, who.clone(), piece, remarks.join("; ")]);
-                if let Some(map) = piece_json.as_object_mut() {
-                    map.insert("question".to_owned(), json!(question.id));
-                    map.insert("member".to_owned(), json!(member));
-                    map.insert("name".to_owned(), json!(who));
-                    map.insert("number".to_owned(), json!(it.number));
-                    map.insert("late".to_owned(), json!(it.late));
-                }
-                json.push(piece_json);
+                evidence.push(json::EvidencePiece {
+                    question: &question.id,
+                    member: *member,
+                    name: who,
+                    number: it.number,
+                    late: it.late,
+                    text: it.piece,
+                    kind: it.piece.kind(),
+                    date: it.piece.date(),
+                    content: described,
+                });
             }
         }
     }
@@ -347,27 +358,23 @@ fn list_evidence(
             "Only your own evidence: this review is blind, and you haven't sent your answers yet. --early shows all.",
         )?;
     }
-    out.json(json!({ "evidence": json }))
+    out.json(json::EvidenceList { evidence })
 }
 
-/// Returns the status of a piece of evidence as text, which is empty unless it is a file, and the piece as JSON.
-fn describe_piece(context: &ReviewContext, member: MemberId, piece: &Evidence) -> (String, Value) {
-    let base = |content: &str| json!({ "content": content, "text": piece, "kind": piece.kind(), "date": piece.date() });
+fn content_json(context: &ReviewContext, member: MemberId, piece: &Evidence) -> json::PieceContent {
     match piece.content() {
-        EvidenceContent::Words(_) => (String::new(), base("text")),
-        EvidenceContent::Link(_) => (String::new(), base("link")),
-        EvidenceContent::Newer => (String::new(), base("newer")),
+        EvidenceContent::Words(_) => json::PieceContent::Text,
+        EvidenceContent::Link(_) => json::PieceContent::Link,
+        EvidenceContent::Newer => json::PieceContent::Newer,
         EvidenceContent::File(file) => {
             let status = file_status::describe_file_status(&context.synced, file.id, member);
-            let mut json = base("file");
-            if let Some(map) = json.as_object_mut() {
-                map.insert("file".to_owned(), json!(file.id));
-                map.insert("file_name".to_owned(), json!(file.name));
-                map.insert("size".to_owned(), json!(file.size));
-                map.insert("status".to_owned(), json!(status.word));
-                map.insert("status_text".to_owned(), json!(status.sentence));
+            json::PieceContent::File {
+                file: file.id,
+                file_name: file.name,
+                size: file.size,
+                status: status.word,
+                status_text: status.sentence,
             }
-            (status.sentence, json)
         }
     }
 }
@@ -456,7 +463,7 @@ async fn remove_evidence(
         labels::short_name(question),
         context.saved_notice()
     ))?;
-    out.json(json!({ "question": question.id, "removed": removed, "saved": saved }))
+    out.json(json::EvidenceRemoved { question: &question.id, removed: &removed, saved: &saved })
 }
 
 /// Returns the index of the piece that `which` names, by its printed text or its file id. A prefix is enough if no

@@ -23,13 +23,13 @@ use muster_view::{
     review::exercise::{self, TriedAnswer, day_of, scenario_text},
     text::{i18n, labels, refusal},
 };
-use serde_json::{Value, json};
 
 use super::{
     UserConsent,
     failure::Failure,
     files, find,
     guest::ForGuest,
+    json,
     language::LanguageOption,
     out::CliOutput,
     session::{self, CliSession, ReviewContext},
@@ -38,8 +38,6 @@ use super::{
 #[derive(Debug, Subcommand)]
 pub(super) enum ExerciseCommand {
     /// List the scenarios, and the exercises so far
-    ///
-    /// `--json` has `scenarios [{id, title, summary, steps}], exercises [{id, title, scenario, day, running}]`.
     List,
     /// Show all steps of a scenario, with the elements of a good response
     Show {
@@ -119,7 +117,7 @@ impl ExerciseCommand {
                 let bytes = commands.write_record(commands.latest()?, format, language)?;
                 files::write_file(&file, &bytes, force.into())?;
                 out.line(format!("The record is in {}", file.display()))?;
-                out.json(json!({ "file": file, "bytes": bytes.len() }))
+                out.json(json::FileWritten { file: file.display().to_string(), bytes: bytes.len() })
             }
         }
     }
@@ -144,19 +142,23 @@ fn show_step(step: &ScenarioStep, number: usize, out: &mut CliOutput) -> Result<
     out.line(format!("  {}", scenario_text(&step.question)))
 }
 
-fn scenario_json(scenario: &Scenario) -> Value {
-    let step = |it: &ScenarioStep| {
+fn scenario_json(scenario: &Scenario) -> json::ExerciseScenario<'_> {
+    let steps = scenario.steps.iter().map(|it| {
         let reaction: Vec<&str> = it.reaction.iter().map(scenario_text).collect();
-        json!({
-            "title": scenario_text(&it.title), "situation": scenario_text(&it.situation),
-            "question": scenario_text(&it.question), "reaction": reaction, "tested_questions": it.tries,
-        })
-    };
-    json!({
-        "id": scenario.id, "title": scenario_text(&scenario.title),
-        "summary": scenario_text(&scenario.summary),
-        "steps": scenario.steps.iter().map(step).collect::<Vec<_>>(),
-    })
+        json::ExerciseStep {
+            title: scenario_text(&it.title),
+            situation: scenario_text(&it.situation),
+            question: scenario_text(&it.question),
+            reaction,
+            tested_questions: &it.tries,
+        }
+    });
+    json::ExerciseScenario {
+        id: &scenario.id,
+        title: scenario_text(&scenario.title),
+        summary: scenario_text(&scenario.summary),
+        steps: steps.collect(),
+    }
 }
 
 /// Runs the commands on the exercises of an assessment.
@@ -201,16 +203,17 @@ impl ExerciseSession<'_> {
             let state = if it.is_running() { "in progress" } else { "ended" };
             out.line(format!("{}: {state}", it.action.title))?;
         }
-        let exercise_json = |it: &Exercise<'_>| {
-            json!({
-                "id": it.action.id, "title": it.action.title, "scenario": it.scenario.id,
-                "day": day_of(*it), "running": it.is_running(),
-            })
-        };
-        out.json(json!({
-            "scenarios": shipped_scenarios().iter().map(scenario_json).collect::<Vec<_>>(),
-            "exercises": exercises.iter().map(exercise_json).collect::<Vec<_>>(),
-        }))
+        let listed = exercises.iter().map(|it| json::ListedExercise {
+            id: it.action.id,
+            title: &it.action.title,
+            scenario: &it.scenario.id,
+            day: day_of(*it),
+            running: it.is_running(),
+        });
+        out.json(json::ExerciseList {
+            scenarios: shipped_scenarios().iter().map(scenario_json).collect(),
+            exercises: listed.collect(),
+        })
     }
 
     async fn start(
@@ -230,7 +233,7 @@ impl ExerciseSession<'_> {
         }
         out.note(format!("`muster exercise show {}` shows all steps.", scenario.id))?;
         out.note("Decisions: `muster exercise decide 1 TEXT`. Findings: `muster action add TITLE --finding TEXT`.")?;
-        out.json(json!({ "id": id, "saved": saved }))
+        out.json(json::PlanItemSaved { id, saved: &saved })
     }
 
     async fn decide(&self, step: usize, text: &str, out: &mut CliOutput) -> Result<(), Failure> {
@@ -248,7 +251,7 @@ impl ExerciseSession<'_> {
         if let Some(next) = exercise.scenario.steps.get(step) {
             show_step(next, step.saturating_add(1), out)?;
         }
-        out.json(json!({ "step": step, "saved": saved }))
+        out.json(json::DecisionNoted { step, saved: &saved })
     }
 
     async fn end(&self, out: &mut CliOutput) -> Result<(), Failure> {
@@ -272,7 +275,7 @@ impl ExerciseSession<'_> {
             )?;
         }
         let tried: BTreeSet<_> = tried.iter().map(|it| &it.question).collect();
-        out.json(json!({ "id": exercise.action.id, "tried": tried, "saved": saved }))
+        out.json(json::ExerciseEnded { id: exercise.action.id, tried, saved: &saved })
     }
 
     fn tried_answers(&self, exercise: Exercise<'_>) -> Vec<TriedAnswer> {
@@ -305,7 +308,7 @@ impl ExerciseSession<'_> {
             out.line(format!("{} (tested on {day}, with the record as evidence)", it.title))?;
         }
         let confirmed: Vec<_> = confirmed.iter().map(|it| &it.question).collect();
-        out.json(json!({ "confirmed": confirmed, "day": day }))
+        out.json(json::AnswersTested { confirmed, day })
     }
 
     /// Finds the respondent's answer to the question `wanted` among those that the exercise tried.

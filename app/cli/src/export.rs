@@ -6,11 +6,10 @@ use muster_model::{
     ids::StreamId,
     workspace::{LaneAccess, Member},
 };
-use serde_json::json;
 
 use super::{
     failure::Failure,
-    files, find,
+    files, find, json,
     out::CliOutput,
     session::{CliSession, ReviewContext},
 };
@@ -63,7 +62,7 @@ impl ExportCommand {
         let file = self.automerge.display().to_string();
         out.line(format!("{file} holds {description}, with their history"))?;
         out.note("The file is not encrypted.")?;
-        out.json(json!({ "file": file, "bytes": bytes.len() }))
+        out.json(json::FileWritten { file, bytes: bytes.len() })
     }
 
     /// Finds the lane of the given respondent. Fails if it is secret, or this device can't decrypt it.

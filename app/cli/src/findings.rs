@@ -16,12 +16,11 @@ use muster_view::{
     },
     text::i18n::tr,
 };
-use serde_json::json;
 
 use super::{
     UserConsent, action,
     failure::Failure,
-    find,
+    find, json,
     out::CliOutput,
     result::{brief, no_result},
     session::{CliSession, ReviewContext},
@@ -298,14 +297,12 @@ fn print_quotable(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Fa
             "{number}. {text}{}",
             if is_quoted { " (quoted in the report)" } else { "" }
         ))?;
-        answers.push(
-            json!({ "number": number, "question": question, "text": text, "quoted": is_quoted }),
-        );
+        answers.push(json::QuotableAnswer { number, question, text, quoted: is_quoted });
     }
     if answers.is_empty() {
         out.line("There is no answer to quote.")?;
     }
-    out.json(json!({ "answers": answers }))
+    out.json(json::QuotableList { answers })
 }
 
 fn find_finding(context: &ReviewContext, wanted: &str) -> Result<BriefFinding, Failure> {
@@ -347,10 +344,15 @@ fn print_judgement(context: &ReviewContext, out: &mut CliOutput) -> Result<(), F
             "New findings are suggestions. `muster findings --help` shows how to change them.",
         )?;
     }
-    out.json(json!({
-        "review": review.id, "prepared_by": by, "marking": mark, "summary": brief.summary,
-        "findings": brief.findings, "strengths": brief.strengths, "conflicts": brief.conflicts,
-    }))
+    out.json(json::Judgement {
+        review: review.id,
+        prepared_by: by,
+        marking: mark,
+        summary: &brief.summary,
+        findings: &brief.findings,
+        strengths: &brief.strengths,
+        conflicts: &brief.conflicts,
+    })
 }
 
 /// Sets the job title of a member for the reports of this review and later ones.
@@ -369,5 +371,5 @@ pub(super) async fn set_job_title(
         "" => format!("{} has no job title in reports any more", member.name),
         title => format!("Reports name {} as {title}", member.name),
     })?;
-    out.json(json!({ "member": member.id, "job_title": title.trim() }))
+    out.json(json::JobTitleSet { member: member.id, job_title: title.trim() })
 }

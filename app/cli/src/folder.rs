@@ -14,19 +14,14 @@ use muster_sync::{
 use muster_system::local_time;
 use muster_view::{
     text::{advice::Advice, folder},
-    use_case::{
-        Outcome,
-        add_folder::{AddFolder, FolderAdded, is_same_place},
-    },
+    use_case::add_folder::{AddFolder, is_same_place},
 };
-use schemars::JsonSchema;
-use serde::Serialize;
-use serde_json::{Value, json};
 
 use super::{
     UserConsent,
     failure::Failure,
     files::quote_for_shell,
+    json,
     out::{CliOutput, end_sentence},
     session::CliSession,
 };
@@ -70,14 +65,6 @@ impl FolderCommand {
     }
 }
 
-/// A new folder, with the state of all folders.
-#[derive(Serialize, JsonSchema)]
-pub(crate) struct FolderAddedToList {
-    #[serde(flatten)]
-    outcome: Outcome<FolderAdded>,
-    folders: Vec<Value>,
-}
-
 async fn add_folder(
     session: &CliSession,
     path: &Path,
@@ -106,7 +93,7 @@ async fn add_folder(
             })?;
         }
     }
-    out.json(FolderAddedToList { outcome, folders: folders_json(&synced) })
+    out.json(json::FolderAddedToList { outcome, folders: folders_json(&synced) })
 }
 
 async fn list_folders(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
@@ -125,7 +112,7 @@ async fn list_folders(session: &CliSession, out: &mut CliOutput) -> Result<(), F
         }
     }
     session.mark_folders_reported();
-    out.json(json!({ "folders": folders_json(&synced) }))
+    out.json(json::FolderList { folders: folders_json(&synced) })
 }
 
 async fn remove_folder(
@@ -146,7 +133,7 @@ async fn remove_folder(
             synced.workspace.name
         ))?;
     }
-    out.json(json!({ "removed": place.to_string() }))
+    out.json(json::FolderRemoved { removed: place.to_string() })
 }
 
 /// Describes a folder in one line: its problem, or its place and state.
@@ -185,22 +172,27 @@ fn print_status(
     Ok(())
 }
 
-pub(super) fn folders_json(synced: &SyncedWorkspace) -> Vec<Value> {
+pub(super) fn folders_json(synced: &SyncedWorkspace) -> Vec<json::ListedFolder<'_>> {
     synced.sync.folders.iter().map(status_json).collect()
 }
 
-fn status_json(status: &FolderStatus) -> Value {
+fn status_json(status: &FolderStatus) -> json::ListedFolder<'_> {
     let problem = status.problem.as_ref().map(|it| match it {
-        FolderProblem::Missing => "missing",
-        FolderProblem::TooSlow => "too-slow",
-        FolderProblem::Unreadable(_) => "unreadable",
-        FolderProblem::Unwritable(_) => "unwritable",
+        FolderProblem::Missing => json::FolderFault::Missing,
+        FolderProblem::TooSlow => json::FolderFault::TooSlow,
+        FolderProblem::Unreadable(_) => json::FolderFault::Unreadable,
+        FolderProblem::Unwritable(_) => json::FolderFault::Unwritable,
     });
-    json!({
-        "path": status.path.display().to_string(), "kind": status.kind, "problem": problem,
-        "is_current": status.is_current, "checked": status.checked, "written": status.written,
-        "skipped": status.skipped, "devices": status.devices,
-    })
+    json::ListedFolder {
+        path: status.path.display().to_string(),
+        kind: status.kind,
+        problem,
+        is_current: status.is_current,
+        checked: status.checked,
+        written: status.written,
+        skipped: &status.skipped,
+        devices: &status.devices,
+    }
 }
 
 /// Returns a line for each folder that failed at the end of a command. A backup that lacks nothing may be unplugged.
@@ -237,9 +229,13 @@ pub(super) fn explain_pending(pending: &PendingJoin) -> Advice {
     Advice::new(headline, format!("{} {next}", end_sentence(&remedy)))
 }
 
-pub(super) fn pending_json(pending: &PendingJoin) -> Value {
-    json!({
-        "workspace": pending.workspace, "joined": false, "folder": pending.folder.display().to_string(),
-        "verification_words": pending.words, "asked": pending.asked, "refusal": pending.refusal,
-    })
+pub(super) fn pending_json(pending: &PendingJoin) -> json::FolderRequest<'_> {
+    json::FolderRequest {
+        workspace: pending.workspace,
+        joined: false,
+        folder: pending.folder.display().to_string(),
+        verification_words: &pending.words,
+        asked: pending.asked,
+        refusal: pending.refusal.as_deref(),
+    }
 }

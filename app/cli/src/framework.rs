@@ -17,9 +17,8 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_view::{library, review::questions_below, text::labels};
-use serde_json::{Value, json};
 
-use super::{failure::Failure, files, find, out::CliOutput, session::CliSession};
+use super::{failure::Failure, files, find, json, out::CliOutput, session::CliSession};
 
 /// Maximum size of a pack, in bytes.
 const MAX_PACK: u64 = 32 << 20;
@@ -115,9 +114,10 @@ impl FrameworkCommand {
                 let framework = find_framework(session, &id)?;
                 files::write_file(&file, &write_framework(&framework, &file)?, force.into())?;
                 out.line(format!("{} is in {}", title(&framework), file.display()))?;
-                out.json(
-                    json!({ "framework": framework.hash(), "file": file.display().to_string() }),
-                )
+                out.json(json::FrameworkExported {
+                    framework: framework.hash(),
+                    file: file.display().to_string(),
+                })
             }
         }
     }
@@ -238,21 +238,27 @@ fn title(framework: &Framework) -> String {
     framework.pack().in_english(&framework.pack().title).to_owned()
 }
 
-pub(super) fn framework_json(framework: &Framework) -> Value {
+pub(super) fn framework_json(framework: &Framework) -> json::FrameworkSummary<'_> {
+    json::FrameworkSummary {
+        about: about_json(framework),
+        dimensions: framework.dimensions().len(),
+    }
+}
+
+fn about_json(framework: &Framework) -> json::AboutFramework<'_> {
     let pack = framework.pack();
-    json!({
-        "id": pack.id,
-        "version": pack.version,
-        "hash": framework.hash(),
-        "title": title(framework),
-        "licence": pack.licence,
-        "copyright": pack.copyright,
-        "publisher": pack.publisher,
-        "source": pack.source,
-        "languages": pack.languages,
-        "dimensions": framework.dimensions().len(),
-        "questions": framework.questions().len(),
-    })
+    json::AboutFramework {
+        id: &pack.id,
+        version: &pack.version,
+        hash: framework.hash(),
+        title: title(framework),
+        licence: &pack.licence,
+        copyright: &pack.copyright,
+        publisher: &pack.publisher,
+        source: &pack.source,
+        languages: &pack.languages,
+        questions: framework.questions().len(),
+    }
 }
 
 fn list_frameworks(
@@ -262,7 +268,7 @@ fn list_frameworks(
 ) -> Result<(), Failure> {
     let mut rows =
         vec![["id", "version", "title", "questions", "licence", ""].map(str::to_owned).into()];
-    let mut json = Vec::new();
+    let mut frameworks = Vec::new();
     let all = known_frameworks(session);
     for framework in &all {
         let in_use = workspace.is_some_and(|it| it.frameworks.contains_key(&framework.hash()));
@@ -284,11 +290,7 @@ fn list_frameworks(
             }
             .to_owned(),
         ]);
-        let mut listed = framework_json(framework);
-        if let Value::Object(fields) = &mut listed {
-            fields.insert("in_use".to_owned(), in_use.into());
-        }
-        json.push(listed);
+        frameworks.push(json::ListedFramework { framework: framework_json(framework), in_use });
     }
     out.table(&rows)?;
     for problem in
@@ -296,7 +298,7 @@ fn list_frameworks(
     {
         out.note(format!("Left out: {problem}"))?;
     }
-    out.json(json!({ "frameworks": json }))
+    out.json(json::FrameworkList { frameworks })
 }
 
 fn show_framework(framework: &Framework, out: &mut CliOutput) -> Result<(), Failure> {
@@ -322,7 +324,7 @@ fn show_framework(framework: &Framework, out: &mut CliOutput) -> Result<(), Fail
         let n = questions_below(dimension).len();
         let title = framework.localized(&dimension.text);
         out.line(format!("  {title} ({})", labels::count(n, "question", "questions")))?;
-        dimensions.push(json!({ "id": dimension.id, "title": title, "questions": n }));
+        dimensions.push(json::FrameworkDimension { id: &dimension.id, title, questions: n });
     }
     let mut tiers = Vec::new();
     if let Some(ladder) = pack.ladders.iter().find(|it| it.at == framework::RulePlace::Root) {
@@ -331,16 +333,11 @@ fn show_framework(framework: &Framework, out: &mut CliOutput) -> Result<(), Fail
             let (name, text) = (pack.in_english(&rung.name), pack.in_english(&rung.text));
             let separator = if text.is_empty() { "" } else { ": " };
             out.line(format!("  {name}{separator}{text}"))?;
-            tiers.push(json!({ "id": rung.id, "name": name, "require": rung.require }));
+            tiers.push(json::FrameworkTier { id: &rung.id, name, require: &rung.require });
         }
     }
     out.line(format!("\nHash: {}", framework.hash()))?;
-    let mut json = framework_json(framework);
-    if let Value::Object(fields) = &mut json {
-        fields.insert("dimensions".to_owned(), dimensions.into());
-        fields.insert("tiers".to_owned(), tiers.into());
-    }
-    out.json(json)
+    out.json(json::FrameworkDetails { about: about_json(framework), dimensions, tiers })
 }
 
 fn check_file(file: &Path, out: &mut CliOutput) -> Result<(), Failure> {
@@ -355,7 +352,11 @@ fn check_file(file: &Path, out: &mut CliOutput) -> Result<(), Failure> {
         Ok(framework) => {
             let n = labels::count(framework.questions().len(), "question", "questions");
             out.line(format!("{} is a good {kind}: {}, {n}", file.display(), title(&framework)))?;
-            out.json(json!({ "ok": true, "problems": [], "framework": framework_json(&framework) }))
+            out.json(json::FrameworkChecked {
+                ok: true,
+                problems: &[],
+                framework: Some(framework_json(&framework)),
+            })
         }
         Err(problems) => {
             print_problems(&problems, out)?;
@@ -377,7 +378,7 @@ fn print_problems(problems: &[String], out: &mut CliOutput) -> Result<(), Failur
     if more > 0 {
         out.line(format!("and {more} more"))?;
     }
-    out.json(json!({ "ok": false, "problems": problems }))
+    out.json(json::FrameworkChecked { ok: false, problems, framework: None })
 }
 
 fn is_sheet(file: &Path) -> bool {
@@ -401,7 +402,7 @@ fn print_questions(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let only = dimension.map(|it| find::dimension(framework, it)).transpose()?;
-    let mut json = Vec::new();
+    let mut questions = Vec::new();
     for dimension in framework.dimensions() {
         if only.is_some_and(|it| it.id != dimension.id) {
             continue;
@@ -417,14 +418,14 @@ fn print_questions(
                 labels::short_name(question),
                 framework.localized(&question.text)
             ))?;
-            json.push(question_json(framework, dimension, question));
+            questions.push(question_json(framework, dimension, question));
         }
     }
     for scale in framework.pack().scales.values() {
         out.line(format!("\nLevels: {}", sheet::levels_in_words(framework, scale)))?;
     }
     out.note("`muster answer QUESTION` shows what each level of a question means.")?;
-    out.json(json!({ "framework": framework_json(framework), "questions": json }))
+    out.json(json::QuestionList { framework: framework_json(framework), questions })
 }
 
 /// Describes the values that a question accepts.
@@ -438,28 +439,36 @@ fn answer_format(framework: &Framework, question: &Node) -> &'static str {
     }
 }
 
-fn question_json(framework: &Framework, dimension: &Node, question: &Node) -> Value {
+fn question_json<'a>(
+    framework: &'a Framework,
+    dimension: &'a Node,
+    question: &'a Node,
+) -> json::FrameworkQuestion<'a> {
     let scale = framework.scale_of(question);
-    let levels: Vec<Value> = scale
+    let levels: Vec<_> = scale
         .into_iter()
         .flat_map(|scale| scale.options.iter().map(|it| (scale.level_number(&it.id), it)))
         .map(|(number, it)| {
             let anchor = question.anchors.get(&it.id).map(|it| framework.pack().in_english(it));
             let label = framework.pack().in_english(&it.label);
-            json!({
-                "level": number, "id": it.id, "label": label, "value": it.value, "anchor": anchor,
-            })
+            json::QuestionLevel {
+                level: number,
+                id: &it.id,
+                label,
+                value: it.value.as_ref(),
+                anchor,
+            }
         })
         .collect();
-    json!({
-        "id": question.id,
-        "reference": question.reference,
-        "text": framework.localized(&question.text),
-        "guidance": framework.pack().in_english(&question.guidance),
-        "dimension": dimension.id,
-        "answer_format": answer_format(framework, question),
-        "levels": levels,
-    })
+    json::FrameworkQuestion {
+        id: &question.id,
+        reference: &question.reference,
+        text: framework.localized(&question.text),
+        guidance: framework.pack().in_english(&question.guidance),
+        dimension: &dimension.id,
+        answer_format: answer_format(framework, question),
+        levels,
+    }
 }
 
 #[cfg(test)]

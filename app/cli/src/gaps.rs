@@ -10,12 +10,10 @@ use muster_view::{
     },
     text::{i18n::tr, labels, result_json},
 };
-use serde::Serialize;
-use serde_json::Value;
 
 use super::{
     failure::Failure,
-    find,
+    find, json,
     out::CliOutput,
     result::{brief::print_section, no_result},
     session::{CliSession, ReviewContext},
@@ -65,16 +63,8 @@ impl GapsCommand {
         if self.dimension.is_none() && framework.has_tier_headline() {
             print_section(tr!("reports-reason"), &reasons, out)?;
         }
-        out.json(GapsJson { gaps: result_json::gaps_json(&gaps), advice })
+        out.json(json::GapList { gaps: result_json::gaps_json(&gaps), advice })
     }
-}
-
-/// Output of `muster gaps --json`.
-#[derive(Serialize)]
-struct GapsJson {
-    #[serde(flatten)]
-    gaps: Value,
-    advice: Vec<GapAdvice>,
 }
 
 /// Prints gaps as text.

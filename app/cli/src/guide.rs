@@ -2,9 +2,8 @@
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use muster_view::text::guide::Guide;
-use serde_json::{Value, json};
 
-use super::{failure::Failure, language::LanguageOption, out::CliOutput};
+use super::{failure::Failure, json, language::LanguageOption, out::CliOutput};
 
 /// Read a short guide: the steps in the window, and the commands
 ///
@@ -30,15 +29,14 @@ impl GuideCommand {
         let locale = self.language.locale();
         if let Some(guide) = self.guide {
             let text = guide.markdown(locale);
-            out.json(json!({ "name": guide.name(), "markdown": text }))?;
+            out.json(json::GuideText { name: guide.name(), markdown: &text })?;
             return out.line(text.trim_end());
         }
-        let guides = Guide::ALL.map(|it| (it.name(), it.title(locale)));
-        for (name, title) in guides {
-            out.line(format!("muster guide {name:<12}  {title}"))?;
+        let guides =
+            Guide::ALL.map(|it| json::GuideTitle { name: it.name(), title: it.title(locale) });
+        for it in &guides {
+            out.line(format!("muster guide {:<12}  {}", it.name, it.title))?;
         }
-        let listed: Vec<Value> =
-            guides.iter().map(|(name, title)| json!({ "name": name, "title": title })).collect();
-        out.json(json!({ "guides": listed }))
+        out.json(json::GuideList { guides: &guides })
     }
 }

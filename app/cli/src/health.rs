@@ -24,10 +24,9 @@ use muster_view::text::{
     safety::{SafetyFinding, WorkspaceSafety},
     unfinished,
 };
-use serde_json::{Value, json};
 
 use super::{
-    GlobalOptions, NetworkNeed, failure::Failure, files, out::CliOutput, session::CliSession,
+    GlobalOptions, NetworkNeed, failure::Failure, files, json, out::CliOutput, session::CliSession,
 };
 
 /// Check every signature again and rebuild every view; or check a signed report, which needs no other data
@@ -50,25 +49,7 @@ impl VerifyCommand {
         let workspace = synced.workspace.id;
         let found = session.node().verify(workspace).await?;
         let problems = explain::describe_problems(&found);
-        let n = labels::count(found.envelopes, "envelope", "envelopes");
-        out.line(format!("{n} checked, {} of them can't be read on this device", found.sealed))?;
-        out.line(format!("{} rebuilt", labels::count(found.views, "view", "views")))?;
-        if found.files > 0 || found.files_missing > 0 {
-            let files = labels::count(found.files, "attached file", "attached files");
-            out.line(format!("{files} checked, {} not here or damaged", found.files_missing))?;
-        }
-        if found.signatures > 0 || found.signatures_unchecked > 0 {
-            let n = labels::count(
-                found.signatures,
-                "signature under a result holds",
-                "signatures under results hold",
-            );
-            let unchecked = match found.signatures_unchecked {
-                0 => String::new(),
-                n => format!(", {n} can't be checked here"),
-            };
-            out.line(format!("{n}: computed again from what was signed{unchecked}"))?;
-        }
+        print_counts(&found, out)?;
         for problem in &problems {
             out.line(format!("wrong: {problem}"))?;
         }
@@ -82,10 +63,14 @@ impl VerifyCommand {
             out.line(format!("note: {warning}"))?;
         }
         let ok = problems.is_empty() && alarms.is_empty();
-        let found = VerifyJson { report: &found, problems: &problems };
-        out.json(json!({
-            "ok": ok, "workspace": workspace, "report": found, "alarms": alarms, "warnings": warnings,
-        }))?;
+        let found = json::VerifiedData { report: &found, problems: &problems };
+        out.json(json::Verification {
+            ok,
+            workspace,
+            report: found,
+            alarms: &alarms,
+            warnings: &warnings,
+        })?;
         if !alarms.is_empty() {
             let n = labels::count(alarms.len(), "entry", "entries");
             let headline = format!("{n} from the end of collecting can't be what was sent");
@@ -104,6 +89,29 @@ impl VerifyCommand {
         let remedy = tr!("advice-store-damaged-remedy");
         Err(Failure::failed(format!("{n} wrong"), remedy))
     }
+}
+
+fn print_counts(found: &VerifyReport, out: &mut CliOutput) -> Result<(), Failure> {
+    let n = labels::count(found.envelopes, "envelope", "envelopes");
+    out.line(format!("{n} checked, {} of them can't be read on this device", found.sealed))?;
+    out.line(format!("{} rebuilt", labels::count(found.views, "view", "views")))?;
+    if found.files > 0 || found.files_missing > 0 {
+        let files = labels::count(found.files, "attached file", "attached files");
+        out.line(format!("{files} checked, {} not here or damaged", found.files_missing))?;
+    }
+    if found.signatures > 0 || found.signatures_unchecked > 0 {
+        let n = labels::count(
+            found.signatures,
+            "signature under a result holds",
+            "signatures under results hold",
+        );
+        let unchecked = match found.signatures_unchecked {
+            0 => String::new(),
+            n => format!(", {n} can't be checked here"),
+        };
+        out.line(format!("{n}: computed again from what was signed{unchecked}"))?;
+    }
+    Ok(())
 }
 
 /// Returns a warning for each lane whose entry in a reveal was tampered with. Only a modified program can write such an
@@ -142,7 +150,9 @@ pub(super) struct DoctorCommand {
 }
 
 /// Result of one check.
-struct HealthFinding {
+#[derive(serde::Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct HealthFinding {
     subject: &'static str,
     text: String,
     ok: bool,
@@ -244,11 +254,8 @@ fn print_findings(
         }
     }
     let ok = findings.iter().all(|it| it.ok);
-    let json: Vec<Value> = findings
-        .iter()
-        .map(|it| json!({ "subject": it.subject, "text": it.text, "ok": it.ok, "remedy": it.remedy }))
-        .collect();
-    out.json(json!({ "ok": ok, "data_dir": data_dir.display().to_string(), "findings": json }))?;
+
+    out.json(json::Diagnosis { ok, data_dir: data_dir.display().to_string(), findings })?;
     if ok { Ok(()) } else { Err(Failure::failed("Something is wrong with this installation", "")) }
 }
 
@@ -402,12 +409,4 @@ fn check_workspaces(session: &CliSession) -> Vec<HealthFinding> {
         findings.push(good_finding("workspaces", "none yet"));
     }
     findings
-}
-
-/// Result of a verification, with its problems as sentences.
-#[derive(serde::Serialize)]
-struct VerifyJson<'a> {
-    #[serde(flatten)]
-    report: &'a VerifyReport,
-    problems: &'a [String],
 }

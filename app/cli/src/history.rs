@@ -9,11 +9,10 @@ use muster_model::{
 };
 use muster_system::local_time;
 use muster_view::text::{explain, i18n::tr, labels, marked_devices, news};
-use serde_json::{Value, json};
 
 use super::{
     failure::Failure,
-    find,
+    find, json,
     out::CliOutput,
     session::{CliSession, ReviewContext},
 };
@@ -55,39 +54,42 @@ async fn print_history(session: &CliSession, out: &mut CliOutput) -> Result<(), 
     let mut agreed = session.node().agreement_history(workspace.id).await?;
     agreed.sort_by_key(|it| it.at);
     let mut remaining = agreed.iter().peekable();
-    let mut json = Vec::new();
+    let mut events = Vec::new();
     for event in workspace.events.iter().filter(|it| news::is_listed(it)) {
         while let Some(it) = remaining.next_if(|it| it.at < event.at) {
-            json.push(print_agreement(workspace, it, out)?);
+            events.push(print_agreement(workspace, it, out)?);
         }
-        json.push(print_event(workspace, event, out)?);
+        events.push(print_event(workspace, event, out)?);
     }
     for it in remaining {
-        json.push(print_agreement(workspace, it, out)?);
+        events.push(print_agreement(workspace, it, out)?);
     }
-    out.json(json!({ "events": json }))
+    out.json(json::History { events })
 }
 
-fn print_event(
+fn print_event<'a>(
     workspace: &Workspace,
-    event: &HistoryLine,
+    event: &'a HistoryLine,
     out: &mut CliOutput,
-) -> Result<Value, Failure> {
+) -> Result<json::HistoryEntry<'a>, Failure> {
     let what = explain::describe_event(&event.what);
     let reason = event.reject_reason.map(explain::describe_reject_reason);
     let suffix = reason.map_or_else(String::new, |it| format!(" (no effect: {it})"));
     out.line(format!("{}  {}{suffix}", local_time::format_minute(event.at), what))?;
-    Ok(json!({
-        "at": event.at, "by": event.by, "name": labels::author_name(workspace, event.by),
-        "text": what, "reject_reason": reason,
-    }))
+    Ok(json::HistoryEntry::Event {
+        at: event.at,
+        by: event.by,
+        name: labels::author_name(workspace, event.by),
+        text: what,
+        reject_reason: reason,
+    })
 }
 
-fn print_agreement(
+fn print_agreement<'a>(
     workspace: &Workspace,
-    past: &PastAgreement,
+    past: &'a PastAgreement,
     out: &mut CliOutput,
-) -> Result<Value, Failure> {
+) -> Result<json::HistoryEntry<'a>, Failure> {
     let review = workspace.reviews.get(&past.review);
     let framework = review.and_then(|it| workspace.framework_of(it));
     let node = framework.and_then(|framework| framework.node(&past.question));
@@ -101,14 +103,13 @@ fn print_agreement(
     };
     let text = format!("{by} recorded the agreed answer to {question} in “{title}”: {what}");
     out.line(format!("{}  {text}{mark}", local_time::format_minute(past.at)))?;
-    let mut json = agreement_json(workspace, past);
-    if let Value::Object(fields) = &mut json {
-        fields.insert("text".to_owned(), text.into());
-        fields.insert("reject_reason".to_owned(), Value::Null);
-        fields.insert("review".to_owned(), json!(past.review));
-        fields.insert("question".to_owned(), json!(past.question));
-    }
-    Ok(json)
+    Ok(json::HistoryEntry::Agreement {
+        version: agreement_json(workspace, past),
+        review: past.review,
+        question: &past.question,
+        text,
+        reject_reason: (),
+    })
 }
 
 /// Describes an agreed answer with its reason and the one it replaced: `4 (Managed), agreed: …; in place of 2
@@ -130,11 +131,18 @@ fn describe_agreement(workspace: &Workspace, node: Option<&Node>, past: &PastAgr
     }
 }
 
-fn agreement_json(workspace: &Workspace, past: &PastAgreement) -> Value {
-    json!({
-        "at": past.at, "by": past.by, "name": labels::author_name(workspace, past.by), "agreed": past.agreed,
-        "replaced": past.replaced, "status": past.status,
-    })
+fn agreement_json<'a>(
+    workspace: &Workspace,
+    past: &'a PastAgreement,
+) -> json::AgreementVersion<'a> {
+    json::AgreementVersion {
+        at: past.at,
+        by: past.by,
+        name: labels::author_name(workspace, past.by),
+        agreed: past.agreed.as_ref(),
+        replaced: &past.replaced,
+        status: past.status,
+    }
 }
 
 fn print_question(
@@ -144,11 +152,8 @@ fn print_question(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let workspace = context.workspace();
-    out.line(format!(
-        "{}  {}",
-        labels::short_name(question),
-        context.framework.localized(&question.text)
-    ))?;
+    let wording = context.framework.localized(&question.text);
+    out.line(format!("{}  {wording}", labels::short_name(question)))?;
     let mut members = Vec::new();
     for (member, past_answers) in &history.lanes {
         let by = labels::lane_name(workspace, &context.review, *member);
@@ -178,12 +183,17 @@ fn print_question(
                 value.answer.as_deref(),
             );
             out.line(format!("  {at}  {who}{remark}: {text}  {mark}").trim_end())?;
-            values.push(json!({
-                "at": value.at, "device": value.device, "answer": value.answer,
-                "change": value.change, "counts": past.counts, "late": past.is_late, "marked_device": origin,
-            }));
+            values.push(json::HistoricAnswer {
+                at: value.at,
+                device: value.device,
+                answer: value.answer.as_deref(),
+                change: value.change,
+                counts: past.counts,
+                late: past.is_late,
+                marked_device: origin,
+            });
         }
-        members.push(json!({ "member": member, "name": by, "values": values }));
+        members.push(json::MemberHistory { member: *member, name: by, values });
     }
     for it in &history.agreed {
         let (at, by) = (local_time::format_minute(it.at), labels::author_name(workspace, it.by));
@@ -198,7 +208,6 @@ fn print_question(
     if members.is_empty() && history.agreed.is_empty() {
         out.line("No answers to this question are visible on this device.")?;
     }
-    let agreed: Vec<Value> =
-        history.agreed.iter().map(|it| agreement_json(workspace, it)).collect();
-    out.json(json!({ "question": question.id, "members": members, "agreed": agreed }))
+    let agreed: Vec<_> = history.agreed.iter().map(|it| agreement_json(workspace, it)).collect();
+    out.json(json::AnswerHistory { question: &question.id, members, agreed })
 }

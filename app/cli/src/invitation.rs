@@ -34,12 +34,9 @@ use muster_view::{
     use_case::join::{self, Join, JoinState, JoinWay},
 };
 use qrcode::{EcLevel, QrCode, render::unicode::Dense1x2};
-use schemars::JsonSchema;
-use serde::Serialize;
-use serde_json::json;
 
 use super::{
-    UserConsent, arguments, failure::Failure, files, find, folder, out::CliOutput,
+    UserConsent, arguments, failure::Failure, files, find, folder, json, out::CliOutput,
     session::CliSession, workspace::device_name,
 };
 
@@ -222,7 +219,7 @@ impl InviteCommand {
         };
         out.note(format!("Whoever has this invitation can {permission}. {advice}"))?;
         out.note(explain_route(ticket, if self.own_device { "" } else { " --me NAME" }))?;
-        out.json(json!({ "ticket": text, "folder": ticket.folder }))
+        out.json(json::InvitationCreated { ticket: &text, folder: ticket.folder.as_deref() })
     }
 }
 
@@ -315,7 +312,7 @@ pub(super) fn find_dimensions(
 fn list_invitations(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failure> {
     let mut rows =
         vec![["id", "role", "uses left", "expires", "for", ""].map(str::to_owned).into()];
-    let mut json = Vec::new();
+    let mut invites = Vec::new();
     for invite in workspace.invites.values() {
         rows.push(vec![
             invite.id.short(),
@@ -325,18 +322,24 @@ fn list_invitations(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Fa
             invite.note.clone(),
             members::why_unusable(invite, clock::now()).unwrap_or_default(),
         ]);
-        json.push(json!({
-            "id": invite.id, "role": invite.role, "uses_left": invite.uses_left,
-            "expires": invite.expires, "auto_admit": invite.auto_admit, "revoked": invite.revoked,
-            "note": invite.note, "dimensions": invite.dimensions, "by": invite.by,
-        }));
+        invites.push(json::ListedInvitation {
+            id: invite.id,
+            role: invite.role,
+            uses_left: invite.uses_left,
+            expires: invite.expires,
+            auto_admit: invite.auto_admit,
+            revoked: invite.revoked,
+            note: &invite.note,
+            dimensions: &invite.dimensions,
+            by: invite.by,
+        });
     }
-    if json.is_empty() {
+    if invites.is_empty() {
         out.line("Nobody is invited.")?;
     } else {
         out.table(&rows)?;
     }
-    out.json(json!({ "invites": json }))
+    out.json(json::InvitationList { invites })
 }
 
 async fn revoke_invitation(
@@ -348,7 +351,7 @@ async fn revoke_invitation(
     let invite = find::invite(workspace, wanted)?.id;
     session.commit(workspace, &RevokeInvitation(invite), UserConsent::Missing).await?;
     out.line("The invitation is revoked")?;
-    out.json(json!({ "revoked": invite }))
+    out.json(json::InvitationRevoked { revoked: invite })
 }
 
 /// Join an organisation with an invitation
@@ -377,14 +380,6 @@ pub(super) struct JoinCommand {
     /// Overwrite the file if it exists
     #[arg(long, requires = "out")]
     force: bool,
-}
-
-/// A file that asks to join.
-#[derive(Serialize, JsonSchema)]
-pub(crate) struct JoinFileWritten {
-    #[serde(flatten)]
-    state: JoinState,
-    file: String,
 }
 
 impl JoinCommand {
@@ -548,7 +543,7 @@ impl JoinCommand {
                 "Without --me, only an invitation for a further device of yours is accepted.",
             )?;
         }
-        out.json(JoinFileWritten {
+        out.json(json::JoinFileWritten {
             state: JoinState::waiting(request.workspace, words),
             file: file.to_string(),
         })

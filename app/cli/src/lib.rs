@@ -35,6 +35,7 @@ mod health;
 mod help;
 mod history;
 mod invitation;
+mod json;
 mod language;
 mod log;
 mod man;
@@ -118,10 +119,8 @@ How to name things:
   review     the title, any word of it, or the id; without --review the one opened last that is not finished
 
 For machines: --json prints one object, always with \"format\": 1. New keys may come; a key never changes its \
-meaning within a format. Numbers that decide are exact decimals or fractions, as text. `result --json` has tier, \
-tier_id, provisional {worst, best} or null, coverage {answered, applicable, assigned, people}, dimensions \
-[{id, title, tier, tier_id, score, people, provisional, …}], measures, explanation, due_items [{question, what, \
-every_days, last, overdue}], framework {id, version, hash}, fingerprint, sealed.
+meaning within a format. Numbers that decide are exact decimals or fractions, as text. The JSON Schema \
+output.schema.json describes the output of every command. It is in app/cli of the source code.
 
 Exit codes: 0 done, 1 failed and nothing changed, 2 not understood, 3 a person has to decide first (an import of \
 replies has then saved those that need no decision), 4 saved but not complete (for example, a destroyed file \
@@ -170,7 +169,7 @@ pub struct GlobalOptions {
     /// Review, by title or id [default: the latest one that is not finished]
     #[arg(long, global = true, value_name = "TITLE|ID")]
     review: Option<String>,
-    /// Print one JSON object
+    /// Print one JSON object, as described in output.schema.json
     #[arg(long, global = true)]
     json: bool,
     /// Do not use the network in this run

@@ -10,9 +10,10 @@ use muster_view::text::{
     advice::{self, headlines::disconnect_headline},
     i18n::tr,
 };
-use serde_json::{Value, json};
 
-use super::{failure::Failure, folder, network::device_owner, out::CliOutput, session::CliSession};
+use super::{
+    failure::Failure, folder, json, network::device_owner, out::CliOutput, session::CliSession,
+};
 
 /// Show when, how and with whom this device exchanged data
 ///
@@ -46,8 +47,8 @@ impl LogCommand {
             out.table(&rows)?;
         }
         folder::print_statuses(&synced, out)?;
-        let json: Vec<Value> = exchanges.iter().map(|it| exchange_json(&synced, it)).collect();
-        out.json(json!({ "exchanges": json, "folders": folder::folders_json(&synced) }))
+        let json: Vec<_> = exchanges.iter().map(|it| exchange_json(&synced, it)).collect();
+        out.json(json::ExchangeLog { exchanges: json, folders: folder::folders_json(&synced) })
     }
 }
 
@@ -92,20 +93,30 @@ fn transport_name(transport: Transport) -> &'static str {
     }
 }
 
-fn exchange_json(synced: &SyncedWorkspace, exchange: &ExchangeRecord) -> Value {
+fn exchange_json<'a>(
+    synced: &SyncedWorkspace,
+    exchange: &'a ExchangeRecord,
+) -> json::LoggedExchange<'a> {
     let (outcome, why, description) = match &exchange.outcome {
-        ExchangeOutcome::Equal => ("equal", None, None),
-        ExchangeOutcome::Incomplete => ("partly", None, None),
+        ExchangeOutcome::Equal => (json::ExchangeEnd::Equal, None, None),
+        ExchangeOutcome::Incomplete => (json::ExchangeEnd::Partly, None, None),
         ExchangeOutcome::RefusedByPeer(reason) => {
-            ("turned-away", Some(reason), Some(reason.to_string()))
+            (json::ExchangeEnd::TurnedAway, Some(reason), Some(reason.to_string()))
         }
         ExchangeOutcome::RefusedHere(reason) => {
-            ("cut-off", Some(reason), Some(disconnect_headline(reason)))
+            (json::ExchangeEnd::CutOff, Some(reason), Some(disconnect_headline(reason)))
         }
     };
-    json!({
-        "begun": exchange.begun, "ended": exchange.ended, "device": exchange.device, "peer": describe_peer(synced, exchange), "transport": exchange.transport,
-        "sent": exchange.sent, "received": exchange.received, "outcome": outcome, "reason": why,
-        "reason_text": description,
-    })
+    json::LoggedExchange {
+        begun: exchange.begun,
+        ended: exchange.ended,
+        device: exchange.device,
+        peer: describe_peer(synced, exchange),
+        transport: exchange.transport,
+        sent: exchange.sent,
+        received: exchange.received,
+        outcome,
+        reason: why,
+        reason_text: description,
+    }
 }

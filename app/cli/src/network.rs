@@ -16,10 +16,9 @@ use muster_sync::{
     },
 };
 use muster_view::text::{advice, folder as folder_text, i18n::tr, labels, network_mode};
-use serde_json::json;
 
 use super::{
-    UserConsent, arguments, failure::Failure, folder, out::CliOutput, session::CliSession,
+    UserConsent, arguments, failure::Failure, folder, json, out::CliOutput, session::CliSession,
     workspace::sync_status,
 };
 
@@ -174,11 +173,15 @@ async fn finish_sync(
     folder::print_statuses(&synced, out)?;
     session.mark_folders_reported();
     out.line(sync_status(&synced))?;
-    out.json(json!({
-        "received": summary.received + by_folder.received, "sent": summary.sent + by_folder.sent,
-        "reached": summary.reached, "names": names, "idle": summary.idle, "only_here": synced.sync.only_here,
-        "folders": folder::folders_json(&synced),
-    }))?;
+    out.json(json::Synced {
+        received: summary.received + by_folder.received,
+        sent: summary.sent + by_folder.sent,
+        reached: &summary.reached,
+        names,
+        idle: summary.idle,
+        only_here: synced.sync.only_here,
+        folders: folder::folders_json(&synced),
+    })?;
     Ok(synced)
 }
 
@@ -337,7 +340,7 @@ pub(super) async fn show_address(
     let address = session.node().address(workspace).await?;
     out.line(&address)?;
     let (sockets, relay) = (&address.sockets, &address.relay);
-    out.json(json!({ "address": address.to_string(), "sockets": sockets, "relay": relay }))?;
+    out.json(json::OwnAddress { address: address.to_string(), sockets, relay: relay.as_ref() })?;
     Ok(address)
 }
 

@@ -10,11 +10,10 @@ use std::{
 };
 
 use muster_view::use_case::Outcome;
-use serde::Serialize;
-use serde_json::{Map, Value};
+use serde_json::Value;
 use unicode_width::UnicodeWidthStr as _;
 
-use super::failure::Failure;
+use super::{failure::Failure, json::JsonOutput};
 
 /// Version of the `--json` output. It increases when a key changes its meaning, but not for new keys.
 pub(super) const FORMAT: u32 = 1;
@@ -117,22 +116,11 @@ impl CliOutput {
     }
 
     /// Prints the result as JSON with its format version, unless the output is text.
-    pub fn json(&mut self, value: impl Serialize) -> Result<(), Failure> {
+    pub(crate) fn json(&mut self, value: impl JsonOutput) -> Result<(), Failure> {
         if !self.is_json() {
             return Ok(());
         }
-        let to_failure = |err: serde_json::Error| Failure::Output(io::Error::from(err));
-        let mut object = match serde_json::to_value(value).map_err(to_failure)? {
-            Value::Object(fields) => fields,
-            other @ (Value::Null
-            | Value::Bool(_)
-            | Value::Number(_)
-            | Value::String(_)
-            | Value::Array(_)) => Map::from_iter([("value".to_owned(), other)]),
-        };
-        object.insert("format".to_owned(), FORMAT.into());
-        let text = serde_json::to_string_pretty(&object).map_err(to_failure)?;
-        writeln!(self.results, "{}", escape_control(&text))?;
+        self.results.write_all(json_text(value)?.as_bytes())?;
         Ok(self.results.flush()?)
     }
 
@@ -154,6 +142,18 @@ impl CliOutput {
         }
         Ok(())
     }
+}
+
+/// Returns `value` as JSON text with sorted keys and the format version.
+pub(super) fn json_text(value: impl JsonOutput) -> io::Result<String> {
+    Ok(versioned_text(serde_json::to_value(value)?))
+}
+
+fn versioned_text(mut value: Value) -> String {
+    if let Value::Object(fields) = &mut value {
+        fields.insert("format".to_owned(), FORMAT.into());
+    }
+    escape_control(&format!("{value:#}\n")).into_owned()
 }
 
 /// Returns whether `character` could control a terminal, or change the order in which it shows text.

@@ -18,13 +18,13 @@ use muster_view::{
     text::{explain, folder, i18n::tr, labels, marked_devices, members, remarks},
     use_case::add_people::AddPeople,
 };
-use serde_json::{Value, json};
 
 use super::{
     UserConsent, correct,
     failure::Failure,
     find,
     invitation::{self, RoleArgument},
+    json,
     out::CliOutput,
     restore::CodeOption,
     session::{CliSession, ReviewContext},
@@ -200,7 +200,7 @@ impl MembersCommand {
                 let intent = DecideRequest::Refuse(device);
                 session.commit(&synced.workspace, &intent, UserConsent::Missing).await?;
                 out.line(format!("{name} is turned down"))?;
-                out.json(json!({ "refused": device, "name": name }))
+                out.json(json::RequestRefused { refused: device, name })
             }
             Self::Role { who, role, yes } => {
                 access::set_role(session, &who, role.into(), yes.into(), out).await
@@ -285,7 +285,12 @@ async fn set_team(
     if !synced.workspace.frameworks.values().any(|it| it.counts_teams()) {
         out.line(tr!("people-teams-no-count"))?;
     }
-    out.json(json!({ "member": id, "team": (!team.is_empty()).then_some(team) }))
+    out.json(json::TeamSet { member: id, team: (!team.is_empty()).then_some(team) })
+}
+
+fn teams_json(member: &Member) -> json::MemberTeams<'_> {
+    let rivals = member.conflicting_teams().map(|it| json::RivalTeam { team: &it.name, by: it.by });
+    json::MemberTeams { team: member.team_name(), conflicting_teams: rivals.collect() }
 }
 
 fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Failure> {
@@ -320,23 +325,25 @@ fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Fai
         ];
         row.extend(has_teams.then(|| describe_team(workspace, member)));
         rows.push(row);
-        let devices: Vec<Value> =
-            member.devices.iter().map(|it| json!({ "id": it.device, "name": it.name })).collect();
-        let mut member_json = json!({
-            "id": member.id, "name": member.name, "role": member.role, "devices": devices, "me": is_me,
-            "guest": member.guest, "online": online, "last_seen": last_seen, "has_everything": has_everything,
-            "has_current_key": member.removed.is_none() && peers().all(|it| it.has_current_key),
+        let devices: Vec<_> = member
+            .devices
+            .iter()
+            .map(|it| json::MemberDevice { id: it.device, name: &it.name })
+            .collect();
+        json.push(json::ListedMember {
+            id: member.id,
+            name: &member.name,
+            role: member.role,
+            devices,
+            me: is_me,
+            guest: member.guest,
+            online,
+            last_seen,
+            has_everything,
+            has_current_key: member.removed.is_none() && peers().all(|it| it.has_current_key),
+            removed: member.removed.map(|it| json::Removal { at: it.at, by: it.by }),
+            teams: (!member.teams.is_empty()).then(|| teams_json(member)),
         });
-        if let (Some(removed), Value::Object(fields)) = (member.removed, &mut member_json) {
-            fields.insert("removed".to_owned(), json!({ "at": removed.at, "by": removed.by }));
-        }
-        if let (false, Value::Object(fields)) = (member.teams.is_empty(), &mut member_json) {
-            fields.insert("team".to_owned(), json!(member.team_name()));
-            let conflicting_teams =
-                member.conflicting_teams().map(|it| json!({ "team": it.name, "by": it.by }));
-            fields.insert("conflicting_teams".to_owned(), conflicting_teams.collect());
-        }
-        json.push(member_json);
     }
     out.table(&rows)?;
     let exceeded = explain::describe_exceeded_invitations(workspace);
@@ -346,12 +353,15 @@ fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Fai
     }
     let waiting = list_requests(workspace, out)?;
     let marked = list_marked_devices(workspace, out)?;
-    out.json(json!({ "members": json, "requests": waiting, "marked_devices": marked }))
+    out.json(json::MemberList { members: json, requests: waiting, marked_devices: marked })
 }
 
 /// Prints the devices whose user is in doubt, with the verification words of those that concern the user. Returns the
 /// marked ones as JSON.
-fn list_marked_devices(workspace: &Workspace, out: &mut CliOutput) -> Result<Vec<Value>, Failure> {
+fn list_marked_devices(
+    workspace: &Workspace,
+    out: &mut CliOutput,
+) -> Result<Vec<json::MarkedDevice>, Failure> {
     let mut own = workspace.own_member().into_iter().flat_map(Member::own_devices);
     let has_approver = own.any(|it| !workspace.marks.contains_key(&it.device));
     let mut json = Vec::new();
@@ -368,7 +378,12 @@ fn list_marked_devices(workspace: &Workspace, out: &mut CliOutput) -> Result<Vec
         } else if !workspace.may_approve(device) {
             out.line(&text)?;
         }
-        json.push(json!({ "device": device, "member": mark.member, "other_holder": mark.other_holder(), "text": text }));
+        json.push(json::MarkedDevice {
+            device: *device,
+            member: mark.member,
+            other_holder: mark.other_holder(),
+            text,
+        });
     }
     for it in marked_devices::devices_to_approve(workspace) {
         out.line(format!("\n{}. Its words: {}", it.description, it.words))?;
@@ -378,14 +393,22 @@ fn list_marked_devices(workspace: &Workspace, out: &mut CliOutput) -> Result<Vec
 }
 
 /// Prints the requests to join with their verification words, and returns them as JSON.
-fn list_requests(workspace: &Workspace, out: &mut CliOutput) -> Result<Vec<Value>, Failure> {
+fn list_requests<'a>(
+    workspace: &'a Workspace,
+    out: &mut CliOutput,
+) -> Result<Vec<json::WaitingRequest<'a>>, Failure> {
     let mut waiting = Vec::new();
     for request in workspace.requests.values() {
         let (name, device) = (workspace.requester_name(request), request.card.device);
         let words = ticket::verification_words(workspace.id, &device);
         out.line(format!("\n{}", describe_request(workspace, request)))?;
         out.line(format!("  If it does: `muster members accept {}`", device.short()))?;
-        waiting.push(json!({ "name": name, "device": device, "at": request.at, "verification_words": words }));
+        waiting.push(json::WaitingRequest {
+            name,
+            device,
+            at: request.at,
+            verification_words: words,
+        });
     }
     Ok(waiting)
 }
@@ -484,7 +507,7 @@ impl AssignCommand {
         let title = labels::review_title(context.workspace(), &context.review);
         out.line(format!("{} {verb} {what} of {title}", member.name))?;
         note_assignments(&context, &session.context()?, member, out)?;
-        out.json(json!({ "member": member.id, "review": context.review.id, "saved": saved }))
+        out.json(json::Assigned { member: member.id, review: context.review.id, saved: &saved })
     }
 }
 
@@ -522,7 +545,7 @@ fn list_assignments(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let mut rows = vec![["member", "answers", "questions"].map(str::to_owned).into()];
-    let mut json = Vec::new();
+    let mut assignments = Vec::new();
     let mut members = find::respondents(context.workspace());
     members.retain(|it| only.is_none_or(|only| only.id == it.id));
     for member in members {
@@ -535,8 +558,13 @@ fn list_assignments(
             .map(|it| labels::node_name(&context.framework, it))
             .collect();
         rows.push(vec![member.name.clone(), names.join(", "), questions.to_string()]);
-        json.push(json!({ "member": member.id, "name": member.name, "nodes": ids, "questions": questions }));
+        assignments.push(json::Assignment {
+            member: member.id,
+            name: &member.name,
+            nodes: ids,
+            questions,
+        });
     }
     out.table(&rows)?;
-    out.json(json!({ "review": context.review.id, "assignments": json }))
+    out.json(json::AssignmentList { review: context.review.id, assignments })
 }

@@ -12,10 +12,9 @@ use muster_report::{
     share::ShareReport, template,
 };
 use muster_view::text::labels;
-use serde_json::json;
 
 use super::{
-    UserConsent, failure::Failure, files, language::LanguageOption, out::CliOutput,
+    UserConsent, failure::Failure, files, json, language::LanguageOption, out::CliOutput,
     session::CliSession,
 };
 
@@ -229,19 +228,25 @@ pub(super) fn verify_report(path: &Path, out: &mut CliOutput) -> Result<(), Fail
         let device = it.device.short();
         out.line(format!("Signed by {} (device {device}): {what}, {}", it.name, it.fingerprint))?;
     }
-    let sign_off: Vec<serde_json::Value> = found
+    let sign_off: Vec<_> = found
         .sign_off
         .iter()
-        .map(|it| {
-            json!({
-                "name": it.name, "device": it.device, "fingerprint": it.fingerprint,
-                "is_current": it.is_current, "note": it.note,
-            })
+        .map(|it| json::RecordSignature {
+            name: &it.name,
+            device: it.device,
+            fingerprint: &it.fingerprint,
+            is_current: it.is_current,
+            note: &it.note,
         })
         .collect();
     let author = found.signed.as_ref().map(|it| it.0.to_string());
-    out.json(json!({
-        "ok": true, "title": found.title, "as_of": found.as_of, "fingerprint": found.fingerprint,
-        "questions": found.questions, "author": author, "sign_off": sign_off,
-    }))
+    out.json(json::RecordVerified {
+        ok: true,
+        title: &found.title,
+        as_of: &found.as_of,
+        fingerprint: &found.fingerprint,
+        questions: found.questions,
+        author,
+        sign_off,
+    })
 }

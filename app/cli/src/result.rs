@@ -2,7 +2,7 @@
 
 pub(super) mod brief;
 pub(super) mod compare;
-mod crosswalk_reading;
+pub(super) mod crosswalk_reading;
 pub(super) mod disagreement;
 mod print;
 
@@ -14,7 +14,6 @@ use muster_model::{
     workspace::{LaneView, Review, ReviewState, amendments::Amendment, decisions::LateDecision},
 };
 use serde::Serialize;
-use serde_json::Value;
 
 use self::print::{ResultDetail, ResultPrinter};
 use muster_system::local_time;
@@ -31,13 +30,6 @@ use super::{failure::Failure, out::CliOutput, session::CliSession};
 /// See the result: headline, summary, scores, findings, roadmap, and how firm it is
 ///
 /// Numbers are rounded here, and exact with --json.
-///
-/// With `--as`, `--json` has `review {id, title, state, as_of}, framework {id, version, hash, licence}, sealed, target
-/// {id, version, title}, dimensions [{title, categories [{id, title, answers [{question, title, relation, to, within,
-/// through, sources, level, respondents, documented, evidence [{name, level}]}], untouched}]}], sources`. A relation is
-/// `equal`, `subset` (the question asks for less), `superset` or `intersects`. `to` is the related category or a part
-/// of it. `within` is the question's group, if the relation was stated for the group. `through` is the framework in
-/// between, if two crosswalks were combined. `untouched` lists the requirements that no question relates to.
 #[derive(Debug, clap::Args)]
 pub(super) struct ResultCommand {
     /// Explain the result: print every rule with its numbers, or with --as every related answer
@@ -53,10 +45,11 @@ pub(super) struct ResultCommand {
 
 /// Output of `muster result --json`.
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct ResultJson<'a> {
     /// The part that the JSON report has too.
     #[serde(flatten)]
-    outcome: Value,
+    outcome: result_json::OutcomeJson<'a>,
     framework: FrameworkJson<'a>,
     review: ReviewJson<'a>,
     /// Fingerprint of the inputs and the tier. Devices with equal fingerprints have the same result.
@@ -79,6 +72,7 @@ pub(crate) struct ResultJson<'a> {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct AlarmJson {
     member: MemberId,
     text: &'static str,
@@ -87,6 +81,7 @@ struct AlarmJson {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct FrameworkJson<'a> {
     id: &'a str,
     version: &'a str,
@@ -95,6 +90,7 @@ struct FrameworkJson<'a> {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct ReviewJson<'a> {
     id: ReviewId,
     title: &'a str,
@@ -108,7 +104,7 @@ impl<'a> ResultJson<'a> {
     pub(crate) fn new(
         review: &'a Review,
         framework: &'a Framework,
-        outcome: &ReviewOutcome,
+        outcome: &'a ReviewOutcome,
     ) -> Self {
         Self {
             outcome: result_json::outcome_json(outcome),

@@ -26,7 +26,6 @@ use muster_view::{
     review::defaults::{self, QuestionSet},
     text::{explain::describe_alarm, labels},
 };
-use serde_json::{Value, json};
 
 use super::{
     answer::open_replies,
@@ -34,7 +33,7 @@ use super::{
     failure::Failure,
     find,
     guest::ForGuest,
-    notes,
+    json, notes,
     out::CliOutput,
     session::{CliSession, ReviewContext},
 };
@@ -309,7 +308,7 @@ impl OpenCommand {
         if let Some(opened) = opened {
             notes::note_unassigned(framework, opened, out)?;
         }
-        out.json(json!({ "review": created, "title": open.title, "secrecy": open.secrecy }))
+        out.json(json::ReviewOpened { review: created, title: &open.title, secrecy: open.secrecy })
     }
 }
 
@@ -380,11 +379,16 @@ fn print_status(
     if let Some(unassigned) = notes::unassigned(context.workspace(), review) {
         out.line(unassigned)?;
     }
-    out.json(json!({
-        "review": review_json(review), "people": people, "coverage": coverage, "sealed": review.sealed,
-        "late_submissions": review.late_submissions, "amendments": review.amendments,
-        "delivery": delivery::to_json(&context.synced, review), "open_replies": open_replies,
-    }))
+    out.json(json::ReviewStatus {
+        review: review_json(review),
+        people,
+        coverage,
+        sealed: review.sealed,
+        late_submissions: &review.late_submissions,
+        amendments: &review.amendments,
+        delivery: delivery::to_json(&context.synced, review),
+        open_replies,
+    })
 }
 
 /// Returns the number of answered and of assigned questions, without open ones. For a member without an assignment, it
@@ -441,27 +445,33 @@ fn lane_row(context: &ReviewContext, lane: &LaneView) -> Vec<String> {
     ]
 }
 
-fn lane_json(context: &ReviewContext, lane: &LaneView) -> Value {
+fn lane_json<'a>(context: &ReviewContext, lane: &'a LaneView) -> json::RespondentStatus<'a> {
     let (answered, assigned) = answer_progress(context, lane);
     let answered = context.workspace().shows_progress(&context.review, lane).then_some(answered);
-    json!({
-        "member": lane.member,
-        "name": labels::lane_name(context.workspace(), &context.review, lane.member),
-        "access": lane.access,
-        "assigned": assigned,
-        "answered": answered,
-        "submitted": lane.submitted.as_ref().map(|(at, _)| at),
-        "late": lane.late,
-        "alarm": lane.alarm.map(describe_alarm),
-    })
+    json::RespondentStatus {
+        member: lane.member,
+        name: labels::lane_name(context.workspace(), &context.review, lane.member),
+        access: lane.access,
+        assigned,
+        answered,
+        submitted: lane.submitted.as_ref().map(|(at, _)| *at),
+        late: &lane.late,
+        alarm: lane.alarm.map(describe_alarm),
+    }
 }
 
-fn review_json(review: &Review) -> Value {
-    json!({
-        "id": review.id, "title": review.title, "state": review.state, "secrecy": review.secrecy,
-        "due": review.due, "opened": review.opened, "assessment": review.assessment,
-        "date": local_time::judged_on(review), "imported": review.is_imported(),
-    })
+fn review_json(review: &Review) -> json::ListedReview<'_> {
+    json::ListedReview {
+        id: review.id,
+        title: &review.title,
+        state: review.state,
+        secrecy: review.secrecy,
+        due: review.due,
+        opened: review.opened,
+        assessment: review.assessment,
+        date: local_time::judged_on(review),
+        imported: review.is_imported(),
+    }
 }
 
 fn list_reviews(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failure> {
@@ -502,16 +512,14 @@ fn list_reviews(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failur
     for (last_review, it) in &next_reviews(workspace) {
         out.line(format!("\n{}", describe_next_review(workspace, *last_review, *it)))?;
     }
-    let json: Vec<Value> = all.iter().map(|it| review_json(it)).collect();
-    let mut output = json!({ "reviews": json });
-    if let (false, Value::Object(fields)) = (workspace.removed_reviews.is_empty(), &mut output) {
-        let removed = workspace
-            .removed_reviews
-            .iter()
-            .map(|(id, it)| json!({ "id": id, "title": it.title, "by": it.by, "at": it.at }));
-        fields.insert("removed".to_owned(), removed.collect());
-    }
-    out.json(output)
+    let reviews: Vec<_> = all.iter().map(|it| review_json(it)).collect();
+    let removed = workspace.removed_reviews.iter().map(|(id, it)| json::ReviewRemoval {
+        id: *id,
+        title: &it.title,
+        by: it.by,
+        at: it.at,
+    });
+    out.json(json::ReviewList { reviews, removed: removed.collect() })
 }
 
 /// Returns the last review of each assessment, with the due date of the next one.
@@ -543,9 +551,11 @@ fn print_next_review(workspace: &Workspace, out: &mut CliOutput) -> Result<(), F
     for (last_review, it) in &due {
         out.line(describe_next_review(workspace, *last_review, *it))?;
     }
-    let due: Vec<Value> =
-        due.iter().map(|(id, it)| json!({ "after": id, "due": it.due, "days": it.days })).collect();
-    out.json(json!({ "next": due }))
+    let due: Vec<_> = due
+        .iter()
+        .map(|(id, it)| json::DueReview { after: *id, due: it.due, days: it.days })
+        .collect();
+    out.json(json::DueReviews { next: due })
 }
 
 /// Prints the number of the respondent's questions that have no level and don't count.
@@ -592,7 +602,7 @@ async fn send_submission(
     session: &CliSession,
     context: &ReviewContext,
     out: &mut CliOutput,
-) -> Result<Value, Failure> {
+) -> Result<Option<json::AnswerDelivery>, Failure> {
     session.node().exchange_folders(context.workspace().id).await?;
     let synced = session.synced_workspace()?;
     let review = synced.workspace.reviews.get(&context.review.id).unwrap_or(&context.review);
@@ -642,12 +652,15 @@ impl SubmitCommand {
         note_open_questions(&context, out)?;
         note_submission_state(session, &context, out)?;
         let delivery = match context.guest {
-            Some(_) => Value::Null,
+            Some(_) => None,
             None => send_submission(session, &context, out).await?,
         };
-        out.json(json!({
-            "review": context.review.id, "answered": answered, "assigned": assigned, "unassigned": unassigned,
-            "delivery": delivery,
-        }))
+        out.json(json::AnswersSent {
+            review: context.review.id,
+            answered,
+            assigned,
+            unassigned,
+            delivery,
+        })
     }
 }

@@ -16,12 +16,12 @@ use muster_sync::node::{self, clock};
 use muster_system::local_time;
 use muster_view::text::{labels, refusal};
 use qrcode::{QrCode, render::unicode::Dense1x2};
-use serde_json::json;
 use tokio::sync::{Notify, mpsc};
 
 use super::{
     UserConsent,
     failure::Failure,
+    json,
     network::{go_online, parse_timeout},
     out::CliOutput,
     serve::{end_signal, is_network_on, wait_for_timeout, wait_until_none},
@@ -104,7 +104,7 @@ fn local_address(session: &CliSession) -> Option<IpAddr> {
 
 fn show_address(url: &str, out: &mut CliOutput) -> Result<(), Failure> {
     if out.is_json() {
-        return out.json(json!({ "url": url }));
+        return out.json(json::RoomOpened { url });
     }
     let code = QrCode::new(url.as_bytes());
     if let Ok(code) = code {

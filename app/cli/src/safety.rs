@@ -8,10 +8,10 @@ use muster_sync::{
 };
 use muster_system::{data_location::DataLocation, keychain};
 use muster_view::text::safety::{SafetyFinding, WorkspaceSafety, describe_keychain_failure};
-use serde_json::{Value, json};
 
 use super::{
     failure::Failure,
+    json,
     out::{CliOutput, end_sentence},
     session::CliSession,
 };
@@ -78,16 +78,16 @@ pub(super) fn print_status(
 }
 
 /// Returns the findings for programs.
-pub(super) fn to_json(session: &CliSession, synced: &SyncedWorkspace) -> Value {
+pub(super) fn to_json(session: &CliSession, synced: &SyncedWorkspace) -> json::DataSafety {
     let location = DataLocation::of(session.data_dir());
     let findings = WorkspaceSafety { synced, location: &location }.findings();
-    json!({
-        "only_on_this_device": findings.contains(&SafetyFinding::OnlyHere),
-        "backed_up": findings.iter().any(|it| matches!(it, SafetyFinding::BackedUp(_))),
-        "key": synced.sync.safety.key,
-        "keeps_recovery_code": synced.sync.safety.keeps_recovery_code,
-        "cloud_service": location.cloud_service,
-    })
+    json::DataSafety {
+        only_on_this_device: findings.contains(&SafetyFinding::OnlyHere),
+        backed_up: findings.iter().any(|it| matches!(it, SafetyFinding::BackedUp(_))),
+        key: synced.sync.safety.key,
+        keeps_recovery_code: synced.sync.safety.keeps_recovery_code,
+        cloud_service: location.cloud_service,
+    }
 }
 
 /// Takes the steps that are due after a command: explains backups, and moves the key into the keychain. The command has

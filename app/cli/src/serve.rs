@@ -9,11 +9,10 @@ use muster_sync::node::{
 };
 use muster_system::signals;
 use muster_view::text::{folder::shared_folder, network_mode};
-use serde_json::json;
 
 use super::{
     failure::Failure,
-    folder,
+    folder, json,
     network::{
         explain_missing_relay, parse_addresses, parse_timeout, show_address, wait_for_relay,
     },
@@ -76,7 +75,7 @@ impl ServeCommand {
             let current = node_state.workspaces.get(&workspace).ok_or(CommandError::NoWorkspace)?;
             if current.sync.mode == NetworkMode::Off {
                 folder::print_statuses(current, out)?;
-                out.json(json!({ "folders": folder::folders_json(current) }))?;
+                out.json(json::FolderList { folders: folder::folders_json(current) })?;
                 out.note(format!(
                     "{} exchanges through its folder; the network is off",
                     current.workspace.name

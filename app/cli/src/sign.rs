@@ -12,12 +12,11 @@ use muster_view::text::{
     labels, recording, remarks,
     sign_off::{self, SignOffRow},
 };
-use serde_json::{Value, json};
 
 use super::{
     UserConsent,
     failure::Failure,
-    find,
+    find, json,
     out::CliOutput,
     session::{CliSession, ReviewContext},
 };
@@ -78,7 +77,11 @@ impl SignCommand {
             out.line(format!("{} is not asked any more", it.name))?;
         }
         let json = sign_off_json(&session.context()?);
-        out.json(json!({ "review": context.review.id, "sign_off": json, "saved": saved }))
+        out.json(json::Signatures {
+            review: context.review.id,
+            sign_off: json,
+            saved: Some(&saved),
+        })
     }
 }
 
@@ -116,26 +119,31 @@ fn list_signatures(context: &ReviewContext, out: &mut CliOutput) -> Result<(), F
         let n = labels::count(n, "earlier signature was", "earlier signatures were");
         out.line(format!("\n{n} replaced by later ones."))?;
     }
-    out.json(json!({ "review": review.id, "sign_off": sign_off_json(context) }))
+    out.json(json::Signatures { review: review.id, sign_off: sign_off_json(context), saved: None })
 }
 
 /// Returns the sign-off as JSON.
-fn sign_off_json(context: &ReviewContext) -> Value {
+fn sign_off_json(context: &ReviewContext) -> json::SignOffProgress {
     let sign_off = context.workspace().sign_offs.get(&context.review.id);
     let signature_of =
         |it: &SignOffRow| sign_off.and_then(|sign_off| sign_off.signature_of(it.member));
-    let people: Vec<Value> = sign_off_rows(context)
-        .iter()
+    let people: Vec<_> = sign_off_rows(context)
+        .into_iter()
         .map(|it| {
-            let signature = signature_of(it);
-            json!({
-                "member": it.member, "name": it.name, "state": it.state, "text": it.text,
-                "fingerprint": signature.map(|it| &it.fingerprint),
-                "at": signature.map(|it| it.at), "note": it.note, "changes": it.changes,
-            })
+            let signature = signature_of(&it);
+            json::Signer {
+                member: it.member,
+                name: it.name,
+                state: it.state,
+                text: it.text,
+                fingerprint: signature.map(|it| it.fingerprint.clone()),
+                at: signature.map(|it| it.at),
+                note: it.note,
+                changes: it.changes,
+            }
         })
         .collect();
-    json!({ "headline": sign_off::describe_progress(sign_off), "people": people })
+    json::SignOffProgress { headline: sign_off::describe_progress(sign_off), people }
 }
 
 /// Prints the result that was signed. `updated` is the context after the signature, and `saved` are its envelopes.
@@ -159,8 +167,11 @@ fn print_signed(
     remarks::review_remarks(context.workspace(), review).iter().try_for_each(|it| out.line(it))?;
     out.line(format!("Signed: {}", review.fingerprint))?;
     out.line(sign_off::describe_progress(updated.workspace().sign_offs.get(&review.id)))?;
-    out.json(json!({
-        "review": review.id, "fingerprint": review.fingerprint, "tier": tier,
-        "sign_off": sign_off_json(updated), "saved": saved,
-    }))
+    out.json(json::ResultSigned {
+        review: review.id,
+        fingerprint: &review.fingerprint,
+        tier: &tier,
+        sign_off: sign_off_json(updated),
+        saved,
+    })
 }

@@ -16,9 +16,8 @@ use muster_view::{
     review::sites::{EditionOverview, summarize_sites},
     text::labels,
 };
-use serde_json::{Value, json};
 
-use super::{failure::Failure, files, find, out::CliOutput, session::CliSession};
+use super::{failure::Failure, files, find, json, out::CliOutput, session::CliSession};
 
 /// Remedy for cards of one site that different devices signed.
 const RIVALS_REMEDY: &str = "Ask the site for its words, and delete the other card: `muster sites remove SITE --words \"WORDS\"`";
@@ -130,7 +129,10 @@ impl ExportCard {
         let (site, title, path) = (&received.card.site, &review.title, self.file.display());
         out.line(format!("The card of “{site}” with the result of “{title}” is in {path}"))?;
         out.line(format!("Words to compare with headquarters: {}", received.verification_words()))?;
-        out.json(json!({ "file": self.file.display().to_string(), "site": card_json(&received) }))
+        out.json(json::CardExported {
+            file: self.file.display().to_string(),
+            site: card_json(&received),
+        })
     }
 }
 
@@ -147,7 +149,7 @@ fn print_code(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> 
         Failure::failed("This device is not a member of the organisation", "Join it first")
     })?;
     out.line(code)?;
-    out.json(json!({ "code": code }))
+    out.json(json::CardCode { code })
 }
 
 async fn import_cards(
@@ -168,10 +170,8 @@ async fn import_cards(
         out.line(format!("{site}: imported. Words to compare with the site: {words}"))?;
     }
     known.iter().try_for_each(|it| out.line(it))?;
-    let imported: Vec<Value> = imported.iter().map(card_json).collect();
-    out.json(
-        json!({ "imported": imported, "known": known, "refused": refused, "rivals": rivals }),
-    )?;
+    let imported: Vec<_> = imported.iter().map(card_json).collect();
+    out.json(json::CardsImported { imported, known: &known, refused: &refused, rivals: &rivals })?;
     if !rivals.is_empty() {
         return Err(Failure::decision([refused, rivals].concat().join("\n"), RIVALS_REMEDY));
     }
@@ -201,8 +201,8 @@ async fn list_sites(session: &CliSession, out: &mut CliOutput) -> Result<(), Fai
     if !received.rivals.is_empty() {
         out.line(format!("\n{}\n{RIVALS_REMEDY}", received.rivals.join("\n")))?;
     }
-    let sites: Vec<Value> = received.all.iter().map(card_json).collect();
-    out.json(json!({ "sites": sites, "problems": received.problems, "rivals": received.rivals }))
+    let sites: Vec<_> = received.all.iter().map(card_json).collect();
+    out.json(json::SiteList { sites, problems: &received.problems, rivals: &received.rivals })
 }
 
 fn print_overview(overview: &EditionOverview, out: &mut CliOutput) -> Result<(), Failure> {
@@ -262,9 +262,13 @@ async fn remove_site(
         format!("“{site}”")
     };
     out.line(format!("{what} is deleted from this device"))?;
-    out.json(json!({ "removed": site }))
+    out.json(json::SiteRemoved { removed: &site })
 }
 
-fn card_json(received: &ReceivedCard) -> Value {
-    json!({ "card": received.card, "author": received.author, "verification_words": received.verification_words() })
+fn card_json(received: &ReceivedCard) -> json::SignedCard<'_> {
+    json::SignedCard {
+        card: &received.card,
+        author: received.author,
+        verification_words: received.verification_words(),
+    }
 }

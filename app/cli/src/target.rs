@@ -9,12 +9,11 @@ use muster_model::{
     setting::{EffectiveSetting, Setting, TargetLevel},
 };
 use muster_view::text::labels;
-use serde_json::{Value, json};
 
 use super::{
     UserConsent,
     failure::Failure,
-    find,
+    find, json,
     out::CliOutput,
     session::{CliSession, PlanningContext},
 };
@@ -79,7 +78,7 @@ async fn set_target(
         let target_level = level.map(|it| find::target_level(framework, node, it)).transpose()?;
         settings.push(Setting::Target { node: node.id.clone(), target_level });
     }
-    let json: Vec<Value> = settings.iter().filter_map(target_json).collect();
+    let targets: Vec<_> = settings.iter().filter_map(target_json).collect();
     let saved = commit_targets(session, planning, settings.clone()).await?;
     for (node, setting) in nodes.iter().zip(&settings) {
         let Setting::Target { target_level, .. } = setting else { continue };
@@ -97,7 +96,7 @@ async fn set_target(
     if let Some(sentence) = planning.describe_start() {
         out.line(sentence)?;
     }
-    out.json(json!({ "review": planning.review_id(), "targets": json, "saved": saved }))
+    out.json(json::TargetsSaved { review: planning.review_id(), targets, saved: &saved })
 }
 
 async fn commit_targets(
@@ -110,10 +109,10 @@ async fn commit_targets(
     Ok(session.commit(planning.workspace(), &intent, UserConsent::Missing).await?.envelopes)
 }
 
-fn target_json(setting: &Setting) -> Option<Value> {
+fn target_json(setting: &Setting) -> Option<json::NewTarget<'_>> {
     match setting {
         Setting::Target { node, target_level } => {
-            Some(json!({ "id": node, "target": target_level }))
+            Some(json::NewTarget { id: node, target: target_level.as_ref() })
         }
         Setting::Baselines(_) | Setting::Fact { .. } | Setting::Judgement { .. } => None,
     }
@@ -136,19 +135,25 @@ fn list_targets(planning: &PlanningContext, out: &mut CliOutput) -> Result<(), F
             by,
             review_title(planning, setting.since),
         ]);
-        json.push(json!({
-            "id": node.id, "target": setting.now.value, "by": setting.now.by, "at": setting.now.at,
-            "since": setting.since,
-            "conflicting_values": setting.conflicting_values.iter().map(|it| json!({ "target": it.value, "by": it.by, "at": it.at }))
-                .collect::<Vec<_>>(),
-        }));
+        json.push(json::ListedTarget {
+            id: &node.id,
+            target: setting.now.value.as_ref(),
+            by: setting.now.by,
+            at: setting.now.at,
+            since: setting.since,
+            conflicting_values: setting
+                .conflicting_values
+                .iter()
+                .map(|it| json::RivalTarget { target: it.value.as_ref(), by: it.by, at: it.at })
+                .collect(),
+        });
     }
     if json.is_empty() {
         out.line("No targets are set yet. `muster target DIMENSION LEVEL` sets a target.")?;
     } else {
         out.table(&rows)?;
     }
-    out.json(json!({ "review": planning.review_id(), "targets": json }))
+    out.json(json::TargetList { review: planning.review_id(), targets: json })
 }
 
 /// Describes the target of a node, with conflicting values that others set concurrently.

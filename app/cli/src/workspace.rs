@@ -3,10 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
-use muster_model::{
-    ids::{AssessmentId, ReviewId, WorkspaceId},
-    rights::Permission,
-};
+use muster_model::{ids::WorkspaceId, rights::Permission};
 use muster_sync::{
     bundle::Passphrase,
     identity::RecoverySecret,
@@ -20,13 +17,12 @@ use muster_system::{desktop, keychain};
 use muster_view::text::{
     delivery, explain, i18n::tr, labels, network_mode, safety::check_code_file,
 };
-use serde_json::{Value, json};
 
 use super::{
     UserConsent, correct,
     failure::Failure,
     files::{self, Overwrite},
-    find, folder,
+    find, folder, json,
     out::CliOutput,
     safety,
     session::CliSession,
@@ -124,7 +120,8 @@ impl WorkspaceCommand {
                 let (workspace, code) =
                     request_code(session, request, recovery_out.as_deref()).await?;
                 out.line(format!("Created organisation “{name}” ({workspace})"))?;
-                code.print(json!({ "workspace": workspace, "name": name }), out)
+                let recovery = code.print(out)?;
+                out.json(json::RecoveryCodeCreated { workspace, name: &name, recovery })
             }
             Self::NewRecoveryCode { name, recovery_out } => {
                 let synced = session.find_workspace(name.as_deref())?;
@@ -138,7 +135,8 @@ impl WorkspaceCommand {
                     request_code(session, request, recovery_out.as_deref()).await?;
                 let name = &synced.workspace.name;
                 out.line(format!("“{name}” has a new recovery code; the old one stops working"))?;
-                code.print(json!({ "workspace": workspace, "name": name }), out)
+                let recovery = code.print(out)?;
+                out.json(json::RecoveryCodeCreated { workspace, name, recovery })
             }
             Self::List => list_workspaces(session, out),
             Self::Show { name } => {
@@ -190,9 +188,8 @@ async fn request_code<'a>(
 }
 
 impl NewCode<'_> {
-    /// Prints the recovery code or the path of its file, then `json`. Without a file the code is added to
-    /// `json`.
-    pub(super) fn print(self, mut json: Value, out: &mut CliOutput) -> Result<(), Failure> {
+    /// Prints the recovery code or the path of its file. Returns the code if it is in no file.
+    pub(super) fn print(self, out: &mut CliOutput) -> Result<Option<String>, Failure> {
         if let Some(path) = self.file {
             out.line(format!(
                 "The recovery code is in {}. Move it off this computer.",
@@ -201,12 +198,9 @@ impl NewCode<'_> {
         } else {
             out.line("Recovery code, shown only now. Write it down and store it separately:")?;
             out.line(format!("  {}", self.text))?;
-            if let Value::Object(fields) = &mut json {
-                fields.insert("recovery".to_owned(), self.text.into());
-            }
         }
         out.note("If this computer is lost, `muster restore PATH` brings the organisation's data back from a backup, with this code.")?;
-        out.json(json)
+        Ok(self.file.is_none().then_some(self.text))
     }
 }
 
@@ -231,7 +225,7 @@ async fn protect_key(
     } else {
         out.line(format!("The key file of “{name}” is no longer protected by a passphrase"))?;
     }
-    out.json(json!({ "workspace": workspace, "protected": is_protected }))
+    out.json(json::KeyProtected { workspace, protected: is_protected, keychain: false })
 }
 
 /// Encrypts the key file with a random passphrase that is kept in this computer's keychain.
@@ -252,7 +246,7 @@ async fn store_in_keychain(
         synced.workspace.name
     ))?;
     out.note("Copies of the former key file, in backups too, open without it. A copy of this one opens nowhere else.")?;
-    out.json(json!({ "workspace": workspace, "protected": true, "keychain": true }))
+    out.json(json::KeyProtected { workspace, protected: true, keychain: true })
 }
 
 /// Returns the name of this computer, or a default if it has none.
@@ -302,31 +296,34 @@ fn list_workspaces(session: &CliSession, out: &mut CliOutput) -> Result<(), Fail
             }
         })?;
     }
-    let workspaces: Vec<Value> =
-        node_state.workspaces.values().map(|it| workspace_json(it)).collect();
-    let unopened: Vec<Value> = node_state
+    let workspaces: Vec<_> = node_state.workspaces.values().map(|it| workspace_json(it)).collect();
+    let unopened: Vec<_> = node_state
         .unopened
         .iter()
-        .map(|it| json!({ "path": it.path.display().to_string(), "sentence": it.sentence, "locked": it.locked }))
+        .map(|it| json::UnopenedFolder {
+            path: it.path.display().to_string(),
+            sentence: &it.sentence,
+            locked: it.locked,
+        })
         .collect();
-    let pending: Vec<Value> = node_state.pending_joins.iter().map(folder::pending_json).collect();
-    out.json(json!({ "workspaces": workspaces, "unopened": unopened, "pending_joins": pending }))
+    let pending: Vec<_> = node_state.pending_joins.iter().map(folder::pending_json).collect();
+    out.json(json::WorkspaceList { workspaces, unopened, pending_joins: pending })
 }
 
-fn workspace_json(synced: &SyncedWorkspace) -> Value {
+fn workspace_json(synced: &SyncedWorkspace) -> json::ListedWorkspace<'_> {
     let workspace = &synced.workspace;
-    json!({
-        "id": workspace.id,
-        "name": workspace.name,
-        "me": workspace.me,
-        "role": workspace.own_member().map(|it| it.role),
-        "mode": synced.sync.mode,
-        "folders": folder::folders_json(synced),
-        "members": workspace.members.len(),
-        "only_here": synced.sync.only_here,
-        "read_only": synced.sync.read_only,
-        "warnings": explain::describe_notes(workspace),
-    })
+    json::ListedWorkspace {
+        id: workspace.id,
+        name: &workspace.name,
+        me: workspace.me,
+        role: workspace.own_member().map(|it| it.role),
+        mode: synced.sync.mode,
+        folders: folder::folders_json(synced),
+        members: workspace.members.len(),
+        only_here: synced.sync.only_here,
+        read_only: synced.sync.read_only.as_deref(),
+        warnings: explain::describe_notes(workspace),
+    }
 }
 
 fn show_workspace(
@@ -360,15 +357,12 @@ fn show_workspace(
     for note in explain::describe_notes(workspace) {
         out.line(format!("Note: {note}"))?;
     }
-    let mut json = workspace_json(synced);
-    if let Value::Object(fields) = &mut json {
-        let assessments: Vec<&AssessmentId> = workspace.assessments.keys().collect();
-        let reviews: Vec<&ReviewId> = workspace.reviews.keys().collect();
-        fields.insert("assessments".to_owned(), json!(assessments));
-        fields.insert("reviews".to_owned(), json!(reviews));
-        fields.insert("safety".to_owned(), safety::to_json(session, synced));
-    }
-    out.json(json)
+    out.json(json::WorkspaceDetails {
+        workspace: workspace_json(synced),
+        assessments: workspace.assessments.keys().collect(),
+        reviews: workspace.reviews.keys().collect(),
+        safety: safety::to_json(session, synced),
+    })
 }
 
 /// Describes the state of synchronisation: `Saved here · 2 of 3 other devices have everything · …`.
@@ -407,7 +401,7 @@ async fn remove_workspace(
         }
         session.node().remove_workspace(workspace).await?;
         out.line("The organisation's data is gone from this device")?;
-        return out.json(json!({ "removed": workspace }));
+        return out.json(json::WorkspaceRemoved { removed: workspace });
     }
     let synced = session.find_workspace(Some(name))?;
     let workspace = synced.workspace.id;
@@ -434,5 +428,5 @@ async fn remove_workspace(
     }
     session.node().remove_workspace(workspace).await?;
     out.line(format!("“{}” is gone from this device", synced.workspace.name))?;
-    out.json(json!({ "removed": workspace }))
+    out.json(json::WorkspaceRemoved { removed: workspace })
 }

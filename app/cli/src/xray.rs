@@ -7,10 +7,10 @@ use muster_view::{
     review::brief,
     text::{i18n::tr, xray},
 };
-use serde_json::{Value, json};
 
 use super::{
     failure::Failure,
+    json,
     out::CliOutput,
     result::brief::print_section,
     session::{CliSession, ReviewContext},
@@ -43,8 +43,8 @@ impl XrayCommand {
         let firmness =
             brief::to_lines(&brief::doubts_before_signing(context.workspace(), &context.review));
         print_section(tr!("brief-firmness"), &firmness, out)?;
-        let json: Vec<Value> = findings.iter().map(|it| finding_json(&context, it)).collect();
-        out.json(json!({ "review": context.review.id, "findings": json, "firmness": firmness }))
+        let json: Vec<_> = findings.iter().map(|it| finding_json(&context, it)).collect();
+        out.json(json::Xray { review: context.review.id, findings: json, firmness })
     }
 }
 
@@ -70,10 +70,20 @@ fn describe_remedy(context: &ReviewContext, finding: &XrayFinding) -> String {
 }
 
 /// Returns a finding as JSON.
-pub(super) fn finding_json(context: &ReviewContext, finding: &XrayFinding) -> Value {
+pub(super) fn finding_json<'a>(
+    context: &ReviewContext,
+    finding: &'a XrayFinding,
+) -> json::WeakPoint<'a> {
     let page = xray::remedy_page(finding.check, context.review.state);
-    json!({
-        "check": finding.check, "title": xray::check_title(finding.check), "reason": xray::check_reason(finding.check), "questions": finding.questions,
-        "people": finding.people, "actions": finding.actions, "count": finding.place_count(), "remedy": describe_remedy(context, finding), "page": page.title(),
-    })
+    json::WeakPoint {
+        check: finding.check,
+        title: xray::check_title(finding.check),
+        reason: xray::check_reason(finding.check),
+        questions: &finding.questions,
+        people: &finding.people,
+        actions: &finding.actions,
+        count: finding.place_count(),
+        remedy: describe_remedy(context, finding),
+        page: page.title(),
+    }
 }

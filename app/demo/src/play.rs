@@ -28,6 +28,7 @@ use muster_sync::{
     ticket::Ticket,
 };
 use muster_view::review::defaults;
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{
@@ -96,7 +97,7 @@ pub struct DeviceResult {
 }
 
 /// An exchange of two devices.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct DeviceExchange {
     /// Device that connected.
     pub from: &'static str,

@@ -6,10 +6,9 @@ use clap::ValueEnum;
 use muster_model::time::Date;
 use muster_report::actions::{self, PlanFormat};
 use muster_view::text::labels;
-use serde_json::json;
 
 use super::{CliOutput, Failure, files};
-use crate::session::ReviewContext;
+use crate::{json, session::ReviewContext};
 
 /// Format of the file, as an argument.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -81,8 +80,10 @@ pub(super) fn export_actions(
     files::write_file(target.path, &written.bytes, target.overwrite)?;
     let n = labels::count(written.actions, "action", "actions");
     out.line(format!("{} is in {}: {n}", format.name(), target.path.display()))?;
-    out.json(json!({
-        "file": target.path.display().to_string(), "extension": format.extension(), "actions": written.actions,
-        "bytes": written.bytes.len(),
-    }))
+    out.json(json::ActionsExported {
+        file: target.path.display().to_string(),
+        extension: format.extension(),
+        actions: written.actions,
+        bytes: written.bytes.len(),
+    })
 }

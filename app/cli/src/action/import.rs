@@ -14,11 +14,11 @@ use muster_view::{
     },
     text::labels,
 };
-use serde_json::json;
 
 use super::{CliOutput, Failure, PlanSession, find};
 use crate::{
     answer::import::{read_sheet_file, refuse_sheet},
+    json,
     review::import::{is_confirmed, split_pairs, unknown},
 };
 
@@ -194,9 +194,13 @@ impl PlanSession<'_> {
         };
         out.line(format!("{prefix}{new} new, {changed} changed, {same} the same{already_there}"))?;
         self.note_similar_members(&non_members, out)?;
-        out.json(json!({
-            "new": new, "changed": changed, "same": same, "duplicates": duplicates, "saved": saved,
-        }))
+        out.json(json::ActionsImported {
+            new: *new,
+            changed: *changed,
+            same: *same,
+            duplicates: *duplicates,
+            saved: &saved,
+        })
     }
 }
 

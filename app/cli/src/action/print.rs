@@ -6,9 +6,9 @@ use muster_model::{
 };
 use muster_system::local_time;
 use muster_view::text::{i18n::tr, labels};
-use serde_json::{Value, json};
 
 use super::{CliOutput, Failure, ListActions, PlanningContext, current_plan};
+use crate::json;
 
 /// Returns the value of a field on one line.
 fn one_line_value(planning: &PlanningContext, entry: &ActionEntry) -> String {
@@ -73,8 +73,8 @@ pub(super) fn list_actions(
         }
     }
     print_conflicts(planning, &shown, out)?;
-    let json: Vec<Value> = shown.iter().map(|it| action_json(planning, it, as_of)).collect();
-    out.json(json!({ "as_of": as_of, "actions": json, "all": all.len() }))
+    let actions: Vec<_> = shown.iter().map(|it| action_json(planning, it, as_of)).collect();
+    out.json(json::ActionList { as_of, actions, all: all.len() })
 }
 
 fn action_row(planning: &PlanningContext, action: &Action, today: Date) -> Vec<String> {
@@ -180,39 +180,51 @@ fn history_row(planning: &PlanningContext, step: &ActionStep) -> Vec<String> {
     ]
 }
 
-/// Returns an action as JSON. The help text of [`ListActions`] documents the keys.
-pub(super) fn action_json(planning: &PlanningContext, action: &Action, today: Date) -> Value {
+/// Returns an action as JSON.
+pub(super) fn action_json<'a>(
+    planning: &PlanningContext,
+    action: &'a Action,
+    today: Date,
+) -> json::ActionDetails<'a> {
     let value =
         |it: &ActionEntry| labels::describe_entry(planning.workspace(), &planning.framework, it);
     let entry_json =
-        |it: &AuthoredEntry| json!({ "value": value(&it.entry), "by": it.by, "at": it.at });
+        |it: &AuthoredEntry| json::FieldVersion { value: value(&it.entry), by: it.by, at: it.at };
     let conflicts = action.conflicts.iter().map(|(field, all)| {
-        let all: Vec<Value> = all.iter().map(entry_json).collect();
-        (field.name().to_owned(), all.into())
+        let all: Vec<_> = all.iter().map(entry_json).collect();
+        (*field, all)
     });
-    let history: Vec<Value> = action
+    let history: Vec<_> = action
         .history
         .iter()
-        .map(|it| {
-            json!({
-                "field": it.written.entry.field(), "value": value(&it.written.entry), "by": it.written.by,
-                "at": it.written.at, "replaced": it.before.iter().map(value).collect::<Vec<_>>(),
-                "is_current": it.is_current,
-            })
+        .map(|it| json::FieldChange {
+            field: it.written.entry.field(),
+            value: value(&it.written.entry),
+            by: it.written.by,
+            at: it.written.at,
+            replaced: it.before.iter().map(value).collect(),
+            is_current: it.is_current,
         })
         .collect();
-    let comments: Vec<Value> = action
-        .comments
-        .iter()
-        .map(|it| json!({ "text": it.text, "by": it.by, "at": it.at }))
-        .collect();
-    json!({
-        "id": action.id, "title": action.title, "description": action.description, "origin": action.origin,
-        "review": action.review, "node": action.node, "owner": action.owner,
-        "owner_name": action.owner.as_ref().map(|it| labels::action_owner(planning.workspace(), it)),
-        "due": action.due, "effort": action.effort, "impact": action.impact, "status": labels::status_key(action.status),
-        "closed": action.status.closed_on(), "overdue": action.is_overdue(today),
-        "conflicts": conflicts.collect::<serde_json::Map<_, _>>(),
-        "history": history, "comments": comments, "has_newer_content": action.has_newer_content,
-    })
+
+    json::ActionDetails {
+        id: action.id,
+        title: &action.title,
+        description: &action.description,
+        origin: action.origin.as_ref(),
+        review: action.review,
+        node: action.node.as_ref(),
+        owner: action.owner.as_ref(),
+        owner_name: action.owner.as_ref().map(|it| labels::action_owner(planning.workspace(), it)),
+        due: action.due,
+        effort: action.effort,
+        impact: action.impact,
+        status: labels::status_key(action.status),
+        closed: action.status.closed_on(),
+        overdue: action.is_overdue(today),
+        conflicts: conflicts.collect(),
+        history,
+        comments: &action.comments,
+        has_newer_content: action.has_newer_content,
+    }
 }

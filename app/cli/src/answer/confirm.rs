@@ -4,13 +4,12 @@ use std::collections::BTreeSet;
 
 use muster_model::{framework::Node, ids::NodeId, intent::AnswersToConfirm, workspace::Review};
 use muster_view::{review::questions_below, text::labels};
-use serde_json::json;
 
 use super::sheet;
 use crate::{
     UserConsent,
     failure::Failure,
-    find,
+    find, json,
     out::CliOutput,
     session::{CliSession, ReviewContext},
 };
@@ -57,9 +56,12 @@ pub(super) async fn confirm_answers(
         }
     }
     let changed: Vec<&NodeId> = changed.iter().map(|it| &it.id).collect();
-    out.json(
-        json!({ "confirmed": n, "changed": changed, "without_answer": never_answered.len(), "saved": saved }),
-    )
+    out.json(json::AnswersConfirmed {
+        confirmed: n,
+        changed,
+        without_answer: never_answered.len(),
+        saved: &saved,
+    })
 }
 
 /// Explains how to take over answers to `questions` that came too late to count in the `earlier` review; `None` if

@@ -20,7 +20,6 @@ use muster_view::{
     review::table_import::{TableImport, TableProblem},
     text::{i18n::tr, labels},
 };
-use serde_json::{Value, json};
 
 use super::{
     former_basis, own_answers,
@@ -30,7 +29,7 @@ use super::{
 use crate::{
     UserConsent,
     failure::Failure,
-    files,
+    files, json,
     out::CliOutput,
     review::import::{TableArguments, confirm_mapping, print_mapping, refuse_table},
     session::{self, CliSession, ReviewContext},
@@ -248,7 +247,7 @@ pub(crate) fn refuse_sheet(
     problems: &[SheetProblem],
     out: &mut CliOutput,
 ) -> Result<Failure, Failure> {
-    out.json(json!({ "ok": false, "problems": problems, "changed": 0 }))?;
+    out.json(json::SheetRefused { ok: false, problems, changed: 0 })?;
     if let [problem] = problems {
         let place = SheetProblem { hint: String::new(), ..problem.clone() };
         let headline = labels::capitalize(&place.to_string());
@@ -297,6 +296,10 @@ struct SheetComparison {
     blank: usize,
     /// Notes about a basis that belonged to the replaced level, and about attached files.
     notes: Vec<String>,
+}
+
+pub(super) fn change_json(it: &AnswerChange) -> json::ChangedAnswer<'_> {
+    json::ChangedAnswer { question: &it.question, before: it.before.as_ref(), after: &it.after }
 }
 
 impl SheetComparison {
@@ -355,15 +358,18 @@ impl SheetComparison {
         self.changes.iter().filter(|it| it.before.is_none()).count()
     }
 
-    fn to_json(&self, mode: SheetImportMode) -> Value {
-        let to_json = |it: &AnswerChange| json!({ "question": it.question, "before": it.before, "after": it.after });
-        let list = |it: &[AnswerChange]| it.iter().map(to_json).collect::<Vec<_>>();
+    fn to_json(&self, mode: SheetImportMode) -> json::SheetImported<'_> {
         let new = self.count_new_answers();
-        json!({
-            "ok": true, "dry_run": mode == SheetImportMode::Preview, "new": new,
-            "changed": self.changes.len().saturating_sub(new), "same": self.same, "blank": self.blank,
-            "changes": list(&self.changes), "outdated": list(&self.outdated),
-        })
+        json::SheetImported {
+            ok: true,
+            dry_run: mode == SheetImportMode::Preview,
+            new,
+            changed: self.changes.len().saturating_sub(new),
+            same: self.same,
+            blank: self.blank,
+            changes: self.changes.iter().map(change_json).collect(),
+            outdated: self.outdated.iter().map(change_json).collect(),
+        }
     }
 
     fn summarize(&self, mode: SheetImportMode, saved: &str) -> String {

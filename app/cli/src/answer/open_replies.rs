@@ -4,10 +4,10 @@ use muster_guests::intake::{ReceivedResponse, describe, open_replies, preview::I
 use muster_model::workspace::Workspace;
 use muster_system::local_time;
 use muster_view::text::labels;
-use serde_json::{Value, json};
 
 use crate::{
     failure::Failure,
+    json,
     out::CliOutput,
     session::{CliSession, ReviewContext},
 };
@@ -66,7 +66,7 @@ pub(super) async fn discard(
         "{} discarded. Recorded answers stay",
         labels::count(replies.len(), "reply", "replies")
     ))?;
-    out.json(json!({ "discarded": replies.len() }))
+    out.json(json::RepliesDiscarded { discarded: replies.len() })
 }
 
 /// Returns the kept replies to the review that still have something to settle or to record.
@@ -87,11 +87,11 @@ pub(crate) async fn preview(
 }
 
 /// Prints a line for each reply of [`preview`], and returns the same as JSON.
-pub(crate) fn print(
+pub(crate) fn print<'a>(
     workspace: &Workspace,
-    preview: &IntakePreview,
+    preview: &'a IntakePreview,
     out: &mut CliOutput,
-) -> Result<Vec<Value>, Failure> {
+) -> Result<Vec<json::OpenReply<'a>>, Failure> {
     let mut all = Vec::new();
     for previewed in &preview.responses {
         let (response, open) = (&previewed.response, previewed.count_open());
@@ -103,9 +103,11 @@ pub(crate) fn print(
             Some(_) | None => describe::summarize(workspace, previewed) + ", not recorded yet",
         };
         out.line(format!("{}: {state}", response.source))?;
-        all.push(
-            json!({ "source": response.source, "respondent": response.respondent, "open": open }),
-        );
+        all.push(json::OpenReply {
+            source: &response.source,
+            respondent: response.respondent,
+            open,
+        });
     }
     if !all.is_empty() {
         out.line("`muster answers settle` shows these replies and settles them")?;

@@ -14,7 +14,6 @@ use muster_model::{
 use muster_sync::node::clock;
 use muster_system::local_time;
 use muster_view::text::{advice, i18n::tr, labels};
-use serde_json::{Value, json};
 
 use super::{
     import::SheetImportMode,
@@ -25,6 +24,7 @@ use crate::{
     UserConsent,
     failure::Failure,
     guest::RecordedGuest,
+    json,
     out::CliOutput,
     session::{CliSession, ReviewContext},
 };
@@ -118,11 +118,14 @@ pub(super) async fn record(
     if preview.count_outdated() > 0 {
         out.note("Recorded answers that may be newer stay. To replace them too, use --yes.")?;
     }
-    let json: Vec<Value> =
-        preview.responses.iter().map(|it| response_json(workspace, it)).collect();
-    out.json(json!({
-        "ok": undecided.is_none(), "dry_run": mode == SheetImportMode::Preview, "responses": json, "problems": problems, "changed": changed,
-    }))?;
+    let json: Vec<_> = preview.responses.iter().map(|it| response_json(workspace, it)).collect();
+    out.json(json::RepliesImported {
+        ok: undecided.is_none(),
+        dry_run: mode == SheetImportMode::Preview,
+        responses: json,
+        problems,
+        changed,
+    })?;
     undecided.map_or(Ok(()), Err)
 }
 
@@ -291,23 +294,32 @@ fn ask_about(workspace: &Workspace, previewed: &PreviewedResponse) -> Option<Fai
     Some(Failure::decision(headline, remedy))
 }
 
-fn response_json(workspace: &Workspace, previewed: &PreviewedResponse) -> Value {
+fn response_json<'a>(workspace: &Workspace, previewed: &'a PreviewedResponse) -> json::Reply<'a> {
     let response = &previewed.response;
     let unread = previewed
         .unread
         .iter()
-        .map(|it| json!({ "text": it.text, "reason": describe::unread(it) }));
-    let changes = previewed
-        .changes
-        .iter()
-        .map(|it| json!({ "question": it.question, "before": it.before, "after": it.after }));
-    json!({
-        "source": response.source, "respondent": response.respondent, "sender": response.sender,
-        "address": response.address, "doubt": describe::doubt(workspace, response),
-        "review": response.review, "route": response.route, "date": response.on,
-        "changes": changes.collect::<Vec<Value>>(), "differing": previewed.differing(), "same": previewed.same,
-        "outdated": previewed.outdated.len(), "complete": previewed.is_complete, "unread": unread.collect::<Vec<Value>>(), "imported": previewed.obstacle.is_none(),
-        "repeated": previewed.repeated, "remarks": response.context.remarks, "open": previewed.count_open(),
-        "rows": reply_rows::to_json(workspace, previewed),
-    })
+        .map(|it| json::UnreadText { text: &it.text, reason: describe::unread(it) });
+
+    json::Reply {
+        source: &response.source,
+        respondent: response.respondent,
+        sender: &response.sender,
+        address: &response.address,
+        doubt: describe::doubt(workspace, response),
+        review: response.review,
+        route: response.route,
+        date: response.on,
+        changes: previewed.changes.iter().map(super::import::change_json).collect(),
+        differing: previewed.differing(),
+        same: previewed.same,
+        outdated: previewed.outdated.len(),
+        complete: previewed.is_complete,
+        unread: unread.collect(),
+        imported: previewed.obstacle.is_none(),
+        repeated: previewed.repeated,
+        remarks: &response.context.remarks,
+        open: previewed.count_open(),
+        rows: reply_rows::to_json(workspace, previewed),
+    }
 }

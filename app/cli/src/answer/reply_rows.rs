@@ -17,9 +17,8 @@ use muster_view::{
     review::table_import::TableImport,
     text::{i18n::tr, labels},
 };
-use serde_json::{Value, json};
 
-use crate::{failure::Failure, find, out::CliOutput};
+use crate::{failure::Failure, find, json, out::CliOutput};
 
 /// Options that settle the rows of replies and tables.
 #[derive(Debug, clap::Args)]
@@ -337,22 +336,29 @@ pub(super) fn print(
     Ok(())
 }
 
-pub(super) fn to_json(workspace: &Workspace, previewed: &PreviewedResponse) -> Vec<Value> {
+pub(super) fn to_json<'a>(
+    workspace: &Workspace,
+    previewed: &'a PreviewedResponse,
+) -> Vec<json::ReplyRow<'a>> {
     let framework = framework_of(workspace, previewed).ok();
-    let to_json = |row: &PreviewRow| {
+    let to_json = |row: &'a PreviewRow| {
         let state = match row.state {
-            RowState::Taken => "taken",
-            RowState::Recorded => "recorded",
-            RowState::Outdated => "outdated",
-            RowState::Open(_) if row.is_proposal() => "proposed",
-            RowState::Open(_) | RowState::Invalid(_) => "open",
-            RowState::LeftOut => "left-out",
+            RowState::Taken => json::ReplyRowState::Taken,
+            RowState::Recorded => json::ReplyRowState::Recorded,
+            RowState::Outdated => json::ReplyRowState::Outdated,
+            RowState::Open(_) if row.is_proposal() => json::ReplyRowState::Proposed,
+            RowState::Open(_) | RowState::Invalid(_) => json::ReplyRowState::Open,
+            RowState::LeftOut => json::ReplyRowState::LeftOut,
         };
         let answer = &row.answer;
-        json!({
-            "question": answer.question, "words": answer.words, "value": answer.entry.value, "note": answer.note(),
-            "state": state, "reason": framework.and_then(|it| describe::row_state(it, row)),
-        })
+        json::ReplyRow {
+            question: &answer.question,
+            words: &answer.words,
+            value: answer.entry.value.as_ref(),
+            note: answer.note(),
+            state,
+            reason: framework.and_then(|it| describe::row_state(it, row)),
+        }
     };
     previewed.rows.iter().map(to_json).collect()
 }

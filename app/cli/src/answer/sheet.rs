@@ -14,7 +14,6 @@ use muster_model::{
     ids::NodeId,
 };
 use muster_view::text::labels;
-use serde_json::json;
 
 use super::{
     confirm,
@@ -28,8 +27,9 @@ use crate::{
     failure::Failure,
     files,
     guest::ForGuest,
+    json,
     language::LanguageOption,
-    out::{CliOutput, FORMAT},
+    out::{CliOutput, json_text},
     review::import::TableArguments,
     session::{CliSession, ReviewContext},
 };
@@ -274,9 +274,11 @@ fn export_answers(
     let n = labels::count(questions.len(), "question", "questions");
     out.line(format!("{n} of “{}” are in {}", context.review.title, path.display()))?;
     let answered = questions.iter().filter(|it| answers.contains_key(&it.id)).count();
-    out.json(json!({
-        "file": path.display().to_string(), "questions": questions.len(), "answers": answered,
-    }))
+    out.json(json::AnswersExported {
+        file: path.display().to_string(),
+        questions: questions.len(),
+        answers: answered,
+    })
 }
 
 /// Returns the name of the guest or the user, whose answers a sheet contains.
@@ -324,7 +326,7 @@ fn write_sheet(
                 let headline = format!("A workbook can't hold this: {err}");
                 Failure::failed(headline, "Write it as .csv")
             })?,
-        SheetFormat::Json => return Ok(answers_json(context, questions, answers)),
+        SheetFormat::Json => return answers_json(context, questions, answers),
     };
     verify_sheet(context, &bytes, questions, answers)?;
     Ok(bytes)
@@ -334,13 +336,18 @@ fn answers_json(
     context: &ReviewContext,
     questions: &[&Node],
     answers: &BTreeMap<NodeId, Answer>,
-) -> Vec<u8> {
-    let question_json = |it: &&Node| json!({ "question": it.id, "title": context.framework.pack().in_english(&it.text), "answer": answers.get(&it.id) });
-    let json = json!({
-        "format": FORMAT, "review": context.review.id, "framework": context.framework.hash(),
-        "answers": questions.iter().map(question_json).collect::<Vec<_>>(),
+) -> Result<Vec<u8>, Failure> {
+    let rows = questions.iter().map(|it| json::ExportedAnswer {
+        question: &it.id,
+        title: context.framework.pack().in_english(&it.text),
+        answer: answers.get(&it.id),
     });
-    format!("{json:#}\n").into_bytes()
+    let json = json::AnswerFile {
+        review: context.review.id,
+        framework: context.framework.hash(),
+        answers: rows.collect(),
+    };
+    Ok(json_text(json)?.into_bytes())
 }
 
 /// Questions in a sheet.

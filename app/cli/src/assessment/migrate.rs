@@ -27,7 +27,6 @@ use muster_view::text::{
     labels,
     migration::{changed_rule_names, skip_reason},
 };
-use serde_json::{Value, json};
 
 use super::AssessmentArgument;
 use crate::{
@@ -38,6 +37,7 @@ use crate::{
         self,
         diff::{self, MatchCounts},
     },
+    json,
     out::CliOutput,
     review::SecrecyArguments,
     session::CliSession,
@@ -111,7 +111,7 @@ impl MigrateCommand {
         let assignments = plan.assignments(&open);
         let carried_over = plan.carried_over();
         plan.print_plan(&answers, &assignments, out)?;
-        let mut created = json!({ "assessment": null, "review": null });
+        let mut created = json::MigrationIds { assessment: None, review: None };
         if self.dry_run {
             out.note(tr!("bundles-nothing-changed"))?;
         } else {
@@ -124,19 +124,29 @@ impl MigrateCommand {
             let mut saved = saved.envelopes.into_iter().map(ReviewId::of_op);
             let review = saved.find_map(|it| after.workspace.reviews.get(&it)).map(AsRef::as_ref);
             plan.print_outcome(&after.workspace, next, review, out)?;
-            created = json!({ "assessment": next.id, "review": review.map(|it| it.id) });
+            created =
+                json::MigrationIds { assessment: Some(next.id), review: review.map(|it| it.id) };
         }
-        out.json(json!({
-            "from": framework::framework_json(plan.before), "to": framework::framework_json(&plan.after),
-            "counts": diff::counts_json(&diff::count_changes(&question_matches(&answers))),
-            "answers": answers.rows.iter().map(|it| it.answers).sum::<usize>(),
-            "offered": answers.rows.iter().map(|it| it.taken_over).sum::<usize>(),
-            "rows": answers.rows, "skipped_answers": answers.skipped_answers.iter().map(skipped_json).collect::<Vec<_>>(),
-            "rules_changed": changed_rule_names(plan.before, &plan.after),
-            "carried_over": { "settings": carried_over.settings.len(), "actions": carried_over.actions, "dropped_settings": carried_over.dropped_settings.len() },
-            "assigned": assignments.assigned, "dropped_assignments": assignments.gone,
-            "sealed": plan.last_review.is_some_and(Review::is_partial), "dry_run": self.dry_run, "created": created,
-        }))
+        out.json(json::Migration {
+            from: framework::framework_json(plan.before),
+            to: framework::framework_json(&plan.after),
+            counts: diff::counts_json(&diff::count_changes(&question_matches(&answers))),
+            answers: answers.rows.iter().map(|it| it.answers).sum::<usize>(),
+            offered: answers.rows.iter().map(|it| it.taken_over).sum::<usize>(),
+            rows: &answers.rows,
+            skipped_answers: answers.skipped_answers.iter().map(skipped_json).collect(),
+            rules_changed: changed_rule_names(plan.before, &plan.after),
+            carried_over: json::CarriedCounts {
+                settings: carried_over.settings.len(),
+                actions: carried_over.actions,
+                dropped_settings: carried_over.dropped_settings.len(),
+            },
+            assigned: &assignments.assigned,
+            dropped_assignments: &assignments.gone,
+            sealed: plan.last_review.is_some_and(Review::is_partial),
+            dry_run: self.dry_run,
+            created,
+        })
     }
 }
 
@@ -349,6 +359,11 @@ fn question_matches(answers: &AnswerMigration) -> Vec<versions::QuestionMatch> {
     answers.rows.iter().map(|it| it.found.clone()).collect()
 }
 
-fn skipped_json(it: &SkippedAnswer) -> Value {
-    json!({ "question": it.question, "member": it.member, "answer": it.answer, "reason": skip_reason(it.why) })
+fn skipped_json(it: &SkippedAnswer) -> json::UnmigratedAnswer<'_> {
+    json::UnmigratedAnswer {
+        question: &it.question,
+        member: it.member,
+        answer: &it.answer,
+        reason: skip_reason(it.why),
+    }
 }

@@ -13,9 +13,8 @@ use muster_model::{
     workspace::{Assessment, Review, ReviewState, Workspace},
 };
 use muster_view::text::labels;
-use serde_json::{Value, json};
 
-use crate::{UserConsent, failure::Failure, find, out::CliOutput, session::CliSession};
+use crate::{UserConsent, failure::Failure, find, json, out::CliOutput, session::CliSession};
 
 /// Limit the assessment to a baseline, or record numbers that were counted outside the questions
 ///
@@ -108,11 +107,7 @@ impl SetAssessment {
         let context =
             AssessmentContext::new(&synced.workspace, session, self.assessment.as_deref())?;
         print_settings(&context, out)?;
-        let mut json = settings_json(&context);
-        if let Value::Object(fields) = &mut json {
-            fields.insert("saved".to_owned(), json!(saved));
-        }
-        out.json(json)
+        out.json(json::AssessmentSettings { saved: Some(saved), ..settings_json(&context) })
     }
 
     fn parse_settings(&self, context: &AssessmentContext<'_>) -> Result<Vec<Setting>, Failure> {
@@ -220,29 +215,23 @@ fn baseline_title(framework: &Framework, name: &Name) -> String {
     }
 }
 
-fn settings_json(context: &AssessmentContext<'_>) -> Value {
+fn settings_json<'a>(context: &'a AssessmentContext<'_>) -> json::AssessmentSettings<'a> {
     let settings = context.settings();
-    let facts: serde_json::Map<String, Value> =
-        settings.facts.iter().map(|(id, it)| (id.to_string(), value_json(it))).collect();
-    json!({
-        "assessment": context.assessment.id,
-        "review": context.review.map(|it| it.id),
-        "baselines": settings.baselines(),
-        "baseline": settings.baselines.as_ref().map(value_json),
-        "baselines_known": context.framework.pack().baselines.keys().collect::<Vec<_>>(),
-        "facts": facts,
-        "facts_known": context.framework.fact_names(),
-        "targets": settings.targets.len(),
-    })
+    let facts = settings.facts.iter().map(|(id, it)| (id.clone(), value_json(it))).collect();
+    json::AssessmentSettings {
+        assessment: context.assessment.id,
+        review: context.review.map(|it| it.id),
+        baselines: settings.baselines(),
+        baseline: settings.baselines.as_ref().map(value_json),
+        baselines_known: context.framework.pack().baselines.keys().collect(),
+        facts,
+        facts_known: context.framework.fact_names(),
+        targets: settings.targets.len(),
+        saved: None,
+    }
 }
 
-/// Returns a setting as JSON. `since` is the review from which it applies.
-fn value_json<T: serde::Serialize>(setting: &EffectiveSetting<T>) -> Value {
-    let conflicting_values = setting.conflicting_values.iter();
-    let conflicting_values =
-        conflicting_values.map(|it| json!({ "value": it.value, "by": it.by, "at": it.at }));
-    json!({
-        "value": setting.now.value, "by": setting.now.by, "at": setting.now.at,
-        "since": setting.since, "conflicting_values": conflicting_values.collect::<Vec<_>>(),
-    })
+fn value_json<T: Clone>(setting: &EffectiveSetting<T>) -> json::SettingValue<T> {
+    let EffectiveSetting { now, conflicting_values, since } = setting.clone();
+    json::SettingValue { now, since, conflicting_values }
 }

@@ -13,10 +13,9 @@ use muster_model::{
 };
 use muster_view::text::{i18n::tr, labels, migration::changed_rule_names};
 use serde::Serialize;
-use serde_json::{Value, json};
 
 use super::{framework_json, title};
-use crate::{failure::Failure, out::CliOutput};
+use crate::{failure::Failure, json, out::CliOutput};
 
 /// Joins the short names of questions.
 pub(crate) fn question_names(framework: &Framework, ids: &[NodeId]) -> String {
@@ -63,6 +62,7 @@ pub(crate) fn describe_match(
 
 /// Number of matches with the same kind of change, and of their questions.
 #[derive(Debug, Clone, Copy, Default, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct MatchCounts {
     matches: usize,
     /// Questions in the earlier version.
@@ -141,17 +141,18 @@ pub(super) fn print_difference(
     if !rules.is_empty() {
         out.line(format!("\n{}", tr!("new-review-rules-changed", rules = rules.join(", "))))?;
     }
-    out.json(json!({
-        "before": framework_json(before), "after": framework_json(after), "counts": counts_json(&counts),
-        "matches": found, "rules_changed": rules,
-    }))
+    out.json(json::FrameworkDifference {
+        before: framework_json(before),
+        after: framework_json(after),
+        counts: counts_json(&counts),
+        matches: &found,
+        rules_changed: rules,
+    })
 }
 
-/// Returns the counts of all kinds of changes as JSON.
-pub(crate) fn counts_json(counts: &BTreeMap<QuestionChange, MatchCounts>) -> Value {
-    let entry = |change: QuestionChange| {
-        let count = counts.get(&change).copied().unwrap_or_default();
-        (change.change_name().to_owned(), json!(count))
-    };
-    Value::Object(QuestionChange::ALL.map(entry).into_iter().collect())
+/// Returns the counts of all kinds of changes, with zeros for those that don't occur.
+pub(crate) fn counts_json(
+    counts: &BTreeMap<QuestionChange, MatchCounts>,
+) -> BTreeMap<QuestionChange, MatchCounts> {
+    QuestionChange::ALL.map(|it| (it, counts.get(&it).copied().unwrap_or_default())).into()
 }

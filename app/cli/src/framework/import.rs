@@ -17,12 +17,11 @@ use muster_view::{
     library,
     text::{explain, i18n::tr, labels},
 };
-use serde_json::json;
 
 use super::{files, find_framework, framework_json, print_problems, same_version_note, title};
 use crate::{
     failure::Failure,
-    find,
+    find, json,
     out::{CliOutput, cut_to_width},
     session::CliSession,
 };
@@ -89,7 +88,7 @@ impl From<GroupsArgument> for GroupMode {
 
 fn parse_role(text: &str) -> Result<ColumnRole, String> {
     let to_message = |_err| format!("“{text}” is not a column role");
-    serde_json::from_value(json!(text.trim())).map_err(to_message)
+    serde_json::from_value(text.trim().into()).map_err(to_message)
 }
 
 impl ImportCommand {
@@ -143,16 +142,19 @@ impl ImportCommand {
         } else {
             Some(save_framework(session, framework, out)?)
         };
-        let counts = &found.counts;
-        out.json(json!({
-            "read_as": found.format, "nodes": counts.nodes, "assessable": counts.assessable,
-            "questions": counts.questions, "choices": counts.choices, "withdrawn": counts.withdrawn,
-            "groups": counts.groups, "kinds": counts.kinds, "copyright": found.copyright,
-            "skipped": found.skipped, "framework": framework_json(framework), "saved_to": saved_path,
-            "onto": with_wording.as_ref().map(|it| json!({
-                "matched": it.matched, "questions_without_text": it.questions_without_text, "unmatched_text_ids": it.unmatched_text_ids,
-            })),
-        }))
+        out.json(json::FrameworkImported {
+            read_as: found.format,
+            counts: &found.counts,
+            copyright: &found.copyright,
+            skipped: &found.skipped,
+            framework: framework_json(framework),
+            saved_to: saved_path.map(|it| it.display().to_string()),
+            onto: with_wording.as_ref().map(|it| json::AddedWording {
+                matched: it.matched,
+                questions_without_text: &it.questions_without_text,
+                unmatched_text_ids: &it.unmatched_text_ids,
+            }),
+        })
     }
 
     /// Saves the crosswalks of a file.
@@ -164,7 +166,7 @@ impl ImportCommand {
     ) -> Result<(), Failure> {
         let known = super::known_frameworks(Some(session));
         let folder = session.import_folder()?;
-        let (mut json, mut saved_paths) = (Vec::new(), Vec::new());
+        let (mut crosswalks, mut saved_paths) = (Vec::new(), Vec::new());
         for ImportedCrosswalk { crosswalk, skipped } in found {
             let ([from, to], n) = (crosswalk.names(), crosswalk.rows.len());
             let relations = labels::count(n, "relation", "relations");
@@ -175,10 +177,13 @@ impl ImportCommand {
                     out.note(format!("There is no framework {name} on this device yet."))?;
                 }
             }
-            json.push(json!({
-                "from": crosswalk.from, "to": crosswalk.to, "source": crosswalk.source,
-                "relations": n, "skipped": skipped,
-            }));
+            crosswalks.push(json::CrosswalkSummary {
+                from: &crosswalk.from,
+                to: &crosswalk.to,
+                source: &crosswalk.source,
+                relations: n,
+                skipped,
+            });
             if !self.dry_run {
                 let path = library::save_crosswalk(&folder, crosswalk);
                 saved_paths.push(path.map_err(|err| Failure::file("written", &folder, &err))?);
@@ -190,7 +195,10 @@ impl ImportCommand {
             out.line("Kept on this device")?;
             out.note("`muster result --as FRAMEWORK` uses it.")?;
         }
-        out.json(json!({ "crosswalks": json, "saved_to": saved_paths }))
+        out.json(json::CrosswalksImported {
+            crosswalks,
+            saved_to: saved_paths.iter().map(|it| it.display().to_string()).collect(),
+        })
     }
 }
 
@@ -346,5 +354,5 @@ fn print_preview(found: &ListPreview, out: &mut CliOutput) -> Result<(), Failure
     }
     let roles: Vec<String> = found.roles.iter().map(role_name).collect();
     out.note(format!("To read it otherwise: --columns {}", roles.join(",")))?;
-    out.json(json!({ "preview": found }))
+    out.json(json::ImportPreview { preview: found })
 }

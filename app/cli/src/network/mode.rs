@@ -8,9 +8,8 @@ use muster_sync::{
 };
 use muster_system::input_files::decode_text;
 use muster_view::text::{advice, network_mode};
-use serde_json::json;
 
-use crate::{UserConsent, failure::Failure, files, out::CliOutput, session::CliSession};
+use crate::{UserConsent, failure::Failure, files, json, out::CliOutput, session::CliSession};
 
 /// Maximum length of a token or of the address of a proxy, in bytes.
 const MAX_TOKEN: u64 = 4096;
@@ -157,7 +156,7 @@ fn show_proxy(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> 
             "Relays are reached through the system's proxy, if HTTPS_PROXY names one".to_owned()
         }
     })?;
-    out.json(json!({ "proxy": proxy }))
+    out.json(json::ProxySetting { proxy })
 }
 
 async fn set_mode(
@@ -213,8 +212,6 @@ fn show_mode(
         }
         out.note(network_mode::relay_learns())?;
     }
-    let relay = relay.map(|it| json!({ "url": it.url, "has_token": it.token.is_some() }));
-    out.json(json!({
-        "workspace": workspace, "mode": mode, "relay": relay, "relays": used_relays, "proxy": proxy,
-    }))
+    let relay = relay.map(|it| json::RelaySetting { url: &it.url, has_token: it.token.is_some() });
+    out.json(json::NetworkSetting { workspace, mode, relay, relays: used_relays, proxy })
 }

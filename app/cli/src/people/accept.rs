@@ -20,12 +20,12 @@ use muster_view::{
     file_kind::FileKind,
     text::{folder::shared_folder, i18n::tr, news},
 };
-use serde_json::json;
 
 use super::{
     super::{failure::Failure, files, find, out::CliOutput, session::CliSession},
     describe_request, warn_of_namesakes,
 };
+use crate::json;
 
 /// Admit a person who asks to join
 ///
@@ -95,7 +95,12 @@ impl AcceptCommand {
         ))?;
         print_admission_notes(session, workspace.id, &device, out)?;
         let words = ticket::verification_words(workspace.id, &device);
-        out.json(json!({ "accepted": device, "name": name, "verification_words": words }))
+        out.json(json::RequestAccepted {
+            accepted: Some(device),
+            name,
+            verification_words: &words,
+            file: None,
+        })
     }
 
     /// Answers a request file with a bundle. Without `--yes`, it is admitted only if its ticket needs no approval.
@@ -122,7 +127,12 @@ impl AcceptCommand {
         let JoinFile { workspace, device, name, bytes } = answer;
         let words = ticket::verification_words(workspace, &device);
         let Some(bundle) = bytes else {
-            out.json(json!({ "accepted": null, "name": name, "verification_words": words }))?;
+            out.json(json::RequestAccepted {
+                accepted: None,
+                name: &name,
+                verification_words: &words,
+                file: None,
+            })?;
             let node_state = session.node_state();
             let joined = node_state.workspaces.get(&workspace).map(|it| &it.workspace);
             // The description ends with the words that the device has to show. The remedy refers to them.
@@ -135,9 +145,12 @@ impl AcceptCommand {
         let file = path.display();
         out.line(format!("{name} is in. Send them {file}: only their device can open it"))?;
         print_admission_notes(session, workspace, &device, out)?;
-        out.json(
-            json!({ "accepted": device, "name": name, "verification_words": words, "file": path }),
-        )
+        out.json(json::RequestAccepted {
+            accepted: Some(device),
+            name: &name,
+            verification_words: &words,
+            file: Some(file.to_string()),
+        })
     }
 }
 

@@ -20,7 +20,6 @@ use muster_view::text::{
     i18n::tr,
     labels,
 };
-use serde_json::{Value, json};
 
 use super::super::{
     UserConsent,
@@ -32,6 +31,7 @@ use super::super::{
     session::CliSession,
     workspace::NewCode,
 };
+use crate::json;
 
 /// Makes the user an owner with the recovery code, and opens what is sealed for the code.
 pub(super) async fn recover_ownership(
@@ -50,7 +50,11 @@ pub(super) async fn recover_ownership(
     workspace.may(Permission::UseRecoveryCode)?;
     session.node().recover(workspace.id, code.read(out)?).await?;
     out.line(format!("You are an owner of “{}” on this device", workspace.name))?;
-    out.json(json!({ "workspace": workspace.id, "member": workspace.me, "role": Role::Owner }))
+    out.json(json::OwnershipRecovered {
+        workspace: workspace.id,
+        member: workspace.me,
+        role: Role::Owner,
+    })
 }
 
 /// Approves a device that another member admitted for the user, or that presented a replaced recovery code.
@@ -64,14 +68,17 @@ pub(super) async fn approve_device(
     let device = find::device_to_approve(&synced.workspace, which)?;
     session.commit(&synced.workspace, &ApproveDevice(device.id), consent).await?;
     out.line(format!("“{}” is approved", device.name))?;
-    out.json(json!({ "approved": device.id, "name": device.name }))
+    out.json(json::DeviceApproved { approved: device.id, name: &device.name })
 }
 
-/// Prints `json`, and before it the `new_code`, if the edit replaced the recovery code.
-fn finish_edit(new_code: Option<String>, json: Value, out: &mut CliOutput) -> Result<(), Failure> {
-    let Some(text) = new_code else { return out.json(json) };
+/// Prints and returns the `new_code`, if the edit replaced the recovery code.
+fn print_new_code(
+    new_code: Option<String>,
+    out: &mut CliOutput,
+) -> Result<Option<String>, Failure> {
+    let Some(text) = new_code else { return Ok(None) };
     out.line("Copies made earlier, such as bundles, still need the old recovery code.")?;
-    NewCode { text, file: None }.print(json, out)
+    NewCode { text, file: None }.print(out)
 }
 
 /// Changes the role of a member.
@@ -88,7 +95,8 @@ pub(super) async fn set_role(
     let committed = session.commit(&synced.workspace, &intent, consent).await?;
     out.line(format!("{} is {} from now on", member.name, labels::role_within(role)))?;
     out.note(tr!("people-role-follows"))?;
-    finish_edit(committed.recovery_code, json!({ "member": member.id, "role": role }), out)
+    let recovery = print_new_code(committed.recovery_code, out)?;
+    out.json(json::RoleSet { member: member.id, role, recovery })
 }
 
 /// Syncs with all reachable devices before a removal. Returns a warning if the sync failed or didn't finish.
@@ -156,21 +164,17 @@ pub(super) async fn remove_member(
     if !is_me && !member.guest && member.removed.is_none() {
         note_folder_access(&synced, name, out)?;
     }
+    let mut excluded_from = None;
     if intent == RemoveMember::WithAnswers(id) {
-        let reviews: Vec<_> =
-            workspace.reviews_to_exclude_from(id).iter().map(|it| it.id).collect();
-        return finish_edit(
-            new_code,
-            json!({ "removed": id, "name": name, "excluded_from": reviews }),
-            out,
-        );
-    }
-    if workspace.may(Permission::ExcludeAnswers(id)).is_ok() {
+        excluded_from =
+            Some(workspace.reviews_to_exclude_from(id).iter().map(|it| it.id).collect());
+    } else if workspace.may(Permission::ExcludeAnswers(id)).is_ok() {
         out.note(format!(
             "`muster members remove \"{name}\" --with-answers` takes their answers out."
         ))?;
     }
-    finish_edit(new_code, json!({ "removed": id, "name": name }), out)
+    let recovery = print_new_code(new_code, out)?;
+    out.json(json::MemberRemoved { removed: id, name, excluded_from, recovery })
 }
 
 /// Revokes a device.
@@ -197,7 +201,7 @@ pub(super) async fn revoke_device(
     if session.synced_workspace()?.workspace.leaves_new_key_to_others() {
         out.note("A facilitator's device makes a new key as soon as it receives this: sync soon.")?;
     }
-    out.json(json!({ "revoked": card.device, "member": member.id, "name": name }))
+    out.json(json::DeviceRevoked { revoked: card.device, member: member.id, name })
 }
 
 /// Renews a revoked invitation. Its tickets are valid again.
@@ -220,7 +224,7 @@ pub(super) async fn renew_invite(
     out.note(
         "Whoever has the invitation can use it. If you don't know who that is, make a new one.",
     )?;
-    out.json(json!({ "renewed": id, "uses_left": invite.uses_left, "expires": expires }))
+    out.json(json::InvitationRenewed { renewed: id, uses_left: invite.uses_left, expires })
 }
 
 /// Creates a ticket for a member who lost all their devices, or for a guest who begins to use Muster.
@@ -257,5 +261,5 @@ pub(super) async fn reinvite_member(
         out.note(explain_route(&ticket, ""))?;
     }
     tell_other_hosts(session, &ticket, out).await?;
-    out.json(json!({ "ticket": text, "member": id }))
+    out.json(json::MemberReinvited { ticket: &text, member: id })
 }

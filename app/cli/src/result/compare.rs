@@ -13,12 +13,11 @@ use muster_view::{
     },
     text::{i18n::tr, result_json::comparison_json},
 };
-use serde_json::json;
 
 use super::print::tier_name;
 use crate::{
     failure::Failure,
-    find,
+    find, json,
     out::CliOutput,
     session::{CliSession, ask_to_read_early},
 };
@@ -55,8 +54,13 @@ impl CompareCommand {
             }
         }
         print_comparison(&ComparisonPage::new(&pair), out)?;
-        let comparison = comparison_json(&pair.compare());
-        out.json(json!({ "before": earlier.id, "after": later.id, "comparison": comparison, "causes": pair.causes() }))
+        let comparison = pair.compare();
+        out.json(json::ReviewsCompared {
+            before: earlier.id,
+            after: later.id,
+            comparison: comparison_json(&comparison),
+            causes: pair.causes(),
+        })
     }
 
     /// Returns the earlier and the later review: as named, or else those that the window compares first.

@@ -30,7 +30,8 @@ const MAX_NAMED: usize = 4;
 
 /// Output of `muster result --as FRAMEWORK --json`.
 #[derive(Serialize)]
-struct ReadingJson<'a> {
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ReadingJson<'a> {
     review: ReviewJson<'a>,
     framework: FrameworkJson<'a>,
     sealed: bool,

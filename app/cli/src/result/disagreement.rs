@@ -13,10 +13,10 @@ use muster_view::{
     },
     text::{i18n::tr, labels},
 };
-use serde_json::{Value, json};
 
 use crate::{
     failure::Failure,
+    json,
     out::CliOutput,
     session::{CliSession, ReviewContext},
 };
@@ -76,11 +76,15 @@ impl DisagreementCommand {
         if context.review.sealed {
             out.line("Sealed answers are not among these.")?;
         }
-        let json: Vec<Value> = rows.iter().map(|it| disagreement_json(&context, it)).collect();
-        out.json(json!({
-            "review": context.review.id, "sealed": context.review.sealed, "disagreements": json,
-            "group_differences": differences, "leanings": leanings, "conflicts": conflicts_json(&context),
-        }))
+        let disagreements: Vec<_> = rows.iter().map(|it| disagreement_json(&context, it)).collect();
+        out.json(json::DisagreementList {
+            review: context.review.id,
+            sealed: context.review.sealed,
+            disagreements,
+            group_differences: differences,
+            leanings,
+            conflicts: conflicts_json(&context),
+        })
     }
 }
 
@@ -216,62 +220,74 @@ fn print_group_difference(
     Ok(())
 }
 
-fn disagreement_json(context: &ReviewContext, row: &Disagreement) -> Value {
+fn disagreement_json<'a>(
+    context: &'a ReviewContext,
+    row: &'a Disagreement,
+) -> json::DisputedQuestion<'a> {
     let scale = context.framework.node(&row.question).and_then(|it| context.framework.scale_of(it));
     let level = |option: &OptionId| scale.and_then(|it| it.level_number(option));
-    let choices: Vec<Value> = row
+    let choices: Vec<_> = row
         .choices
         .iter()
         .map(|it| {
             let lane = context.review.lanes.get(&it.member);
             let answer_state = lane.and_then(|lane| lane.counted.get(&row.question));
             let recording = answer_state.and_then(|it| it.now.answer.as_ref()?.recording);
-            json!({
-                "member": it.member, "name": labels::lane_name(context.workspace(), &context.review, it.member),
-                "option": it.option, "level": level(&it.option), "value": it.value,
-                "recording": recording,
-            })
+            json::ChosenLevel {
+                member: it.member,
+                name: labels::lane_name(context.workspace(), &context.review, it.member),
+                option: &it.option,
+                level: level(&it.option),
+                value: it.value.as_ref(),
+                recording,
+            }
         })
         .collect();
     let missing =
         participation::without_answer(context.workspace(), &context.review, &row.question);
-    let without_answer: Vec<Value> =
-        missing.iter().map(|it| json!({ "member": it.id, "name": it.name })).collect();
-    let mut json = json!({
-        "question": row.question, "dimension": row.dimension, "n": row.n, "median": row.median,
-        "range": row.range, "iqr": row.iqr, "splits_tier": row.splits_tier, "unsure": row.unsure,
-        "choices": choices, "without_answer": without_answer,
-    });
-    let without_level: Vec<Value> = answers_without_level(context, row)
+    let without_answer: Vec<_> =
+        missing.iter().map(|it| json::NamedMember { member: it.id, name: &it.name }).collect();
+    let without_level: Vec<_> = answers_without_level(context, row)
         .into_iter()
-        .map(|(member, answer)| {
-            json!({
-                "member": member, "name": labels::lane_name(context.workspace(), &context.review, member),
-                "value": answer.value, "note": answer.note, "recording": answer.recording,
-            })
+        .map(|(member, answer)| json::AnswerWithoutLevel {
+            member,
+            name: labels::lane_name(context.workspace(), &context.review, member),
+            value: &answer.value,
+            note: &answer.note,
+            recording: answer.recording,
         })
         .collect();
-    if let (false, Some(fields)) = (without_level.is_empty(), json.as_object_mut()) {
-        fields.insert("not_applicable".to_owned(), row.not_applicable.into());
-        fields.insert("without_level".to_owned(), without_level.into());
+    let (settled, left_open) = match group_outcome(context, row) {
+        Some(GroupOutcome::Settled(value)) => (Some(value), false),
+        Some(GroupOutcome::LeftOpen) => (None, true),
+        None => (None, false),
+    };
+    json::DisputedQuestion {
+        question: &row.question,
+        dimension: &row.dimension,
+        n: row.n,
+        median: row.median.as_ref(),
+        range: row.range.as_ref(),
+        iqr: row.iqr.as_ref(),
+        splits_tier: row.splits_tier,
+        unsure: row.unsure,
+        choices,
+        without_answer,
+        not_applicable: (!without_level.is_empty()).then_some(row.not_applicable),
+        without_level,
+        settled,
+        left_open,
     }
-    if let (Some(outcome), Some(fields)) = (group_outcome(context, row), json.as_object_mut()) {
-        match outcome {
-            GroupOutcome::Settled(value) => fields.insert("settled".to_owned(), value.into()),
-            GroupOutcome::LeftOpen => fields.insert("left_open".to_owned(), true.into()),
-        };
-    }
-    json
 }
 
 /// Returns the questions to which two devices of the same person gave different answers.
-fn conflicts_json(context: &ReviewContext) -> Vec<Value> {
+fn conflicts_json(context: &ReviewContext) -> Vec<json::MemberConflicts<'_>> {
     let mut all = Vec::new();
     for lane in context.review.lanes.values() {
         let conflicts = lane.counted.iter().filter(|(_, it)| AnswerState::is_conflict(it));
         let questions: Vec<&NodeId> = conflicts.map(|(id, _)| id).collect();
         if !questions.is_empty() {
-            all.push(json!({ "member": lane.member, "questions": questions }));
+            all.push(json::MemberConflicts { member: lane.member, questions });
         }
     }
     all

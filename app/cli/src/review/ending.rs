@@ -7,11 +7,11 @@ use muster_model::{
     workspace::ReviewState,
 };
 use muster_view::text::{i18n::tr, labels};
-use serde_json::json;
 
 use crate::{
     UserConsent,
     failure::Failure,
+    json,
     out::CliOutput,
     session::{CliSession, ReviewContext},
 };
@@ -44,9 +44,12 @@ pub(super) async fn reveal_review(
     crate::check::note_new_checks(session, &context, out)?;
     let missing = member_names(&context, context.workspace().awaited_members(review));
     let with_conflicts = member_names(&context, review.members_with_conflicts());
-    out.json(json!({
-        "review": context.review.id, "state": "revealed", "missing": missing, "with_conflicts": with_conflicts,
-    }))
+    out.json(json::CollectingEnded {
+        review: context.review.id,
+        state: ReviewState::Revealed,
+        missing,
+        with_conflicts: Some(with_conflicts),
+    })
 }
 
 /// Ends a review, so that its result doesn't change any more.
@@ -66,7 +69,12 @@ pub(super) async fn close_review(
     if review.is_secret() {
         out.line("Its answers stay sealed: `muster review end-collecting` still lets everybody read what was sent")?;
     }
-    out.json(json!({ "review": context.review.id, "state": "closed", "missing": missing }))
+    out.json(json::CollectingEnded {
+        review: context.review.id,
+        state: ReviewState::Closed,
+        missing,
+        with_conflicts: None,
+    })
 }
 
 /// Signs the result and closes the review.
@@ -90,9 +98,11 @@ pub(super) async fn finish_review(
     } else {
         out.line(tr!("results-finish-result-moved"))?;
     }
-    out.json(
-        json!({ "review": review.id, "state": review.state, "fingerprint": review.fingerprint }),
-    )
+    out.json(json::ReviewFinished {
+        review: review.id,
+        state: review.state,
+        fingerprint: &review.fingerprint,
+    })
 }
 
 fn member_names(context: &ReviewContext, members: Vec<MemberId>) -> Vec<String> {

@@ -7,12 +7,11 @@ use muster_model::{
     workspace::{ReviewState, amendments::LateRemedy},
 };
 use muster_view::text::{labels, late, remarks};
-use serde_json::json;
 
 use crate::{
     UserConsent,
     failure::Failure,
-    find,
+    find, json,
     out::CliOutput,
     session::{CliSession, ReviewContext},
 };
@@ -36,7 +35,7 @@ pub(super) async fn accept_late(
         out.line(sentence)?;
     }
     out.line(format!("They count in “{}” now, and reports say that they were late", review.title))?;
-    out.json(json!({ "review": review.id, "amendment": amendment }))
+    out.json(json::LateAccepted { review: review.id, amendment })
 }
 
 /// Says how the late answers of `member` can still count, with the command; `None` if there are none, or they can't.

@@ -27,6 +27,7 @@ use muster_model::{
     time::Date,
     workspace::{Review, Workspace},
 };
+use schemars::JsonSchema;
 use serde::Serialize;
 
 pub(crate) use self::scores::format_score;
@@ -52,7 +53,7 @@ pub fn is_short_title(title: &str) -> bool {
 }
 
 /// A result in the order in which it is read. Texts and lists are empty where there is nothing to say.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, JsonSchema)]
 pub struct Brief {
     /// The result in a sentence, without a full stop.
     pub headline: Statement,
@@ -101,7 +102,7 @@ pub struct Brief {
 }
 
 /// The summary of a result.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct BriefSummary {
     /// Empty if a facilitator hid it.
     pub text: String,

@@ -10,7 +10,8 @@ use muster_model::{
     workspace::{Review, Workspace},
 };
 use muster_system::local_time;
-use serde::{Serialize, Serializer};
+use schemars::JsonSchema;
+use serde::Serialize;
 
 use crate::text::{i18n::tr, labels, marked_devices};
 
@@ -36,24 +37,20 @@ pub struct SignOffRow {
 }
 
 /// State of one member's signature.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
 pub enum SignOffRowState {
     /// Asked to sign, and has not signed yet.
     Asked,
     /// Signed, and the result is unchanged since.
     Signed,
     /// Signed, and the result has changed since.
+    #[serde(rename = "changed-since")]
     Changed,
     /// Signed, and this device lacks data to verify the signature.
     Unchecked,
     /// Signed, and the signature doesn't match the signed result.
     Broken,
-}
-
-impl Serialize for SignOffRowState {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(self.json_name())
-    }
 }
 
 impl SignOffRowState {
@@ -63,18 +60,6 @@ impl SignOffRowState {
             SignatureStatus::Holds => Self::Signed,
             SignatureStatus::Unchecked(_) => Self::Unchecked,
             SignatureStatus::Broken(_) => Self::Broken,
-        }
-    }
-
-    /// Returns the name of the state in JSON.
-    fn json_name(self) -> &'static str {
-        // Not translated: values for scripts.
-        match self {
-            Self::Asked => "asked",
-            Self::Signed => "signed",
-            Self::Changed => "changed-since",
-            Self::Unchecked => "unchecked",
-            Self::Broken => "broken",
         }
     }
 }

@@ -13,6 +13,7 @@ use muster_model::{
     scoring::{Exact, ReviewOutcome, Tier},
     time::Date,
 };
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{
@@ -22,7 +23,7 @@ use super::{
 use crate::text::{i18n::tr, labels};
 
 /// A question that is rated otherwise than last time.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct MovedSubject {
     pub question: NodeId,
     /// Its reference and short title.
@@ -34,7 +35,7 @@ pub struct MovedSubject {
 }
 
 /// The overall result of one review, as a point of the trend.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, JsonSchema)]
 pub struct TrendPoint {
     pub review: String,
     pub as_of: Date,

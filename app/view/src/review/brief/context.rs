@@ -10,6 +10,7 @@ use muster_model::{
     scoring::{Exact, QuestionValue, ReviewOutcome},
     workspace::Review,
 };
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{BriefSource, ScoredReview, findings};
@@ -19,7 +20,7 @@ use crate::{
 };
 
 /// A barrier that applies.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct BarrierText {
     pub title: String,
     /// The questions that show it, each with its level.
@@ -28,7 +29,7 @@ pub struct BarrierText {
 }
 
 /// The answers to an open question.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct FeaturedAnswers {
     /// Short title of the question.
     pub title: String,
@@ -39,7 +40,7 @@ pub struct FeaturedAnswers {
 }
 
 /// Published figures on one subject, beside the own answer.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct PeerComparison {
     /// Short title of the question or dimension.
     pub subject: String,

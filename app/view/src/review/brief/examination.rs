@@ -13,13 +13,14 @@ use muster_model::{
     time::Date,
     workspace::{Review, Workspace},
 };
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{BriefSource, ScoredReview, Statement};
 use crate::text::{i18n::tr, labels};
 
 /// A check in words.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct BriefCheck {
     pub question: NodeId,
     /// Reference and short title of the question.

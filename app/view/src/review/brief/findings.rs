@@ -12,6 +12,7 @@ use muster_model::{
     plan::{Action, ActionEntry, ActionOrigin, AddressedFinding, Grade, MAX_TITLE},
     scoring::{QuestionValue, explanation::ValueNote},
 };
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{BriefCheck, BriefSource, ScoredReview, is_short_title, roadmap};
@@ -21,7 +22,7 @@ use crate::text::{i18n::tr, labels};
 const MAX_STRENGTHS: usize = 3;
 
 /// A finding in words. Texts are empty where there is nothing to say.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct BriefFinding {
     /// Key under which a change of it is stored.
     pub id: Name,
@@ -117,7 +118,7 @@ fn with_full_stop(text: &str) -> String {
 }
 
 /// A subject that works. It is displayed with its level.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct Strength {
     pub question: NodeId,
     /// The facilitator's wording, or else the short title of the question.
@@ -159,7 +160,7 @@ fn step_entries(subject: &str, next_step: &str, severity: Severity) -> Vec<Actio
 const MAX_ACTION_TITLE: usize = 120;
 
 /// A gap with the advice for its next step.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct GapAdvice {
     pub question: NodeId,
     /// Reference and short title of the question.

@@ -10,13 +10,14 @@ use muster_model::{
     time::Date,
     workspace::{Review, Workspace},
 };
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{BriefSource, Statement};
 use crate::text::{i18n::tr, labels};
 
 /// The plan in brief.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct Roadmap {
     /// Overdue actions, then each quarter, then those without a date.
     pub periods: Vec<RoadmapPeriod>,
@@ -39,7 +40,7 @@ impl Roadmap {
 }
 
 /// Open actions that are due in the same period.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct RoadmapPeriod {
     pub title: String,
     /// Title and owner of each action, those of the most severe findings first.

@@ -7,6 +7,7 @@ use muster_model::{
     scoring::{Exact, FigureLimits, MeasureOutcome, ReviewOutcome},
     setting::TargetLevel,
 };
+use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{BriefSource, ScoredReview, Statement, headline};
@@ -24,7 +25,7 @@ pub(super) const MAX_DIGITS: u32 = 6;
 const WIDE_RANGE: i64 = 15;
 
 /// Scores on one scale.
-#[derive(Debug, Clone, Default, PartialEq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, JsonSchema)]
 pub struct ScoreTable {
     pub title: String,
     /// In the order of the framework.
@@ -38,7 +39,7 @@ pub struct ScoreTable {
 }
 
 /// The scores of a dimension or group. A text is empty where there is no value.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, JsonSchema)]
 pub struct ScoreRow {
     #[serde(skip)]
     pub id: NodeId,

@@ -9,6 +9,7 @@ use muster_model::{
     compare::{causes::Cause, retrospect::ActionTally},
     time::Date,
 };
+use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
 use super::change::cause_label;
@@ -49,7 +50,8 @@ pub struct Essentials {
 /// A sentence about a result. It is displayed and serialised as text in the current language.
 ///
 /// Scores are texts as they are printed, tiers are names, and `last` is the title of the previous review.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, JsonSchema)]
+#[schemars(with = "String")]
 pub enum Statement {
     /// The `result` in the framework's words, with all that qualifies it.
     Headline {

@@ -1,0 +1,330 @@
+//! JSON of the commands for disagreements, decisions, conflicts and their history.
+
+use muster_model::{
+    answer::{Answer, AnswerValue, Recording},
+    checks::CheckReason,
+    disagreement::GroupPerception,
+    edit::Agreement,
+    ids::{
+        ActionId, AssessmentId, DeviceId, EditId, EnvelopeId, MemberId, NodeId, OptionId, ReviewId,
+    },
+    plan::ActionField,
+    scoring::Exact,
+    time::Timestamp,
+    workspace::{conflict::FixedConflict, decisions::AgreementStatus},
+};
+use muster_view::review::brief::BriefCheck;
+use serde::Serialize;
+
+/// The group's decision on a question.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct AgreementSaved<'a> {
+    pub question: &'a NodeId,
+    /// Null if it was withdrawn.
+    pub agreed: Option<Agreement>,
+    /// Envelopes that were written.
+    pub saved: &'a [EnvelopeId],
+}
+
+/// A new comment on a question.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct CommentSaved<'a> {
+    pub question: &'a NodeId,
+    pub text: &'a str,
+    /// Envelopes that were written.
+    pub saved: &'a [EnvelopeId],
+}
+
+/// A comment with its author.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct Comment<'a> {
+    pub by: Option<MemberId>,
+    pub name: String,
+    pub at: Timestamp,
+    pub text: &'a str,
+}
+
+/// The comments on a question.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct CommentList<'a> {
+    pub question: &'a NodeId,
+    pub comments: Vec<Comment<'a>>,
+}
+
+/// A question that is worth a check.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct SuggestedCheck<'a> {
+    pub question: &'a NodeId,
+    pub reason: CheckReason,
+}
+
+/// The facilitators' own ratings.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct CheckList<'a> {
+    pub checks: Vec<BriefCheck>,
+    pub suggested: Vec<SuggestedCheck<'a>>,
+}
+
+/// Values that were written concurrently.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(tag = "kind", rename_all = "kebab-case")]
+pub(crate) enum ListedConflict<'a> {
+    Answer(AnswerConflict<'a>),
+    Agreed(AnswerConflict<'a>),
+    Action(FieldConflict<'a>),
+}
+
+/// All conflicts.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ConflictList<'a> {
+    pub conflicts: Vec<ListedConflict<'a>>,
+    /// Conflicts in answers that are still secret.
+    pub hidden_until_reveal: Vec<(ReviewId, MemberId)>,
+    /// Conflicts that can no longer be settled.
+    pub frozen_by_reveal: Vec<FixedConflict>,
+}
+
+/// One of the values of a field, in words.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct RivalField {
+    /// Number for `conflicts keep`, from 1.
+    pub number: usize,
+    pub by: Option<MemberId>,
+    pub name: Option<String>,
+    pub at: Timestamp,
+    pub value: String,
+}
+
+/// A field of an action with several values.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct FieldConflict<'a> {
+    pub assessment: AssessmentId,
+    pub action: ActionId,
+    pub title: &'a str,
+    pub field: ActionField,
+    pub can_resolve: bool,
+    pub values: Vec<RivalField>,
+}
+
+/// A settled conflict in an action.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct FieldKept<'a> {
+    pub action: ActionId,
+    pub field: ActionField,
+    /// Number of the value, from 1.
+    pub kept: usize,
+    /// Envelopes that were written.
+    pub saved: &'a [EnvelopeId],
+}
+
+/// A settled conflict in an answer.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct AnswerKept<'a> {
+    pub question: &'a NodeId,
+    /// Number of the value, from 1.
+    pub kept: usize,
+    /// Envelopes that were written.
+    pub saved: &'a [EnvelopeId],
+}
+
+/// One of the values of an answer.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct RivalAnswer<'a> {
+    /// Number for `conflicts keep`, from 1.
+    pub number: usize,
+    pub by: Option<MemberId>,
+    pub name: Option<String>,
+    pub device: Option<DeviceId>,
+    pub device_name: Option<&'a str>,
+    pub at: Timestamp,
+    #[serde(flatten)]
+    pub content: RivalContent<'a>,
+}
+
+/// A person's or the group's answer with several values.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct AnswerConflict<'a> {
+    pub review: ReviewId,
+    pub question: &'a NodeId,
+    pub member: Option<MemberId>,
+    pub can_resolve: bool,
+    pub values: Vec<RivalAnswer<'a>>,
+}
+
+/// An answer, or null if it was taken back.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum RivalContent<'a> {
+    Answer(Option<&'a Answer>),
+    Agreed(Option<&'a Agreement>),
+}
+
+/// A line of the history.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(untagged)]
+pub(crate) enum HistoryEntry<'a> {
+    Agreement {
+        #[serde(flatten)]
+        version: AgreementVersion<'a>,
+        review: ReviewId,
+        question: &'a NodeId,
+        text: String,
+        reject_reason: (),
+    },
+    Event {
+        at: Timestamp,
+        by: Option<MemberId>,
+        name: String,
+        text: String,
+        /// Reason why it had no effect.
+        reject_reason: Option<&'static str>,
+    },
+}
+
+/// Events and agreed answers, oldest first.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct History<'a> {
+    pub events: Vec<HistoryEntry<'a>>,
+}
+
+/// An agreed answer that was recorded or withdrawn.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct AgreementVersion<'a> {
+    pub at: Timestamp,
+    pub by: Option<MemberId>,
+    pub name: String,
+    pub agreed: Option<&'a Agreement>,
+    pub replaced: &'a [Option<Agreement>],
+    pub status: AgreementStatus,
+}
+
+/// An answer that was given or taken back.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct HistoricAnswer<'a> {
+    pub at: Timestamp,
+    pub device: Option<DeviceId>,
+    pub answer: Option<&'a Answer>,
+    pub change: EditId,
+    /// Whether it counts in the result.
+    pub counts: bool,
+    pub late: bool,
+    /// Origin of the device, if its member hasn't approved it.
+    pub marked_device: Option<String>,
+}
+
+/// One member's answers to a question.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct MemberHistory<'a> {
+    pub member: MemberId,
+    pub name: String,
+    pub values: Vec<HistoricAnswer<'a>>,
+}
+
+/// All answers to a question over time.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct AnswerHistory<'a> {
+    pub question: &'a NodeId,
+    pub members: Vec<MemberHistory<'a>>,
+    pub agreed: Vec<AgreementVersion<'a>>,
+}
+
+/// The questions that people answer differently.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct DisagreementList<'a> {
+    pub review: ReviewId,
+    /// Whether this device can't read some answers.
+    pub sealed: bool,
+    pub disagreements: Vec<DisputedQuestion<'a>>,
+    pub group_differences: Vec<GroupPerception>,
+    pub leanings: Vec<String>,
+    pub conflicts: Vec<MemberConflicts<'a>>,
+}
+
+/// One person's level.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ChosenLevel<'a> {
+    pub member: MemberId,
+    pub name: String,
+    pub option: &'a OptionId,
+    pub level: Option<usize>,
+    pub value: Option<&'a Exact>,
+    pub recording: Option<Recording>,
+}
+
+/// A member with their name.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct NamedMember<'a> {
+    pub member: MemberId,
+    pub name: &'a str,
+}
+
+/// One person's answer that is no level.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct AnswerWithoutLevel<'a> {
+    pub member: MemberId,
+    pub name: String,
+    pub value: &'a AnswerValue,
+    pub note: &'a str,
+    pub recording: Option<Recording>,
+}
+
+/// The spread of the answers to a question.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct DisputedQuestion<'a> {
+    pub question: &'a NodeId,
+    pub dimension: &'a NodeId,
+    pub n: usize,
+    pub median: Option<&'a Exact>,
+    pub range: Option<&'a (Exact, Exact)>,
+    /// Interquartile range.
+    pub iqr: Option<&'a Exact>,
+    /// Whether the difference decides a tier.
+    pub splits_tier: bool,
+    /// Number of people who don't know.
+    pub unsure: usize,
+    pub choices: Vec<ChosenLevel<'a>>,
+    pub without_answer: Vec<NamedMember<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub not_applicable: Option<usize>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub without_level: Vec<AnswerWithoutLevel<'a>>,
+    /// The outcome in words, if it is settled.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub settled: Option<String>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub left_open: bool,
+}
+
+/// Questions that two devices of a member answered differently.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct MemberConflicts<'a> {
+    pub member: MemberId,
+    pub questions: Vec<&'a NodeId>,
+}

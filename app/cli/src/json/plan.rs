@@ -1,0 +1,264 @@
+//! JSON of the commands for targets, actions and exercises.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use muster_model::{
+    gaps::Grade,
+    ids::{ActionId, EnvelopeId, MemberId, NodeId, ReviewId},
+    plan::{ActionAssignee, ActionComment, ActionField, ActionOrigin},
+    setting::TargetLevel,
+    time::{Date, Timestamp},
+};
+use muster_view::{
+    review::brief::GapAdvice,
+    text::result_json::GapsJson,
+    use_case::{Outcome, add_action::ActionAdded},
+};
+use serde::Serialize;
+
+/// An action or exercise that was written to.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct PlanItemSaved<'a> {
+    pub id: ActionId,
+    /// Envelopes that were written.
+    pub saved: &'a [EnvelopeId],
+}
+
+/// An action after a change.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ActionSaved<'a> {
+    pub id: ActionId,
+    /// Null if it was removed.
+    pub action: Option<ActionDetails<'a>>,
+    /// Envelopes that were written.
+    pub saved: &'a [EnvelopeId],
+}
+
+/// A file with all actions.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ActionsExported<'a> {
+    pub file: String,
+    pub extension: &'a str,
+    pub actions: usize,
+    pub bytes: usize,
+}
+
+/// Numbers of the actions in an imported file.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ActionsImported<'a> {
+    pub new: usize,
+    pub changed: usize,
+    pub same: usize,
+    pub duplicates: usize,
+    /// Envelopes that were written.
+    pub saved: &'a [EnvelopeId],
+}
+
+/// The actions that the options select.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ActionList<'a> {
+    /// Day on which `overdue` is judged.
+    pub as_of: Date,
+    pub actions: Vec<ActionDetails<'a>>,
+    /// Number of actions, listed or not.
+    pub all: usize,
+}
+
+/// A value of a field, in words.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct FieldVersion {
+    pub value: String,
+    pub by: Option<MemberId>,
+    pub at: Timestamp,
+}
+
+/// A change of an action, with its values in words.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct FieldChange {
+    pub field: ActionField,
+    pub value: String,
+    pub by: Option<MemberId>,
+    pub at: Timestamp,
+    pub replaced: Vec<String>,
+    pub is_current: bool,
+}
+
+/// An action with its history.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ActionDetails<'a> {
+    pub id: ActionId,
+    pub title: &'a str,
+    pub description: &'a str,
+    pub origin: Option<&'a ActionOrigin>,
+    pub review: Option<ReviewId>,
+    /// Question, topic or dimension that it is about.
+    pub node: Option<&'a NodeId>,
+    pub owner: Option<&'a ActionAssignee>,
+    pub owner_name: Option<String>,
+    pub due: Option<Date>,
+    pub effort: Option<Grade>,
+    pub impact: Option<Grade>,
+    /// `open`, `in-progress`, `done` or `dropped`.
+    pub status: String,
+    pub closed: Option<Date>,
+    pub overdue: bool,
+    /// Values that were written concurrently.
+    pub conflicts: BTreeMap<ActionField, Vec<FieldVersion>>,
+    pub history: Vec<FieldChange>,
+    pub comments: &'a [ActionComment],
+    /// Whether a newer version wrote something that this one can't show.
+    pub has_newer_content: bool,
+}
+
+/// A file that was written.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct FileWritten {
+    pub file: String,
+    pub bytes: usize,
+}
+
+/// A step of a scenario.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ExerciseStep<'a> {
+    pub title: &'a str,
+    pub situation: &'a str,
+    pub question: &'a str,
+    /// Elements of a good response.
+    pub reaction: Vec<&'a str>,
+    pub tested_questions: &'a [NodeId],
+}
+
+/// A scenario for a tabletop exercise.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ExerciseScenario<'a> {
+    pub id: &'a str,
+    pub title: &'a str,
+    pub summary: &'a str,
+    pub steps: Vec<ExerciseStep<'a>>,
+}
+
+/// An exercise that was started.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ListedExercise<'a> {
+    pub id: ActionId,
+    pub title: &'a str,
+    pub scenario: &'a str,
+    pub day: Date,
+    pub running: bool,
+}
+
+/// The scenarios, and the exercises so far.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ExerciseList<'a> {
+    pub scenarios: Vec<ExerciseScenario<'a>>,
+    pub exercises: Vec<ListedExercise<'a>>,
+}
+
+/// A decision in an exercise.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct DecisionNoted<'a> {
+    /// Number of the step, from 1.
+    pub step: usize,
+    /// Envelopes that were written.
+    pub saved: &'a [EnvelopeId],
+}
+
+/// An exercise that has ended.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ExerciseEnded<'a> {
+    pub id: ActionId,
+    /// Questions whose answers it tried.
+    pub tried: BTreeSet<&'a NodeId>,
+    /// Envelopes that were written.
+    pub saved: &'a [EnvelopeId],
+}
+
+/// Answers that an exercise confirmed.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct AnswersTested<'a> {
+    pub confirmed: Vec<&'a NodeId>,
+    pub day: Date,
+}
+
+/// The gaps of a review, with advice.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct GapList<'a> {
+    #[serde(flatten)]
+    pub gaps: GapsJson<'a>,
+    pub advice: Vec<GapAdvice>,
+}
+
+/// Targets after a change.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct TargetsSaved<'a> {
+    pub review: Option<ReviewId>,
+    pub targets: Vec<NewTarget<'a>>,
+    /// Envelopes that were written.
+    pub saved: &'a [EnvelopeId],
+}
+
+/// The target of a dimension, topic or question.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct NewTarget<'a> {
+    pub id: &'a NodeId,
+    /// Null if it was removed.
+    pub target: Option<&'a TargetLevel>,
+}
+
+/// A target with its author.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ListedTarget<'a> {
+    pub id: &'a NodeId,
+    pub target: Option<&'a TargetLevel>,
+    pub by: Option<MemberId>,
+    pub at: Timestamp,
+    /// Review from which it applies.
+    pub since: Option<ReviewId>,
+    pub conflicting_values: Vec<RivalTarget<'a>>,
+}
+
+/// A target that was set concurrently.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct RivalTarget<'a> {
+    pub target: Option<&'a TargetLevel>,
+    pub by: Option<MemberId>,
+    pub at: Timestamp,
+}
+
+/// The targets as of a review.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct TargetList<'a> {
+    pub review: Option<ReviewId>,
+    pub targets: Vec<ListedTarget<'a>>,
+}
+
+/// The action for a finding, with all its fields.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct FindingPlanned<'a> {
+    #[serde(flatten)]
+    pub outcome: Outcome<ActionAdded>,
+    pub action: Option<ActionDetails<'a>>,
+}

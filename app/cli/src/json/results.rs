@@ -1,0 +1,179 @@
+//! JSON of the commands for findings, signatures and sites.
+
+use muster_model::{
+    compare::causes::Causes,
+    ids::{DeviceId, EnvelopeId, MemberId, NodeId, ReviewId},
+    site_card::SiteCard,
+    time::Timestamp,
+    xray::XrayCheck,
+};
+use muster_view::{
+    review::brief::{BriefFinding, BriefSummary, Strength},
+    text::{result_json::ComparisonJson, sign_off::SignOffRowState},
+};
+use serde::Serialize;
+
+/// An answer to an open question.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct QuotableAnswer {
+    /// Number for `findings quote`, from 1.
+    pub number: usize,
+    pub question: NodeId,
+    pub text: String,
+    pub quoted: bool,
+}
+
+/// The answers that a report can quote.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct QuotableList {
+    pub answers: Vec<QuotableAnswer>,
+}
+
+/// The facilitator's part of a result.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct Judgement<'a> {
+    pub review: ReviewId,
+    pub prepared_by: Option<&'a str>,
+    pub marking: Option<&'a str>,
+    pub summary: &'a BriefSummary,
+    pub findings: &'a [BriefFinding],
+    pub strengths: &'a [Strength],
+    pub conflicts: &'a [String],
+}
+
+/// The change between two reviews.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ReviewsCompared<'a> {
+    pub before: ReviewId,
+    pub after: ReviewId,
+    pub comparison: ComparisonJson<'a>,
+    pub causes: Causes,
+}
+
+/// The signatures of a review.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct Signatures<'a> {
+    pub review: ReviewId,
+    pub sign_off: SignOffProgress,
+    /// Envelopes that were written.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub saved: Option<&'a [EnvelopeId]>,
+}
+
+/// A member who has signed or is asked to.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct Signer {
+    pub member: MemberId,
+    pub name: String,
+    pub state: SignOffRowState,
+    pub text: String,
+    pub fingerprint: Option<String>,
+    pub at: Option<Timestamp>,
+    pub note: String,
+    /// Changes since the signature.
+    pub changes: Vec<String>,
+}
+
+/// The people who sign a result.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct SignOffProgress {
+    pub headline: String,
+    pub people: Vec<Signer>,
+}
+
+/// The result that the user has signed.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ResultSigned<'a> {
+    pub review: ReviewId,
+    pub fingerprint: &'a str,
+    pub tier: &'a str,
+    pub sign_off: SignOffProgress,
+    /// Envelopes that were written.
+    pub saved: &'a [EnvelopeId],
+}
+
+/// A card that was written.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct CardExported<'a> {
+    pub file: String,
+    pub site: SignedCard<'a>,
+}
+
+/// The code that sites encrypt their cards for.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct CardCode<'a> {
+    pub code: &'a str,
+}
+
+/// New cards, and a sentence for each other one.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct CardsImported<'a> {
+    pub imported: Vec<SignedCard<'a>>,
+    pub known: &'a [String],
+    pub refused: &'a [String],
+    pub rivals: &'a [String],
+}
+
+/// The cards on this device.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct SiteList<'a> {
+    pub sites: Vec<SignedCard<'a>>,
+    pub problems: &'a [String],
+    /// Sentences about cards that claim the same site.
+    pub rivals: &'a [String],
+}
+
+/// A site whose card was deleted.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct SiteRemoved<'a> {
+    pub removed: &'a str,
+}
+
+/// A site's card with the device that signed it.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct SignedCard<'a> {
+    pub card: &'a SiteCard,
+    pub author: DeviceId,
+    /// Words that both sides compare.
+    pub verification_words: String,
+}
+
+/// The weak points of a review.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct Xray<'a> {
+    pub review: ReviewId,
+    pub findings: Vec<WeakPoint<'a>>,
+    /// Reasons to doubt the tier.
+    pub firmness: Vec<String>,
+}
+
+/// One kind of weak point with its places.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct WeakPoint<'a> {
+    pub check: XrayCheck,
+    pub title: &'static str,
+    pub reason: &'static str,
+    pub questions: &'a [NodeId],
+    pub people: &'a [MemberId],
+    pub actions: &'a [String],
+    pub count: usize,
+    pub remedy: String,
+    /// Page of the window that has the remedy.
+    pub page: &'static str,
+}

@@ -1,0 +1,201 @@
+//! JSON of the commands for reviews.
+
+use std::collections::BTreeSet;
+
+use muster_model::{
+    control::op::Secrecy,
+    ids::{AssessmentId, MemberId, NodeId, ReviewId},
+    scoring::Coverage,
+    time::{Date, Timestamp},
+    workspace::{LaneAccess, ReviewState, amendments::Amendment},
+};
+use serde::Serialize;
+
+use super::OpenReply;
+
+/// A new title of a review.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ReviewRenamed<'a> {
+    pub review: ReviewId,
+    pub title: &'a str,
+    pub before: &'a str,
+}
+
+/// A new due date of a review.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct DueChanged {
+    pub review: ReviewId,
+    pub due: Option<Date>,
+    pub before: Option<Date>,
+}
+
+/// A review that was removed.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ReviewRemoved<'a> {
+    pub removed: ReviewId,
+    pub title: &'a str,
+    pub respondents: usize,
+}
+
+/// A removed review that is back.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ReviewRestored<'a> {
+    pub restored: ReviewId,
+    pub title: &'a str,
+}
+
+/// Place of answers: on this device only, on their way, or confirmed by a facilitator's device.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum DeliveryState {
+    Saved,
+    Sent,
+    Delivered,
+}
+
+/// The way of the user's answers to a facilitator.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct AnswerDelivery {
+    pub state: DeliveryState,
+    pub facilitator: MemberId,
+}
+
+/// A new review.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ReviewOpened<'a> {
+    pub review: Option<ReviewId>,
+    pub title: &'a str,
+    pub secrecy: Secrecy,
+}
+
+/// The progress of a review.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ReviewStatus<'a> {
+    pub review: ListedReview<'a>,
+    pub people: Vec<RespondentStatus<'a>>,
+    pub coverage: Option<Coverage>,
+    /// Whether this device can't read some answers.
+    pub sealed: bool,
+    pub late_submissions: &'a BTreeSet<MemberId>,
+    pub amendments: &'a [Amendment],
+    pub delivery: Option<AnswerDelivery>,
+    pub open_replies: Vec<OpenReply<'a>>,
+}
+
+/// The progress of one respondent.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct RespondentStatus<'a> {
+    pub member: MemberId,
+    pub name: String,
+    pub access: LaneAccess,
+    pub assigned: usize,
+    /// Null if it isn't visible here.
+    pub answered: Option<usize>,
+    pub submitted: Option<Timestamp>,
+    /// Questions that were answered too late to count.
+    pub late: &'a BTreeSet<NodeId>,
+    pub alarm: Option<&'static str>,
+}
+
+/// A review.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ListedReview<'a> {
+    pub id: ReviewId,
+    pub title: &'a str,
+    pub state: ReviewState,
+    pub secrecy: Secrecy,
+    pub due: Option<Date>,
+    pub opened: Timestamp,
+    pub assessment: AssessmentId,
+    /// Day on which the evidence is judged.
+    pub date: Date,
+    pub imported: bool,
+}
+
+/// A removed review, with the author and time of its removal.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ReviewRemoval<'a> {
+    pub id: ReviewId,
+    pub title: &'a str,
+    pub by: MemberId,
+    pub at: Timestamp,
+}
+
+/// All reviews, oldest first.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ReviewList<'a> {
+    pub reviews: Vec<ListedReview<'a>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub removed: Vec<ReviewRemoval<'a>>,
+}
+
+/// The review that follows the one in `after`.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct DueReview {
+    pub after: ReviewId,
+    pub due: Date,
+    /// Days until it is due, negative if it is overdue.
+    pub days: i64,
+}
+
+/// The next review of each series.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct DueReviews {
+    pub next: Vec<DueReview>,
+}
+
+/// Numbers of the answers that were sent.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct AnswersSent {
+    pub review: ReviewId,
+    pub answered: usize,
+    pub assigned: usize,
+    /// Answers to questions that weren't assigned.
+    pub unassigned: usize,
+    pub delivery: Option<AnswerDelivery>,
+}
+
+/// A review that takes no more answers.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct CollectingEnded {
+    pub review: ReviewId,
+    pub state: ReviewState,
+    /// Names of the people who haven't sent their answers.
+    pub missing: Vec<String>,
+    /// Names of the people with conflicting answers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub with_conflicts: Option<Vec<String>>,
+}
+
+/// A review after finishing. It isn't closed if its result changed meanwhile.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ReviewFinished<'a> {
+    pub review: ReviewId,
+    pub state: ReviewState,
+    pub fingerprint: &'a str,
+}
+
+/// Late answers that count now.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct LateAccepted<'a> {
+    pub review: ReviewId,
+    pub amendment: Option<&'a Amendment>,
+}

@@ -1,0 +1,123 @@
+//! JSON of the commands for verification, guides and the example.
+
+use std::collections::BTreeMap;
+
+use muster_demo::DeviceExchange;
+use muster_model::ids::{DeviceId, WorkspaceId};
+use muster_sync::node::command::VerifyReport;
+use serde::Serialize;
+
+use crate::health::HealthFinding;
+
+/// The result on one device of the example.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct DemoDevice<'a> {
+    pub person: &'static str,
+    /// Job title.
+    pub post: &'static str,
+    pub data_dir: String,
+    pub tier: Option<&'a str>,
+    pub fingerprint: &'a str,
+    pub answered: usize,
+    pub applicable: usize,
+    pub sealed: bool,
+    pub synced_with: &'a [&'static str],
+}
+
+/// The example after it was played.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct DemoPlayed<'a> {
+    /// Whether all devices have the same result.
+    pub equal: bool,
+    pub tier: Option<String>,
+    pub fingerprint: Option<&'a str>,
+    pub dir: String,
+    pub workspace: WorkspaceId,
+    pub devices: Vec<DemoDevice<'a>>,
+    pub exchanges: &'a [DeviceExchange],
+    pub disagreements: usize,
+    /// Number of disagreements that decide a tier.
+    pub splits_tier: usize,
+    pub duration_ms: &'a BTreeMap<&'static str, u64>,
+}
+
+/// A guide.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct GuideText<'a> {
+    pub name: &'static str,
+    pub markdown: &'a str,
+}
+
+/// Name and title of a guide.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct GuideTitle {
+    pub name: &'static str,
+    pub title: &'static str,
+}
+
+/// All guides.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct GuideList<'a> {
+    pub guides: &'a [GuideTitle],
+}
+
+/// A check of the data on this device.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct Verification<'a> {
+    pub ok: bool,
+    pub workspace: WorkspaceId,
+    pub report: VerifiedData<'a>,
+    /// Signs of tampering.
+    pub alarms: &'a [String],
+    pub warnings: &'a [String],
+}
+
+/// Numbers of the checked items, and their problems.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct VerifiedData<'a> {
+    #[serde(flatten)]
+    pub report: &'a VerifyReport,
+    pub problems: &'a [String],
+}
+
+/// A check of the installation.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct Diagnosis<'a> {
+    pub ok: bool,
+    pub data_dir: String,
+    pub findings: &'a [HealthFinding],
+}
+
+/// A signature under the result in a record.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct RecordSignature<'a> {
+    pub name: &'a str,
+    pub device: DeviceId,
+    pub fingerprint: &'a str,
+    /// False if it is for an earlier state of the result.
+    pub is_current: bool,
+    pub note: &'a str,
+}
+
+/// A record that is unchanged.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct RecordVerified<'a> {
+    pub ok: bool,
+    pub title: &'a str,
+    pub as_of: &'a str,
+    pub fingerprint: &'a str,
+    pub questions: usize,
+    /// Device that signed the file.
+    pub author: Option<String>,
+    pub sign_off: Vec<RecordSignature<'a>>,
+}

@@ -1,0 +1,108 @@
+//! JSON of the commands for organisations.
+
+use muster_model::{
+    control::op::Role,
+    ids::{AssessmentId, MemberId, ReviewId, WorkspaceId},
+};
+use muster_sync::{identity::KeyProtection, node::command::NetworkMode};
+use serde::Serialize;
+
+use super::{FolderRequest, ListedFolder};
+
+/// A new name of the organisation.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct WorkspaceRenamed<'a> {
+    pub workspace: WorkspaceId,
+    pub name: &'a str,
+    pub before: &'a str,
+}
+
+/// Protection of the data against loss and theft.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct DataSafety {
+    pub only_on_this_device: bool,
+    pub backed_up: bool,
+    pub key: KeyProtection,
+    /// Whether the recovery code is still stored on this device.
+    pub keeps_recovery_code: bool,
+    /// Service that syncs the data folder.
+    pub cloud_service: Option<&'static str>,
+}
+
+/// An organisation with its new recovery code.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct RecoveryCodeCreated<'a> {
+    pub workspace: WorkspaceId,
+    pub name: &'a str,
+    /// The code, unless it was written to a file.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recovery: Option<String>,
+}
+
+/// The protection of the key file.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct KeyProtected {
+    pub workspace: WorkspaceId,
+    pub protected: bool,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub keychain: bool,
+}
+
+/// An organisation that can't be opened.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct UnopenedFolder<'a> {
+    pub path: String,
+    pub sentence: &'a str,
+    /// Its id if it needs a passphrase, or null if it is damaged.
+    pub locked: Option<WorkspaceId>,
+}
+
+/// The organisations on this device.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct WorkspaceList<'a> {
+    pub workspaces: Vec<ListedWorkspace<'a>>,
+    pub unopened: Vec<UnopenedFolder<'a>>,
+    pub pending_joins: Vec<FolderRequest<'a>>,
+}
+
+/// An organisation on this device.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ListedWorkspace<'a> {
+    pub id: WorkspaceId,
+    pub name: &'a str,
+    pub me: Option<MemberId>,
+    pub role: Option<Role>,
+    pub mode: NetworkMode,
+    pub folders: Vec<ListedFolder<'a>>,
+    pub members: usize,
+    /// Number of own changes that exist only on this device.
+    pub only_here: usize,
+    /// Reason why nothing can be changed.
+    pub read_only: Option<&'a str>,
+    pub warnings: Vec<String>,
+}
+
+/// An organisation with its content.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct WorkspaceDetails<'a> {
+    #[serde(flatten)]
+    pub workspace: ListedWorkspace<'a>,
+    pub assessments: Vec<&'a AssessmentId>,
+    pub reviews: Vec<&'a ReviewId>,
+    pub safety: DataSafety,
+}
+
+/// An organisation that was deleted from this device.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct WorkspaceRemoved {
+    pub removed: WorkspaceId,
+}
