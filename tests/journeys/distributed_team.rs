@@ -55,7 +55,7 @@ fn run_review(team: &Team, level: usize) -> String {
         COLLEAGUES.iter().all(|name| !shows(it, &format!("Remind: {name}")))
     });
     postpone_backup(&mut mara);
-    mara.click("Start answering");
+    mara.click("Answer: Mara");
     mara.answer_all(level);
     mara.click("Finish");
     mara.click("Collect");

@@ -8,10 +8,10 @@ use tempfile::TempDir;
 use super::{User, team::Team};
 use crate::{drop_file, shows, shows_text};
 
-const BY_MAIL: [&str; 5] = ["Ida", "Omar", "Sue", "Tom", "Uma"];
+pub(super) const BY_MAIL: [&str; 5] = ["Ida", "Omar", "Sue", "Tom", "Uma"];
 
 /// Returns a folder with a reply to each of Mara's mails that gives `level` to every question.
-fn write_replies(mara: &User, level: usize) -> TempDir {
+pub(super) fn write_replies(mara: &User, level: usize) -> TempDir {
     let workspace = mara.workspace();
     let framework = workspace.framework_of(workspace.current_review().unwrap()).unwrap();
     let scored = framework.questions().into_iter().filter(|it| framework.scale_of(it).is_some());
@@ -50,7 +50,7 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     mara.sees("Delivered");
     drop_file(&mut mara.window, replies.path());
     mara.click("Record 230 answers");
-    mara.click("Start answering");
+    mara.click("Answer: Mara");
     // She sees one matter differently.
     mara.choose_level(5);
     mara.click("Next");

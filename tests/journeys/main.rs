@@ -1,4 +1,4 @@
-//! The six journeys by which Muster is judged, played in the window over real nodes.
+//! The six journeys by which Muster is judged, and mistakes that are put right, played in the window over real nodes.
 //!
 //! Each begins with an empty data folder, keeps the defaults, and presses only what a page offers. [`User`] counts the
 //! clicks. A file dialog counts as one click; choosing a level and typing count as none.
@@ -11,5 +11,6 @@ mod leader;
 mod lost_laptop;
 mod team;
 mod user;
+mod wrong_person;
 
 use user::User;

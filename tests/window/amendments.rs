@@ -15,8 +15,9 @@ use muster_view::text::screen::Screen;
 use muster_window::app::App;
 
 use super::{
+    choose_for,
     fake_node::{FakeNode, NO_REQUESTS, NOW},
-    go_to, open, open_workspace_on, press, press_anywhere, shows, shows_text,
+    open, open_workspace_on, press, press_anywhere, shows, shows_text,
     test_review::{JONAS, MARA, TestReview, level, node_id, person},
 };
 
@@ -57,13 +58,13 @@ fn late_answers_can_be_submitted() {
 
 #[test]
 fn a_member_can_be_removed_with_their_answers() {
-    let (mut window, fake_node) = open_on(TestReview::with_disagreements(), Screen::People);
-    press(&mut window, "Show more about Jonas Weber");
-    press_anywhere(&mut window, "Remove with answers: Jonas Weber");
-    assert!(
-        shows_text(&window, "will no longer count in") && !shows_text(&window, "stay and count")
+    let (mut window, fake_node) = open_on(TestReview::with_disagreements(), Screen::Collect);
+    choose_for(&mut window, "Jonas Weber", "Remove");
+    press_anywhere(
+        &mut window,
+        "Take them out: The answers of Jonas Weber will no longer count in",
     );
-    press(&mut window, "Remove with answers");
+    press(&mut window, "Remove Jonas Weber");
     assert_requested(&fake_node, "RemoveWithAnswers");
 }
 
@@ -81,7 +82,7 @@ fn closing_asks_about_a_clock_that_is_behind_the_records() {
 }
 
 #[test]
-fn pages_of_a_closed_review_have_its_names_and_people_has_current_ones() {
+fn pages_of_a_closed_review_have_its_names_and_an_unfolded_row_has_the_current_one() {
     let mut test_review = TestReview::begin(Secrecy::Open, ReviewState::Closed);
     let fixed = FixedPerson { name: "Jonas Earlier".to_owned(), team: None };
     let people = BTreeMap::from([(person(&test_review.workspace, JONAS), fixed)]);
@@ -89,6 +90,6 @@ fn pages_of_a_closed_review_have_its_names_and_people_has_current_ones() {
         Some(Arc::new(FixedNames { people, titles: Default::default() }));
     let (mut window, _) = open_on(test_review, Screen::Collect);
     assert!(shows_text(&window, "Jonas Earlier") && !shows_text(&window, "Jonas Weber"));
-    go_to(&mut window, Screen::People);
-    assert!(shows(&window, "Show more about Jonas Weber"));
+    press(&mut window, "Show more about Jonas Earlier");
+    assert!(shows(&window, "Jonas Weber"));
 }

@@ -44,7 +44,7 @@ fn node_state() -> NodeState {
 
 fn open_people_page_sized(size: egui::Vec2) -> (Harness<'static, App>, FakeNode) {
     let (mut window, fake_node) = open_sized(node_state(), size);
-    open_workspace_on(&mut window, Screen::People);
+    open_workspace_on(&mut window, Screen::Exchange);
     (window, fake_node)
 }
 
@@ -225,7 +225,7 @@ fn other_files_and_bundles_of_unknown_workspaces_are_refused_without_a_request()
 fn with_a_real_node_a_bundle_of_this_device_has_nothing_new() {
     let folder = tempfile::tempdir().unwrap();
     let mut window = open_new_workspace(&folder.path().join("data"));
-    go_to(&mut window, Screen::People);
+    go_to(&mut window, Screen::Exchange);
     let workspace = window.state().state().workspace.unwrap();
     let (call, mut task) =
         Call::start(ExportBundle { workspace, recipient: None, passphrase: None });

@@ -74,14 +74,20 @@ fn answer_everything(test_review: TestReview) -> TestReview {
 }
 
 fn shows_unanswered_questions(window: &Harness<'_, App>) -> bool {
-    shows(window, "Start answering") || shows(window, "Continue answering")
+    ["Start answering", "Continue answering", "Answer: Mara Okafor"]
+        .iter()
+        .any(|it| shows(window, it))
 }
 
 #[test]
-fn the_first_next_step_is_answering_ones_own_questions() {
+fn a_leader_is_urged_to_answer_only_after_they_have_begun() {
     let (mut window, _) = open_page(blind().node_state());
-    assert!(shows_unanswered_questions(&window));
-    press(&mut window, "Start answering");
+    assert!(!shows(&window, "Start answering"));
+    press(&mut window, "Answer: Mara Okafor");
+    assert_eq!(window.state().state().screen, Screen::Answer);
+    let (mut window, _) =
+        open_page(blind().answer(MARA, "leadership.ownership", level(3)).node_state());
+    press(&mut window, "Continue answering");
     assert_eq!(window.state().state().screen, Screen::Answer);
 }
 

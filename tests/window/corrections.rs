@@ -43,8 +43,8 @@ fn replace_text(window: &mut Harness<'_, App>, name: &str, text: &str) {
 
 #[test]
 fn members_can_correct_their_own_name() {
-    let (mut window, fake_node) = open_page(test_review().node_state(), Screen::People);
-    press(&mut window, "Correct name");
+    let (mut window, fake_node) = open_page(test_review().node_state(), Screen::Collect);
+    super::choose_for(&mut window, "Mara Okafor", "Correct name");
     replace_text(&mut window, "Name", "Jonas Weber");
     assert!(shows_text(&window, "Another member is already called “Jonas Weber”"));
     replace_text(&mut window, "Name", "Mara Okafor-Lind");

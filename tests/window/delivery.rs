@@ -63,8 +63,10 @@ fn a_respondent_is_done_only_after_the_facilitator_has_confirmed() {
     wait_for(&mut jonas, "Mara has your answers");
     assert!(shows_text(&jonas, "Your part is done"));
 
-    go_to(&mut jonas, Screen::People);
+    go_to(&mut jonas, Screen::Collect);
+    press(&mut jonas, "Show more about Mara");
     assert!(shows(&jonas, "Has everything"));
+    go_to(&mut jonas, Screen::Exchange);
     press_anywhere(&mut jonas, "Write a bundle");
     press(&mut jonas, "Pack");
     wait_until(&mut jonas, |it| shows_text(it, "It contains 0 changes"));

@@ -49,7 +49,7 @@ fn the_palette_finds_pages_by_synonym_and_also_questions_people_and_reviews() {
 #[test]
 fn the_palette_finds_writing_and_restoring_a_backup() {
     for (query, screen) in
-        [("write a backup", Screen::People), ("restore a backup", Screen::Welcome)]
+        [("write a backup", Screen::Exchange), ("restore a backup", Screen::Welcome)]
     {
         let mut window = open_page(TestReview::with_disagreements(), Screen::Collect);
         open_first_result(&mut window, query);

@@ -171,7 +171,7 @@ fn a_colleague_joins_and_answers_through_a_folder_while_only_one_window_is_open(
         let mut lanes = workspace.current_review().unwrap().lanes.values();
         lanes.any(|it| Some(it.member) != workspace.me && it.answers.len() == 1)
     });
-    go_to(&mut window, Screen::People);
+    go_to(&mut window, Screen::Exchange);
     wait_for_text(&mut window, "A folder: ");
 }
 
@@ -228,7 +228,7 @@ fn sync_now_uses_the_folder_while_the_network_is_off() {
     press_key(&mut window, Key::F5);
     let requested = fake_node.requested();
     assert!(requested.len() == 1 && requested[0].starts_with("ExchangeFolders"), "{requested:?}");
-    assert!(shows(&window, "Syncing with the folder"));
+    assert!(shows(&window, "Status: Syncing with the folder"));
     reply::<ExchangeFolders>(&mut window, &fake_node, Ok(FolderSummary { received: 3, sent: 2 }));
     assert!(shows(&window, "Folder: 3 changes received, 2 sent"));
 }
@@ -245,7 +245,7 @@ fn the_status_line_speaks_of_the_network_only_if_the_folder_fails() {
             "Saved here · shared folder unavailable · network off · Jonas Weber has everything · 2 changes only here",
         ),
     ] {
-        let (window, _) = open_on(Screen::Collect, team(|it| it.folders = vec![folder]));
+        let (window, _) = open_on(Screen::Exchange, team(|it| it.folders = vec![folder]));
         assert!(shows_text(&window, line), "{line}");
     }
 }
@@ -289,7 +289,7 @@ fn a_replaced_folder_stays_until_the_new_one_works() {
 
 #[test]
 fn members_who_lack_the_shared_folder_can_be_told_how_to_add_it() {
-    let (mut window, _) = open_on(Screen::People, team(|it| it.folders = vec![shared_folder()]));
+    let (mut window, _) = open_on(Screen::Exchange, team(|it| it.folders = vec![shared_folder()]));
     assert!(shows_text(&window, "Not yet added by Li Na."));
     let message = super::invite::copy_with(&mut window, "Copy instructions for them");
     assert!(
@@ -299,7 +299,7 @@ fn members_who_lack_the_shared_folder_can_be_told_how_to_add_it() {
 
     let devices = vec![fake_node::device_id(1, 1), fake_node::device_id(1, 2)];
     let folder = FolderStatus { devices, ..shared_folder() };
-    let (window, _) = open_on(Screen::People, team(|it| it.folders = vec![folder]));
+    let (window, _) = open_on(Screen::Exchange, team(|it| it.folders = vec![folder]));
     assert!(!shows_text(&window, "Not yet added"));
 }
 
@@ -308,7 +308,7 @@ fn a_folder_lists_its_skipped_files_and_is_removed_after_a_question() {
     let path = "0123456789abcdef/r-1.muster".to_owned();
     let skipped = vec![SkippedFile { path: path.clone(), flaw: FileFlaw::Empty, since: NOW }];
     let folder = FolderStatus { skipped, ..shared_folder() };
-    let (mut window, fake_node) = open_on(Screen::People, team(|it| it.folders = vec![folder]));
+    let (mut window, fake_node) = open_on(Screen::Exchange, team(|it| it.folders = vec![folder]));
     assert!(shows(&window, SHARED) && shows(&window, "1 file was skipped"));
     assert!(shows_text(&window, &path));
     press_anywhere(&mut window, "Stop using “Security review”");
@@ -318,15 +318,15 @@ fn a_folder_lists_its_skipped_files_and_is_removed_after_a_question() {
 }
 
 #[test]
-fn a_removal_reminds_of_the_folder_and_people_names_who_lacks_the_new_key() {
+fn a_removal_reminds_of_the_folder_and_the_status_names_who_lacks_the_new_key() {
     let (mut window, fake_node) =
-        open_on(Screen::People, team(|it| it.folders = vec![shared_folder()]));
+        open_on(Screen::Exchange, team(|it| it.folders = vec![shared_folder()]));
     assert!(!shows_text(&window, "new key"));
-    press(&mut window, "Show more about Li Na");
-    press_anywhere(&mut window, "Remove: Li Na");
+    go_to(&mut window, Screen::Collect);
+    super::choose_for(&mut window, "Li Na", "Remove");
+    press(&mut window, "Remove Li Na");
     assert!(shows_text(&window, "withdraw access to the folder “Security review” from Li Na"));
-    press(&mut window, "Cancel");
-    press(&mut window, "Show less about Li Na");
+    go_to(&mut window, Screen::Exchange);
     fake_node.set_node_state(team(|it| {
         it.folders = vec![shared_folder()];
         it.peers.get_mut(&fake_node::device_id(1, 1)).unwrap().has_current_key = false;
@@ -411,7 +411,7 @@ fn folders_fit_a_small_window_in_german() {
     let [_, size] = SMALL_SIZES;
     let (mut window, _) = open_sized(team(|it| it.folders = vec![missing]), size);
     window.state_mut().state_mut().settings.language = LanguageSetting::German;
-    for screen in [Screen::People, Screen::Collect, Screen::Join] {
+    for screen in [Screen::Exchange, Screen::Collect, Screen::Join] {
         open_workspace_on(&mut window, screen);
         assert_fits(&window);
     }

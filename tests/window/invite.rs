@@ -267,7 +267,7 @@ fn a_respondent_can_only_add_an_own_device_and_is_told_that_it_acts_for_them() {
     let me = workspace.me;
     let (mut window, fake_node) = open_collect(online(workspace));
     assert!(!shows(&window, "Add people"));
-    open_workspace_on(&mut window, Screen::People);
+    press(&mut window, "Show more about Mara Okafor");
     press(&mut window, "Add my other device");
     assert!(fake_node.requested()[0].contains(&format!("member: {me:?}")));
     reply::<MakeTickets>(&mut window, &fake_node, Ok(vec![ticket()]));
@@ -287,13 +287,15 @@ fn a_refused_invitation_is_explained_and_the_list_is_kept() {
 }
 
 #[test]
-fn an_invitation_is_revoked_in_its_row_or_in_the_list_of_all() {
+fn an_invitation_is_revoked_in_its_row_or_among_the_devices_of_its_member() {
     let (mut window, fake_node) = open_collect(online(with_invitation(|_| {})));
     press(&mut window, "More for Tom");
     press(&mut window, "Withdraw the invitation");
-    open_workspace_on(&mut window, Screen::People);
-    assert!(shows(&window, "1 use left, until 2026-11-28"));
-    press_anywhere(&mut window, "Revoke: Respondent, for Tom, by Mara Okafor");
+    fake_node.set_node_state(online(with_invitation(|it| it.member = Some(it.by))));
+    window.run_steps(3);
+    press(&mut window, "Show more about Mara Okafor");
+    assert!(shows(&window, "Invited, valid until 2026-11-28"));
+    press_anywhere(&mut window, "Withdraw the invitation");
     let (requested, revoked) =
         (fake_node.requested(), format!("RevokeInvite({:?})", ticket().invite_id()));
     assert!(

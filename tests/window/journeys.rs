@@ -121,7 +121,7 @@ pub(super) fn open_review(window: &mut Harness<'_, App>, members: &[&str]) {
     }
     go_to(window, Screen::Collect);
     wait_until(window, is_saved);
-    wait_for(window, "Start answering");
+    wait_until(window, |it| shows_text(it, "Answer: "));
 }
 
 /// Returns whether all changes are saved.

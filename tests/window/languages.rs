@@ -48,6 +48,7 @@ fn the_language_is_switched_immediately_and_saved() {
     assert!(shows(&window, "Hoch"));
     let line = "Hier gespeichert · Jonas Weber hat alles · 2 Änderungen werden später gesendet · 2 von 5 anderen heute gesehen";
     open_workspace(&mut window, 1);
+    press(&mut window, "Status: 2 Änderungen werden später gesendet");
     assert!(shows(&window, line));
     assert_eq!(WindowSettings::read(&file).0.language, LanguageSetting::German);
     go_to(&mut window, Screen::Settings);
@@ -138,7 +139,7 @@ const PAGES: &[Screen] = &[
     Screen::NewReview,
     Screen::Discuss,
     Screen::Join,
-    Screen::People,
+    Screen::Exchange,
     Screen::Result,
     Screen::Frameworks,
     Screen::Collect,

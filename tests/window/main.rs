@@ -18,6 +18,7 @@ mod conflicts;
 mod corrections;
 mod delivery;
 mod discuss;
+mod exchange;
 mod exercise;
 mod fake_node;
 mod finding;
@@ -142,6 +143,16 @@ fn show_report_options(window: &mut Harness<'_, App>) {
         wait_for(window, button);
         press(window, button);
     }
+}
+
+/// Chooses `command` in the menu of a person's row on Collect.
+fn choose_for(window: &mut Harness<'_, App>, name: &str, command: &str) {
+    use egui_kittest::kittest::Queryable as _;
+    window.get_by_label(&format!("More for {name}")).scroll_to_me();
+    window.run();
+    press_anywhere(window, &format!("More for {name}"));
+    window.get_by_label(command).click_accesskit();
+    window.run();
 }
 
 /// Returns the effect that writes `edit` without an intent, to set the scene of a test.

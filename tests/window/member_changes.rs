@@ -1,13 +1,12 @@
 //! Changes of members, roles and devices that are made in the window of one device and checked on another.
 
-use egui_kittest::kittest::Queryable as _;
 use muster_model::{answer::AnswerValue, control::op::Role, ids::MemberId};
 use muster_sync::node::command::{BundleImportMode, ExportedFile};
 use muster_view::text::screen::Screen;
 use tokio::join;
 
 use super::{
-    go_to, press, press_anywhere, shows, shows_text,
+    choose_for, go_to, press, press_anywhere, shows, shows_text,
     two_devices::{
         JoiningPerson, LAPTOP, PAD, TwoDevices, answer_offline, block_on, create_and_join,
         member_named, question, start_online, synced_workspace,
@@ -21,13 +20,13 @@ fn answers_of_a_removed_member_count_only_if_given_before_the_removal() {
     answer_offline(&devices, PAD, "level2");
     devices.sync();
     let mut window = devices.open_window();
-    go_to(&mut window, Screen::People);
+    go_to(&mut window, Screen::Collect);
     press(&mut window, "Show more about Jonas");
-    press_anywhere(&mut window, "Remove: Jonas");
-    assert!(shows(&window, "Remove Jonas?") && shows(&window, "This can't be undone."));
+    choose_for(&mut window, "Jonas", "Remove");
+    assert!(shows(&window, "Remove Jonas?") && shows_text(&window, "Keep their answers"));
     wait_until(&mut window, |it| !shows(it, "Syncing with the other devices first"));
-    press(&mut window, "Remove now");
-    wait_until(&mut window, |it| shows(it, "No longer a member"));
+    press(&mut window, "Remove Jonas");
+    wait_until(&mut window, |it| shows(it, "Answers kept"));
     drop(window);
     // Jonas's device, `PAD`, doesn't know of the removal yet.
     answer_offline(&devices, PAD, "level4");
@@ -73,9 +72,9 @@ fn after_joining_both_devices_know_that_they_have_everything() {
 fn a_role_changed_in_the_window_arrives_on_the_other_device_and_can_be_undone() {
     let devices = TwoDevices::of_two_members();
     let mut window = devices.open_window();
-    go_to(&mut window, Screen::People);
+    go_to(&mut window, Screen::Collect);
     press(&mut window, "Show more about Jonas");
-    press_anywhere(&mut window, "Change role: Jonas");
+    choose_for(&mut window, "Jonas", "Change role");
     press_anywhere(&mut window, "Facilitator: ");
     press(&mut window, "Assign this role");
     wait_until(&mut window, |it| shows_text(it, "Facilitator · "));
@@ -83,12 +82,12 @@ fn a_role_changed_in_the_window_arrives_on_the_other_device_and_can_be_undone() 
     let [_, jonas] = devices.sync();
     assert_eq!(jonas.my_role(), Some(Role::Facilitator));
     let mut window = devices.open_window();
-    go_to(&mut window, Screen::People);
+    go_to(&mut window, Screen::Collect);
     press(&mut window, "Show more about Jonas");
-    press_anywhere(&mut window, "Change role: Jonas");
+    choose_for(&mut window, "Jonas", "Change role");
     press_anywhere(&mut window, "Owner: ");
     press(&mut window, "Assign this role");
-    wait_until(&mut window, |it| it.query_all_by_label_contains("Owner · ").count() == 2);
+    wait_until(&mut window, |it| shows_text(it, "Owner · "));
     window.key_press_modifiers(egui::Modifiers::COMMAND, egui::Key::Z);
     wait_until(&mut window, |it| shows_text(it, "Facilitator · "));
     drop(window);
@@ -127,7 +126,7 @@ fn unsynced_answers_of_a_revoked_device_are_named_and_can_be_given_again() {
     // Only the pad has this answer when it is revoked.
     answer_offline(&devices, PAD, "level4");
     let mut window = devices.open_window();
-    go_to(&mut window, Screen::People);
+    go_to(&mut window, Screen::Collect);
     press(&mut window, "Show more about Mara");
     press_anywhere(&mut window, "Revoke Pad of Mara");
     wait_until(&mut window, |it| !shows(it, "Syncing with the other devices first"));

@@ -21,7 +21,7 @@ use super::{
 
 /// Chooses a network mode on the page that the status leads to.
 pub(super) fn choose_mode(window: &mut Harness<'_, App>, name: &str) {
-    press_anywhere(window, "Saved here · ");
+    press_anywhere(window, "Status: ");
     press_anywhere(window, &format!("{name}: "));
 }
 
@@ -107,7 +107,7 @@ fn the_window_is_online_only_while_the_relay_is_connected() {
         (sync.mode, sync.relay_status) = (NetworkMode::Public, status);
         let (mut window, _) = open(node_state);
         open_workspace(&mut window, 2);
-        go_to(&mut window, Screen::People);
+        go_to(&mut window, Screen::Exchange);
         window
     };
     let online = "Online: the relay is connected";

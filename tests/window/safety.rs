@@ -87,9 +87,11 @@ fn a_postponed_code_is_offered_again_and_erased_once_it_is_confirmed() {
 
     let mut window = open_offline(&data_dir);
     window.state_mut().state_mut().location.cloud_search.home = Some(home.path().to_owned());
-    wait_for(&mut window, "Only on this device · Write down the recovery code");
+    wait_for(&mut window, "Status: Only on this device");
     assert!(!shows(&window, TITLE), "Muster asks only once");
-    press_anywhere(&mut window, "Only on this device");
+    press(&mut window, "Status: Only on this device");
+    assert!(shows(&window, "Write down the recovery code"));
+    press(&mut window, "Backup and key…");
     wait_for(&mut window, CONFIRMATION);
     wait_for(&mut window, "Start backup");
     assert_eq!(shown_code(&window), Some(code));
@@ -103,7 +105,8 @@ fn a_postponed_code_is_offered_again_and_erased_once_it_is_confirmed() {
     press_anywhere(&mut window, CONFIRMATION);
     press_anywhere(&mut window, "Start backup");
     wait_until(&mut window, |it| !shows(it, TITLE));
-    wait_for(&mut window, "Backed up · No passphrase");
+    wait_for(&mut window, "Status: Backed up");
+    assert!(shows(&window, "No passphrase"));
     let workspace = window.state().state().workspace.unwrap();
     assert!(!muster_sync::node::workspace_folder(&data_dir, workspace).join("recovery").exists());
     assert_eq!(fs::read_dir(&cloud).unwrap().count(), 1);
@@ -195,7 +198,8 @@ fn the_status_line_says_backed_up_only_of_a_current_folder() {
                 devices: Vec::new(),
             });
         }));
-        assert!(shows(&window, label), "{label}");
+        assert!(shows(&window, &format!("Status: {label}")), "{label}");
+        press_anywhere(&mut window, "Status: ");
         window.state_mut().state_mut().location.cloud_service = Some("Dropbox");
         window.run();
         assert!(shows_text(&window, "Data folder in Dropbox"));

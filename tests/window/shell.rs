@@ -28,7 +28,7 @@ use muster_window::{
 use super::{
     fake_node::{self, NO_REQUESTS},
     go_to, open, open_sized, open_workspace, open_workspace_on, press, press_key, press_shortcut,
-    shows,
+    shows, shows_text,
     test_review::TestReview,
 };
 
@@ -36,6 +36,7 @@ use super::{
 fn the_status_line_names_peers_and_unsent_changes() {
     let (mut window, _) = open(fake_node::several_workspaces());
     open_workspace(&mut window, 1);
+    press(&mut window, "Status: 2 changes will be sent later");
     let line = "Saved here · Jonas Weber has everything · 2 changes will be sent later · 2 of 5 others seen today";
     assert!(shows(&window, line));
 }
@@ -60,7 +61,7 @@ fn alt_with_a_digit_opens_a_page() {
     for (key, screen) in [
         (egui::Key::Num5, Screen::Answer),
         (egui::Key::Num2, Screen::Discuss),
-        (egui::Key::Num0, Screen::People),
+        (egui::Key::Num0, Screen::Exchange),
         (egui::Key::Num9, Screen::Home),
     ] {
         press_shortcut(&mut window, Modifiers::ALT, key);
@@ -284,8 +285,8 @@ fn the_menu_of_the_workspace_leads_to_other_workspaces_and_pages() {
     let (mut window, _) = open(node_state);
     open_workspace(&mut window, 1);
     press(&mut window, "Organisation menu");
-    press(&mut window, "Browse frameworks");
-    assert_eq!(window.state().state().screen, Screen::Frameworks);
+    press(&mut window, "Sync and backup");
+    assert_eq!(window.state().state().screen, Screen::Exchange);
     press(&mut window, "Organisation menu");
     press(&mut window, &other);
     assert_eq!(window.state().state().workspace, Some(fake_node::workspace_id(2)));
@@ -319,19 +320,15 @@ fn the_palette_does_not_move_during_typing() {
     }
 }
 
-/// Text at the top of the page Devices and exchange.
-const PEOPLE_SUBTITLE: &str =
-    "The sync status each device last reported. Working offline is normal: changes are saved here.";
-
 #[test]
 fn a_page_opens_at_its_top_in_each_workspace() {
     let (mut window, _) = open_sized(fake_node::several_workspaces(), egui::vec2(900.0, 500.0));
-    let top = |it: &Harness<'_, App>| it.get_by_label(PEOPLE_SUBTITLE).rect().top();
-    let open_people_page = |window: &mut Harness<'static, App>, n: u8| {
+    let top = |it: &Harness<'_, App>| it.get_by_label("Sync now").rect().top();
+    let open_long_page = |window: &mut Harness<'static, App>, n: u8| {
         window.state_mut().state_mut().open(fake_node::workspace_id(n));
-        go_to(window, Screen::People);
+        go_to(window, Screen::Exchange);
     };
-    open_people_page(&mut window, 1);
+    open_long_page(&mut window, 1);
     let before = top(&window);
     window.hover_at(egui::pos2(500.0, 300.0));
     window.event(egui::Event::MouseWheel {
@@ -343,6 +340,22 @@ fn a_page_opens_at_its_top_in_each_workspace() {
     });
     window.run();
     assert!(top(&window) < before, "it is scrolled");
-    open_people_page(&mut window, 2);
+    open_long_page(&mut window, 2);
     assert!((top(&window) - before).abs() < 40.0);
+}
+
+#[test]
+fn only_the_most_urgent_banner_is_shown() {
+    let removed = super::people::node_state(super::people::workspace(), NetworkMode::Lan, |sync| {
+        sync.peers.values_mut().next().unwrap().last_disconnect =
+            Some(muster_sync::wire::DisconnectReason::Removed);
+    });
+    let (mut window, _) = open(removed);
+    open_workspace_on(&mut window, Screen::Collect);
+    assert!(shows_text(&window, "this device was removed"));
+    window.state_mut().state_mut().read_only = Some("the disk is full".to_owned());
+    window.run();
+    assert!(
+        shows_text(&window, "Open read-only") && !shows_text(&window, "this device was removed")
+    );
 }

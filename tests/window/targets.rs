@@ -168,7 +168,9 @@ fn teams_of_members_are_entered_on_people() {
     };
     workspace.members.get_mut(&jonas).unwrap().teams = vec![membership("IT"), membership("Plant")];
     let (mut window, fake_node) = open(fake_node::node_state(vec![(workspace, NetworkMode::Off)]));
-    open_workspace_on(&mut window, Screen::People);
+    open_workspace_on(&mut window, Screen::Collect);
+    press(&mut window, "Show more about Li Na");
+    press(&mut window, "Show more about Jonas Weber");
     let conflicts =
         "Conflicting values: Plant by Jonas Weber. Save the team again to resolve this.";
     assert!(shows(&window, conflicts));

@@ -1,14 +1,16 @@
-//! Collect: one table of the people in a review, with the way in which each answers, their dimensions, their state and
-//! their next step.
+//! Collect: the one table of people, with the way in which each answers, their dimensions, their state and their next
+//! step. Every command about a person is in their row, and their devices unfold from it.
 
 pub mod action;
 pub(crate) mod add;
 pub mod ask;
 pub mod data;
-pub mod devices;
 mod ending;
 pub mod invite;
+mod join_requests;
+pub mod member_actions;
 mod people_table;
+pub mod person;
 pub mod room;
 
 use std::{collections::BTreeMap, sync::Arc};
@@ -29,7 +31,7 @@ use muster_view::{
 
 use crate::{
     bridge::requests::ReadRequestBook,
-    page::{PageContext, answer_check, join_requests::join_requests, memo::PageMemo, rights},
+    page::{PageContext, answer_check, memo::PageMemo},
     task::Task,
     theme::{self, icon},
     widgets::{Button, layout, popup, table::RowOrder, text},
@@ -51,8 +53,10 @@ pub struct Drafts {
     pub ask: ask::AskDraft,
     /// Invitations, which any page can make.
     pub invite: invite::InviteDraft,
-    /// On Devices and exchange.
-    pub devices: devices::DevicesDraft,
+    /// The unfolded rows.
+    pub person: person::PersonDraft,
+    /// The dialog that confirms an action on a member, while it is open.
+    pub member_dialog: Option<member_actions::MemberDialog>,
     /// On the page for meetings in which guests answer on their phones.
     pub room: room::RoomDraft,
 }
@@ -69,6 +73,8 @@ pub struct CollectDraft {
     /// Time of the frame with the last of them, in seconds since the window was opened.
     sent_at: f64,
     order: RowOrder<people_table::PeopleColumn>,
+    /// Whether the table also lists former members and withdrawn invitations.
+    shows_former: bool,
     /// Keyed by the review, the minute and the version of the requests.
     page: PageMemo<(ReviewId, u64, u64), CollectPage>,
 }
@@ -80,6 +86,7 @@ struct KnownRequests {
     /// Number of books that were received.
     version: u64,
     reading: Task<Arc<RequestBook>>,
+    saving: Task<Arc<RequestBook>>,
     /// The snapshot for which they were last read.
     read_for: Option<Arc<Workspace>>,
 }
@@ -116,22 +123,24 @@ pub fn ui(
     let (Some(review), Some(framework), Some(_)) =
         (cx.review(), cx.framework(), synced.workspace.me)
     else {
-        return draw_without_review(ui, cx, &synced.workspace);
+        return draw_without_review(ui, cx, synced);
     };
     update_requests(ui, cx, synced);
     let (now, draft) = (cx.now, &mut cx.drafts.page);
     if cx.state.saving == 0 && ui.input(|it| it.time) > draft.sent_at {
         draft.pending.clear();
     }
-    let (workspace, book) = (synced.workspace.as_ref(), draft.requests.book.as_deref());
-    let context = data::CollectContext { synced, workspace, review, framework, book, now };
     let key = (review.id, now.0 / 60_000, draft.requests.version);
-    let page = draft.page.get_or_compute(synced, key, || CollectPage::new(&context));
+    let page = draft.page.get_or_compute(synced, key, || {
+        let synced = &Arc::clone(synced).with_names_of(review);
+        let (workspace, book) = (synced.workspace.as_ref(), draft.requests.book.as_deref());
+        CollectPage::new(&data::CollectContext { synced, workspace, review, framework, book, now })
+    });
 
     let mut chosen = None;
     layout::column(ui, theme::WIDE, |ui| {
         draw_header(ui, cx, &page, &mut chosen);
-        devices::draw_requests(ui, cx, &page.requests);
+        join_requests::ui(ui, cx, &page.requests);
         answer_check::draw_lost_changes(ui, cx, &page.lost);
         answer_check::draw_alarms(ui, &page.answer_check);
         draw_waiting_replies(ui, cx);
@@ -157,16 +166,22 @@ pub fn ui(
         ask::receive_pasted(ui.ctx(), cx);
     }
     ending::ui(ui, cx, &page);
-    devices::member_actions::ui(ui, cx);
+    member_actions::ui(ui, cx);
 }
 
 fn update_requests(ui: &Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
     if let Some(Ok(book)) = cx.drafts.page.requests.reading.take() {
         cx.drafts.page.show_requests(book);
     }
+    match cx.drafts.page.requests.saving.take() {
+        Some(Ok(book)) => cx.drafts.page.show_requests(book),
+        Some(Err(failure)) => cx.show_failure(failure),
+        None => {}
+    }
     let (workspace, requests) = (&synced.workspace, &cx.drafts.page.requests);
     let is_current = requests.read_for.as_ref().is_some_and(|it| Arc::ptr_eq(it, workspace));
-    let is_needed = workspace.members.values().any(|it| it.guest)
+    let is_needed = (workspace.members.values().any(|it| it.guest)
+        || !cx.drafts.person.unfolded.is_empty())
         && workspace.may(Permission::ImportReplies).is_ok();
     if is_needed && !is_current && !requests.reading.is_running() {
         cx.drafts.page.requests.reading = cx.call(ReadRequestBook { workspace: workspace.id });
@@ -175,31 +190,28 @@ fn update_requests(ui: &Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWor
     }
 }
 
-/// Says why there is no table: the device isn't a member's, or there is no review on it.
-fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
-    let sentence = if workspace.device_exit.is_some() {
-        Some(tr!("overview-out").to_owned())
-    } else if workspace.me.is_none() {
-        Some(tr!(
-            "collect-not-admitted",
-            words = verification_words(workspace.id, &workspace.device)
-        ))
-    } else {
-        (!workspace.reviews.is_empty()).then(|| tr!("collect-no-framework").to_owned())
-    };
-    layout::column(ui, theme::WIDE, |ui| {
-        devices::draw_requests(ui, cx, &join_requests(workspace));
-        if let Some(sentence) = sentence {
-            layout::empty(ui, icon::USERS, &sentence, None);
+/// Draws the people while no review can be shown, or says why this device isn't a member's.
+fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
+    let workspace = &synced.workspace;
+    if workspace.device_exit.is_some() || workspace.me.is_none() {
+        let sentence = if workspace.device_exit.is_some() {
+            tr!("overview-out").to_owned()
         } else {
-            rights::draw_no_review(ui, cx, icon::USERS, tr!("collect-no-review"));
-        }
-        if cx.why_not(Permission::AddGuest).is_none()
-            && ui.vertical_centered(|ui| Button::ghost(tr!("collect-add")).ui(ui).clicked()).inner
-        {
-            cx.drafts.page.add.open();
-        }
+            tr!("collect-not-admitted", words = verification_words(workspace.id, &workspace.device))
+        };
+        layout::column(ui, theme::WIDE, |ui| layout::empty(ui, icon::USERS, &sentence, None));
+        return;
+    }
+    let (page, mut chosen) = (CollectPage::without_review(synced, cx.now), None);
+    layout::column(ui, theme::WIDE, |ui| {
+        draw_header(ui, cx, &page, &mut chosen);
+        join_requests::ui(ui, cx, &page.requests);
+        people_table::ui(ui, cx, &page, &mut chosen);
     });
+    if let Some(action) = chosen {
+        action::perform(ui.ctx(), cx, &page, action);
+    }
+    member_actions::ui(ui, cx);
 }
 
 fn draw_header(

@@ -16,7 +16,7 @@ pub enum Route {
     AnswersOf(Option<MemberId>),
     /// Makes Answer ask for the day on which this question was tested.
     TestDay(NodeId),
-    /// Unfolds a member's row on Devices and exchange.
+    /// Unfolds a member's row on Collect.
     DevicesOf(MemberId),
     /// Goes to the checks on Discuss.
     Checks,
@@ -30,8 +30,6 @@ pub enum Route {
     EditReview,
     /// Opens the dialog that clears a member's answers in the review shown.
     ClearAnswers(MemberId),
-    /// Opens the dialog about backup and key.
-    Safety,
     /// Replaces the recovery code, and shows the new one.
     ReplaceRecoveryCode(WorkspaceId),
     /// Asks for a shared folder, and adds it.
@@ -40,8 +38,6 @@ pub enum Route {
     ChooseJoinRequest,
     /// Asks for a bundle, and previews it.
     ChooseBundle,
-    /// Opens the dialog that exports a bundle.
-    ExportBundle,
     /// Saves a bundle with the changes that a member lacks, or else with all.
     SaveBundleFor(Option<MemberId>),
     /// Asks for a table with an earlier review, and previews it.

@@ -1,6 +1,7 @@
 //! Setup: the first start, joining and restoring, new reviews and frameworks, folders, bundles and backup, and settings.
 
 pub mod bundles;
+pub mod exchange;
 pub mod folders;
 pub mod frameworks;
 pub mod join;
@@ -22,6 +23,8 @@ pub struct Drafts {
     pub join: join::JoinDraft,
     /// The dialog for joining by file, which any page can open.
     pub join_file: join_file::JoinFileDraft,
+    /// On Sync and backup.
+    pub exchange: exchange::ExchangeDraft,
     /// Folders that are being chosen, added, read or removed.
     pub folders: folders::FoldersDraft,
     /// The dialog about backup and key, which any page can open.

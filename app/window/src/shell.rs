@@ -96,11 +96,11 @@ fn draw_within(ui: &mut Ui, id: Id, rect: Rect, content: impl FnOnce(&mut Ui)) {
     });
 }
 
-/// Draws the page with its banners and the details panel.
+/// Draws the page with its banner and the details panel.
 fn draw_page(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let colors = theme::colors(ui);
     let side = Frame::new().fill(colors.side);
-    draw_banners(ui, cx);
+    draw_banner(ui, cx);
     if cx.state.details && cx.state.screen.needs_workspace() {
         Panel::right("details")
             .default_size(300.0)
@@ -108,36 +108,37 @@ fn draw_page(ui: &mut Ui, cx: &mut ShellContext<'_>) {
             .frame(side.inner_margin(Margin::same(16)))
             .show(ui, |ui| details::ui(cx.state.screen, ui, cx));
     }
-    draw_example_notice(ui, cx);
     egui::CentralPanel::default().frame(Frame::new().fill(colors.page)).show(ui, |ui| {
         routing::ui(cx.state.screen, ui, cx);
     });
     dropped_files::draw_drop_hint(ui, cx);
 }
 
-/// Draws notices about the whole window or workspace.
-fn draw_banners(ui: &mut Ui, cx: &mut ShellContext<'_>) {
-    let plain =
-        |panel: Panel| panel.frame(Frame::new()).show_separator_line(false).resizable(false);
-    if let Some(reason) = cx.state.read_only.clone() {
-        plain(Panel::top("banner")).show(ui, |ui| {
-            feedback::banner(ui, &tr!("shell-read-only", why = reason), None);
-        });
-    }
-    // One banner at a time: the next step appears once this one is done.
-    if let Some(step) = cx.node_state.unfinished.first() {
-        plain(Panel::top("unfinished"))
-            .show(ui, |ui| feedback::alert(ui, &unfinished::step_notice(step), None));
-    }
+/// Draws the most urgent notice about the window or the workspace. The next one appears once it is settled.
+fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
+    let panel =
+        Panel::top("banner").frame(Frame::new()).show_separator_line(false).resizable(false);
     let synced = cx.synced_workspace().filter(|_| cx.state.screen.needs_workspace());
-    if let Some(text) = synced.and_then(|it| describe_device_removal(it)) {
-        plain(Panel::top("out")).show(ui, |ui| feedback::banner(ui, &text, None));
+    if let Some(reason) = &cx.state.read_only {
+        panel.show(ui, |ui| feedback::banner(ui, &tr!("shell-read-only", why = reason), None));
+    } else if let Some(step) = cx.node_state.unfinished.first() {
+        panel.show(ui, |ui| feedback::alert(ui, &unfinished::step_notice(step), None));
+    } else if let Some(text) = synced.and_then(|it| describe_device_removal(it)) {
+        panel.show(ui, |ui| feedback::banner(ui, &text, None));
     } else if let Some(folder) = synced.and_then(|it| folders::broken_shared_folder(it))
-        // Devices and exchange shows the problem in its list of folders.
-        && cx.state.screen != Screen::People
+        // Sync and backup shows the problem in its list of folders.
+        && cx.state.screen != Screen::Exchange
     {
-        plain(Panel::top("folder"))
-            .show(ui, |ui| folders::draw_banner(ui, &mut cx.for_setup(), folder));
+        panel.show(ui, |ui| folders::draw_banner(ui, &mut cx.for_setup(), folder));
+    } else if let Some(workspace) = cx.workspace()
+        && cx.state.screen == Screen::Result
+        && muster_demo::is_example(&workspace.name)
+    {
+        panel.show(ui, |ui| {
+            if feedback::notice(ui, tr!("shell-example"), Some(tr!("shell-example-remove"))) {
+                home::ask_to_remove(&mut cx.for_home(), workspace.id);
+            }
+        });
     }
 }
 
@@ -150,22 +151,6 @@ fn describe_device_removal(synced: &SyncedWorkspace) -> Option<String> {
     }
     let device = labels::device_name(workspace, Some(synced.removal_reporter()?));
     Some(tr!("shell-removed", device = device))
-}
-
-/// Draws a notice on Result that this is the example workspace, with a button that removes it.
-fn draw_example_notice(ui: &mut Ui, cx: &mut ShellContext<'_>) {
-    let Some(workspace) = cx.workspace() else { return };
-    if cx.state.screen != Screen::Result || !muster_demo::is_example(&workspace.name) {
-        return;
-    }
-    let example = workspace.id;
-    let text = tr!("shell-example");
-    let frame = Frame::new();
-    Panel::top("example").frame(frame).show_separator_line(false).resizable(false).show(ui, |ui| {
-        if feedback::notice(ui, text, Some(tr!("shell-example-remove"))) {
-            home::ask_to_remove(&mut cx.for_home(), example);
-        }
-    });
 }
 
 /// Draws the messages at the edge of the window and performs the actions that were clicked in them.

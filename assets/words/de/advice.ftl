@@ -50,7 +50,7 @@ advice-restore-wrong-code-remedy = Prüfen Sie, ob beide zur selben Organisation
 advice-restore-which-owner = Muster muss wissen, wer aus der Leitung dieses Gerät benutzt: { $names }
 advice-restore-which-owner-remedy = Geben Sie Ihren Namen so ein, wie er hier steht
 advice-restore-already-here = „{ $name }“ ist schon auf diesem Gerät
-advice-restore-already-here-remedy = Um hier die Leitung zu übernehmen, verwenden Sie den Wiederherstellungscode unter „Geräte und Austausch“ oder mit `muster members recover`
+advice-restore-already-here-remedy = Um hier die Leitung zu übernehmen, verwenden Sie den Wiederherstellungscode unter „Abgleich und Sicherung“ oder mit `muster members recover`
 advice-restore-unreachable = Das Gerät unter dieser Adresse antwortet nicht
 advice-restore-unreachable-remedy =
     Es ist vielleicht offline oder in einem anderen Netz, oder eine Firewall blockiert Muster. Bitten Sie das Mitglied,

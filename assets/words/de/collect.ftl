@@ -83,12 +83,15 @@ collect-invited = { $n ->
    *[other] { $n } können bis { $day } beitreten
 }
 collect-invitation-expired = Einladung abgelaufen
+collect-invitation-withdrawn = Einladung zurückgezogen
 collect-count = { $state } · { $answered } von { $total }
 collect-late = Verspätet geantwortet
 collect-delivered = Eingegangen
 collect-replied = Geantwortet
 collect-done = Fertig
 collect-absent = Antwortet nicht
+collect-answers-kept = Antworten behalten
+collect-taken-out = Antworten ausgeschlossen
 collect-no-questions = Hat keine Fragen
 collect-not-delivered = Noch nicht eingegangen
 collect-unfinished = Nicht abgeschlossen
@@ -106,6 +109,10 @@ collect-remind = Erinnern
 collect-send-again = Erneut senden
 collect-revoke = Einladung zurückziehen
 collect-record = Antworten erfassen oder korrigieren
+collect-unfold = Geräte und Details
+collect-unfold-guest = Adresse und Team
+collect-add-again = Wieder hinzufügen
+collect-former = Entfernt oder zurückgezogen ({ $n })
 collect-save-file = Datei mit den neuesten Änderungen speichern…
 collect-alone = Bisher antwortet niemand sonst. Andere können in Muster, per E-Mail, in Excel oder im Interview antworten.
 collect-nobody-for = Niemand beantwortet { $titles }.

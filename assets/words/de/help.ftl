@@ -5,7 +5,7 @@ help-home =
     Alle Organisationen auf diesem Gerät. Die Daten bleiben getrennt. Ein Bündel
     können Sie überall im Fenster ablegen.
 help-join = Fügen Sie die erhaltene Einladung ein. Nennt sie einen geteilten Ordner, wählen Sie diesen. Andernfalls sehen Sie zuerst, wer Sie wozu einlädt. An sechs Wörtern prüfen Sie beide, dass dasselbe Gerät gemeint ist.
-help-overview = Personen hinzufügen, Weg und Dimensionen wählen und sehen, wer noch fehlt. Danach das Sammeln beenden.
+help-overview = Personen hinzufügen, Weg und Dimensionen wählen und sehen, wer noch fehlt. Danach das Sammeln beenden. Geräte, Rolle und Team stehen in der Zeile der Person.
 help-new-review = Einen Durchgang starten, so wie beim letzten Mal. Rahmenwerk, Fragen, Frist und Sichtbarkeit stehen unter „Mehr“.
 help-frameworks = Sehen Sie sich die mitgelieferten Rahmenwerke an oder importieren Sie weitere.
 help-answer = Ihre Fragen. Jeder Reifegrad ist eine Aussage: Wählen Sie die, die heute zutrifft. Jede Antwort wird sofort gespeichert.
@@ -19,9 +19,7 @@ help-exercise =
 help-exercise-key-r = Gute Reaktion zeigen oder verbergen
 help-sites = Ergebnisse vieler Standorte nebeneinander: Jeder sendet ein Standortblatt mit seinen Werten, ohne Namen.
 help-plan = Nächste Schritte aus Feststellungen und Lücken, Ihre Ziele sowie Maßnahmen mit Zuständigen und Terminen.
-help-people =
-    Mitglieder, ihr Stand, noch nicht abgeglichene Änderungen und die Netze, die Muster nutzen darf. Ist der
-    Wiederherstellungscode verloren, erstellt die Leitung hier einen neuen. Der alte gilt dann nicht mehr.
+help-exchange = Sehen, ob Ihre Arbeit übertragen und gesichert ist, und die Ordner und Netze wählen, die Muster nutzen darf. Ist der Wiederherstellungscode verloren, erstellt die Leitung hier einen neuen.
 help-room = Alle in einer Besprechung antworten auf ihrem Telefon, ohne etwas zu installieren. Danach das Sammeln beenden und die Antworten gemeinsam ansehen.
 help-settings = Aussehen, Namen, Ordner und Netze dieses Geräts. Nichts davon gehört zu einer Organisation.
 

@@ -68,9 +68,6 @@ invite-save = Als Datei speichern
 invite-secret = Senden Sie die Einladung nur an die jeweilige Person. Lassen Sie Muster geöffnet, bis sie beigetreten ist.
 invite-secret-folder = Senden Sie die Einladung nur an die jeweilige Person und teilen Sie den Ordner „{ $name }“ mit ihr. Muster muss nicht geöffnet bleiben.
 invite-secret-file = Senden Sie die Einladung nur an die jeweilige Person. Sie erhalten eine Beitrittsanfrage zurück; legen Sie diese Datei hier ab.
-invite-invitations = Einladungen
-invite-revoke-of = Zurückziehen: { $whom }
-invite-revoke = Zurückziehen
 
 invite-can-my-device =
     Wer diese Einladung hat, kann bis { $day } als weiteres Gerät von { $name } beitreten und im Namen von { $name }
@@ -83,16 +80,9 @@ invite-times =
 invite-at-once = Der Beitritt gilt sofort.
 invite-owner-first = Die Leitung muss jedem Beitritt zustimmen.
 invite-can = Wer diese Einladung hat, kann { $role } beitreten: { $times }, bis { $day }. { $entry }
-invite-further-device = Weiteres Gerät von { $name }
 invite-revoked = zurückgezogen
 invite-used = verwendet
 invite-expired = abgelaufen am { $day }
-invite-uses-left =
-    { $n ->
-        [one] noch { $n }-mal, bis { $day }
-       *[other] noch { $n }-mal, bis { $day }
-    }
-invite-invited = { $whom }, von { $by }
 invite-anybody = Wer diese Einladung hat, kann beitreten.
 invite-ticket-revoked = Diese Einladung wurde zurückgezogen.
 invite-ticket-used-up = Diese Einladung wurde bereits verwendet.
@@ -108,4 +98,3 @@ invite-as-observer = mit der Rolle Beobachtung
 invite-as-respondent = mit der Rolle Auskunft
 invite-as-facilitator = mit der Rolle Moderation
 invite-as-owner = mit der Rolle Leitung
-invite-invited-noted = { $whom }, für { $note }, von { $by }

@@ -103,5 +103,5 @@ join-file-answer = { $name } ist aufgenommen
 join-file-answer-about =
     Senden Sie der Person das Bündel. Nur ihr Gerät kann es öffnen. Mit dem Einlesen tritt sie bei.
 join-file-check =
-    Das Gerät der Person zeigt dieselben Wörter. Weichen sie ab, entfernen Sie es unter „Geräte und Austausch“.
+    Das Gerät der Person zeigt dieselben Wörter. Weichen sie ab, entfernen Sie es unter „Sammeln“.
 join-file-waits = { $name } möchte beitreten

@@ -72,7 +72,7 @@ state-relay-shared =
     dorthin, wenn sie ein eigenes Relay verwenden.
 state-relay-not-shared = Nur dieses Gerät verwendet dieses Relay. Leitung oder Moderation können eines für alle festlegen.
 state-relay-differs = Das Relay der Organisation ist { $url }.
-state-switch-on = Schalten Sie es unter „Geräte und Austausch“ ein
+state-switch-on = Schalten Sie es unter „Abgleich und Sicherung“ ein
 state-join-otherwise =
     Die einladende Person ist vielleicht offline oder in einem anderen Netz, oder eine Firewall blockiert Muster. Treten
     Sie mit einer Anfragedatei bei, oder bitten Sie um eine neue Einladung über einen geteilten Ordner oder ein Relay

@@ -16,7 +16,7 @@
 #   sign           freigeben, Freigabe     snapshot        Momentaufnahme
 #   fingerprint    Fingerabdruck           evidence        Nachweis
 #   basis          Grundlage: behauptet · belegt · geprüft
-#   member         Mitglied                people          Personen; People & sync: Geräte und Austausch
+#   member         Mitglied                people          Personen; Sync and backup: Abgleich und Sicherung
 #   owner          Leitung                 facilitator     Moderation
 #   respondent     Auskunft                observer        Beobachtung
 #   assign         zuteilen, Zuteilung     not applicable  nicht anwendbar

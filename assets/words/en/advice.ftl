@@ -46,7 +46,7 @@ advice-restore-wrong-code-remedy = Check that both belong to the same organisati
 advice-restore-which-owner = Muster needs to know which owner you are: { $names }
 advice-restore-which-owner-remedy = Enter your name as it is written here
 advice-restore-already-here = “{ $name }” is already on this device
-advice-restore-already-here-remedy = To become an owner here, use the recovery code under Devices and exchange, or with `muster members recover`
+advice-restore-already-here-remedy = To become an owner here, use the recovery code under Sync and backup, or with `muster members recover`
 advice-restore-unreachable = The device at this address doesn’t answer
 advice-restore-unreachable-remedy =
     It may be offline or in another network, or a firewall may block Muster. Ask your colleague to keep Muster open with

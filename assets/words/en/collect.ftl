@@ -83,12 +83,15 @@ collect-invited = { $n ->
    *[other] { $n } can join until { $day }
 }
 collect-invitation-expired = Invitation expired
+collect-invitation-withdrawn = Invitation withdrawn
 collect-count = { $state } · { $answered } of { $total }
 collect-late = Answered late
 collect-delivered = Delivered
 collect-replied = Replied
 collect-done = Done
 collect-absent = Doesn't answer
+collect-answers-kept = Answers kept
+collect-taken-out = Answers taken out
 collect-no-questions = Has no questions
 collect-not-delivered = Not delivered yet
 collect-unfinished = Not finished
@@ -106,6 +109,10 @@ collect-remind = Remind
 collect-send-again = Send again
 collect-revoke = Withdraw the invitation
 collect-record = Enter or correct answers
+collect-unfold = Devices and details
+collect-unfold-guest = Address and team
+collect-add-again = Add again
+collect-former = Removed or withdrawn ({ $n })
 collect-save-file = Save a file with the latest changes…
 collect-alone = So far, only you answer. Others can answer in Muster, by mail, in Excel or in an interview.
 collect-nobody-for = Nobody answers { $titles }.

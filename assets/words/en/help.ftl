@@ -5,7 +5,7 @@ help-home =
     All organisations on this device. They share no data. You can drop a bundle anywhere
     in the window.
 help-join = Paste the invitation that you received. If it names a shared folder, choose that folder. Otherwise, you first see who invites you to what. Six words let you both check that you mean the same device.
-help-overview = Add people, choose how and what each of them answers, and see who is still missing. Then end collecting.
+help-overview = Add people, choose how and what each of them answers, and see who is still missing. Then end collecting. A person's row has their devices, role and team.
 help-new-review = Start a review, the same as last time. Framework, questions, due date and visibility are under “More”.
 help-frameworks = Browse the frameworks included with Muster, and import others.
 help-answer = Your questions. Each level is a statement: choose the one that is true today. Answers are saved as you go.
@@ -17,9 +17,7 @@ help-exercise =
 help-exercise-key-r = Show or hide a good response
 help-sites = Compare results across sites. Each site sends a card with its figures and no names.
 help-plan = Next steps from findings and gaps, your targets, and actions with owners and due dates.
-help-people =
-    Members, their sync status, unsynced changes, and the networks Muster may use. If the recovery code is lost, an
-    owner can create a new one here. The old one then stops working.
+help-exchange = See whether your work is delivered and backed up, and choose the folders and networks that Muster may use. If the recovery code is lost, an owner can create a new one here.
 help-room = People in a meeting answer on their phones, without installing anything. Then end collecting and look at the answers together.
 help-settings = Appearance, names, folders and networks. These settings apply to this device only.
 

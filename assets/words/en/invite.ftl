@@ -67,9 +67,6 @@ invite-save = Save as file
 invite-secret = Send it only to its recipient. Leave Muster running until they have joined.
 invite-secret-folder = Send it only to its recipient, and share the folder “{ $name }” with them. You can close Muster meanwhile.
 invite-secret-file = Send it only to its recipient. They reply with a request file, which you drop on this window.
-invite-invitations = Invitations
-invite-revoke-of = Revoke: { $whom }
-invite-revoke = Revoke
 
 invite-can-my-device =
     Anyone with this invitation can add a device for { $name } and act as { $name } until { $day }. Only open it on your own
@@ -82,16 +79,9 @@ invite-times =
 invite-at-once = No approval is needed.
 invite-owner-first = An owner must approve each request.
 invite-can = Anyone with this invitation can join as { $role }: { $times }, until { $day }. { $entry }
-invite-further-device = Another device of { $name }
 invite-revoked = revoked
 invite-used = used
 invite-expired = expired on { $day }
-invite-uses-left =
-    { $n ->
-        [one] { $n } use left, until { $day }
-       *[other] { $n } uses left, until { $day }
-    }
-invite-invited = { $whom }, by { $by }
 invite-anybody = Anyone with this invitation can join.
 invite-ticket-revoked = This invitation was withdrawn.
 invite-ticket-used-up = This invitation has been used.
@@ -107,4 +97,3 @@ invite-as-observer = an observer
 invite-as-respondent = a respondent
 invite-as-facilitator = a facilitator
 invite-as-owner = an owner
-invite-invited-noted = { $whom }, for { $note }, by { $by }

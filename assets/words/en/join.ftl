@@ -100,5 +100,5 @@ join-file-open = Answer a request file
 join-file-open-title = Open a request file
 join-file-answer = { $name } is admitted
 join-file-answer-about = Send them the bundle. Only their device can open it, and they join by importing it.
-join-file-check = Their device shows the same words. If they differ, remove the device under Devices and exchange.
+join-file-check = Their device shows the same words. If they differ, remove the device under Collect.
 join-file-waits = { $name } asks to join

@@ -1,22 +1,22 @@
 # people
 
-people-title = Devices and exchange
-people-subtitle = The sync status each device last reported. Working offline is normal: changes are saved here.
-people-conflicts = Some values were changed on two devices at the same time
 people-under-way = A sync is in progress
 people-sync-now = Sync now
-people-guest-device = Has no device. Their answers are recorded under Collect.
+people-backup = Backup
+people-status-damage = Damaged data was found
+people-status-check-device = Check a new device
+people-status-key-pending = New key not confirmed yet
+people-status-network-problem = Network problem
 people-recorded-by = recorded by { $names }
 people-recorded-by-any = answers through a facilitator
-people-words-title = Verification words
 people-words-about = Read them to each other. If they match, the connection isn't intercepted.
+people-words = Verification words: { $words }
 people-requests = Join requests
 people-requests-about = Compare the words with them by phone or in person. Accept only if they match.
 people-accept = Accept
 people-accept-whom = Accept { $name }
 people-refuse = Refuse
 people-refuse-whom = Refuse { $name }
-people-people = Who has what
 people-folders = Folders
 people-folders-about =
     With a shared folder (OneDrive, SharePoint, Google Drive, Dropbox, Nextcloud or a network drive), members never have
@@ -53,16 +53,13 @@ people-folder-remove-backup = This backup is no longer kept up to date. Its file
 people-folder-remove = Stop using it
 people-network = Network
 people-change-relay = Change the relay
-people-saved-here = Your work is saved here.
 people-by-file = By file
-people-by-file-about = 
-    Without a network, a bundle carries changes by USB drive or mail. It is encrypted, so anyone can carry it. Importing
-    never overwrites anything, and importing twice does no harm.
+people-by-file-about = Without a network, an encrypted bundle carries changes by USB drive or mail. Importing never overwrites anything.
 people-write-bundle = Write a bundle
 people-write-bundle-hint = With the changes others need
 people-take-in = Import a bundle
 people-take-in-hint = Or drop it anywhere on this window
-people-addresses = Addresses
+people-addresses = Connect by address
 people-address-none = This device has no address yet
 people-address-here = This device
 people-copy = Copy
@@ -70,18 +67,15 @@ people-copy-address = Copy address
 people-address = Address
 people-address-other = Address of another device
 people-address-hint = As shown on that device. Use it if the two can't find each other
-people-network-off = The network is off
 people-address-first = Enter the address first
 people-address-wrong = This address is invalid
 people-connect = Connect
 people-notes = Worth knowing
 people-log = Syncs in the last 30 days
-people-log-none = None yet. Syncs by file are listed too.
 
 people-relay = The relay is { $url }
 people-relay-token = The relay is { $url }, with a token
 people-me = { $name } (you)
-people-former = { $role } · { $gone }; their answers stay
 people-left = left on { $day }
 people-removed = removed by { $by } on { $day }
 people-stranded-gone = { $by } created it and is no longer a member
@@ -90,7 +84,6 @@ people-online = online
 people-online-way = online, { $way }
 people-seen = last seen { $ago }
 people-never = never seen by this device
-people-has-itself = This device
 people-has-everything = Has everything
 people-has-sealed = Up to date
 people-has-lacks = { $n ->
@@ -98,7 +91,6 @@ people-has-lacks = { $n ->
    *[other] Missing { $n } of your changes
 }
 people-has-unknown = Sync status unknown
-people-has-guest = Doesn't use Muster
 people-has-gone = No longer a member
 people-device-here = this device
 people-device-has-everything = { $there }, has everything
@@ -139,56 +131,64 @@ people-way-bundle = bundle
 people-way-folder = folder
 
 people-code = Recovery code
-people-code-hint = Groups of four, as written down
+people-code-hint = 28 letters and digits in groups of four
 people-code-first = Enter the code first
 people-role-first = Choose a role first
 
 people-less = Show less about { $name }
 people-more = Show more about { $name }
 people-revoke-name = Revoke { $device } of { $name }
-people-no-device = No device.
 people-add-device = Add my other device
+people-device = Device
+people-mail-of = Address for requests to { $name }
+people-mail-save = Save the address of { $name }
+people-name-now = Current name
+people-sync = Sync
+people-rename = Rename
+people-device-invited = Invited, valid until { $day }
 
 people-team-none = none
+people-team = Team
 people-team-by = { $team } by { $name }
 people-team-rivals = Conflicting values: { $rivals }. Save the team again to resolve this.
-people-teams = Teams
-people-teams-count = A framework in use gives each team one vote. People without a team count individually.
+people-teams-count = Each team has one vote in this framework.
 people-teams-no-count = No framework in use counts by team, so teams don't affect results.
-people-teams-look = You have read-only access
 people-team-of = Team of { $name }
-people-team-empty = None
-people-team-same = This is already saved
 people-team-note-of = Save the team of { $name }
 people-team-note = Save
 
-people-for-good = This can't be undone.
 people-deed-role = Change role
 people-deed-leave = Leave
 people-deed-remove = Remove
 people-deed-revoke = Revoke
 people-deed-back = Invite again
+people-deed-take-over = Invite to use Muster
 people-deed-renew = Reactivate
 people-deed-recover = Use the recovery code
 people-deed-replace-code = New recovery code
-people-role-already = They already have this role
+people-role-already = The current role
 people-role-title-me = Change your role?
 people-role-title = Change the role of { $name }?
 people-role-follows =
     Work done in their current role is kept if it has reached this device. They keep what they could read.
-people-role-undo-me = Only another owner can undo this.
-people-role-undo = You can change it back.
 people-role-button = Assign this role
 people-leave-title = Leave “{ $name }”?
 people-leave-button = Leave now
 people-remove-title = Remove { $name }?
-people-deed-exclude = Remove with answers
+people-remove-means = They get nothing new, but keep what they already have.
+people-remove-guest-means = Finished reviews stay as they are.
+people-keep-answers = Keep their answers
+people-take-out = Take them out
 people-deed-exclude-only = Take answers out
 people-exclude-title = Take the answers of { $name } out?
-people-remove-button = Remove now
+people-remove-button = Remove { $name }
 people-revoke-title-me = Revoke your device “{ $device }”?
 people-revoke-title = Revoke “{ $device }” of { $name }?
+people-revoke-means = Data that is already on it stays readable there.
 people-syncing-first = Syncing with the other devices first
+people-unsynced = Changes that aren't synced may not count
+people-step-left = One step is left
+people-details = Details
 people-revoke-button = Revoke now
 people-back-title = Invite { $name } again?
 people-back-means = For a member who lost every device: { $name } returns with the same identity and all their answers.
@@ -199,7 +199,6 @@ people-back-warning = { $n ->
     [one] { $name } has { $n } active device. Revoke any lost device, or its finder can read future changes.
    *[other] { $name } has { $n } active devices. Revoke any lost device, or its finder can read future changes.
 }
-people-back-undo = The invitation can be revoked until it is used.
 people-back-button = Create the invitation
 people-take-over-title = Invite { $name } to answer with Muster?
 people-take-over-means = { $name } keeps all answers given so far. Others can no longer record answers for { $name }.
@@ -210,21 +209,14 @@ people-renew-means = { $n ->
 }
 people-renew-in-your-name = Anyone with the invitation can use it again, with you as the inviter.
 people-renew-warning = If you don't know who has the invitation, create a new one instead.
-people-renew-undo = It can be revoked until it is used.
 people-renew-button = Reactivate now
 people-recover-title = Become an owner with the recovery code?
-people-recover-code = The code was shown once, when it was created: 28 letters and digits in groups of four.
 people-recover-means = You become an owner of this organisation in Muster, with full permissions. All members can see this.
-people-recover-undo = An owner can give you another role again.
 people-recover-button = Become an owner
 people-reopen-title = Enter the recovery code once more?
 people-reopen-button = Open the changes
-people-reopen-undo = The code isn't stored.
-people-approvals = Devices to check
 people-approve = Approve
 people-approve-name = Approve { $device }
 people-replace-code-title = Create a new recovery code?
-people-replace-code-means =
-    The old code stops working on each device once it syncs. All members can see that it was replaced.
-people-replace-code-once = The new code is shown once. Copies made earlier, such as bundles, still need the old code.
+people-replace-code-means = The old code stops working on each device once it syncs, and all members see that. Copies made earlier, such as bundles, still need the old code.
 people-replace-code-button = Create a new code

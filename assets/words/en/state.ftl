@@ -72,7 +72,7 @@ state-relay-shared =
     relay.
 state-relay-not-shared = Only this device uses this relay. An owner or facilitator can set one for all members.
 state-relay-differs = The organisation's relay is { $url }.
-state-switch-on = Switch it on under Devices and exchange
+state-switch-on = Switch it on under Sync and backup
 state-join-otherwise =
     The inviter may be offline or in another network, or a firewall may block Muster. Join with a request file,
     or ask for a new invitation that leads through a shared folder or a relay

@@ -32,7 +32,7 @@ pub fn page_help(screen: Screen) -> PageHelp {
         Screen::Sites => (tr!("help-sites"), "muster sites"),
         Screen::Plan => (tr!("help-plan"), "muster action list"),
         Screen::Exercise => (tr!("help-exercise"), "muster exercise list"),
-        Screen::People => (tr!("help-people"), "muster members"),
+        Screen::Exchange => (tr!("help-exchange"), "muster sync"),
         Screen::Room => (tr!("help-room"), "muster room"),
         Screen::Settings => (tr!("help-settings"), ""),
     };
@@ -58,7 +58,7 @@ fn page_keys(screen: Screen) -> KeyHelp {
         | Screen::Conflicts
         | Screen::Result
         | Screen::Sites
-        | Screen::People
+        | Screen::Exchange
         | Screen::Settings => Vec::new(),
     }
 }

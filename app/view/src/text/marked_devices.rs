@@ -3,7 +3,7 @@
 
 use muster_model::{
     control::fold::{DeviceMark, MarkReason},
-    ids::DeviceId,
+    ids::{DeviceId, MemberId},
     workspace::{Review, Workspace, marked_devices::MarkedUseKind},
 };
 use muster_sync::ticket;
@@ -15,6 +15,8 @@ use crate::text::{i18n::tr, labels, remarks::plain_name, sign_off::NameOfMember}
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DeviceToApprove {
     pub id: DeviceId,
+    /// The member for whom it acts.
+    pub member: MemberId,
     pub name: String,
     /// Sentence about its admission.
     pub description: String,
@@ -30,6 +32,7 @@ pub fn devices_to_approve(workspace: &Workspace) -> Vec<DeviceToApprove> {
     let own = workspace.marks.iter().filter(|(device, _)| workspace.may_approve(device));
     let own = own.map(|(device, mark)| DeviceToApprove {
         id: *device,
+        member: mark.member,
         name: mark.device_name.clone(),
         description: describe_admission(mark, &|it| plain_name(workspace, it)),
         advice: tr!("explain-approve-own").to_owned(),
@@ -40,6 +43,7 @@ pub fn devices_to_approve(workspace: &Workspace) -> Vec<DeviceToApprove> {
         let name = plain_name(workspace, it.member);
         DeviceToApprove {
             id: it.card.device,
+            member: it.member,
             name: it.card.name.clone(),
             description: tr!(
                 "explain-warning-waiting-recovery",

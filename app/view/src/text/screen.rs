@@ -12,7 +12,7 @@ pub enum Screen {
     Home,
     /// Join with a ticket or file.
     Join,
-    /// The people in a review, and their progress.
+    /// The people, with their devices and their progress in a review.
     Collect,
     /// Open a review.
     NewReview,
@@ -32,8 +32,8 @@ pub enum Screen {
     Plan,
     /// Tabletop exercises.
     Exercise,
-    /// People, devices, network.
-    People,
+    /// The status, folders, backup, files and the network.
+    Exchange,
     /// Answers from phones during a meeting.
     Room,
     /// Appearance, names, folders and networks of this device.
@@ -52,7 +52,7 @@ impl Screen {
         Self::Sites,
         Self::Plan,
         Self::Exercise,
-        Self::People,
+        Self::Exchange,
         Self::Conflicts,
         Self::NewReview,
         Self::Frameworks,
@@ -77,7 +77,7 @@ impl Screen {
             Self::Sites => tr!("command-page-sites"),
             Self::Plan => tr!("command-page-plan"),
             Self::Exercise => tr!("command-page-exercise"),
-            Self::People => tr!("command-page-people"),
+            Self::Exchange => tr!("command-page-exchange"),
             Self::Room => tr!("command-page-room"),
             Self::Settings => tr!("command-page-settings"),
         }
@@ -99,7 +99,7 @@ impl Screen {
             Self::Sites => tr!("command-go-sites"),
             Self::Plan => tr!("command-go-plan"),
             Self::Exercise => tr!("command-go-exercise"),
-            Self::People => tr!("command-go-people"),
+            Self::Exchange => tr!("command-go-exchange"),
             Self::Room => tr!("command-go-room"),
             Self::Settings => tr!("command-go-settings"),
         }
@@ -121,7 +121,7 @@ impl Screen {
             Self::Sites => tr!("command-find-sites"),
             Self::Plan => tr!("command-find-plan"),
             Self::Exercise => tr!("command-find-exercise"),
-            Self::People => tr!("command-find-people"),
+            Self::Exchange => tr!("command-find-exchange"),
             Self::Room => tr!("command-find-room"),
             Self::Settings => tr!("command-find-settings"),
         }
@@ -129,7 +129,7 @@ impl Screen {
 
     /// Returns whether the page has a list that can be filtered by words.
     pub fn has_filter(self) -> bool {
-        matches!(self, Self::Answer | Self::Discuss | Self::Plan | Self::People)
+        matches!(self, Self::Answer | Self::Discuss | Self::Plan)
     }
 
     /// Returns whether the page shows the content of a workspace.
@@ -146,7 +146,7 @@ impl Screen {
             | Self::Plan
             | Self::Exercise
             | Self::Room
-            | Self::People => true,
+            | Self::Exchange => true,
         }
     }
 }

@@ -130,9 +130,9 @@ pub fn remedy_page(check: XrayCheck, state: ReviewState) -> Screen {
         | XrayRemedy::AcceptLate
         | XrayRemedy::TakeNote
         | XrayRemedy::Assign
+        | XrayRemedy::CheckDevice
         | XrayRemedy::NextReview => Screen::Collect,
         XrayRemedy::Answer | XrayRemedy::GiveReason | XrayRemedy::Test => Screen::Answer,
-        XrayRemedy::CheckDevice => Screen::People,
         XrayRemedy::Agree | XrayRemedy::Check => Screen::Discuss,
         XrayRemedy::CloseFinding => Screen::Result,
         XrayRemedy::PlanAction | XrayRemedy::UpdateActions => Screen::Plan,

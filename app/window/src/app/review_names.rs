@@ -29,10 +29,9 @@ impl ReviewNames {
         original: &Arc<NodeState>,
         state: &WindowState,
     ) -> Arc<NodeState> {
-        let shows_review = matches!(
-            state.screen,
-            Screen::Collect | Screen::Answer | Screen::Discuss | Screen::Result
-        );
+        // Collect changes names and teams, so it needs the current ones. It renames its rows itself.
+        let shows_review =
+            matches!(state.screen, Screen::Answer | Screen::Discuss | Screen::Result);
         let review = state.review(original).filter(|it| shows_review && it.fixed_names.is_some());
         let (Some(review), Some(synced)) = (review, state.synced_workspace(original)) else {
             return Arc::clone(original);

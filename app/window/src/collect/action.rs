@@ -5,19 +5,20 @@ use muster_model::{
     answer::AnswerRoute,
     control::op::RenameTarget,
     ids::{InviteId, MemberId, NodeId},
-    intent::{Assign, RevokeInvitation},
-    workspace::{Review, Workspace},
+    intent::{AddGuest, Assign, RevokeInvitation},
+    rights::Permission,
+    workspace::{Invite, Review, Workspace},
 };
 use muster_sync::request_book::AskedMember;
-use muster_view::text::{labels, screen::Screen};
+use muster_view::text::{i18n::tr, labels, refusal, screen::Screen};
 
 use super::{CollectDialog, Drafts, add, data::CollectPage};
 use crate::{
     bridge::requests::RecordRequests,
     collect::{
         ask::{self, data::RequestMedium},
-        devices::member_actions::data::MemberAction,
         invite,
+        member_actions::{MemberDialog, data::MemberAction},
     },
     command::Effect,
     page::PageContext,
@@ -29,6 +30,8 @@ use crate::{
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum CollectAction {
     AddPeople,
+    /// Brings a removed guest back. Their answers count again in reviews that are still collecting.
+    AddAgain(MemberId),
     /// Asks before the reveal.
     EndCollecting,
     EditReview,
@@ -59,6 +62,9 @@ pub enum CollectAction {
     Rename(MemberId),
     /// Saves a file with the changes that a member lacks.
     SaveFileFor(MemberId),
+    /// Unfolds a member's row.
+    Unfold(MemberId),
+    Fold(MemberId),
     Member(MemberAction),
 }
 
@@ -67,12 +73,33 @@ pub enum CollectAction {
 pub struct Offer {
     pub label: String,
     pub action: CollectAction,
+    /// Reason why the user can't do it, if so.
+    pub why_not: Option<String>,
 }
 
 impl Offer {
     /// Creates an offer.
     pub fn new(label: impl Into<String>, action: CollectAction) -> Self {
-        Self { label: label.into(), action }
+        Self { label: label.into(), action, why_not: None }
+    }
+
+    /// Offers an action on a member or a device. It is disabled if the user lacks the permission.
+    pub fn for_member(workspace: &Workspace, action: MemberAction) -> Self {
+        Self::new(action.label(workspace), CollectAction::Member(action))
+            .needing(workspace, action.permission())
+    }
+
+    /// Offers to withdraw an invitation, or to reactivate a withdrawn one.
+    pub fn for_invitation(workspace: &Workspace, invite: &Invite) -> Self {
+        if invite.revoked {
+            return Self::for_member(workspace, MemberAction::RenewInvitation(invite.id));
+        }
+        Self::new(tr!("collect-revoke"), CollectAction::Revoke(invite.id))
+            .needing(workspace, Permission::RevokeInvitation(invite.id))
+    }
+
+    fn needing(self, workspace: &Workspace, permission: Permission) -> Self {
+        Self { why_not: workspace.may(permission).err().map(|it| refusal::headline(&it)), ..self }
     }
 
     /// Draws `button`, which chooses the action. In a read-only workspace it can only lead to another page.
@@ -84,7 +111,8 @@ impl Offer {
         chosen: &mut Option<CollectAction>,
     ) {
         let only_navigates = matches!(self.action, CollectAction::Go(_) | CollectAction::Answer(_));
-        if button.why_not(if only_navigates { None } else { read_only }).ui(ui).clicked() {
+        let why_not = if only_navigates { None } else { read_only.or(self.why_not.as_deref()) };
+        if button.why_not(why_not).ui(ui).clicked() {
             *chosen = Some(self.action.clone());
         }
     }
@@ -96,7 +124,12 @@ impl Offer {
         current: &str,
         chosen: &mut Option<CollectAction>,
     ) {
-        if picker::list_entry(ui, self.label == current, &self.label).clicked()
+        if let Some(reason) = &self.why_not {
+            let entry =
+                ui.add_enabled_ui(false, |ui| picker::list_entry(ui, false, &self.label)).inner;
+            ui.ctx().accesskit_node_builder(entry.id, |it| it.set_description(reason.as_str()));
+            entry.on_disabled_hover_text(reason);
+        } else if picker::list_entry(ui, self.label == current, &self.label).clicked()
             && self.label != current
         {
             *chosen = Some(self.action.clone());
@@ -111,9 +144,13 @@ pub(super) fn perform(
     page: &CollectPage,
     action: CollectAction,
 ) {
-    let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
+    let Some(workspace) = cx.workspace() else { return };
     match action {
         CollectAction::AddPeople => cx.drafts.page.add.open(),
+        CollectAction::AddAgain(guest) => {
+            let name = labels::member_name(workspace, guest);
+            cx.commit(&AddGuest { name, dimensions: Vec::new() });
+        }
         CollectAction::EndCollecting => cx.drafts.page.dialog = CollectDialog::End,
         CollectAction::EditReview => cx.route(Route::EditReview),
         CollectAction::Go(screen) => {
@@ -128,14 +165,14 @@ pub(super) fn perform(
         CollectAction::ChooseReplyFolder => ask::choose_reply_folder(ctx, cx),
         CollectAction::ChooseJoinRequest => cx.route(Route::ChooseJoinRequest),
         CollectAction::SetRoute(member, route) => {
-            let asked =
-                vec![AskedMember { member, address: None, route: Some(route), is_sent: false }];
-            let request =
-                RecordRequests { workspace: workspace.id, review: review.id, asked, opening: None };
-            cx.drafts.page.requests.reading = cx.call(request);
+            record_contact(
+                cx,
+                AskedMember { member, address: None, route: Some(route), is_sent: false },
+            );
         }
         CollectAction::ReplaceInvitation(id, route) => add::replace_invitation(cx, id, route),
         CollectAction::Assign { member, dimensions, is_assigned } => {
+            let Some(review) = cx.review() else { return };
             let mut all = assign_all_explicitly(cx, workspace, review, page);
             let draft = &mut cx.drafts.page;
             draft.sent_at = ctx.input(|it| it.time);
@@ -152,13 +189,29 @@ pub(super) fn perform(
         }
         CollectAction::ClearAnswers(member) => cx.route(Route::ClearAnswers(member)),
         CollectAction::Rename(member) => {
-            let name = labels::member_label(workspace, member).name;
+            let name = labels::member_name(workspace, member);
             cx.route(Route::Rename(workspace.id, RenameTarget::Member(member), name));
         }
         CollectAction::SaveFileFor(member) => cx.route(Route::SaveBundleFor(Some(member))),
-        CollectAction::Member(action) => cx.drafts.devices.member_actions.open(action),
+        CollectAction::Unfold(member) => cx.drafts.person.unfold(member),
+        CollectAction::Fold(member) => {
+            cx.drafts.person.unfolded.remove(&member);
+        }
+        CollectAction::Member(action) => cx.drafts.member_dialog = Some(MemberDialog::new(action)),
     }
     ctx.request_repaint();
+}
+
+/// Stores the address of a member, or the way in which they answer, for later requests.
+pub(super) fn record_contact(cx: &mut PageContext<'_, Drafts>, asked: AskedMember) {
+    let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
+    let request = RecordRequests {
+        workspace: workspace.id,
+        review: review.id,
+        asked: vec![asked],
+        opening: None,
+    };
+    cx.drafts.page.requests.saving = cx.call(request);
 }
 
 /// In a review without assignments every member is asked everything. Returns the intents that write that down, because

@@ -1,5 +1,6 @@
 //! Model of Collect: its rows, and the next step of the review.
 
+mod roster;
 mod row;
 
 use muster_model::{
@@ -21,6 +22,7 @@ use crate::{
         agenda::undecided_count,
         answer_check::{AnswerCheck, LostChanges, lost_changes},
         join_requests::{JoinRequestRow, join_requests},
+        rights::why_no_new_review,
     },
 };
 
@@ -42,7 +44,7 @@ pub struct CollectContext<'a> {
 }
 
 /// The page.
-#[derive(Debug, Clone, PartialEq)]
+#[derive(Debug, Clone, Default, PartialEq)]
 pub struct CollectPage {
     /// Due date, and the people who can read the answers.
     pub subtitle: String,
@@ -56,6 +58,8 @@ pub struct CollectPage {
     pub menu: Vec<Offer>,
     /// Members, then invited people, then the user.
     pub rows: Vec<CollectRow>,
+    /// Removed members who had no part in the review, and invitations that can be reactivated.
+    pub former: Vec<CollectRow>,
     /// Id and title of the dimensions with questions in this review.
     pub dimensions: Vec<(NodeId, String)>,
     /// Sentences about dimensions with one respondent or none.
@@ -79,6 +83,11 @@ impl CollectContext<'_> {
 
     fn is_collecting(&self) -> bool {
         self.review.state == ReviewState::Open
+    }
+
+    fn has_user_begun(&self) -> bool {
+        let lane = self.workspace.me.and_then(|it| self.review.lanes.get(&it));
+        lane.is_some_and(|it| !it.answers.is_empty())
     }
 
     fn is_overdue(&self) -> bool {
@@ -152,9 +161,35 @@ impl CollectPage {
                 && review.secrecy != Secrecy::Strict,
             takes_phones: context.may(Permission::AskGuests(review.id)),
             has_colleagues: rows.iter().any(|it| !it.is_me && it.route.is_none()),
+            former: roster::former_rows(context.synced, &rows, context.now),
             rows,
             dimensions,
         }
+    }
+
+    /// Collects the people of a workspace that has no review, or whose questions haven't arrived.
+    pub fn without_review(synced: &SyncedWorkspace, now: Timestamp) -> Self {
+        let workspace = &synced.workspace;
+        let rows = roster::current_rows(synced, now);
+        let mut page = Self {
+            former: roster::former_rows(synced, &rows, now),
+            rows,
+            requests: join_requests(workspace),
+            ..Self::default()
+        };
+        page.subtitle = if !workspace.reviews.is_empty() {
+            tr!("collect-no-framework").to_owned()
+        } else if let Some(reason) = why_no_new_review(workspace) {
+            format!("{} {reason}.", tr!("collect-no-review"))
+        } else {
+            page.next =
+                Some(Offer::new(tr!("rights-review-open"), CollectAction::Go(Screen::NewReview)));
+            tr!("collect-no-review").to_owned()
+        };
+        if workspace.may(Permission::AddGuest).is_ok() {
+            page.buttons.push(Offer::new(tr!("collect-add"), CollectAction::AddPeople));
+        }
+        page
     }
 }
 
@@ -191,9 +226,12 @@ fn reminder(rows: &[CollectRow]) -> Option<Offer> {
 
 /// Returns the step to the user's own questions, unless they are done.
 fn own_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer> {
-    let me = rows.iter().find(|it| it.is_me && it.stage.is_missing())?.member?;
-    let has_begun = context.review.lanes.get(&me).is_some_and(|it| !it.answers.is_empty());
-    let label = if has_begun { tr!("collect-answer-on") } else { tr!("collect-answer-mine") };
+    rows.iter().find(|it| it.is_me && it.stage.is_missing())?;
+    let label = if context.has_user_begun() {
+        tr!("collect-answer-on")
+    } else {
+        tr!("collect-answer-mine")
+    };
     Some(Offer::new(label, CollectAction::Answer(None)))
 }
 
@@ -215,14 +253,15 @@ fn next_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer>
         let label = tr!("collect-ask-all", n = unasked.len());
         return Some(Offer::new(label, CollectAction::Ask(RequestMedium::Mails, unasked)));
     }
-    if own.is_some() {
+    // A user who hasn't begun may only lead. Their row offers the questions.
+    if own.is_some() && context.has_user_begun() {
         return own;
     }
     if let Some(row) = rows.iter().find(|it| it.stage.is_missing() && it.is_interviewed()) {
         let label = tr!("collect-interview-with", name = &row.name);
         return Some(Offer::new(label, CollectAction::Answer(row.member)));
     }
-    if rows.iter().any(|it| it.stage.is_missing()) {
+    if rows.iter().any(|it| !it.is_me && it.stage.is_missing()) {
         return if context.is_overdue() { reminder(rows) } else { None };
     }
     let has_answers = rows.iter().any(|it| it.stage == RowStage::Done);

@@ -8,7 +8,7 @@ use super::{
     Drafts, NARROW_PAGE,
     action::CollectAction,
     data::{CollectPage, CollectRow, RowStage, route_label},
-    draw_menu,
+    draw_menu, person,
 };
 use crate::{
     page::PageContext,
@@ -28,6 +28,8 @@ const ROUTE_WIDTH: f32 = 112.0;
 const STEP_WIDTH: f32 = 176.0;
 /// Diameter of a person's circle.
 const AVATAR_SIZE: f32 = 24.0;
+/// Width of the arrow and the circle before a name.
+const NAME_INDENT: f32 = theme::ROW + AVATAR_SIZE + theme::M;
 
 /// A column that the people can be sorted by.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -48,7 +50,7 @@ struct ColumnWidths {
 impl ColumnWidths {
     fn new(width: f32) -> Self {
         if width < NARROW_PAGE {
-            let rest = width - ROUTE_WIDTH;
+            let rest = width - NAME_INDENT - ROUTE_WIDTH;
             Self {
                 person: width - STEP_WIDTH,
                 dimensions: rest * 0.42,
@@ -58,9 +60,9 @@ impl ColumnWidths {
         } else {
             let rest = width - ROUTE_WIDTH - STEP_WIDTH;
             Self {
-                person: rest * 0.31,
-                dimensions: rest * 0.31,
-                state: rest * 0.38,
+                person: rest * 0.35,
+                dimensions: rest * 0.29,
+                state: rest * 0.36,
                 has_two_lines: false,
             }
         }
@@ -99,18 +101,82 @@ pub(super) fn ui(
         ui.set_width(ui.available_width());
         ui.spacing_mut().item_spacing.y = theme::XS + 1.0;
         let widths = ColumnWidths::new(ui.available_width());
-        draw_headings(ui, cx, widths);
+        draw_headings(ui, cx, page, widths);
         if rows.is_empty() {
             text::muted(ui, tr!("shell-no-match"));
         }
         for row in rows {
-            layout::rule(ui);
-            let drawn = ui.push_id(row.seniority, |ui| draw_row(ui, cx, page, row, widths));
-            table::set_role(&drawn.response, Role::Row);
-            *chosen = drawn.inner.or(chosen.take());
+            *chosen = draw_person(ui, cx, page, row, widths).or(chosen.take());
+        }
+        if page.former.is_empty() {
+            return;
+        }
+        let (sought, is_open) = (cx.drafts.person.sought, &mut cx.drafts.page.shows_former);
+        *is_open |= sought.is_some() && page.former.iter().any(|it| it.member == sought);
+        layout::rule(ui);
+        ui.horizontal(|ui| {
+            ui.add_space(6.0);
+            layout::fold_link(ui, &tr!("collect-former", n = page.former.len()), is_open);
+        });
+        if *is_open {
+            for row in page.former.iter().filter(matches) {
+                *chosen = draw_person(ui, cx, page, row, widths).or(chosen.take());
+            }
         }
     });
     table::set_role(&shown.response, Role::Table);
+}
+
+/// Draws a row with the details that unfold from it. Returns the action that the user chose.
+fn draw_person(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    page: &CollectPage,
+    row: &CollectRow,
+    widths: ColumnWidths,
+) -> Option<CollectAction> {
+    layout::rule(ui);
+    let drawn = ui.push_id((row.member, row.invitation), |ui| {
+        let mut chosen = draw_row(ui, cx, page, row, widths);
+        person::ui(ui, cx, row, &mut chosen);
+        chosen
+    });
+    table::set_role(&drawn.response, Role::Row);
+    if cx.drafts.person.sought.take_if(|it| Some(*it) == row.member).is_some() {
+        drawn.response.scroll_to_me(None);
+    }
+    drawn.inner
+}
+
+/// Draws the arrow that unfolds a member's row, their circle and their name.
+fn draw_name(
+    ui: &mut Ui,
+    cx: &PageContext<'_, Drafts>,
+    row: &CollectRow,
+    chosen: &mut Option<CollectAction>,
+) {
+    let name = if row.is_me { tr!("people-me", name = &row.name) } else { row.name.clone() };
+    ui.spacing_mut().item_spacing.x = theme::XS;
+    if let Some(member) = row.member {
+        let (arrow, label, action) = if cx.drafts.person.unfolded.contains(&member) {
+            (icon::CHEVRON_DOWN, tr!("people-less", name = &row.name), CollectAction::Fold(member))
+        } else {
+            (
+                icon::CHEVRON_RIGHT,
+                tr!("people-more", name = &row.name),
+                CollectAction::Unfold(member),
+            )
+        };
+        if Button::icon_only(arrow, &label).ui(ui).clicked() {
+            *chosen = Some(action);
+        }
+        people::avatar(ui, PersonBadge { name: &name, seniority: row.seniority }, AVATAR_SIZE);
+    } else {
+        ui.allocate_space(Vec2::splat(theme::ROW));
+        people::invited_avatar(ui, &name, AVATAR_SIZE);
+    }
+    ui.add_space(theme::XS);
+    text::body_line(ui, &name);
 }
 
 fn draw_line(ui: &mut Ui, cells: impl FnOnce(&mut Ui)) {
@@ -130,13 +196,18 @@ fn draw_cell(ui: &mut Ui, width: f32, content: impl FnOnce(&mut Ui)) {
     content(&mut cell);
 }
 
-fn draw_headings(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, widths: ColumnWidths) {
+fn draw_headings(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    page: &CollectPage,
+    widths: ColumnWidths,
+) {
     let order = &mut cx.drafts.page.order;
     draw_line(ui, |ui| {
         draw_cell(ui, widths.person, |ui| {
             table::heading(ui, order, PeopleColumn::Person, tr!("collect-person"));
         });
-        if !widths.has_two_lines {
+        if !widths.has_two_lines && !page.dimensions.is_empty() {
             draw_cell(ui, ROUTE_WIDTH, |ui| drop(text::caption(ui, tr!("collect-answers-by"))));
             draw_cell(ui, widths.dimensions, |ui| {
                 drop(text::caption(ui, tr!("overview-dimensions")));
@@ -157,6 +228,10 @@ fn draw_row(
 ) -> Option<CollectAction> {
     let (mut changed, mut pressed, read_only) = (None, None, cx.read_only());
     let mut draw_details = |ui: &mut Ui| {
+        if row.stage == RowStage::Outside || page.dimensions.is_empty() {
+            let width = ROUTE_WIDTH + widths.dimensions + widths.state;
+            return draw_cell(ui, width, |ui| drop(text::body_line(ui, &row.state)));
+        }
         draw_cell(ui, ROUTE_WIDTH, |ui| draw_route(ui, row, read_only, &mut changed));
         draw_cell(ui, widths.dimensions, |ui| match row.member {
             Some(member) if row.can_assign && read_only.is_none() => {
@@ -170,12 +245,7 @@ fn draw_row(
         draw_cell(ui, widths.state, |ui| draw_state(ui, row));
     };
     draw_line(ui, |ui| {
-        draw_cell(ui, widths.person, |ui| {
-            let name =
-                if row.is_me { tr!("people-me", name = &row.name) } else { row.name.clone() };
-            people::avatar(ui, PersonBadge { name: &name, seniority: row.seniority }, AVATAR_SIZE);
-            text::body_line(ui, &name);
-        });
+        draw_cell(ui, widths.person, |ui| draw_name(ui, cx, row, &mut pressed));
         if !widths.has_two_lines {
             draw_details(ui);
         }
@@ -203,7 +273,10 @@ fn draw_row(
         });
     });
     if widths.has_two_lines {
-        draw_line(ui, draw_details);
+        draw_line(ui, |ui| {
+            ui.add_space(NAME_INDENT);
+            draw_details(ui);
+        });
     }
     changed.or(pressed)
 }
@@ -264,7 +337,7 @@ fn draw_state(ui: &mut Ui, row: &CollectRow) {
         RowStage::Done => (icon::CHECK, colors.good),
         RowStage::Waiting => (icon::CLOCK, colors.info),
         RowStage::Invited => (icon::MAIL, colors.info),
-        RowStage::Absent => (icon::MINUS, colors.info),
+        RowStage::Absent | RowStage::Outside => (icon::MINUS, colors.info),
         RowStage::Unassigned if row.is_me => (icon::MINUS, colors.info),
         RowStage::Unassigned | RowStage::NotAsked | RowStage::Late => {
             (icon::CIRCLE_ALERT, colors.warn)

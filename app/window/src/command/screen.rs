@@ -27,7 +27,7 @@ pub fn icon(screen: Screen) -> Icon {
         Screen::Sites => icon::BUILDING_2,
         Screen::Plan => icon::ROUTE,
         Screen::Exercise => icon::PLAY,
-        Screen::People => icon::USERS,
+        Screen::Exchange => icon::REFRESH_CW,
         Screen::Room => icon::QR_CODE,
         Screen::Settings => icon::SETTINGS,
     }
@@ -42,7 +42,7 @@ pub fn keys(screen: Screen) -> Option<KeyShortcut> {
         Screen::Plan => ShortcutKey::Num4,
         Screen::Answer => ShortcutKey::Num5,
         Screen::Home => ShortcutKey::Num9,
-        Screen::People => ShortcutKey::Num0,
+        Screen::Exchange => ShortcutKey::Num0,
         Screen::Settings => return Some(KeyShortcut::ctrl(ShortcutKey::Comma)),
         Screen::Welcome
         | Screen::Join

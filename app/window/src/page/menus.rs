@@ -1,4 +1,4 @@
-//! The menus of the workspace and of the review. They hold everything that isn't a step of a review.
+//! The menus of the workspace and of the review. Each lists the ones to switch to, and then a few commands.
 
 use std::cmp::Reverse;
 
@@ -7,7 +7,6 @@ use muster_model::{control::op::RenameTarget, rights::Permission, workspace::Rev
 use muster_view::review::navigation::UserPart;
 use muster_view::text::{i18n::tr, screen::Screen};
 
-use super::rights;
 use crate::{
     command::{Effect, WindowCommand},
     page::PageContext,
@@ -18,47 +17,47 @@ use crate::{
 
 /// Width of a menu.
 const WIDTH: f32 = 280.0;
-/// Most other workspaces in the menu. The page of all workspaces has the rest.
+/// Most workspaces in the menu. The page of all workspaces has the rest.
 const MAX_WORKSPACES: usize = 8;
 
 /// Draws the menu of the workspace below `button` while it is open.
 pub fn draw_workspace_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
     let Some(workspace) = cx.workspace() else { return };
     show_menu(button, |ui| {
-        let all = cx.node_state.workspaces.values().map(|it| &it.workspace);
-        for other in all.filter(|it| it.id != workspace.id).take(MAX_WORKSPACES) {
-            if picker::list_entry(ui, false, &other.name).clicked() {
+        let mut listed: Vec<_> =
+            cx.node_state.workspaces.values().map(|it| &it.workspace).collect();
+        listed.sort_by_key(|it| (it.id != workspace.id, &it.name));
+        for other in listed.into_iter().take(MAX_WORKSPACES) {
+            let is_shown = other.id == workspace.id;
+            if picker::list_entry(ui, is_shown, &other.name).clicked() && !is_shown {
                 cx.push_effect(Effect::Open(other.id));
             }
         }
-        for screen in [Screen::Home, Screen::Welcome, Screen::Join] {
-            draw_command(ui, cx, WindowCommand::Go(screen));
-        }
-        layout::rule(ui);
-        draw_command(ui, cx, WindowCommand::Go(Screen::People));
-        if !workspace.is_alone()
-            && cx.read_only().is_none()
-            && picker::list_entry(ui, false, tr!("delivery-import")).clicked()
+        draw_divider(ui);
+        draw_command(ui, cx, WindowCommand::Go(Screen::Home));
+        if let Some(me) = workspace.me
+            && picker::list_entry(ui, false, tr!("shell-my-devices")).clicked()
         {
-            cx.route(Route::ChooseBundle);
+            cx.route(Route::DevicesOf(me));
+            cx.push_effect(Effect::Go(Screen::Collect));
         }
-        if rights::may_open_safety(cx)
-            && picker::list_entry(ui, false, tr!("safety-open")).clicked()
-        {
-            cx.route(Route::Safety);
+        if picker::list_entry(ui, false, Screen::Exchange.title()).clicked() {
+            cx.push_effect(Effect::Go(Screen::Exchange));
         }
         if UserPart::of(workspace) != UserPart::TakesPart {
-            draw_command(ui, cx, WindowCommand::Go(Screen::Frameworks));
             draw_command(ui, cx, WindowCommand::Go(Screen::Sites));
         }
         let may_rename = cx.why_not(Permission::Rename(RenameTarget::Workspace)).is_none();
         if may_rename && picker::list_entry(ui, false, tr!("correct-workspace")).clicked() {
             cx.route(Route::Rename(workspace.id, RenameTarget::Workspace, workspace.name.clone()));
         }
-        layout::rule(ui);
-        draw_command(ui, cx, WindowCommand::Messages);
-        draw_command(ui, cx, WindowCommand::Help);
-        draw_command(ui, cx, WindowCommand::Go(Screen::Settings));
+        // The foot of the sidebar has these, if there is room for it.
+        if !cx.state.has_sidebar(cx.node_state) || layout::has_little_height(ui) {
+            draw_divider(ui);
+            draw_command(ui, cx, WindowCommand::Messages);
+            draw_command(ui, cx, WindowCommand::Help);
+            draw_command(ui, cx, WindowCommand::Go(Screen::Settings));
+        }
     });
 }
 
@@ -83,7 +82,7 @@ pub fn draw_review_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
             }
         }
         if cx.why_not(Permission::OpenReview).is_none() {
-            layout::rule(ui);
+            draw_divider(ui);
             draw_command(ui, cx, WindowCommand::Go(Screen::NewReview));
             if picker::list_entry(ui, false, tr!("tables-title")).clicked() {
                 cx.route(Route::ChooseEarlierReview);
@@ -105,6 +104,12 @@ fn show_menu(button: &Response, entries: impl FnOnce(&mut Ui)) {
         let height = ui.ctx().content_rect().height() - button.rect.bottom() - theme::XL;
         ScrollArea::vertical().max_height(height).min_scrolled_height(height).show(ui, entries);
     });
+}
+
+fn draw_divider(ui: &mut Ui) {
+    ui.add_space(theme::XS);
+    layout::rule(ui);
+    ui.add_space(theme::XS);
 }
 
 fn draw_command<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, command: WindowCommand) {

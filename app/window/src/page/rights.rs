@@ -1,7 +1,7 @@
 //! Checks of what the user may do, for controls that several pages offer.
 
 use egui::Ui;
-use muster_model::{refusal::Refusal, rights::Permission};
+use muster_model::{refusal::Refusal, rights::Permission, workspace::Workspace};
 use muster_view::text::{i18n::tr, refusal, safety::WorkspaceSafety, screen::Screen};
 
 use super::PageContext;
@@ -9,26 +9,25 @@ use crate::{command::Effect, theme::icon::Icon, widgets::layout};
 
 /// Draws a page without a review: `sentence`, and the button that starts one or the reason why the user can't.
 pub fn draw_no_review<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, icon: Icon, sentence: &str) {
-    let why_not = match cx.workspace().and_then(|it| it.may(Permission::OpenReview).err()) {
-        None => None,
-        Some(Refusal::RoleTooLow(_)) => Some(tr!("rights-review-opens").to_owned()),
-        Some(other) => Some(refusal::headline(&other)),
-    };
-    if let Some(reason) = why_not {
+    if let Some(reason) = cx.workspace().and_then(why_no_new_review) {
         layout::empty(ui, icon, &format!("{sentence} {reason}."), None);
     } else if layout::empty(ui, icon, sentence, Some(tr!("rights-review-open"))) {
         cx.push_effect(Effect::Go(Screen::NewReview));
     }
 }
 
+/// Returns the reason why the user can't start a review, without a full stop.
+pub fn why_no_new_review(workspace: &Workspace) -> Option<String> {
+    match workspace.may(Permission::OpenReview).err() {
+        None => None,
+        Some(Refusal::RoleTooLow(_)) => Some(tr!("rights-review-opens").to_owned()),
+        Some(other) => Some(refusal::headline(&other)),
+    }
+}
+
 /// Returns whether the user may import an earlier review.
 pub fn may_import_review<D>(cx: &PageContext<'_, D>) -> bool {
     cx.workspace().is_some() && cx.why_not(Permission::OpenReview).is_none()
-}
-
-/// Returns whether the dialog about backup and key can be opened.
-pub fn may_open_safety<D>(cx: &PageContext<'_, D>) -> bool {
-    shown_safety(cx).is_some() && cx.read_only().is_none()
 }
 
 /// Returns the safety of the workspace shown, unless it is the example, which is no loss.

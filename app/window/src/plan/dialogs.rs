@@ -264,7 +264,10 @@ fn draw_node_choice(ui: &mut Ui, context: &PlanContext<'_>, form: &mut ActionFor
 }
 
 fn draw_owner(ui: &mut Ui, context: &PlanContext<'_>, form: &mut ActionForm) {
-    let people = labels::all_members(context.workspace);
+    let mut people = labels::all_members(context.workspace);
+    people.retain(|person| {
+        context.workspace.members.get(&person.id).is_some_and(|it| it.removed.is_none())
+    });
     let name = form.owner.map(|it| labels::member_label(context.workspace, it).name);
     let current = name.unwrap_or_else(|| tr!("plan-owner-nobody").to_owned());
     text::caption(ui, tr!("plan-owner"));

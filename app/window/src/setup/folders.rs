@@ -1,4 +1,4 @@
-//! Folders of a workspace: their section on Devices and exchange, choosing one on any page, and the warning about a shared
+//! Folders of a workspace: their section on Sync and backup, choosing one on any page, and the warning about a shared
 //! folder that doesn't work.
 
 use std::path::PathBuf;
@@ -20,7 +20,7 @@ use muster_view::{
     },
 };
 
-use super::{Drafts, safety};
+use super::Drafts;
 use crate::{
     bridge::requests::{ExchangeFolders, RemoveFolder},
     command::Effect,
@@ -32,7 +32,7 @@ use crate::{
     widgets::{
         Button, card,
         dialog::{self, DialogResult},
-        feedback, layout, section, status, text,
+        feedback, layout, status, text,
     },
 };
 
@@ -216,35 +216,22 @@ pub fn why_not(cx: &PageContext<'_, Drafts>) -> Option<String> {
     cx.read_only().map(str::to_owned).or_else(|| cx.drafts.folders.progress())
 }
 
-/// Draws the section that lists the folders.
-pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+/// Draws the folders, and the button that adds a shared one.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(synced) = cx.synced_workspace() else { return };
-    section(ui, tr!("people-folders"), |ui| {
-        if folder::shared_folder(&synced.sync).is_none() {
-            text::muted(ui, tr!("people-folders-about"));
-            ui.add_space(theme::XS);
-        }
-        for status in &synced.sync.folders {
-            card(ui, |ui| draw_folder(ui, cx, &synced.workspace, status));
-            ui.add_space(theme::XS);
-        }
-        draw_add_buttons(ui, cx);
-        if let Some(sentence) = cx.drafts.folders.progress() {
-            feedback::waiting(ui, &sentence);
-        }
-    });
+    for status in &synced.sync.folders {
+        card(ui, |ui| draw_folder(ui, cx, &synced.workspace, status));
+    }
+    let add = Button::secondary(tr!("people-folder-add-shared")).icon(icon::FOLDER_PLUS);
+    if add.why_not(why_not(cx).as_deref()).ui(ui).clicked() {
+        choose_shared(ui.ctx(), cx);
+    }
+    if let Some(sentence) = cx.drafts.folders.progress() {
+        feedback::waiting(ui, &sentence);
+    } else if folder::shared_folder(&synced.sync).is_none() {
+        text::small(ui, tr!("people-folders-about"));
+    }
     draw_removal_dialog(ui, cx, synced);
-}
-
-fn draw_add_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let why_not = why_not(cx);
-    ui.horizontal_wrapped(|ui| {
-        let add = Button::secondary(tr!("people-folder-add-shared")).icon(icon::FOLDER_PLUS);
-        if add.why_not(why_not.as_deref()).ui(ui).clicked() {
-            choose_shared(ui.ctx(), cx);
-        }
-        safety::draw_button(ui, cx);
-    });
 }
 
 fn draw_folder(

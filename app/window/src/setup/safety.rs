@@ -1,4 +1,4 @@
-//! The dialog with the recovery code, the backup folder and the protection of the key, and the button in the status line
+//! The dialog with the recovery code, the backup folder and the protection of the key, and the button
 //! that opens it. It opens by itself once, when there is first something to lose.
 
 mod data;
@@ -40,18 +40,13 @@ use crate::{
     page::{PageContext, rights::shown_safety},
     state::Overlay,
     task::Task,
-    theme::{self, icon},
+    theme::icon,
     widgets::{
         Button,
         dialog::{self, DialogResult},
-        feedback, field, layout, picker,
-        sidebar_item::{self, StatusItem},
-        text,
+        feedback, field, layout, picker, text,
     },
 };
-
-/// Most findings that the status line names. The dialog has the others.
-const MAX_LABELS: usize = 2;
 
 /// The dialog, and the steps that were begun for the workspace in this session.
 #[derive(Debug, Default)]
@@ -100,32 +95,6 @@ pub fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let no_workspace = shown_safety(cx).is_none().then_some(tr!("command-why-workspace-first"));
     let button = Button::secondary(tr!("safety-open")).icon(icon::LIFE_BUOY);
     if button.why_not(cx.read_only().or(no_workspace)).ui(ui).clicked() {
-        open(ui.ctx(), cx);
-    }
-}
-
-/// Draws the findings in the status line, as a button that opens the dialog.
-pub fn draw_status(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let Some(safety) = shown_safety(cx) else { return };
-    let findings = safety.status();
-    let Some(first) = findings.first() else { return };
-    let mut labels: Vec<String> = findings.iter().map(SafetyFinding::label).collect();
-    labels.dedup();
-    labels.truncate(MAX_LABELS);
-    let label = labels.join(" · ");
-    let name = &safety.synced.workspace.name;
-    let sentences: Vec<String> = findings.iter().map(|it| it.describe(name)).collect();
-    let hint = sentences.join("\n");
-    let mark = if findings.iter().any(SafetyFinding::is_warning) {
-        icon::TRIANGLE_ALERT
-    } else if matches!(first, SafetyFinding::BackedUp(_)) {
-        icon::SHIELD_CHECK
-    } else {
-        icon::CLOCK
-    };
-    let is_narrow = ui.ctx().content_rect().width() < theme::NARROW;
-    let item = StatusItem { icon: mark, label: &label, hint: &hint, narrow: is_narrow };
-    if sidebar_item::status(ui, &item).clicked() && cx.read_only().is_none() {
         open(ui.ctx(), cx);
     }
 }

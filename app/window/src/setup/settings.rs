@@ -143,7 +143,7 @@ fn draw_control(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, line: &SettingLin
             let name = tr!("settings-network-of", workspace = &line.title);
             let button = Button::secondary(tr!("settings-change")).icon(icon::NETWORK);
             if button.name(&name).ui(ui).clicked() {
-                cx.effects.extend([Effect::Open(workspace), Effect::Go(Screen::People)]);
+                cx.effects.extend([Effect::Open(workspace), Effect::Go(Screen::Exchange)]);
             }
         }
         SettingKind::Proxy => proxy::draw_buttons(ui, cx),

@@ -1,7 +1,4 @@
-//! The details panel beside a page: the history of the current question, events of the workspace, or the verification
-//! words of each device.
-//!
-//! Two members compare these words to check that they mean the same device.
+//! The details panel beside a page: the history of the current question, and events of the workspace.
 
 use egui::{ScrollArea, Ui};
 use muster_model::{
@@ -14,7 +11,6 @@ use muster_view::text::{i18n::tr, labels, late::DecisionFormatter, screen::Scree
 use super::drafts::ShellContext;
 use crate::{
     bridge::requests::History,
-    collect::devices,
     page::ShownReview,
     shell::timeline,
     state::sync_status,
@@ -44,9 +40,6 @@ enum HistoryKey {
 
 /// Draws the details beside `screen`.
 pub fn ui(screen: Screen, ui: &mut Ui, cx: &mut ShellContext<'_>) {
-    if screen == Screen::People {
-        return devices::draw_details(ui, &cx.for_collect());
-    }
     let Some(workspace) = cx.workspace() else { return };
     ScrollArea::vertical().auto_shrink([false, false]).show(ui, |ui| {
         if let Some(shown) = cx.shown()

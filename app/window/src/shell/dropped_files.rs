@@ -63,7 +63,7 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut ShellContext<'_>) {
             | Screen::Sites
             | Screen::Plan
             | Screen::Exercise
-            | Screen::People
+            | Screen::Exchange
             | Screen::Room
             | Screen::Settings,
             _,
@@ -138,7 +138,7 @@ pub fn accepted_files(screen: Screen) -> &'static str {
         | Screen::Conflicts
         | Screen::Result
         | Screen::Exercise
-        | Screen::People
+        | Screen::Exchange
         | Screen::Room
         | Screen::Settings => tr!("dropped-takes-bundle"),
     }

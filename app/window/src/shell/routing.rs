@@ -1,12 +1,12 @@
 //! Connects the pages: draws the one shown with the dialogs above it, and passes on their requests to each other.
 
-use muster_view::text::screen::Screen;
+use muster_view::text::{i18n::tr, screen::Screen};
 
 use super::{correct, drafts::ShellContext, dropped_files};
 use crate::{
     answer,
     bridge::requests::ReplaceRecoveryCode,
-    collect::{self, SyncActivity, ask, devices, invite, room},
+    collect::{self, SyncActivity, ask, invite, room},
     command::Effect,
     discuss::{self, conflicts},
     home,
@@ -16,7 +16,7 @@ use crate::{
     result::{self, sites},
     route::Route,
     setup::{
-        bundles, folders, frameworks, join, join_file, new_review, safety, settings,
+        bundles, exchange, folders, frameworks, join, join_file, new_review, safety, settings,
         welcome::{self, restore},
     },
     widgets::dialog,
@@ -112,10 +112,10 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
         }
         Screen::Welcome => welcome::ui(ui, &mut cx.for_setup()),
         Screen::Join => join::ui(ui, &mut cx.for_setup()),
-        Screen::People => {
-            let activity = sync_activity(cx);
-            let (mut page, setup) = cx.split(|it| (&mut it.collect, &mut it.setup));
-            devices::ui(ui, &mut page, activity, |ui, cx| folders::ui(ui, &mut cx.with(setup)));
+        Screen::Exchange => {
+            let SyncActivity { on_network, in_folders } = sync_activity(cx);
+            let why_not_sync = (on_network || in_folders).then_some(tr!("people-under-way"));
+            exchange::ui(ui, &mut cx.for_setup(), why_not_sync);
         }
         Screen::Conflicts => conflicts::ui(ui, &mut cx.for_discuss()),
         Screen::Home => {
@@ -142,7 +142,7 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
     match route {
         Route::AnswersOf(guest) => cx.drafts.answer.show_answers_of(guest),
         Route::TestDay(question) => cx.drafts.answer.ask_day(question),
-        Route::DevicesOf(member) => cx.drafts.collect.devices.open = Some(member),
+        Route::DevicesOf(member) => cx.drafts.collect.person.unfold(member),
         Route::Checks => discuss::show_checks(&mut cx.for_discuss()),
         Route::NewAction(origin) => plan::begin_action(&mut cx.for_plan(), origin),
         Route::EditAction(action) => plan::open_action(&mut cx.for_plan(), action),
@@ -151,14 +151,12 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         }
         Route::EditReview => correct::open_review_dialog(cx),
         Route::ClearAnswers(member) => correct::open_clearing_dialog(cx, member),
-        Route::Safety => safety::open(ctx, &mut cx.for_setup()),
         Route::ReplaceRecoveryCode(workspace) => {
             cx.drafts.recovery_code = cx.call(ReplaceRecoveryCode { workspace });
         }
         Route::ChooseSharedFolder => folders::choose_shared(ctx, &mut cx.for_setup()),
         Route::ChooseJoinRequest => join_file::choose_request(ctx, &mut cx.for_setup()),
         Route::ChooseBundle => bundles::choose_bundle(ctx, &mut cx.for_setup()),
-        Route::ExportBundle => bundles::begin_export(&mut cx.for_setup()),
         Route::SaveBundleFor(recipient) => bundles::save_for(&mut cx.for_setup(), recipient),
         Route::ChooseEarlierReview => earlier_review::choose_file(ctx, &mut cx.for_intake()),
         Route::ReadFile(path) => dropped_files::open_file(ctx, cx, path),

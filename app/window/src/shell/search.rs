@@ -3,14 +3,11 @@
 use egui::Ui;
 use muster_model::{
     control::op::RenameTarget,
-    ids::{ActionId, NodeId, ReviewId, WorkspaceId},
+    ids::{ActionId, MemberId, NodeId, ReviewId, WorkspaceId},
     rights::Permission,
     workspace::Workspace,
 };
-use muster_view::{
-    review::navigation::UserPart,
-    text::{i18n::tr, labels, screen::Screen},
-};
+use muster_view::text::{i18n::tr, labels, screen::Screen};
 
 use super::drafts::ShellContext;
 use crate::{
@@ -39,7 +36,7 @@ enum SearchTarget {
     EditReview,
     RemoveReview(ReviewId),
     Question(NodeId),
-    Person,
+    Person(MemberId),
     Action(ActionId),
     Review(ReviewId),
     Workspace(WorkspaceId),
@@ -228,7 +225,7 @@ fn workspace_item(workspace: &Workspace) -> SearchItem {
 fn people_items(workspace: &Workspace) -> impl Iterator<Item = SearchItem> + '_ {
     labels::all_members(workspace).into_iter().map(|it| {
         let role = workspace.members.get(&it.id).map_or("", |it| labels::role(it.role));
-        SearchItem::new(SearchTarget::Person, icon::CIRCLE_USER, it.name, role)
+        SearchItem::new(SearchTarget::Person(it.id), icon::CIRCLE_USER, it.name, role)
     })
 }
 
@@ -265,9 +262,9 @@ fn show_target(cx: &mut ShellContext<'_>, target: SearchTarget) {
         }
         SearchTarget::EditReview => correct::open_review_dialog(cx),
         SearchTarget::RemoveReview(id) => cx.drafts.correct = CorrectionDialog::Remove(id),
-        SearchTarget::Person => {
-            let leads = cx.workspace().is_some_and(|it| UserPart::of(it) == UserPart::Leads);
-            cx.push_effect(Effect::Go(if leads { Screen::Collect } else { Screen::People }));
+        SearchTarget::Person(member) => {
+            cx.drafts.collect.person.unfold(member);
+            cx.push_effect(Effect::Go(Screen::Collect));
         }
         SearchTarget::Action(id) => {
             let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };

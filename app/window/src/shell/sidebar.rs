@@ -45,15 +45,21 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
     });
     ScrollArea::vertical().auto_shrink([false, false]).show(ui, |ui| {
         let review = cx.review().map(AsRef::as_ref);
-        for (index, screen) in navigation::offered_pages(workspace, review).iter().enumerate() {
+        let (offered, part) =
+            (navigation::offered_pages(workspace, review), UserPart::of(workspace));
+        for (index, screen) in offered.iter().enumerate() {
             if *screen == Screen::Answer && index > 0 {
                 ui.add_space(theme::L);
             }
             draw_item(ui, cx, *screen, screen.title(), width);
         }
-        if UserPart::of(workspace) == UserPart::Alone && review.is_some() {
+        if part == UserPart::Alone && review.is_some() {
             ui.add_space(theme::L);
             draw_item(ui, cx, Screen::Collect, tr!("shell-ask-others"), width);
+        } else if !offered.contains(&Screen::Collect)
+            && (part == UserPart::Leads || cx.state.screen == Screen::Collect)
+        {
+            draw_item(ui, cx, Screen::Collect, Screen::Collect.title(), width);
         }
         if cx.state.has_conflicts() || cx.state.screen == Screen::Conflicts {
             draw_item(ui, cx, Screen::Conflicts, Screen::Conflicts.title(), width);

@@ -1,75 +1,149 @@
-//! Sync status of a workspace in one line. It is based on reports of peers, not on the absence of errors.
+//! Sync status of a workspace. It is based on reports of peers, not on the absence of errors.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::{ids::MemberId, time::Timestamp, workspace::Workspace};
 use muster_sync::node::{
-    command::NetworkMode,
+    command::{NetworkMode, RelayStatus},
     state::{FolderStatus, PeerDevice, SyncState},
 };
 use muster_system::local_time;
 use muster_view::text::{
     delivery, folder,
     i18n::{self, tr},
+    screen::Screen,
 };
 
-/// Returns the status line: whether changes are saved here, which people have them, and how many are still to be sent.
-/// `saving` is the number of changes that are not on disk yet.
+/// Rank of a statement in the status. The sidebar shows only the one that comes first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Urgency {
+    /// Work that the user began and waits for.
+    Working,
+    /// Something has stopped working.
+    Failure,
+    /// Work could be lost or disclosed unless the user acts.
+    Risk,
+    /// Changes haven't reached their destination yet.
+    Pending,
+    /// A backup holds everything.
+    Protected,
+    /// A weakness that the user may have chosen.
+    Hint,
+    /// Nothing is left to do.
+    Settled,
+}
+
+/// One statement in the status.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct StatusEntry {
+    pub urgency: Urgency,
+    /// The statement in a few words.
+    pub text: String,
+    /// A sentence that explains it; may be empty.
+    pub detail: String,
+    /// The page with the remedy, if that isn't Sync and backup.
+    pub settled_on: Option<Screen>,
+}
+
+impl StatusEntry {
+    /// Creates a statement without an explanation.
+    pub fn new(urgency: Urgency, text: impl Into<String>) -> Self {
+        Self { urgency, text: text.into(), detail: String::new(), settled_on: None }
+    }
+}
+
+/// Returns all [`statements`] in one line.
 pub fn status_line(
     workspace: &Workspace,
     sync: &SyncState,
     saving: usize,
     now: Timestamp,
 ) -> String {
-    let saved = if saving == 0 { tr!("state-saved") } else { tr!("state-saving") };
-    let mut parts = vec![saved.to_owned()];
-    if let Some(reason) = &sync.read_only {
-        parts = vec![tr!("state-read-only", why = reason)];
-    }
+    let texts = statements(workspace, sync, saving, now).into_iter().map(|it| it.text);
+    texts.collect::<Vec<_>>().join(" · ")
+}
+
+/// Says whether changes are saved here, which people have them, and how many are still to be sent. `saving` is the
+/// number of changes that are not on disk yet.
+pub fn statements(
+    workspace: &Workspace,
+    sync: &SyncState,
+    saving: usize,
+    now: Timestamp,
+) -> Vec<StatusEntry> {
+    let settled = |text: &str| StatusEntry::new(Urgency::Settled, text);
+    let mut parts = vec![match &sync.read_only {
+        Some(reason) => StatusEntry::new(Urgency::Failure, tr!("state-read-only", why = reason)),
+        None if saving > 0 => StatusEntry::new(Urgency::Pending, tr!("state-saving")),
+        None => settled(tr!("state-saved")),
+    }];
     let shared = folder::shared_folder(sync);
     parts.extend(shared.map(|it| describe_folder(it, now)));
     let others = other_people(workspace, sync);
     if others.is_empty() {
         let devices =
             if sync.peers.is_empty() { tr!("state-nobody-else") } else { tr!("state-own-devices") };
-        parts.push(devices.to_owned());
-        return parts.join(" · ");
+        parts.push(settled(devices));
+        return parts;
     }
     if shared.is_some_and(|it| it.problem.is_none()) {
         // The folder carries the changes, whether other devices are connected or not.
-        parts.extend(describe_up_to_date(workspace, &others));
-        return parts.join(" · ");
+        parts.extend(describe_up_to_date(workspace, &others).as_deref().map(settled));
+        return parts;
     }
     if sync.mode == NetworkMode::Off {
-        parts.push(tr!("state-network-off").to_owned());
+        parts.push(settled(tr!("state-network-off")));
     } else if others.values().all(|it| !it.online) {
-        parts.push(tr!("state-nobody-connected").to_owned());
+        parts.push(settled(tr!("state-nobody-connected")));
     }
-    parts.extend(describe_up_to_date(workspace, &others));
+    parts.extend(describe_up_to_date(workspace, &others).as_deref().map(settled));
     if sync.only_here > 0 {
-        parts.push(if sync.has_automatic_way() {
+        let text = if sync.has_automatic_way() {
             tr!("state-go-out-later", n = sync.only_here)
         } else {
             tr!("state-only-here", n = sync.only_here)
-        });
+        };
+        parts.push(StatusEntry::new(Urgency::Pending, text));
     }
     if others.values().any(|it| it.online) || sync.only_here == 0 {
         let seen = others.values().filter(|it| it.online || seen_today(it.last_seen, now)).count();
-        parts.push(tr!("state-seen-today", seen = seen, of = others.len()));
+        parts.push(settled(&tr!("state-seen-today", seen = seen, of = others.len())));
     }
-    parts.join(" · ")
+    parts
+}
+
+/// Returns the reason why other devices can't connect to this one, if there is one.
+pub fn why_unreachable(sync: &SyncState) -> Option<&'static str> {
+    match sync.mode {
+        NetworkMode::Off => Some(tr!("people-unreachable-off")),
+        NetworkMode::Loopback => Some(tr!("people-unreachable-loopback")),
+        NetworkMode::Relay | NetworkMode::Public if sync.relay_status == RelayStatus::Connected => {
+            None
+        }
+        NetworkMode::Relay | NetworkMode::Public if sync.relay_status != RelayStatus::Unused => {
+            Some(tr!("people-unreachable-relay"))
+        }
+        NetworkMode::Lan | NetworkMode::Relay | NetworkMode::Public => {
+            let sockets = sync.address.as_ref().map(|it| it.sockets.as_slice())?;
+            let is_local_only = sockets.iter().all(|it| it.ip().is_loopback());
+            is_local_only.then_some(tr!("people-unreachable-none"))
+        }
+    }
 }
 
 /// Says whether the shared folder works and has the changes of this device.
-fn describe_folder(status: &FolderStatus, now: Timestamp) -> String {
+fn describe_folder(status: &FolderStatus, now: Timestamp) -> StatusEntry {
     if status.problem.is_some() {
-        return tr!("state-folder-problem").to_owned();
+        return StatusEntry::new(Urgency::Failure, tr!("state-folder-problem"));
     }
-    let state =
-        if status.is_current { tr!("state-folder-current") } else { tr!("state-folder-behind") };
+    let (urgency, state) = if status.is_current {
+        (Urgency::Settled, tr!("state-folder-current"))
+    } else {
+        (Urgency::Pending, tr!("state-folder-behind"))
+    };
     match status.skipped.iter().filter(|it| it.is_overdue(now)).count() {
-        0 => state.to_owned(),
-        n => tr!("state-folder-skipped", state = state, n = n),
+        0 => StatusEntry::new(urgency, state),
+        n => StatusEntry::new(Urgency::Risk, tr!("state-folder-skipped", state = state, n = n)),
     }
 }
 

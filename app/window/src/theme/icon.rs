@@ -29,9 +29,6 @@ pub const ARROW_UP: Icon = Icon('\u{e04a}');
 /// `badge-check`.
 pub const BADGE_CHECK: Icon = Icon('\u{e241}');
 
-/// `ban`.
-pub const BAN: Icon = Icon('\u{e051}');
-
 /// `bell`.
 pub const BELL: Icon = Icon('\u{e059}');
 
@@ -49,9 +46,6 @@ pub const CALENDAR: Icon = Icon('\u{e063}');
 
 /// `check`.
 pub const CHECK: Icon = Icon('\u{e06c}');
-
-/// `check-check`.
-pub const CHECK_CHECK: Icon = Icon('\u{e38e}');
 
 /// `chevron-down`.
 pub const CHEVRON_DOWN: Icon = Icon('\u{e06d}');
@@ -304,9 +298,6 @@ pub const UNDO_2: Icon = Icon('\u{e2a1}');
 
 /// `upload`.
 pub const UPLOAD: Icon = Icon('\u{e19e}');
-
-/// `user-check`.
-pub const USER_CHECK: Icon = Icon('\u{e1a0}');
 
 /// `user-minus`.
 pub const USER_MINUS: Icon = Icon('\u{e1a1}');

@@ -302,6 +302,14 @@ pub fn row_button(
     response.on_hover_cursor(egui::CursorIcon::PointingHand)
 }
 
+/// A link with an arrow that switches `is_open`. The caller draws the content below it.
+pub fn fold_link(ui: &mut Ui, label: &str, is_open: &mut bool) {
+    let arrow = if *is_open { theme::icon::CHEVRON_DOWN } else { theme::icon::CHEVRON_RIGHT };
+    let link = Button::link(label).icon(arrow).ui(ui);
+    *is_open ^= link.clicked();
+    ui.ctx().accesskit_node_builder(link.id, |it| it.set_expanded(*is_open));
+}
+
 /// A thin horizontal line.
 pub fn rule(ui: &mut Ui) {
     let colors = theme::colors(ui);

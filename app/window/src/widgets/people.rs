@@ -48,6 +48,25 @@ pub fn avatar(ui: &mut Ui, person: PersonBadge<'_>, size: f32) -> Response {
     response.on_hover_text(person.name)
 }
 
+/// An invited person as a grey circle with initials. They get their colour when they join.
+pub fn invited_avatar(ui: &mut Ui, name: &str, size: f32) {
+    let colors = theme::colors(ui);
+    let (rect, _) = ui.allocate_exact_size(Vec2::splat(size), Sense::hover());
+    ui.painter().circle(
+        rect.center(),
+        size / 2.0 - 1.0,
+        colors.well,
+        Stroke::new(1.0, colors.edge),
+    );
+    paint::centred(
+        ui.painter(),
+        rect.center(),
+        &initials(name),
+        theme::strong_font(size * 0.34),
+        colors.muted,
+    );
+}
+
 pub(super) fn draw_circle(ui: &Ui, rect: egui::Rect, person: PersonBadge<'_>, edge: Color32) {
     let pair = theme::person(theme::colors(ui), person.seniority);
     let radius = rect.width() / 2.0;

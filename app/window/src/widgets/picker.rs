@@ -269,3 +269,39 @@ pub fn option(ui: &mut Ui, title: &str, about: &str, on: impl Into<ToggleState>)
         text::small(ui, about);
     })
 }
+
+/// An [`option`] in a frame of its own, for the one decision that a dialog asks for.
+pub fn option_card(ui: &mut Ui, title: &str, about: &str, on: impl Into<ToggleState>) -> bool {
+    let (colors, is_on) = (theme::colors(ui), on.into().is_on());
+    let builder = egui::UiBuilder::new().id_salt(title).sense(Sense::click());
+    let card = ui.scope_builder(builder, |ui| {
+        text::let_clicks_through(ui);
+        let fill = match (is_on, ui.response().hovered()) {
+            (true, _) => theme::faded(colors.selected.fill, 0.5),
+            (false, true) => colors.hover,
+            (false, false) => colors.card,
+        };
+        let margin = egui::Margin { left: 44, right: 12, top: 12, bottom: 12 };
+        egui::Frame::new().fill(fill).corner_radius(theme::CORNER_CARD).inner_margin(margin).show(
+            ui,
+            |ui| {
+                ui.set_width(ui.available_width());
+                ui.spacing_mut().item_spacing.y = 2.0;
+                text::strong(ui, title);
+                text::small(ui, about);
+            },
+        );
+    });
+    let (response, painter) = (card.response, ui.painter());
+    let (edge, dot) = if is_on {
+        (Stroke::new(2.0, colors.accent), Stroke::new(5.0, colors.accent))
+    } else {
+        (Stroke::new(1.0, colors.line), Stroke::new(1.0, colors.edge))
+    };
+    painter.rect_stroke(response.rect, theme::CORNER_CARD, edge, StrokeKind::Inside);
+    painter.circle(response.rect.min + Vec2::new(23.0, 21.0), 9.0 - dot.width, colors.card, dot);
+    paint::focus(ui, &response, colors);
+    let name = format!("{title}: {about}");
+    response.widget_info(|| WidgetInfo::selected(Role::RadioButton, ui.is_enabled(), is_on, &name));
+    response.on_hover_cursor(egui::CursorIcon::PointingHand).clicked()
+}

@@ -1,7 +1,7 @@
-//! Entries of the sidebar: pages, menus and status lines.
+//! Entries of the sidebar: pages, menus and the status line.
 
 use egui::{Response, Role, Sense, TextStyle, Ui, Vec2, WidgetInfo};
-use muster_view::text::labels::capitalize;
+use muster_view::text::i18n::tr;
 
 use crate::theme::{
     self,
@@ -64,12 +64,10 @@ fn paint_item(ui: &mut Ui, item: &SidebarItem<'_>) -> Response {
         paint::icon(painter, rect.center(), item.icon, 16.0, icon_ink);
     } else {
         let text = rect.shrink2(Vec2::new(PADDING, 0.0));
-        let label = paint::line(ui, item.label, style, text.width());
         let badge = paint::line(ui, item.badge, TextStyle::Small, f32::INFINITY);
-        if label.size().x + theme::S + badge.size().x <= text.width() {
-            let at = text.right_center() - Vec2::new(badge.size().x, 0.0);
-            paint::start_at(ui.painter(), at, badge, colors.muted);
-        }
+        let label = paint::line(ui, item.label, style, text.width() - badge.size().x - theme::XS);
+        let at = text.right_center() - Vec2::new(badge.size().x, 0.0);
+        paint::start_at(ui.painter(), at, badge, colors.muted);
         paint::start_at(ui.painter(), text.left_center(), label, ink);
     }
     paint::focus(ui, &response, colors);
@@ -102,7 +100,7 @@ pub fn menu_button(ui: &mut Ui, label: &str, name: &str, style: TextStyle) -> Re
 #[derive(Debug, Clone, Copy)]
 pub struct StatusItem<'a> {
     pub icon: Icon,
-    /// Statements, joined by “ · ”. Each begins a line.
+    /// One statement in a few words.
     pub label: &'a str,
     /// Tooltip.
     pub hint: &'a str,
@@ -114,9 +112,8 @@ pub struct StatusItem<'a> {
 pub fn status(ui: &mut Ui, item: &StatusItem<'_>) -> Response {
     let colors = theme::colors(ui);
     let (width, indent) = (ui.available_width(), PADDING + 20.0);
-    let lines: Vec<String> = item.label.split(" · ").map(capitalize).collect();
-    let text = if item.narrow { String::new() } else { lines.join("\n") };
-    let galley = paint::lines(ui, &text, TextStyle::Small, (width - indent - theme::XS).max(1.0));
+    let text = if item.narrow { "" } else { item.label };
+    let galley = paint::lines(ui, text, TextStyle::Small, (width - indent - theme::XS).max(1.0));
     let size = Vec2::new(width, galley.size().y + theme::S);
     let (rect, response) = ui.allocate_exact_size(size, Sense::click());
     if response.hovered() {
@@ -128,7 +125,9 @@ pub fn status(ui: &mut Ui, item: &StatusItem<'_>) -> Response {
     paint::icon(ui.painter(), at, item.icon, 14.0, ink);
     ui.painter().galley(rect.left_top() + Vec2::new(indent, theme::XS), galley, ink);
     paint::focus(ui, &response, colors);
-    response.widget_info(|| WidgetInfo::labeled(Role::Button, true, item.label));
+    response.widget_info(|| {
+        WidgetInfo::labeled(Role::Button, true, tr!("shell-status", status = item.label))
+    });
     let hint =
         if item.narrow { format!("{}\n{}", item.label, item.hint) } else { item.hint.to_owned() };
     response.on_hover_text(hint).on_hover_cursor(egui::CursorIcon::PointingHand)

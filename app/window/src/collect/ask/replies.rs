@@ -40,7 +40,7 @@ pub fn accepts_dropped(screen: Screen, paths: &[PathBuf]) -> bool {
         | Screen::Conflicts
         | Screen::Result
         | Screen::Plan
-        | Screen::People => true,
+        | Screen::Exchange => true,
         Screen::Answer
         | Screen::Frameworks
         | Screen::Home

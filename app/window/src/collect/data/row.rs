@@ -5,22 +5,20 @@ use std::collections::BTreeSet;
 use muster_guests::intake::request::questions_for;
 use muster_model::{
     answer::AnswerRoute,
-    control::op::RenameTarget,
-    ids::{MemberId, NodeId},
+    ids::{InviteId, MemberId, NodeId},
     intent::ClearAnswers,
     progress::Progress,
     rights::Permission,
     workspace::{Invite, Member, OwnAnswersAccess, amendments::LateRemedy},
 };
-use muster_system::local_time;
 use muster_view::text::{i18n::tr, labels};
 
-use super::CollectContext;
+use super::{CollectContext, roster};
 use crate::{
     collect::{
         action::{CollectAction, Offer},
         ask::data::RequestMedium,
-        devices::member_actions::data::MemberAction,
+        member_actions::data::MemberAction,
     },
     state::sync_status::format_ago,
 };
@@ -33,7 +31,7 @@ pub const GUEST_ROUTES: [AnswerRoute; 4] =
 const MAX_NAMED: usize = 3;
 
 /// Stage of a person in the review, in the order in which they are sorted.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RowStage {
     /// They may answer, but have no questions.
     Unassigned,
@@ -46,6 +44,9 @@ pub enum RowStage {
     Done,
     /// They don't answer in this review.
     Absent,
+    /// They have no place in a review, so the row shows only their membership.
+    #[default]
+    Outside,
 }
 
 impl RowStage {
@@ -56,13 +57,15 @@ impl RowStage {
 }
 
 /// A member or an invited person.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct CollectRow {
     /// `None` for an invitation.
     pub member: Option<MemberId>,
+    /// `None` for a member.
+    pub invitation: Option<InviteId>,
     pub name: String,
     pub is_me: bool,
-    /// Number that decides the person's colour.
+    /// Number that decides a member's colour.
     pub seniority: usize,
     /// The way in which a guest answers; `None` for Muster.
     pub route: Option<AnswerRoute>,
@@ -111,25 +114,22 @@ pub(super) fn rows(
     dimensions: &[(NodeId, String)],
 ) -> Vec<CollectRow> {
     let CollectContext { workspace, review, .. } = *context;
-    let takes_part = |it: &&Member| it.removed.is_none() || review.lanes.contains_key(&it.id);
-    let members = workspace.members.values().filter(takes_part);
-    let mut rows: Vec<CollectRow> = members.map(|it| member_row(context, it, dimensions)).collect();
-    let is_awaited = |it: &&Invite| {
-        context.is_collecting()
-            && it.member.is_none()
-            && !it.revoked
-            && it.uses_left > 0
-            && it.expires > review.opened
+    let takes_part = |it: &&Member| {
+        it.removed.is_none() || review.lanes.contains_key(&it.id) || is_excluded(context, it)
     };
-    let mut invites: Vec<&Invite> = workspace.invites.values().filter(is_awaited).collect();
-    invites.sort_by_key(|it| &it.note);
-    let numbered = invites.into_iter().zip(workspace.members.len()..);
-    rows.extend(numbered.map(|(it, seniority)| CollectRow {
-        seniority,
-        ..invitation_row(context, it, dimensions)
-    }));
-    rows.sort_by_key(|it| (it.is_me, it.seniority));
-    rows
+    let members =
+        workspace.members.values().filter(takes_part).map(|it| member_row(context, it, dimensions));
+    // An invitation that expired during collecting stays listed, so that it can be sent again.
+    let since = if context.is_collecting() { review.opened.min(context.now) } else { context.now };
+    let is_awaited =
+        |it: &&Invite| it.member.is_none() && !it.revoked && it.uses_left > 0 && it.expires > since;
+    let invites = workspace.invites.values().filter(is_awaited);
+    roster::sort(members.chain(invites.map(|it| invitation_row(context, it, dimensions))))
+}
+
+/// Returns whether the answers of `member` were taken out of the review.
+fn is_excluded(context: &CollectContext<'_>, member: &Member) -> bool {
+    context.review.amendments.iter().any(|it| it.excludes(member.id))
 }
 
 /// Returns the whole dimensions among `nodes`, and all of `nodes` in words.
@@ -159,12 +159,6 @@ fn invitation_row(
     dimensions: &[(NodeId, String)],
 ) -> CollectRow {
     let (assigned, in_words) = describe_nodes(context, invite.dimensions.iter(), dimensions);
-    let day = labels::format_day(local_time::local_day(invite.expires));
-    let (stage, progress) = if invite.expires <= context.now {
-        (RowStage::NotAsked, tr!("collect-invitation-expired").to_owned())
-    } else {
-        (RowStage::Invited, tr!("collect-invited", n = invite.uses_left, day = day))
-    };
     let may_revoke = context.may(Permission::RevokeInvitation(invite.id));
     let is_personal = !invite.note.is_empty() && invite.uses_left == 1;
     let mut routes = Vec::new();
@@ -173,26 +167,11 @@ fn invitation_row(
             |it| Offer::new(route_label(Some(it)), CollectAction::ReplaceInvitation(invite.id, it));
         routes.extend(GUEST_ROUTES.map(replace));
     }
-    let revoke = Offer::new(tr!("collect-revoke"), CollectAction::Revoke(invite.id));
     CollectRow {
-        member: None,
-        name: if invite.note.is_empty() {
-            tr!("collect-unnamed").to_owned()
-        } else {
-            invite.note.clone()
-        },
-        is_me: false,
-        seniority: 0,
-        route: None,
         routes,
         assigned,
         dimensions: in_words,
-        can_assign: false,
-        stage,
-        state: progress,
-        step: may_revoke
-            .then(|| Offer::new(tr!("collect-send-again"), CollectAction::SendAgain(invite.id))),
-        menu: if may_revoke { vec![revoke] } else { Vec::new() },
+        ..roster::invitation_row(context.workspace, invite, context.now)
     }
 }
 
@@ -211,6 +190,7 @@ fn member_row(
     let is_source = review.is_source(member.id);
     let mut row = CollectRow {
         member: Some(member.id),
+        invitation: None,
         name: labels::lane_label(workspace, review, member.id).name,
         is_me: workspace.me == Some(member.id) && !is_source,
         seniority: member.seniority,
@@ -289,6 +269,14 @@ fn member_state(
         || review.unassigned_respondents().into_iter().find(|it| it.member == member.id)?.answers;
     if workspace.late_remedy(review, member.id) == Some(LateRemedy::Accept) {
         (RowStage::Late, tr!("collect-late").to_owned())
+    } else if is_excluded(context, member) {
+        (RowStage::Absent, tr!("collect-taken-out").to_owned())
+    } else if member.removed.is_some() {
+        let has_answers = is_submitted
+            || (is_known
+                && lane.is_some_and(|it| it.answers.values().any(|it| it.now.answer.is_some())));
+        let word = if has_answers { tr!("collect-answers-kept") } else { tr!("people-has-gone") };
+        (if is_done { RowStage::Done } else { RowStage::Absent }, word.to_owned())
     } else if is_done {
         let word = match route {
             None if !is_me => tr!("collect-delivered"),
@@ -359,9 +347,6 @@ fn member_menu(context: &CollectContext<'_>, member: &Member) -> Vec<Offer> {
     if member.guest && context.may(Permission::Answer(review.id, Some(id))) {
         menu.push(Offer::new(tr!("collect-record"), CollectAction::Answer(Some(id))));
     }
-    if !synced.sync.has_automatic_way() && !is_me && member.own_devices().next().is_some() {
-        menu.push(Offer::new(tr!("collect-save-file"), CollectAction::SaveFileFor(id)));
-    }
     let clear = ClearAnswers { review: review.id, guest: (!is_me).then_some(id) };
     if clear.questions(workspace).is_ok_and(|it| !it.is_empty()) {
         let label = if is_me {
@@ -371,14 +356,6 @@ fn member_menu(context: &CollectContext<'_>, member: &Member) -> Vec<Offer> {
         };
         menu.push(Offer::new(label, CollectAction::ClearAnswers(id)));
     }
-    if context.may(Permission::Rename(RenameTarget::Member(id))) {
-        menu.push(Offer::new(tr!("correct-member"), CollectAction::Rename(id)));
-    }
-    let role = (!member.guest).then_some(MemberAction::ChangeRole(id));
-    for action in role.into_iter().chain([MemberAction::Remove(id)]) {
-        if !is_me && context.may(action.permission()) {
-            menu.push(Offer::new(action.label(workspace), CollectAction::Member(action)));
-        }
-    }
+    menu.extend(roster::member_menu(synced, member));
     menu
 }

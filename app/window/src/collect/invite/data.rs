@@ -5,18 +5,12 @@ use muster_model::{
     edit::Contact,
     ids::{InviteId, NodeId},
     intent::{CreateTicket, IntentContext, PlannedInvitation},
-    rights::Permission,
     time::Timestamp,
-    workspace::{Invite, Workspace},
+    workspace::Workspace,
 };
 use muster_sync::{node::state::SyncState, ticket::Ticket};
 use muster_system::local_time;
 use muster_view::text::{folder, i18n::tr, invitation::InvitationText, labels, members, refusal};
-
-use crate::collect::devices::{
-    data::{OfferedAction, why_not},
-    member_actions::data::MemberAction,
-};
 
 /// An invitation that is still to be made.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -34,22 +28,6 @@ impl WantedInvitation {
             terms.member.map(|it| labels::member_label(workspace, it).name).unwrap_or_default();
         Self { recipient: Contact { name, address: String::new() }, terms, replaces: None }
     }
-}
-
-/// An invitation.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct InvitationRow {
-    pub id: InviteId,
-    /// Description of the invited person.
-    pub audience: String,
-    /// State in words, such as the number of uses left.
-    pub state: String,
-    /// Whether it can still be used.
-    pub is_valid: bool,
-    /// Reason why the user can't revoke it, if so.
-    pub why_not: Option<String>,
-    /// The button that makes it valid again, if it was revoked before its time.
-    pub renew: Option<OfferedAction>,
 }
 
 /// A new ticket, as the page shows it.
@@ -139,44 +117,6 @@ fn dimension_titles(workspace: &Workspace, ids: &[NodeId]) -> Vec<String> {
         frameworks.find_map(|it| Some(it.localized(&it.node(id)?.text).to_owned()))
     };
     ids.iter().map(|it| title(it).unwrap_or_else(|| it.to_string())).collect()
-}
-
-/// Returns all invitations, also used and expired ones, the latest first.
-pub fn invitation_rows(workspace: &Workspace, now: Timestamp) -> Vec<InvitationRow> {
-    let mut invitations: Vec<_> = workspace.invites.values().collect();
-    invitations.sort_by_key(|it| (std::cmp::Reverse(it.expires), it.id));
-    invitations.into_iter().map(|it| invitation_row(workspace, it, now)).collect()
-}
-
-fn invitation_row(workspace: &Workspace, invite: &Invite, now: Timestamp) -> InvitationRow {
-    let by = labels::member_label(workspace, invite.by).name;
-    let whom = match invite.member {
-        Some(member) => {
-            tr!("invite-further-device", name = labels::member_label(workspace, member).name)
-        }
-        None => labels::role(invite.role).to_owned(),
-    };
-    let is_renewable = invite.is_renewable(now);
-    let is_author_gone = workspace.members.get(&invite.by).is_none_or(|it| it.removed.is_some());
-    let unusable = if is_renewable && is_author_gone {
-        Some(tr!("people-stranded-gone", by = &by))
-    } else {
-        members::why_unusable(invite, now)
-    };
-    let day = labels::format_day(local_time::local_day(invite.expires));
-    InvitationRow {
-        id: invite.id,
-        audience: if invite.note.is_empty() {
-            tr!("invite-invited", whom = whom, by = by)
-        } else {
-            tr!("invite-invited-noted", whom = whom, note = &invite.note, by = by)
-        },
-        is_valid: unusable.is_none(),
-        renew: is_renewable
-            .then(|| OfferedAction::new(workspace, MemberAction::RenewInvitation(invite.id))),
-        state: unusable.unwrap_or_else(|| tr!("invite-uses-left", n = invite.uses_left, day = day)),
-        why_not: why_not(workspace, Permission::RevokeInvitation(invite.id)),
-    }
 }
 
 impl NewTicket {

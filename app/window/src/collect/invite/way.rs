@@ -5,11 +5,11 @@ use muster_sync::node::{command::NetworkMode, state::SyncedWorkspace};
 use muster_view::text::{folder, i18n::tr, network_mode, screen::Screen};
 
 use crate::{
-    collect::{Drafts, SyncActivity, devices},
+    collect::{Drafts, SyncActivity},
     command::Effect,
     page::PageContext,
     route::Route,
-    state::Overlay,
+    state::{Overlay, sync_status},
     theme::{
         self,
         icon::{self, Icon},
@@ -173,14 +173,14 @@ pub(crate) fn draw_summary(
         if change.why_not(cx.read_only()).ui(ui).clicked() {
             // A shared folder is always used, so it has to be removed in the list of folders first.
             match shared {
-                Some(_) => cx.push_effect(Effect::Go(Screen::People)),
+                Some(_) => cx.push_effect(Effect::Go(Screen::Exchange)),
                 None => cx.drafts.invite.way = WayQuestion::Reopened,
             }
         }
     });
     if shared.is_none()
         && mode != NetworkMode::Off
-        && let Some(reason) = devices::data::why_unreachable(&synced.sync)
+        && let Some(reason) = sync_status::why_unreachable(&synced.sync)
     {
         feedback::warning_card(ui, reason, "");
     }

@@ -1,0 +1,139 @@
+//! Rows of Collect as far as they don't depend on a review: members and invitations with their commands.
+
+use muster_model::{
+    control::op::RenameTarget,
+    rights::Permission,
+    time::Timestamp,
+    workspace::{Invite, Member, Workspace},
+};
+use muster_sync::node::state::SyncedWorkspace;
+use muster_system::local_time;
+use muster_view::text::{i18n::tr, labels, members::why_unusable};
+
+use super::{CollectRow, RowStage};
+use crate::collect::{
+    action::{CollectAction, Offer},
+    member_actions::data::MemberAction,
+};
+
+/// Returns the current members and the invited people.
+pub(super) fn current_rows(synced: &SyncedWorkspace, now: Timestamp) -> Vec<CollectRow> {
+    let workspace = &synced.workspace;
+    let members = workspace.members.values().filter(|it| it.removed.is_none());
+    let invites = workspace
+        .invites
+        .values()
+        .filter(|it| it.member.is_none() && why_unusable(it, now).is_none());
+    sort(
+        members
+            .map(|it| member_row(synced, it))
+            .chain(invites.map(|it| invitation_row(workspace, it, now))),
+    )
+}
+
+/// Returns the members that `listed` lacks, and the invitations that can be reactivated.
+pub(super) fn former_rows(
+    synced: &SyncedWorkspace,
+    listed: &[CollectRow],
+    now: Timestamp,
+) -> Vec<CollectRow> {
+    let workspace = &synced.workspace;
+    let members =
+        workspace.members.values().filter(|it| listed.iter().all(|row| row.member != Some(it.id)));
+    let invites =
+        workspace.invites.values().filter(|it| it.member.is_none() && it.is_renewable(now));
+    sort(
+        members
+            .map(|it| member_row(synced, it))
+            .chain(invites.map(|it| invitation_row(workspace, it, now))),
+    )
+}
+
+/// Orders rows: members as they joined, then invited people by name, then the user.
+pub(super) fn sort(unsorted: impl Iterator<Item = CollectRow>) -> Vec<CollectRow> {
+    let mut rows: Vec<CollectRow> = unsorted.collect();
+    rows.sort_by_cached_key(|it| (it.is_me, it.member.is_none(), it.seniority, it.name.clone()));
+    rows
+}
+
+fn member_row(synced: &SyncedWorkspace, member: &Member) -> CollectRow {
+    let state =
+        if member.removed.is_some() { tr!("people-has-gone") } else { labels::role(member.role) };
+    CollectRow {
+        member: Some(member.id),
+        name: labels::member_label(&synced.workspace, member.id).name,
+        is_me: synced.workspace.me == Some(member.id),
+        seniority: member.seniority,
+        stage: RowStage::Outside,
+        state: state.to_owned(),
+        menu: member_menu(synced, member),
+        ..CollectRow::default()
+    }
+}
+
+pub(super) fn invitation_row(workspace: &Workspace, invite: &Invite, now: Timestamp) -> CollectRow {
+    let is_author_gone = workspace.members.get(&invite.by).is_none_or(|it| it.removed.is_some());
+    let (stage, progress) = if invite.revoked && is_author_gone {
+        (
+            RowStage::Outside,
+            tr!("people-stranded-gone", by = labels::member_label(workspace, invite.by).name),
+        )
+    } else if invite.revoked {
+        (RowStage::Outside, tr!("collect-invitation-withdrawn").to_owned())
+    } else if invite.expires <= now {
+        (RowStage::NotAsked, tr!("collect-invitation-expired").to_owned())
+    } else {
+        let day = labels::format_day(local_time::local_day(invite.expires));
+        (RowStage::Invited, tr!("collect-invited", n = invite.uses_left, day = day))
+    };
+    let may_send =
+        !invite.revoked && workspace.may(Permission::RevokeInvitation(invite.id)).is_ok();
+    CollectRow {
+        invitation: Some(invite.id),
+        name: if invite.note.is_empty() {
+            tr!("collect-unnamed").to_owned()
+        } else {
+            invite.note.clone()
+        },
+        stage,
+        state: progress,
+        step: may_send
+            .then(|| Offer::new(tr!("collect-send-again"), CollectAction::SendAgain(invite.id))),
+        menu: vec![Offer::for_invitation(workspace, invite)],
+        ..CollectRow::default()
+    }
+}
+
+/// Returns the commands about `member` that need no review.
+pub(super) fn member_menu(synced: &SyncedWorkspace, member: &Member) -> Vec<Offer> {
+    let SyncedWorkspace { workspace, sync } = synced;
+    let (id, is_me) = (member.id, workspace.me == Some(member.id));
+    let mut menu = Vec::new();
+    if !sync.has_automatic_way() && !is_me && member.own_devices().next().is_some() {
+        menu.push(Offer::new(tr!("collect-save-file"), CollectAction::SaveFileFor(id)));
+    }
+    if workspace.may(Permission::Rename(RenameTarget::Member(id))).is_ok() {
+        menu.push(Offer::new(tr!("correct-member"), CollectAction::Rename(id)));
+    }
+    let is_present = member.removed.is_none();
+    if is_present {
+        let label = if member.guest { tr!("collect-unfold-guest") } else { tr!("collect-unfold") };
+        menu.push(Offer::new(label, CollectAction::Unfold(id)));
+    } else if member.guest && workspace.may(Permission::AddGuest).is_ok() {
+        menu.push(Offer::new(tr!("collect-add-again"), CollectAction::AddAgain(id)));
+    }
+    for (action, applies) in [
+        (MemberAction::ChangeRole(id), is_present && !member.guest),
+        (MemberAction::InviteBack(id), !is_me),
+        (MemberAction::Remove(id), is_present),
+        (
+            MemberAction::TakeAnswersOut(id),
+            !is_present && !workspace.reviews_to_exclude_from(id).is_empty(),
+        ),
+    ] {
+        if applies && !workspace.is_alone() {
+            menu.push(Offer::for_member(workspace, action));
+        }
+    }
+    menu
+}

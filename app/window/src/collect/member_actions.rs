@@ -1,0 +1,238 @@
+//! The dialog that confirms an action on a member, a device or an invitation.
+
+pub mod data;
+
+use egui::Ui;
+use muster_model::{
+    control::op::Role,
+    ids::MemberId,
+    intent::{
+        Caution, CreateTicket, EditPlan, Intent, Invitee, PlannedInvitation, RemoveMember,
+        RenewInvitation, RevokeDevice, SetRole,
+    },
+    workspace::Workspace,
+};
+use muster_sync::node::command::SyncSummary;
+use muster_view::text::{advice, i18n::tr, labels};
+
+use super::{
+    Drafts,
+    invite::{
+        self,
+        data::{WantedInvitation, plan_ticket},
+    },
+};
+use crate::{
+    bridge::requests::SyncBeforeRemoval,
+    page::PageContext,
+    task::Task,
+    theme::{self, icon},
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        feedback, layout, picker, text,
+    },
+};
+use data::{MemberAction, MemberDialogTexts};
+
+/// Roles, those with the fewest rights first.
+const ROLES: [Role; 4] = [Role::Observer, Role::Respondent, Role::Facilitator, Role::Owner];
+
+/// The open dialog, and its input.
+#[derive(Debug)]
+pub struct MemberDialog {
+    action: MemberAction,
+    /// New role of the member.
+    role: Option<Role>,
+    takes_answers_out: bool,
+    shows_details: bool,
+    /// The exchange that comes before a removal.
+    exchange: Task<Option<SyncSummary>>,
+}
+
+/// Request to the node that carries out an action.
+enum MemberRequest {
+    Commit(EditPlan),
+    Ticket(PlannedInvitation),
+}
+
+/// Draws the dialog while it is open.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+    let (Some(synced), Some(mut open)) = (cx.synced_workspace(), cx.drafts.member_dialog.take())
+    else {
+        return;
+    };
+    let workspace = synced.workspace.as_ref();
+    // The dialog closes if its action no longer applies, for example because another member has performed it.
+    let Some(mut texts) = MemberDialogTexts::new(workspace, open.action, cx.now) else { return };
+    open.takes_answers_out &= texts.answer_choice.is_some();
+    let request = open.plan(cx, workspace);
+    let cautions =
+        if let Ok(MemberRequest::Commit(plan)) = &request { plan.cautions() } else { &[] };
+    let unsynced = open.sync_before_removal(cx);
+    let may_lack_changes = unsynced.is_some() || cautions.contains(&Caution::ChangesMissing);
+    let folder_warning = open.action.folder_warning(synced);
+    texts.details.extend(unsynced);
+    texts.add_cautions(workspace, cautions);
+    texts.details.extend(folder_warning.clone());
+    let syncing = open.exchange.is_running().then_some(tr!("people-syncing-first"));
+    let result = dialog::show(ui, &texts.title, 420.0, |ui| {
+        dialog::head(ui, &texts.title, &texts.opening());
+        dialog::scrolled(ui, 260.0, |ui| {
+            open.draw_choices(ui, cx, &texts);
+            if let Some(warning) = &texts.warning {
+                feedback::warning_card(ui, &warning.headline, &warning.remedy);
+            }
+            open.draw_details(
+                ui,
+                &texts.details,
+                syncing.or(may_lack_changes.then_some(tr!("people-unsynced"))),
+            );
+        });
+        let why_not = request.as_ref().err().map(String::as_str).or(syncing);
+        dialog::confirm(ui, Button::primary(&texts.button).ignores_enter().why_not(why_not))
+    });
+    match (result, request) {
+        (DialogResult::Open, _) => cx.drafts.member_dialog = Some(open),
+        (DialogResult::With(true), Ok(MemberRequest::Commit(plan))) => {
+            cx.commit_confirmed(plan);
+            if let Some(sentence) = folder_warning {
+                cx.show_warning(tr!("people-step-left"), &sentence);
+            }
+        }
+        (DialogResult::With(true), Ok(MemberRequest::Ticket(terms))) => {
+            invite::begin(cx, vec![WantedInvitation::for_device(workspace, terms)]);
+        }
+        (DialogResult::With(_) | DialogResult::Dismissed, _) => {}
+    }
+}
+
+impl MemberDialog {
+    /// Returns the dialog that confirms `action`.
+    pub fn new(action: MemberAction) -> Self {
+        Self {
+            action,
+            role: None,
+            takes_answers_out: false,
+            shows_details: false,
+            exchange: Task::Idle,
+        }
+    }
+
+    /// Returns the request for the current input, or the reason why it can't be confirmed.
+    fn plan(
+        &self,
+        cx: &PageContext<'_, Drafts>,
+        workspace: &Workspace,
+    ) -> Result<MemberRequest, String> {
+        if let Some(reason) = cx.why_not(self.action.permission()) {
+            return Err(reason);
+        }
+        let commit = |intent: &dyn Intent| cx.plan(intent).map(MemberRequest::Commit);
+        match self.action {
+            MemberAction::ChangeRole(member) => {
+                commit(&SetRole { member, role: self.role.ok_or(tr!("people-role-first"))? })
+            }
+            MemberAction::Remove(member) if !self.takes_answers_out => {
+                commit(&RemoveMember::KeepAnswers(member))
+            }
+            MemberAction::Remove(member) | MemberAction::TakeAnswersOut(member) => {
+                commit(&RemoveMember::WithAnswers(member))
+            }
+            MemberAction::RevokeDevice(device) => commit(&RevokeDevice(device)),
+            MemberAction::RenewInvitation(invite) => commit(&RenewInvitation(invite)),
+            MemberAction::InviteBack(member) => {
+                let ticket = CreateTicket::suggested(workspace, Invitee::DeviceOf(member));
+                plan_ticket(workspace, &ticket, cx.now).map(MemberRequest::Ticket)
+            }
+        }
+    }
+
+    /// Syncs once with all reachable devices if the action is a removal. Returns a warning if that didn't succeed; there is
+    /// none if the only other device is being revoked.
+    fn sync_before_removal(&mut self, cx: &mut PageContext<'_, Drafts>) -> Option<String> {
+        let synced = cx.synced_workspace()?;
+        let author = self.action.removed_author(synced)?;
+        if matches!(self.exchange, Task::Idle) {
+            let request = SyncBeforeRemoval { workspace: synced.workspace.id };
+            self.exchange = cx.call(request);
+        }
+        let Task::Done(exchange) = self.exchange.poll() else {
+            return None;
+        };
+        if matches!(self.action, MemberAction::RevokeDevice(it) if !synced.sync.has_peer_besides(it))
+        {
+            return None;
+        }
+        advice::on_sync_before_removal(&synced.workspace, exchange, author)
+            .map(|it| format!("{it}."))
+    }
+
+    fn draw_choices(
+        &mut self,
+        ui: &mut Ui,
+        cx: &PageContext<'_, Drafts>,
+        texts: &MemberDialogTexts,
+    ) {
+        if let Some([kept, excluded]) = &texts.answer_choice {
+            if picker::option_card(ui, tr!("people-keep-answers"), kept, !self.takes_answers_out) {
+                self.takes_answers_out = false;
+            }
+            if picker::option_card(ui, tr!("people-take-out"), excluded, self.takes_answers_out) {
+                self.takes_answers_out = true;
+            }
+        }
+        if let MemberAction::ChangeRole(member) = self.action {
+            for role in ROLES {
+                self.draw_role(ui, cx, member, role);
+            }
+        }
+    }
+
+    fn draw_role(
+        &mut self,
+        ui: &mut Ui,
+        cx: &PageContext<'_, Drafts>,
+        member: MemberId,
+        role: Role,
+    ) {
+        let why_not = match cx.plan(&SetRole { member, role }) {
+            Ok(plan) => plan.is_empty().then(|| tr!("people-role-already").to_owned()),
+            Err(reason) => Some(reason),
+        };
+        let about = why_not.as_deref().unwrap_or(labels::role_means(role));
+        ui.add_enabled_ui(why_not.is_none(), |ui| {
+            if picker::option_card(ui, labels::role(role), about, self.role == Some(role)) {
+                self.role = Some(role);
+            }
+        });
+    }
+
+    /// Draws the link to `details` with the state of the sync. The line keeps its height, so that the buttons stay put.
+    fn draw_details(&mut self, ui: &mut Ui, details: &[String], sync_state: Option<&str>) {
+        if details.is_empty() && matches!(self.exchange, Task::Idle) {
+            return;
+        }
+        ui.horizontal(|ui| {
+            ui.set_height(theme::ROW);
+            if !details.is_empty() {
+                layout::fold_link(ui, tr!("people-details"), &mut self.shows_details);
+            }
+            if let Some(state) = sync_state {
+                let colors = theme::colors(ui);
+                let (icon, ink) = if self.exchange.is_running() {
+                    (icon::LOADER, colors.muted)
+                } else {
+                    (icon::TRIANGLE_ALERT, colors.warn.ink)
+                };
+                text::icon_in(ui, icon, 14.0, ink);
+                text::announce(&text::small_line(ui, state), state);
+            }
+        });
+        if self.shows_details {
+            for paragraph in details {
+                text::small(ui, paragraph);
+            }
+        }
+    }
+}

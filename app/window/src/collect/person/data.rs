@@ -1,0 +1,163 @@
+//! Model of an unfolded row on Collect: a member's role, team and devices, and the changes that they have received.
+//!
+//! **Invariant:** a member is shown with “has everything” only if one of their devices has reported it. An exchange
+//! without errors isn't enough.
+
+use muster_model::{
+    control::op::DeviceCard,
+    ids::{DeviceId, MemberId},
+    time::Timestamp,
+    workspace::{Member, Workspace},
+};
+use muster_sync::{
+    node::state::{PeerDevice, SyncState, SyncedWorkspace},
+    ticket,
+};
+use muster_system::local_time;
+use muster_view::text::{
+    delivery,
+    i18n::tr,
+    labels,
+    marked_devices::{self, DeviceToApprove},
+    members::{describe_online, describe_presence, peers, why_unusable},
+    remarks,
+};
+
+use crate::{
+    collect::{action::Offer, member_actions::data::MemberAction},
+    state::sync_status,
+};
+
+/// Content of an unfolded row.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PersonDetails {
+    /// Role and presence; for a former member, the day and author of the removal.
+    pub summary: String,
+    /// Statement about the changes of this device that they have; `None` for the user, guests and former members.
+    pub received: Option<String>,
+    /// Sentence about teams that were set concurrently, if there are any.
+    pub team_conflict: Option<String>,
+    pub devices: Vec<DeviceRow>,
+    /// Unused invitations for a further device: their state, and the offer to withdraw or reactivate them.
+    pub invitations: Vec<(String, Offer)>,
+}
+
+/// A device of a member.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DeviceRow {
+    pub id: DeviceId,
+    /// Name given by its owner.
+    pub name: String,
+    /// Sync status with this device.
+    pub status: String,
+    /// Verification words, with which two members can check that they mean the same device.
+    pub words: String,
+    /// The button that revokes the device.
+    pub revoke: Offer,
+}
+
+impl PersonDetails {
+    /// Collects the details of `member`.
+    pub fn new(synced: &SyncedWorkspace, member: &Member, now: Timestamp) -> Self {
+        let SyncedWorkspace { workspace, sync } = synced;
+        let presence =
+            describe_presence(workspace, sync, member, |at| sync_status::format_ago(at, now));
+        let is_peer = member.removed.is_none() && !member.guest && workspace.me != Some(member.id);
+        let mut invitations = Vec::new();
+        for invite in workspace.invites.values().filter(|it| it.member == Some(member.id)) {
+            let state = if invite.is_renewable(now) {
+                tr!("collect-invitation-withdrawn").to_owned()
+            } else if why_unusable(invite, now).is_none() {
+                tr!(
+                    "people-device-invited",
+                    day = labels::format_day(local_time::local_day(invite.expires))
+                )
+            } else {
+                continue;
+            };
+            invitations.push((state, Offer::for_invitation(workspace, invite)));
+        }
+        Self {
+            summary: format!("{} · {presence}", labels::role(member.role)),
+            received: is_peer.then(|| describe_received(workspace, sync, member)),
+            team_conflict: describe_team_conflict(workspace, member),
+            devices: member.own_devices().map(|it| device_row(workspace, sync, it, now)).collect(),
+            invitations,
+        }
+    }
+}
+
+/// Returns the devices of `member` that wait for the user's approval.
+pub fn devices_to_approve(workspace: &Workspace, member: MemberId) -> Vec<DeviceToApprove> {
+    let mut devices = marked_devices::devices_to_approve(workspace);
+    devices.retain(|it| it.member == member);
+    devices
+}
+
+fn describe_team_conflict(workspace: &Workspace, member: &Member) -> Option<String> {
+    let mut values = Vec::new();
+    for rival in member.conflicting_teams() {
+        let team = if rival.name.is_empty() { tr!("people-team-none") } else { &rival.name };
+        let name = labels::member_label(workspace, rival.by).name;
+        values.push(tr!("people-team-by", team = team, name = name));
+    }
+    (!values.is_empty()).then(|| tr!("people-team-rivals", rivals = values.join(", ")))
+}
+
+fn describe_received(workspace: &Workspace, sync: &SyncState, member: &Member) -> String {
+    if peers(sync, member).any(|it| it.has_everything) {
+        let is_sealed = delivery::has_answers_sealed_for_others(workspace);
+        return if is_sealed {
+            tr!("people-has-sealed").to_owned()
+        } else {
+            tr!("people-has-everything").to_owned()
+        };
+    }
+    let known = peers(sync, member).filter(|it| it.online || it.last_seen.is_some());
+    // They also lack changes that exist only on this device.
+    match known.map(|it| it.lacks).min().unwrap_or(0).max(sync.only_here) {
+        0 => tr!("people-has-unknown").to_owned(),
+        lacks => tr!("people-has-lacks", n = lacks),
+    }
+}
+
+fn device_row(
+    workspace: &Workspace,
+    sync: &SyncState,
+    card: &DeviceCard,
+    now: Timestamp,
+) -> DeviceRow {
+    let peer = sync.peers.get(&card.device);
+    let presence = match peer {
+        _ if card.device == workspace.device => tr!("people-device-here").to_owned(),
+        Some(PeerDevice { online: true, transport, .. }) => describe_online(*transport),
+        Some(PeerDevice { last_seen: Some(at), .. }) => {
+            tr!("people-seen", ago = sync_status::format_ago(*at, now))
+        }
+        Some(_) | None => tr!("people-never").to_owned(),
+    };
+    let presence = match workspace.marks.get(&card.device).filter(|it| it.other_holder().is_some())
+    {
+        Some(mark) => format!(
+            "{presence} · {}",
+            marked_devices::describe_admission(mark, &|it| remarks::plain_name(workspace, it))
+        ),
+        None => presence,
+    };
+    let has_everything = peer.is_some_and(|it| {
+        it.has_everything
+            && (workspace.me == Some(it.member)
+                || !delivery::has_answers_sealed_for_others(workspace))
+    });
+    DeviceRow {
+        id: card.device,
+        name: card.name.clone(),
+        status: if has_everything {
+            tr!("people-device-has-everything", there = presence)
+        } else {
+            presence
+        },
+        words: ticket::verification_words(workspace.id, &card.device),
+        revoke: Offer::for_member(workspace, MemberAction::RevokeDevice(card.device)),
+    }
+}

@@ -1,0 +1,199 @@
+//! Model of Sync and backup, and the findings that it shares with the status line.
+
+use muster_model::{time::Timestamp, workspace::Workspace};
+use muster_sync::node::{
+    command::{DeviceAddress, NetworkMode, RelayStatus},
+    exchanges::{ExchangeOutcome, ExchangeRecord, Transport},
+    state::{SyncState, SyncedWorkspace},
+};
+use muster_view::text::{
+    advice::{self, Advice},
+    explain, folder,
+    i18n::tr,
+    labels, marked_devices,
+    members::transport_label,
+    network_mode,
+    safety::{SafetyFinding, WorkspaceSafety},
+    screen::Screen,
+};
+
+use crate::state::sync_status::{self, StatusEntry, Urgency};
+
+/// Largest number of warnings that are shown.
+const MAX_NOTES: usize = 20;
+
+/// The page.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ExchangePage {
+    /// Warnings, the latest first.
+    pub notes: Vec<String>,
+    /// Statement about changes that exist only on this device.
+    pub own_changes: StatusEntry,
+    /// Network mode.
+    pub mode: NetworkMode,
+    /// Sentence about the user's own relay, while it is in use.
+    pub relay: Option<String>,
+    /// Sentence that says whether all members use that relay.
+    pub relay_sharing: Option<String>,
+    /// State of the connection to the relay.
+    pub relay_status: RelayStatus,
+    /// Address of this device.
+    pub address: Option<String>,
+    /// Reason why other devices can't connect to this one, if so.
+    pub unreachable: Option<&'static str>,
+    /// Exchanges of the last 30 days, the latest first.
+    pub exchanges: Vec<ExchangeLine>,
+}
+
+/// An exchange, as the log shows it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ExchangeLine {
+    /// Time since the exchange, in words.
+    pub time: String,
+    /// Other device, number of changes, and result.
+    pub description: String,
+}
+
+impl ExchangePage {
+    /// Collects the content of the page.
+    pub fn new(synced: &SyncedWorkspace, now: Timestamp) -> Self {
+        let (workspace, sync) = (synced.workspace.as_ref(), &synced.sync);
+        let urgency = if workspace.is_only_on_this_device() {
+            Urgency::Hint
+        } else if sync.only_here > 0 {
+            Urgency::Pending
+        } else {
+            Urgency::Settled
+        };
+        Self {
+            notes: explain::describe_notes(workspace).into_iter().rev().take(MAX_NOTES).collect(),
+            own_changes: StatusEntry::new(urgency, describe_own_changes(workspace, sync)),
+            mode: sync.mode,
+            relay: sync.relay.as_ref().filter(|_| sync.mode == NetworkMode::Relay).map(|it| {
+                let url = it.url.to_string();
+                if it.token.is_some() {
+                    tr!("people-relay-token", url = url)
+                } else {
+                    tr!("people-relay", url = url)
+                }
+            }),
+            relay_sharing: network_mode::describe_relay_sharing(sync),
+            relay_status: sync.relay_status,
+            address: sync.address.as_ref().map(DeviceAddress::to_string),
+            unreachable: sync_status::why_unreachable(sync),
+            exchanges: sync
+                .exchanges
+                .iter()
+                .map(|it| ExchangeLine::new(workspace, it, now))
+                .collect(),
+        }
+    }
+}
+
+/// Returns the findings about storage, network, devices and backup, the most urgent first.
+pub fn findings(synced: &SyncedWorkspace, safety: Option<WorkspaceSafety<'_>>) -> Vec<StatusEntry> {
+    let SyncedWorkspace { workspace, sync } = synced;
+    let mut entries = Vec::new();
+    for (urgency, text, detail) in [
+        (Urgency::Failure, tr!("people-status-damage"), sync.repair_notice.clone()),
+        (Urgency::Failure, tr!("people-status-network-problem"), sync.network_problem.clone()),
+        (Urgency::Failure, tr!("shell-no-relay"), network_mode::describe_missing_relay(sync)),
+        (
+            Urgency::Pending,
+            tr!("people-status-key-pending"),
+            folder::unconfirmed_key(workspace, sync),
+        ),
+    ] {
+        if let Some(detail) = detail {
+            entries.push(StatusEntry {
+                detail: labels::capitalize(&detail),
+                ..StatusEntry::new(urgency, text)
+            });
+        }
+    }
+    for device in marked_devices::devices_to_approve(workspace) {
+        entries.push(StatusEntry {
+            detail: device.description,
+            settled_on: Some(Screen::Collect),
+            ..StatusEntry::new(Urgency::Risk, tr!("people-status-check-device"))
+        });
+    }
+    for finding in safety.iter().flat_map(WorkspaceSafety::status) {
+        let urgency = match finding {
+            SafetyFinding::BackupFailed(..) => Urgency::Failure,
+            SafetyFinding::CodeNotWrittenDown
+            | SafetyFinding::OnlyHere
+            | SafetyFinding::InCloud(_) => Urgency::Risk,
+            SafetyFinding::BackupBehind(_) => Urgency::Pending,
+            SafetyFinding::BackedUp(_) => Urgency::Protected,
+            SafetyFinding::PlainKey => Urgency::Hint,
+        };
+        let detail = finding.describe(&workspace.name);
+        entries.push(StatusEntry { detail, ..StatusEntry::new(urgency, finding.label()) });
+    }
+    entries.sort_by_key(|it| it.urgency);
+    entries
+}
+
+fn describe_own_changes(workspace: &Workspace, sync: &SyncState) -> String {
+    if workspace.is_only_on_this_device() {
+        return tr!("people-mine-alone").to_owned();
+    }
+    match sync.only_here {
+        0 if !sync.folders.is_empty() => tr!("people-mine-in-folder").to_owned(),
+        0 => tr!("people-mine-everywhere").to_owned(),
+        n => {
+            let changes = tr!("people-mine-only-here", n = n);
+            let when = if folder::shared_folder(sync).is_some() {
+                tr!("people-mine-by-folder")
+            } else if !sync.has_automatic_way() {
+                tr!("people-mine-later")
+            } else {
+                tr!("people-mine-by-itself")
+            };
+            format!("{changes} {when}")
+        }
+    }
+}
+
+impl ExchangeLine {
+    fn new(workspace: &Workspace, exchange: &ExchangeRecord, now: Timestamp) -> Self {
+        let with = match exchange.device {
+            Some(device) => {
+                format!(
+                    "{}, {}",
+                    labels::device_name(workspace, Some(device)),
+                    transport_label(exchange.transport)
+                )
+            }
+            None if exchange.transport == Transport::Folder => {
+                tr!("people-exchange-folder").to_owned()
+            }
+            None => tr!("people-exchange-bundle").to_owned(),
+        };
+        let outcome = match &exchange.outcome {
+            ExchangeOutcome::Equal if exchange.device.is_none() => None,
+            ExchangeOutcome::Equal => Some(tr!("people-exchange-equal").to_owned()),
+            ExchangeOutcome::Incomplete => Some(tr!("people-exchange-partly").to_owned()),
+            ExchangeOutcome::RefusedByPeer(cut) => {
+                Some(advice::on_disconnect(tr!("people-exchange-other"), cut).headline)
+            }
+            ExchangeOutcome::RefusedHere(cut) => Some(tr!(
+                "people-exchange-hung-up",
+                why = advice::headlines::disconnect_headline(cut)
+            )),
+        };
+        let mut description =
+            tr!("people-exchange", with = with, n = exchange.received, sent = exchange.sent);
+        if let Some(outcome) = outcome {
+            description = format!("{description} · {outcome}");
+        }
+        Self { time: sync_status::format_ago(exchange.ended, now), description }
+    }
+}
+
+/// Parses the address of a device; `None` if nothing was typed.
+pub fn parse_address(typed: &str) -> Option<Result<DeviceAddress, Advice>> {
+    let text = typed.trim();
+    (!text.is_empty()).then(|| text.parse().map_err(|err| advice::on_address(&err)))
+}

@@ -1,0 +1,133 @@
+//! The network on Sync and backup: its mode, the relay, and the addresses of devices.
+
+use egui::Ui;
+use muster_sync::node::command::NetworkMode;
+use muster_view::text::{
+    advice,
+    i18n::tr,
+    network_mode::{self, ModeChoice},
+};
+
+use super::data::{ExchangePage, parse_address};
+use crate::{
+    bridge::requests::Dial,
+    command::{Effect, WindowCommand},
+    page::PageContext,
+    setup::Drafts,
+    theme::{
+        self,
+        icon::{self, Icon},
+    },
+    widgets::{Button, dialog, feedback, field, form, layout, text},
+};
+
+/// Draws the modes to choose from. The addresses are folded, because devices usually find each other.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &ExchangePage) {
+    layout::stack(ui, 2.0, |ui| {
+        for ModeChoice { mode, word, means } in network_mode::mode_choices(page.mode) {
+            let name = format!("{word}: {means}");
+            let pressed = layout::row_button(ui, &name, page.mode == mode, |ui| {
+                text::icon(ui, mode_icon(mode));
+                text::strong(ui, word);
+                text::small_line(ui, means);
+            });
+            if pressed.clicked() && page.mode != mode {
+                cx.push_effect(Effect::SetMode(mode));
+            }
+        }
+    });
+    if let Some(relay) = &page.relay {
+        ui.horizontal(|ui| {
+            text::small_line(ui, relay);
+            if Button::ghost(tr!("people-change-relay")).ui(ui).clicked() {
+                cx.push_effect(Effect::Run(WindowCommand::NetworkRelay));
+            }
+        });
+    }
+    draw_relay_status(ui, page);
+    if page.mode != NetworkMode::Off {
+        let draft = &mut cx.drafts.exchange;
+        layout::fold_link(ui, tr!("people-addresses"), &mut draft.shows_addresses);
+        if draft.shows_addresses {
+            draw_addresses(ui, cx, page);
+        }
+    }
+}
+
+fn mode_icon(mode: NetworkMode) -> Icon {
+    match mode {
+        NetworkMode::Off => icon::WIFI_OFF,
+        NetworkMode::Lan => icon::WIFI,
+        NetworkMode::Relay => icon::NETWORK,
+        NetworkMode::Public => icon::GLOBE,
+        NetworkMode::Loopback => icon::LAPTOP,
+    }
+}
+
+/// Says whether the relay is connected, or which step fails, and whether all members use it.
+fn draw_relay_status(ui: &mut Ui, page: &ExchangePage) {
+    if let Some(sentence) = &page.relay_sharing {
+        text::small(ui, sentence);
+    }
+    if let Some(problem) = page.relay_status.problem() {
+        let advice = advice::on_relay_problem(problem);
+        feedback::warning_card(ui, &advice.headline, &advice.remedy);
+    } else if let Some(sentence) = network_mode::describe_relay_status(page.relay_status) {
+        text::body(ui, &sentence);
+    }
+}
+
+fn draw_addresses(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &ExchangePage) {
+    match (&page.address, page.unreachable) {
+        (None, None) => {
+            feedback::waiting(ui, tr!("people-address-none"));
+        }
+        (None, Some(reason)) => {
+            text::muted(ui, reason);
+        }
+        (Some(address), unreachable) => {
+            text::caption(ui, tr!("people-address-here"));
+            let controls = |ui: &mut Ui| {
+                let button = Button::secondary(tr!("people-copy")).icon(icon::COPY);
+                if button.name(tr!("people-copy-address")).ui(ui).clicked() {
+                    cx.push_effect(Effect::Copy(address.clone(), tr!("people-address")));
+                }
+            };
+            layout::row_with_controls(ui, controls, |ui| {
+                text::code(ui, address);
+            });
+            if let Some(reason) = unreachable {
+                text::small(ui, reason);
+            }
+        }
+    }
+    ui.add_space(theme::S);
+    draw_address_field(ui, cx);
+}
+
+/// Draws the field for connecting to a device by its address.
+fn draw_address_field(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+    let draft = &mut cx.drafts.exchange;
+    let hint = tr!("people-address-hint");
+    let response = field::field(ui, tr!("people-address-other"), hint, &mut draft.address);
+    if !draft.address.trim().is_empty() {
+        dialog::mark_unsaved_text(ui);
+    }
+    let is_entered = form::is_entered(ui, &response);
+    let address = parse_address(&draft.address);
+    if let Some(Err(advice)) = &address {
+        feedback::error_card(ui, &advice.headline, &advice.remedy, None);
+    }
+    let why_not = match &address {
+        None => Some(tr!("people-address-first")),
+        Some(Err(_)) => Some(tr!("people-address-wrong")),
+        Some(Ok(_)) => None,
+    };
+    ui.add_space(theme::XS);
+    let button = Button::secondary(tr!("people-connect")).icon(icon::PLUG).why_not(why_not);
+    let pressed = button.ui(ui).clicked() || (is_entered && why_not.is_none());
+    if pressed && let (Some(Ok(address)), Some(workspace)) = (address, cx.state.workspace) {
+        cx.drafts.exchange.address.clear();
+        cx.send(Dial { workspace, address });
+    }
+}

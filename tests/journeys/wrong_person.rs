@@ -1,0 +1,85 @@
+//! A leader has asked two wrong people, and notices it only after they have answered.
+
+use std::fs;
+
+use super::{
+    User,
+    leader::{BY_MAIL, write_replies},
+    team::Team,
+};
+use crate::{drop_file, shows};
+
+/// Asks five people by mail, after correcting an address. Tom and Uma give level 5, the others level 2.
+fn collect_replies(mara: &mut User) {
+    mara.click("Assess with others");
+    mara.click("Start review");
+    mara.click("Add people");
+    let list = BY_MAIL.map(|it| format!("{it} <{it}@example.com>")).join("\n");
+    mara.type_into("Names and mail addresses", &list.replace("Ida@example.com", "Ida@example.co"));
+    mara.give_names();
+    mara.click("Mail");
+    mara.click("Add");
+    mara.click("Not now");
+    mara.click("Show more about Ida");
+    mara.type_into("Address for requests to Ida", "m");
+    mara.click("Save the address of Ida");
+    mara.click("Ask 5 people");
+    mara.sees("Open Uma.eml");
+    let drafts =
+        muster_sync::node::workspace_folder(&mara.data_dir(), mara.workspace().id).join("requests");
+    assert!(fs::read_to_string(drafts.join("Ida.eml")).unwrap().contains("Ida@example.com"));
+    let (replies, high) = (write_replies(mara, 2), write_replies(mara, 5));
+    for file in ["Tom.eml", "Uma.eml"] {
+        fs::copy(high.path().join(file), replies.path().join(file)).unwrap();
+    }
+    mara.click("Close");
+    drop_file(&mut mara.window, replies.path());
+    mara.click("Record 230 answers");
+}
+
+#[test]
+fn the_answers_of_a_wrong_person_are_taken_out_with_the_removal_or_after_it() {
+    let team = Team::new();
+    let mut mara = team.start("Mara");
+    collect_replies(&mut mara);
+    // She picks the wrong row first.
+    for control in [
+        "More for Sue",
+        "Remove",
+        "Take them out",
+        "Remove Sue",
+        "More for Sue (removed)",
+        "Add again",
+    ] {
+        mara.click(control);
+    }
+    mara.wait("Sue", |it| shows(it, "More for Sue"));
+    assert!(mara.workspace().current_review().unwrap().amendments.is_empty());
+
+    for control in ["More for Tom", "Remove", "Take them out", "Remove Tom"] {
+        mara.click(control);
+    }
+    mara.sees("Answers taken out");
+
+    // She keeps Uma's answers at first, and they leave questions to discuss.
+    for control in ["More for Uma", "Remove", "Remove Uma"] {
+        mara.click(control);
+    }
+    mara.sees("Answers kept");
+    mara.click("End collecting");
+    mara.click("End now");
+    mara.sees("Agree");
+    mara.click("Collect");
+    mara.click("More for Uma");
+    mara.click("Take answers out");
+    mara.sees("The answers of Uma will no longer count");
+    mara.click("Take answers out");
+    mara.click("View result");
+    mara.sees("2.0");
+
+    for control in ["Plan", "Add an action", "Owner"] {
+        mara.click(control);
+    }
+    mara.wait("the owners", |it| shows(it, "Ida"));
+    assert!(!shows(&mara.window, "Tom (removed)"));
+}

@@ -1,0 +1,205 @@
+//! Tests of the page Sync and backup: the status, the network, the log of exchanges, and the recovery code.
+
+use std::sync::Arc;
+
+use egui_kittest::{
+    Harness,
+    kittest::{NodeT as _, Queryable as _},
+};
+use muster_model::control::op::Role;
+use muster_sync::{
+    identity::RecoverySecret,
+    node::{
+        command::{DeviceAddress, NetworkMode, NewRecoveryCode},
+        exchanges::{ExchangeOutcome, ExchangeRecord, Transport},
+        state::NodeState,
+    },
+    wire::DisconnectReason,
+};
+use muster_view::text::screen::Screen;
+use muster_window::{app::App, bridge::requests::ReplaceRecoveryCode};
+
+use super::{
+    fake_node::{self, FakeNode, NO_REQUESTS, NOW},
+    open, open_workspace_on,
+    people::{node_state, with_role, workspace},
+    press, press_anywhere, press_key, reply, shows, shows_text,
+    test_review::JONAS,
+    type_into,
+};
+
+fn open_page(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
+    let (mut window, fake_node) = open(node_state);
+    open_workspace_on(&mut window, Screen::Exchange);
+    (window, fake_node)
+}
+
+#[test]
+fn the_status_line_shows_a_failure_before_unsent_changes_and_the_page_has_both() {
+    let (window, _) = open_page(node_state(workspace(), NetworkMode::Lan, |sync| {
+        sync.network_problem = Some("the port is taken".to_owned());
+    }));
+    let status = window.get_by_label_contains("Status: ").accesskit_node().label();
+    assert_eq!(status.as_deref(), Some("Status: Network problem"));
+    let unsent = "2 of your changes are only on this device. They are sent automatically once another device is online.";
+    assert!(shows(&window, "Network problem") && shows(&window, unsent));
+}
+
+#[test]
+fn the_network_mode_is_changed_only_if_another_one_is_pressed() {
+    let (mut window, fake_node) = open_page(node_state(workspace(), NetworkMode::Off, |_| {}));
+    window.get_by_label_contains("This network: members' devices find").click_accesskit();
+    window.run();
+    let requested = fake_node.requested();
+    assert_eq!(requested.len(), 1);
+    assert!(
+        requested[0].starts_with("SetMode") && requested[0].ends_with("mode: Lan }"),
+        "{requested:?}"
+    );
+    window.get_by_label("Off: no network traffic; folders and files still work").click_accesskit();
+    window.run();
+    assert_eq!(fake_node.requested().len(), 1, "the current mode isn't requested");
+}
+
+#[test]
+fn an_invalid_address_can_not_be_dialled() {
+    let (mut window, fake_node) = open_page(node_state(workspace(), NetworkMode::Lan, |_| {}));
+    press_anywhere(&mut window, "Connect by address");
+    type_into(&mut window, "Address of another device", "tom's laptop");
+    assert!(shows_text(&window, "An address looks like"));
+    assert!(window.get_by_label("Connect").accesskit_node().is_disabled());
+    press(&mut window, "Connect");
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+}
+
+#[test]
+fn a_valid_address_is_dialled() {
+    let (mut window, fake_node) = open_page(node_state(workspace(), NetworkMode::Lan, |_| {}));
+    let sockets = vec!["192.168.1.30:7300".parse().unwrap()];
+    let address = DeviceAddress { endpoint: [7; 32], sockets, relay: None };
+    press_anywhere(&mut window, "Connect by address");
+    type_into(&mut window, "Address of another device", &address.to_string());
+    window.get_by_label("Connect").click_accesskit();
+    window.run();
+    let requested = fake_node.requested();
+    assert!(
+        requested[0].starts_with("Dial") && requested[0].contains("192.168.1.30:7300"),
+        "{requested:?}"
+    );
+}
+
+#[test]
+fn this_devices_address_is_copied() {
+    let sockets = vec!["192.168.1.20:7300".parse().unwrap()];
+    let address = DeviceAddress { endpoint: [1; 32], sockets, relay: None };
+    let at = address.clone();
+    let node_state =
+        node_state(workspace(), NetworkMode::Lan, move |sync| sync.address = Some(at.clone()));
+    let (mut window, _) = open_page(node_state);
+    press_anywhere(&mut window, "Connect by address");
+    assert!(shows(&window, &address.to_string()));
+    window.get_by_label("Copy address").click_accesskit();
+    window.run();
+    assert!(shows(&window, "Address copied"));
+}
+
+#[test]
+fn exchanges_are_listed_with_their_outcome_and_network_problems_are_shown() {
+    let jonas = fake_node::device_id(1, JONAS);
+    let exchange = |device, transport, received, outcome| ExchangeRecord {
+        begun: NOW,
+        ended: NOW,
+        device,
+        transport,
+        sent: 1,
+        received,
+        outcome,
+    };
+    let node_state = node_state(workspace(), NetworkMode::Lan, |sync| {
+        sync.network_problem = Some("the port is taken".to_owned());
+        let mut exchanges = vec![
+            exchange(Some(jonas), Transport::SameNetwork, 3, ExchangeOutcome::Equal),
+            exchange(
+                Some(jonas),
+                Transport::Relay,
+                0,
+                ExchangeOutcome::RefusedByPeer(DisconnectReason::Full),
+            ),
+            exchange(None, Transport::Bundle, 9, ExchangeOutcome::Equal),
+            exchange(
+                Some(jonas),
+                Transport::Direct,
+                0,
+                ExchangeOutcome::RefusedHere(DisconnectReason::Removed),
+            ),
+        ];
+        let twenty_more = (40..60).map(|received| {
+            exchange(Some(jonas), Transport::Direct, received, ExchangeOutcome::Incomplete)
+        });
+        exchanges.extend(twenty_more);
+        sync.exchanges = Arc::new(exchanges);
+    });
+    let (mut window, _) = open_page(node_state);
+    assert!(shows(&window, "The port is taken"));
+    let complete =
+        "Laptop of Jonas Weber, same network: 3 changes received, 1 sent · both are up to date";
+    assert!(shows(&window, complete));
+    assert!(shows(&window, "A bundle: 9 changes received, 1 sent"));
+    let last = "Laptop of Jonas Weber, direct: 59 changes received, 1 sent · ended before the sync was complete";
+    assert!(!shows(&window, last));
+    press_anywhere(&mut window, "Show 16 more: Syncs in the last 30 days");
+    assert!(shows(&window, last));
+    let closed = "Laptop of Jonas Weber, direct: 0 changes received, 1 sent · this device closed the connection: the other \
+                  device was removed from the organisation";
+    assert!(shows(&window, closed));
+}
+
+#[test]
+fn a_workspace_with_one_member_says_that_nobody_else_is_there() {
+    let mut workspace = workspace();
+    let me = workspace.me.unwrap();
+    workspace.members.retain(|it, _| *it == me);
+    let (window, _) = open_page(node_state(workspace, NetworkMode::Off, |_| {}));
+    assert!(shows(&window, "There are no other devices yet."));
+}
+
+#[test]
+fn a_valid_recovery_code_makes_the_user_an_owner() {
+    let (mut window, fake_node) =
+        open_page(node_state(with_role(Role::Respondent), NetworkMode::Lan, |_| {}));
+    press(&mut window, "Use the recovery code");
+    assert!(window.get_by_label("Become an owner").accesskit_node().is_disabled());
+    type_into(&mut window, "Recovery code", "not the code");
+    assert!(window.get_by_label("Become an owner").accesskit_node().is_disabled());
+    press(&mut window, "Cancel");
+    let code = RecoverySecret::from_bytes([7; 16]).to_text();
+    press(&mut window, "Use the recovery code");
+    type_into(&mut window, "Recovery code", &code);
+    press(&mut window, "Become an owner");
+    assert!(fake_node.requested()[0].starts_with("Recover"), "{:?}", fake_node.requested());
+    let (window, _) = open_page(node_state(workspace(), NetworkMode::Lan, |_| {}));
+    assert!(!shows(&window, "Use the recovery code"), "an owner needs none");
+}
+
+#[test]
+fn an_owner_can_replace_the_recovery_code() {
+    let (mut window, fake_node) = open_page(node_state(workspace(), NetworkMode::Lan, |_| {}));
+    press(&mut window, "New recovery code");
+    press(&mut window, "Create a new code");
+    assert!(
+        fake_node.requested()[0].starts_with("ReplaceRecoveryCode"),
+        "{:?}",
+        fake_node.requested()
+    );
+    let (workspace, text) = (fake_node::workspace_id(1), "amber-falcon-seven".to_owned());
+    let created = Ok(NewRecoveryCode { workspace, text });
+    reply::<ReplaceRecoveryCode>(&mut window, &fake_node, created);
+    assert!(shows(&window, "amber-falcon-seven"));
+    for key in [egui::Key::Escape, egui::Key::Enter, egui::Key::Enter] {
+        press_key(&mut window, key);
+        assert!(shows(&window, "I have written it down"), "{key:?}");
+    }
+    assert!(["Print", "Copy", "Save as file"].iter().all(|it| shows(&window, it)));
+    press(&mut window, "I have written it down");
+    assert_eq!(window.state().state().screen, Screen::Exchange);
+}
