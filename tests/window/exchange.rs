@@ -20,10 +20,9 @@ use muster_view::text::screen::Screen;
 use muster_window::{app::App, bridge::requests::ReplaceRecoveryCode};
 
 use super::{
+    collect_rows::{node_state, with_role, workspace},
     fake_node::{self, FakeNode, NO_REQUESTS, NOW},
-    open, open_workspace_on,
-    people::{node_state, with_role, workspace},
-    press, press_anywhere, press_key, reply, shows, shows_text,
+    open, open_workspace_on, press, press_anywhere, press_key, reply, shows, shows_text,
     test_review::JONAS,
     type_into,
 };

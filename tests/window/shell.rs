@@ -346,10 +346,14 @@ fn a_page_opens_at_its_top_in_each_workspace() {
 
 #[test]
 fn only_the_most_urgent_banner_is_shown() {
-    let removed = super::people::node_state(super::people::workspace(), NetworkMode::Lan, |sync| {
-        sync.peers.values_mut().next().unwrap().last_disconnect =
-            Some(muster_sync::wire::DisconnectReason::Removed);
-    });
+    let removed = super::collect_rows::node_state(
+        super::collect_rows::workspace(),
+        NetworkMode::Lan,
+        |sync| {
+            sync.peers.values_mut().next().unwrap().last_disconnect =
+                Some(muster_sync::wire::DisconnectReason::Removed);
+        },
+    );
     let (mut window, _) = open(removed);
     open_workspace_on(&mut window, Screen::Collect);
     assert!(shows_text(&window, "this device was removed"));

@@ -1,4 +1,4 @@
-//! Tests of the page History: the comparison of two reviews, and destroying an assessment.
+//! Tests of the changes on Result: the comparison of two reviews, and destroying an assessment.
 
 use std::{collections::BTreeMap, sync::Arc};
 
