@@ -21,6 +21,5 @@ correct-clear = Alle meine Antworten zurücknehmen
 correct-clear-title = Alle Antworten zurücknehmen?
 correct-clear-guest = Alle Antworten von { $name } zurücknehmen
 correct-clear-now = Zurücknehmen
-correct-whom = Namen von { $name } berichtigen
 correct-device-name = { $device } umbenennen
 correct-workspace-name = { $name } umbenennen

@@ -21,6 +21,5 @@ correct-clear = Withdraw all my answers
 correct-clear-title = Withdraw all answers?
 correct-clear-guest = Withdraw all of { $name }’s answers
 correct-clear-now = Withdraw
-correct-whom = Correct { $name }’s name
 correct-device-name = Rename { $device }
 correct-workspace-name = Rename { $name }

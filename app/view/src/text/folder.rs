@@ -63,7 +63,7 @@ pub fn describe_missing_users(workspace: &Workspace, status: &FolderStatus) -> O
             "folder-how-to-add",
             workspace = &workspace.name,
             name = name(&status.path),
-            page = tr!("command-page-people"),
+            page = tr!("command-page-exchange"),
             button = tr!("people-folder-add-shared")
         );
         [tr!("folder-not-used-by", names = labels::join_names(&names)), message]
