@@ -26,3 +26,17 @@ fn the_example_gives_the_described_tiers() {
     assert_eq!(tier(&["managed", "managed", "defined"]).as_deref(), Some("Solid"));
     assert_eq!(tier(&["managed", "managed"]), None);
 }
+
+#[test]
+fn a_value_with_several_forms_is_refused_with_these_forms() {
+    let example = REFERENCE.split("```").find_map(|it| it.strip_prefix("yaml")).unwrap();
+    for (right, wrong, expected) in [
+        (r#"min: "2""#, r#"min: "2,5""#, "a limit is a number"),
+        ("of: score", "of: {id: score}", "the inputs are"),
+        (r#"{measure: overall, min: "2"}"#, "open: {points_max: 1, but: [{}]}", "an exception is"),
+    ] {
+        let pack = example.replace(right, wrong);
+        let problems = Framework::parse(pack.as_bytes(), "workshop.yaml").unwrap_err();
+        assert!(problems.iter().any(|it| it.what.starts_with(expected)), "{problems:?}");
+    }
+}

@@ -141,6 +141,7 @@ pub struct MeasureCondition {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(untagged, deny_unknown_fields)]
+#[serde(expecting = "a limit is a number like “2.5”, or a table with “measure” and “times”")]
 pub enum ConditionLimit {
     /// A number.
     Number(Exact),
@@ -208,6 +209,7 @@ pub struct UnmetLimit {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(untagged, deny_unknown_fields)]
+#[serde(expecting = "an exception is an id, or a table with “node” and “at_least”")]
 pub enum UnmetException {
     /// The question may be unmet with any answer.
     Always(NodeId),

@@ -112,6 +112,7 @@ pub enum BlankPolicy {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(untagged)]
+#[serde(expecting = "the inputs are “items”, “children”, a measure or a list of measures")]
 pub enum MeasureSource {
     /// `items` (all questions below), `children` (the same measure one level down), or another measure:
     /// at the same place if it is computed there, else at the places below.
