@@ -210,13 +210,10 @@ fn not_applicable_needs_a_reason() {
 }
 
 #[test]
-fn undisputed_answers_are_recorded_together_after_a_confirmation() {
+fn undisputed_answers_are_recorded_together() {
     let (mut window, fake_node) = open_page(revealed().answer_all(3).priya_disagrees(4));
     press(&mut window, "All questions");
     press(&mut window, "Record unanimous answers");
-    assert!(shows(&window, "Record unanimous answers?"));
-    assert_eq!(fake_node.requested(), NO_REQUESTS);
-    press(&mut window, "Record as agreed");
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 1);
     assert!(!requested[0].contains(QUESTION), "Priya disagrees on this question");

@@ -205,7 +205,6 @@ fn agree_on_answers(team: &Team) {
     window.run();
     press(&mut window, "All questions");
     press(&mut window, "Record unanimous answers");
-    press(&mut window, "Record as agreed");
     wait_until(&mut window, |it| current_review(it).board.agreed.len() > 1);
 }
 

@@ -436,9 +436,9 @@ fn no_key_of_a_page_acts_behind_a_menu_or_a_dialog() {
     press_key(&mut window, Key::Escape);
     assert!(shows(&window, "Choose the level that the group agrees on"));
     press(&mut window, "All questions");
-    press(&mut window, "Record unanimous answers");
+    press(&mut window, "Show messages");
     send_in_one_frame(&mut window, keys("3lhf"));
-    press(&mut window, "Cancel");
+    press(&mut window, "Close");
     press(&mut window, "To decide: 1");
     assert!(shows(&window, "Choose the level that the group agrees on"));
     assert_eq!((fake_node.requested().len(), window.state().state().is_full_screen()), (0, false));

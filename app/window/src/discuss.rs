@@ -30,7 +30,7 @@ use crate::{
     command::Effect,
     page::{PageContext, keys, memo::PageMemo, question_list::QuestionScroll, rights},
     theme::{self, icon},
-    widgets::{Button, dialog, layout, picker, text},
+    widgets::{Button, layout, picker, text},
 };
 use data::{Agenda, AgreeCard, AgreePlace, AgreementForm, DiscussPage};
 
@@ -56,8 +56,6 @@ pub struct DiscussDraft {
     asks_for_reason: bool,
     /// Whether all answers and the comments are shown below the levels.
     shows_details: bool,
-    /// Whether the dialog that records all unanimous answers is open.
-    is_recording_all: bool,
     page: PageMemo<(ReviewId, NameDisplay), DiscussPage>,
     agenda: PageMemo<(ReviewId, Option<NodeId>), Agenda>,
     card: PageMemo<(ReviewId, NodeId, NameDisplay), Option<AgreeCard>>,
@@ -286,26 +284,13 @@ fn draw_view_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 /// Offers to record the `n` unanimous answers as agreed answers in one step.
 pub(crate) fn draw_unanimous_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, n: usize) {
     let Some(review) = cx.review() else { return };
-    if n == 0 || cx.why_not(Permission::Agree(review.id)).is_some() {
-        cx.drafts.page.is_recording_all = false;
-        return;
-    }
-    if Button::ghost(tr!("agree-record-title")).ui(ui).clicked() {
-        cx.drafts.page.is_recording_all = true;
-    }
-    if !cx.drafts.page.is_recording_all {
-        return;
-    }
-    let result = dialog::show(ui, tr!("agree-record-ask"), 460.0, |ui| {
-        dialog::head(ui, tr!("agree-record-ask"), &tr!("agree-record-about", n = n));
-        dialog::choice(
-            ui,
-            Button::secondary(tr!("agree-not-yet")),
-            Button::primary(tr!("agree-record-now")),
-        )
-    });
-    cx.drafts.page.is_recording_all = result == dialog::DialogResult::Open;
-    if result == dialog::DialogResult::With(true) {
+    if n > 0
+        && cx.why_not(Permission::Agree(review.id)).is_none()
+        && Button::ghost(tr!("agree-record-title"))
+            .hint(&tr!("agree-record-about", n = n))
+            .ui(ui)
+            .clicked()
+    {
         cx.commit(&AgreeOnUnanimous(review.id));
     }
 }

@@ -94,9 +94,7 @@ join-file-about =
 join-file-write = Beitrittsanfrage speichern
 join-file-working = Die Datei wird vorbereitet
 join-file-request = Die Beitrittsanfrage ist fertig
-join-file-request-about =
-    Senden Sie die Datei an die einladende Person. Sie erhalten ein Bündel zurück. Ziehen Sie es in dieses Fenster
-    oder wählen Sie „Datei öffnen“, um beizutreten.
+join-file-request-about = Senden Sie die Datei an die einladende Person. Ziehen Sie die Datei, die Sie zurückerhalten, in dieses Fenster.
 join-file-open = Beitrittsanfrage beantworten
 join-file-open-title = Eine Beitrittsanfrage öffnen
 join-file-answer = { $name } ist aufgenommen

@@ -9,9 +9,7 @@ overview-unassigned-counts = { $n ->
 }
 overview-end-now = Jetzt beenden
 overview-reveal-means = Danach sehen alle sämtliche Antworten. Das lässt sich nicht rückgängig machen.
-overview-end-means =
-    Spätere Antworten bleiben erhalten, zählen aber nicht. Danach kann das Ergebnis freigegeben werden. Das lässt sich
-    nicht rückgängig machen.
+overview-end-means = Spätere Antworten bleiben erhalten, zählen aber nur, wenn Sie sie annehmen. Das lässt sich nicht rückgängig machen.
 overview-not-enough = Dieses Rahmenwerk verlangt { $n } Antworten je Frage. Das ist noch nicht erreicht.
 
 overview-alarm-mine = Alarm zu Ihrem Eintrag: { $alarm }

@@ -20,9 +20,7 @@ shell-status = Status: { $status }
 
 shell-relay-dialog = Eigenes Relay
 shell-relay-title = Ein eigenes Relay verwenden
-shell-relay-about =
-    Ein Relay verbindet Geräte, die sich anders nicht erreichen. Die Organisation betreibt es selbst; eine Anleitung steht
-    in der Hilfe (Taste ?). Das Relay von Leitung oder Moderation gilt für alle Mitglieder.
+shell-relay-about = Ein Relay verbindet Geräte, die sich anders nicht erreichen; die Hilfe erklärt den Betrieb. Das Relay von Leitung oder Moderation gilt für alle Mitglieder.
 shell-relay-address = Adresse des Relays
 shell-relay-address-hint = https://relay.example.org
 shell-relay-token = Token
@@ -39,10 +37,7 @@ shell-public-use = Öffentliche Relays verwenden
 
 shell-recovery-dialog = Wiederherstellungscode
 shell-recovery-title = Ihr Wiederherstellungscode
-shell-recovery-about =
-    Geht dieses Gerät verloren, stellt dieser Code die Daten der Organisation aus einer Sicherung oder von einem anderen Gerät
-    wieder her. Er wird nur einmal angezeigt und nirgends gespeichert. Notieren Sie ihn auf Papier und bewahren Sie ihn
-    getrennt von den Sicherungen auf: Wer beides hat, kann die Antworten lesen.
+shell-recovery-about = Dieser Code stellt die Daten der Organisation wieder her, wenn das Gerät verloren geht, und wird nur einmal angezeigt. Bewahren Sie ihn auf Papier und getrennt von den Sicherungen auf: Wer beides hat, kann die Antworten lesen.
 shell-recovery-done = Code ist notiert
 shell-recovery-save = Als Datei speichern
 shell-recovery-saved = Der Wiederherstellungscode steht in { $path }

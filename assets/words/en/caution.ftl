@@ -31,8 +31,8 @@ caution-late-means = They can't be accepted once the review is finished.
 caution-two-agreed = Agreed answers with two values: { $questions }
 caution-two-agreed-means = Choose one first. Otherwise, the value that counts now is final.
 caution-findings-closing = { $n ->
-    [one] The X-ray shows { $n } finding that can't be changed once the review is finished
-   *[other] The X-ray shows { $n } findings that can't be changed once the review is finished
+    [one] { $n } weak point can't be changed once the review is finished
+   *[other] { $n } weak points can't be changed once the review is finished
 }
 caution-findings-signing = { $n ->
     [one] { $n } thing to look at before you sign

@@ -94,8 +94,7 @@ join-file-about =
 join-file-write = Save request file
 join-file-working = Preparing the file
 join-file-request = Your request is ready
-join-file-request-about =
-    Send the file to the person who invited you. They reply with a bundle. To join, drop it on this window or choose “Open a file”.
+join-file-request-about = Send the file to the person who invited you. To join, drop the file that they send back on this window.
 join-file-open = Answer a request file
 join-file-open-title = Open a request file
 join-file-answer = { $name } is admitted

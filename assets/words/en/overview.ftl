@@ -9,7 +9,7 @@ overview-unassigned-counts = { $n ->
 }
 overview-end-now = End now
 overview-reveal-means = All members will see each other's answers. This can't be undone.
-overview-end-means = Later answers are kept, but do not count. The result can then be signed. This can't be undone.
+overview-end-means = Later answers are kept, but count only if you accept them. This can't be undone.
 overview-not-enough = This framework needs { $n } answers per question. That is not enough yet.
 
 overview-alarm-mine = Alarm about your own entry: { $alarm }

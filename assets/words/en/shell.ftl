@@ -20,9 +20,7 @@ shell-status = Status: { $status }
 
 shell-relay-dialog = Own relay
 shell-relay-title = Use your own relay
-shell-relay-about =
-    A relay connects devices that can't reach each other otherwise. Your organisation hosts it; a guide in the help (key ?)
-    explains how. If you are an owner or facilitator, it becomes the relay of all members.
+shell-relay-about = A relay connects devices that can't reach each other; the help explains how to run one. If you are an owner or facilitator, it becomes the relay of all members.
 shell-relay-address = Address of the relay
 shell-relay-address-hint = https://relay.example.org
 shell-relay-token = Token
@@ -39,9 +37,7 @@ shell-public-use = Use public relays
 
 shell-recovery-dialog = Recovery code
 shell-recovery-title = Your recovery code
-shell-recovery-about =
-    If this device is lost, this code restores the organisation's data from a backup or from a colleague's device. It is shown
-    once and stored nowhere. Write it on paper and keep it away from the backups: together they open the answers.
+shell-recovery-about = This code restores the organisation's data if this device is lost, and is shown only once. Keep it on paper, away from the backups: together they open the answers.
 shell-recovery-done = I have written it down
 shell-recovery-save = Save as file
 shell-recovery-saved = The recovery code is in { $path }

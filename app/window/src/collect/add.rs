@@ -46,8 +46,6 @@ const DAYS: [u64; 4] = [1, 7, 30, 90];
 const DAY_MS: u64 = 86_400_000;
 /// Roles that can be given, the usual one first.
 const ROLES: [Role; 4] = [Role::Respondent, Role::Facilitator, Role::Owner, Role::Observer];
-/// Height of the dialog without the part that scrolls.
-const HEIGHT_AROUND_FORM: f32 = 220.0;
 
 /// The dialog, while it is open.
 #[derive(Debug, Default)]
@@ -106,8 +104,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(mut form) = cx.drafts.page.add.form.take() else { return };
     let result = dialog::show(ui, tr!("collect-add"), 580.0, |ui| {
         dialog::head(ui, tr!("collect-add"), "");
-        let additions =
-            dialog::scrolled(ui, HEIGHT_AROUND_FORM, |ui| draw_form(ui, cx, workspace, &mut form));
+        let additions = dialog::scrolled(ui, |ui| draw_form(ui, cx, workspace, &mut form));
         if let Some(reason) = additions.as_ref().err().filter(|_| !form.list.trim().is_empty()) {
             text::small(ui, reason);
         }

@@ -10,7 +10,7 @@ mod replies;
 
 use std::{path::PathBuf, sync::Arc};
 
-use egui::{Context, ScrollArea, Ui};
+use egui::{Context, Ui};
 use muster_guests::{ask::RequestsWritten, intake::ReceivedFiles};
 use muster_model::ids::MemberId;
 use muster_sync::request_book::RequestBook;
@@ -156,9 +156,7 @@ fn continue_with(ctx: &Context, cx: &mut PageContext<'_, Drafts>, step: AskStep)
 
 /// Draws a list that scrolls, so that the buttons below stay in sight.
 fn draw_list(ui: &mut Ui, add: impl FnOnce(&mut Ui)) {
-    let available = (ui.ctx().content_rect().height() - 340.0).max(120.0);
-    let area = ScrollArea::vertical().max_height(available).auto_shrink([false, true]);
-    area.show(ui, |ui| {
+    dialog::scrolled(ui, |ui| {
         ui.spacing_mut().item_spacing.y = theme::XS;
         add(ui);
     });
@@ -166,7 +164,7 @@ fn draw_list(ui: &mut Ui, add: impl FnOnce(&mut Ui)) {
 
 fn draw_failure(ui: &mut Ui, sentence: String) -> AskStage {
     let result = dialog::show(ui, tr!("ask-title"), DIALOG_WIDTH, |ui| {
-        feedback::error_card(ui, &sentence, "", None);
+        dialog::scrolled(ui, |ui| feedback::error_card(ui, &sentence, "", None));
         dialog::buttons(ui, |ui| Button::secondary(tr!("ask-close")).ui(ui).clicked().then_some(()))
     });
     if result == DialogResult::Open { AskStage::Failed(sentence) } else { AskStage::Closed }

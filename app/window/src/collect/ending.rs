@@ -9,7 +9,7 @@ use muster_model::{
     workspace::{Review, ReviewState},
 };
 use muster_sync::node::command::Committed;
-use muster_view::text::{i18n::tr, labels};
+use muster_view::text::{advice::Advice, caution::describe_caution, i18n::tr, labels};
 
 use super::{
     Drafts,
@@ -74,13 +74,17 @@ fn draw_end_dialog(
     };
     let result = dialog::show(ui, &title, 500.0, |ui| {
         dialog::head(ui, &title, meaning);
+        let mut warnings = Vec::new();
         if review.state == ReviewState::Open {
-            draw_participation(ui, cx, page, review);
+            warnings.extend(draw_participation(ui, cx, page, review));
         }
         match &plan {
-            Ok(plan) => cautions::draw_lines(ui, workspace, plan.cautions()),
+            Ok(plan) => {
+                warnings.extend(plan.cautions().iter().map(|it| describe_caution(workspace, it)))
+            }
             Err(reason) => drop(text::small(ui, reason)),
         }
+        dialog::scrolled(ui, |ui| feedback::warnings(ui, warnings));
         let button = Button::primary(confirm)
             .ignores_enter()
             .why_not(plan.as_ref().err().map(String::as_str));
@@ -93,13 +97,13 @@ fn draw_end_dialog(
     }
 }
 
-/// Draws the number of people who are done, and names those whom the cautions of the reveal don't know of.
+/// Draws the number of people who are done. Returns a warning about those whom the cautions of the reveal don't know of.
 fn draw_participation(
     ui: &mut Ui,
     cx: &PageContext<'_, Drafts>,
     page: &CollectPage,
     review: &Review,
-) {
+) -> Option<Advice> {
     let done = page.rows.iter().filter(|it| it.stage == RowStage::Done).count();
     let missing: Vec<_> = page.rows.iter().filter(|it| it.stage.is_missing()).collect();
     text::body(ui, &tr!("collect-are-done", n = done, total = done + missing.len()));
@@ -110,9 +114,8 @@ fn draw_participation(
     let awaited = cx.workspace().map(|it| it.awaited_members(review)).unwrap_or_default();
     let others = missing.iter().filter(|row| row.member.is_none_or(|it| !awaited.contains(&it)));
     let names: Vec<&str> = others.map(|it| it.name.as_str()).collect();
-    if !names.is_empty() {
-        feedback::warning_card(ui, &tr!("collect-missing", names = labels::join_names(&names)), "");
-    }
+    (!names.is_empty())
+        .then(|| Advice::new(tr!("collect-missing", names = labels::join_names(&names)), ""))
 }
 
 fn leave_when_written(

@@ -208,7 +208,7 @@ fn draw_invitations(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Sync
     let result = dialog::show(ui, &title, DIALOG_WIDTH, |ui| {
         dialog::head(ui, &title, tickets.first().map_or("", |it| &it.next_step));
         feedback::failure(ui, cx.drafts.invite.failure.as_ref());
-        dialog::scrolled(ui, 320.0, |ui| {
+        dialog::scrolled(ui, |ui| {
             for (index, ticket) in tickets.iter().enumerate() {
                 layout::rule(ui);
                 ui.push_id(index, |ui| draw_ticket(ui, cx, &tickets, ticket));

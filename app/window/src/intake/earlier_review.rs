@@ -258,7 +258,7 @@ fn draw_form(
             &mut form.title,
         );
     });
-    dialog::scrolled(ui, 420.0, |ui| {
+    dialog::scrolled(ui, |ui| {
         // The scope keeps the ids of the lists below when a doubt is settled.
         ui.scope(|ui| cautions::draw_doubts(ui, workspace, &[], &form.import.doubts()));
         draw_mapping(ui, Arc::make_mut(&mut form.import));

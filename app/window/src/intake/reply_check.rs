@@ -18,7 +18,7 @@ use muster_model::{
 };
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
-use muster_view::text::{i18n::tr, labels, screen::Screen};
+use muster_view::text::{advice::Advice, i18n::tr, labels, screen::Screen};
 use tempfile::TempDir;
 
 use super::Drafts;
@@ -270,9 +270,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
                 .name(tr!("reply-back"))
                 .ui(ui)
                 .clicked();
-            for problem in &cx.drafts.replies.problems {
-                feedback::warning_card(ui, problem, "");
-            }
+            feedback::warnings(ui, cx.drafts.replies.problems.iter().map(|it| Advice::new(it, "")));
             draw_replies(ui, &mut cx.drafts.replies, &synced.workspace, &preview);
             if preview
                 .responses

@@ -23,10 +23,7 @@ pub struct CautionsDraft(pub(crate) Option<EditPlan>);
 
 /// Draws each caution with its consequence.
 pub(crate) fn draw_lines(ui: &mut Ui, workspace: &Workspace, cautions: &[Caution]) {
-    for caution in cautions {
-        let advice = describe_caution(workspace, caution);
-        feedback::warning_card(ui, &advice.headline, &advice.remedy);
-    }
+    feedback::warnings(ui, cautions.iter().map(|it| describe_caution(workspace, it)));
 }
 
 /// Draws cautions and doubts in one box.
@@ -59,10 +56,11 @@ pub(crate) fn confirm<D>(
         dialog::head(ui, title, meaning);
 
         match &plan {
-            Ok(plan) => draw_lines(ui, workspace, plan.cautions()),
+            Ok(plan) => dialog::scrolled(ui, |ui| draw_lines(ui, workspace, plan.cautions())),
             Err(reason) => drop(text::small(ui, reason)),
         }
-        let button = Button::danger(label).why_not(plan.as_ref().err().map(String::as_str));
+        let button =
+            Button::primary(label).ignores_enter().why_not(plan.as_ref().err().map(String::as_str));
         dialog::confirm(ui, button)
     });
     if let (DialogResult::With(true), Ok(plan)) = (&result, plan) {
@@ -76,8 +74,8 @@ pub(crate) fn ui<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
     let Some((workspace, plan)) = cx.workspace().zip(cx.shared.cautions.0.take()) else { return };
     let result = dialog::show(ui, tr!("caution-title"), 500.0, |ui| {
         dialog::head(ui, tr!("caution-title"), "");
-        draw_lines(ui, workspace, plan.cautions());
-        let confirm = Button::danger(tr!("caution-confirm"));
+        dialog::scrolled(ui, |ui| draw_lines(ui, workspace, plan.cautions()));
+        let confirm = Button::primary(tr!("caution-confirm")).ignores_enter();
         dialog::confirm(ui, confirm)
     });
     match result {

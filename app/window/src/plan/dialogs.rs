@@ -73,7 +73,7 @@ fn draw_form_dialog(
         dialog::head(ui, title, &describe_origin(context, &form));
         draw_reason(ui, why_not_edit_plan, why_not_set_status);
         let (mut kept_value, mut new_comment) = (None, None);
-        dialog::scrolled(ui, 260.0, |ui| {
+        dialog::scrolled(ui, |ui| {
             ui.set_width(ui.available_width() - theme::M);
             ui.add_enabled_ui(can_edit, |ui| draw_fields(ui, context, &mut form));
             ui.add_enabled_ui(why_not_set_status.is_none(), |ui| {
@@ -192,7 +192,8 @@ fn draw_buttons(
             return Some(ActionFormButton::Cancel);
         }
         let hint = tr!("plan-take-back-hint");
-        if removable.is_some() && Button::ghost(tr!("plan-take-back")).hint(hint).ui(ui).clicked() {
+        if removable.is_some() && Button::danger(tr!("plan-take-back")).hint(hint).ui(ui).clicked()
+        {
             return Some(ActionFormButton::Remove);
         }
         None

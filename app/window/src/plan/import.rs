@@ -75,7 +75,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, context: &PlanCo
     let Some(mut file) = cx.drafts.page.import.file.take() else { return };
     let result = dialog::show(ui, tr!("plan-import-title"), DIALOG_WIDTH, |ui| {
         dialog::head(ui, tr!("plan-import-title"), &file.summary());
-        if dialog::scrolled(ui, 260.0, |ui| draw_file(ui, &mut file)) {
+        if dialog::scrolled(ui, |ui| draw_file(ui, &mut file)) {
             let PlanContext { workspace, review, framework, today } = *context;
             file.read(TargetPlan { workspace, assessment: review.assessment, framework }, today);
         }

@@ -114,7 +114,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) 
         for assessment in finished {
             let why_not = cx.why_not(Permission::DestroyAssessment(assessment.id));
             let button = tr!("destroyed-button", title = &assessment.title);
-            if Button::ghost(&button)
+            if Button::danger(&button)
                 .icon(icon::TRASH_2)
                 .why_not(why_not.as_deref())
                 .ui(ui)

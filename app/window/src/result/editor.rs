@@ -418,7 +418,7 @@ fn draw_list_buttons(
         }
     }
     let is_removed = since.is_none()
-        && Button::ghost(tr!("results-findings-remove")).icon(icon::TRASH_2).ui(ui).clicked();
+        && Button::danger(tr!("results-findings-remove")).icon(icon::TRASH_2).ui(ui).clicked();
     if is_removed {
         cx.commit(&ChangeFindings { review, id: id.clone(), change: None });
     }

@@ -4,7 +4,7 @@ use egui::Ui;
 use muster_model::{findings::FindingState, judgement::Severity, rights::Permission};
 use muster_view::{
     review::brief::{Brief, BriefFinding},
-    text::{i18n::tr, labels, screen::Screen},
+    text::{advice::Advice, i18n::tr, labels, screen::Screen},
     use_case::add_action::AddAction,
 };
 
@@ -64,9 +64,7 @@ pub(super) fn ui(
     if let Some(id) = added {
         card(ui, |ui| editor::draw_if_open(ui, cx, shown, brief, Some(&id)));
     }
-    for sentence in &brief.conflicts {
-        feedback::warning_card(ui, sentence, "");
-    }
+    feedback::warnings(ui, brief.conflicts.iter().map(|it| Advice::new(it, "")));
 }
 
 fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>, brief: &Brief) {

@@ -10,8 +10,7 @@ use muster_model::{
 use muster_sync::node::command::Committed;
 use muster_view::{
     review::brief::describe_headline,
-    text::advice::Advice,
-    text::{caution::describe_caution, i18n::tr},
+    text::{advice::Advice, caution::describe_caution, i18n::tr},
 };
 
 use super::{Drafts, ShownReview};
@@ -19,11 +18,11 @@ use crate::{
     command::Effect,
     page::{PageContext, cautions, names},
     task::Task,
-    theme::{self, icon},
+    theme,
     widgets::{
         Button,
         dialog::{self, DialogResult},
-        feedback, field, layout, text,
+        feedback, field, text,
     },
 };
 
@@ -129,7 +128,7 @@ fn draw_finishing(
         let meaning =
             if has_others { tr!("results-finish-means-team") } else { tr!("results-finish-means") };
         dialog::head(ui, &title, meaning);
-        let missing_name = dialog::scrolled(ui, 250.0, |ui| {
+        let missing_name = dialog::scrolled(ui, |ui| {
             // The scope keeps the ids of the fields below, and so their focus, when the plan changes.
             ui.scope(|ui| draw_checks(ui, cx, shown, &plan, &task));
             ui.add_space(theme::XS);
@@ -170,11 +169,7 @@ fn draw_checks(
     plan: &Result<EditPlan, String>,
     task: &Task<Committed>,
 ) {
-    match task {
-        Task::Done(Ok(_)) => feedback::warning_card(ui, tr!("results-finish-result-moved"), ""),
-        Task::Done(Err(it)) => drop(feedback::error_card(ui, &it.headline, &it.remedy, None)),
-        Task::Idle | Task::Running(_) => {}
-    }
+    feedback::failure(ui, task.error());
     let cautions = match plan {
         Ok(plan) => plan.cautions(),
         Err(reason) => return feedback::warning_card(ui, reason, ""),
@@ -188,25 +183,9 @@ fn draw_checks(
     } else {
         text::muted(ui, tr!("results-finish-fingerprint-later"));
     }
-    if cautions.is_empty() {
-        text::muted(ui, tr!("results-dialog-xray-none"));
-        return;
-    }
-    layout::quoted(ui, |ui| {
-        ui.spacing_mut().item_spacing.y = theme::XS;
-        for caution in cautions {
-            let advice = describe_caution(shown.workspace, caution);
-            ui.horizontal_top(|ui| {
-                text::icon_in(ui, icon::TRIANGLE_ALERT, 16.0, theme::colors(ui).warn.ink);
-                ui.vertical(|ui| {
-                    text::strong(ui, &advice.headline);
-                    for line in advice.remedy.lines() {
-                        text::muted(ui, line);
-                    }
-                });
-            });
-        }
-    });
+    let moved = task.value().map(|_| Advice::new(tr!("results-finish-result-moved"), ""));
+    let cautions = cautions.iter().map(|it| describe_caution(shown.workspace, it));
+    feedback::warnings(ui, moved.into_iter().chain(cautions));
 }
 
 fn draw_buttons(ui: &mut Ui, why_not: Option<&str>) -> Option<Choice> {

@@ -158,9 +158,19 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 }
 
 fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInput) -> Option<Exit> {
+    dialog::head(ui, tr!("results-share-dialog"), "");
+    let exit = dialog::flexible(ui, |ui, height| draw_columns(ui, cx, input, height.min(500.0)));
+    exit.or(dialog::only_button(ui, Button::secondary(tr!("results-share-close")))
+        .map(|()| Exit::Close))
+}
+
+fn draw_columns(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    input: &ReportInput,
+    height: f32,
+) -> Option<Exit> {
     let mut exit = None;
-    text::title(ui, tr!("results-share-dialog"));
-    let height = (ui.ctx().content_rect().height() - 190.0).clamp(100.0, 640.0);
     let area = || ScrollArea::vertical().max_height(height).min_scrolled_height(height);
     if ui.available_width() < MIN_TWO_COLUMN_WIDTH {
         area().id_salt("all").show(ui, |ui| {
@@ -182,8 +192,7 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, input: &ReportInpu
             });
         });
     }
-    exit.or(dialog::only_button(ui, Button::secondary(tr!("results-share-close")))
-        .map(|()| Exit::Close))
+    exit
 }
 
 fn draw_view(ui: &mut Ui, draft: &mut ShareDraft, input: &ReportInput) {
@@ -266,6 +275,9 @@ fn draw_file_choice(
             let sections = ReportForm::default().sections;
             chosen = Some(ReportForm { format, extent, sections, ..options.clone() });
         }
+    }
+    if printable != ReportFormat::Pdf {
+        text::small(ui, tr!("results-share-print"));
     }
     text::small(ui, tr!("results-share-names"));
     for (label, extent) in [

@@ -177,11 +177,10 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: 
         let sentence = tr!("results-dialog-about");
         dialog::head(ui, tr!("results-dialog-head"), sentence);
         text::strong(ui, &panel.subject);
-        text::big_code(ui, &panel.fingerprint);
-        text::small(ui, tr!("results-dialog-same"));
+        text::code(ui, &panel.fingerprint).on_hover_text(tr!("results-dialog-same"));
         ui.add_space(theme::XS);
-        // The scope keeps the id of the field below, and so its focus, when the plan changes.
-        ui.scope(|ui| match plan.as_ref().map(EditPlan::cautions) {
+        // The scrolled part keeps the id of the field below, and so its focus, when the plan changes.
+        dialog::scrolled(ui, |ui| match plan.as_ref().map(EditPlan::cautions) {
             Ok([]) => drop(text::muted(ui, tr!("results-dialog-xray-none"))),
             Ok(all) => cautions::draw_lines(ui, shown.workspace, all),
             Err(reason) => drop(text::muted(ui, reason)),

@@ -186,14 +186,12 @@ fn draw_last_import(ui: &mut Ui, draft: &SitesDraft) {
 /// Draws a table for each edition of a framework.
 fn draw_sites(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let draft = &mut cx.drafts.sites;
-    for problem in &draft.cards.problems {
-        feedback::warning_card(ui, tr!("sites-unreadable"), problem);
-        ui.add_space(theme::S);
-    }
-    if !draft.cards.rivals.is_empty() {
-        feedback::warning_card(ui, tr!("sites-rivals-title"), &draft.cards.rivals.join("\n"));
-        ui.add_space(theme::S);
-    }
+    let problems = [
+        (tr!("sites-unreadable"), &draft.cards.problems),
+        (tr!("sites-rivals-title"), &draft.cards.rivals),
+    ];
+    let problems = problems.into_iter().filter(|(_, lines)| !lines.is_empty());
+    feedback::warnings(ui, problems.map(|(title, lines)| Advice::new(title, lines.join("\n"))));
     if draft.cards.all.is_empty() {
         text::body(ui, tr!("sites-none"));
         ui.add_space(theme::M);

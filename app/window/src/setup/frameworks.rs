@@ -11,6 +11,7 @@ use muster_model::{
     framework::Framework, ids::NodeId, intent::CreateAssessment, rights::Permission,
 };
 use muster_view::text::{
+    advice::Advice,
     i18n::{self, Locale, tr},
     refusal,
 };
@@ -88,10 +89,8 @@ fn draw_cards(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     };
     let cards = std::mem::take(&mut cx.drafts.frameworks.cards);
     layout::page(ui, theme::PAGE, &head, actions, |ui| {
-        for problem in cx.shared.packs.problems() {
-            feedback::warning_card(ui, problem, tr!("frameworks-others-fine"));
-            ui.add_space(theme::XS);
-        }
+        let problems = cx.shared.packs.problems().iter();
+        feedback::warnings(ui, problems.map(|it| Advice::new(it, tr!("frameworks-others-fine"))));
         if cards.len() > MAX_WITHOUT_SEARCH {
             cx.shared.filter.ui(ui, ui.available_width().min(320.0));
             ui.add_space(theme::XS);

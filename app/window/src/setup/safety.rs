@@ -179,7 +179,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             tr!("safety-title"),
             &tr!("safety-about", name = &safety.synced.workspace.name),
         );
-        dialog::scrolled(ui, 200.0, |ui| open.draw_sections(ui, cx.effects, safety));
+        dialog::scrolled(ui, |ui| open.draw_sections(ui, cx.effects, safety));
         feedback::failure(ui, open.problem.as_ref().or(open.code.error()));
         let why_not = waiting.or_else(|| open.form.why_not(safety));
         let label =

@@ -175,7 +175,7 @@ fn draw_review_dialog(
         }
         let problem = plan.as_ref().err().map(String::as_str);
         text::small(ui, problem.unwrap_or(tr!("correct-means")));
-        let remove = Button::ghost(tr!("correct-remove")).icon(icon::TRASH_2).ui(ui).clicked();
+        let remove = Button::danger(tr!("correct-remove")).icon(icon::TRASH_2).ui(ui).clicked();
         let choice = save_or_cancel(ui, problem);
         if remove { Some(CorrectionAction::Remove) } else { choice }
     });

@@ -35,7 +35,7 @@ pub(super) fn draw_guide(ui: &mut Ui, cx: &mut ShellContext<'_>, guide: Guide) {
     let locale = current_locale();
     let result = dialog::show(ui, tr!("shell-guides"), 720.0, |ui| {
         dialog::head(ui, guide.title(locale), "");
-        dialog::scrolled(ui, 220.0, |ui| {
+        dialog::scrolled(ui, |ui| {
             let body = guide.body(locale);
             prose::prose(ui, body.above);
             draw_picture(ui, &body);

@@ -79,7 +79,7 @@ fn draw_help(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let result = dialog::show(ui, tr!("shell-keys-dialog"), 720.0, |ui| {
         dialog::head(ui, &tr!("shell-keys-title", page = screen.title()), help.about);
         let page_keys_title = tr!("shell-keys-on", page = screen.title());
-        dialog::scrolled(ui, 240.0, |ui| {
+        dialog::scrolled(ui, |ui| {
             guide::draw_list(ui, &mut cx.drafts.guide);
             let half = ui.available_width() / 2.0;
             table::cells(ui, &[half, half], |ui, column| match column {
@@ -131,7 +131,7 @@ fn draw_message(ui: &mut Ui, mark: icon::Icon, ink: egui::Color32, message: &Toa
 fn draw_messages(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let result = dialog::show(ui, tr!("shell-bell"), 480.0, |ui| {
         dialog::head(ui, tr!("shell-bell"), tr!("shell-bell-about"));
-        dialog::scrolled(ui, 240.0, |ui| {
+        dialog::scrolled(ui, |ui| {
             let colors = theme::colors(ui);
             for message in cx.state.toasts.all() {
                 let (mark, ink) = match message.kind {

@@ -5,11 +5,12 @@
 use std::panic::Location;
 
 use egui::{
-    Align, Context, Frame, Id, Layout, Margin, Modal, Popup, Rect, Role, ScrollArea, Ui, WidgetInfo,
+    Align, Align2, Context, Frame, Id, LayerId, Layout, Margin, Modal, Popup, Rect, Role,
+    ScrollArea, Ui, WidgetInfo,
 };
 use muster_view::text::i18n::tr;
 
-use super::{Button, form, text};
+use super::{Button, form, text, toast};
 use crate::{theme, widgets::feedback};
 
 /// Result of a dialog in this frame.
@@ -196,20 +197,32 @@ fn modal<R>(
     content: impl FnOnce(&mut Ui) -> R,
 ) -> egui::ModalResponse<R> {
     let colors = theme::colors(ui);
-    let frame = Frame::popup(ui.style()).inner_margin(Margin::same(20));
-    let available = ui.ctx().content_rect().width() - 2.0 * theme::XL;
+    let frame = Frame::popup(ui.style()).inner_margin(Margin::same(24));
+    let available = ui.ctx().content_rect().width() - 2.0 * (theme::XL + theme::XS);
     let id = Id::unique(("dialog", name));
     // The first pass only measures the content and draws nothing. So the dialog gets the right size, and the click that
     // opened it is over before its first field gets the focus.
     let area = Modal::default_area(id).sizing_pass(is_opening(ui, id));
+    // A dialog moves up only as far as a message would cover it.
+    let last: Heights = ui.data(|it| it.get_temp(id)).unwrap_or_default();
+    let margin = ((ui.ctx().content_rect().height() - last.whole) / 2.0).max(0.0);
+    let lift = (toast::height(ui) + theme::S - margin).clamp(0.0, margin);
+    let area = area.anchor(Align2::CENTER_CENTER, [0.0, -lift]);
     let shown =
         Modal::new(id).area(area).backdrop_color(colors.veil).frame(frame).show(ui.ctx(), |ui| {
             ui.set_width(width.min(available));
             content(ui)
         });
     shown.response.widget_info(|| WidgetInfo::labeled(Role::Dialog, true, name));
+    ui.data_mut(|it| {
+        it.get_temp_mut_or_default::<Heights>(id).whole = shown.response.rect.height()
+    });
     if shown.is_top_modal {
-        let front = FrontDialog { source: Location::caller(), rect: shown.response.rect };
+        let front = FrontDialog {
+            source: Location::caller(),
+            rect: shown.response.rect,
+            layer: shown.response.layer_id,
+        };
         ui.data_mut(|it| it.insert_temp(Id::NULL, Some(front)));
     }
     center_again(ui, Id::unique(("dialog size", name)), shown.response.rect.size());
@@ -222,6 +235,7 @@ pub struct FrontDialog {
     /// The call that draws it.
     pub source: &'static Location<'static>,
     pub rect: Rect,
+    pub layer: LayerId,
 }
 
 /// Returns the dialog that was drawn in front since the last call. The tests check the layout of each one.
@@ -293,11 +307,37 @@ pub fn only_button(ui: &mut Ui, button: Button<'_>) -> Option<()> {
     buttons(ui, |ui| button.ui(ui).clicked().then_some(()))
 }
 
-/// The part of a dialog that scrolls in a window of little height. The rest of the dialog needs `reserved` points.
-pub fn scrolled<R>(ui: &mut Ui, reserved: f32, content: impl FnOnce(&mut Ui) -> R) -> R {
-    let height = (ui.ctx().content_rect().height() - reserved).clamp(100.0, 640.0);
-    let area = ScrollArea::vertical().max_height(height).min_scrolled_height(height);
-    area.auto_shrink([false, true]).show(ui, content).inner
+/// Heights of a dialog in its previous pass, in egui's memory under the id of its layer.
+#[derive(Debug, Clone, Copy, Default)]
+struct Heights {
+    whole: f32,
+    /// The [`flexible`] part.
+    flexible: f32,
+}
+
+/// The one part of a dialog that gives way in a window of little height. `content` gets the height that the other
+/// parts leave, so the buttons always stay in sight.
+pub fn flexible<R>(ui: &mut Ui, content: impl FnOnce(&mut Ui, f32) -> R) -> R {
+    let id = ui.layer_id().id;
+    let last: Heights = ui.data(|it| it.get_temp(id)).unwrap_or_default();
+    let room = room_above_messages(ui) - 2.0 * theme::L - (last.whole - last.flexible);
+    let shown = ui.scope(|ui| content(ui, room.round().clamp(60.0, 640.0)));
+    ui.data_mut(|it| {
+        it.get_temp_mut_or_default::<Heights>(id).flexible = shown.response.rect.height()
+    });
+    shown.inner
+}
+
+/// A [`flexible`] part that scrolls.
+pub fn scrolled<R>(ui: &mut Ui, content: impl FnOnce(&mut Ui) -> R) -> R {
+    flexible(ui, |ui, height| {
+        let area = ScrollArea::vertical().max_height(height).min_scrolled_height(height);
+        area.auto_shrink([false, true]).show(ui, content).inner
+    })
+}
+
+fn room_above_messages(ui: &Ui) -> f32 {
+    ui.ctx().content_rect().height() - toast::height(ui)
 }
 
 /// Draws a dialog that only says what the user is waiting for.

@@ -1,7 +1,7 @@
 //! Cards, banners and hints for errors, warnings and other information.
 
 use egui::{Response, Role, Ui, WidgetInfo};
-use muster_view::text::advice::Advice;
+use muster_view::text::{advice::Advice, i18n::tr};
 
 use super::{Button, layout, paint, text};
 use crate::theme::{self, icon};
@@ -23,6 +23,30 @@ pub fn error_card(ui: &mut Ui, headline: &str, remedy: &str, next: Option<&str>)
 pub fn warning_card(ui: &mut Ui, headline: &str, remedy: &str) {
     layout::callout(ui, theme::colors(ui).warn, icon::TRIANGLE_ALERT, |ui| {
         draw_message(ui, headline, remedy, Role::Status);
+    });
+}
+
+/// Longest explanation, in characters, that a list of several warnings shows without being asked.
+const MAX_UNFOLDED: usize = 100;
+
+/// Any number of warnings in one box. If there are several, long explanations are folded.
+pub fn warnings(ui: &mut Ui, all: impl IntoIterator<Item = Advice>) {
+    let all: Vec<Advice> = all.into_iter().collect();
+    if all.is_empty() {
+        return;
+    }
+    let is_long = |it: &Advice| all.len() > 1 && it.remedy.chars().count() > MAX_UNFOLDED;
+    let id = ui.make_persistent_id("warnings");
+    let is_open: bool = ui.data(|it| it.get_temp(id)).unwrap_or_default();
+    layout::callout(ui, theme::colors(ui).warn, icon::TRIANGLE_ALERT, |ui| {
+        for warning in &all {
+            let remedy = if is_open || !is_long(warning) { warning.remedy.as_str() } else { "" };
+            ui.vertical(|ui| draw_message(ui, &warning.headline, remedy, Role::Status));
+        }
+        let label = if is_open { tr!("widgets-hide-details") } else { tr!("widgets-show-details") };
+        if all.iter().any(is_long) && Button::link(label).ui(ui).clicked() {
+            ui.data_mut(|it| it.insert_temp(id, !is_open));
+        }
     });
 }
 

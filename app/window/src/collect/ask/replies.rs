@@ -27,7 +27,6 @@ use crate::{
     widgets::{
         Button,
         dialog::{self, DialogResult},
-        picker,
     },
 };
 
@@ -177,8 +176,14 @@ pub(super) fn draw_review_choice(
     let reviews = open_reviews(cx);
     let result = dialog::show(ui, tr!("ask-replies"), DIALOG_WIDTH, |ui| {
         dialog::head(ui, tr!("ask-replies"), tr!("ask-choose-review"));
-        let titles: Vec<&str> = reviews.iter().map(|it| it.title.as_str()).collect();
-        let chosen = picker::segmented(ui, tr!("ask-choose-review"), &titles, None);
+        let mut chosen = None;
+        dialog::scrolled(ui, |ui| {
+            for (index, review) in reviews.iter().enumerate() {
+                if Button::secondary(&review.title).wide().ui(ui).clicked() {
+                    chosen = Some(index);
+                }
+            }
+        });
         let is_closed =
             dialog::buttons(ui, |ui| Button::secondary(tr!("ask-close")).ui(ui).clicked());
         (is_closed || chosen.is_some()).then_some(chosen)

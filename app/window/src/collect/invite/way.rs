@@ -102,7 +102,7 @@ fn draw_question(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedW
     let result = dialog::show(ui, title, super::DIALOG_WIDTH, |ui| {
         dialog::head(ui, title, cx.read_only().unwrap_or(tr!("invite-way-later")));
         let mut chosen = None;
-        dialog::scrolled(ui, 220.0, |ui| {
+        dialog::scrolled(ui, |ui| {
             for (way, icon, title, meaning) in choices {
                 if draw_choice(ui, way, icon, title, meaning) {
                     chosen = Some(way);

@@ -98,7 +98,7 @@ pub(super) fn draw_export_dialog(
         let sentence = tr!("bundles-write-about");
         dialog::head(ui, tr!("bundles-write"), sentence);
         // In a window of little height the choices scroll, so that the buttons stay in sight.
-        dialog::scrolled(ui, 220.0, |ui| {
+        dialog::scrolled(ui, |ui| {
             ui.spacing_mut().item_spacing.y = theme::XS;
             draw_content_choice(ui, &mut form);
             ui.add_space(theme::S);

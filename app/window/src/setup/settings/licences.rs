@@ -25,10 +25,9 @@ pub(super) fn open_dialog(cx: &mut PageContext<'_, Drafts>) {
 /// Draws the dialog if it is open. The text has thousands of lines, so only the visible ones are laid out.
 pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(lines) = &cx.drafts.settings.licences else { return };
-    let height = (ui.ctx().content_rect().height() - 240.0).clamp(120.0, 560.0);
     let result = dialog::show(ui, tr!("settings-licences"), 780.0, |ui| {
         dialog::head(ui, tr!("settings-licences"), tr!("settings-licences-about"));
-        ui.scope(|ui| {
+        dialog::flexible(ui, |ui, height| {
             ui.spacing_mut().item_spacing.y = 0.0;
             let row_height = ui.text_style_height(&TextStyle::Monospace);
             let area = ScrollArea::both().max_height(height).min_scrolled_height(height);
