@@ -39,18 +39,20 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, palette_input: &mut Pal
     let window = ui.max_rect();
     if cx.state.is_full_screen() {
         ui.painter().rect_filled(window, 0.0, theme::colors(ui).page);
-        draw_within(ui, Id::unique("page"), window, |ui| routing::ui(cx.state.screen, ui, cx));
+        draw_within(ui, Id::unique("page"), toast::make_room(ui, window), |ui| {
+            routing::ui(cx.state.screen, ui, cx)
+        });
         overlays::ui(ui, cx, palette_input);
         return draw_toasts(ui, cx);
     }
     if cx.state.has_sidebar(cx.node_state) {
         draw_with_sidebar(ui, cx, window);
     } else if cx.state.screen == Screen::Answer {
-        draw_within(ui, Id::unique("page"), window, |ui| draw_page(ui, cx));
+        draw_within(ui, Id::unique("page"), toast::make_room(ui, window), |ui| draw_page(ui, cx));
     } else {
         let (bar, page) = window.split_top_bottom_at_y(window.top() + theme::TOP_BAR);
         ui.painter().rect_filled(bar, 0.0, theme::colors(ui).page);
-        draw_within(ui, Id::unique("page"), page, |ui| draw_page(ui, cx));
+        draw_within(ui, Id::unique("page"), toast::make_room(ui, page), |ui| draw_page(ui, cx));
         draw_within(ui, Id::unique("top bar"), bar.shrink(theme::S), |ui| draw_top_bar(ui, cx));
     }
     overlays::ui(ui, cx, palette_input);
@@ -65,7 +67,7 @@ fn draw_with_sidebar(ui: &mut Ui, cx: &mut ShellContext<'_>, window: Rect) {
         (sidebar::SidebarWidth::Wide, theme::SIDEBAR)
     };
     let (sidebar, page) = window.split_left_right_at_x(window.left() + width);
-    draw_within(ui, Id::unique("page"), page, |ui| draw_page(ui, cx));
+    draw_within(ui, Id::unique("page"), toast::make_room(ui, page), |ui| draw_page(ui, cx));
     let colors = theme::colors(ui);
     ui.painter().rect_filled(sidebar, 0.0, colors.side);
     ui.painter().vline(sidebar.right() - 0.5, sidebar.y_range(), Stroke::new(1.0, colors.line));

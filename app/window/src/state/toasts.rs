@@ -1,4 +1,4 @@
-//! Messages that appear above the page for a few seconds. A panel lists all messages of this session.
+//! Messages that appear below the page for a few seconds. A panel lists all messages of this session.
 
 pub use crate::widgets::toast::ToastKind;
 use std::{collections::VecDeque, path::PathBuf};

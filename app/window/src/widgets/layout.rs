@@ -176,6 +176,7 @@ pub fn with_footer<S>(
 ) {
     let all = ui.available_rect_before_wrap();
     let (above, below) = all.split_top_bottom_at_y(all.bottom() - FOOTER);
+    let above = super::toast::make_room_above_footer(ui, above);
     ui.scope_builder(UiBuilder::new().id_salt("content").max_rect(above), |ui| {
         ui.set_clip_rect(above.intersect(ui.clip_rect()));
         content(ui, shared);
