@@ -326,7 +326,7 @@ fn a_finished_assessment_is_exported_and_destroyed() {
     let data_dir = devices.data_dir(LAPTOP);
     let mut window = open_offline(&data_dir);
     window.state_mut().state_mut().open(devices.workspace);
-    super::show_detail(&mut window, "What changed");
+    super::show_detail(&mut window, "Retention");
     let folder = devices.folder.path().join("kept");
     press_anywhere(&mut window, "Destroy the content of");
     type_into(&mut window, "Folder", folder.to_str().unwrap());

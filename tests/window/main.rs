@@ -126,7 +126,11 @@ fn open_workspace_on(window: &mut Harness<'_, App>, screen: Screen) {
 fn show_detail(window: &mut Harness<'_, App>, link: &str) {
     use egui_kittest::kittest::{NodeT as _, Queryable as _};
     window.state_mut().state_mut().go(Screen::Result);
-    wait_until(window, |it| shows_text(it, link));
+    wait_until(window, |it| shows_text(it, link) || shows(it, "More details…"));
+    if !shows_text(window, link) {
+        window.get_by_label("More details…").click_accesskit();
+        wait_until(window, |it| shows_text(it, link));
+    }
     let button = window.get_by_label_contains(link);
     if button.accesskit_node().data().is_expanded() != Some(true) {
         button.click_accesskit();

@@ -113,6 +113,7 @@ fn an_owner_has_to_type_the_title_to_destroy_an_assessment() {
     let synced_workspace = node_state.workspaces.values().next().unwrap();
     let title = synced_workspace.workspace.assessments.values().next().unwrap().title.clone();
     let (mut window, fake_node) = open_page(node_state, DEFAULT_SIZE);
+    super::show_detail(&mut window, "Retention");
     press_anywhere(&mut window, "Destroy the content of");
     assert!(shows(&window, &format!("Destroy the content of “{title}”?")));
     press(&mut window, "Destroy forever");
@@ -133,6 +134,7 @@ fn the_destroy_dialog_says_what_stays_with_the_provider_of_a_folder() {
         let mut node_state = node_state_with(&[("2026 H1", 2), ("2026 H2", 3)]);
         Arc::make_mut(node_state.workspaces.values_mut().next().unwrap()).sync.folders = folders;
         let (mut window, _) = open_page(node_state, DEFAULT_SIZE);
+        super::show_detail(&mut window, "Retention");
         press_anywhere(&mut window, "Destroy the content of");
         assert_eq!(shows_text(&window, "version history"), has_folder);
     }
@@ -144,6 +146,7 @@ fn an_assessment_is_exported_before_it_is_destroyed_and_kept_if_that_fails() {
     let synced_workspace = node_state.workspaces.values().next().unwrap();
     let title = synced_workspace.workspace.assessments.values().next().unwrap().title.clone();
     let (mut window, fake_node) = open_page(node_state, DEFAULT_SIZE);
+    super::show_detail(&mut window, "Retention");
     press_anywhere(&mut window, "Destroy the content of");
     type_into(&mut window, "Folder", "/tmp/out");
     type_into(&mut window, "Type its title to confirm", &title);
@@ -172,6 +175,7 @@ fn an_assessment_is_exported_before_it_is_destroyed_and_kept_if_that_fails() {
     );
 
     // If the dialog is closed during the export, nothing is destroyed: the fourth request is the export.
+    super::show_detail(&mut window, "Retention");
     press_anywhere(&mut window, "Destroy the content of");
     type_into(&mut window, "Folder", "/tmp/other");
     type_into(&mut window, "Type its title to confirm", &title);
@@ -200,7 +204,8 @@ fn a_respondent_can_not_destroy_an_assessment_and_destroyed_ones_stay_listed() {
     workspace.destroyed.insert(assessment.id, Arc::new(destroyed));
     workspace.assessments.insert(assessment.id, assessment);
     node_state = fake_node::node_state(vec![(workspace, NetworkMode::Off)]);
-    let (window, fake_node) = open_page(node_state, DEFAULT_SIZE);
+    let (mut window, fake_node) = open_page(node_state, DEFAULT_SIZE);
+    super::show_detail(&mut window, "Retention");
     assert!(shows(&window, "What was"));
     window.get_by_label_contains("0 reviews, destroyed by");
     let button = window.get_by_label_contains("Destroy the content of");

@@ -84,6 +84,10 @@ impl ResultDraft {
         (self.detail, self.scrolls_to_detail) = (Some(detail), true);
     }
 
+    fn toggle_detail(&mut self, detail: Detail) {
+        if self.detail == Some(detail) { self.detail = None } else { self.show_detail(detail) }
+    }
+
     /// Returns whether a dialog that ends the review is open.
     pub(crate) fn is_finishing(&self) -> bool {
         !matches!(self.finish, finish::FinishDialog::Closed)
@@ -152,6 +156,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
                 draw_actions(ui, cx, shown);
             });
             brief::ui(ui, cx, shown, page);
+            details::draw_history(ui, cx);
             findings::ui(ui, cx, shown, &page.brief);
             text::optional(ui, text::muted, &page.plan_status);
             details::ui(ui, cx, shown, page);
@@ -177,8 +182,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         if let (true, Some((_, screen))) = (is_pressed, next) {
             cx.push_effect(Effect::Go(screen));
         }
-        details::draw_import_link(ui, cx);
-        details::draw_history_only(ui, cx);
+        details::draw_without_result(ui, cx);
     });
     share::ui(ui, cx);
     finish::ui(ui, cx, shown);
@@ -192,8 +196,7 @@ fn draw_without_review(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     } else {
         rights::draw_no_review(ui, cx, icon::SHIELD_CHECK, tr!("results-no-review"));
     }
-    details::draw_import_link(ui, cx);
-    details::draw_history_only(ui, cx);
+    details::draw_without_result(ui, cx);
 }
 
 /// Draws the buttons beside the headline.

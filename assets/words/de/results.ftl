@@ -12,6 +12,8 @@ results-write-summary = Zusammenfassung schreiben
 results-why = Warum dieses Ergebnis
 results-conditions = Bedingungen der Stufen
 results-changes = Was sich geändert hat
+results-tier-in-general = So beschreibt das Rahmenwerk diese Stufe
+results-more = Weitere Angaben…
 results-signatures = Freigaben
 results-before-signing = { $n ->
     [0] Vor der Freigabe

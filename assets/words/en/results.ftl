@@ -12,6 +12,8 @@ results-write-summary = Write a summary
 results-why = Why this result
 results-conditions = Conditions of each tier
 results-changes = What changed
+results-tier-in-general = How the framework describes this tier
+results-more = More details…
 results-signatures = Signatures
 results-before-signing = { $n ->
     [0] Before you sign

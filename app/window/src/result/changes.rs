@@ -15,7 +15,7 @@ use muster_view::{
     text::i18n::tr,
 };
 
-use super::{Drafts, destroy_assessment};
+use super::Drafts;
 use crate::{
     page::{PageContext, memo::PageMemo},
     theme::{self, icon},
@@ -83,7 +83,6 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     if let Some(review) = cx.review() {
         draw_trend(ui, cx, review);
     }
-    destroy_assessment::ui(ui, cx, workspace);
 }
 
 /// Draws the results of earlier reviews, if there are any.

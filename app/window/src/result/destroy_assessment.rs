@@ -96,11 +96,17 @@ impl DestroyDialog {
     }
 }
 
+/// Returns whether an assessment is finished or was destroyed.
+pub(super) fn has_content(workspace: &Workspace) -> bool {
+    !workspace.destroyed.is_empty()
+        || workspace.assessments.values().any(|it| is_finished(workspace, it))
+}
+
 /// Draws the section.
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let finished: Vec<&Assessment> =
         workspace.assessments.values().filter(|it| is_finished(workspace, it)).collect();
-    if finished.is_empty() && workspace.destroyed.is_empty() {
+    if !has_content(workspace) {
         return;
     }
     ui.add_space(theme::S);

@@ -5,14 +5,16 @@ use muster_model::{workspace::ReviewState, xray::run_checks};
 use muster_system::local_time;
 use muster_view::{review::brief::Brief, text::i18n::tr};
 
-use super::{Drafts, ResultPage, ShownReview, crosswalk_reading, reasons, sign_off, xray};
+use super::{
+    Drafts, ResultPage, ShownReview, crosswalk_reading, destroy_assessment, reasons, sign_off, xray,
+};
 use crate::{
     command::Effect,
     page::{PageContext, rights},
     result::changes,
     route::Route,
     theme::{self, icon},
-    widgets::{Button, layout, table, text},
+    widgets::{Button, layout, picker, popup, table, text},
 };
 
 /// A part of Result that folds out.
@@ -20,7 +22,7 @@ use crate::{
 pub enum Detail {
     /// Reasons, rules and calculations.
     Reasons,
-    /// Trend, comparison, past moments and events.
+    /// Trend and comparison.
     History,
     /// Published figures beside the own answers.
     Peers,
@@ -28,6 +30,8 @@ pub enum Detail {
     ReadAs,
     /// Checks and signatures.
     Signing,
+    /// Destroying finished assessments.
+    Retention,
 }
 
 /// Draws the links, the detail that is folded out, and the footer.
@@ -53,25 +57,18 @@ pub(super) fn ui(
     let links = ui.horizontal_wrapped(|ui| {
         ui.spacing_mut().item_spacing.x = 0.0;
         draw_link(ui, cx, why, Detail::Reasons);
-        draw_link(ui, cx, tr!("results-changes"), Detail::History);
-        if workspace.review_before(review).is_none() && !review.is_imported() {
-            draw_import_link(ui, cx);
-        }
-        if !page.brief.peers.is_empty() {
-            draw_link(ui, cx, tr!("report-section-benchmarks"), Detail::Peers);
-        }
-        draw_link(ui, cx, tr!("results-as"), Detail::ReadAs);
         draw_link(ui, cx, &signing, Detail::Signing);
-        // For a user who works alone, Discuss isn't in the sidebar.
-        if workspace.is_alone() && Button::ghost(tr!("agree-checks")).ui(ui).clicked() {
-            cx.route(Route::Checks);
-        }
+        popup::show(&Button::ghost(tr!("results-more")).ui(ui), |ui| {
+            draw_menu(ui, cx, shown, page)
+        });
     });
     if let Some(detail) = cx.drafts.page.detail {
         ui.add_space(theme::S);
         match detail {
             Detail::Reasons => reasons::ui(ui, cx, page),
-            Detail::History => changes::ui(ui, cx),
+            // It unfolds below the chart.
+            Detail::History => {}
+            Detail::Retention => destroy_assessment::ui(ui, cx, workspace),
             Detail::Peers => draw_peers(ui, &page.brief),
             Detail::ReadAs => crosswalk_reading::ui(ui, cx, shown),
             Detail::Signing => {
@@ -84,21 +81,66 @@ pub(super) fn ui(
     scroll_to_links(ui, cx, links.response.rect);
 }
 
-/// Draws the link to the history, and the history if it is folded out, on a page without a result.
-pub(super) fn draw_history_only(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    ui.add_space(theme::XL);
-    let link =
-        ui.vertical_centered(|ui| draw_link(ui, cx, tr!("results-changes"), Detail::History));
-    if cx.drafts.page.detail == Some(Detail::History) {
-        changes::ui(ui, cx);
+/// Draws the details that are rarely needed.
+fn draw_menu(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    shown: ShownReview<'_>,
+    page: &ResultPage,
+) {
+    for (label, detail, is_offered) in [
+        (tr!("report-section-benchmarks"), Detail::Peers, !page.brief.peers.is_empty()),
+        (tr!("results-as"), Detail::ReadAs, true),
+        (
+            tr!("destroyed-title"),
+            Detail::Retention,
+            destroy_assessment::has_content(shown.workspace),
+        ),
+    ] {
+        if is_offered
+            && picker::list_entry(ui, cx.drafts.page.detail == Some(detail), label).clicked()
+        {
+            cx.drafts.page.toggle_detail(detail);
+            ui.close();
+        }
     }
-    scroll_to_links(ui, cx, link.response.rect);
+    // For a user who works alone, Discuss isn't in the sidebar.
+    if shown.workspace.is_alone() && picker::list_entry(ui, false, tr!("agree-checks")).clicked() {
+        cx.route(Route::Checks);
+        ui.close();
+    }
 }
 
-/// Offers to import an earlier review, which gives the result a trend.
-pub(super) fn draw_import_link(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    if rights::may_import_review(cx) && Button::ghost(tr!("tables-title")).ui(ui).clicked() {
-        cx.route(Route::ChooseEarlierReview);
+/// Draws the link to the comparison, and the comparison if it is folded out. Without an earlier review it offers to
+/// import one.
+pub(super) fn draw_history(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+    let Some(workspace) = cx.workspace() else { return };
+    let is_first =
+        cx.review().is_none_or(|it| workspace.review_before(it).is_none() && !it.is_imported());
+    let links = ui.horizontal_wrapped(|ui| {
+        draw_link(ui, cx, tr!("results-changes"), Detail::History);
+        if is_first
+            && rights::may_import_review(cx)
+            && Button::ghost(tr!("tables-title")).ui(ui).clicked()
+        {
+            cx.route(Route::ChooseEarlierReview);
+        }
+    });
+    if cx.drafts.page.detail == Some(Detail::History) {
+        changes::ui(ui, cx);
+        scroll_to_links(ui, cx, links.response.rect);
+    }
+}
+
+/// Draws the details about other reviews, on a page without a result.
+pub(super) fn draw_without_result(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+    ui.add_space(theme::XL);
+    draw_history(ui, cx);
+    if let Some(workspace) = cx.workspace().filter(|it| destroy_assessment::has_content(it)) {
+        draw_link(ui, cx, tr!("destroyed-title"), Detail::Retention);
+        if cx.drafts.page.detail == Some(Detail::Retention) {
+            destroy_assessment::ui(ui, cx, workspace);
+        }
     }
 }
 
@@ -109,7 +151,7 @@ fn draw_link(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, label: &str, detail:
     let link = Button::ghost(label).icon(chevron).selected(is_open).ui(ui);
     ui.ctx().accesskit_node_builder(link.id, |it| it.set_expanded(is_open));
     if link.clicked() {
-        if is_open { draft.detail = None } else { draft.show_detail(detail) }
+        draft.toggle_detail(detail);
     }
 }
 

@@ -24,7 +24,10 @@ const MAX_LISTED: usize = 6;
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &ResultPage) {
     let ResultPage { brief, result, .. } = page;
     if result.has_tiers {
-        text::strong(ui, &result.sentence);
+        if result.tier.is_some() {
+            text::caption(ui, tr!("results-tier-in-general"));
+        }
+        text::muted(ui, &result.sentence);
     }
     for sentence in brief.reasons.iter().chain(&result.tier_range) {
         text::body(ui, sentence);
