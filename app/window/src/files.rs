@@ -62,6 +62,12 @@ pub fn open_with<T: Send + 'static>(
     Task::spawn(ctx.clone(), move || path().map(|it| make(&it)))
 }
 
+/// Lets the user choose one or more files.
+pub fn choose_files(ctx: &Context, title: &str) -> Task<Vec<PathBuf>, String> {
+    let paths = chooser::choose_files(ctx, title);
+    Task::spawn(ctx.clone(), move || paths().map(Ok))
+}
+
 /// Lets the user choose a folder, and runs `make` with its path.
 pub fn open_folder_with<T: Send + 'static>(
     ctx: &Context,

@@ -118,6 +118,6 @@ collect-alone = Bisher antwortet niemand sonst. Andere können in Muster, per E-
 collect-nobody-for = Niemand beantwortet { $titles }.
 collect-one-for = Nur eine Person beantwortet { $titles }; eine zweite Sicht fehlt.
 collect-drop = Antworten und Tabellen hier ablegen oder Text einfügen.
-collect-choose-files = Datei wählen
+collect-choose-files = Dateien wählen
 collect-meeting = In einer Besprechung?
 collect-phones = Per Handy antworten lassen

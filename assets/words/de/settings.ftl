@@ -63,8 +63,6 @@ settings-data-folder = Datenordner
 settings-data-folder-about =
     Enthält die Daten und Schlüssel Ihrer Organisationen. Wer diesen Ordner lesen kann, kann die Antworten lesen und in Ihrem
     Namen handeln, sofern weder Schlüsselbund noch Passphrase den Schlüssel schützen. Verschlüsseln Sie die Festplatte.
-settings-file = Einstellungsdatei
-settings-file-about = Enthält die Einstellungen dieser Seite. Ohne sie startet Muster mit den Standardeinstellungen.
 settings-backup = Sicherung
 settings-backup-about =
     Muster hält eine verschlüsselte Kopie der Daten einer Organisation in einem Cloud-Ordner oder auf einem anderen Datenträger
@@ -74,10 +72,6 @@ settings-copy-name = Kopieren: { $what }
 settings-copied = Der Pfad
 
 settings-program = Dieses Programm
-settings-drawing = Grafik
-settings-drawing-about =
-    Muster nutzt das OpenGL dieses Systems. Bleibt das Fenster schwarz oder ist es langsam, starten Sie Muster mit
-    LIBGL_ALWAYS_SOFTWARE=1 oder nutzen Sie die Befehlszeile.
 settings-version = Version
 settings-version-about = Muster { $version }. Es sucht nie von selbst nach Updates.
 settings-licences = Über Muster und Lizenzen

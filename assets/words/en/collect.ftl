@@ -118,6 +118,6 @@ collect-alone = So far, only you answer. Others can answer in Muster, by mail, i
 collect-nobody-for = Nobody answers { $titles }.
 collect-one-for = Only one person answers { $titles }, so there is no second view.
 collect-drop = Drop replies and sheets on this window, or paste a reply.
-collect-choose-files = Choose a file
+collect-choose-files = Choose files
 collect-meeting = In a meeting?
 collect-phones = Let phones answer

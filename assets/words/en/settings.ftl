@@ -64,8 +64,6 @@ settings-data-folder = Data folder
 settings-data-folder-about =
     The data and keys of your organisations. Anyone who can read this folder can read the answers and act as you, unless the
     keychain or a passphrase protects the key. Use your system's disk encryption.
-settings-file = Settings file
-settings-file-about = Stores the settings on this page. Without it, Muster uses the defaults.
 settings-backup = Backup
 settings-backup-about =
     Muster keeps an encrypted copy of an organisation's data in a cloud folder or on another disk. With the recovery code, it restores
@@ -75,10 +73,6 @@ settings-copy-name = Copy: { $what }
 settings-copied = The path
 
 settings-program = Application
-settings-drawing = Graphics
-settings-drawing-about =
-    Uses the system's OpenGL. If the window stays black or is slow, start Muster with
-    LIBGL_ALWAYS_SOFTWARE=1; everything works from the command line too.
 settings-version = Version
 settings-version-about = Muster { $version }. It never checks for updates automatically.
 settings-licences = About and licences

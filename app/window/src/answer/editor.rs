@@ -53,6 +53,10 @@ pub(super) fn ui(
     let mut has_left_field = false;
     // If the review becomes read-only while the user types, the field stays enabled and keeps its text.
     let has_draft = cx.drafts.typed.contains_key(question.place);
+    // An answer that can't be changed any more still has to be legible.
+    if question.read_only.is_some() {
+        ui.visuals_mut().disabled_alpha = 1.0;
+    }
     ui.add_enabled_ui(question.read_only.is_none() || has_draft, |ui| {
         has_left_field |= draw_answer_field(ui, cx, question, &mut fields);
         draw_kept_number(ui, cx, question);

@@ -63,7 +63,7 @@ enum AskStage {
     /// The files are ready to be sent.
     Written(WrittenRequests),
     /// The user chooses a file or folder with replies.
-    Picking(Task<PathBuf, String>),
+    Picking(Task<Vec<PathBuf>, String>),
     /// Replies were opened with Muster. They are read as soon as a workspace is shown.
     Opened(Vec<PathBuf>),
     /// The node's results are awaited.
@@ -109,15 +109,17 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         AskStage::Picking(mut pending) => match pending.take() {
             None if pending.is_running() => AskStage::Picking(pending),
             None => AskStage::Closed,
-            Some(Ok(path)) if files::is_table(&path) && rights::may_import_review(cx) => {
-                cx.route(Route::ReadTable(path));
-                AskStage::Closed
-            }
-            Some(Ok(path)) if FileKind::of(&path).is_some() => {
-                cx.route(Route::ReadFile(path));
-                AskStage::Closed
-            }
-            Some(Ok(path)) => replies::request_inputs(ui.ctx(), cx, vec![path], None),
+            Some(Ok(paths)) => match paths.as_slice() {
+                [path] if files::is_table(path) && rights::may_import_review(cx) => {
+                    cx.route(Route::ReadTable(path.clone()));
+                    AskStage::Closed
+                }
+                [path] if FileKind::of(path).is_some() => {
+                    cx.route(Route::ReadFile(path.clone()));
+                    AskStage::Closed
+                }
+                _ => replies::request_inputs(ui.ctx(), cx, paths, None),
+            },
             Some(Err(sentence)) => AskStage::Failed(sentence),
         },
         AskStage::Opened(paths) => replies::request_inputs(ui.ctx(), cx, paths, None),

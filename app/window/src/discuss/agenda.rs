@@ -197,7 +197,7 @@ fn draw_row(ui: &mut Ui, row: &AgendaRow, current: ToggleState, unsaved: ToggleS
         AgreementState::Open if row.decides_tier && row.is_new => {
             (tr!("agree-now-decides").to_owned(), colors.warn.ink)
         }
-        AgreementState::Open if row.decides_tier => {
+        AgreementState::Open if row.decides_tier && row.stands_out => {
             (tr!("compare-splits").to_owned(), colors.warn.ink)
         }
         AgreementState::Open | AgreementState::Settled(Decision::LeftOpen) => {
@@ -214,8 +214,11 @@ fn draw_row(ui: &mut Ui, row: &AgendaRow, current: ToggleState, unsaved: ToggleS
     if unsaved.is_on() && !current.is_on() {
         tr!("agree-state-begun").clone_into(&mut state);
     }
+    if row.state.is_pending() && !row.range.is_empty() {
+        state = format!("{} · {state}", row.range);
+    }
     let content = |ui: &mut Ui| {
-        let width = ui.available_width() - 52.0;
+        let width = ui.available_width() - if row.state.is_pending() { 0.0 } else { theme::XL };
         ui.vertical(|ui| {
             ui.set_min_size(Vec2::new(width, ROW_HEIGHT - 2.0 * theme::XS));
             ui.set_max_width(width);
@@ -226,10 +229,7 @@ fn draw_row(ui: &mut Ui, row: &AgendaRow, current: ToggleState, unsaved: ToggleS
             ui.add_space(2.0);
             ui.add(Label::new(RichText::new(state).small().color(ink)).truncate());
         });
-        if row.state.is_pending() {
-            text::small_line(ui, &row.range);
-        } else {
-            ui.add_space(theme::L);
+        if !row.state.is_pending() {
             text::icon_in(ui, icon::CHECK, 16.0, ink);
         }
     };

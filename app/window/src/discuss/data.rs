@@ -73,6 +73,8 @@ pub struct AgendaRow {
     pub range: String,
     /// Whether those two lead to different tiers.
     pub decides_tier: bool,
+    /// Whether so few questions do that the list marks them. They come first in any case.
+    pub stands_out: bool,
     /// Whether it has joined the agenda since the page was opened, because an agreed answer moved a score.
     pub is_new: bool,
     pub state: AgreementState,
@@ -108,6 +110,8 @@ impl Agenda {
         let agenda = discussion::agenda(review);
         let answers_to = |id: &NodeId| review.disagreements.iter().find(|it| it.question == *id);
         let is_on_agenda = |id: &NodeId| agenda.iter().any(|it| it.0 == id);
+        let deciding = review.disagreements.iter().filter(|it| it.splits_tier).count();
+        let stands_out = deciding <= (agenda.len() / 2).max(1);
         let row = |id: &NodeId| {
             let node = framework.node(id).filter(|it| framework.scale_of(it).is_some())?;
             let state = agreement_state(review, node);
@@ -117,6 +121,7 @@ impl Agenda {
                 title: framework.short_title(node).to_owned(),
                 range: answers_to(id).and_then(describe_range).unwrap_or_default(),
                 decides_tier: answers_to(id).is_some_and(|it| it.splits_tier),
+                stands_out,
                 is_new: !order.contains(id),
                 state,
                 is_undecided: state.is_pending() && is_on_agenda(id) && !is_closed,

@@ -91,11 +91,7 @@ pub(super) fn choose_path(
     }
     // Some systems require that the dialog is created on the thread of the window. On Linux it opens only when it is
     // awaited.
-    let template = ctx.data(|it| it.get_temp::<rfd::AsyncFileDialog>(Id::NULL));
-    let mut dialog = template.unwrap_or_default().set_title(title);
-    if let Some(folder) = installation::portable_folder() {
-        dialog = dialog.set_directory(folder);
-    }
+    let mut dialog = desktop_dialog(ctx, title);
     let chosen: DesktopDialog = match &kind {
         PathKind::File => Box::pin(dialog.pick_file()),
         PathKind::Folder => Box::pin(dialog.pick_folder()),
@@ -108,8 +104,7 @@ pub(super) fn choose_path(
     };
     let (ctx, title) = (ctx.clone(), title.to_owned());
     Box::new(move || {
-        let no_desktop = ctx.data(|it| it.get_temp::<NoDesktop>(Id::NULL)).is_some();
-        if !no_desktop && desktop::has_file_dialog() {
+        if has_desktop_dialog(&ctx) {
             let path = block_on(chosen)?.path().to_owned();
             // The desktop has asked about replacing only the file that was chosen.
             let completed = add_extension(&kind, path.clone());
@@ -117,6 +112,34 @@ pub(super) fn choose_path(
         }
         ask_in_dialog(&ctx, title, kind)
     })
+}
+
+/// Asks for any number of files, like [`choose_path`]. The dialog of the window takes one.
+pub(super) fn choose_files(
+    ctx: &Context,
+    title: &str,
+) -> impl FnOnce() -> Option<Vec<PathBuf>> + Send + use<> {
+    let chosen = desktop_dialog(ctx, title).pick_files();
+    let (ctx, title) = (ctx.clone(), title.to_owned());
+    move || {
+        if has_desktop_dialog(&ctx) {
+            return Some(block_on(chosen)?.iter().map(|it| it.path().to_owned()).collect());
+        }
+        Some(vec![ask_in_dialog(&ctx, title, PathKind::File)?])
+    }
+}
+
+fn desktop_dialog(ctx: &Context, title: &str) -> rfd::AsyncFileDialog {
+    let template = ctx.data(|it| it.get_temp::<rfd::AsyncFileDialog>(Id::NULL));
+    let dialog = template.unwrap_or_default().set_title(title);
+    match installation::portable_folder() {
+        Some(folder) => dialog.set_directory(folder),
+        None => dialog,
+    }
+}
+
+fn has_desktop_dialog(ctx: &Context) -> bool {
+    ctx.data(|it| it.get_temp::<NoDesktop>(Id::NULL)).is_none() && desktop::has_file_dialog()
 }
 
 /// Unparks a thread that waits in [`block_on`].

@@ -147,7 +147,7 @@ fn draw_control(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, line: &SettingLin
             }
         }
         SettingKind::Proxy => proxy::draw_buttons(ui, cx),
-        SettingKind::DataFolder | SettingKind::SettingsFile => draw_path(ui, cx, line),
+        SettingKind::DataFolder => draw_path(ui, cx, line),
         SettingKind::Reset => {
             if Button::danger(tr!("settings-reset-button")).icon(icon::ROTATE_CCW).ui(ui).clicked()
             {
@@ -161,7 +161,7 @@ fn draw_control(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, line: &SettingLin
         }
         SettingKind::Support => support::draw_button(ui, cx),
         SettingKind::Backup => super::safety::draw_button(ui, cx),
-        SettingKind::Renderer | SettingKind::Version => {}
+        SettingKind::Version => {}
     }
     cx.effects.extend(change.map(Effect::ChangeSetting));
 }

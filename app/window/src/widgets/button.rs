@@ -268,9 +268,9 @@ impl<'a> Button<'a> {
             ButtonKind::Ghost if self.selected => (colors.selected.fill, none, colors.selected.ink),
             ButtonKind::Ghost if self.text.is_empty() && !is_hovered => (none, none, colors.muted),
             ButtonKind::Ghost if self.text.is_empty() => (plain, none, colors.ink),
-            ButtonKind::Ghost => (plain, none, colors.selected.ink),
+            ButtonKind::Ghost => (plain, none, colors.accent),
             ButtonKind::Link if is_hovered => (none, none, colors.ink),
-            ButtonKind::Link => (none, none, colors.selected.ink),
+            ButtonKind::Link => (none, none, colors.accent),
             ButtonKind::Danger if is_hovered => (colors.bad.fill, colors.bad.ink, colors.bad.ink),
             ButtonKind::Danger => (colors.card, colors.edge, colors.bad.ink),
         };

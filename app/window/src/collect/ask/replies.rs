@@ -79,15 +79,15 @@ pub fn receive_pasted(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
     }
 }
 
-/// Asks for a file with a reply, and previews it.
+/// Asks for files with replies, and previews them.
 pub fn choose_reply(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
-    let choosing = files::open_with(ctx, tr!("ask-replies"), |it| Ok(it.to_owned()));
+    let choosing = files::choose_files(ctx, tr!("ask-replies"));
     cx.drafts.ask.stage = AskStage::Picking(choosing);
 }
 
 /// Asks for a folder with replies, and previews them.
 pub fn choose_reply_folder(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
-    let choosing = files::open_folder_with(ctx, tr!("ask-replies"), |it| Ok(it.to_owned()));
+    let choosing = files::open_folder_with(ctx, tr!("ask-replies"), |it| Ok(vec![it.to_owned()]));
     cx.drafts.ask.stage = AskStage::Picking(choosing);
 }
 

@@ -18,7 +18,7 @@ use crate::{
     page::{PageContext, day_field},
     setup::Drafts,
     theme::{self, icon},
-    widgets::{Button, field, picker, section, status, text},
+    widgets::{Button, field, layout, picker, section, status, text},
 };
 
 /// Draws everything that is behind “More”.
@@ -64,9 +64,11 @@ pub(super) fn draw_frameworks(
     workspace: &Workspace,
     page: &NewReviewPage,
 ) {
-    for choice in &page.frameworks {
-        draw_framework(ui, cx.drafts.new_review.form(workspace), choice, page);
-    }
+    layout::stack(ui, theme::XS, |ui| {
+        for choice in &page.frameworks {
+            draw_framework(ui, cx.drafts.new_review.form(workspace), choice, page);
+        }
+    });
     let button = Button::ghost(tr!("new-review-all-frameworks"));
     if button.hint(tr!("new-review-all-frameworks-hint")).ui(ui).clicked() {
         cx.push_effect(Effect::Go(Screen::Frameworks));
@@ -82,14 +84,19 @@ fn draw_framework(
     let is_chosen = choice.framework.hash() == page.framework.hash();
     let pressed =
         picker::radio(ui, &format!("{}: {}", choice.title, choice.facts), is_chosen, |ui| {
-            ui.horizontal_wrapped(|ui| {
+            ui.horizontal(|ui| {
                 text::strong(ui, &choice.title);
                 if let Some(badge) = choice.badge {
                     status::chip(ui, icon::SPROUT, badge, theme::colors(ui).selected);
                 }
+                if !is_chosen {
+                    text::small_line(ui, &choice.facts);
+                }
             });
-            text::body(ui, &choice.purpose);
-            text::small(ui, &choice.facts);
+            if is_chosen {
+                text::body(ui, &choice.purpose);
+                text::small(ui, &choice.facts);
+            }
         });
     if pressed && !is_chosen {
         form.choose_framework(&choice.framework);

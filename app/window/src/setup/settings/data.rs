@@ -30,12 +30,8 @@ pub enum SettingKind {
     Proxy,
     /// Folder of the workspaces.
     DataFolder,
-    /// Path of the settings file.
-    SettingsFile,
     /// Backup and key of the workspace shown.
     Backup,
-    /// Renderer of the window.
-    Renderer,
     /// Version of the program.
     Version,
     /// Button that saves a report for support.
@@ -161,11 +157,8 @@ fn file_lines(data_dir: Option<&Path>) -> Vec<SettingLine> {
         tr!("settings-data-folder"),
         tr!("settings-data-folder-about"),
     );
-    let file =
-        setting_line(SettingKind::SettingsFile, tr!("settings-file"), tr!("settings-file-about"));
     vec![
         SettingLine { code: path(data_dir), ..folder },
-        SettingLine { code: path(&data_dir.join(crate::SETTINGS_FILE)), ..file },
         setting_line(SettingKind::Backup, tr!("settings-backup"), tr!("settings-backup-about")),
     ]
 }
@@ -173,7 +166,6 @@ fn file_lines(data_dir: Option<&Path>) -> Vec<SettingLine> {
 fn program_lines() -> Vec<SettingLine> {
     let version = tr!("settings-version-about", version = env!("CARGO_PKG_VERSION"));
     lines(&[
-        (SettingKind::Renderer, tr!("settings-drawing"), tr!("settings-drawing-about")),
         (SettingKind::Version, tr!("settings-version"), &version),
         (SettingKind::Support, tr!("settings-support"), tr!("settings-support-about")),
         (SettingKind::Licences, tr!("settings-licences"), tr!("settings-licences-about")),
@@ -196,7 +188,7 @@ mod tests {
     fn settings_are_found_by_words_of_title_and_explanation() {
         assert_eq!(titles_found("dark"), ["Appearance"]);
         assert_eq!(titles_found("TEXT size"), ["Text size"]);
-        assert_eq!(titles_found("opengl"), ["Graphics"]);
+        assert_eq!(titles_found("updates"), ["Version"]);
         assert_eq!(titles_found("copy disk"), ["Backup"]);
         assert_eq!(titles_found("nothing like it"), [""; 0]);
         assert!(titles_found("").len() > 10);
