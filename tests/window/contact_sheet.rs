@@ -63,7 +63,7 @@ impl Plugin for Camera {
             return;
         }
         let (name, fullness) = match self.subject {
-            (_, Some(FrontDialog { source, rect })) if self.is_still || is_settled => {
+            (_, Some(FrontDialog { source, rect, .. })) if self.is_still || is_settled => {
                 let file = source.file().trim_start_matches("app/window/src/").replace('/', "-");
                 (format!("{file}-{}", source.line()), rect.height() as usize)
             }

@@ -10,6 +10,7 @@
 )]
 
 mod contact_sheet;
+mod dialog_rules;
 
 use std::{
     path::{Path, PathBuf},
@@ -32,7 +33,7 @@ use muster_window::{
 };
 
 /// Size of the window in most tests.
-pub const DEFAULT_SIZE: Vec2 = vec2(1280.0, 800.0);
+pub const DEFAULT_SIZE: Vec2 = vec2(1280.0, 720.0);
 /// Smallest supported window sizes: a small laptop, and the same with text at 150 %.
 pub const SMALL_SIZES: [Vec2; 2] = [vec2(900.0, 700.0), vec2(600.0, 466.0)];
 
@@ -90,6 +91,7 @@ pub fn draw_app(app: App, size: Vec2) -> Harness<'static, App> {
                 app.logic(ui.ctx());
                 app.ui(ui);
                 let dialog = muster_window::widgets::dialog::take_front(ui.ctx());
+                dialog_rules::check(ui, dialog);
                 contact_sheet::name_frame(ui.ctx(), app.state().screen, dialog);
             },
             app,
