@@ -292,5 +292,6 @@ pub(crate) fn draw_unanimous_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts
             .clicked()
     {
         cx.commit(&AgreeOnUnanimous(review.id));
+        cx.push_effect(Effect::ShowUndoable(tr!("agree-recorded-all").to_owned(), String::new()));
     }
 }

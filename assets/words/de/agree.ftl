@@ -38,6 +38,7 @@ agree-details = Details und Kommentare
 agree-details-comments = Details und Kommentare ({ $n })
 agree-all = Alle Fragen
 agree-record-title = Einstimmige Antworten festhalten
+agree-recorded-all = Die einstimmigen Antworten sind als vereinbart festgehalten
 agree-record-about =
     { $n ->
         [one] { $n } Frage wird als vereinbart festgehalten, mit dem Reifegrad, den alle gewählt haben. Sie können das in einem Schritt rückgängig machen.

@@ -38,6 +38,7 @@ agree-details = Details and comments
 agree-details-comments = Details and comments ({ $n })
 agree-all = All questions
 agree-record-title = Record unanimous answers
+agree-recorded-all = The unanimous answers are recorded as agreed
 agree-record-about =
     { $n ->
         [one] { $n } question will be recorded as agreed, at the level everyone chose. You can undo this in one step.
