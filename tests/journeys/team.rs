@@ -33,7 +33,6 @@ impl Team {
         let mut user = self.start(name);
         user.click("I was invited");
         user.paste(invitation);
-        user.type_into("Your name", name);
         user.click("Join this organisation");
         user.sees("Waiting to be admitted");
         user.take_clicks()

@@ -116,7 +116,9 @@ fn open_invitation(
     press(&mut window, "I was invited");
     window.event(egui::Event::Paste(invitation.to_owned()));
     wait_for(&mut window, "Your team uses the shared folder “Security review”");
-    type_into(&mut window, "Your name", name);
+    if !invitation.starts_with(&format!("Hello {name},")) {
+        type_into(&mut window, "Your name", name);
+    }
     window
 }
 

@@ -97,7 +97,6 @@ fn a_ticket_is_previewed_before_joining() {
         "Mara Okafor",
         "Respondent: answers their own dimensions",
         "Leadership and Staffing",
-        "amber canal dune fern holly iris",
         "No approval is needed.",
     ] {
         assert!(shows(&window, seen), "{seen}");
@@ -126,7 +125,7 @@ fn joining_needs_a_name_and_then_opens_the_workspace() {
     assert!(shows(&window, "You joined “Harbour Logistics” as owner"));
     go_to(&mut window, Screen::Join);
     assert!(!shows(&window, "Northwind Hospitals is open"), "the page is empty again");
-    assert!(window.get_by_label("Continue").accesskit_node().is_disabled());
+    assert!(!shows(&window, "Continue"));
 }
 
 #[test]
@@ -174,7 +173,7 @@ fn an_invalid_ticket_is_explained_without_a_request_to_the_node() {
         let (mut window, fake_node) = open_join_page(NodeState::default());
         type_into(&mut window, "Invitation", text);
         assert!(shows(&window, sentence), "{sentence}");
-        assert!(window.get_by_label("Continue").accesskit_node().is_disabled());
+        assert!(!shows(&window, "Continue"));
         assert_eq!(fake_node.requested(), NO_REQUESTS);
     }
 }
@@ -195,6 +194,7 @@ fn a_refusal_is_shown_beside_the_field_of_the_ticket() {
 #[test]
 fn another_ticket_replaces_the_preview_of_the_first() {
     let (mut window, _) = open_preview(invite_preview());
+    press(&mut window, "Use another invitation");
     type_into(&mut window, "Invitation", "x");
     assert!(!shows(&window, "Northwind Hospitals"));
     assert!(!shows(&window, "Join this organisation"));
@@ -241,4 +241,22 @@ fn enter_checks_a_ticket_and_then_asks_for_the_name() {
     reply::<PreviewTicket>(&mut window, &fake_node, Ok(preview));
     let mut name = window.query_all_by_label("Your name");
     assert!(name.any(|it| it.accesskit_node().is_focused()));
+}
+
+#[test]
+fn a_pasted_letter_gives_way_to_one_card_with_the_greeted_name() {
+    for greeting in ["Hello Nora Vik,", "Guten Tag Nora Vik,"] {
+        let (mut window, fake_node) = open_join_page(NodeState::default());
+        let body = "A paragraph.\n\n".repeat(40);
+        window.event(egui::Event::Paste(format!(
+            "{greeting}\n\n{body}{}",
+            ticket(other_workspace())
+        )));
+        window.run();
+        press(&mut window, "Continue");
+        reply::<PreviewTicket>(&mut window, &fake_node, Ok(invite_preview()));
+        assert!(!shows(&window, &invite_preview().words), "no owner compares them");
+        press(&mut window, "Join this organisation");
+        assert!(fake_node.requested()[1].contains("name: \"Nora Vik\""));
+    }
 }

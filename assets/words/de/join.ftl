@@ -6,17 +6,14 @@ join-asking = Verbindung zum einladenden Gerät wird aufgebaut
 join-ticket = Einladung
 join-ticket-hint = Fügen Sie hier die ganze Nachricht ein
 join-file-instead = Stattdessen per Datei beitreten
+join-by-network = Diese Einladung nutzt das Netzwerk
+join-network-instead = Stattdessen über das Netzwerk beitreten
 join-other-file = Wählen Sie eine andere Datei, oder fügen Sie die Einladung ein
-join-paste-first = Fügen Sie zuerst die Einladung ein, oder öffnen Sie die Einladungsdatei
-join-no-ticket = Dies ist keine gültige Einladung
-join-in-already = Sie sind bereits Mitglied
-join-asked-already = Anfrage bereits gesendet
 join-try-again = Erneut versuchen
 join-look = Weiter
-join-look-again = Erneut prüfen
 join-open-file = Datei öffnen
 join-open-title = Einladung öffnen
-join-look-about = Muster nimmt dann Verbindung zum Computer der einladenden Person auf. Über Sie wird dabei noch nichts gesendet.
+join-look-about = Muster fragt den Computer der einladenden Person, wozu Sie eingeladen sind. Ihr Name wird noch nicht gesendet.
 join-member = Sie sind { $name } auf diesem Gerät bereits beigetreten
 join-not-used = Sie brauchen die Einladung nicht mehr.
 join-open = { $name } öffnen
@@ -24,7 +21,6 @@ join-leads-to = Sie sind eingeladen zu
 join-invited-by = Eingeladen von
 join-role = Rolle
 join-answers = Zu beantworten
-join-words = Wörter
 join-me = Ihr Name
 join-me-hint = Für die anderen Mitglieder sichtbar
 join-name-first = Geben Sie zuerst Ihren Namen ein
@@ -40,7 +36,6 @@ join-stop = Nicht mehr warten
 join-asks-itself = Muster versucht es weiter, solange diese Seite geöffnet ist. Wenn Sie Muster schließen, fügen Sie die Einladung später erneut ein.
 
 join-no-host = Diese Einladung funktioniert per Datei
-join-no-host-remedy = Geben Sie unten Ihren Namen ein, und senden Sie die Anfragedatei an die Person, die Sie eingeladen hat
 join-at-once = Der Beitritt gilt sofort.
 join-owner-first = Die Leitung muss zuerst zustimmen.
 join-compare-later = Die Person, die Sie eingeladen hat, sieht dieselben Wörter. Stimmen sie überein, ist die Verbindung sicher.
@@ -88,9 +83,7 @@ join-through-relay = Die Einladung führt über das eigene Relay der einladenden
 join-through-public = Die Einladung führt über die öffentlichen Relays der Firma number 0
 
 join-file = Per Datei beitreten
-join-file-about =
-    Wenn gerade niemand online ist: Senden Sie der einladenden Person eine Beitrittsanfrage als Datei. Sie erhalten ein
-    Bündel zurück, mit dem Sie beitreten.
+join-file-about = Senden Sie der einladenden Person eine Anfragedatei. Öffnen Sie dann die Datei, die Sie zurückerhalten.
 join-file-write = Beitrittsanfrage speichern
 join-file-working = Die Datei wird vorbereitet
 join-file-request = Die Beitrittsanfrage ist fertig

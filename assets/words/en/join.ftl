@@ -6,17 +6,14 @@ join-asking = Contacting the inviter's device
 join-ticket = Invitation
 join-ticket-hint = Paste the whole message here
 join-file-instead = Join by file instead
+join-by-network = This invitation works over the network
+join-network-instead = Join over the network instead
 join-other-file = Choose another file, or paste the invitation
-join-paste-first = Paste the invitation or open its file first
-join-no-ticket = This is not a valid invitation
-join-in-already = You are already a member
-join-asked-already = Request already sent
 join-try-again = Try again
 join-look = Continue
-join-look-again = Check again
 join-open-file = Open a file
 join-open-title = Open an invitation
-join-look-about = Muster then contacts the inviter's computer. Nothing about you is sent yet.
+join-look-about = Muster asks the inviter's computer what you are invited to. Your name isn't sent yet.
 join-member = You have already joined { $name } on this device
 join-not-used = You don't need the invitation any more.
 join-open = Open { $name }
@@ -24,7 +21,6 @@ join-leads-to = You are invited to
 join-invited-by = Invited by
 join-role = You join as
 join-answers = You answer
-join-words = Words
 join-me = Your name
 join-me-hint = Shown to other members
 join-name-first = Enter your name first
@@ -40,7 +36,6 @@ join-stop = Stop waiting
 join-asks-itself = Muster keeps trying while this page is open. If you close Muster, paste the invitation again.
 
 join-no-host = This invitation works by file
-join-no-host-remedy = Enter your name below, and send the request file to the person who invited you
 join-at-once = No approval is needed.
 join-owner-first = An owner must approve your request.
 join-compare-later = The person who invited you sees the same words. If they match, the connection is secure.
@@ -88,9 +83,7 @@ join-through-relay = The invitation leads through the inviter's own relay, { $ur
 join-through-public = The invitation leads through the public relays of the company number 0
 
 join-file = Join by file
-join-file-about =
-    Use this if nobody is online. You send a request file to the person who invited you, and they send you a bundle that
-    admits you.
+join-file-about = Send a request file to the person who invited you. Then open the file that they send back.
 join-file-write = Save request file
 join-file-working = Preparing the file
 join-file-request = Your request is ready

@@ -7,7 +7,10 @@ use muster_model::{
 };
 use muster_sync::ticket::Ticket;
 
-use super::{i18n::tr, labels, promise};
+use super::{
+    i18n::{Locale, tr, with_locale},
+    labels, promise,
+};
 
 /// A ticket with the steps of joining by it. It contains the ticket's secret.
 pub struct InvitationText {
@@ -80,6 +83,15 @@ impl InvitationText {
         let lines: Vec<&str> = self.lines.iter().flat_map(|it| it.lines()).collect();
         format!("# {}\n{}\n", lines.join("\n# "), self.ticket)
     }
+}
+
+/// Returns the name in the greeting of an [`InvitationText::letter`], in whichever language it was written.
+pub fn greeted_name(letter: &str) -> Option<&str> {
+    [Locale::English, Locale::German].into_iter().find_map(|locale| {
+        let greeting = with_locale(locale, || tr!("ask-hello", name = "*"));
+        let (before, after) = greeting.split_once('*')?;
+        letter.lines().find_map(|it| it.trim().strip_prefix(before)?.strip_suffix(after))
+    })
 }
 
 /// Says what a new respondent is asked in the open review, by when, and who reads the answers.

@@ -10,7 +10,7 @@ use muster_model::ids::WorkspaceId;
 use muster_sync::ticket::Ticket;
 use muster_view::{
     file_kind::FileKind,
-    text::i18n::tr,
+    text::{advice::Advice, i18n::tr},
     use_case::join::{Join, JoinWay, describe_relay},
 };
 
@@ -25,7 +25,7 @@ use crate::{
     theme::{self, icon},
     widgets::{
         Button, card, dialog, feedback, field, form,
-        layout::{self, PageHead, section},
+        layout::{self, PageHead},
         table, text,
     },
 };
@@ -41,7 +41,14 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     cx.drafts.join.suggest(&cx.state.settings.me);
     read_opened_file(ui.ctx(), cx);
     let stage = JoinStage::new(&cx.drafts.join, cx.node_state);
-    let head = PageHead { title: tr!("join-title"), subtitle: tr!("join-subtitle") };
+    let has_ticket = !matches!(stage, JoinStage::Empty | JoinStage::NotATicket(_));
+    if has_ticket {
+        cx.drafts.join.take_greeted_name();
+    }
+    let head = PageHead {
+        title: tr!("join-title"),
+        subtitle: if has_ticket { "" } else { tr!("join-subtitle") },
+    };
     layout::plain_page(ui, 600.0, &head, |ui| {
         if let JoinStage::Waiting(waiting, problem) = &stage {
             return draw_waiting(ui, cx, waiting, problem.as_ref());
@@ -49,34 +56,49 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         if !by_folder::draw_pending(ui, cx) {
             return;
         }
-        draw_ticket(ui, cx, &stage);
-        ui.add_space(theme::M);
+        if !cx.drafts.join.text.trim().is_empty() {
+            dialog::mark_unsaved_text(ui);
+        }
+        let wants_file = cx.drafts.join.wants_file;
         match &stage {
-            JoinStage::Empty | JoinStage::Ready(_) | JoinStage::Waiting(..) => {}
-            JoinStage::Unreachable(_) => {
-                feedback::note_card(ui, tr!("join-no-host"), tr!("join-no-host-remedy"));
+            JoinStage::Empty | JoinStage::Waiting(..) => draw_field(ui, &mut cx.drafts.join, None),
+            JoinStage::NotATicket(advice) => draw_field(ui, &mut cx.drafts.join, Some(advice)),
+            JoinStage::Unreachable(ticket) => draw_by_file(ui, cx, ticket, tr!("join-no-host")),
+            JoinStage::Ready(ticket)
+            | JoinStage::Failed(ticket, _)
+            | JoinStage::Previewed(ticket, _)
+                if wants_file =>
+            {
+                draw_by_file(ui, cx, ticket, tr!("join-file"));
             }
             JoinStage::ByFolder(ticket, name) => by_folder::draw_choice(ui, cx, ticket, name),
-            JoinStage::Previewing => {
-                feedback::waiting(ui, tr!("join-asking"));
-            }
-            JoinStage::NotATicket(advice) | JoinStage::Failed(_, advice) => {
-                feedback::error_card(ui, &advice.headline, &advice.remedy, None);
-            }
+            JoinStage::Ready(ticket) => draw_contact(ui, cx, ticket, None),
+            JoinStage::Failed(ticket, advice) => draw_contact(ui, cx, ticket, Some(advice)),
+            JoinStage::Previewing => drop(feedback::waiting(ui, tr!("join-asking"))),
             JoinStage::Member(id, name) => draw_member(ui, cx, *id, name),
             JoinStage::Previewed(ticket, preview) => draw_preview(ui, cx, ticket, preview),
         }
-        if let Some(ticket) = stage.ticket() {
-            let needs_file = matches!(stage, JoinStage::Unreachable(_) | JoinStage::Failed(..));
-            if needs_file || cx.drafts.join.wants_file {
-                draw_by_file(ui, cx, &stage, ticket);
-            } else {
-                ui.add_space(theme::M);
-                cx.drafts.join.wants_file = Button::link(tr!("join-file-instead")).ui(ui).clicked();
-            }
-            by_folder::draw_return(ui, cx, ticket);
+        if let Some(sentence) = &cx.drafts.join.file_problem {
+            feedback::error_card(ui, sentence, tr!("join-other-file"), None);
+        }
+        if has_ticket {
+            ui.add_space(theme::M);
+            draw_other_ways(ui, cx, &stage);
         }
     });
+}
+
+fn draw_other_ways(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, stage: &JoinStage) {
+    if let Some(ticket) = stage.ticket() {
+        let wants_file = &mut cx.drafts.join.wants_file;
+        let label =
+            if *wants_file { tr!("join-network-instead") } else { tr!("join-file-instead") };
+        *wants_file ^= !ticket.hosts.is_empty() && Button::link(label).ui(ui).clicked();
+        by_folder::draw_return(ui, cx, ticket);
+    }
+    if Button::link(tr!("join-folder-other-ticket")).ui(ui).clicked() {
+        cx.drafts.join.discard_invitation();
+    }
 }
 
 /// Reads the ticket from the file that the user has chosen. Muster's other files are opened as if they were dropped.
@@ -96,65 +118,46 @@ fn read_opened_file(ctx: &egui::Context, cx: &mut PageContext<'_, Drafts>) {
     }
 }
 
-fn draw_ticket(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, stage: &JoinStage) {
-    let draft = &mut cx.drafts.join;
+/// Draws the field for the invitation. It gives way to the next step as soon as it contains one.
+fn draw_field(ui: &mut Ui, draft: &mut JoinDraft, problem: Option<&Advice>) {
     form::begin(ui, "ticket");
-    field::pasted(ui, tr!("join-ticket"), tr!("join-ticket-hint"), 3, &mut draft.text);
-    if !draft.text.trim().is_empty() {
-        dialog::mark_unsaved_text(ui);
-    }
-    if let Some(sentence) = &draft.file_problem {
-        feedback::error_card(ui, sentence, tr!("join-other-file"), None);
-    }
-    if matches!(stage, JoinStage::ByFolder(..)) {
-        return;
-    }
-    ui.add_space(theme::XS);
-    let mut is_pressed = false;
-    ui.horizontal(|ui| {
-        let read_only = cx.state.read_only.as_deref();
-        let why_not = read_only.or(match stage {
-            JoinStage::Ready(_)
-            | JoinStage::ByFolder(..)
-            | JoinStage::Failed(..)
-            | JoinStage::Previewed(..) => None,
-            JoinStage::Previewing => Some(tr!("join-asking")),
-            JoinStage::Empty => Some(tr!("join-paste-first")),
-            JoinStage::Unreachable(_) => Some(tr!("join-no-host")),
-            JoinStage::NotATicket(_) => Some(tr!("join-no-ticket")),
-            JoinStage::Member(..) => Some(tr!("join-in-already")),
-            JoinStage::Waiting(..) => Some(tr!("join-asked-already")),
-        });
-        let button = if matches!(stage, JoinStage::Previewed(..)) {
-            Button::secondary(tr!("join-look-again"))
-        } else if matches!(stage, JoinStage::Failed(..)) {
-            Button::primary(tr!("join-try-again"))
-        } else {
-            Button::primary(tr!("join-look"))
-        };
-        is_pressed =
-            button.icon(icon::EYE).key(tr!("help-key-enter")).why_not(why_not).ui(ui).clicked();
-        if Button::secondary(tr!("join-open-file")).icon(icon::FOLDER_OPEN).ui(ui).clicked() {
-            draft.choosing =
-                files::open_with(ui.ctx(), tr!("join-open-title"), |it| Ok(it.to_owned()));
-        }
+    egui::ScrollArea::vertical().max_height(160.0).show(ui, |ui| {
+        field::pasted(ui, tr!("join-ticket"), tr!("join-ticket-hint"), 3, &mut draft.text);
     });
-    text::small(ui, tr!("join-look-about"));
-    let (JoinStage::Ready(ticket) | JoinStage::Failed(ticket, _) | JoinStage::Previewed(ticket, _)) =
-        stage
-    else {
-        return;
-    };
-    text::optional(
-        ui,
-        text::small,
-        &describe_relay(ticket, ticket.required_mode()).unwrap_or_default(),
-    );
-    if is_pressed {
-        draft.previewed = Some(ticket.clone());
-        let (ticket, mode) = (ticket.clone(), ticket.required_mode());
+    feedback::failure(ui, problem);
+    ui.add_space(theme::XS);
+    draw_file_button(ui, draft);
+}
+
+fn draw_file_button(ui: &mut Ui, draft: &mut JoinDraft) {
+    if Button::secondary(tr!("join-open-file")).icon(icon::FOLDER_OPEN).ui(ui).clicked() {
+        draft.choosing = files::open_with(ui.ctx(), tr!("join-open-title"), |it| Ok(it.to_owned()));
+    }
+}
+
+/// Asks before the inviter's device is contacted. `failure` is that of the last attempt.
+fn draw_contact(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    ticket: &Ticket,
+    failure: Option<&Advice>,
+) {
+    form::begin(ui, "ticket");
+    let mode = ticket.required_mode();
+    feedback::failure(ui, failure);
+    if failure.is_none() {
+        card(ui, |ui| {
+            text::heading(ui, tr!("join-by-network"));
+            text::muted(ui, tr!("join-look-about"));
+            text::optional(ui, text::muted, &describe_relay(ticket, mode).unwrap_or_default());
+        });
+    }
+    ui.add_space(theme::S);
+    let label = if failure.is_some() { tr!("join-try-again") } else { tr!("join-look") };
+    if Button::primary(label).why_not(cx.state.read_only.as_deref()).ui(ui).clicked() {
+        cx.drafts.join.previewed = Some(ticket.clone());
         cx.drafts.join.joining = Task::Idle;
-        cx.drafts.join.preview = cx.call(PreviewTicket { ticket, mode });
+        cx.drafts.join.preview = cx.call(PreviewTicket { ticket: ticket.clone(), mode });
     }
 }
 
@@ -182,7 +185,6 @@ fn draw_preview(
             (tr!("join-invited-by"), preview.inviter.as_str()),
             (tr!("join-role"), &preview.role),
             (tr!("join-answers"), &preview.dimensions),
-            (tr!("join-words"), &preview.words),
         ] {
             if !value.is_empty() {
                 table::row(ui, &[108.0, ui.available_width() - 108.0], |row| {
@@ -191,7 +193,6 @@ fn draw_preview(
                 });
             }
         }
-        text::small(ui, preview.compare_note);
     });
     ui.add_space(theme::M);
     form::begin(ui, "names");
@@ -219,23 +220,26 @@ fn draw_names(ui: &mut Ui, draft: &mut JoinDraft) {
     field::field(ui, tr!("join-me"), tr!("join-me-hint"), &mut draft.me);
 }
 
-/// Draws the section for joining by file, for when no member is online.
-fn draw_by_file(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, stage: &JoinStage, ticket: &Ticket) {
-    section(ui, tr!("join-file"), |ui| {
-        text::small(ui, tr!("join-file-about"));
-        // The preview already has these fields. Here they leave the focus with the ticket, so that Enter checks it.
-        if !matches!(stage, JoinStage::Previewed(..)) {
-            draw_names(ui, &mut cx.drafts.join);
-        }
-        ui.add_space(theme::XS);
+/// Draws the step for joining by file, for when no member is online.
+fn draw_by_file(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, ticket: &Ticket, title: &str) {
+    card(ui, |ui| {
+        text::heading(ui, title);
+        text::muted(ui, tr!("join-file-about"));
+    });
+    ui.add_space(theme::S);
+    form::begin(ui, "names");
+    draw_names(ui, &mut cx.drafts.join);
+    ui.add_space(theme::S);
+    ui.horizontal_wrapped(|ui| {
         let draft = &cx.drafts.join;
         let unnamed = draft.me.trim().is_empty().then_some(tr!("join-name-first"));
         let why_not = cx.state.read_only.as_deref().or(unnamed);
-        let button = Button::secondary(tr!("join-file-write")).icon(icon::SAVE);
+        let button = Button::primary(tr!("join-file-write")).icon(icon::SAVE);
         if button.why_not(why_not).ui(ui).clicked() {
             let (name, device) = (draft.me.trim().to_owned(), cx.state.settings.device_name());
             join_file::write_request(cx, ticket.clone(), name, device);
         }
+        draw_file_button(ui, &mut cx.drafts.join);
     });
 }
 
@@ -254,7 +258,7 @@ fn draw_waiting(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
     request: &JoinRequest,
-    problem: Option<&muster_view::text::advice::Advice>,
+    problem: Option<&Advice>,
 ) {
     let is_sending = cx.drafts.join.joining.is_running();
     layout::callout(ui, theme::colors(ui).selected, icon::CLOCK, |ui| {

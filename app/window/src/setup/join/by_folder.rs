@@ -75,7 +75,7 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
     }
     let draft = &mut cx.drafts.join;
     if let Some(outcome) = draft.by_folder.request.take_value() {
-        draft.text.clear();
+        draft.discard_invitation();
         draft.by_folder.reset();
         draft.by_folder.awaited.insert(outcome.facts.workspace);
     }
@@ -142,9 +142,8 @@ pub(super) fn draw_choice(
         }
     });
     ui.add_space(theme::S);
-    if Button::ghost(tr!("join-folder-decline")).ui(ui).clicked() {
+    if Button::link(tr!("join-folder-decline")).ui(ui).clicked() {
         cx.drafts.join.by_folder.is_declined = true;
-        cx.drafts.join.wants_file = true;
     }
 }
 
@@ -186,7 +185,7 @@ fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, name: &str) {
 pub(super) fn draw_return(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, ticket: &Ticket) {
     let Some(name) = &ticket.folder else { return };
     let label = tr!("join-folder-return", name = name);
-    if Button::ghost(&label).icon(icon::ARROW_LEFT).ui(ui).clicked() {
+    if Button::link(&label).ui(ui).clicked() {
         cx.drafts.join.by_folder.is_declined = false;
     }
 }

@@ -9,7 +9,7 @@ use muster_sync::{
     ticket::{Ticket, TicketError},
 };
 use muster_view::{
-    text::{advice::Advice, i18n::tr, labels},
+    text::{advice::Advice, i18n::tr, invitation, labels},
     use_case::{
         Outcome,
         join::{JoinState, parse_ticket},
@@ -30,6 +30,8 @@ pub struct JoinDraft {
     pub wants_file: bool,
     /// Whether the name used last was filled in.
     pub has_suggestions: bool,
+    /// Whether the greeting of the invitation was searched for the name.
+    has_read_greeting: bool,
     /// The ticket for which a preview was requested last.
     pub previewed: Option<Ticket>,
     /// The request for the preview of that ticket.
@@ -101,10 +103,6 @@ pub struct TicketPreview {
     pub dimensions: String,
     /// Sentence that says whether an owner has to accept the request.
     pub admission_note: &'static str,
-    /// Verification words to compare with the inviter.
-    pub words: String,
-    /// Sentence that says when to compare the words.
-    pub compare_note: &'static str,
     /// Whether a join request is being sent.
     pub is_joining: bool,
     /// Reason why joining failed, if it did.
@@ -183,12 +181,6 @@ impl TicketPreview {
             } else {
                 tr!("join-owner-first")
             },
-            words: preview.words.clone(),
-            compare_note: if preview.auto_admit {
-                tr!("join-compare-later")
-            } else {
-                tr!("join-compare-now")
-            },
             is_joining: draft.joining.is_running(),
             problem: draft.joining.error().cloned(),
         }
@@ -211,6 +203,22 @@ impl JoinDraft {
             self.has_suggestions = true;
             me.clone_into(&mut self.me);
         }
+    }
+
+    /// Fills in the name that the invitation greets, once, unless there is a name already.
+    pub fn take_greeted_name(&mut self) {
+        if !std::mem::replace(&mut self.has_read_greeting, true) && self.me.trim().is_empty() {
+            invitation::greeted_name(&self.text).unwrap_or_default().clone_into(&mut self.me);
+        }
+    }
+
+    /// Empties the field for another invitation. A name that came from this one goes with it.
+    pub fn discard_invitation(&mut self) {
+        if invitation::greeted_name(&self.text) == Some(self.me.as_str()) {
+            self.me.clear();
+        }
+        self.text.clear();
+        (self.wants_file, self.has_read_greeting, self.file_problem) = (false, false, None);
     }
 
     /// Reads the ticket from a file. `file` is `None` if the user chose none.
