@@ -114,7 +114,9 @@ fn mail_drafts_are_written_for_all_who_have_not_answered_and_a_reply_is_recognis
     type_into(&mut window, "Your opening words", " The board meets in May.");
     press(&mut window, "Write drafts");
     wait_for(&mut window, "The drafts are ready");
+    press(&mut window, "In the browser");
     press(&mut window, "Copy the text for Jonas Weber");
+    assert!(shows(&window, "Copied") && !shows(&window, "Copy the text for Jonas Weber"));
     wait_for(&mut window, "Text copied");
     let draft = fs::read_to_string(folder.join("requests/Jonas Weber.eml")).unwrap();
     assert!(draft.contains("To: \"Jonas Weber\" <jonas@example.com>"), "{draft}");

@@ -47,6 +47,7 @@ pub struct AskDraft {
     book: Task<Arc<RequestBook>>,
     /// The words with which the mails begin, while they are edited. They outlast a dialog that is closed.
     opening: Option<String>,
+    way: data::MailWay,
 }
 
 /// Step of the dialog: first those of asking, then those of receiving replies.

@@ -35,11 +35,7 @@ pub(crate) fn draw_doubts(
 ) {
     let mut all: Vec<_> = cautions.iter().map(|it| describe_caution(workspace, it)).collect();
     all.extend(doubts.iter().map(|it| it.advice.clone()));
-    let Some((first, others)) = all.split_first() else { return };
-    let others = others.iter().flat_map(|it| [it.headline.as_str(), &it.remedy]);
-    let lines: Vec<&str> =
-        [first.remedy.as_str()].into_iter().chain(others).filter(|it| !it.is_empty()).collect();
-    feedback::warning_card(ui, &first.headline, &lines.join("\n"));
+    feedback::warnings(ui, all);
 }
 
 /// Draws a dialog with the cautions or the refusal of `intent`, and commits it once the user presses the button `label`.

@@ -203,8 +203,12 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, workspace: &Worksp
     let result = dialog::show(ui, tr!("destroyed-dialog"), 480.0, |ui| {
         let title = tr!("destroyed-dialog-title", title = &assessment.title);
         dialog::head(ui, &title, "");
-        cautions::draw_doubts(ui, workspace, preview.plan.cautions(), &preview.doubts);
-        ui.add_enabled_ui(!dialog.export.is_running(), |ui| draw_export_choice(ui, &mut dialog));
+        dialog::scrolled(ui, |ui| {
+            cautions::draw_doubts(ui, workspace, preview.plan.cautions(), &preview.doubts);
+            ui.add_enabled_ui(!dialog.export.is_running(), |ui| {
+                draw_export_choice(ui, &mut dialog)
+            });
+        });
         field::field(ui, tr!("destroyed-dialog-type"), &assessment.title, &mut dialog.typed_title);
         feedback::failure(ui, dialog.export.error());
         if dialog.export.is_running() {

@@ -1,6 +1,6 @@
 //! Model of the dialog “Ask by mail”: the members to ask, the mails written to them, and their replies.
 
-use std::path::PathBuf;
+use std::{collections::BTreeMap, path::PathBuf};
 
 use muster_guests::{
     ask::{RequestFile, describe_wrong_address},
@@ -45,6 +45,40 @@ pub struct WrittenRequests {
     pub files: Vec<RequestFile>,
     /// The recipients of mails, to write these again with another opening.
     pub rows: Vec<AskRow>,
+    /// The files that the user has opened, by their index.
+    pub opened: BTreeMap<usize, MailWay>,
+}
+
+/// The way in which a draft gets into the user's mail program.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum MailWay {
+    /// Its file is opened.
+    #[default]
+    Draft,
+    /// A link opens a new mail.
+    NewMail,
+    /// Its text is copied.
+    Copy,
+}
+
+impl MailWay {
+    /// Returns the programs that it suits.
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Draft => tr!("ask-way-draft"),
+            Self::NewMail => tr!("ask-way-new-mail"),
+            Self::Copy => tr!("ask-way-copy"),
+        }
+    }
+
+    /// Returns the text of the button for the mail to `name`.
+    pub fn describe(self, name: &str) -> String {
+        match self {
+            Self::Draft => tr!("ask-open-for", name = name),
+            Self::NewMail => tr!("ask-new-mail-to", name = name),
+            Self::Copy => tr!("ask-copy-for", name = name),
+        }
+    }
 }
 
 /// Returns the members who have unanswered questions and haven’t submitted.

@@ -1,6 +1,6 @@
 //! Mails that ask members for their answers: choosing the recipients' addresses, and listing the written drafts.
 
-use std::{path::PathBuf, sync::Arc};
+use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 
 use egui::{Context, OpenUrl, Ui};
 use muster_guests::{
@@ -17,7 +17,7 @@ use muster_view::{
 
 use super::{
     AskStage, AskStep, DIALOG_WIDTH,
-    data::{self, AskRow, RequestMedium, WrittenRequests},
+    data::{self, AskRow, MailWay, RequestMedium, WrittenRequests},
     draw_list,
 };
 use crate::{
@@ -32,7 +32,7 @@ use crate::{
     widgets::{
         Button,
         dialog::{self, DialogResult},
-        feedback, field, text,
+        feedback, field, layout, picker, text,
     },
 };
 
@@ -171,34 +171,77 @@ pub(super) fn show_written(
         RequestMedium::Sheets => (tr!("ask-sheets-written-about"), Vec::new()),
         RequestMedium::Page => (tr!("ask-page-written-about"), Vec::new()),
     };
-    AskStage::Written(WrittenRequests { title: outcome.headline, about, files, rows })
+    AskStage::Written(WrittenRequests {
+        title: outcome.headline,
+        about,
+        files,
+        rows,
+        opened: BTreeMap::new(),
+    })
 }
 
-/// Draws the files that were written, with buttons that open them.
+/// Draws a row for each file that was written. The primary button opens the next draft.
 pub(super) fn draw_written(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
-    written: WrittenRequests,
+    mut written: WrittenRequests,
 ) -> AskStage {
-    let result = dialog::show(ui, &written.title, DIALOG_WIDTH, |ui| {
-        dialog::head(ui, &written.title, written.about);
+    let WrittenRequests { title, about, files, rows, opened } = &mut written;
+    let mut pressed = None;
+    let result = dialog::show(ui, title, DIALOG_WIDTH, |ui| {
+        dialog::head(ui, title, about);
+        if !rows.is_empty() {
+            let ways = [MailWay::Draft, MailWay::NewMail, MailWay::Copy].map(|it| (it, it.label()));
+            picker::one_of(ui, tr!("ask-way"), &mut cx.drafts.ask.way, ways);
+        }
+        let way = cx.drafts.ask.way;
         draw_list(ui, |ui| {
-            for file in &written.files {
-                draw_file(ui, cx, file);
+            for (index, file) in files.iter().enumerate() {
+                if draw_file(ui, file, way, opened.get(&index).copied()) {
+                    pressed = Some(index);
+                }
             }
         });
-        dialog::buttons(ui, |ui| {
-            let shows_folder =
-                Button::primary(tr!("files-show")).icon(icon::FOLDER_OPEN).ui(ui).clicked();
-            if let Some(first) = written.files.first().filter(|_| shows_folder) {
+        let links = ui.horizontal(|ui| {
+            ui.spacing_mut().item_spacing.x = theme::L;
+            if let Some(first) = files.first()
+                && Button::link(tr!("files-show")).ui(ui).clicked()
+            {
                 cx.push_effect(Effect::ShowInFolder(first.path.clone()));
             }
-            let is_closed = Button::secondary(tr!("ask-close")).ui(ui).clicked();
-            let edits =
-                !written.rows.is_empty() && Button::ghost(tr!("ask-edit-opening")).ui(ui).clicked();
-            (is_closed || edits).then_some(edits)
-        })
+            !rows.is_empty() && Button::link(tr!("ask-edit-opening")).ui(ui).clicked()
+        });
+        let mut waiting = files.iter().enumerate().filter(|it| !opened.contains_key(&it.0));
+        let is_closed = match waiting.find_map(|(index, it)| Some((index, it.draft.as_ref()?))) {
+            Some((index, draft)) => {
+                let label = way.describe(&draft.name);
+                let choice = dialog::choice(
+                    ui,
+                    Button::secondary(tr!("ask-close")),
+                    Button::primary(&label),
+                );
+                if choice == Some(true) {
+                    pressed = Some(index);
+                }
+                choice == Some(false)
+            }
+            None => dialog::only_button(ui, Button::primary(tr!("ask-close"))).is_some(),
+        };
+        (is_closed || links.inner).then_some(links.inner)
     });
+    if let Some(index) = pressed
+        && let Some(file) = files.get(index)
+    {
+        let way = cx.drafts.ask.way;
+        match (&file.draft, way) {
+            (None, _) | (_, MailWay::Draft) => cx.push_effect(Effect::OpenFile(file.path.clone())),
+            (Some(draft), MailWay::NewMail) => open_new_mail(ui.ctx(), cx, draft),
+            (Some(draft), MailWay::Copy) => {
+                cx.push_effect(Effect::Copy(draft.text.body.clone(), tr!("ask-copied")))
+            }
+        }
+        opened.insert(index, way);
+    }
     match result {
         DialogResult::Open => AskStage::Written(written),
         DialogResult::With(true) => AskStage::Choosing(written.rows),
@@ -206,28 +249,37 @@ pub(super) fn draw_written(
     }
 }
 
-/// Draws a file with the ways to send it.
-fn draw_file(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, file: &RequestFile) {
-    ui.horizontal_wrapped(|ui| {
-        let name = tr!("ask-open", name = &file.name);
-        if Button::ghost(tr!("files-open")).name(&name).ui(ui).clicked() {
-            cx.push_effect(Effect::OpenFile(file.path.clone()));
-        }
-        if let Some(draft) = &file.draft {
-            let name = tr!("ask-new-mail-to", name = &draft.name);
-            if Button::ghost(tr!("ask-new-mail")).name(&name).ui(ui).clicked() {
-                open_new_mail(ui.ctx(), cx, draft);
+/// Draws a draft by its recipient, or another file by its name. Returns whether it was pressed.
+fn draw_file(ui: &mut Ui, file: &RequestFile, way: MailWay, opened: Option<MailWay>) -> bool {
+    let row = layout::row_button(ui, &tr!("ask-open", name = &file.name), false, |ui| {
+        let Some(draft) = &file.draft else {
+            text::icon(ui, icon::FILE_TEXT);
+            text::body_line(ui, &file.name);
+            return;
+        };
+        let state = |ui: &mut Ui| {
+            if let Some(opened) = opened {
+                text::small(
+                    ui,
+                    if opened == MailWay::Copy {
+                        tr!("ask-was-copied")
+                    } else {
+                        tr!("ask-was-opened")
+                    },
+                );
+                text::icon_in(ui, icon::CHECK, 16.0, theme::colors(ui).good.ink);
             }
-            let name = tr!("ask-copy-for", name = &draft.name);
-            if Button::ghost(tr!("ask-copy")).name(&name).ui(ui).clicked() {
-                cx.push_effect(Effect::Copy(draft.text.body.clone(), tr!("ask-copied")));
-            }
-        }
-        text::body(ui, &file.name);
+        };
+        text::icon(ui, icon::MAIL);
+        layout::row_with_controls(ui, state, |ui| text::body_line(ui, &draft.name));
     });
-    if let Some(sheet) = file.draft.as_ref().and_then(|it| it.sheet.as_ref()) {
+    if let Some(sheet) = file.draft.as_ref().and_then(|it| it.sheet.as_ref())
+        && way != MailWay::Draft
+    {
         text::small(ui, &tr!("ask-attach-sheet", name = &sheet.name));
     }
+    layout::rule(ui);
+    row.clicked()
 }
 
 /// Opens a new mail in the user's mail program. A text that the link can't carry is copied.
