@@ -30,12 +30,14 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
     mara.give_names();
     mara.click("Interview");
     mara.click("Add");
-    mara.click("Not now");
     for name in PEOPLE {
         mara.click(&format!("Interview {name}"));
         mara.sees(&format!("Interview with {name}"));
         assert_eq!(mara.answer_all(2), 46);
         mara.click("Finish the interview");
+        if name == PEOPLE[0] {
+            mara.click("Not now");
+        }
     }
     mara.click("End collecting");
     assert!(!mara.read().contains("missing"), "{}", mara.read());

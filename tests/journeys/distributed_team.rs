@@ -7,14 +7,6 @@ use crate::shows;
 
 const COLLEAGUES: [&str; 5] = ["Ana", "Ben", "Cleo", "Dev", "Eli"];
 
-/// Closes the dialog about the recovery code, which Muster opens once when there is work to lose.
-fn postpone_backup(user: &mut User) {
-    user.window.run_ok();
-    if shows(&user.window, "Not now") {
-        user.click("Not now");
-    }
-}
-
 /// Mara invites all colleagues at once. Each asks to join, and is admitted when she next starts Muster.
 fn invite_colleagues(team: &Team) {
     let mut mara = team.start("Mara");
@@ -28,7 +20,6 @@ fn invite_colleagues(team: &Team) {
     let invitations = COLLEAGUES.map(|it| mara.copy(&format!("Copy text: {it}")));
     mara.click("Done");
     assert_eq!(mara.take_clicks(), 7 + COLLEAGUES.len());
-    postpone_backup(&mut mara);
     drop(mara);
 
     for (name, invitation) in COLLEAGUES.into_iter().zip(invitations) {
@@ -38,7 +29,6 @@ fn invite_colleagues(team: &Team) {
     for name in COLLEAGUES {
         mara.sees(&format!("Remind: {name}"));
     }
-    postpone_backup(&mut mara);
 }
 
 /// All six answer with `level`, one after the other. Mara signs the result, and every device arrives at it.
@@ -54,11 +44,10 @@ fn run_review(team: &Team, level: usize) -> String {
     mara.wait("all answers", |it| {
         COLLEAGUES.iter().all(|name| !shows(it, &format!("Remind: {name}")))
     });
-    postpone_backup(&mut mara);
     mara.click("Answer: Mara");
     mara.answer_all(level);
     mara.click("Finish");
-    mara.click("Collect");
+    mara.click("Not now");
     mara.click("End collecting");
     mara.sees("Done: 6 of 6.");
     mara.click("End now");

@@ -50,6 +50,7 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     mara.sees("Delivered");
     drop_file(&mut mara.window, replies.path());
     mara.click("Record 230 answers");
+    mara.click("Not now");
     mara.click("Answer: Mara");
     // She sees one matter differently.
     mara.choose_level(5);
@@ -79,7 +80,6 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.choose_folder("Through a shared folder", &team.shared_folder());
     let invitation = mara.copy("Copy text");
     mara.click("Done");
-    mara.click("Not now");
     let mut clicks = mara.take_clicks();
     drop(mara);
     team.accept("Ben", &invitation);

@@ -18,10 +18,7 @@ use muster_sync::node::{
 use muster_view::text::{advice::english_refusal, screen::Screen};
 use muster_window::{
     app::App,
-    bridge::{
-        Call,
-        requests::{CreateWorkspace, NoteSafetyStep},
-    },
+    bridge::{Call, requests::CreateWorkspace, safety::SecureWorkspace},
     command::Effect,
 };
 
@@ -94,11 +91,11 @@ pub(super) fn create_empty_workspace(window: &mut Harness<'_, App>, organisation
     window.run();
 }
 
-/// Creates a workspace whose user has already postponed the question about a backup, so that it interrupts no other test.
+/// Creates a workspace whose user has already confirmed the recovery code, so that its dialog interrupts no other test.
 pub(super) fn create_workspace(window: &mut Harness<'_, App>, organisation: &str) {
     create_empty_workspace(window, organisation);
     let (workspace, step) = (window.state().state().workspace.unwrap(), SafetyStep::Dialog);
-    let (call, _task) = Call::start(NoteSafetyStep { workspace, step });
+    let (call, _task) = Call::start(SecureWorkspace { workspace, has_code: true, key: None });
     window.state_mut().push_effect(Effect::Call(call));
     wait_until(window, |it| {
         it.state().node_state().workspaces[&workspace].sync.safety.steps_taken.contains(&step)

@@ -33,7 +33,7 @@ use super::{
 };
 
 const TITLE: &str = "Keep your work safe";
-const CONFIRMATION: &str = "I have written down, printed or saved the code";
+const CONFIRMATION: &str = "I have the code";
 
 /// Returns Mara's workspace, in which she is alone with a review in `state`. `change` adjusts its sync status.
 fn lone_user(state: ReviewState, change: impl FnOnce(&mut SyncState)) -> NodeState {
@@ -71,7 +71,7 @@ fn postpone_first_dialog(data_dir: &Path) -> String {
     let review = workspace.current_review().unwrap().id;
     let close = super::commit_unchecked(Edit::CloseReview(review));
     window.state_mut().push_effect(close);
-    wait_for(&mut window, CONFIRMATION);
+    wait_until(&mut window, |it| shown_code(it).is_some());
     let code = shown_code(&window).unwrap();
     press(&mut window, "Not now");
     wait_until(&mut window, |it| sync_state(it).safety.steps_taken.contains(&SafetyStep::Dialog));
@@ -88,14 +88,16 @@ fn a_postponed_code_is_offered_again_and_erased_once_it_is_confirmed() {
     let mut window = open_offline(&data_dir);
     window.state_mut().state_mut().location.cloud_search.home = Some(home.path().to_owned());
     wait_for(&mut window, "Status: Only on this device");
-    assert!(!shows(&window, TITLE), "Muster asks only once");
+    assert!(!shows(&window, TITLE), "no job has ended yet");
     press(&mut window, "Status: Only on this device");
     assert!(shows(&window, "Write down the recovery code"));
     press(&mut window, "Backup and key…");
-    wait_for(&mut window, CONFIRMATION);
+    wait_until(&mut window, |it| shown_code(it).is_some());
+    press(&mut window, CONFIRMATION);
     wait_for(&mut window, "Start backup");
+    press(&mut window, "Show it again");
     assert_eq!(shown_code(&window), Some(code));
-    assert!(is_disabled(&window, "Start backup"), "the code isn't confirmed");
+    assert!(!shows(&window, "Start backup"), "the code isn't confirmed");
 
     files::save_into(&window.ctx, &cloud);
     press_anywhere(&mut window, "Save as file");
@@ -124,6 +126,21 @@ fn the_dialog_waits_until_the_user_has_stopped_answering() {
 }
 
 #[test]
+fn a_postponed_dialog_returns_once_in_a_session_when_a_job_ends() {
+    let (mut window, _) = open(lone_user(ReviewState::Closed, |it| {
+        keep_code(it);
+        it.safety.steps_taken.insert(SafetyStep::Dialog);
+    }));
+    assert!(!shows(&window, TITLE));
+    go_to(&mut window, Screen::Answer);
+    go_to(&mut window, Screen::Collect);
+    press(&mut window, "Not now");
+    go_to(&mut window, Screen::Answer);
+    go_to(&mut window, Screen::Collect);
+    assert!(!shows(&window, TITLE));
+}
+
+#[test]
 fn the_dialog_fits_a_small_window_and_keeps_the_code_if_the_backup_fails() {
     for size in SMALL_SIZES {
         let (mut window, fake_node) = open_sized(lone_user(ReviewState::Closed, keep_code), size);
@@ -138,7 +155,9 @@ fn the_dialog_fits_a_small_window_and_keeps_the_code_if_the_backup_fails() {
         press(&mut window, "Done");
         let failure = muster_view::text::advice::Advice::new("The disk is full", "");
         reply::<SecureWorkspace>(&mut window, &fake_node, Err(failure));
-        assert!(shows(&window, "The disk is full") && shown_code(&window).is_some());
+        assert!(shows(&window, "The disk is full"));
+        press_anywhere(&mut window, "Show it again");
+        assert!(shown_code(&window).is_some());
     }
 }
 

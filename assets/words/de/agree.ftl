@@ -44,7 +44,6 @@ agree-record-about =
         [one] { $n } Frage wird als vereinbart festgehalten, mit dem Reifegrad, den alle gewählt haben. Sie können das in einem Schritt rückgängig machen.
        *[other] { $n } Fragen werden als vereinbart festgehalten, jede mit dem Reifegrad, den alle gewählt haben. Sie können das in einem Schritt rückgängig machen.
     }
-agree-not-yet = Abbrechen
 agree-nobody = Noch hat niemand geantwortet, oder die Antworten sind noch unterwegs.
 agree-answer = Fragen beantworten
 agree-all-settled = Es ist nichts mehr zu entscheiden.

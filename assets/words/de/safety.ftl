@@ -35,10 +35,11 @@ safety-keychain-retry = Erneut versuchen
 
 safety-title = Ihre Daten sichern
 safety-about = Geht dieser Computer verloren, stellen Sie „{ $name }“ mit einer Sicherung und dem Wiederherstellungscode wieder her. Jede Organisation braucht ihre eigenen.
-safety-code-title = Wiederherstellungscode
-safety-code-about = Bewahren Sie ihn getrennt von der Sicherung auf: Wer beides hat, kann die Antworten lesen. Nach Ihrer Bestätigung wird er von diesem Gerät gelöscht.
-safety-code-confirm = Der Code ist notiert, gedruckt oder gespeichert
-safety-code-confirm-first = Bestätigen Sie zuerst, dass Sie den Wiederherstellungscode notiert haben
+safety-code-about = Geht dieser Computer verloren, stellen dieser Wiederherstellungscode und eine Sicherung „{ $name }“ wieder her. Bewahren Sie beides getrennt auf: Zusammen öffnen sie die Antworten.
+safety-code-confirm = Ich habe den Code
+safety-code-again = Noch einmal anzeigen
+safety-code-erased = Dieser Schritt löscht den Wiederherstellungscode von diesem Gerät.
+safety-code-unread = Der Code wird noch nicht angezeigt
 safety-code-print = Drucken
 safety-code-page-title = Muster: Wiederherstellungscode für „{ $name }“
 safety-code-page-about =

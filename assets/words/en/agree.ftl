@@ -44,7 +44,6 @@ agree-record-about =
         [one] { $n } question will be recorded as agreed, at the level everyone chose. You can undo this in one step.
        *[other] { $n } questions will be recorded as agreed, at the level everyone chose. You can undo this in one step.
     }
-agree-not-yet = Cancel
 agree-nobody = There are no answers yet, or they haven't synced to this device.
 agree-answer = Answer questions
 agree-all-settled = Nothing is left to decide.

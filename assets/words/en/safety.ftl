@@ -35,10 +35,11 @@ safety-keychain-retry = Try again
 
 safety-title = Keep your work safe
 safety-about = If this computer is lost, a backup and the recovery code bring back “{ $name }”. Each organisation needs its own.
-safety-code-title = Recovery code
-safety-code-about = Keep it apart from the backup: together they open the answers. Once you confirm, it is erased from this device.
-safety-code-confirm = I have written down, printed or saved the code
-safety-code-confirm-first = Confirm that you have the recovery code first
+safety-code-about = If this computer is lost, this recovery code and a backup bring back “{ $name }”. Keep the two apart: together they open the answers.
+safety-code-confirm = I have the code
+safety-code-again = Show it again
+safety-code-erased = This step erases the recovery code from this device.
+safety-code-unread = The code isn't shown yet
 safety-code-print = Print
 safety-code-page-title = Muster recovery code for “{ $name }”
 safety-code-page-about =

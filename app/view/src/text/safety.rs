@@ -177,6 +177,14 @@ impl WorkspaceSafety<'_> {
         }
     }
 
+    /// Returns whether there is work to lose, and the recovery code or a portable program's passphrase still waits for
+    /// the user.
+    pub fn is_unsettled(&self) -> bool {
+        self.synced.workspace.me.is_some()
+            && self.is_at_stake()
+            && (self.synced.sync.safety.keeps_recovery_code || self.needs_passphrase())
+    }
+
     /// Returns whether the user could restore from a backup, as an owner with the recovery code, and has no folder
     /// for one.
     pub fn needs_backup(&self) -> bool {

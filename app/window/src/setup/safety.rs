@@ -1,12 +1,12 @@
 //! The dialog with the recovery code, the backup folder and the protection of the key, and the button
-//! that opens it. It opens by itself once, when there is first something to lose.
+//! that opens it. Until the code is confirmed it opens by itself when a job ends, once in a session.
 
 mod data;
 
 use std::path::{Path, PathBuf};
 
 use egui::{Context, Ui};
-use muster_model::ids::WorkspaceId;
+use muster_model::{ids::WorkspaceId, workspace::ReviewState};
 use muster_sync::{
     folder::FolderKind,
     identity::{KeyProtection, RecoverySecret},
@@ -52,8 +52,10 @@ use crate::{
 #[derive(Debug, Default)]
 pub struct SafetyDraft {
     dialog: Option<SafetyDialog>,
-    /// Whether the dialog was opened. The node stores that too, but replies only later.
+    /// Whether the dialog was opened in this session.
     has_asked: bool,
+    /// Whether the user has answered, recorded replies or finished a review, and hasn't paused since.
+    pub(crate) has_worked: bool,
     /// The automatic move of the key. A failure isn't reported: the status line says that the key is unprotected.
     moving_key: Option<Task<()>>,
     /// The backup folder that is being added, and the choices that are carried out only if that works.
@@ -77,8 +79,8 @@ struct SafetyDialog {
 pub fn open(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
     let Some(safety) = shown_safety(cx) else { return };
     let workspace = safety.synced.workspace.id;
+    cx.drafts.safety.has_asked = true;
     if safety.is_due(SafetyStep::Dialog) {
-        cx.drafts.safety.has_asked = true;
         cx.send(NoteSafetyStep { workspace, step: SafetyStep::Dialog });
     }
     let keeps_code = safety.synced.sync.safety.keeps_recovery_code;
@@ -131,25 +133,24 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
     }
 }
 
-/// Returns whether a dialog would interrupt the user, or show the code to a guest or on a projector.
-fn is_bad_moment(screen: Screen, ctx: &Context, cx: &PageContext<'_, Drafts>) -> bool {
-    let is_working = matches!(
-        screen,
-        Screen::Answer | Screen::Discuss | Screen::Exercise | Screen::NewReview | Screen::Room
-    );
-    is_working
-        || !screen.needs_workspace()
+/// Opens the dialog if a job has just ended and the work isn't safe yet. A finished review counts as such a job until
+/// the user was asked for the first time.
+pub(crate) fn open_if_due(screen: Screen, ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
+    let is_finished = cx.review().is_some_and(|it| it.state == ReviewState::Closed);
+    // On other pages the dialog would interrupt the user, or show the code to a guest or on a projector.
+    let is_pause = screen == Screen::Collect || (screen == Screen::Result && is_finished);
+    if !is_pause
         || cx.state.overlay != Overlay::None
         || ctx.text_edit_focused()
         || dialog::is_any_open(ctx)
-}
-
-/// Opens the dialog when that is due.
-pub(crate) fn open_if_due(screen: Screen, ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
+    {
+        return;
+    }
+    let has_worked = std::mem::take(&mut cx.drafts.safety.has_worked);
     let Some(safety) = shown_safety(cx) else { return };
-    let draft = &cx.drafts.safety;
-    let may_ask = !draft.has_asked && draft.dialog.is_none() && cx.read_only().is_none();
-    if may_ask && safety.is_due(SafetyStep::Dialog) && !is_bad_moment(screen, ctx, cx) {
+    let is_due =
+        (has_worked && safety.is_unsettled()) || (is_finished && safety.is_due(SafetyStep::Dialog));
+    if is_due && !cx.drafts.safety.has_asked && cx.read_only().is_none() {
         open(ctx, cx);
     }
 }
@@ -171,6 +172,14 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(safety) = shown_safety(cx) else { return };
     let Some(mut open) = cx.drafts.safety.dialog.take() else { return };
     open.poll();
+    if safety.synced.sync.safety.keeps_recovery_code && !open.form.has_code {
+        let result = open.draw_code(ui, cx.effects, safety);
+        open.form.has_code = result == DialogResult::With(true);
+        if open.form.has_code || result == DialogResult::Open {
+            cx.drafts.safety.dialog = Some(open);
+        }
+        return;
+    }
     let is_working = cx.drafts.safety.securing.is_running() || cx.drafts.safety.adding.is_some();
     let waiting = is_working.then(|| tr!("safety-working").to_owned());
     let result = dialog::show(ui, tr!("safety-title"), 560.0, |ui| {
@@ -179,9 +188,9 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             tr!("safety-title"),
             &tr!("safety-about", name = &safety.synced.workspace.name),
         );
-        dialog::scrolled(ui, |ui| open.draw_sections(ui, cx.effects, safety));
-        feedback::failure(ui, open.problem.as_ref().or(open.code.error()));
-        let why_not = waiting.or_else(|| open.form.why_not(safety));
+        dialog::scrolled(ui, |ui| open.draw_sections(ui, safety));
+        feedback::failure(ui, open.problem.as_ref());
+        let why_not = waiting.or_else(|| open.form.why_not());
         let label =
             if open.form.folder.is_some() { tr!("safety-start") } else { tr!("safety-done") };
         let confirm = Button::primary(label).ignores_enter().why_not(why_not.as_deref());
@@ -208,14 +217,39 @@ impl SafetyDialog {
         self.form.folder = self.choosing.take().and_then(Result::ok).or(self.form.folder.take());
     }
 
-    fn draw_sections(&mut self, ui: &mut Ui, effects: &mut Effects, safety: WorkspaceSafety<'_>) {
-        if let Some(Some(code)) = self.code.value() {
-            text::strong(ui, tr!("safety-code-title"));
-            text::small(ui, tr!("safety-code-about"));
-            let (synced, new_folder) = (Some(safety.synced), self.form.folder.as_deref());
-            self.copies.ui(ui, effects, ShownCode { code: &code.to_text(), synced, new_folder });
-            let ticked = field::tick(ui, tr!("safety-code-confirm"), self.form.has_code);
-            self.form.has_code = ticked.unwrap_or(self.form.has_code);
+    /// Draws the first step. The result says whether the user has the code.
+    fn draw_code(
+        &mut self,
+        ui: &mut Ui,
+        effects: &mut Effects,
+        safety: WorkspaceSafety<'_>,
+    ) -> DialogResult<bool> {
+        dialog::show(ui, tr!("safety-title"), 560.0, |ui| {
+            dialog::head(
+                ui,
+                tr!("safety-title"),
+                &tr!("safety-code-about", name = &safety.synced.workspace.name),
+            );
+            let code = self.code.value().and_then(Option::as_ref).map(RecoverySecret::to_text);
+            if let Some(code) = &code {
+                let (synced, new_folder) = (Some(safety.synced), self.form.folder.as_deref());
+                dialog::scrolled(ui, |ui| {
+                    self.copies.ui(ui, effects, ShownCode { code, synced, new_folder })
+                });
+            }
+            feedback::failure(ui, self.code.error());
+            let confirm = Button::primary(tr!("safety-code-confirm")).ignores_enter();
+            let why_not = code.is_none().then_some(tr!("safety-code-unread"));
+            dialog::choice(ui, Button::secondary(tr!("safety-later")), confirm.why_not(why_not))
+        })
+    }
+
+    fn draw_sections(&mut self, ui: &mut Ui, safety: WorkspaceSafety<'_>) {
+        if self.form.has_code {
+            ui.horizontal_wrapped(|ui| {
+                text::body(ui, tr!("safety-code-erased"));
+                self.form.has_code = !Button::link(tr!("safety-code-again")).ui(ui).clicked();
+            });
             layout::rule(ui);
         }
         self.draw_folder(ui, safety);
@@ -228,15 +262,17 @@ impl SafetyDialog {
     fn draw_folder(&mut self, ui: &mut Ui, safety: WorkspaceSafety<'_>) {
         text::strong(ui, tr!("safety-folder-title"));
         text::small(ui, tr!("safety-folder-about"));
+        let mut warnings = Vec::new();
         for finding in safety.findings() {
             let sentence = finding.describe(&safety.synced.workspace.name);
             match finding.outside_remedy() {
-                Some(remedy) => feedback::warning_card(ui, &sentence, remedy),
+                Some(remedy) => warnings.push(Advice::new(sentence, remedy)),
                 None if !finding.is_warning() => drop(text::body(ui, &sentence)),
                 // The other sections and the choice below remove these warnings.
                 None => {}
             }
         }
+        feedback::warnings(ui, warnings);
         if let Some(folder) = &self.form.folder {
             text::code(ui, &folder.display().to_string());
         }

@@ -78,7 +78,12 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     correct::ui(ui, cx);
     earlier_review::ui(ui, &mut cx.for_intake());
     cautions::ui(ui, cx);
-    if cx.drafts.recovery_code.value().is_none() && !cx.drafts.collect.invite.is_open() {
+    if screen == Screen::Answer
+        || reply_check::is_shown(&cx.for_intake())
+        || cx.drafts.result.page.is_finishing()
+    {
+        cx.drafts.setup.safety.has_worked = true;
+    } else if cx.drafts.recovery_code.value().is_none() && !cx.drafts.collect.invite.is_open() {
         safety::open_if_due(screen, ui.ctx(), &mut cx.for_setup());
     }
     safety::ui(ui, &mut cx.for_setup());

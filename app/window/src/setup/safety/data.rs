@@ -43,10 +43,8 @@ impl SafetyForm {
     }
 
     /// Returns the reason why the choices can't be carried out yet.
-    pub(super) fn why_not(&self, safety: WorkspaceSafety<'_>) -> Option<String> {
-        if safety.synced.sync.safety.keeps_recovery_code && !self.has_code {
-            Some(tr!("safety-code-confirm-first").to_owned())
-        } else if self.key != Some(KeyProtection::Passphrase) {
+    pub(super) fn why_not(&self) -> Option<String> {
+        if self.key != Some(KeyProtection::Passphrase) {
             None
         } else if self.passphrase.chars().count() < Passphrase::SHORTEST {
             Some(tr!("safety-passphrase-short", n = Passphrase::SHORTEST))
