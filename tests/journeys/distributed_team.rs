@@ -2,7 +2,7 @@
 
 use muster_model::workspace::ReviewState;
 
-use super::{User, team::Team};
+use super::team::Team;
 use crate::shows;
 
 const COLLEAGUES: [&str; 5] = ["Ana", "Ben", "Cleo", "Dev", "Eli"];

@@ -40,7 +40,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, palette_input: &mut Pal
     if cx.state.is_full_screen() {
         ui.painter().rect_filled(window, 0.0, theme::colors(ui).page);
         draw_within(ui, Id::unique("page"), toast::make_room(ui, window), |ui| {
-            routing::ui(cx.state.screen, ui, cx)
+            routing::ui(cx.state.screen, ui, cx);
         });
         overlays::ui(ui, cx, palette_input);
         return draw_toasts(ui, cx);

@@ -80,7 +80,7 @@ fn draw_end_dialog(
         }
         match &plan {
             Ok(plan) => {
-                warnings.extend(plan.cautions().iter().map(|it| describe_caution(workspace, it)))
+                warnings.extend(plan.cautions().iter().map(|it| describe_caution(workspace, it)));
             }
             Err(reason) => drop(text::small(ui, reason)),
         }

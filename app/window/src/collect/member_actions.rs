@@ -78,7 +78,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let syncing = open.exchange.is_running().then_some(tr!("people-syncing-first"));
     let result = dialog::show(ui, &texts.title, 420.0, |ui| {
         dialog::head(ui, &texts.title, &texts.opening());
-        dialog::scrolled(ui, 260.0, |ui| {
+        dialog::scrolled(ui, |ui| {
             open.draw_choices(ui, cx, &texts);
             if let Some(warning) = &texts.warning {
                 feedback::warning_card(ui, &warning.headline, &warning.remedy);

@@ -206,7 +206,7 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, workspace: &Worksp
         dialog::scrolled(ui, |ui| {
             cautions::draw_doubts(ui, workspace, preview.plan.cautions(), &preview.doubts);
             ui.add_enabled_ui(!dialog.export.is_running(), |ui| {
-                draw_export_choice(ui, &mut dialog)
+                draw_export_choice(ui, &mut dialog);
             });
         });
         field::field(ui, tr!("destroyed-dialog-type"), &assessment.title, &mut dialog.typed_title);

@@ -59,7 +59,7 @@ pub(super) fn ui(
         draw_link(ui, cx, why, Detail::Reasons);
         draw_link(ui, cx, &signing, Detail::Signing);
         popup::show(&Button::ghost(tr!("results-more")).ui(ui), |ui| {
-            draw_menu(ui, cx, shown, page)
+            draw_menu(ui, cx, shown, page);
         });
     });
     if let Some(detail) = cx.drafts.page.detail {

@@ -16,7 +16,7 @@ use muster_view::{
     text::{
         advice::Advice,
         i18n::tr,
-        safety::{self, SafetyFinding, WorkspaceSafety},
+        safety::{self, WorkspaceSafety},
         screen::Screen,
     },
     use_case::{
@@ -234,7 +234,7 @@ impl SafetyDialog {
             if let Some(code) = &code {
                 let (synced, new_folder) = (Some(safety.synced), self.form.folder.as_deref());
                 dialog::scrolled(ui, |ui| {
-                    self.copies.ui(ui, effects, ShownCode { code, synced, new_folder })
+                    self.copies.ui(ui, effects, ShownCode { code, synced, new_folder });
                 });
             }
             feedback::failure(ui, self.code.error());

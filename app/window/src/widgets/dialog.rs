@@ -215,7 +215,7 @@ fn modal<R>(
         });
     shown.response.widget_info(|| WidgetInfo::labeled(Role::Dialog, true, name));
     ui.data_mut(|it| {
-        it.get_temp_mut_or_default::<Heights>(id).whole = shown.response.rect.height()
+        it.get_temp_mut_or_default::<Heights>(id).whole = shown.response.rect.height();
     });
     if shown.is_top_modal {
         let front = FrontDialog {
@@ -323,7 +323,7 @@ pub fn flexible<R>(ui: &mut Ui, content: impl FnOnce(&mut Ui, f32) -> R) -> R {
     let room = room_above_messages(ui) - 2.0 * theme::L - (last.whole - last.flexible);
     let shown = ui.scope(|ui| content(ui, room.round().clamp(60.0, 640.0)));
     ui.data_mut(|it| {
-        it.get_temp_mut_or_default::<Heights>(id).flexible = shown.response.rect.height()
+        it.get_temp_mut_or_default::<Heights>(id).flexible = shown.response.rect.height();
     });
     shown.inner
 }

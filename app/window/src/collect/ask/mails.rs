@@ -232,20 +232,23 @@ pub(super) fn draw_written(
     if let Some(index) = pressed
         && let Some(file) = files.get(index)
     {
-        let way = cx.drafts.ask.way;
-        match (&file.draft, way) {
-            (None, _) | (_, MailWay::Draft) => cx.push_effect(Effect::OpenFile(file.path.clone())),
-            (Some(draft), MailWay::NewMail) => open_new_mail(ui.ctx(), cx, draft),
-            (Some(draft), MailWay::Copy) => {
-                cx.push_effect(Effect::Copy(draft.text.body.clone(), tr!("ask-copied")))
-            }
-        }
-        opened.insert(index, way);
+        open_file(ui, cx, file, cx.drafts.ask.way);
+        opened.insert(index, cx.drafts.ask.way);
     }
     match result {
         DialogResult::Open => AskStage::Written(written),
         DialogResult::With(true) => AskStage::Choosing(written.rows),
         DialogResult::Dismissed | DialogResult::With(false) => AskStage::Closed,
+    }
+}
+
+fn open_file(ui: &Ui, cx: &mut PageContext<'_, Drafts>, file: &RequestFile, way: MailWay) {
+    match (&file.draft, way) {
+        (None, _) | (_, MailWay::Draft) => cx.push_effect(Effect::OpenFile(file.path.clone())),
+        (Some(draft), MailWay::NewMail) => open_new_mail(ui.ctx(), cx, draft),
+        (Some(draft), MailWay::Copy) => {
+            cx.push_effect(Effect::Copy(draft.text.body.clone(), tr!("ask-copied")));
+        }
     }
 }
 
