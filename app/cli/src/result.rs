@@ -7,9 +7,12 @@ pub(super) mod disagreement;
 mod print;
 
 use muster_model::{
+    edit::SharedDecision,
     framework::Framework,
     ids::{FrameworkHash, MemberId, ReviewId},
+    judgement::{CarriedContent, JudgementValue},
     scoring::ReviewOutcome,
+    setting::Setting,
     time::Date,
     workspace::{LaneView, Review, ReviewState, amendments::Amendment, decisions::LateDecision},
 };
@@ -65,7 +68,7 @@ pub(crate) struct ResultJson<'a> {
     /// Problems with members' answers in a revealed review, such as a reveal that altered or left out a submission.
     alarms: Vec<AlarmJson>,
     /// Agreed answers and settings that came too late to count.
-    late_decisions: &'a [LateDecision],
+    late_decisions: Vec<LateDecision>,
     /// Accepted late submissions and excluded answers; left out if there are none.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     amendments: &'a [Amendment],
@@ -115,10 +118,24 @@ impl<'a> ResultJson<'a> {
             brief: None,
             sealed: review.sealed,
             alarms: review.lanes.values().filter_map(AlarmJson::new).collect(),
-            late_decisions: &review.board.late,
+            late_decisions: review.board.late.iter().cloned().map(without_file_keys).collect(),
             amendments: &review.amendments,
         }
     }
+}
+
+/// Takes the attached files out of a check, whose stored form has the keys that decrypt them.
+fn without_file_keys(mut late: LateDecision) -> LateDecision {
+    if let SharedDecision::Set(Setting::Judgement { value: Some(value), .. }) = &mut late.decision {
+        if let JudgementValue::Check(check) = value {
+            check.evidence.retain(|it| it.file_ref().is_none());
+        } else if let JudgementValue::Carried(carried) = value
+            && let CarriedContent::Check(check) = &mut carried.content
+        {
+            check.evidence.retain(|it| it.file_ref().is_none());
+        }
+    }
+    late
 }
 
 impl<'a> FrameworkJson<'a> {
