@@ -158,6 +158,8 @@ const RULES: &[Rule] = &[
     },
     // In the window, only the bridge and its tasks use the node's async runtime.
     Rule { scope: &["app/window/src"], names: &["tokio"], allowed_in: &["app/window/src/bridge"] },
+    // The views decide which text may reach all members.
+    Rule { scope: &["app/window/src", "app/cli/src"], names: &["shareable"], allowed_in: &[] },
     // Widgets and the theme don't depend on the model.
     Rule {
         scope: &["app/window/src/widgets", "app/window/src/theme"],

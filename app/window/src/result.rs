@@ -20,7 +20,11 @@ pub mod xray;
 
 use egui::Ui;
 use muster_model::{
-    ids::ReviewId, rights::Permission, time::Date, workspace::ReviewState, xray::XrayFinding,
+    ids::ReviewId,
+    rights::Permission,
+    time::Date,
+    workspace::{ReviewState, visible::Reading},
+    xray::XrayFinding,
 };
 use muster_system::local_time;
 use muster_view::{
@@ -216,7 +220,7 @@ fn draw_actions(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevie
         cx.push_effect(Effect::Go(Screen::NewReview));
     }
     // A report has no result while other people's answers are hidden, so the next step is to end collecting.
-    if review.shareable().is_err() {
+    if workspace.reading(review) == Ok(Reading::Early) {
         if Button::primary(tr!("results-collect")).ignores_enter().ui(ui).clicked() {
             cx.push_effect(Effect::Go(Screen::Collect));
         }

@@ -25,7 +25,7 @@ use muster_model::{
     judgement::{JudgementKey, JudgementValue, result_mark},
     scoring::{ReviewOutcome, ScoringInputs},
     time::Date,
-    workspace::{Review, Workspace},
+    workspace::{Review, Workspace, visible::Seal},
 };
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -168,6 +168,18 @@ impl Brief {
     pub fn current(workspace: &Workspace, review: &Review, today: Date) -> Option<Self> {
         let plan = workspace.plans.get(&review.assessment).cloned().unwrap_or_default();
         Self::build(workspace, review, DatedPlan { plan, day: today })
+    }
+
+    /// Builds the brief as a source of text that all members will read, such as the steps of the plan.
+    ///
+    /// # Errors
+    ///
+    /// Fails while answers are secret or sealed, also for a user who reads them early.
+    pub fn for_members(workspace: &Workspace, review: &Review) -> Result<Option<Self>, Seal> {
+        if review.shareable()?.sealed {
+            return Err(Seal::UntilReveal);
+        }
+        Ok(Self::current(workspace, review, review.as_of))
     }
 
     fn build(workspace: &Workspace, review: &Review, plan: DatedPlan) -> Option<Self> {

@@ -51,10 +51,10 @@ struct NextStep {
 impl PlanAdvice {
     /// Computes the advice. A review that hides its answers gives none: all members read the plan, and a step tells its level.
     pub(super) fn new(workspace: &Workspace, review: &Review, framework: &Framework) -> Self {
-        let source = review.shareable().ok().filter(|it| !it.sealed);
-        let brief = source.and_then(|it| Brief::current(workspace, it, it.as_of));
+        let source = Brief::for_members(workspace, review);
+        let (is_sealed, brief) = (source.is_err(), source.unwrap_or_default());
         let no_steps = match &brief {
-            None if source.is_none() => tr!("plan-steps-hidden"),
+            None if is_sealed => tr!("plan-steps-hidden"),
             Some(it) if it.scores.rows.iter().any(|it| it.values[0].is_some()) => {
                 tr!("plan-steps-none")
             }

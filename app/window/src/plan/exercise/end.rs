@@ -103,15 +103,10 @@ fn draw_finished(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, context: ShownRe
     if std::mem::take(&mut cx.drafts.exercise.scrolls_to_confirmation) {
         ui.scroll_to_cursor_animation(Some(Align::Center), ScrollAnimation::none());
     }
-    let review = context.review;
-    let tier = review.shareable().ok().and_then(|it| it.result.as_ref()?.tier.as_ref());
-    let sentence = match tier {
+    let sentence = match labels::tier_for_members(context.framework, context.review) {
         _ if is_attaching_record(cx) => tr!("exercise-attaching").to_owned(),
-        Some(tier) if !review.sealed => {
-            let name = labels::tier_name(context.framework, &tier.id).unwrap_or(&tier.name);
-            tr!("exercise-finished-tier", tier = name)
-        }
-        Some(_) | None => tr!("exercise-finished-about").to_owned(),
+        Some(tier) => tr!("exercise-finished-tier", tier = tier),
+        None => tr!("exercise-finished-about").to_owned(),
     };
     feedback::done_card(ui, tr!("exercise-finished"), &sentence, |ui| {
         if Button::secondary(tr!("exercise-see-result")).ui(ui).clicked() {
