@@ -38,7 +38,6 @@ join-asks-itself = Muster versucht es weiter, solange diese Seite geöffnet ist.
 join-no-host = Diese Einladung funktioniert per Datei
 join-at-once = Der Beitritt gilt sofort.
 join-owner-first = Die Leitung muss zuerst zustimmen.
-join-compare-later = Die Person, die Sie eingeladen hat, sieht dieselben Wörter. Stimmen sie überein, ist die Verbindung sicher.
 join-compare-now =
     Die Leitung sieht dieselben Wörter. Lesen Sie sie einander vor: Stimmen sie überein, ist die Verbindung sicher.
 join-waits = Wartet auf die Zustimmung der Leitung

@@ -59,9 +59,7 @@ state-relay-learns =
     Wer das Relay betreibt, erfährt die Internetadresse dieses Geräts, wann es verbunden ist, mit welchen anderen Geräten
     es über das Relay austauscht (als Schlüssel, nicht als Namen) und wie viel. Lesen oder ändern lässt sich nichts: es
     ist zwischen den Geräten verschlüsselt.
-state-public-relays =
-    Die öffentlichen Relays betreibt number 0, der Hersteller der Netzwerkbibliothek, in Amerika, Europa und Asien, für
-    alle und ohne Gewähr. Um das nächstgelegene zu finden, kontaktiert Muster alle.
+state-public-relays = Die öffentlichen Relays in Amerika, Europa und Asien betreibt number 0, der Hersteller der Netzwerkbibliothek, für alle und ohne Gewähr. Muster kontaktiert alle, um das nächste zu finden.
 state-open-relay =
     Die Adresse beginnt mit http: Wer den Verkehr mitliest, sieht das Token, aber nicht die ausgetauschten Daten.
     Verwenden Sie außerhalb Ihres eigenen Netzes https.

@@ -38,7 +38,6 @@ join-asks-itself = Muster keeps trying while this page is open. If you close Mus
 join-no-host = This invitation works by file
 join-at-once = No approval is needed.
 join-owner-first = An owner must approve your request.
-join-compare-later = The person who invited you sees the same words. If they match, the connection is secure.
 join-compare-now =
     The approving owner sees the same words. Read them to each other: if they match, the connection is secure.
 join-waits = Waiting for an owner to admit you

@@ -59,9 +59,7 @@ state-relay-learns =
     The relay operator can see this device's IP address, when it is online, which devices it syncs with through the
     relay (as keys, not names), and how much data it sends. They can't read or alter anything: it is encrypted between
     the devices.
-state-public-relays =
-    The public relays in America, Europe and Asia are run by number 0, the maker of the network library. They are open
-    to everyone, without guarantees. Muster contacts all of them to find the nearest.
+state-public-relays = The public relays in America, Europe and Asia are run by number 0, the maker of the network library, for everyone and without guarantees. Muster contacts all of them to find the nearest.
 state-open-relay =
     The address begins with http: an eavesdropper can read the token, but not the synced data. Outside your own network,
     use https.

@@ -66,7 +66,9 @@ impl EditCase for AddPeople {
         let typed = self.guests.people.first().map_or("", |it| it.name.trim());
         let first = current_members(workspace).find(|it| is_same_name(&it.name, typed));
         let name = first.map_or(typed, |it| &it.name).to_owned();
-        let mut again = self.returning.iter().map(|it| tr!("collect-added-again", name = it));
+        let returned = current_members(workspace)
+            .filter(|member| self.returning.iter().any(|it| is_same_name(&member.name, it)));
+        let mut again = returned.map(|it| tr!("collect-added-again", name = &it.name));
         let headline = match self.guests.people.len() {
             1 => again.next().unwrap_or_else(|| tr!("collect-added-one", name = &name)),
             n => tr!("collect-added-several", n = n),

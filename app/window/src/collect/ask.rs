@@ -14,7 +14,11 @@ use egui::{Context, Ui};
 use muster_guests::{ask::RequestsWritten, intake::ReceivedFiles};
 use muster_model::ids::MemberId;
 use muster_sync::request_book::RequestBook;
-use muster_view::{file_kind::FileKind, text::i18n::tr, use_case::Outcome};
+use muster_view::{
+    file_kind::FileKind,
+    text::{advice::Advice, i18n::tr},
+    use_case::Outcome,
+};
 
 use super::Drafts;
 use crate::{
@@ -23,11 +27,7 @@ use crate::{
     route::Route,
     task::Task,
     theme,
-    widgets::{
-        Button,
-        dialog::{self, DialogResult},
-        feedback,
-    },
+    widgets::dialog,
 };
 use data::{AskRow, DroppedReplies, RequestMedium, WrittenRequests};
 
@@ -132,7 +132,10 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             Some(Err(sentence)) => AskStage::Failed(sentence),
         },
         AskStage::ChoosingReview(dropped) => replies::draw_review_choice(ui, cx, dropped),
-        AskStage::Failed(sentence) => draw_failure(ui, sentence),
+        AskStage::Failed(sentence) => {
+            cx.show_failure(Advice::new(sentence, ""));
+            AskStage::Closed
+        }
     };
 }
 
@@ -163,12 +166,4 @@ fn draw_list(ui: &mut Ui, add: impl FnOnce(&mut Ui)) {
         ui.spacing_mut().item_spacing.y = theme::XS;
         add(ui);
     });
-}
-
-fn draw_failure(ui: &mut Ui, sentence: String) -> AskStage {
-    let result = dialog::show(ui, tr!("ask-title"), DIALOG_WIDTH, |ui| {
-        dialog::scrolled(ui, |ui| feedback::error_card(ui, &sentence, "", None));
-        dialog::buttons(ui, |ui| Button::secondary(tr!("ask-close")).ui(ui).clicked().then_some(()))
-    });
-    if result == DialogResult::Open { AskStage::Failed(sentence) } else { AskStage::Closed }
 }

@@ -45,17 +45,22 @@ struct ColumnWidths {
     dimensions: f32,
     state: f32,
     has_two_lines: bool,
+    /// Indent of the second line.
+    indent: f32,
 }
 
 impl ColumnWidths {
     fn new(width: f32) -> Self {
         if width < NARROW_PAGE {
-            let rest = width - NAME_INDENT - ROUTE_WIDTH;
+            let rest = (width - ROUTE_WIDTH).max(100.0);
+            let indent = if rest < 300.0 { 0.0 } else { NAME_INDENT };
+            let rest = rest - indent;
             Self {
                 person: width - STEP_WIDTH,
                 dimensions: rest * 0.42,
                 state: rest * 0.58,
                 has_two_lines: true,
+                indent,
             }
         } else {
             let rest = width - ROUTE_WIDTH - STEP_WIDTH;
@@ -64,6 +69,7 @@ impl ColumnWidths {
                 dimensions: rest * 0.29,
                 state: rest * 0.36,
                 has_two_lines: false,
+                indent: 0.0,
             }
         }
     }
@@ -274,7 +280,7 @@ fn draw_row(
     });
     if widths.has_two_lines {
         draw_line(ui, |ui| {
-            ui.add_space(NAME_INDENT);
+            ui.add_space(widths.indent);
             draw_details(ui);
         });
     }

@@ -279,7 +279,8 @@ pub fn head(ui: &mut Ui, title: &str, sentence: &str) {
 pub fn buttons<R>(ui: &mut Ui, add: impl FnOnce(&mut Ui) -> R) -> R {
     ui.add_space(theme::M);
     ui.spacing_mut().interact_size.y = theme::FIELD;
-    ui.with_layout(Layout::right_to_left(Align::Center), add).inner
+    // Without the row around it, the layout would fill the height that the dialog had before.
+    ui.horizontal(|ui| ui.with_layout(Layout::right_to_left(Align::Center), add).inner).inner
 }
 
 /// Two buttons of a dialog. The one that cancels comes first, also with Tab. Once one is pressed, returns whether it was

@@ -196,7 +196,14 @@ pub(super) fn draw_written(
         }
         let way = cx.drafts.ask.way;
         draw_list(ui, |ui| {
-            for (index, file) in files.iter().enumerate() {
+            // A sheet that is attached to a draft has no row of its own.
+            let attached: Vec<&String> = files
+                .iter()
+                .filter_map(|it| Some(&it.draft.as_ref()?.sheet.as_ref()?.name))
+                .collect();
+            for (index, file) in
+                files.iter().enumerate().filter(|it| !attached.contains(&&it.1.name))
+            {
                 if draw_file(ui, file, way, opened.get(&index).copied()) {
                     pressed = Some(index);
                 }

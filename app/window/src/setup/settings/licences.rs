@@ -13,13 +13,13 @@ use crate::{
     },
 };
 
-/// Opens the dialog, or shows a message if the file is missing.
+/// Opens the dialog. Without the file it shows Muster's own licence, and says that the others are missing.
 pub(super) fn open_dialog(cx: &mut PageContext<'_, Drafts>) {
-    let text = installation::read_licences();
-    cx.drafts.settings.licences = text.map(|it| it.lines().map(str::to_owned).collect());
-    if cx.drafts.settings.licences.is_none() {
+    let text = installation::read_licences().unwrap_or_else(|| {
         cx.show_warning(tr!("settings-licences-none"), tr!("settings-licences-none-remedy"));
-    }
+        include_str!("../../../../../LICENSE-MIT").to_owned()
+    });
+    cx.drafts.settings.licences = Some(text.lines().map(str::to_owned).collect());
 }
 
 /// Draws the dialog if it is open. The text has thousands of lines, so only the visible ones are laid out.
