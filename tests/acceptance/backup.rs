@@ -134,7 +134,7 @@ fn a_restore_says_what_it_lacks_and_a_revocation_warns_of_it() {
     fs::rename(&late, &away).unwrap();
 
     let (laptop, restored) = restore(&ana, "new", &code, &backup);
-    assert!(restored.out.contains("Some changes are missing"), "{restored:?}");
+    assert!(restored.err.contains("Some changes are missing"), "{restored:?}");
     assert!(!restored.err.contains("revoke-device"), "{restored:?}");
     let refused = laptop.run(&["--offline", "members", "revoke-device", &lost]);
     assert!(refused.code == 3 && refused.err.contains("haven't arrived"), "{refused:?}");

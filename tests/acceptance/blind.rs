@@ -172,7 +172,8 @@ fn respondents_can_read_each_other_only_after_the_reveal() {
 #[test]
 fn output_does_not_depend_on_the_answers_of_others() {
     let team = Team::new(&["--blind"]);
-    for device in [&team.ana, &team.ben] {
+    // Cleo begins before the copies are made, because the history has the time of that.
+    for device in team.all() {
         device.ok(&["--offline", "answer", QUESTION, "3"]);
     }
     team.ana.ok(&["--offline", "target", "staffing", "4"]);

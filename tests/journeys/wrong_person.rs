@@ -19,7 +19,6 @@ fn collect_replies(mara: &mut User) {
     mara.give_names();
     mara.click("Mail");
     mara.click("Add");
-    mara.click("Not now");
     mara.click("Show more about Ida");
     mara.type_into("Address for requests to Ida", "m");
     mara.click("Save the address of Ida");
@@ -35,6 +34,7 @@ fn collect_replies(mara: &mut User) {
     mara.click("Close");
     drop_file(&mut mara.window, replies.path());
     mara.click("Record 230 answers");
+    mara.click("Not now");
 }
 
 #[test]

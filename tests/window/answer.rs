@@ -310,7 +310,8 @@ fn titles_of_questions_use_the_space_of_a_wide_window() {
 
 #[test]
 fn two_levels_are_visible_at_the_largest_text() {
-    let (mut window, _) = open(guests::with_guest(Secrecy::Blind).node_state());
+    let (mut window, _) =
+        open_sized(guests::with_guest(Secrecy::Blind).node_state(), egui::vec2(1280.0, 800.0));
     window.state_mut().state_mut().settings.text_percent = 200;
     open_workspace_on(&mut window, Screen::Answer);
     let footer = window.ctx.content_rect().bottom() - layout::FOOTER;

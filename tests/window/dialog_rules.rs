@@ -37,7 +37,7 @@ pub(crate) fn check(ui: &Ui, dialog: Option<FrontDialog>) {
     if let Some(lead) =
         texts.get(1).filter(|it| it.job.sections.iter().all(|it| it.format.color == colors.muted))
     {
-        let sentences = lead.text().split(". ").count();
+        let sentences = lead.text().replace("? ", ". ").split(". ").count();
         assert!(sentences <= 2, "the dialog of {source} begins with: {}", lead.text());
     }
 }

@@ -76,7 +76,7 @@ fn with_agreement(mut test_review: TestReview) -> TestReview {
 fn only_answers_far_apart_are_on_the_agenda() {
     let test_review = revealed().answer_all(3).priya_disagrees(1);
     let (mut window, _) = open_page(test_review.answer(PRIYA, "staffing.skills", level(4)));
-    assert!(shows(&window, "To decide: 1") && shows(&window, "1 to 3"));
+    assert!(shows(&window, "To decide: 1") && shows_text(&window, "1 to 3 · "));
     assert!(shows_text(&window, "Answers to 1 other question differ by one level"));
     press(&mut window, DETAILS);
     assert!(shows_text(&window, "n = 4, median 3 · From 1 to 3"));

@@ -116,9 +116,9 @@ fn open_invitation(
     press(&mut window, "I was invited");
     window.event(egui::Event::Paste(invitation.to_owned()));
     wait_for(&mut window, "Your team uses the shared folder “Security review”");
-    if !invitation.starts_with(&format!("Hello {name},")) {
-        type_into(&mut window, "Your name", name);
-    }
+    // It replaces the name in the greeting.
+    super::press_shortcut(&mut window, Modifiers::COMMAND, Key::A);
+    type_into(&mut window, "Your name", name);
     window
 }
 

@@ -150,7 +150,7 @@ fn using_a_framework_opens_the_page_new_review_with_it() {
     window.run();
     assert_eq!(window.state().state().screen, Screen::Frameworks);
     let framework = shipped_frameworks().remove(1);
-    press(&mut window, &format!("Use {}", title(&framework)));
+    press_anywhere(&mut window, &format!("Use {}", title(&framework)));
     assert_eq!(window.state().state().screen, Screen::NewReview);
     assert!(shows_text(&window, &format!("Security programme · {}", title(&framework))));
 }

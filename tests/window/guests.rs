@@ -293,7 +293,7 @@ fn a_reply_that_names_no_review_is_read_after_the_user_chooses_one() {
     open_workspace_on(&mut window, Screen::Collect);
     drop_file(&mut window, &reply);
     wait_for(&mut window, "Which review do they answer?");
-    window.get_by_role_and_label(Role::RadioButton, "2026 H2").click();
+    window.get_by_role_and_label(Role::Button, "2026 H2").click();
     window.run();
     give_to_jonas(&mut window, "Jonas Weber.txt");
     assert!(shows_text(&window, "· 2026 H2 ·"));
@@ -366,4 +366,21 @@ fn a_guest_is_missing_only_until_every_scored_question_is_answered() {
         press(&mut window, "End collecting");
         assert_eq!(shows(&window, "Not all answers are in from Jonas Weber"), left_out > 0);
     }
+}
+
+#[test]
+fn an_earlier_review_with_unknown_questions_leads_to_their_import() {
+    let folder = tempfile::tempdir().unwrap();
+    let table = folder.path().join("kitchen.csv");
+    fs::write(&table, "Id,Question,Level\nK-1,Is the oven clean?,2\nK-2,Is the milk cold?,3\nK-3,Are knives sharp?,1\n").unwrap();
+    let (mut window, _) = open(with_guest(Secrecy::Open).node_state());
+    open_workspace_on(&mut window, Screen::Result);
+    muster_window::files::ask_in_window(&window.ctx);
+    super::press_anywhere(&mut window, "Import an earlier review");
+    wait_for(&mut window, "File path");
+    type_into(&mut window, "File path", table.to_str().unwrap());
+    press_key(&mut window, Key::Enter);
+    wait_for(&mut window, "This file isn’t about the questions of any framework here");
+    press_key(&mut window, Key::Enter);
+    wait_for(&mut window, "Import a framework");
 }

@@ -145,6 +145,8 @@ fn show_report_options(window: &mut Harness<'_, App>) {
     go_to(window, Screen::Result);
     for button in ["Share", "More formats and options"] {
         wait_for(window, button);
+        egui_kittest::kittest::Queryable::get_by_label(window, button).scroll_to_me();
+        window.run();
         press(window, button);
     }
 }

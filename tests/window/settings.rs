@@ -186,3 +186,12 @@ fn an_unfinished_step_is_shown_even_outside_its_workspace() {
     go_to(&mut window, Screen::Settings);
     assert!(window.query_all_by_label_contains("Destroyed content is still on").count() > 0);
 }
+
+#[test]
+fn a_build_from_the_source_shows_its_own_licence_and_says_what_is_missing() {
+    let (mut window, _) = open_sized(NodeState::default(), DEFAULT_SIZE);
+    go_to(&mut window, Screen::Settings);
+    press_anywhere(&mut window, "Show licences");
+    assert!(super::shows_text(&window, "Permission is hereby granted"));
+    assert!(shows(&window, "This copy of Muster comes without the list of licences"));
+}

@@ -44,7 +44,7 @@ impl Window {
     }
 
     pub(super) fn workspace(&self) -> &Workspace {
-        &self.0.state().node_state().workspaces.values().next().unwrap().workspace
+        self.0.state().node_state().workspaces.values().next().unwrap().workspace.unredacted()
     }
 
     /// Closes the window as a user does, and returns what it showed last.
@@ -96,8 +96,11 @@ impl Window {
         drop_file(&mut self.0, path);
     }
 
-    /// Waits until the window shows each of `texts`.
+    /// Waits until the window shows each of `texts`, with the details of its warnings unfolded.
     pub(super) fn expect_texts(&mut self, texts: &[String]) {
+        if self.find(BUTTONS, "Show the details").is_some() {
+            self.press("Show the details");
+        }
         for text in texts {
             self.wait_for(text, |it| it.0.query_all_by_label_contains(text).next().is_some());
         }
