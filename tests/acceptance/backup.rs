@@ -143,7 +143,7 @@ fn a_restore_says_what_it_lacks_and_a_revocation_warns_of_it() {
 
     ana.new_recovery_code();
     let (_, outdated) = restore(&ana, "third", &code, &backup);
-    assert!(outdated.out.contains("has probably been replaced"), "{outdated:?}");
+    assert!(outdated.err.contains("has probably been replaced"), "{outdated:?}");
     assert!(!outdated.out.contains("keeps working"), "{outdated:?}");
 }
 

@@ -357,3 +357,16 @@ fn a_former_facilitator_is_no_longer_shown_the_answers_of_others() {
     ben.sync_with(ana);
     check_text_is_hidden(ben, CLEOS_NOTE);
 }
+
+#[test]
+fn a_shared_comment_and_a_signature_ask_first_while_answers_are_secret() {
+    let team = Team::new(&["--blind"]);
+    let comment = team.ben.run(&["--offline", "comment", QUESTION, BENS_NOTE]);
+    assert!(comment.code == 3 && comment.err.contains("All members can read"), "{comment:?}");
+    for device in team.all() {
+        device.ok(&["--offline", "answer", QUESTION, "3"]);
+    }
+    team.ben.sync_with(&team.ana);
+    let finish = team.ana.run(&["--offline", "review", "finish"]);
+    assert!(finish.code == 3 && finish.err.contains("haven't ended collecting"), "{finish:?}");
+}

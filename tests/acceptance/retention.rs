@@ -126,3 +126,16 @@ fn check_failed_exports(team: &Team, result: &serde_json::Value) {
     assert_eq!(team.ana.json(&["result"]), *result);
     fs::rename(&aside, &file).unwrap();
 }
+
+#[test]
+fn a_destruction_is_incomplete_while_a_folder_is_missing() {
+    let (temp_dir, ana) = crate::devices::start_review(crate::devices::FRAMEWORK);
+    let stick = temp_dir.path().join("stick");
+    fs::create_dir(&stick).unwrap();
+    ana.ok(&["folder", "add", "--backup", stick.to_str().unwrap()]);
+    ana.ok(&["answer", "S1", "2"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    fs::rename(&stick, stick.with_file_name("away")).unwrap();
+    let output = ana.run(&["assessment", "destroy", "--without-export", "--yes"]);
+    assert!(output.code == 4 && output.err.contains("The content is still in"), "{output:?}");
+}

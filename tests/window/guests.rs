@@ -381,6 +381,6 @@ fn an_earlier_review_with_unknown_questions_leads_to_their_import() {
     type_into(&mut window, "File path", table.to_str().unwrap());
     press_key(&mut window, Key::Enter);
     wait_for(&mut window, "This file isn’t about the questions of any framework here");
-    press_key(&mut window, Key::Enter);
-    wait_for(&mut window, "Import a framework");
+    press(&mut window, "Import its questions");
+    super::wait_until(&mut window, |it| it.state().state().screen == Screen::Frameworks);
 }

@@ -174,6 +174,9 @@ pub(super) struct CommentCommand {
     question: String,
     /// Text of the comment; without it the comments are shown
     text: Option<String>,
+    /// Share it even though the answers are still secret
+    #[arg(long)]
+    yes: bool,
 }
 
 impl CommentCommand {
@@ -187,8 +190,10 @@ impl CommentCommand {
         let Some(text) = self.text else { return show_comments(&context, question, out) };
         let comment =
             CommentOnQuestion { review: context.review.id, question: question.id.clone(), text };
-        let saved =
-            session.commit(context.workspace(), &comment, UserConsent::Missing).await?.envelopes;
+        let saved = session
+            .commit(context.workspace(), &comment, UserConsent::from(self.yes))
+            .await?
+            .envelopes;
         out.line(format!("{}: comment saved here", labels::short_name(question)))?;
         out.json(json::CommentSaved {
             question: &question.id,

@@ -91,7 +91,10 @@ pub(super) fn for_caution(caution: &Caution) -> Option<&'static str> {
     Some(match caution {
         Caution::Clock(_) => "`muster doctor` compares the clock with the records.",
         // Assessments and reviews.
-        Caution::StaysSecret => "`muster review end-collecting` does that.",
+        Caution::CommentIsShared => "`muster answer QUESTION --note TEXT` writes that.",
+        Caution::StaysSecret | Caution::SkipsDiscussion => {
+            "`muster review end-collecting` does that."
+        }
         Caution::UndecidedAnswers(_) | Caution::ConflictingAgreements(..) => {
             "`muster conflicts` shows both."
         }

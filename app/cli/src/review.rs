@@ -369,7 +369,7 @@ fn print_status(
     if let Some(note) = context.sealed_note() {
         out.line(note)?;
     }
-    let coverage = context.synced.workspace.coverage(review.id);
+    let coverage = review.result.as_ref().map(|it| it.coverage);
     if let Some(coverage) = coverage {
         out.line(format!(
             "{} of {} questions have an answer that can be read here",

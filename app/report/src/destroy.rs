@@ -75,7 +75,7 @@ impl UseCase for Destroy {
         self.export.is_none().then_some(0)
     }
 
-    /// The outcome has warnings only if content is left on this device.
+    /// The outcome has warnings only if content is left on this device or in one of its folders.
     fn outcome(
         &self,
         context: CaseContext<'_>,
@@ -90,12 +90,16 @@ impl UseCase for Destroy {
             it.workspace == before.id
                 && [StepKind::WipeLog, StepKind::DeleteDestroyedFiles].contains(&it.kind)
         });
-        let warnings: Vec<String> = left.map(unfinished::step_notice).collect();
+        let mut warnings: Vec<String> = left.map(unfinished::step_notice).collect();
         let headline = if warnings.is_empty() {
             tr!("destroyed-done", title = &title)
         } else {
             tr!("destroyed-partly", title = &title)
         };
+        let unreachable = context.synced()?.sync.folders.iter().filter(|it| it.problem.is_some());
+        warnings.extend(
+            unreachable.map(|it| tr!("destroyed-in-folder", path = it.path.display().to_string())),
+        );
         let exported = self
             .export
             .iter()

@@ -10,14 +10,12 @@ caution-destroys = { $n ->
     [one] „{ $title }“ mit { $n } Durchgang würde auf jedem Gerät vernichtet
    *[other] „{ $title }“ mit { $n } Durchgängen würde auf jedem Gerät vernichtet
 }
-caution-destroys-means =
-    Antworten, vereinbarte Antworten, Kommentare, Ziele, Maßnahmen und Nachweise werden auf jedem Gerät gelöscht, das
-    davon erfährt. Das lässt sich nicht rückgängig machen. Sicherungen und andere Kopien bleiben bestehen.
+caution-destroys-means = Antworten, Entscheidungen, Ziele, Maßnahmen und Nachweise werden auf jedem Gerät gelöscht, das davon erfährt, auch in dessen Sicherung und gemeinsamen Ordnern. Das lässt sich nicht rückgängig machen. Exportierte Dateien bleiben.
 caution-unsubmitted = Nicht gesendet oder nicht angekommen: { $names }
 caution-unsubmitted-count =
     Was bisher beantwortet ist, zählt, soweit es hier angekommen ist. Spätere Änderungen bleiben erhalten, zählen aber nicht.
 caution-unsubmitted-sealed = Diese Antworten zählen nur, wenn sie vorher gesendet werden: Sonst kann sie niemand lesen.
-caution-unsubmitted-closing = Was bis jetzt nicht gesendet ist, zählt nicht.
+caution-unsubmitted-closing = Antworten, die hier nicht angekommen sind oder sich hier nicht öffnen lassen, zählen nicht.
 caution-undecided = Zwei Antworten auf dieselbe Frage: { $names }
 caution-undecided-means =
     Sie stammen von zwei Geräten. Noch lässt sich eine auswählen; sonst bleibt es bei der Antwort, die jetzt zählt.
@@ -26,6 +24,9 @@ caution-lost-means = Noch lässt sich auf einem anderen Gerät erneut antworten.
 caution-absent = Antworten, die nur ein anderes Gerät öffnen kann: { $names }
 caution-absent-means = Gleichen Sie zuerst das andere Gerät ab. Sonst fehlen die Antworten im Ergebnis, bis es abgleicht.
 caution-secret = Sie haben das Sammeln nicht beendet
+caution-comment-means = Nur ein Kommentar zur eigenen Antwort ist so vertraulich wie die Antwort.
+caution-comment = Alle Mitglieder können das sofort lesen, mit Ihrem Namen
+caution-unchecked = Erst danach sucht Muster nach Lücken und Widersprüchen. Beenden Sie zuerst das Sammeln.
 caution-secret-means =
     Die Antworten bleiben versiegelt, bis sie allen gezeigt werden. Beenden Sie zuerst das Sammeln, damit alle dasselbe Ergebnis sehen.
 caution-late-means = Nach dem Abschließen lassen sie sich nicht mehr annehmen.

@@ -32,6 +32,7 @@ destroyed-writing = Wird geschrieben: { $file }
 destroyed-written = Geschrieben in { $folder }
 destroyed-done = Der Inhalt von „{ $title }“ ist auf diesem Gerät vernichtet
 destroyed-partly = Der Inhalt von „{ $title }“ ist noch nicht vollständig vernichtet
+destroyed-in-folder = Die Inhalte liegen noch in { $path }, bis Muster diesen Ordner wieder nutzen kann
 destroyed-others = Jedes Gerät vernichtet seine Kopie, sobald es den Auftrag erhält
 destroyed-reached = Der Auftrag zur Vernichtung hat { $reached } von { $n } { $n ->
     [one] anderen Gerät

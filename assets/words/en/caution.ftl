@@ -10,13 +10,11 @@ caution-destroys = { $n ->
     [one] “{ $title }” with { $n } review would be destroyed on every device
    *[other] “{ $title }” with { $n } reviews would be destroyed on every device
 }
-caution-destroys-means =
-    Answers, agreed answers, comments, targets, actions and evidence are wiped from every device that receives the
-    order. This can't be undone. Backups and other copies are not affected.
+caution-destroys-means = Answers, decisions, targets, actions and evidence are wiped from every device that receives the order, and from its backup and shared folders. This can't be undone. Exported files stay.
 caution-unsubmitted = Not sent or not delivered: { $names }
 caution-unsubmitted-count = Their answers count if they have reached this device. Later changes are kept but not counted.
 caution-unsubmitted-sealed = Their answers don’t count unless they send them first: nobody else can read them.
-caution-unsubmitted-closing = Answers they have not sent yet won't count.
+caution-unsubmitted-closing = Answers that haven't reached this device, or can't be opened here, won't count.
 caution-undecided = Two answers to the same question: { $names }
 caution-undecided-means =
     The answers were given on two devices, and one of them can still be chosen. Otherwise, the answer that counts now is
@@ -26,6 +24,9 @@ caution-lost-means = They can still answer again on another device. Otherwise, t
 caution-absent = Answers that only another device can open: { $names }
 caution-absent-means = Sync that device first. Otherwise, the result lacks these answers until it syncs.
 caution-secret = You haven't ended collecting
+caution-comment-means = Only a comment on your own answer is as secret as the answer.
+caution-comment = All members can read this at once, with your name
+caution-unchecked = Muster looks for gaps and disagreements only after that. End collecting first.
 caution-secret-means = The answers stay sealed until they are shown to all. End collecting first, so that all members see the same result.
 caution-late-means = They can't be accepted once the review is finished.
 caution-two-agreed = Agreed answers with two values: { $questions }

@@ -30,6 +30,7 @@ destroyed-writing = Exporting: { $file }
 destroyed-written = Exported to { $folder }
 destroyed-done = The content of “{ $title }” is destroyed on this device
 destroyed-partly = The content of “{ $title }” is not completely destroyed yet
+destroyed-in-folder = The content is still in { $path }, until Muster can use that folder again
 destroyed-others = Each device destroys its copy as soon as it receives the order
 destroyed-reached = The order to destroy has reached { $reached } of { $n } { $n ->
     [one] other device

@@ -1,6 +1,6 @@
 //! Recording and withdrawing agreed answers, and commenting on questions.
 
-use super::{EditPlan, Intent, IntentContext, check_answer};
+use super::{Caution, EditPlan, Intent, IntentContext, check_answer};
 use crate::{
     answer::{Answer, AnswerValue},
     answer_patch::trimmed,
@@ -191,7 +191,10 @@ impl Intent for CommentOnQuestion {
         context.workspace.may(Permission::Comment(review))?;
         let text = self.text.trim().to_owned();
         plan::check_comment(&text)?;
-        Ok(EditPlan::new(context, vec![Edit::Comment { review, question, text }]))
+        let expects_secrecy =
+            context.workspace.review(review)?.is_secret() && !context.workspace.is_alone();
+        Ok(EditPlan::new(context, vec![Edit::Comment { review, question, text }])
+            .with_cautions(expects_secrecy.then_some(Caution::CommentIsShared)))
     }
 }
 

@@ -38,6 +38,10 @@ pub enum Caution {
     UnavailableAnswers(Vec<MemberId>),
     /// The review is closed without a reveal.
     StaysSecret,
+    /// The review is signed while its answers are secret, so they were neither compared nor checked.
+    SkipsDiscussion,
+    /// All members can read the comment, although the answers are still secret.
+    CommentIsShared,
     /// The late submissions of these members can't be accepted after the closing.
     LateSubmissions(Vec<MemberId>),
     /// These questions have two agreed answers. The one that counts now stays.

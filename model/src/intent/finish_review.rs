@@ -85,6 +85,7 @@ impl Intent for FinishReview {
         findings
             .retain(|it| !matches!(it.check, XrayCheck::NotSubmitted | XrayCheck::LateSubmission));
         Ok(EditPlan::new(context, edits)
+            .with_cautions(review.hides_answers().then_some(Caution::SkipsDiscussion))
             .with_cautions(about(others, Caution::UnsubmittedAtClosing))
             .with_cautions(unsettled_at_closing(workspace, review))
             .with_cautions(doubt_about_result(review))

@@ -16,7 +16,7 @@ use crate::{
     evidence::{Evidence, FileRef},
     ids::{EditId, FileId, MemberId, NodeId, ReviewId, StreamId},
     rights::Visibility,
-    scoring::{self, Coverage},
+    scoring,
 };
 
 /// Reason why other people's answers are missing from a review.
@@ -103,11 +103,6 @@ impl Visible {
     #[must_use]
     pub fn reworded(&self, shown: Workspace) -> Self {
         Self { shown: Arc::new(shown), unredacted: Arc::clone(&self.unredacted) }
-    }
-
-    /// Counts the questions that have an answer, including withheld ones. A count gives away no answer.
-    pub fn coverage(&self, review: ReviewId) -> Option<Coverage> {
-        Some(self.unredacted.reviews.get(&review)?.result.as_ref()?.coverage)
     }
 
     /// Returns the review from which a wanted file is withheld, to tell the user why it can't be opened.

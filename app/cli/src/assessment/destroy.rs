@@ -66,6 +66,10 @@ impl DestroyCommand {
         };
         let outcome = session.run(&case, UserConsent::from(self.yes)).await?;
         if !outcome.warnings.is_empty() {
+            // The session prints its own unfinished steps when it ends.
+            if synced.sync.folders.iter().any(|it| it.problem.is_some()) {
+                out.describe(&outcome)?;
+            }
             return Err(Failure::Unfinished);
         }
         out.describe(&outcome)?;

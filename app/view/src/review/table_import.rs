@@ -209,7 +209,8 @@ impl TableImport {
         if !self.is_sheet_chosen && self.tables.iter().any(|it| it.is_rival_of(&self.table)) {
             add(DoubtKind::Guess, &tr!("tables-doubt-sheet", name = self.table.sheets.join(", ")));
         }
-        if reading.has_rival_column && !self.is_level_column_chosen && !self.is_remembered {
+        // A remembered column is in doubt too: the next import of such a table often wants the other one.
+        if reading.has_rival_column && !self.is_level_column_chosen {
             let name = self.column_name(self.mapping.columns.get(&ColumnPurpose::Level).copied());
             add(DoubtKind::Guess, &tr!("tables-doubt-column", name = name));
         }

@@ -51,6 +51,10 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
             tr!("caution-absent", names = list_members(workspace, it)),
             tr!("caution-absent-means"),
         ),
+        Caution::SkipsDiscussion => Advice::new(tr!("caution-secret"), tr!("caution-unchecked")),
+        Caution::CommentIsShared => {
+            Advice::new(tr!("caution-comment"), tr!("caution-comment-means"))
+        }
         Caution::StaysSecret => Advice::new(tr!("caution-secret"), tr!("caution-secret-means")),
         Caution::LateSubmissions(it) => Advice::new(
             format!("{}: {}", tr!("results-xray-late-submission"), list_members(workspace, it)),

@@ -99,7 +99,7 @@ fn describe_remainder(review: &Review, facilitator: &str) -> String {
     } else if review.secrecy == Secrecy::Strict {
         tr!("delivery-delivered-strict").to_owned()
     } else {
-        tr!("delivery-delivered-means").to_owned()
+        tr!("delivery-delivered-means", title = &review.title)
     }
 }
 

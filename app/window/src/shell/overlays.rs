@@ -77,9 +77,10 @@ fn draw_help(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let screen = cx.state.screen;
     let help = help::page_help(screen);
     let result = dialog::show(ui, tr!("shell-keys-dialog"), 720.0, |ui| {
-        dialog::head(ui, &tr!("shell-keys-title", page = screen.title()), help.about);
+        dialog::head(ui, &tr!("shell-keys-title", page = screen.title()), "");
         let page_keys_title = tr!("shell-keys-on", page = screen.title());
         dialog::scrolled(ui, |ui| {
+            text::body(ui, help.about);
             guide::draw_list(ui, &mut cx.drafts.guide);
             let half = ui.available_width() / 2.0;
             table::cells(ui, &[half, half], |ui, column| match column {
