@@ -15,7 +15,7 @@ use muster_sync::{
     replica::{JoinAnswer, Replica},
     store::{EnvelopeStore as _, SqliteStore},
     ticket::Ticket,
-    wire::{ReplicaState, SyncMessage},
+    wire::{DisconnectReason, ReplicaState, SyncMessage},
 };
 use tokio::time::timeout;
 
@@ -109,8 +109,12 @@ impl Mallory {
             if session.is_idle() {
                 break;
             }
-            let frame = timeout(TIMEOUT, link.recv()).await.unwrap().unwrap();
-            inputs.push_back(SessionInput::Message(SyncMessage::decode(&frame.unwrap()).unwrap()));
+            let Some(frame) = timeout(TIMEOUT, link.recv()).await.unwrap().unwrap() else {
+                // The device may have dialled Mallory at the same moment, and kept its own connection.
+                assert_eq!(link.split().1.wait_for_close().await, DisconnectReason::Replaced);
+                return Box::pin(self.sync(with)).await;
+            };
+            inputs.push_back(SessionInput::Message(SyncMessage::decode(&frame).unwrap()));
         }
     }
 
@@ -144,6 +148,9 @@ impl Mallory {
             match timeout(MAX_SILENCE, receiver.recv()).await {
                 Err(_silent) => return None,
                 Ok(Ok(Some(_))) => {}
+                Ok(Ok(None)) if receiver.wait_for_close().await == DisconnectReason::Replaced => {
+                    return Box::pin(self.send_frames(to, frames)).await;
+                }
                 Ok(Ok(None)) => return Some("it hung up".to_owned()),
                 Ok(Err(err)) => return Some(err.to_string()),
             }
