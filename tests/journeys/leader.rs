@@ -107,6 +107,10 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     clicks += earlier + mara.take_clicks();
     assert!(clicks <= 45, "{clicks} clicks");
 
+    mara.click("Result");
+    mara.sees("The result appears here with the first answers.");
+    mara.click("Collect");
+    mara.take_clicks();
     let (mut mara, earlier) = collect(&team, mara, 3);
     mara.sees("has risen from 2.0 to 3.0");
     assert!(earlier + mara.take_clicks() < clicks, "the second review takes less");

@@ -375,6 +375,7 @@ fn an_earlier_review_with_unknown_questions_leads_to_their_import() {
     fs::write(&table, "Id,Question,Level\nK-1,Is the oven clean?,2\nK-2,Is the milk cold?,3\nK-3,Are knives sharp?,1\n").unwrap();
     let (mut window, _) = open(with_guest(Secrecy::Open).node_state());
     open_workspace_on(&mut window, Screen::Result);
+    window.state_mut().state_mut().data_dir = Some(folder.path().to_owned());
     muster_window::files::ask_in_window(&window.ctx);
     super::press_anywhere(&mut window, "Import an earlier review");
     wait_for(&mut window, "File path");

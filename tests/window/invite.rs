@@ -311,10 +311,11 @@ fn an_invited_person_can_be_asked_by_mail_instead() {
     press(&mut window, "Mail");
     let requested = fake_node.requested();
     assert!(
-        requested[0].contains(r#"Add { name: "Tom""#) && requested[0].contains("RevokeInvite("),
+        requested[0].contains(r#"Add { name: "Tom""#)
+            && requested.last().unwrap().contains("RevokeInvite("),
         "{requested:?}"
     );
-    assert_eq!(requested.len(), 1, "both are one transaction");
+    assert_eq!(fake_node.state_mut().plans.len(), 1, "both are one transaction");
 }
 
 #[test]

@@ -90,10 +90,10 @@ caution-own-answers-stay = Ihre Antworten bleiben erhalten und zählen, soweit a
 caution-answers-stay = Die Antworten von { $name } bleiben und zählen
 caution-answers-stay-means = Was { $name } schrieb, zählt nur, wenn Leitung oder Moderation es schon erhalten haben.
 caution-excluded = Die Antworten von { $name } zählen dann in { $reviews } nicht mehr
-caution-excluded-means = Berichte weisen darauf hin.
+caution-excluded-means = Der vollständige Bericht weist darauf hin.
 caution-key-holder = Nur Geräte von { $name } können die Antworten dieser Person in „{ $review }“ öffnen
 caution-key-holder-means = Beenden Sie zuerst das Sammeln und gleichen Sie mit diesen Geräten ab, sonst zählen diese Antworten nie.
-caution-revocation = „{ $device }“ von { $name } verliert den Zugang endgültig
+caution-revocation = „{ $device }“ von { $name } erhält nichts Neues mehr, behält aber, was es schon hat
 caution-revocation-means =
     Vorhandene Daten bleiben auf dem Gerät lesbar, künftige Änderungen nicht. Seine Änderungen, die Sie hier schon sehen,
     zählen weiter. Derselbe Computer kann als neues Gerät wieder beitreten.

@@ -69,9 +69,7 @@ invite-secret = Senden Sie die Einladung nur an die jeweilige Person. Lassen Sie
 invite-secret-folder = Senden Sie die Einladung nur an die jeweilige Person und teilen Sie den Ordner „{ $name }“ mit ihr. Muster muss nicht geöffnet bleiben.
 invite-secret-file = Senden Sie die Einladung nur an die jeweilige Person. Sie erhalten eine Beitrittsanfrage zurück; legen Sie diese Datei hier ab.
 
-invite-can-my-device =
-    Wer diese Einladung hat, kann bis { $day } als weiteres Gerät von { $name } beitreten und im Namen von { $name }
-    handeln. Öffnen Sie sie nur auf einem eigenen Gerät.
+invite-can-my-device = Wer diese Einladung hat, kann bis { $day } als weiteres Gerät von { $name } beitreten und im Namen von { $name } handeln. Nur { $name } sollte sie öffnen.
 invite-times =
     { $n ->
         [one] einmal

@@ -89,10 +89,10 @@ caution-own-answers-stay = Your answers stay and count if other members have rec
 caution-answers-stay = Answers from { $name } stay and count
 caution-answers-stay-means = Changes by { $name } count only if an owner or facilitator has received them.
 caution-excluded = The answers of { $name } will no longer count in { $reviews }
-caution-excluded-means = Reports will say so.
+caution-excluded-means = The full report will say so.
 caution-key-holder = Only devices of { $name } can open their answers in “{ $review }”
 caution-key-holder-means = End collecting and sync with them first, or these answers will never count.
-caution-revocation = “{ $device }” of { $name } loses access for good
+caution-revocation = “{ $device }” of { $name } gets nothing new, but keeps what it already has
 caution-revocation-means =
     Data already on the device stays readable there. It can’t read future changes. What it wrote and you can already see
     here stays and counts. The same computer can join again as a new device.

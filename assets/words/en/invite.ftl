@@ -68,9 +68,7 @@ invite-secret = Send it only to its recipient. Leave Muster running until they h
 invite-secret-folder = Send it only to its recipient, and share the folder “{ $name }” with them. You can close Muster meanwhile.
 invite-secret-file = Send it only to its recipient. They reply with a request file, which you drop on this window.
 
-invite-can-my-device =
-    Anyone with this invitation can add a device for { $name } and act as { $name } until { $day }. Only open it on your own
-    device.
+invite-can-my-device = Anyone with this invitation can add a device for { $name } and act as { $name } until { $day }. Only { $name } should open it.
 invite-times =
     { $n ->
         [one] once

@@ -37,6 +37,7 @@ pub fn describe_presence(
     match (online, peers(sync, member).filter_map(|it| it.last_seen).max()) {
         _ if workspace.me == Some(member.id) => tr!("people-here").to_owned(),
         _ if member.guest => recording::describe_recorders(workspace, member),
+        _ if member.own_devices().next().is_none() => tr!("people-without-device").to_owned(),
         (Some(peer), _) => describe_online(peer.transport),
         (None, Some(at)) => tr!("people-seen", ago = format_time(at)),
         (None, None) => tr!("people-never").to_owned(),

@@ -154,7 +154,11 @@ impl App {
             return;
         }
         match command {
-            WindowCommand::Go(screen) => self.state.go(screen),
+            WindowCommand::Go(screen) => {
+                // The preview of replies takes the place of Collect.
+                self.drafts.intake.replies.leave();
+                self.state.go(screen);
+            }
             WindowCommand::Palette => {
                 self.palette_input = PaletteInput::default();
                 self.toggle(Overlay::Palette);

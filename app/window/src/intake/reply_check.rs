@@ -14,7 +14,7 @@ use muster_guests::intake::{
 };
 use muster_model::{
     time::Timestamp,
-    workspace::{GuestHistory, Workspace},
+    workspace::{GuestHistory, ReviewState, Workspace},
 };
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
@@ -218,30 +218,40 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
 /// Lists the kept replies on Collect, each with a button that opens its preview.
 pub(crate) fn draw_waiting(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(workspace) = cx.workspace() else { return };
+    // The reply of a removed person stays, in case they are added again. One to a finished review is listed only there.
+    let shown = cx.review().map(|it| it.id);
+    let is_listed = |kept: &&mut KeptReply| {
+        let sender = kept.response.respondent.and_then(|it| workspace.members.get(&it));
+        let review = workspace.reviews.get(&kept.response.review);
+        sender.is_none_or(|it| it.removed.is_none())
+            && review.is_some_and(|it| it.state != ReviewState::Closed || Some(it.id) == shown)
+    };
+    let listed: Vec<_> = cx.drafts.replies.replies.iter_mut().filter(is_listed).collect();
+    if listed.is_empty() {
+        return;
+    }
     let mut is_opened = false;
-    for kept in &mut cx.drafts.replies.replies {
-        if !workspace.reviews.contains_key(&kept.response.review) {
-            continue;
-        }
-        let answers = &kept.response.answers;
-        let open = answers.iter().filter(|it| it.doubt.is_some() && it.choice.is_none()).count();
-        let state = if open > 0 && open == answers.len() {
-            tr!("reply-open-lines", n = open)
-        } else {
-            tr!("reply-waiting").to_owned()
-        };
-        let title = title(workspace, &kept.response);
-        layout::callout(ui, theme::colors(ui).warn, icon::MAIL, |ui| {
-            ui.spacing_mut().interact_size.y = 20.0;
+    layout::callout(ui, theme::colors(ui).warn, icon::MAIL, |ui| {
+        ui.spacing_mut().interact_size.y = 20.0;
+        for kept in listed {
+            let answers = &kept.response.answers;
+            let open =
+                answers.iter().filter(|it| it.doubt.is_some() && it.choice.is_none()).count();
+            let state = if open > 0 && open == answers.len() {
+                tr!("reply-open-lines", n = open)
+            } else {
+                tr!("reply-waiting").to_owned()
+            };
+            let title = title(workspace, &kept.response);
             ui.horizontal_wrapped(|ui| {
                 text::body(ui, &format!("{title}: {state}"));
                 let name = tr!("reply-check-of", title = &title);
                 kept.is_shown = Button::link(tr!("reply-check")).name(&name).ui(ui).clicked();
                 is_opened |= kept.is_shown;
             });
-        });
-        ui.add_space(theme::S);
-    }
+        }
+    });
+    ui.add_space(theme::S);
     if is_opened {
         request_history(cx);
         ui.ctx().request_repaint();

@@ -202,11 +202,14 @@ fn modal<R>(
     let id = Id::unique(("dialog", name));
     // The first pass only measures the content and draws nothing. So the dialog gets the right size, and the click that
     // opened it is over before its first field gets the focus.
-    let area = Modal::default_area(id).sizing_pass(is_opening(ui, id));
+    let is_opening = is_opening(ui, id);
+    let area = Modal::default_area(id).sizing_pass(is_opening);
     // A dialog moves up only as far as a message would cover it.
-    let last: Heights = ui.data(|it| it.get_temp(id)).unwrap_or_default();
+    let mut last: Heights = ui.data(|it| it.get_temp(id)).unwrap_or_default();
+    last.messages = toast::height(ui).max(if is_opening { 0.0 } else { last.messages });
+    ui.data_mut(|it| it.insert_temp(id, last));
     let margin = ((ui.ctx().content_rect().height() - last.whole) / 2.0).max(0.0);
-    let lift = (toast::height(ui) + theme::S - margin).clamp(0.0, margin);
+    let lift = (last.messages + theme::S - margin).clamp(0.0, margin);
     let area = area.anchor(Align2::CENTER_CENTER, [0.0, -lift]);
     let shown =
         Modal::new(id).area(area).backdrop_color(colors.veil).frame(frame).show(ui.ctx(), |ui| {
@@ -314,6 +317,8 @@ struct Heights {
     whole: f32,
     /// The [`flexible`] part.
     flexible: f32,
+    /// The tallest bar of messages since it opened. So its buttons don't move when a message expires.
+    messages: f32,
 }
 
 /// The one part of a dialog that gives way in a window of little height. `content` gets the height that the other
@@ -321,7 +326,10 @@ struct Heights {
 pub fn flexible<R>(ui: &mut Ui, content: impl FnOnce(&mut Ui, f32) -> R) -> R {
     let id = ui.layer_id().id;
     let last: Heights = ui.data(|it| it.get_temp(id)).unwrap_or_default();
-    let room = room_above_messages(ui) - 2.0 * theme::L - (last.whole - last.flexible);
+    let room = ui.ctx().content_rect().height()
+        - last.messages
+        - 2.0 * theme::L
+        - (last.whole - last.flexible);
     let shown = ui.scope(|ui| content(ui, room.round().clamp(60.0, 640.0)));
     ui.data_mut(|it| {
         it.get_temp_mut_or_default::<Heights>(id).flexible = shown.response.rect.height();
@@ -335,10 +343,6 @@ pub fn scrolled<R>(ui: &mut Ui, content: impl FnOnce(&mut Ui) -> R) -> R {
         let area = ScrollArea::vertical().max_height(height).min_scrolled_height(height);
         area.auto_shrink([false, true]).show(ui, content).inner
     })
-}
-
-fn room_above_messages(ui: &Ui) -> f32 {
-    ui.ctx().content_rect().height() - toast::height(ui)
 }
 
 /// Draws a dialog that only says what the user is waiting for.

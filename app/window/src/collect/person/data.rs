@@ -79,7 +79,8 @@ impl PersonDetails {
         }
         Self {
             summary: format!("{} · {presence}", labels::role(member.role)),
-            received: is_peer.then(|| describe_received(workspace, sync, member)),
+            received: (is_peer && member.own_devices().next().is_some())
+                .then(|| describe_received(workspace, sync, member)),
             team_conflict: describe_team_conflict(workspace, member),
             devices: member.own_devices().map(|it| device_row(workspace, sync, it, now)).collect(),
             invitations,
@@ -136,6 +137,16 @@ fn device_row(
         }
         Some(_) | None => tr!("people-never").to_owned(),
     };
+    let has_everything = peer.is_some_and(|it| {
+        it.has_everything
+            && (workspace.me == Some(it.member)
+                || !delivery::has_answers_sealed_for_others(workspace))
+    });
+    let presence = if has_everything {
+        tr!("people-device-has-everything", there = presence)
+    } else {
+        presence
+    };
     let presence = match workspace.marks.get(&card.device).filter(|it| it.other_holder().is_some())
     {
         Some(mark) => format!(
@@ -144,19 +155,10 @@ fn device_row(
         ),
         None => presence,
     };
-    let has_everything = peer.is_some_and(|it| {
-        it.has_everything
-            && (workspace.me == Some(it.member)
-                || !delivery::has_answers_sealed_for_others(workspace))
-    });
     DeviceRow {
         id: card.device,
         name: card.name.clone(),
-        status: if has_everything {
-            tr!("people-device-has-everything", there = presence)
-        } else {
-            presence
-        },
+        status: presence,
         words: ticket::verification_words(workspace.id, &card.device),
         revoke: Offer::for_member(workspace, MemberAction::RevokeDevice(card.device)),
     }
