@@ -135,7 +135,7 @@ fn revoking_the_only_other_device_looks_like_no_loss() {
     let lost = laptop.laptop_id("Ana");
     let asked = laptop.run(&["--offline", "members", "revoke-device", &lost]);
     assert!(asked.code == 3 && asked.err.contains("stays and counts"), "{asked:?}");
-    assert!(asked.err.contains("can join again") && !asked.err.contains("sync"), "{asked:?}");
+    assert!(asked.err.contains("To join again") && !asked.err.contains("sync"), "{asked:?}");
     let done = laptop.run(&["--offline", "members", "revoke-device", &lost, "--yes"]);
     assert!(done.code == 0 && !done.err.contains("not count"), "{done:?}");
 

@@ -91,7 +91,7 @@ fn explanation(screen: Screen, viewer: Viewer) -> Option<&'static str> {
             REMOVED_DEVICE
         }
         (_, Removed) => {
-            "You are no longer in this organisation. Jonas Weber removed you from this organisation; existing data stays"
+            "This device is no longer in the organisation. Jonas Weber removed you from this organisation; existing data stays"
         }
         (_, Member(Owner | Facilitator | Respondent | Observer)) => return None,
     };
@@ -109,7 +109,7 @@ fn every_page_explains_to_every_role_which_actions_are_not_allowed() {
             if let Some(text) = explanation(screen, viewer) {
                 assert!(shows_text(&window, text), "{viewer:?} on {screen:?}: {text}");
             }
-            let has_banner = shows_text(&window, "You are no longer in this organisation");
+            let has_banner = shows_text(&window, "This device is no longer in the organisation");
             assert_eq!(has_banner, viewer == Viewer::Removed, "{viewer:?} on {screen:?}");
         }
     }

@@ -284,7 +284,7 @@ fn draw_page(
                     feedback::note_card(ui, source, tr!("tables-not-yours"));
                     ui.add_space(theme::M);
                 } else if let Some(reason) = question.read_only {
-                    feedback::warning_card(ui, tr!("answer-shut"), &labels::capitalize(reason));
+                    feedback::note_card(ui, tr!("answer-shut"), &labels::capitalize(reason));
                     ui.add_space(theme::M);
                 } else if let Some(note) = page.phase_note {
                     feedback::note_card(ui, note, "");

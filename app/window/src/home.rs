@@ -190,6 +190,9 @@ fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, home: &
         if let Some(card) = card {
             let title = tr!("home-remove-title", name = &card.name);
             dialog::head(ui, &title, why_not.unwrap_or(&card.loss));
+            if !card.is_example {
+                text::small(ui, tr!("home-remove-everywhere"));
+            }
         } else {
             dialog::head(ui, tr!("home-remove-unopened"), tr!("home-remove-unopened-about"));
         }

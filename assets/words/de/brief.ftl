@@ -293,7 +293,7 @@ brief-plan-covers = Der Plan greift { $n } von { $of } offenen { $of ->
 brief-plan-lacks = Für { $n ->
     [one] Feststellung
    *[other] die Feststellungen
-} { $numbers } ist keine Maßnahme offen.
+} { $numbers } ist derzeit nichts geplant.
 brief-plan-as-signed = Die Seite fürs Management, die Folien und der Bericht zeigen den Plan, wie er am { $day } freigegeben wurde.
 
 # Doubts about the result.

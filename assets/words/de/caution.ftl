@@ -12,8 +12,7 @@ caution-destroys = { $n ->
 }
 caution-destroys-means = Antworten, Entscheidungen, Ziele, Maßnahmen und Nachweise werden auf jedem Gerät gelöscht, das davon erfährt, auch in dessen Sicherung und gemeinsamen Ordnern. Das lässt sich nicht rückgängig machen. Exportierte Dateien bleiben.
 caution-unsubmitted = Nicht gesendet oder nicht angekommen: { $names }
-caution-unsubmitted-count =
-    Was bisher beantwortet ist, zählt, soweit es hier angekommen ist. Spätere Änderungen bleiben erhalten, zählen aber nicht.
+caution-unsubmitted-count = Was bisher beantwortet ist, zählt, soweit es hier angekommen ist. Spätere Antworten zählen nur, wenn die Moderation sie annimmt.
 caution-unsubmitted-sealed = Diese Antworten zählen nur, wenn sie vorher gesendet werden: Sonst kann sie niemand lesen.
 caution-unsubmitted-closing = Antworten, die hier nicht angekommen sind oder sich hier nicht öffnen lassen, zählen nicht.
 caution-undecided = Zwei Antworten auf dieselbe Frage: { $names }
@@ -96,7 +95,7 @@ caution-key-holder-means = Beenden Sie zuerst das Sammeln und gleichen Sie mit d
 caution-revocation = „{ $device }“ von { $name } erhält nichts Neues mehr, behält aber, was es schon hat
 caution-revocation-means =
     Vorhandene Daten bleiben auf dem Gerät lesbar, künftige Änderungen nicht. Seine Änderungen, die Sie hier schon sehen,
-    zählen weiter. Derselbe Computer kann als neues Gerät wieder beitreten.
+    zählen weiter. Für einen erneuten Beitritt braucht es eine neue Einladung.
 caution-this-device = Dieses Gerät verwenden Sie gerade
 caution-changes-missing = Einige Änderungen sind auf diesem Gerät noch nicht angekommen
 caution-changes-missing-means = Stammen sie von einem Gerät, das entfernt wird, zählen sie und seine späteren Änderungen nicht. Sicherer ist es, auf sie zu warten.

@@ -1,5 +1,6 @@
 # Das Ende einer Bewertung: ihr Inhalt wird auf jedem Gerät vernichtet.
 destroyed-title = Aufbewahrung
+destroyed-not-yet = Antworten lassen sich vernichten, sobald alle zugehörigen Durchgänge abgeschlossen oder entfernt sind.
 destroyed-what-it-does =
     Alle Durchgänge sind abgeschlossen. Was geantwortet, vereinbart, kommentiert und geplant wurde, lässt sich auf jedem
     Gerät vernichten; wer wann was getan und wer welches Ergebnis freigegeben hat, bleibt.

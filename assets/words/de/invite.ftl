@@ -41,7 +41,7 @@ invite-letter-file = 2. Geben Sie Ihren Namen ein, wählen Sie „Beitrittsanfra
 invite-letter-command = Auf der Befehlszeile: muster join EINLADUNG --me NAME
 invite-letter-command-folder = Auf der Befehlszeile: muster join EINLADUNG --me NAME --folder PFAD
 invite-letter-command-file = Auf der Befehlszeile: muster join EINLADUNG --me NAME --out DATEI
-invite-letter-secret = Geben Sie diese Einladung nicht weiter: Wer sie hat, kann um Aufnahme bitten.
+invite-letter-secret = Geben Sie diese Einladung nicht weiter: Wer sie hat, kann sie an Ihrer Stelle nutzen.
 invite-ready = { $n ->
     [0] Es wurde keine Einladung erstellt
     [one] Einladung senden

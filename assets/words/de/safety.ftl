@@ -35,7 +35,7 @@ safety-keychain-retry = Erneut versuchen
 
 safety-title = Ihre Daten sichern
 safety-about = Geht dieser Computer verloren, stellen Sie „{ $name }“ mit einer Sicherung und dem Wiederherstellungscode wieder her. Jede Organisation braucht ihre eigenen.
-safety-code-about = Geht dieser Computer verloren, stellen dieser Wiederherstellungscode und eine Sicherung „{ $name }“ wieder her. Bewahren Sie beides getrennt auf: Zusammen öffnen sie die Antworten.
+safety-code-about = Mit diesem Wiederherstellungscode und einer Sicherung holen Sie „{ $name }“ zurück, falls der Computer verloren geht. Bewahren Sie beides getrennt auf, denn zusammen öffnet es die Antworten.
 safety-code-confirm = Ich habe den Code
 safety-code-again = Noch einmal anzeigen
 safety-code-erased = Dieser Schritt löscht den Wiederherstellungscode von diesem Gerät.

@@ -11,7 +11,7 @@ shell-count = { $n }/{ $of }
 shell-step-done = erledigt
 shell-step-left = noch { $n }
 shell-read-only = Schreibgeschützt geöffnet: { $why }
-shell-out = Sie gehören nicht mehr zu dieser Organisation. { $why }.
+shell-out = Dieses Gerät gehört nicht mehr zur Organisation. { $why }.
 shell-removed = { $device } meldet, dass dieses Gerät aus der Organisation entfernt wurde. Ihre Änderungen erreichen die anderen nicht mehr.
 shell-example = Dies ist das Beispiel: erfundene Personen, keine Daten von Ihnen.
 shell-example-remove = Beispiel entfernen
@@ -91,6 +91,8 @@ shell-no-font = Für einige Zeichen fehlt auf diesem Computer eine Schriftart
 shell-no-font-remedy = Die Zeichen bleiben erhalten und sind auf anderen Computern sichtbar. Installieren Sie eine Schriftart wie Noto, um sie hier zu sehen
 
 shell-find-read-as = Lesen als NIST CSF, ISO 27001 und andere
+shell-find-destroy-synonyms = löschen, Aufbewahrung
+shell-find-destroy = Antworten auf allen Geräten vernichten
 shell-find-read-as-synonyms = Zuordnungstabelle, Mapping, Crosswalk, read as
 shell-find-edit-review-synonyms = Durchgang umbenennen, Bewertung umbenennen, Titel, Geltungsbereich, Termin
 shell-find-remove-review-synonyms = Durchgang löschen

@@ -12,7 +12,7 @@ caution-destroys = { $n ->
 }
 caution-destroys-means = Answers, decisions, targets, actions and evidence are wiped from every device that receives the order, and from its backup and shared folders. This can't be undone. Exported files stay.
 caution-unsubmitted = Not sent or not delivered: { $names }
-caution-unsubmitted-count = Their answers count if they have reached this device. Later changes are kept but not counted.
+caution-unsubmitted-count = Their answers count if they have reached this device. Later ones count only if a facilitator accepts them.
 caution-unsubmitted-sealed = Their answers don’t count unless they send them first: nobody else can read them.
 caution-unsubmitted-closing = Answers that haven't reached this device, or can't be opened here, won't count.
 caution-undecided = Two answers to the same question: { $names }
@@ -95,7 +95,7 @@ caution-key-holder-means = End collecting and sync with them first, or these ans
 caution-revocation = “{ $device }” of { $name } gets nothing new, but keeps what it already has
 caution-revocation-means =
     Data already on the device stays readable there. It can’t read future changes. What it wrote and you can already see
-    here stays and counts. The same computer can join again as a new device.
+    here stays and counts. To join again, it needs a new invitation.
 caution-this-device = This is the device you are using
 caution-changes-missing = Some changes haven't arrived on this device
 caution-changes-missing-means = If a device that you remove wrote them, they and its later changes won't count. It is safer to wait for them.

@@ -1,5 +1,6 @@
 # The end of an assessment: its content destroyed on every device.
 destroyed-title = Retention
+destroyed-not-yet = Answers can be destroyed once all reviews of their assessment are finished or removed.
 destroyed-what-it-does =
     All reviews of these assessments are finished. You can destroy an assessment's answers, agreed answers, comments and
     plan on every device. The record of who did what and when, and who signed which result, is kept.

@@ -40,7 +40,7 @@ invite-letter-file = 2. Enter your name, choose “Save request file”, and sen
 invite-letter-command = On the command line: muster join INVITATION --me NAME
 invite-letter-command-folder = On the command line: muster join INVITATION --me NAME --folder PATH
 invite-letter-command-file = On the command line: muster join INVITATION --me NAME --out FILE
-invite-letter-secret = Don't pass this invitation on: anyone who has it can ask to join.
+invite-letter-secret = Don't pass this invitation on: anyone who has it can use it in your place.
 invite-ready = { $n ->
     [0] No invitation was made
     [one] Send the invitation

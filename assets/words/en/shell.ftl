@@ -11,7 +11,7 @@ shell-count = { $n } of { $of }
 shell-step-done = done
 shell-step-left = { $n } left
 shell-read-only = Open read-only: { $why }
-shell-out = You are no longer in this organisation. { $why }.
+shell-out = This device is no longer in the organisation. { $why }.
 shell-removed = { $device } reports that this device was removed from the organisation. What you write here no longer reaches others.
 shell-example = This is the example: fictional people, none of your data.
 shell-example-remove = Remove the example
@@ -91,6 +91,8 @@ shell-no-font = This computer has no font for some characters here
 shell-no-font-remedy = They are kept and appear on other computers; install a font such as Noto to see them here
 
 shell-find-read-as = Read as NIST CSF, ISO 27001 and others
+shell-find-destroy-synonyms = delete, erase, wipe, retention
+shell-find-destroy = Destroy the answers on all devices
 shell-find-read-as-synonyms = crosswalk, mapping
 shell-find-edit-review-synonyms = rename review, rename assessment, title, scope, due date
 shell-find-remove-review-synonyms = delete review

@@ -149,7 +149,12 @@ fn describe_loss(synced: &SyncedWorkspace) -> String {
         return tr!("home-lost-example").to_owned();
     }
     match synced.sync.only_here {
-        0 => tr!("home-lost-nothing").to_owned(),
+        0 if synced.sync.folders.is_empty()
+            || synced.sync.peers.values().any(|it| it.has_everything) =>
+        {
+            tr!("home-lost-nothing").to_owned()
+        }
+        0 => tr!("home-lost-folder").to_owned(),
         n => tr!("home-lost-changes", n = n),
     }
 }

@@ -96,19 +96,10 @@ impl DestroyDialog {
     }
 }
 
-/// Returns whether an assessment is finished or was destroyed.
-pub(super) fn has_content(workspace: &Workspace) -> bool {
-    !workspace.destroyed.is_empty()
-        || workspace.assessments.values().any(|it| is_finished(workspace, it))
-}
-
 /// Draws the section.
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let finished: Vec<&Assessment> =
         workspace.assessments.values().filter(|it| is_finished(workspace, it)).collect();
-    if !has_content(workspace) {
-        return;
-    }
     ui.add_space(theme::S);
     section(ui, tr!("destroyed-title"), |ui| {
         for destroyed in workspace.destroyed.values() {
@@ -116,6 +107,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) 
         }
         if !finished.is_empty() {
             text::muted(ui, tr!("destroyed-what-it-does"));
+        } else if !workspace.reviews.is_empty() {
+            text::muted(ui, tr!("destroyed-not-yet"));
         }
         for assessment in finished {
             let why_not = cx.why_not(Permission::DestroyAssessment(assessment.id));

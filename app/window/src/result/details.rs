@@ -91,11 +91,7 @@ fn draw_menu(
     for (label, detail, is_offered) in [
         (tr!("report-section-benchmarks"), Detail::Peers, !page.brief.peers.is_empty()),
         (tr!("results-as"), Detail::ReadAs, true),
-        (
-            tr!("destroyed-title"),
-            Detail::Retention,
-            destroy_assessment::has_content(shown.workspace),
-        ),
+        (tr!("destroyed-title"), Detail::Retention, true),
     ] {
         if is_offered
             && picker::list_entry(ui, cx.drafts.page.detail == Some(detail), label).clicked()
@@ -136,7 +132,9 @@ pub(super) fn draw_history(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 pub(super) fn draw_without_result(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     ui.add_space(theme::XL);
     draw_history(ui, cx);
-    if let Some(workspace) = cx.workspace().filter(|it| destroy_assessment::has_content(it)) {
+    if let Some(workspace) =
+        cx.workspace().filter(|it| !it.reviews.is_empty() || !it.destroyed.is_empty())
+    {
         draw_link(ui, cx, tr!("destroyed-title"), Detail::Retention);
         if cx.drafts.page.detail == Some(Detail::Retention) {
             destroy_assessment::ui(ui, cx, workspace);

@@ -187,7 +187,7 @@ fn draw_preview(
             (tr!("join-answers"), &preview.dimensions),
         ] {
             if !value.is_empty() {
-                table::row(ui, &[108.0, ui.available_width() - 108.0], |row| {
+                table::row(ui, &[136.0, ui.available_width() - 136.0], |row| {
                     row.text(text::muted, label);
                     row.text(text::body, value);
                 });

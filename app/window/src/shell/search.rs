@@ -203,12 +203,14 @@ fn workspace_items(cx: &ShellContext<'_>) -> Vec<SearchItem> {
 }
 
 /// Returns the parts of Result that aren't visible at first.
-fn result_items() -> [SearchItem; 3] {
-    let [read_as, history] =
-        [result::Detail::ReadAs, result::Detail::History].map(SearchTarget::ResultDetail);
+fn result_items() -> [SearchItem; 4] {
+    let [read_as, history, retention] =
+        [result::Detail::ReadAs, result::Detail::History, result::Detail::Retention]
+            .map(SearchTarget::ResultDetail);
     [
         (read_as, tr!("shell-find-read-as"), tr!("shell-find-read-as-synonyms")),
         (history, tr!("command-go-history"), tr!("command-find-history")),
+        (retention, tr!("shell-find-destroy"), tr!("shell-find-destroy-synonyms")),
         (SearchTarget::Share, tr!("command-go-report"), tr!("command-find-report")),
     ]
     .map(|(target, title, synonyms)| SearchItem {

@@ -242,7 +242,10 @@ impl OpenWorkspace {
         if !reason.is_ordinary() {
             // The peer refused this device, so `muster sync` must not wait for a round with it.
             self.pending_replies.note_round_end(self.context.now());
-            if self.disconnects.get(&endpoint) != Some(reason) {
+            // A removal is published as a state, which the front ends explain.
+            if *reason != DisconnectReason::Removed
+                && self.disconnects.get(&endpoint) != Some(reason)
+            {
                 self.warn(format!("another device hung up: {reason}"));
             }
         }

@@ -173,6 +173,8 @@ impl TicketPreview {
             role: describe_role(preview.role).to_owned(),
             dimensions: if dimensions.is_empty() {
                 String::new()
+            } else if dimensions.len() > 3 {
+                tr!("new-review-n-dimensions", n = dimensions.len())
             } else {
                 labels::join_names(&dimensions)
             },
