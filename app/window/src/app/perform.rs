@@ -145,12 +145,7 @@ impl App {
     pub(super) fn run_now(&mut self, ctx: &egui::Context, command: WindowCommand, now: f64) {
         if let Some(reason) = command.why_not(&self.state, &self.node_state) {
             let title = command.label().title;
-            self.state.toasts.show(
-                ToastKind::Warning,
-                &tr!("shell-not-now", what = title),
-                reason,
-                now,
-            );
+            self.state.toasts.show_refusal(&tr!("shell-not-now", what = title), reason, now);
             return;
         }
         match command {

@@ -132,6 +132,13 @@ impl ToastList {
         self.replaceable = self.visible_ids.last().copied();
     }
 
+    /// Says why a command is unavailable. The next such message or change replaces it.
+    pub fn show_refusal(&mut self, headline: &str, reason: &str, now: f64) {
+        self.close_replaceable();
+        self.add(ToastKind::Warning, Advice::new(headline, reason), ToastOffer::Nothing, now);
+        self.replaceable = self.visible_ids.last().copied();
+    }
+
     /// Closes the message about the last change: it no longer applies.
     pub fn close_replaceable(&mut self) {
         if let Some(id) = self.replaceable.take() {
