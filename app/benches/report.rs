@@ -157,7 +157,14 @@ fn lane(framework: &Framework, number: u16) -> LaneView {
             answer.evidence.push(format!("record-{number}-{nth}").into());
         }
         let change = EditId::from_bytes([1; 32]);
-        let now = AnswerVersion { answer: Some(answer.into()), device: None, at: NOW, change };
+        let now = AnswerVersion {
+            answer: Some(answer.into()),
+            device: None,
+            at: NOW,
+            change,
+            level: None,
+            is_confidential: false,
+        };
         answers.insert(node.id.clone(), AnswerState { now, conflicting_values: Vec::new() });
     }
     let answers = Arc::new(answers);
@@ -169,6 +176,7 @@ fn lane(framework: &Framework, number: u16) -> LaneView {
         answers,
         late: BTreeSet::new(),
         alarm: None,
+        notes: BTreeMap::new(),
     }
 }
 
@@ -185,6 +193,7 @@ pub(crate) fn workspace(framework: &Arc<Framework>, people: u16) -> Workspace {
         seniority: number.into(),
         removed: None,
         teams: Vec::new(),
+        is_erased: false,
     };
     let id = AssessmentId::from_bytes([2; 16]);
     let review = Arc::new(review(framework, id, people));
@@ -263,5 +272,6 @@ fn review(framework: &Framework, assessment: AssessmentId, people: u16) -> Revie
         disagreements: disagreement::find_disagreements(framework, &inputs).into(),
         firmness: Firmness::new(framework, &inputs).into(),
         inputs: Some(Arc::new(inputs)),
+        note_readers: BTreeSet::new(),
     }
 }

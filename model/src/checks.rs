@@ -130,8 +130,7 @@ impl Review {
             level.is_some_and(|level| level < it.position().0)
                 && self.check_of(id).is_none_or(|it| it.date < day)
         };
-        let answers = self.inputs.iter().filter_map(|it| it.answers_to(id)).flatten();
-        answers.map(|(member, it)| (*member, &**it)).filter(|it| is_outvoted(it.1)).collect()
+        self.answers_with_words(id).into_iter().filter(|it| is_outvoted(it.1)).collect()
     }
 
     /// Returns as checks the tests that `facilitator` entered as answers, and that other answers would outvote.

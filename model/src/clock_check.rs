@@ -36,7 +36,11 @@ impl Workspace {
         }
         let is_irreversible = matches!(
             edit,
-            Edit::Destroy(_) | Edit::Remove(_) | Edit::RemoveWithAnswers(_) | Edit::RevokeDevice(_)
+            Edit::Destroy(_)
+                | Edit::Words(crate::words::WordsEdit::Erase(_))
+                | Edit::Remove(_)
+                | Edit::RemoveWithAnswers(_)
+                | Edit::RevokeDevice(_)
         );
         if is_irreversible { self.clock_doubt(now) } else { None }
     }

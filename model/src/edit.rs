@@ -14,6 +14,7 @@ use crate::{
     plan::ActionEntry,
     setting::{Setting, TargetLevel},
     time::{Date, Timestamp},
+    words::WordsEdit,
 };
 
 /// A change that a user requests.
@@ -28,6 +29,8 @@ pub enum Edit {
     },
     /// Adds a guest or records a guest's answers.
     Guest(GuestEdit),
+    /// Writes, shares or erases words.
+    Words(WordsEdit),
     /// Records agreed answers as one change.
     Agree {
         /// The review concerned.
@@ -232,6 +235,7 @@ impl Edit {
     pub fn changed_review(&self) -> Option<ReviewId> {
         let (Self::Answer { review, .. }
         | Self::Guest(GuestEdit::Answer { review, .. } | GuestEdit::Submit { review, .. })
+        | Self::Words(WordsEdit::Note { review, .. } | WordsEdit::Withdraw { review, .. })
         | Self::Agree { review, .. }
         | Self::Comment { review, .. }
         | Self::Submit(review)

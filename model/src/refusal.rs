@@ -51,6 +51,12 @@ pub enum Refusal {
     /// Questions are assigned to an observer.
     Observer,
     StrictHasNoGuests,
+    /// The answer has no words that this device could withdraw.
+    NothingToWithdraw,
+    /// Version 0.1.0 stored the words together with the level.
+    WordsInLevel,
+    /// The member was erased, so new words would be erased too.
+    MemberErased,
     NotAGuest {
         name: String,
     },

@@ -32,7 +32,7 @@ use crate::{
     compare::retrospect::Retrospect,
     control::{
         fold::{DestroyedAssessment, DeviceMark, RejectReason, WaitingRecovery},
-        history_event::HistoryEvent,
+        history_event::{EventKind, HistoryEvent},
         op::{AuthoredOperation, DeviceCard, ReviewDate, Role, Secrecy},
     },
     derived::DerivedValue,
@@ -145,6 +145,19 @@ impl Workspace {
         self.own_sealed_answers.get(&review).is_some_and(|it| *it != OwnAnswersAccess::Lost)
     }
 
+    /// Returns the number of orders to destroy an assessment, erase a member or withdraw words.
+    pub fn erasure_count(&self) -> usize {
+        let effective = self.events.iter().filter(|it| it.reject_reason.is_none());
+        effective
+            .filter(|it| {
+                matches!(
+                    it.what.kind,
+                    EventKind::Destroyed(_) | EventKind::Erased | EventKind::WithdrewWords(_)
+                )
+            })
+            .count()
+    }
+
     /// Returns whether `member` never had a device of their own.
     pub fn is_guest(&self, member: MemberId) -> bool {
         self.members.get(&member).is_some_and(|it| it.guest)
@@ -234,6 +247,8 @@ pub struct Member {
     pub devices: Vec<DeviceCard>,
     /// Whether this is a guest: a member who never had a device of their own.
     pub guest: bool,
+    /// Whether their words were erased. `name` is then a [stand-in](crate::words::ERASED_NAME).
+    pub is_erased: bool,
     /// Time of admission, as claimed.
     pub joined: Timestamp,
     /// Time, as claimed, at which the member last went from owner or facilitator to a lower role.
@@ -402,6 +417,8 @@ pub struct Review {
     pub fingerprint: String,
     /// Lanes of all assigned members, and of all others who answered.
     pub lanes: BTreeMap<MemberId, LaneView>,
+    /// Members who may read the words of other people's answers now.
+    pub note_readers: BTreeSet<MemberId>,
     /// Members whose late submission a facilitator can still accept.
     pub late_submissions: BTreeSet<MemberId>,
     /// Accepted late submissions and excluded answers. A member with excluded answers has no lane and no assignments.
@@ -502,19 +519,21 @@ pub struct LaneView {
     pub answers: Arc<BTreeMap<NodeId, AnswerState>>,
     /// Answers that count: as of the reveal or the closing once there was one, else the current ones.
     pub counted: Arc<BTreeMap<NodeId, AnswerState>>,
+    /// Notes on questions without an answer. Those of a guest are from an interview.
+    pub notes: BTreeMap<NodeId, String>,
     /// Questions whose answer changed after the reveal or the closing: kept, but not counted.
     pub late: BTreeSet<NodeId>,
     /// Problem with this lane in a revealed review.
     pub alarm: Option<ReviewAlarm>,
 }
 
-/// Returns all readable answers that count: question → member → answer.
+/// Returns the levels of all readable answers that count: question → member → answer.
 fn collect_answers(lanes: &BTreeMap<MemberId, LaneView>) -> BTreeMap<NodeId, Arc<QuestionAnswers>> {
     // A tree that is built from a complete list takes half the memory of one that grew.
     let mut out: BTreeMap<&NodeId, Vec<(MemberId, Arc<Answer>)>> = BTreeMap::new();
     for (member, lane) in lanes.iter().filter(|(_, it)| it.access != LaneAccess::Sealed) {
         for (question, state) in lane.counted.iter() {
-            if let Some(answer) = &state.now.answer {
+            if let Some(answer) = state.now.scored() {
                 out.entry(question).or_default().push((*member, Arc::clone(answer)));
             }
         }

@@ -388,8 +388,9 @@ impl<'a> XrayContext<'a> {
 
     /// Returns the counted answers to `question`; none before the reveal of a blind review.
     fn counted_answers(&self, question: &NodeId) -> impl Iterator<Item = (MemberId, &'a Answer)> {
-        let answers = if self.is_blind { None } else { self.inputs.answers_to(question) };
-        answers.into_iter().flatten().map(|(member, it)| (*member, &**it))
+        let answers =
+            if self.is_blind { Vec::new() } else { self.review.answers_with_words(question) };
+        answers.into_iter()
     }
 
     fn never_tested(&self) -> BTreeSet<NodeId> {

@@ -12,7 +12,7 @@
 //! id     = BLAKE3 derive_key("muster envelope v1", workspace | head | digest)    workspace = zeros for the genesis
 //! sig    = Ed25519(author, id)
 //! record = len:4 | check:8 | head | ct | sig:64         len of what follows check; check = BLAKE3(of that)[..8]
-//! bare   = len:4 | check:8 | head | digest:32 | sig:64  an envelope of a lane or board whose content was destroyed
+//! bare   = len:4 | check:8 | head | digest:32 | sig:64  an envelope whose content was destroyed or erased
 //! ```
 //!
 //! Numbers are big-endian. The *genesis* is the first envelope of a workspace; its id is the workspace's id. A bare
@@ -57,6 +57,10 @@ pub enum EnvelopeKind {
     Keys,
     /// A part of a framework pack.
     Pack,
+    /// One text of a person's words.
+    Words,
+    /// Keys of words, sealed to devices.
+    WordKeys,
     /// Kind of a newer version. It is stored and passed on, not interpreted.
     Other(u8),
 }
@@ -70,6 +74,8 @@ impl EnvelopeKind {
             2 => Self::Board,
             3 => Self::Keys,
             4 => Self::Pack,
+            5 => Self::Words,
+            6 => Self::WordKeys,
             other => Self::Other(other),
         }
     }
@@ -82,6 +88,8 @@ impl EnvelopeKind {
             Self::Board => 2,
             Self::Keys => 3,
             Self::Pack => 4,
+            Self::Words => 5,
+            Self::WordKeys => 6,
             Self::Other(byte) => byte,
         }
     }
@@ -94,8 +102,8 @@ impl EnvelopeKind {
     /// Returns whether an envelope of this kind can lose its content. All other kinds are needed to read the log.
     pub const fn may_be_bare(self) -> bool {
         match self {
-            Self::Lane | Self::Board => true,
-            Self::Control | Self::Keys | Self::Pack | Self::Other(_) => false,
+            Self::Lane | Self::Board | Self::Words => true,
+            Self::Control | Self::Keys | Self::Pack | Self::WordKeys | Self::Other(_) => false,
         }
     }
 }
@@ -252,7 +260,7 @@ impl VerifiedEnvelope {
 
     /// Returns whether it belongs to a lane or board and has its content.
     pub(crate) fn has_edit(&self) -> bool {
-        self.header().kind.may_be_bare() && !self.is_bare()
+        matches!(self.header().kind, EnvelopeKind::Lane | EnvelopeKind::Board) && !self.is_bare()
     }
 
     /// Returns the envelope without its content, or unchanged if its kind can't lose it.

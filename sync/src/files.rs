@@ -226,12 +226,15 @@ impl WorkspaceFiles {
         self.file_store.delete_file(id)
     }
 
-    /// Deletes every file that no answer refers to.
-    pub fn delete_unreferenced(&mut self) -> Result<(), FileError> {
-        let is_referenced = |id: &FileId| self.references.references().contains_key(id);
-        self.file_store.delete_others(&is_referenced)?;
-        self.local_files.retain(|id, _| is_referenced(id));
-        self.damaged.retain(is_referenced);
+    /// Deletes the files that `is_erased` selects, unless an answer refers to them.
+    pub fn delete_unreferenced(
+        &mut self,
+        is_erased: impl Fn(&FileId) -> bool,
+    ) -> Result<(), FileError> {
+        let is_kept = |id: &FileId| !is_erased(id) || self.references.references().contains_key(id);
+        self.file_store.delete_others(&is_kept)?;
+        self.local_files.retain(|id, _| is_kept(id));
+        self.damaged.retain(is_kept);
         Ok(())
     }
 

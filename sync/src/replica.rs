@@ -34,6 +34,8 @@ mod sign_off;
 mod submission;
 mod unsent;
 mod verification;
+mod word_keys;
+mod words;
 mod write;
 
 #[cfg(test)]
@@ -51,6 +53,7 @@ use muster_model::{
     },
     document::SharedDocument,
     ids::{DeviceId, EnvelopeId, KeyId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
+    words::Text,
     workspace::{
         GuestHistory, QuestionHistory, Workspace,
         decisions::PastAgreement,
@@ -75,7 +78,7 @@ pub use self::{
 use self::{
     device_logs::DeviceLogs, erasure::ErasureIndex, framework_packs::PackParts,
     key_distribution::KeyDistribution, quota::StorageQuota, removal::ReceivedState,
-    unsent::UnsentEdits,
+    unsent::UnsentEdits, word_keys::WordKeys,
 };
 use crate::{
     crypto_provider::{CryptoProvider, SystemCrypto},
@@ -129,6 +132,7 @@ struct DerivedState {
     quota: StorageQuota,
     erasures: ErasureIndex,
     keys: KeyDistribution,
+    word_keys: WordKeys,
     /// Envelopes whose keys aren't here, by key.
     sealed: BTreeMap<KeyId, Vec<VerifiedEnvelope>>,
     packs: PackParts,
@@ -168,6 +172,7 @@ impl DerivedState {
             quota: StorageQuota::default(),
             erasures: ErasureIndex::default(),
             keys: KeyDistribution::new(workspace),
+            word_keys: WordKeys::default(),
             sealed: BTreeMap::new(),
             packs: PackParts::default(),
             stream_rows: BTreeMap::new(),
@@ -446,6 +451,14 @@ impl Replica {
                 Ok(payload) => keys.add_payload(crypto, identity, author, payload),
                 Err(flaw) => self.add_warning(envelope, flaw),
             },
+            EnvelopeKind::WordKeys => match KeysPayload::parse(payload) {
+                Ok(payload) => self.add_word_keys(envelope.header(), payload),
+                Err(flaw) => self.add_warning(envelope, flaw),
+            },
+            EnvelopeKind::Words => match Text::decode(envelope.header().stream, author, payload) {
+                Some(text) => views.add_text(envelope.id(), Some(key), text),
+                None => self.add_warning(envelope, EnvelopeFlaw::Damaged),
+            },
             EnvelopeKind::Lane | EnvelopeKind::Board => {
                 let changes = edit_list::decode(envelope, payload);
                 pending_edits.extend(changes.into_iter().map(|it| (kind, it)));
@@ -476,6 +489,9 @@ impl Replica {
             }
         }
         self.apply_edits();
+        if self.state.views.has_pending_texts() {
+            self.state.views.process_pending();
+        }
         self.update_erasures();
     }
 
@@ -569,9 +585,14 @@ impl Replica {
         self.state.views.agreement_history()
     }
 
-    /// Returns the number of envelopes that this device can't decrypt.
+    /// Returns the number of envelopes that this device can't decrypt. Words aren't counted: most are not meant for it.
     pub fn sealed_count(&self) -> usize {
-        self.state.sealed.values().map(Vec::len).sum()
+        self.state
+            .sealed
+            .values()
+            .flatten()
+            .filter(|it| it.header().kind != EnvelopeKind::Words)
+            .count()
     }
 
     /// Returns a local value: data of this device that is never exchanged, such as its network mode.

@@ -100,6 +100,8 @@ impl FakeNodeState {
                 device: None,
                 at: NOW,
                 change: EditId::from_bytes([1; 32]),
+                level: None,
+                is_confidential: false,
             };
             let answer_state = AnswerState { now, conflicting_values: Vec::new() };
             Arc::make_mut(&mut lane.answers).insert(question.clone(), answer_state);
@@ -321,6 +323,7 @@ fn members(number: u8, people: &[&str]) -> BTreeMap<MemberId, Member> {
                 seniority: position,
                 teams: Vec::new(),
                 removed: None,
+                is_erased: false,
             };
             (member.id, member)
         })
@@ -403,6 +406,7 @@ pub(super) fn open_review(
             counted: Arc::default(),
             late: BTreeSet::new(),
             alarm: None,
+            notes: BTreeMap::new(),
         };
         (*id, lane)
     });
@@ -436,6 +440,7 @@ pub(super) fn open_review(
         inputs: None,
         disagreements: DerivedValue::default(),
         firmness: DerivedValue::default(),
+        note_readers: BTreeSet::new(),
     };
     workspace.reviews.insert(review.id, Arc::new(review));
 }

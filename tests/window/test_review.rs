@@ -54,6 +54,8 @@ fn answer_version(answer: Answer, minutes_ago: u8) -> AnswerVersion {
         device: None,
         at: Timestamp(NOW.0 - 60_000 * u64::from(minutes_ago)),
         change: EditId::from_bytes([minutes_ago; 32]),
+        level: None,
+        is_confidential: false,
     }
 }
 

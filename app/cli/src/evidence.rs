@@ -366,6 +366,7 @@ fn content_json(context: &ReviewContext, member: MemberId, piece: &Evidence) -> 
         EvidenceContent::Words(_) => json::PieceContent::Text,
         EvidenceContent::Link(_) => json::PieceContent::Link,
         EvidenceContent::Newer => json::PieceContent::Newer,
+        EvidenceContent::Withheld => json::PieceContent::Withheld,
         EvidenceContent::File(file) => {
             let status = file_status::describe_file_status(&context.synced, file.id, member);
             json::PieceContent::File {

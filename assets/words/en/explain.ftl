@@ -193,6 +193,9 @@ explain-revealed = { $who } ended collecting in { $review }
 explain-opened-answers = { $who } opened their answers to { $review }
 explain-closed = { $who } finished { $review }
 explain-signed = { $who } signed { $review }
+explain-withdrew-words = { $who } withdrew a note in { $review }
+explain-shared-words = { $who } let { $name } read the notes of { $review }
+explain-erased = { $who } erased a former participant
 explain-destroyed = { $who } destroyed the content of “{ $title }”
 explain-destroyed-unknown = { $who } destroyed the content of an unknown assessment
 explain-renamed-workspace = { $who } renamed the organisation “{ $from }” to “{ $to }”
@@ -286,6 +289,9 @@ explain-refusal-strict-has-no-guests =
     a strict review has no guests: the facilitator who records their answers would know them before collecting ends
 explain-refusal-not-a-guest = { $name } answers with Muster: only guests’ answers can be recorded by others
 explain-refusal-guest-role = guests can only answer: other roles need Muster on their own device
+explain-refusal-member-erased = this person was erased, so no words of theirs can be stored
+explain-refusal-words-in-level = Muster 0.1 stored this note with its level, so it can't be withdrawn
+explain-refusal-nothing-to-withdraw = this answer has no note that you can withdraw
 explain-refusal-not-admitted = this device has not been admitted to the organisation yet
 explain-refusal-member-removed =
     you were removed from this organisation: existing data stays readable, but nothing can be added

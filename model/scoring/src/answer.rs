@@ -1,6 +1,7 @@
 //! One respondent's answer to one question.
 
 mod check_code;
+pub(crate) mod level;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -185,6 +186,17 @@ pub struct AnswerVersion {
     pub at: Timestamp,
     /// The edit that wrote it.
     pub change: EditId,
+    /// The [level](Answer::to_level), if it differs from `answer`. It is the same on every device.
+    pub level: Option<Arc<Answer>>,
+    /// Whether `answer` has words from an interview, which only facilitators read.
+    pub is_confidential: bool,
+}
+
+impl AnswerVersion {
+    /// Returns the answer as scores and signatures see it, whichever words this device can read.
+    pub fn scored(&self) -> Option<&Arc<Answer>> {
+        self.level.as_ref().or(self.answer.as_ref())
+    }
 }
 
 /// The state of one respondent's answer to one question.
@@ -204,8 +216,16 @@ impl AnswerState {
 
     /// Returns whether two devices of the respondent wrote different answers concurrently.
     pub fn is_conflict(&self) -> bool {
-        let current = self.now.answer.as_deref();
-        self.conflicting_values.iter().any(|it| match (it.answer.as_deref(), current) {
+        self.differs_in(|it| it.answer.as_ref())
+    }
+
+    /// Returns whether concurrent answers differ in more than their words.
+    pub fn is_level_conflict(&self) -> bool {
+        self.differs_in(AnswerVersion::scored)
+    }
+
+    fn differs_in(&self, part: fn(&AnswerVersion) -> Option<&Arc<Answer>>) -> bool {
+        self.conflicting_values.iter().any(|it| match (part(it), part(&self.now)) {
             (Some(it), Some(current)) => !it.is_same_answer(current),
             (it, current) => it.is_some() != current.is_some(),
         })

@@ -12,7 +12,7 @@ use std::fmt;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize, Serializer};
 
-use crate::{ids::FileId, time::Date};
+use crate::{answer::level::PLACEHOLDER, ids::FileId, time::Date};
 
 /// Prefix of structured evidence, before its version.
 const PREFIX: &str = "muster-evidence/";
@@ -38,6 +38,8 @@ pub enum EvidenceContent {
     File(FileRef),
     /// Written by a newer version of Muster: stored and exchanged, but not understood.
     Newer,
+    /// Withdrawn, or not for this reader. Only its kind and date are known.
+    Withheld,
 }
 
 /// Id and key of an attached file.
@@ -99,6 +101,17 @@ impl Evidence {
         StructuredEvidence { file: None, link: Some(text), kind, date }.to_evidence()
     }
 
+    /// Returns evidence of the same kind and date, without the content.
+    #[must_use]
+    pub fn withheld(&self) -> Self {
+        let link = Some(PLACEHOLDER.to_owned());
+        match self.structured() {
+            Some(it) => StructuredEvidence { file: None, link, ..it }.to_evidence(),
+            None if self.is_blank() => Self::new(""),
+            None => Self::new(PLACEHOLDER),
+        }
+    }
+
     /// Returns the stored text. It may contain the key of a file.
     pub fn stored_text(&self) -> &str {
         &self.0
@@ -116,6 +129,10 @@ impl Evidence {
             Some(StructuredEvidence { link: Some(link), .. }) if is_link(&link) => {
                 EvidenceContent::Link(link)
             }
+            Some(StructuredEvidence { link: Some(words), .. }) if words == PLACEHOLDER => {
+                EvidenceContent::Withheld
+            }
+            None if self.0 == PLACEHOLDER => EvidenceContent::Withheld,
             Some(StructuredEvidence { link: Some(words), .. }) => EvidenceContent::Words(words),
             Some(_) => EvidenceContent::Newer,
             None if self.is_newer() => EvidenceContent::Newer,
@@ -206,6 +223,7 @@ impl fmt::Display for Evidence {
         let mut details = Vec::new();
         match self.content() {
             EvidenceContent::Words(words) | EvidenceContent::Link(words) => f.write_str(&words)?,
+            EvidenceContent::Withheld => f.write_str(PLACEHOLDER)?,
             EvidenceContent::Newer => f.write_str("evidence that a newer Muster wrote")?,
             EvidenceContent::File(file) => {
                 f.write_str(&file.name)?;

@@ -27,6 +27,7 @@ mod recoveries;
 mod revocations;
 mod rules;
 mod state;
+mod words;
 
 #[cfg(test)]
 pub(crate) mod tests;
@@ -55,6 +56,7 @@ pub use self::state::{
     ControlState, DestroyedAssessment, FormerDevice, LaneRecord, LaneSubmission, ReviewRecord,
     RoleChange, RoleHistory, SignatureRecord, WorkspaceRelay,
 };
+pub use self::words::WordsRecord;
 
 /// Statement that a joining device signed: it holds this invitation or recovery code, and this person uses it.
 #[derive(Debug, Clone, Copy)]
@@ -111,6 +113,7 @@ pub fn fold_history(
         let mut control = settle_history(entries, past, read);
         let Some(recovery) = recoveries::next_to_release(&control, past) else {
             control.find_early_openings(entries, past);
+            control.hide_erased_names();
             return control;
         };
         suspended.remove(&recovery);

@@ -120,6 +120,12 @@ pub enum EventKind {
     ConfirmedChanges(NameSummary),
     /// Destroyed the content of an assessment.
     Destroyed(Option<String>),
+    /// Let a member read the notes of a review.
+    SharedWords(String, Option<String>),
+    /// Withdrew words in a review.
+    WithdrewWords(Option<String>),
+    /// Erased a former member.
+    Erased,
     /// Corrected a name or title.
     Renamed {
         what: RenamedItem,

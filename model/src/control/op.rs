@@ -465,6 +465,12 @@ pub enum ControlOp {
         /// Access token, if the relay needs one.
         token: Option<String>,
     },
+    /// Lets a member read the words of a review like those who took part.
+    ShareWords { review: ReviewId, reader: MemberId },
+    /// Erases envelopes with words of `member` on every device. It has no effect on any other envelope that it names.
+    WithdrawWords { review: ReviewId, member: MemberId, envelopes: Vec<EnvelopeId> },
+    /// Erases all words of a removed member on every device, and hides their name.
+    Erase { member: MemberId },
     /// An operation that only a newer version knows. It is never written, and has no effect.
     #[serde(skip)]
     Newer,
@@ -472,7 +478,7 @@ pub enum ControlOp {
 
 impl ControlOp {
     /// Number of operations that this version knows.
-    pub const KNOWN: u32 = 35;
+    pub const KNOWN: u32 = 38;
 
     /// Returns the device that the operation brings in, if it takes effect.
     pub fn admitted_card(&self) -> Option<&DeviceCard> {

@@ -26,7 +26,9 @@ use crate::{
     time::Timestamp,
 };
 
-/// One respondent's answers in one review: a document with one entry per question, which holds the whole answer.
+/// One respondent's answers in one review: a document with one entry per question, which holds its [level](Answer::to_level).
+///
+/// Version 0.1.0 stored whole answers there.
 #[derive(Debug, Clone, Copy)]
 pub struct Lane<'a>(pub &'a SharedDocument);
 
@@ -97,6 +99,13 @@ impl Lane<'_> {
     /// Returns every answer; those that were taken back are included, without a value.
     pub fn answers(self) -> BTreeMap<NodeId, AnswerState> {
         self.read_answers(None)
+    }
+
+    /// Returns the answer to `question`, like [`Self::answers`].
+    pub fn answer(self, question: &NodeId) -> Option<AnswerState> {
+        let values = self.drop_replaced(question.as_str(), self.0.values(question.as_str(), None));
+        let mut values = values.iter().map(read_value);
+        Some(AnswerState { now: values.next()?, conflicting_values: values.collect() })
     }
 
     /// Returns every answer as it was after `edits`. Those that are not here are ignored.
@@ -185,6 +194,8 @@ fn read_value(written: &AuthoredValue<String>) -> AnswerVersion {
         device: Some(written.device),
         at: written.at,
         change: written.edit,
+        level: None,
+        is_confidential: false,
     }
 }
 

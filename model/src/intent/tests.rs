@@ -85,6 +85,7 @@ impl TestWorkspace {
             seniority,
             teams: Vec::new(),
             removed: None,
+            is_erased: false,
         };
         self.0.members.insert(id, member);
         self
@@ -132,6 +133,7 @@ impl TestWorkspace {
             inputs: None,
             disagreements: DerivedValue::default(),
             firmness: DerivedValue::default(),
+            note_readers: BTreeSet::new(),
         };
         self.0.reviews.insert(REVIEW, Arc::new(review));
         self

@@ -125,17 +125,26 @@ fn changed_answers(
     changed.map(|it| ReviewChange::Answer { question: it.clone(), member }).collect()
 }
 
-/// Returns the current answers regardless of author and time; empty if they were cleared.
+/// Returns the current levels regardless of author and time; empty if they were cleared.
 fn current_answers(state: Option<&AnswerState>) -> Vec<&Answer> {
     let values =
         state.into_iter().flat_map(|it| std::iter::once(&it.now).chain(&it.conflicting_values));
-    values.filter_map(|it| it.answer.as_deref()).collect()
+    // Concurrent notes repeat their level.
+    let mut edits = BTreeSet::new();
+    values
+        .filter(|it| edits.insert(it.change))
+        .filter_map(|it| it.scored().map(AsRef::as_ref))
+        .collect()
 }
 
 fn changed_agreements(signed: &Review, current: &Review) -> Vec<ReviewChange> {
     let values = |review: &Review, question: &NodeId| -> Vec<Agreement> {
         let all = review.board.agreed.get(question).into_iter().flatten();
-        all.map(|(it, _, _)| it.clone()).collect()
+        let without_words = |it: &Agreement| Agreement {
+            dissent: it.dissent.iter().map(|(member, _)| (*member, String::new())).collect(),
+            ..it.clone()
+        };
+        all.map(|(it, _, _)| without_words(it)).collect()
     };
     let questions: BTreeSet<&NodeId> =
         signed.board.agreed.keys().chain(current.board.agreed.keys()).collect();

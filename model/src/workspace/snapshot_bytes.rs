@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// Version of the format, written as the first byte. The [`Workspace`] follows, encoded with postcard.
-const FORMAT: u8 = 12;
+const FORMAT: u8 = 13;
 
 impl Workspace {
     /// Encodes the snapshot; `None` if that fails. The bytes aren't encrypted, and contain answers and the keys of
@@ -68,24 +68,25 @@ pub(super) struct SavedLane {
     answers: Arc<BTreeMap<NodeId, AnswerState>>,
     /// The answers that count; `None` if they equal `answers`.
     counted: Option<Arc<BTreeMap<NodeId, AnswerState>>>,
+    notes: BTreeMap<NodeId, String>,
     late: BTreeSet<NodeId>,
     alarm: Option<ReviewAlarm>,
 }
 
 impl From<LaneView> for SavedLane {
     fn from(lane: LaneView) -> Self {
-        let LaneView { member, access, submitted, answers, counted, late, alarm } = lane;
+        let LaneView { member, access, submitted, answers, counted, notes, late, alarm } = lane;
         let counted = (answers != counted).then_some(counted);
-        Self { member, access, submitted, answers, counted, late, alarm }
+        Self { member, access, submitted, answers, counted, notes, late, alarm }
     }
 }
 
 impl From<SavedLane> for LaneView {
     fn from(saved: SavedLane) -> Self {
-        let SavedLane { member, access, submitted, answers, counted, late, alarm } = saved;
+        let SavedLane { member, access, submitted, answers, counted, notes, late, alarm } = saved;
         let compact = |it| Arc::new(compact_answers(Arc::unwrap_or_clone(it)));
         let answers = compact(answers);
         let counted = counted.map_or_else(|| Arc::clone(&answers), compact);
-        Self { member, access, submitted, answers, counted, late, alarm }
+        Self { member, access, submitted, answers, counted, notes, late, alarm }
     }
 }

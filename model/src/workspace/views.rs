@@ -20,6 +20,7 @@ mod review;
 mod settings;
 mod sign_off;
 mod snapshot;
+mod words;
 
 #[cfg(test)]
 mod tests;
@@ -32,7 +33,7 @@ use std::{
 
 use self::{
     documents::DocumentStore, lane::pinned_edits, log_order::LogOrder, review::ReviewCache,
-    sign_off::CheckedSignature,
+    sign_off::CheckedSignature, words::WordStore,
 };
 use crate::{
     control::{
@@ -82,6 +83,7 @@ pub struct WorkspaceViews {
     frameworks: BTreeMap<FrameworkHash, Arc<Framework>>,
     logs: LogOrder,
     documents: DocumentStore,
+    words: WordStore,
     cache: ReviewCache,
     /// Checked signatures, by operation.
     checked_signatures: BTreeMap<EnvelopeId, CheckedSignature>,
@@ -160,6 +162,7 @@ impl WorkspaceViews {
             frameworks: BTreeMap::new(),
             logs: LogOrder::default(),
             documents: DocumentStore::default(),
+            words: WordStore::default(),
             cache: ReviewCache::default(),
             checked_signatures: BTreeMap::new(),
         }
@@ -390,7 +393,8 @@ impl WorkspaceViews {
         let source = self.review_source(&readable);
         let pasts = people.into_iter().filter_map(|member| {
             let counted = record.map(|_| pinned_edits(&source, review, member).heads);
-            Some((member, self.lane(review, member)?.history(question, counted.as_deref())))
+            let levels = self.lane(review, member)?.history(question, counted.as_deref());
+            Some((member, self.answer_words(review, member).history(question, levels)))
         });
         QuestionHistory {
             lanes: pasts.filter(|(_, past)| !past.is_empty()).collect(),
@@ -410,7 +414,8 @@ impl WorkspaceViews {
                 });
                 for (question, _) in recorded {
                     let key = (record.id, member, question.clone());
-                    history.insert(key, lane.history(question, None));
+                    let words = self.answer_words(record.id, member);
+                    history.insert(key, words.history(question, lane.history(question, None)));
                 }
             }
         }
@@ -420,14 +425,17 @@ impl WorkspaceViews {
     /// Brings the lanes and boards up to date with the control history: applies changes that new operations allow, and
     /// takes out those that they forbid.
     pub fn process_pending(&mut self) {
-        if self.is_up_to_date {
+        if self.is_up_to_date && !self.has_pending_texts() {
             return;
         }
         // Folds the history. The field is then read directly, so that `documents` can be borrowed mutably.
         self.control();
-        if let Some(control) = self.control.get() {
+        let Some(control) = self.control.get() else { return };
+        if !self.is_up_to_date {
             self.documents.update_authority(control, &self.logs);
+            self.words.update_control(control);
             self.is_up_to_date = true;
         }
+        self.words.update_shown(control, &self.documents.authority, self.device);
     }
 }

@@ -57,6 +57,7 @@ impl Visible {
                 if lane.access != LaneAccess::Mine && !snapshot.is_guest(lane.member) {
                     lane.answers = without_content(&lane.answers);
                     lane.counted = without_content(&lane.counted);
+                    lane.notes.clear();
                 }
             }
             if let Some((framework, inputs)) =
@@ -79,6 +80,7 @@ impl Visible {
                 lane.access = LaneAccess::Sealed;
                 (lane.answers, lane.counted) = (Arc::default(), Arc::default());
                 lane.late.clear();
+                lane.notes.clear();
             }
             for (agreement, ..) in redacted.board.agreed.values_mut().flatten() {
                 agreement.based_on.clear();
@@ -151,7 +153,9 @@ fn should_answer_first(workspace: &Workspace, review: &Review) -> bool {
     let is_early = review.hides_answers() && workspace.visibility(review) == Visibility::Early;
     let is_asked = review.assignments.get(&me).is_some_and(|it| !it.is_empty());
     let has_submitted = review.lanes.get(&me).is_some_and(|it| it.submitted.is_some());
-    let has_answers = |it: &LaneView| it.access == LaneAccess::Readable && !it.answers.is_empty();
+    let has_answers = |it: &LaneView| {
+        it.access == LaneAccess::Readable && !(it.answers.is_empty() && it.notes.is_empty())
+    };
     is_early
         && review.state == ReviewState::Open
         && is_asked
@@ -192,6 +196,8 @@ fn without_content(answers: &BTreeMap<NodeId, AnswerState>) -> Arc<BTreeMap<Node
             at: state.now.at,
             // The id of an edit is a hash of its content.
             change: EditId::from_bytes([0; 32]),
+            level: None,
+            is_confidential: false,
         };
         let is_given = state.now.answer.is_some();
         let rival = state.is_conflict().then(|| version(!is_given));
@@ -248,6 +254,13 @@ impl Review {
     /// Returns whether the result lacks answers that count, because they can't be decrypted or are withheld.
     pub fn is_partial(&self) -> bool {
         self.sealed || self.withheld.is_some()
+    }
+
+    /// Returns the answers to `question` that count, with their words. [`Self::inputs`] has only their levels.
+    pub fn answers_with_words(&self, question: &NodeId) -> Vec<(MemberId, &Answer)> {
+        self.scored_lanes()
+            .filter_map(|it| Some((it.member, it.counted.get(question)?.now.answer.as_deref()?)))
+            .collect()
     }
 
     /// Returns the lanes that the result is computed from.

@@ -149,7 +149,8 @@ fn a_destroyed_envelope_proves_its_position_and_reveals_nothing() {
 #[test]
 fn only_lanes_and_boards_can_go_without_their_content() {
     for kind in (0..=u8::MAX).map(EnvelopeKind::from_byte) {
-        let can_be_bare = matches!(kind, EnvelopeKind::Lane | EnvelopeKind::Board);
+        let can_be_bare =
+            matches!(kind, EnvelopeKind::Lane | EnvelopeKind::Board | EnvelopeKind::Words);
         let draft = EnvelopeDraft {
             seq: 2,
             prev: genesis().id(),

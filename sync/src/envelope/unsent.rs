@@ -6,6 +6,7 @@
 use muster_model::{
     ids::{DeviceId, EnvelopeId, InviteId, ReviewId, StreamId, WorkspaceId},
     time::Timestamp,
+    words::Text,
     workspace::{views::DocumentChange, warning::EnvelopeFlaw},
 };
 use serde::{Deserialize, Serialize};
@@ -32,6 +33,9 @@ pub(crate) struct EditToSend {
     pub(crate) at: Timestamp,
     #[serde(with = "serde_bytes")]
     pub(crate) bytes: Vec<u8>,
+    /// Whether `bytes` are a text of words. The header of the record stores that.
+    #[serde(skip)]
+    pub(crate) is_text: bool,
 }
 
 /// An unsent edit that was read from its record.
@@ -51,7 +55,13 @@ impl Drop for EditToSend {
 
 impl EditToSend {
     pub(crate) fn kind(&self) -> EnvelopeKind {
-        if self.review.is_some() { EnvelopeKind::Lane } else { EnvelopeKind::Board }
+        if self.is_text {
+            EnvelopeKind::Words
+        } else if self.review.is_some() {
+            EnvelopeKind::Lane
+        } else {
+            EnvelopeKind::Board
+        }
     }
 
     /// Returns its record. `nonce` is random and never used twice.
@@ -74,9 +84,19 @@ impl UnsentEdit {
     pub(crate) fn open(record: &[u8], key: &LocalKey) -> Result<Self, EnvelopeFlaw> {
         let verified = verify(record)?;
         let payload = Zeroizing::new(verified.open_payload(&key.unsent_edit_key())?);
-        let edit = decode_exact(&payload).ok_or(EnvelopeFlaw::Damaged)?;
-        let EnvelopeHeader { author, stream, .. } = *verified.header();
+        let mut edit: EditToSend = decode_exact(&payload).ok_or(EnvelopeFlaw::Damaged)?;
+        let EnvelopeHeader { author, stream, kind, .. } = *verified.header();
+        edit.is_text = kind == EnvelopeKind::Words;
         Ok(Self { id: record_id(record), author, stream, edit })
+    }
+
+    /// Returns the text, unless it is an edit of a lane or board.
+    pub(crate) fn to_text(&self) -> Option<Text> {
+        if self.edit.is_text {
+            Text::decode(self.stream, self.author, &self.edit.bytes)
+        } else {
+            None
+        }
     }
 
     pub(crate) fn to_change(&self) -> DocumentChange {

@@ -139,6 +139,7 @@ struct Writer {
     /// Whether it can seal files so that later members open them.
     has_key: bool,
     destroyed: BTreeSet<StreamId>,
+    withdrawn: BTreeSet<ShortId>,
 }
 
 impl Writer {
@@ -150,6 +151,7 @@ impl Writer {
             role: control.role_of(&device),
             has_key: replica.uncompromised_key().is_some(),
             destroyed: control.destroyed_streams(),
+            withdrawn: replica.withdrawn_envelopes().map(|it| short_id(it.as_bytes())).collect(),
         }
     }
 
@@ -161,7 +163,8 @@ impl Writer {
     /// Returns whether this device deletes the file at `path` if it holds destroyed content. An owner does that for
     /// all devices, because some may never return.
     fn erases(&self, path: &str) -> bool {
-        !self.destroyed.is_empty() && (self.owns(path) || self.role == Some(Role::Owner))
+        !(self.destroyed.is_empty() && self.withdrawn.is_empty())
+            && (self.owns(path) || self.role == Some(Role::Owner))
     }
 
     /// Returns whether the file must go at once, because it holds answers or attached files that were destroyed.
@@ -171,6 +174,7 @@ impl Writer {
         };
         self.erases(path)
             && (!index.streams.is_disjoint(&self.destroyed)
+                || !index.envelopes.is_disjoint(&self.withdrawn)
                 || index.was_referenced && index.attachments.iter().all(is_gone))
     }
 

@@ -13,6 +13,7 @@ use muster_model::{
     rights::Permission,
     setting::Setting,
     time::Timestamp,
+    words::{Subject, WordsScope},
     workspace::ReviewState,
 };
 
@@ -30,24 +31,37 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let mut edits = Vec::with_capacity(agreed.len());
-        for (question, agreed) in agreed {
+        let mut dissent = Vec::new();
+        for (question, mut agreed) in agreed {
             self.check_question(review, &question)?;
-            if let Some(it) = &agreed {
+            if let Some(it) = &mut agreed {
                 if let Some(value) = &it.value {
                     let answer = Answer::new(value.clone());
                     let framework = self.framework_of(review)?;
                     framework.check_answer(&question, &answer).map_err(Refusal::from)?;
                 }
                 it.check_lengths()?;
+                for (member, text) in it.dissent.iter_mut().filter(|(_, text)| !text.is_empty()) {
+                    dissent.push((*member, question.clone(), std::mem::take(text)));
+                }
             }
             edits.push(BoardEdit::Agree { review, question, agreed });
         }
-        self.write_review_edits(review, &edits, now)
+        let mut ids = self.write_review_edits(review, &edits, now)?;
+        for (member, question, text) in dissent {
+            ids.extend(self.append_text(
+                WordsScope::Discussion(review).of(member),
+                Subject::Dissent(question),
+                text,
+                now,
+            )?);
+        }
+        Ok(ids)
     }
 
-    /// Writes agreed answers or comments of `review` to its assessment's board. Agreed answers need a facilitator, and
+    /// Writes agreed answers of `review` to its assessment's board. They need a facilitator, and
     /// a review that is neither closed nor secret: every member can read the board.
-    pub(super) fn write_review_edits(
+    fn write_review_edits(
         &mut self,
         review: ReviewId,
         edits: &[BoardEdit],
@@ -56,12 +70,11 @@ impl Replica {
         let control = self.control();
         let review_record = control.review(review).ok_or(Refusal::NoReview)?;
         let assessment = review_record.assessment;
-        let has_agreements = edits.iter().any(|it| matches!(it, BoardEdit::Agree { .. }));
         let role = self.my_role();
-        if has_agreements && role < Some(Role::Facilitator) {
+        if role < Some(Role::Facilitator) {
             return refuse_edit(Refusal::RoleTooLow(Permission::Agree(review)));
         }
-        if has_agreements && review_record.state == ReviewState::Closed {
+        if review_record.state == ReviewState::Closed {
             return refuse_edit(Refusal::ReviewClosed);
         }
         let sets_agreement =
@@ -184,7 +197,13 @@ impl Replica {
         if !board.is_some_and(|it| it.actions().contains(&action)) {
             return refuse_edit(PlanError::NoAction);
         }
-        self.write_board(assessment, &[BoardEdit::CommentAction { action, text }], now)
+        let me = self.me().ok_or(Refusal::NotAdmitted)?;
+        self.append_text(
+            WordsScope::Plan(assessment).of(me),
+            Subject::ActionComment(action),
+            text,
+            now,
+        )
     }
 
     pub(super) fn write_board(

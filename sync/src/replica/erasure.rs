@@ -4,6 +4,8 @@
 //! by a *bare* one without content. It still proves its place in its author's log, so that later envelopes can be read
 //! and replicas can compare what they have.
 //!
+//! The same happens to words that were withdrawn, and to all words of an erased member.
+//!
 //! Removal from disk has two steps: *erasing* replaces the records, and *wiping* rewrites the database file, so that no
 //! remains of the old records are left in it.
 //!
@@ -13,20 +15,33 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::ids::{EnvelopeId, StreamId};
+use muster_model::ids::{EnvelopeId, FileId, StreamId};
 
 use super::{DerivedState, PAGE, Replica};
-use crate::{engine::index::IndexEntry, envelope::VerifiedEnvelope, store::StoreError};
+use crate::{
+    encoding::decode_exact,
+    engine::index::IndexEntry,
+    envelope::{EnvelopeKind, VerifiedEnvelope},
+    store::StoreError,
+};
 
 /// Name of a local value that is `[1]` while the log's file may still contain destroyed content.
 const WIPE_PENDING: &str = "destroyed-untidy";
 /// Name of a local value that is `[1]` while files may be left that only destroyed content referred to.
 const FILES_PENDING: &str = "destroyed-files";
 
+/// Name of a local value that lists the files which erased words referred to, until they are deleted.
+const WORD_FILES_PENDING: &str = "erased-files";
+
 /// Tracks which envelopes of lanes and boards still have their content, and which streams are destroyed.
 #[derive(Debug, Default)]
 pub(super) struct ErasureIndex {
     destroyed_streams: BTreeSet<StreamId>,
+    withdrawn: BTreeSet<(EnvelopeId, StreamId)>,
+    /// Envelopes of words that are stored with their content.
+    complete_words: BTreeSet<(EnvelopeId, StreamId)>,
+    /// Number of operations from which `destroyed_streams` and `withdrawn` were computed.
+    operations: usize,
     /// Number of envelopes of each lane and board that are stored with their content.
     pub(super) with_payload: BTreeMap<StreamId, usize>,
     /// Envelopes that are here without their content.
@@ -40,7 +55,12 @@ impl ErasureIndex {
     /// Returns whether the content of `envelope` is destroyed.
     pub(super) fn is_erased(&self, envelope: &VerifiedEnvelope) -> bool {
         let header = envelope.header();
-        header.kind.may_be_bare() && self.destroyed_streams.contains(&header.stream)
+        header.kind.may_be_bare() && self.covers(envelope.id(), header.stream)
+    }
+
+    /// Returns whether the history orders the erasure of `envelope`, which is in `stream`.
+    fn covers(&self, envelope: EnvelopeId, stream: StreamId) -> bool {
+        self.destroyed_streams.contains(&stream) || self.withdrawn.contains(&(envelope, stream))
     }
 
     pub(super) fn is_destroyed(&self, stream: &StreamId) -> bool {
@@ -49,7 +69,7 @@ impl ErasureIndex {
 
     /// Returns whether the envelope lacks content that wasn't destroyed.
     pub(super) fn awaits_content(&self, id: &EnvelopeId) -> bool {
-        self.bare.get(id).is_some_and(|(stream, _)| !self.destroyed_streams.contains(stream))
+        self.bare.get(id).is_some_and(|(stream, _)| !self.covers(*id, *stream))
     }
 
     /// Returns whether the envelope is here without its content.
@@ -68,6 +88,9 @@ impl ErasureIndex {
         if !header.kind.may_be_bare() {
             return;
         }
+        if header.kind == EnvelopeKind::Words {
+            self.complete_words.insert((envelope.id(), header.stream));
+        }
         let count = self.with_payload.entry(header.stream).or_default();
         *count = count.saturating_add(1);
         // If it was here as a bare envelope, the state is rebuilt, so that its payload is applied too.
@@ -85,16 +108,21 @@ impl Replica {
     /// complete.
     pub(super) fn update_erasures(&mut self) {
         let DerivedState { index, erasures, views, .. } = &mut self.state;
-        let destroyed_streams = views.control().destroyed_streams();
-        if destroyed_streams == erasures.destroyed_streams {
+        if std::mem::replace(&mut erasures.operations, views.operation_count())
+            == views.operation_count()
+        {
             return;
         }
+        let (destroyed_streams, withdrawn) =
+            (views.control().destroyed_streams(), &views.control().words.withdrawn);
         // A stream is no longer destroyed if the operation that destroyed it became void. Its bare envelopes then await
         // their content again.
-        erasures.needs_rebuild |= !erasures.destroyed_streams.is_subset(&destroyed_streams);
+        erasures.needs_rebuild |= !erasures.destroyed_streams.is_subset(&destroyed_streams)
+            || !erasures.withdrawn.is_subset(withdrawn);
+        erasures.withdrawn.clone_from(withdrawn);
         erasures.destroyed_streams = destroyed_streams;
         for (stream, entry) in erasures.bare.values() {
-            if erasures.destroyed_streams.contains(stream) && index.insert(*entry) {
+            if erasures.covers(entry.id, *stream) && index.insert(*entry) {
                 self.new_envelopes.push(entry.id);
             }
         }
@@ -106,10 +134,11 @@ impl Replica {
         if std::mem::take(&mut self.state.erasures.needs_rebuild) {
             self.rebuild_state()?;
         }
-        let ErasureIndex { destroyed_streams, with_payload, .. } = &self.state.erasures;
+        let ErasureIndex { destroyed_streams, with_payload, withdrawn, complete_words, .. } =
+            &self.state.erasures;
         let has_content =
             |it: &StreamId| with_payload.contains_key(it) || self.state.unsent.has_stream(*it);
-        if !destroyed_streams.iter().any(has_content) {
+        if !destroyed_streams.iter().any(has_content) && withdrawn.is_disjoint(complete_words) {
             return Ok(());
         }
         // If this fails, the streams stay in `with_payload`, and the next call tries again.
@@ -121,7 +150,12 @@ impl Replica {
     /// Searches the log for envelopes with destroyed content, and replaces them by bare ones. Deletes unsent edits
     /// with such content.
     fn erase_payloads(&mut self) -> Result<(), StoreError> {
+        let mut files = self.files_of_erased_words()?;
         let (key, erasures) = (self.identity.local_key(), &self.state.erasures);
+        let texts = self.state.views.received_texts();
+        let erased = texts.filter(|(envelope, it)| erasures.covers(*envelope, it.stream.id()));
+        files.extend(erased.flat_map(|(_, it)| it.files()));
+        let files = postcard::to_stdvec(&files).unwrap_or_default();
         let unsent = self.state.unsent.ids_in(|it| erasures.is_destroyed(it));
         let mut bare = Vec::new();
         let mut page = self.store.records_after(0, PAGE)?;
@@ -134,8 +168,12 @@ impl Replica {
         self.store.begin()?;
         let mut done = self.store.replace_envelopes(&bare);
         done = done.and_then(|()| self.store.remove_unsent(&unsent));
-        for key in [WIPE_PENDING, FILES_PENDING] {
-            done = done.and_then(|()| self.store.set_local_value(key, &[1]));
+        done = done.and_then(|()| self.store.set_local_value(WIPE_PENDING, &[1]));
+        done = done.and_then(|()| self.store.set_local_value(WORD_FILES_PENDING, &files));
+        let has_documents =
+            !unsent.is_empty() || bare.iter().any(|it| it.header().kind != EnvelopeKind::Words);
+        if has_documents && !self.control().destroyed.is_empty() {
+            done = done.and_then(|()| self.store.set_local_value(FILES_PENDING, &[1]));
         }
         match done {
             Ok(()) => self.store.commit(),
@@ -185,8 +223,27 @@ impl Replica {
         Ok(self.store.read_local_value(FILES_PENDING)?.is_some_and(|it| it == [1]))
     }
 
+    /// Returns the attached files of erased words that haven't been deleted yet.
+    pub fn files_of_erased_words(&mut self) -> Result<BTreeSet<FileId>, StoreError> {
+        Ok(self
+            .store
+            .read_local_value(WORD_FILES_PENDING)?
+            .and_then(|it| decode_exact(&it))
+            .unwrap_or_default())
+    }
+
+    /// Returns the envelopes that are bare here because they were withdrawn.
+    pub(crate) fn withdrawn_envelopes(&self) -> impl Iterator<Item = EnvelopeId> {
+        let ErasureIndex { withdrawn, bare, .. } = &self.state.erasures;
+        withdrawn
+            .iter()
+            .filter(|(id, stream)| bare.get(id).is_some_and(|(it, _)| it == stream))
+            .map(|(id, _)| *id)
+    }
+
     /// Notes that the attached files of erased content have been deleted.
     pub fn note_files_deleted(&mut self) -> Result<(), StoreError> {
+        self.store.set_local_value(WORD_FILES_PENDING, &[0])?;
         self.store.set_local_value(FILES_PENDING, &[0])
     }
 }

@@ -23,6 +23,7 @@ use muster_model::{
     names::is_same_name,
     refusal::Refusal,
     time::Timestamp,
+    words::{Subject, WordsScope},
 };
 use serde::{Deserialize, Serialize};
 
@@ -71,6 +72,15 @@ impl Replica {
             notes.extend(batch.notes);
         }
         requests.retain(|it| self.control().review(it.review).is_some());
+        requests.retain(|it| it.member.is_none_or(|it| !self.control().words.erased.contains(&it)));
+        for request in &mut requests {
+            let stream = request.member.map(|it| WordsScope::Confidential(request.review).of(it));
+            let subject = Subject::Address(request.code());
+            if let Some(address) = stream.and_then(|it| self.state.views.latest_text(it, &subject))
+            {
+                address.clone_into(&mut request.address);
+            }
+        }
         let book = RequestBook::new(requests, AnswerOpener::new(&self.identity));
         let mut book = book.with_notes(notes).with_openings(openings);
         book.has_unreadable = has_unreadable;
@@ -141,7 +151,7 @@ impl Replica {
     fn write_batch(
         &mut self,
         review: ReviewId,
-        batch: RequestBatch,
+        mut batch: RequestBatch,
         now: Timestamp,
     ) -> Result<(), WriteError> {
         if self.my_role() < Some(Role::Facilitator) {
@@ -150,6 +160,13 @@ impl Replica {
         let assessment = self.control().review(review).ok_or(Refusal::NoReview)?.assessment;
         if batch.requests.is_empty() && batch.notes.is_empty() && batch.opening.is_none() {
             return Ok(());
+        }
+        // Addresses are words, so that they can be erased.
+        for request in batch.requests.iter_mut().filter(|it| !it.address.is_empty()) {
+            let Some(member) = request.member else { continue };
+            let (subject, address) =
+                (Subject::Address(request.code()), std::mem::take(&mut request.address));
+            self.append_text(WordsScope::Confidential(review).of(member), subject, address, now)?;
         }
         let earlier = self.opened_batches();
         let sort_key = earlier

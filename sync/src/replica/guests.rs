@@ -201,7 +201,7 @@ impl Replica {
     }
 
     /// Runs `work`, which writes in `review`, as the guest `member`.
-    fn write_for_guest(
+    pub(super) fn write_for_guest(
         &mut self,
         member: MemberId,
         review: ReviewId,

@@ -155,7 +155,7 @@ impl KeyDistribution {
     }
 
     /// Opens a copy of the key `id` for `receiver`, if that is the recovery code and the key isn't here yet.
-    fn recover_key(
+    pub(super) fn recover_key(
         &mut self,
         crypto: &dyn CryptoProvider,
         id: KeyId,
@@ -339,7 +339,7 @@ impl Replica {
     /// whether anything was written.
     ///
     /// These are confirmations for the logs of removed devices, copies of recovered keys, revocations of leftover
-    /// stand-in devices, announcements of lane keys, renewed submissions, complaints, request keys and control keys.
+    /// stand-in devices, announcements of lane keys, renewed submissions, complaints, and keys of all kinds.
     pub fn write_due_operations(&mut self, now: Timestamp) -> Result<bool, WriteError> {
         // Confirmations come first: they can make an admission valid, and keys are sent only to validly admitted
         // members.
@@ -352,6 +352,7 @@ impl Replica {
             wrote = true;
         }
         wrote |= self.write_complaint()?;
+        wrote |= self.write_due_word_keys()?;
         wrote |= self.write_due_request_keys()?;
         Ok(self.write_due_keys(now)? || wrote)
     }
@@ -579,7 +580,7 @@ pub(super) fn wrap_key_with_id<'a>(
 }
 
 /// Decrypts a copy that was made for this device; `None` if that fails or doesn't yield the key `id`.
-fn unwrap_checked(
+pub(super) fn unwrap_checked(
     crypto: &dyn CryptoProvider,
     identity: &Identity,
     id: KeyId,

@@ -211,6 +211,7 @@ impl Replica {
             let copy = (*key, code.device);
             let mut lanes = control.reviews.values().flat_map(|it| it.lanes.values());
             self.state.keys.senders.contains_key(&copy)
+                || self.state.word_keys.holders(*key, |_| true).contains(&code.device)
                 || lanes.any(|it| it.wraps.contains_key(&copy))
         };
         self.state.sealed.keys().any(has_copy_for_code)

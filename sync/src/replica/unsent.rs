@@ -1,4 +1,4 @@
-//! *Unsent edits*: edits of lanes and boards that are saved and shown, but in no envelope yet.
+//! *Unsent edits*: edits of lanes and boards, and words, that are saved and shown, but in no envelope yet.
 //!
 //! An envelope costs 490 bytes, and an answer about 60. So while no peer is connected, edits wait in the log's database
 //! under the local key. They are *sealed*, as one envelope for each author and document, before they first leave the
@@ -19,6 +19,7 @@ use muster_model::{
     ids::{DeviceId, EnvelopeId, KeyId, ReviewId, StreamId, WorkspaceId},
     refusal::Refusal,
     time::Timestamp,
+    words::TextContent,
     workspace::warning::Warning,
 };
 
@@ -84,7 +85,10 @@ impl UnsentEdits {
 
 impl DerivedState {
     fn add_unsent(&mut self, unsent: UnsentEdit) {
-        self.pending_edits.push((unsent.edit.kind(), unsent.to_change()));
+        match unsent.to_text() {
+            Some(text) => self.views.add_text(unsent.id, None, text),
+            None => self.pending_edits.push((unsent.edit.kind(), unsent.to_change())),
+        }
         self.unsent.edits.push(unsent);
     }
 }
@@ -144,6 +148,7 @@ impl Replica {
             let sealed = self.state.views.sealed_edits(unsent.stream);
             if !self.is_unsent(&unsent.id)
                 && !self.state.erasures.is_destroyed(&unsent.stream)
+                && !unsent.to_text().is_some_and(|it| self.state.views.is_sealed_text(&it))
                 && !unsent.to_change().edit.is_ok_and(|it| sealed.contains(&it.id))
             {
                 self.store.add_unsent(record)?;
@@ -200,6 +205,9 @@ impl Replica {
     }
 
     fn remove_from_views(&mut self, edits: &[UnsentEdit]) {
+        for (id, text) in edits.iter().filter_map(|it| Some((it.id, it.to_text()?))) {
+            self.state.views.remove_unsent_text(text.content.stream, id);
+        }
         for stream in edits.iter().map(|it| it.stream).collect::<BTreeSet<_>>() {
             let ids: Vec<_> =
                 edits.iter().filter(|it| it.stream == stream).map(|it| it.id).collect();
@@ -217,7 +225,7 @@ impl Replica {
         let EditTarget { review, stream, key: key_id } = target;
         let key = *self.state.keys.keyring.get(&key_id).ok_or(Refusal::NoKey)?.as_bytes();
         let (author, guest_invite) = (self.identity.device_id(), self.identity.guest_invite());
-        let edit = EditToSend { review, guest_invite, key, at, bytes };
+        let edit = EditToSend { review, guest_invite, key, at, bytes, is_text: false };
         let precedes_operation =
             review.zip(self.me()).is_some_and(|(it, me)| self.needs_renewal(it, me));
         if self.sealing == Sealing::AtOnce
@@ -229,6 +237,38 @@ impl Replica {
             let payload = edit_list::encode(stream, author, &[&edit.bytes]);
             return self.write_envelope(edit.kind(), stream, key_id, &payload);
         }
+        self.store_unsent(stream, edit)
+    }
+
+    /// Stores and applies a text of words. Returns its envelope, or the id that it has while it is unsent.
+    pub(super) fn write_text(&mut self, text: &TextContent) -> Result<EnvelopeId, WriteError> {
+        if self.control().words.erased.contains(&text.stream.member) {
+            return Err(Refusal::MemberErased.into());
+        }
+        let key =
+            *self.state.keys.keyring.get(&self.current_key()?).ok_or(Refusal::NoKey)?.as_bytes();
+        let guest_invite = self.identity.guest_invite();
+        let edit = EditToSend {
+            review: None,
+            guest_invite,
+            key,
+            at: text.at,
+            bytes: text.encode(),
+            is_text: true,
+        };
+        if self.sealing == Sealing::AtOnce || self.unsent_edits() >= MAX_EDITS {
+            self.write_unsent_edits()?;
+            return self.seal_text(text.stream, &edit);
+        }
+        self.store_unsent(text.stream.id(), edit)
+    }
+
+    fn store_unsent(
+        &mut self,
+        stream: StreamId,
+        edit: EditToSend,
+    ) -> Result<EnvelopeId, WriteError> {
+        let author = self.identity.device_id();
         let (local_key, nonce) = (self.own_identity.local_key(), self.crypto.random_bytes()?);
         let record = edit.to_record(self.identity.signer(), stream, &local_key, nonce);
         let record = record.map_err(Refusal::Envelope)?;
@@ -264,6 +304,14 @@ impl Replica {
         let Some(UnsentEdit { author, stream, edit: latest, .. }) = edits.last() else {
             return Ok(());
         };
+        if latest.is_text {
+            for (unsent, text) in edits.iter().filter_map(|it| Some((it, it.to_text()?))) {
+                if !self.state.views.is_sealed_text(&text) {
+                    self.seal_text(text.content.stream, &unsent.edit)?;
+                }
+            }
+            return Ok(());
+        }
         let sealed = self.state.views.sealed_edits(*stream);
         let new =
             edits.iter().filter(|it| !it.to_change().edit.is_ok_and(|it| sealed.contains(&it.id)));
@@ -277,7 +325,7 @@ impl Replica {
     }
 
     /// Returns the key that is current for the document of `edit`, or else the one from the time of writing.
-    fn key_for(&mut self, edit: &EditToSend) -> Result<ContentKey, WriteError> {
+    pub(super) fn key_for(&mut self, edit: &EditToSend) -> Result<ContentKey, WriteError> {
         let current = match (edit.review, self.me()) {
             (Some(review), Some(me)) => self.lane_key(review, me, edit.at, &mut Vec::new()),
             (Some(_), None) => Err(Refusal::NotAdmitted.into()),

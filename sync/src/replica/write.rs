@@ -8,31 +8,29 @@
 use std::collections::BTreeSet;
 
 use muster_model::{
-    answer::Answer,
     control::op::{
         ControlBody, ControlEntry, ControlOp as Op, DeviceCard, RevealedLane, ReviewDate, Role,
         Secrecy,
     },
-    document::{BoardEdit, DocumentKind, Lane, SharedDocument},
     edit::{Edit, GuestEdit},
     framework::Framework,
     ids::{
         AssessmentId, DeviceId, EnvelopeId, FrameworkHash, KeyId, MemberId, Name, NodeId, ReviewId,
         StreamId,
     },
-    intent::check_answer,
     names::checked_name,
     plan,
     refusal::{LONGEST_NAME, LimitedText, NamedItem, Refusal},
     rights::Permission,
     setting::Setting,
-    time::{Date, Timestamp},
+    time::Timestamp,
+    words::{Subject, WordsEdit, WordsScope},
     workspace::ReviewState,
 };
 
 use super::{
     Replica, device_logs::LogWriter, framework_packs, guests::with_recording,
-    judgement::judged_review, key_distribution::wrap_key_for_devices, unsent::EditTarget,
+    judgement::judged_review, key_distribution::wrap_key_for_devices,
 };
 use crate::{
     envelope::{EnvelopeKind, VerifiedEnvelope},
@@ -85,6 +83,7 @@ fn is_document_edit(edit: &Edit) -> bool {
         edit,
         Edit::Answer { .. }
             | Edit::Guest(GuestEdit::Answer { .. })
+            | Edit::Words(WordsEdit::Note { .. })
             | Edit::Agree { .. }
             | Edit::Comment { .. }
             | Edit::CommentAction { .. }
@@ -163,6 +162,7 @@ impl Replica {
             Edit::Answer { review, answers } => {
                 self.write_answers(review, &with_recording(answers, None), now)
             }
+            Edit::Words(edit) => self.edit_words(edit, now),
             Edit::Guest(edit) => self.edit_guest(edit, now),
             Edit::Agree { review, agreed } => self.write_agreements(review, agreed, now),
             Edit::Comment { review, question, text } => self.comment(review, question, text, now),
@@ -255,7 +255,13 @@ impl Replica {
     ) -> WriteResult {
         self.check_question(review, &question)?;
         plan::check_comment(&text).map_err(Refusal::from)?;
-        self.write_review_edits(review, &[BoardEdit::Comment { review, question, text }], now)
+        let me = self.me().ok_or(Refusal::NotAdmitted)?;
+        self.append_text(
+            WordsScope::Discussion(review).of(me),
+            Subject::Comment(question),
+            text,
+            now,
+        )
     }
 
     /// Writes an operation like [`Self::write_op`] and returns its envelope as a list.
@@ -358,39 +364,6 @@ impl Replica {
         self.apply_envelope(envelope);
         self.process_pending();
         Ok(id)
-    }
-
-    pub(super) fn write_answers(
-        &mut self,
-        review: ReviewId,
-        answers: &[(NodeId, Option<Answer>)],
-        now: Timestamp,
-    ) -> WriteResult {
-        let me = self.me().ok_or(Refusal::NotAdmitted)?;
-        let framework = self.framework_of(review)?;
-        // `now` is in UTC, and the user's local date may be one day ahead.
-        let tomorrow = Date::of_days(now.date().days_since_epoch().saturating_add(1));
-        for (question, answer) in answers {
-            if let Some(answer) = answer {
-                check_answer(&framework, question, answer, tomorrow).map_err(Refusal::from)?;
-            }
-        }
-        let mut ids = Vec::new();
-        let key = self.lane_key(review, me, now, &mut ids)?;
-        let empty = SharedDocument::new(DocumentKind::Lane);
-        let lane = self.state.views.lane(review, me).unwrap_or(Lane(&empty));
-        // If another device of this member submitted answers that can't be read here, the edit is marked as replacing
-        // them. Otherwise an old and a new answer to one question would conflict.
-        let payload = if self.sealed_own_answers().contains_key(&review) {
-            lane.prepare_replacement(now, answers, &self.missing_submissions(review, me))
-        } else {
-            lane.prepare_edit(now, answers)
-        };
-        let payload = payload.map_err(Refusal::from)?;
-        let target = EditTarget { review: Some(review), stream: StreamId::lane(review, me), key };
-        ids.push(self.write_document_edit(target, payload, now)?);
-        ids.extend(self.renew_submission(review, me, now)?);
-        Ok(ids)
     }
 
     /// Returns the key with which to seal new answers of `me`, creating and announcing one if no existing key is safe.

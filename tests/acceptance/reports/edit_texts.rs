@@ -72,6 +72,7 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         | Edit::CloseReview(_)
         | Edit::Migrate { from: _, pack: _ }
         | Edit::Destroy(_)
+        | Edit::Words(_)
         | Edit::RemoveReview(_)
         | Edit::RestoreReview(_)
         | Edit::SetRole { member: _, role: _ }

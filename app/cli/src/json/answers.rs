@@ -306,6 +306,8 @@ pub(crate) enum PieceContent {
     Link,
     /// Written by a newer version.
     Newer,
+    /// Withdrawn, or only for those who took part.
+    Withheld,
     File {
         file: FileId,
         file_name: String,
@@ -329,7 +331,7 @@ impl PieceContent {
     pub(crate) fn status_text(&self) -> &str {
         match self {
             Self::File { status_text, .. } => status_text,
-            Self::Text | Self::Link | Self::Newer => "",
+            Self::Text | Self::Link | Self::Newer | Self::Withheld => "",
         }
     }
 }

@@ -232,9 +232,8 @@ impl AnswerReader<'_> {
             QuestionValue::NotApplicable | QuestionValue::Blank => None,
         });
         let level = value.map(|it| self.own.as_level_number(&question.id, it));
-        let inputs = self.review.inputs.as_ref().and_then(|it| it.answers_to(&question.id));
         let answers: Vec<&Answer> =
-            inputs.into_iter().flat_map(|it| it.values()).map(AsRef::as_ref).collect();
+            self.review.answers_with_words(&question.id).into_iter().map(|(_, it)| it).collect();
         let documented = answers.iter().filter(|it| it.basis != AnswerBasis::Claimed).count();
         let evidence: BTreeSet<AnswerEvidence> =
             answers.iter().flat_map(|it| self.answer_evidence(question, it)).collect();

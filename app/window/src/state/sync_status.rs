@@ -244,6 +244,7 @@ mod tests {
                 seniority: usize::from(at),
                 teams: Vec::new(),
                 removed: None,
+                is_erased: false,
             };
             (id, member)
         });

@@ -213,6 +213,7 @@ impl UndoHistory {
             | Edit::RemoveWithAnswers(_)
             | Edit::CloseReview(_)
             | Edit::Destroy(_)
+            | Edit::Words(_)
             | Edit::Remove(_)
             | Edit::RevokeDevice(_)
             | Edit::ApproveDevice(_)

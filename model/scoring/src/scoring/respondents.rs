@@ -23,7 +23,7 @@ use super::{
     flat_framework::{FlatFramework, FlatScale},
 };
 use crate::{
-    answer::{Answer, AnswerBasis, AnswerValue},
+    answer::{Answer, AnswerBasis, AnswerValue, level::MIN_REASON_CHARS},
     framework::{
         AgreedAnswerRule, Measure, NaRequirement, NaRule, Node, Permission, ProofKind, ScaleOption,
     },
@@ -66,9 +66,6 @@ pub(crate) struct CombinedValue {
     /// Share of the question's points that it earns; `None` if the scale has none for the option.
     pub(crate) credit: Option<Exact>,
 }
-
-/// Minimum number of characters of a reason that counts as proof.
-const MIN_REASON_CHARS: usize = 5;
 
 /// Respondents by dimension; sorted.
 pub(crate) type RespondentsByDimension = BTreeMap<usize, Vec<MemberId>>;

@@ -107,6 +107,13 @@ impl EventDescriber<'_> {
                 let (add, remove) = (self.member_names(add), self.member_names(remove));
                 EventKind::AskedToSign { add, remove, review: self.review_title(*review) }
             }
+            Op::ShareWords { review, reader } => {
+                EventKind::SharedWords(self.member_name(*reader), self.review_title(*review))
+            }
+            Op::WithdrawWords { review, .. } => {
+                EventKind::WithdrewWords(self.review_title(*review))
+            }
+            Op::Erase { .. } => EventKind::Erased,
             Op::Sign { review, .. } => EventKind::Signed(self.review_title(*review)),
             Op::SetDue { review, due } => EventKind::MovedDue(self.review_title(*review), *due),
             Op::RemoveReview { review } => EventKind::RemovedReview(self.review_title(*review)),

@@ -15,6 +15,7 @@ mod recovery;
 mod reviews;
 mod rights;
 mod sign_off;
+mod words;
 
 use std::collections::BTreeMap;
 
@@ -207,6 +208,11 @@ impl PendingOperation<'_> {
             ControlOp::CloseReview { review, counted } => {
                 self.close_review(author?, *review, counted)
             }
+            ControlOp::ShareWords { review, reader } => self.share_words(author?, *review, *reader),
+            ControlOp::WithdrawWords { review, member, envelopes } => {
+                self.withdraw_words(author?, *review, *member, envelopes)
+            }
+            ControlOp::Erase { member } => self.erase_member(author?, *member),
             ControlOp::ChangeKey { key } => self.change_key(author?, *key),
             ControlOp::SetRole { member, role, cutoffs } => {
                 self.set_role(author?, *member, *role, cutoffs)

@@ -18,6 +18,7 @@ use crate::{
             receipts::LogConfirmation,
             recoveries::{RecoveryCode, RecoveryConfirmation, WaitingRecovery},
             rules::RejectReason,
+            words::WordsRecord,
         },
         op::{
             AuthoredOperation, ControlEntry, DeviceCard, LogCutoff, RenameTarget, ReviewDate, Role,
@@ -67,6 +68,7 @@ pub struct ControlState {
     pub reviews: BTreeMap<ReviewId, Arc<ReviewRecord>>,
     /// Assessments whose content is destroyed, with their reviews. They aren't in `assessments` and `reviews`.
     pub destroyed: BTreeMap<AssessmentId, Arc<DestroyedAssessment>>,
+    pub words: WordsRecord,
     /// Control keys, which seal the control history and the boards; the current one last.
     pub control_keys: Vec<KeyId>,
     /// Control keys that only rejected operations introduced. Parts of the history may be encrypted with them.
@@ -386,7 +388,7 @@ impl ControlState {
 
     /// Returns every stream whose content is to be destroyed.
     pub fn destroyed_streams(&self) -> BTreeSet<StreamId> {
-        let mut streams = BTreeSet::new();
+        let mut streams = self.erased_word_streams();
         for (assessment, destroyed) in &self.destroyed {
             streams.insert(StreamId::board(*assessment));
             for review in destroyed.reviews.keys() {

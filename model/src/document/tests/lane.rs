@@ -58,7 +58,7 @@ fn an_answer_is_the_same_on_every_device() {
     assert_eq!(there.apply_edits([&edit, &edit]), BTreeMap::new());
     assert_eq!(there.apply_edits([&edit]), BTreeMap::new());
     assert_eq!((here.heads(), Lane(&here).answers()), (there.heads(), Lane(&there).answers()));
-    let AnswerVersion { answer, device, at, change } =
+    let AnswerVersion { answer, device, at, change, .. } =
         Lane(&there).answers()[&question("gov")].now.clone();
     assert_eq!((answer.as_deref(), device, at), (Some(&whole), Some(A), Timestamp(77)));
     assert_eq!([change], there.heads()[..]);

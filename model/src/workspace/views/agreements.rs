@@ -34,12 +34,18 @@ impl WorkspaceViews {
         let Some(board) = self.documents.board(record.assessment) else { return Vec::new() };
         let all = board.agreement_history(review, question, None);
         let counted = counted_history(board, record, question).unwrap_or_else(|| all.clone());
+        let with_words = |mut agreed: Option<Agreement>, at| {
+            if let Some(agreed) = &mut agreed {
+                self.words.shown.join_dissent(review, question, agreed, at);
+            }
+            agreed
+        };
         let agreement = |it: PastValue<Option<Agreement>>| PastAgreement {
             review,
             question: question.clone(),
             status: agreement_status(&counted, it.written.edit),
-            agreed: it.written.value,
-            replaced: it.replaced.into_iter().map(|it| it.value).collect(),
+            agreed: with_words(it.written.value, it.written.at),
+            replaced: it.replaced.into_iter().map(|it| with_words(it.value, it.at)).collect(),
             by: self.control().member_id_of(&it.written.device),
             at: it.written.at,
         };

@@ -15,6 +15,7 @@ use crate::{
     ids::{EditId, MemberId, NodeId, ReviewId, StreamId},
     map_diff,
     rights::Visibility,
+    words::AnswerWords,
     workspace::{LaneAccess, LaneView, ReviewAlarm},
 };
 
@@ -32,6 +33,7 @@ pub(super) struct CachedLane {
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct LaneCacheKey {
     revision: u64,
+    words: AnswerWords,
     access: LaneAccess,
     /// Entries of the control history about the lane.
     record: Option<Arc<LaneRecord>>,
@@ -43,6 +45,7 @@ impl LaneCacheKey {
     fn new(source: &ReviewSource<'_>, record: &ReviewRecord, member: MemberId) -> Self {
         Self {
             revision: source.documents.revision(StreamId::lane(record.id, member)),
+            words: source.words.of_lane(record.id, member),
             access: lane_access(source, record, member),
             record: record.lanes.get(&member).cloned(),
             is_pinned: record.is_pinned(),
@@ -50,7 +53,7 @@ impl LaneCacheKey {
     }
 
     fn has_same_answers(&self, other: &Self) -> bool {
-        self.revision == other.revision && self.access == other.access
+        self.revision == other.revision && self.access == other.access && self.words == other.words
     }
 }
 
@@ -94,10 +97,13 @@ impl CachedLane {
         let PresentEdits { heads, is_partial: is_incomplete } = counted_edits;
         let answers = match previous.filter(|it| it.cache_key.has_same_answers(&cache_key)) {
             Some(previous) => Arc::clone(&previous.view.answers),
-            None => lane().map(|it| Arc::new(it.answers())).unwrap_or_default(),
+            None => lane().map(|it| Arc::new(cache_key.words.answers(it))).unwrap_or_default(),
         };
         // Usually nothing was written after the edits that count.
-        let earlier = (heads != lane_heads).then(lane).flatten().map(|it| it.answers_at(&heads));
+        let earlier = (heads != lane_heads)
+            .then(lane)
+            .flatten()
+            .map(|it| cache_key.words.answers_at(it, &heads, &answers));
         let counted = earlier.map_or_else(|| Arc::clone(&answers), Arc::new);
         let late_questions =
             if is_incomplete { BTreeSet::new() } else { late_changes(&answers, &counted) };
@@ -108,6 +114,11 @@ impl CachedLane {
             member,
             access: cache_key.access,
             submitted: lane_record.and_then(LaneRecord::last_submission),
+            notes: if is_sealed {
+                BTreeMap::new()
+            } else {
+                cache_key.words.notes_without_level(&answers)
+            },
             answers,
             counted,
             late: late_questions,

@@ -13,6 +13,7 @@ use super::{
     fingerprint::{FingerprintInputs, fingerprint_text},
     lane::CachedLane,
     settings,
+    words::ShownWords,
 };
 use crate::{
     answer::AnswerState,
@@ -35,6 +36,7 @@ use crate::{
 pub(super) struct ReviewSource<'a> {
     pub(super) control: &'a ControlState,
     pub(super) documents: &'a DocumentStore,
+    pub(super) words: &'a ShownWords,
     pub(super) frameworks: &'a BTreeMap<FrameworkHash, Arc<Framework>>,
     pub(super) me: Option<MemberId>,
     /// Returns whether this device can read the lane of a member in a review.
@@ -53,6 +55,11 @@ impl ReviewSource<'_> {
         let mut tickets = control.invites.iter().filter(|it| !control.guest_invites.contains(it.0));
         readers.all(|it| Some(it.id) == self.me)
             && tickets.all(|(_, it)| it.member.is_some() || it.revoked || it.uses_left == 0)
+    }
+
+    fn note_readers(&self, record: &ReviewRecord) -> BTreeSet<MemberId> {
+        let members = self.control.members.values().filter(|it| !it.guest && it.removed.is_none());
+        members.filter(|it| self.control.reads_notes(record, it)).map(|it| it.id).collect()
     }
 
     /// Returns the value of [`Review::is_private`] for a review with `lanes`.
@@ -183,6 +190,8 @@ struct ReviewCacheKey {
     /// Revision of each lane, and whether it can be read here.
     lanes: BTreeMap<MemberId, (u64, bool)>,
     board: u64,
+    words: ShownWords,
+    note_readers: BTreeSet<MemberId>,
     /// Whether the framework is on this device.
     has_pack: bool,
 }
@@ -208,6 +217,8 @@ impl ReviewCacheKey {
             me: source.me,
             is_only_reader: source.is_only_reader(),
             lanes: people.iter().copied().map(lane).collect(),
+            words: source.words.of_review(record.id),
+            note_readers: source.note_readers(record),
             board: source.documents.revision(StreamId::board(record.assessment)),
             has_pack: review_framework(source, record).is_some(),
         }
@@ -361,6 +372,7 @@ fn build_review(
         sealed: cached.values().any(|it| it.is_incomplete),
         board: build_board(source, record, framework, &lanes),
         lanes,
+        note_readers: source.note_readers(record),
         late_submissions: record.late_submissions(),
         amendments: record.amendments.clone(),
         opened_early: record.opened_early.clone(),
@@ -384,6 +396,7 @@ fn build_review(
         scored
     });
     set_fingerprint(&mut review, source, record, cached, &counted);
+    source.words.join_review(&mut review);
     (review, scored)
 }
 
@@ -448,9 +461,15 @@ fn scoring_inputs(
     let agreed = review.board.agreed.iter().filter_map(|(question, values)| {
         Some((question.clone(), values.first()?.0.value.clone()?))
     });
-    let readable = || review.lanes.values().filter(|it| it.access != LaneAccess::Sealed);
+    // A note without a level must not make its author a respondent, because not every device reads it.
+    let has_only_notes =
+        |it: &LaneView| !record.assignments.contains_key(&it.member) && is_cleared(it);
+    let mut lanes = review.lanes.clone();
+    lanes.retain(|_, it| !has_only_notes(it));
+    let readable = || lanes.values().filter(|it| it.access != LaneAccess::Sealed);
     let conflicts = readable().flat_map(|it| it.counted.iter());
-    let conflicts = conflicts.filter(|(_, it)| it.is_conflict()).map(|(question, _)| question);
+    let conflicts =
+        conflicts.filter(|(_, it)| it.is_level_conflict()).map(|(question, _)| question);
     let role = |it: &LaneView| {
         let (role, _) = role_and_team(source.control, record, it.member)?;
         Some((it.member, role.name().to_owned()))
@@ -464,7 +483,7 @@ fn scoring_inputs(
         conflicts: conflicts.chain(review.board.conflicts.keys()).cloned().collect(),
         assigned: assigned.unwrap_or_else(find_assigned),
         facts: settings.facts().into_iter().map(|(id, it)| (id.into(), it)).collect(),
-        teams: source.member_teams(framework, record, &review.lanes),
+        teams: source.member_teams(framework, record, &lanes),
         targets: framework.question_targets(&settings.targets()),
         baselines: settings.baselines(),
         as_of: review.as_of,
@@ -491,7 +510,8 @@ fn build_board(
     }
     let history = |member: MemberId, question: &NodeId| {
         let lane = source.documents.lane(record.id, member);
-        lane.map(|it| it.history(question, None)).unwrap_or_default()
+        let levels = lane.map(|it| it.history(question, None)).unwrap_or_default();
+        source.words.of_lane(record.id, member).history(question, levels)
     };
     page.restored_answers = agreement_basis::restored_answers(&page, lanes, history);
     page
@@ -503,12 +523,16 @@ fn build_lanes(
     record: &ReviewRecord,
     cached: &BTreeMap<MemberId, CachedLane>,
 ) -> BTreeMap<MemberId, LaneView> {
-    let is_cleared = |it: &LaneView| {
-        let mut answers = it.answers.values().chain(it.counted.values());
-        it.access != LaneAccess::Sealed && it.alarm.is_none() && !answers.any(AnswerState::is_given)
-    };
     let takes_part = |(member, it): &(&MemberId, &CachedLane)| {
-        record.assignments.contains_key(*member) || !is_cleared(&it.view)
+        record.assignments.contains_key(*member)
+            || !is_cleared(&it.view)
+            || !it.view.notes.is_empty()
     };
     cached.iter().filter(takes_part).map(|(member, it)| (*member, it.view.clone())).collect()
+}
+
+/// Returns whether `lane` is known to have neither an answer nor a problem.
+fn is_cleared(lane: &LaneView) -> bool {
+    let mut answers = lane.answers.values().chain(lane.counted.values());
+    lane.access != LaneAccess::Sealed && lane.alarm.is_none() && !answers.any(AnswerState::is_given)
 }

@@ -10,7 +10,10 @@ use std::{
     sync::Arc,
 };
 
-use super::WorkspaceViews;
+use super::{
+    WorkspaceViews,
+    words::{ShownWords, WordStore},
+};
 use crate::{
     control::{
         fold::{ReviewRecord, SignatureRecord},
@@ -44,6 +47,8 @@ struct SignatureCacheKey {
     revisions: Vec<u64>,
     /// Members whose lanes can be read here. The signed review is shown with them.
     readable_lanes: BTreeSet<MemberId>,
+    /// The signature doesn't cover words, but the signed review must not keep any that were erased.
+    words: ShownWords,
     has_pack: bool,
     /// Number of operations received. Operations from before the signature may arrive late.
     operations: usize,
@@ -156,6 +161,7 @@ impl WorkspaceViews {
         SignatureCacheKey {
             generations: streams.iter().map(|it| self.documents.generation(*it)).collect(),
             revisions: streams.iter().map(|it| self.documents.revision(*it)).collect(),
+            words: self.words.shown.of_review(record.id),
             readable_lanes: participants.filter(|it| readable(record.id, *it)).collect(),
             has_pack: assessment.is_some_and(|it| self.frameworks.contains_key(&it.framework)),
             operations: self.entries.len(),
@@ -179,6 +185,8 @@ impl WorkspaceViews {
             lane.extend(signed_lane.counted.iter().chain(&signed_lane.seen));
         }
         let mut past = self.known_at_operation(signature.op, &heads);
+        past.process_pending();
+        past.words = WordStore::fixed(cache_key.words.clone());
         let mut snapshot = past.snapshot_without_signatures(readable);
         let review = snapshot.reviews.remove(&record.id);
         let status = match &review {
@@ -246,6 +254,7 @@ impl SignatureCacheKey {
             SignatureStatus::Holds => {
                 self.generations == current.generations
                     && self.readable_lanes == current.readable_lanes
+                    && self.words == current.words
             }
             SignatureStatus::Unchecked(_) | SignatureStatus::Broken(_) => self == current,
         }

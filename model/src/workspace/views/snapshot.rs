@@ -70,7 +70,14 @@ impl WorkspaceViews {
         let control = self.control();
         let me = control.devices.get(&self.device).copied();
         let (documents, frameworks) = (&self.documents, &self.frameworks);
-        review::ReviewSource { control, documents, frameworks, me, readable }
+        review::ReviewSource {
+            control,
+            documents,
+            words: &self.words.shown,
+            frameworks,
+            me,
+            readable,
+        }
     }
 
     pub(super) fn snapshot_without_signatures(
@@ -120,6 +127,7 @@ impl WorkspaceViews {
         let assessments = control.assessments.keys();
         let plans = assessments
             .filter_map(|it| Some((*it, self.documents.action_plan(*it, &member_id_of)?)));
+        let plans = plans.map(|(id, plan)| (id, self.words.shown.join_plan(id, plan)));
         plans.filter(|(_, plan)| !plan.actions.is_empty()).collect()
     }
 

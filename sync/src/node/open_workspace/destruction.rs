@@ -10,14 +10,16 @@ impl OpenWorkspace {
     /// Removes any destroyed content that is left. Steps that have failed in this run wait for their next attempt,
     /// because wiping a busy log takes seconds.
     pub(super) fn continue_destruction(&mut self) {
-        if self.workspace.destroyed.is_empty() {
+        if self.workspace.erasure_count() == 0 {
             return;
         }
         if !self.is_unfinished(StepKind::WipeLog) {
             self.wipe_log();
         }
         if !self.is_unfinished(StepKind::DeleteDestroyedFiles)
-            && (self.has_pending_copies() || self.replica.has_unreferenced_files().unwrap_or(true))
+            && (self.has_pending_copies()
+                || self.replica.has_unreferenced_files().unwrap_or(true)
+                || !self.replica.files_of_erased_words().is_ok_and(|it| it.is_empty()))
         {
             self.delete_destroyed_files();
         }
@@ -52,8 +54,11 @@ impl OpenWorkspace {
     }
 
     fn delete_unreferenced_files(&mut self) -> Result<(), CommandError> {
-        if self.replica.has_unreferenced_files()? {
-            self.files.delete_unreferenced()?;
+        // Erasing words spares other files without a reference, such as those of a removed review.
+        let (is_all, erased) =
+            (self.replica.has_unreferenced_files()?, self.replica.files_of_erased_words()?);
+        if is_all || !erased.is_empty() {
+            self.files.delete_unreferenced(|it| is_all || erased.contains(it))?;
             self.replica.note_files_deleted()?;
         }
         Ok(())

@@ -163,12 +163,12 @@ impl OpenWorkspace {
 
     /// Updates the snapshot, and everything that follows from it.
     fn update_workspace(&mut self) {
-        let destroyed_before = self.workspace.destroyed.len();
+        let erasures_before = self.workspace.erasure_count();
         self.update_snapshot();
         self.refresh_progress();
         self.note_connected_members();
         self.files.update_references(&self.workspace);
-        if self.workspace.destroyed.len() > destroyed_before {
+        if self.workspace.erasure_count() > erasures_before {
             self.delete_destroyed_files();
         }
         self.continue_destruction();

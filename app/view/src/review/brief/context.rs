@@ -126,8 +126,10 @@ pub fn quotable_answers<'a>(
     let Ok(review) = review.shareable() else { return Vec::new() };
     let list = |id: &NodeId| {
         let mut texts = BTreeMap::new();
-        for (_, answer) in review.inputs.iter().filter_map(|it| it.answers_to(id)).flatten() {
-            if let AnswerValue::Text(text) = &answer.value {
+        for (_, answer) in review.answers_with_words(id) {
+            if let AnswerValue::Text(text) = &answer.value
+                && !text.is_empty()
+            {
                 texts.insert(text.clone(), false);
             }
         }

@@ -51,6 +51,7 @@ pub fn describe_event(it: &HistoryEvent) -> String {
                 role = labels::role_with_article(*role)
             )
         }
+        Kind::Erased => tr!("explain-erased", who = who),
         Kind::Left => tr!("explain-left", who = who),
         Kind::Removed(name) => tr!("explain-removed", who = who, name = name),
         Kind::Revoked(device, of) => describe_revoked_device(who, device, of.as_deref()),
@@ -76,6 +77,8 @@ pub fn describe_event(it: &HistoryEvent) -> String {
         | Kind::Closed(_)
         | Kind::AskedToSign { .. }
         | Kind::Signed(_)
+        | Kind::SharedWords(..)
+        | Kind::WithdrewWords(_)
         | Kind::Destroyed(_)
         | Kind::MovedDue(..)
         | Kind::RemovedReview(_)
@@ -119,6 +122,10 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         Kind::Revealed(it) => tr!("explain-revealed", who = who, review = title(it)),
         Kind::OpenedAnswers(it) => tr!("explain-opened-answers", who = who, review = title(it)),
         Kind::Closed(it) => tr!("explain-closed", who = who, review = title(it)),
+        Kind::SharedWords(name, it) => {
+            tr!("explain-shared-words", who = who, name = name, review = title(it))
+        }
+        Kind::WithdrewWords(it) => tr!("explain-withdrew-words", who = who, review = title(it)),
         Kind::Signed(it) => tr!("explain-signed", who = who, review = title(it)),
         Kind::Destroyed(Some(it)) => tr!("explain-destroyed", who = who, title = it),
         Kind::Destroyed(None) => tr!("explain-destroyed-unknown", who = who),
@@ -147,6 +154,7 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         | Kind::ChangedKey
         | Kind::ChangedRole(..)
         | Kind::Left
+        | Kind::Erased
         | Kind::Removed(_)
         | Kind::Revoked(..)
         | Kind::RevokedUnknown

@@ -32,6 +32,8 @@ fn lane(option: Option<&str>) -> LaneView {
         device: None,
         at: Timestamp(0),
         change: EditId::from_bytes([0; 32]),
+        level: None,
+        is_confidential: false,
     };
     let answer_entry =
         |it| ("q1".parse().unwrap(), AnswerState { now: value(it), conflicting_values: vec![] });
@@ -44,6 +46,7 @@ fn lane(option: Option<&str>) -> LaneView {
         counted: Arc::default(),
         late: BTreeSet::new(),
         alarm: None,
+        notes: BTreeMap::new(),
     }
 }
 
@@ -78,6 +81,7 @@ fn workspace(option: Option<&str>) -> Workspace {
         inputs: None,
         disagreements: DerivedValue::default(),
         firmness: DerivedValue::default(),
+        note_readers: BTreeSet::new(),
     };
     Workspace {
         id: WorkspaceId::from_bytes([1; 32]),

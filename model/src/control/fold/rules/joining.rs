@@ -70,6 +70,7 @@ impl PendingOperation<'_> {
             seniority: self.control.members.len(),
             teams: Vec::new(),
             removed: None,
+            is_erased: false,
         };
         self.control.members.insert(id, member);
         self.admit_device(card, id);

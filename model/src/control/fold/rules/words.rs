@@ -1,0 +1,61 @@
+//! Rules for sharing, withdrawing and erasing words. All apply to closed and signed reviews too.
+
+use super::{OperationAuthor, PendingOperation, RejectReason};
+use crate::{
+    ids::{EnvelopeId, MemberId, ReviewId},
+    words::WordsScope,
+};
+
+impl PendingOperation<'_> {
+    pub(super) fn share_words(
+        &mut self,
+        author: OperationAuthor,
+        review: ReviewId,
+        reader: MemberId,
+    ) -> Result<(), RejectReason> {
+        author.require_facilitator()?;
+        self.review(review)?;
+        self.control.members.get(&reader).ok_or(RejectReason::NoSuchMember)?;
+        self.control.words.named_readers.insert((review, reader));
+        Ok(())
+    }
+
+    /// Members withdraw their own words. Facilitators withdraw notes of interviews, and all words of guests.
+    pub(super) fn withdraw_words(
+        &mut self,
+        author: OperationAuthor,
+        review: ReviewId,
+        member: MemberId,
+        envelopes: &[EnvelopeId],
+    ) -> Result<(), RejectReason> {
+        let is_own = author.member == member;
+        if !is_own {
+            author.require_facilitator()?;
+        }
+        self.review_record(review)?;
+        let is_guest = self.control.members.get(&member).ok_or(RejectReason::NoSuchMember)?.guest;
+        for scope in WordsScope::of_review(review) {
+            if is_own || is_guest || scope == WordsScope::Confidential(review) {
+                let stream = scope.of(member).id();
+                self.control.words.withdrawn.extend(envelopes.iter().map(|it| (*it, stream)));
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn erase_member(
+        &mut self,
+        author: OperationAuthor,
+        member: MemberId,
+    ) -> Result<(), RejectReason> {
+        author.require_owner()?;
+        let found = self.control.members.get(&member).ok_or(RejectReason::NoSuchMember)?;
+        if found.removed.is_none() {
+            return Err(RejectReason::StillMember);
+        }
+        if !self.control.words.erased.contains(&member) {
+            self.control.words.erased.push(member);
+        }
+        Ok(())
+    }
+}

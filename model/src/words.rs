@@ -1,0 +1,222 @@
+//! *Words*: what a person typed or said. They are notes, reasons, open answers, evidence, comments, dissent and addresses.
+//!
+//! Words are stored apart from levels, under keys that are never published. Each [`Text`] has an envelope of its own and
+//! needs no other, so any of them can be erased. The snapshot joins those that this device may read to the levels.
+//!
+//! **Invariant:** no score, fingerprint or signature depends on a [`Text`].
+
+mod answers;
+
+use std::{collections::BTreeSet, sync::Arc};
+
+use serde::{Deserialize, Serialize};
+
+pub use self::answers::AnswerWords;
+use crate::{
+    control::op::Role,
+    evidence::Evidence,
+    ids::{ActionId, AssessmentId, DeviceId, EditId, FileId, MemberId, NodeId, ReviewId, StreamId},
+    time::Timestamp,
+};
+
+/// The name of an erased member. From the second on, a number follows.
+pub const ERASED_NAME: &str = "Former participant";
+
+/// A user's change of words.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum WordsEdit {
+    /// Writes a note, with or without a level. For a guest, it is a note of an interview.
+    Note { review: ReviewId, member: MemberId, question: NodeId, text: String },
+    /// Erases every version of the words of an answer: the user's own, or a guest's. The level stays.
+    Withdraw { review: ReviewId, member: MemberId, question: NodeId },
+    /// Lets a member read the words of a review like those who took part.
+    Share { review: ReviewId, reader: MemberId },
+    /// Removes a member, unless that has happened, and erases all their words.
+    Erase(MemberId),
+}
+
+/// The occasion of words, which decides their [readers](crate::control::fold::ControlState::reads_words).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum WordsScope {
+    /// The words of a respondent's answers.
+    Answers(ReviewId),
+    /// Notes of interviews, and addresses.
+    Confidential(ReviewId),
+    /// Comments on questions, and dissent.
+    Discussion(ReviewId),
+    /// Comments on actions.
+    Plan(AssessmentId),
+}
+
+impl WordsScope {
+    /// Returns all scopes of `review`.
+    pub fn of_review(review: ReviewId) -> [Self; 3] {
+        [Self::Answers(review), Self::Confidential(review), Self::Discussion(review)]
+    }
+
+    /// Returns the words of `member` in this scope.
+    pub fn of(self, member: MemberId) -> WordsStream {
+        WordsStream { scope: self, member }
+    }
+}
+
+/// The words of one member in one scope.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct WordsStream {
+    pub scope: WordsScope,
+    /// The person whose words they are, also if a facilitator wrote them down.
+    pub member: MemberId,
+}
+
+impl WordsStream {
+    /// Returns the id in the headers of its envelopes.
+    pub fn id(self) -> StreamId {
+        StreamId::words(&postcard::to_stdvec(&self.scope).unwrap_or_default(), self.member)
+    }
+}
+
+/// The item that a text is for.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Subject {
+    Answer(NodeId, AnswerField),
+    Comment(NodeId),
+    /// Dissent from the agreed answer that has the same time as the text.
+    Dissent(NodeId),
+    ActionComment(ActionId),
+    /// The address of the request with this code.
+    Address(String),
+}
+
+/// A part of an answer that consists of words.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum AnswerField {
+    Note,
+    /// An open answer, or the reason why the question doesn't apply.
+    Value,
+    /// The stored texts of all pieces, as a JSON list.
+    Evidence,
+}
+
+/// The payload of an envelope of words, in JSON.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TextContent {
+    pub stream: WordsStream,
+    pub subject: Subject,
+    pub text: String,
+    /// Time, as claimed by the author.
+    pub at: Timestamp,
+    /// Higher than that of the texts on the same matter that the author had seen.
+    pub number: u64,
+    /// The edit of the lane whose level the text goes with.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub level: Option<EditId>,
+    /// Earlier versions. The text doesn't wait for them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub replaces: Vec<EditId>,
+    /// Whether it also replaces the earlier versions by other devices, which its author couldn't decrypt.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub replaces_sealed: bool,
+}
+
+impl TextContent {
+    /// Returns a text that follows no other.
+    pub fn new(stream: WordsStream, subject: Subject, text: String, at: Timestamp) -> Self {
+        Self {
+            stream,
+            subject,
+            text,
+            at,
+            number: 0,
+            level: None,
+            replaces: Vec::new(),
+            replaces_sealed: false,
+        }
+    }
+
+    pub fn encode(&self) -> Vec<u8> {
+        serde_json::to_vec(self).unwrap_or_default()
+    }
+
+    /// Returns whether `author` may write it as `role`.
+    pub(crate) fn allows_author(&self, author: MemberId, role: Role) -> bool {
+        use WordsScope::{Answers, Confidential, Discussion, Plan};
+        let is_own = author == self.stream.member;
+        match (&self.subject, self.stream.scope) {
+            (Subject::Answer(..), Answers(_) | Confidential(_)) => {
+                is_own && role >= Role::Respondent
+            }
+            (Subject::Comment(_), Discussion(_)) | (Subject::ActionComment(_), Plan(_)) => is_own,
+            (Subject::Dissent(_), Discussion(_)) | (Subject::Address(_), Confidential(_)) => {
+                role >= Role::Facilitator
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns the attached files that it names.
+    pub fn files(&self) -> Vec<FileId> {
+        self.evidence().iter().filter_map(Evidence::file_ref).map(|it| it.id).collect()
+    }
+
+    fn evidence(&self) -> Vec<Evidence> {
+        if matches!(self.subject, Subject::Answer(_, AnswerField::Evidence)) {
+            serde_json::from_str(&self.text).unwrap_or_default()
+        } else {
+            Vec::new()
+        }
+    }
+}
+
+/// One version of a note or other text, with its author.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Text {
+    /// Hash of author and payload. Only other texts name it, because it would confirm a guess at the content.
+    pub id: EditId,
+    pub author: DeviceId,
+    pub content: TextContent,
+}
+
+/// The texts of a stream, sorted by subject and then from the oldest to the latest.
+pub(crate) type Texts = Arc<Vec<Arc<Text>>>;
+
+impl Text {
+    /// Reads the payload of an envelope; `None` if it is no text of `stream`.
+    pub fn decode(stream: StreamId, author: DeviceId, payload: &[u8]) -> Option<Self> {
+        let content: TextContent = serde_json::from_slice(payload).ok()?;
+        let mut hasher = blake3::Hasher::new_derive_key("muster text v1");
+        let id = EditId::from_bytes(
+            *hasher.update(author.as_bytes()).update(payload).finalize().as_bytes(),
+        );
+        (content.stream.id() == stream).then_some(Self { id, author, content })
+    }
+
+    /// Returns a key that sorts a text after those that its author had seen.
+    pub(crate) fn order(&self) -> (u64, Timestamp, EditId) {
+        (self.content.number, self.content.at, self.id)
+    }
+}
+
+/// Returns the versions of `subject` among sorted `texts`.
+pub(crate) fn versions_of<'a>(texts: &'a [Arc<Text>], subject: &Subject) -> &'a [Arc<Text>] {
+    let start = texts.partition_point(|it| it.content.subject < *subject);
+    let end = texts.partition_point(|it| it.content.subject <= *subject);
+    texts.get(start..end).unwrap_or_default()
+}
+
+/// Keeps those of `versions` that no other replaces. Several were written concurrently.
+fn current_versions(mut versions: Vec<&Text>) -> Vec<&Text> {
+    let replaced: BTreeSet<&EditId> = versions.iter().flat_map(|it| &it.content.replaces).collect();
+    let restart = versions
+        .iter()
+        .copied()
+        .filter(|it| it.content.replaces_sealed)
+        .max_by_key(|it| it.content.at);
+    let precedes_restart = |text: &Text| {
+        restart.is_some_and(|it| it.author != text.author && text.content.at < it.content.at)
+    };
+    versions.retain(|it| !replaced.contains(&it.id) && !precedes_restart(it));
+    versions
+}

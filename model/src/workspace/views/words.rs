@@ -1,0 +1,273 @@
+//! The decrypted [words](crate::words) of a workspace, and those of them that count and may be shown on this device.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+use super::{WorkspaceViews, authority::WriteAuthority};
+use crate::{
+    control::fold::ControlState,
+    edit::{Agreement, SharedDecision},
+    ids::{AssessmentId, DeviceId, EnvelopeId, KeyId, MemberId, NodeId, ReviewId},
+    plan::{ActionComment, ActionPlan},
+    time::Timestamp,
+    words::{AnswerWords, Subject, Text, TextContent, Texts, WordsScope, WordsStream, versions_of},
+    workspace::{Review, conflict::ConflictContent},
+};
+
+#[derive(Debug, Default)]
+pub(super) struct WordStore {
+    /// Every text by its envelope, with the key that sealed it. An unsent text has none.
+    received: BTreeMap<WordsStream, BTreeMap<EnvelopeId, ReceivedText>>,
+    /// Streams that changed since `shown` was made.
+    changed: BTreeSet<WordsStream>,
+    /// The keys of the texts in `shown`.
+    keys: BTreeMap<WordsStream, BTreeSet<KeyId>>,
+    pub(super) shown: ShownWords,
+}
+
+#[derive(Debug)]
+struct ReceivedText {
+    text: Arc<Text>,
+    key: Option<KeyId>,
+}
+
+/// The words that count and that the user may read. Comparing is quick while they are unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(super) struct ShownWords {
+    streams: BTreeMap<WordsStream, Texts>,
+    /// The names to show for erased members.
+    erased: BTreeMap<MemberId, String>,
+}
+
+impl WordStore {
+    /// Returns a store that shows `shown`, whatever the control history says.
+    pub(super) fn fixed(shown: ShownWords) -> Self {
+        Self { shown, ..Self::default() }
+    }
+
+    /// Notes that the control history has changed.
+    pub(super) fn update_control(&mut self, control: &ControlState) {
+        self.changed.extend(self.received.keys());
+        let erased = control.members.values().filter(|it| it.is_erased);
+        self.shown.erased = erased.map(|it| (it.id, it.name.clone())).collect();
+    }
+
+    /// Decides which texts of the changed streams `device` shows.
+    pub(super) fn update_shown(
+        &mut self,
+        control: &ControlState,
+        authority: &WriteAuthority,
+        device: DeviceId,
+    ) {
+        let me = control.member_id_of(&device).and_then(|it| control.members.get(&it));
+        for stream in std::mem::take(&mut self.changed) {
+            let is_readable = me.is_some_and(|it| control.reads_words(stream, it))
+                && !self.shown.erased.contains_key(&stream.member);
+            let id = stream.id();
+            let counts = |envelope: EnvelopeId, text: &Text| {
+                let author = control
+                    .member_id_of(&text.author)
+                    .zip(authority.role_at(text.author, envelope));
+                author.is_some_and(|(member, role)| text.content.allows_author(member, role))
+                    && !authority.is_cut_off(text.author, envelope)
+                    && !control.words.withdrawn.contains(&(envelope, id))
+            };
+            let (mut texts, mut keys) = (Vec::new(), BTreeSet::new());
+            for (envelope, it) in self.received.get(&stream).into_iter().flatten() {
+                if is_readable && counts(*envelope, &it.text) {
+                    texts.push(Arc::clone(&it.text));
+                    keys.extend(it.key);
+                }
+            }
+            texts.sort_by(|a, b| {
+                (&a.content.subject, a.order()).cmp(&(&b.content.subject, b.order()))
+            });
+            texts.dedup_by_key(|it| it.id);
+            self.keys.insert(stream, keys);
+            if *self.shown.texts(stream) != texts {
+                self.shown.streams.insert(stream, Arc::new(texts));
+            }
+        }
+    }
+}
+
+impl ShownWords {
+    fn texts(&self, stream: WordsStream) -> Texts {
+        self.streams.get(&stream).cloned().unwrap_or_default()
+    }
+
+    fn in_scope(&self, scope: WordsScope) -> impl Iterator<Item = (&WordsStream, &Texts)> {
+        let [first, last] = [0, u8::MAX].map(|it| scope.of(MemberId::from_bytes([it; 16])));
+        self.streams.range(first..=last)
+    }
+
+    /// Returns the texts of all members in `scope`, each after those that its author had seen.
+    fn conversation(&self, scope: WordsScope) -> Vec<&TextContent> {
+        let mut texts: Vec<&Arc<Text>> =
+            self.in_scope(scope).flat_map(|(_, it)| it.iter()).collect();
+        texts.sort_by_key(|it| it.order());
+        texts.into_iter().map(|it| &it.content).collect()
+    }
+
+    /// Returns the part that concerns `review`.
+    pub(super) fn of_review(&self, review: ReviewId) -> Self {
+        let streams = WordsScope::of_review(review).into_iter().flat_map(|it| self.in_scope(it));
+        let streams = streams.map(|(stream, texts)| (*stream, Arc::clone(texts))).collect();
+        Self { streams, erased: self.erased.clone() }
+    }
+
+    pub(super) fn of_lane(&self, review: ReviewId, member: MemberId) -> AnswerWords {
+        let scopes = [WordsScope::Answers(review), WordsScope::Confidential(review)];
+        AnswerWords {
+            streams: scopes.map(|it| self.texts(it.of(member))),
+            is_erased: self.is_erased(Some(member)),
+        }
+    }
+
+    fn is_erased(&self, member: Option<MemberId>) -> bool {
+        member.is_some_and(|it| self.erased.contains_key(&it))
+    }
+
+    /// Adds comments and dissent to `review`, and takes out the names of erased members. Its fingerprint must have been
+    /// computed before.
+    pub(super) fn join_review(&self, review: &mut Review) {
+        let board = &mut review.board;
+        board.comments.retain(|(_, by, ..)| !self.is_erased(*by));
+        for it in self.conversation(WordsScope::Discussion(review.id)) {
+            if let Subject::Comment(question) = &it.subject {
+                board.comments.push((
+                    question.clone(),
+                    Some(it.stream.member),
+                    it.at,
+                    it.text.clone(),
+                ));
+            }
+        }
+        for (question, agreements) in &mut board.agreed {
+            for (agreed, _, at) in agreements {
+                self.join_dissent(review.id, question, agreed, *at);
+            }
+        }
+        for (question, values) in &mut board.conflicts {
+            for value in values {
+                if let ConflictContent::Agreed(Some(agreed)) = &mut value.content {
+                    self.join_dissent(review.id, question, agreed, value.at);
+                }
+            }
+        }
+        for late in &mut board.late {
+            if let SharedDecision::Agreed { question, agreed: Some(agreed) } = &mut late.decision {
+                self.join_dissent(review.id, question, agreed, late.at);
+            }
+        }
+        for (member, name) in &self.erased {
+            if let Some(person) =
+                review.fixed_names.as_mut().and_then(|it| Arc::make_mut(it).people.get_mut(member))
+            {
+                person.name.clone_from(name);
+            }
+        }
+    }
+
+    /// Adds the dissenters' words to an agreed answer that was written `at`.
+    pub(super) fn join_dissent(
+        &self,
+        review: ReviewId,
+        question: &NodeId,
+        agreed: &mut Agreement,
+        at: Timestamp,
+    ) {
+        for (member, words) in &mut agreed.dissent {
+            let texts = self.texts(WordsScope::Discussion(review).of(*member));
+            let versions = versions_of(&texts, &Subject::Dissent(question.clone()));
+            if let Some(text) = versions.iter().rfind(|it| it.content.at == at) {
+                words.clone_from(&text.content.text);
+            } else if self.is_erased(Some(*member)) {
+                words.clear();
+            }
+        }
+    }
+
+    /// Adds the comments to the actions of `plan`.
+    pub(super) fn join_plan(
+        &self,
+        assessment: AssessmentId,
+        mut plan: Arc<ActionPlan>,
+    ) -> Arc<ActionPlan> {
+        if plan.actions.values().flat_map(|it| &it.comments).any(|it| self.is_erased(it.by)) {
+            for action in Arc::make_mut(&mut plan).actions.values_mut() {
+                action.comments.retain(|it| !self.is_erased(it.by));
+            }
+        }
+        for it in self.conversation(WordsScope::Plan(assessment)) {
+            if let Subject::ActionComment(action) = &it.subject
+                && let Some(action) = Arc::make_mut(&mut plan).actions.get_mut(action)
+            {
+                action.comments.push(ActionComment {
+                    text: it.text.clone(),
+                    by: Some(it.stream.member),
+                    at: it.at,
+                });
+            }
+        }
+        plan
+    }
+}
+
+impl WorkspaceViews {
+    /// Adds the text of `envelope`, which `key` sealed. It is shown after [`Self::process_pending`].
+    pub fn add_text(&mut self, envelope: EnvelopeId, key: Option<KeyId>, text: Text) {
+        let stream = text.content.stream;
+        self.words
+            .received
+            .entry(stream)
+            .or_default()
+            .insert(envelope, ReceivedText { text: Arc::new(text), key });
+        self.words.changed.insert(stream);
+    }
+
+    /// Takes out a text that was in no envelope, by the id that it had instead.
+    pub fn remove_unsent_text(&mut self, stream: WordsStream, id: EnvelopeId) {
+        self.words.received.entry(stream).or_default().remove(&id);
+        self.words.changed.insert(stream);
+    }
+
+    /// Returns whether texts wait for [`Self::process_pending`].
+    pub fn has_pending_texts(&self) -> bool {
+        !self.words.changed.is_empty()
+    }
+
+    /// Returns whether `text` has arrived in an envelope.
+    pub fn is_sealed_text(&self, text: &Text) -> bool {
+        let mut received =
+            self.words.received.get(&text.content.stream).into_iter().flat_map(BTreeMap::values);
+        received.any(|it| it.key.is_some() && it.text.id == text.id)
+    }
+
+    /// Returns every decrypted text with its envelope, whether it counts or not.
+    pub fn received_texts(&self) -> impl Iterator<Item = (EnvelopeId, &TextContent)> {
+        self.words.received.values().flatten().map(|(envelope, it)| (*envelope, &it.text.content))
+    }
+
+    /// Returns the keys of the words that count and that the user may read.
+    pub fn word_keys(&self) -> impl Iterator<Item = (WordsStream, KeyId)> {
+        self.words.keys.iter().flat_map(|(stream, keys)| keys.iter().map(|it| (*stream, *it)))
+    }
+
+    /// Returns the words of the answers of `member` that the user may read.
+    pub fn answer_words(&self, review: ReviewId, member: MemberId) -> AnswerWords {
+        self.words.shown.of_lane(review, member)
+    }
+
+    /// Returns the latest version of a text, if the user may read it.
+    pub fn latest_text(&self, stream: WordsStream, subject: &Subject) -> Option<&str> {
+        Some(&versions_of(self.words.shown.streams.get(&stream)?, subject).last()?.content.text)
+    }
+
+    /// Returns the [number](TextContent::number) for a text that follows all others in `scope`.
+    pub fn next_text_number(&self, scope: WordsScope) -> u64 {
+        self.words.shown.conversation(scope).last().map_or(0, |it| it.number.saturating_add(1))
+    }
+}

@@ -1,0 +1,236 @@
+//! The keys of [words](muster_model::words), and their distribution.
+//!
+//! A device makes a key for each stream that it writes, and wraps it for the readers of that moment. The author's and the
+//! facilitators' devices serve later readers. They wrap one random *transport key* for all of them and link the keys to
+//! it, so that the reveal of 50 lanes takes 50 copies and not 2,500.
+//!
+//! **Invariant:** a key is passed on only if it opens a text that counts, and only to readers of that text.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use muster_model::{
+    control::op::{DeviceCard, Role, Secrecy, WrappedKey},
+    ids::{DeviceId, EnvelopeId, KeyId, StreamId},
+    words::{WordsScope, WordsStream},
+};
+
+use super::{
+    Replica, WriteError,
+    key_distribution::{unwrap_checked, wrap_key_with_id},
+};
+use crate::{
+    envelope::{EnvelopeHeader, EnvelopeKind, unsent::EditToSend},
+    keys::{ContentKey, KEYS_STREAM, KeyRotationLink, KeysPayload, keys_stream_key},
+};
+
+/// Most copies, and most links, in one envelope.
+const KEYS_PER_ENVELOPE: usize = 300;
+
+/// The devices that were sent keys of words, as their senders claim.
+#[derive(Debug, Default)]
+pub(super) struct WordKeys {
+    /// Receivers by key and sender.
+    copies: BTreeMap<KeyId, BTreeMap<DeviceId, BTreeSet<DeviceId>>>,
+    /// For each key: the transport keys that lead to it, with their senders.
+    links: BTreeMap<KeyId, BTreeSet<(KeyId, DeviceId)>>,
+    /// The last key that a device made, by its [stream](StreamId::word_key).
+    made: BTreeMap<(DeviceId, StreamId), KeyId>,
+    /// Numbers of operations and keys when no reader lacked a key.
+    counts_when_served: Option<[usize; 2]>,
+}
+
+impl WordKeys {
+    /// Returns the devices that got `key` from a sender for which `is_trusted` holds.
+    pub(super) fn holders(
+        &self,
+        key: KeyId,
+        is_trusted: impl Fn(DeviceId) -> bool,
+    ) -> BTreeSet<DeviceId> {
+        let direct = self.copies.get(&key).into_iter().flatten();
+        let links = self.links.get(&key).into_iter().flatten();
+        let linked = links
+            .filter_map(|(transport, sender)| self.copies.get(transport)?.get_key_value(sender));
+        let trusted = direct.chain(linked).filter(|(sender, _)| is_trusted(**sender));
+        trusted.flat_map(|(_, receivers)| receivers).copied().collect()
+    }
+}
+
+/// Keys to send, and devices that may have all of them.
+#[derive(Default)]
+struct Delivery {
+    keys: BTreeSet<KeyId>,
+    receivers: Vec<DeviceCard>,
+}
+
+/// The keys of one scope that a device may have, and those of them that it lacks.
+struct Entitlement<'a> {
+    card: &'a DeviceCard,
+    keys: Vec<KeyId>,
+    lacking: Vec<KeyId>,
+}
+
+impl Replica {
+    /// Notes the copies and links in an envelope, and decrypts the copies for this device.
+    pub(super) fn add_word_keys(&mut self, header: &EnvelopeHeader, payload: KeysPayload) {
+        let (keys, word_keys) = (&mut self.state.keys, &mut self.state.word_keys);
+        for link in payload.links {
+            word_keys.links.entry(link.older).or_default().insert((link.newer, header.author));
+            keys.links.entry(link.newer).or_default().push(link);
+        }
+        for (id, wrap) in payload.wraps {
+            word_keys.made.insert((header.author, header.stream), id);
+            word_keys
+                .copies
+                .entry(id)
+                .or_default()
+                .entry(header.author)
+                .or_default()
+                .insert(wrap.device);
+            if wrap.device == self.own_identity.device_id()
+                && !keys.keyring.contains(&id)
+                && let Some(key) =
+                    unwrap_checked(&*self.crypto, &self.own_identity, id, &wrap.sealed)
+            {
+                keys.keyring.insert(key);
+            }
+            keys.recover_key(&*self.crypto, id, wrap.device, &wrap.sealed);
+        }
+    }
+
+    /// Writes the envelope of a text. All members read comments on actions, so these have the control key.
+    pub(super) fn seal_text(
+        &mut self,
+        stream: WordsStream,
+        text: &EditToSend,
+    ) -> Result<EnvelopeId, WriteError> {
+        let key = if let WordsScope::Plan(_) = stream.scope {
+            self.key_for(text)?
+        } else {
+            self.word_key(stream)?
+        };
+        self.write_envelope_under(EnvelopeKind::Words, stream.id(), &key, &text.bytes)
+    }
+
+    /// Returns a key that only the current readers of `stream` have. After any change of rights it is a new one, because
+    /// the copies that other devices made may not have arrived here.
+    fn word_key(&mut self, stream: WordsStream) -> Result<ContentKey, WriteError> {
+        let (control, own_card) = (self.control(), self.own_identity.device_card(""));
+        let mut readers = control.word_readers(stream, own_card.device);
+        readers.retain(|it| it.device != own_card.device);
+        readers.push(&own_card);
+        let devices: BTreeSet<DeviceId> = readers.iter().map(|it| it.device).collect();
+        let key_stream = stream.id().word_key(control.rights_epoch());
+        if let Some(id) = self.state.word_keys.made.get(&(self.identity.device_id(), key_stream))
+            && self.state.word_keys.holders(*id, |_| true).is_subset(&devices)
+            && let Some(key) = self.state.keys.keyring.get(id)
+        {
+            return Ok(key.clone());
+        }
+        let key = ContentKey::from_bytes(self.crypto.random_bytes()?);
+        let wraps = wrap_key_with_id(&*self.crypto, &key, readers);
+        self.write_word_keys(key_stream, &wraps, &[])?;
+        Ok(key)
+    }
+
+    fn write_word_keys(
+        &mut self,
+        stream: StreamId,
+        wraps: &[(KeyId, WrappedKey)],
+        links: &[KeyRotationLink],
+    ) -> Result<(), WriteError> {
+        let key = keys_stream_key(self.workspace);
+        let (mut wraps, mut links) =
+            (wraps.chunks(KEYS_PER_ENVELOPE), links.chunks(KEYS_PER_ENVELOPE));
+        for _ in 0..wraps.len().max(links.len()) {
+            let payload = KeysPayload {
+                wraps: wraps.next().unwrap_or_default().to_vec(),
+                links: links.next().unwrap_or_default().to_vec(),
+            };
+            self.write_envelope_under(EnvelopeKind::WordKeys, stream, &key, &payload.encode())?;
+        }
+        Ok(())
+    }
+
+    /// Sends keys of words to the readers that lack them. Returns whether anything was written.
+    pub(super) fn write_due_word_keys(&mut self) -> Result<bool, WriteError> {
+        let views = &mut self.state.views;
+        if views.received_texts().next().is_none() {
+            return Ok(false);
+        }
+        views.process_pending();
+        let counts = Some([views.operation_count(), views.word_keys().count()]);
+        if self.state.word_keys.counts_when_served == counts {
+            return Ok(false);
+        }
+        let mut wrote = false;
+        for Delivery { keys, receivers } in self.due_deliveries() {
+            let transport = ContentKey::from_bytes(self.crypto.random_bytes()?);
+            let wraps = wrap_key_with_id(&*self.crypto, &transport, &receivers);
+            if wraps.is_empty() {
+                continue;
+            }
+            let mut links = Vec::new();
+            for key in keys.iter().filter_map(|it| self.state.keys.keyring.get(it)) {
+                links.push(KeyRotationLink::seal(key, &transport, self.crypto.random_bytes()?));
+            }
+            self.in_transaction(|it| it.write_word_keys(KEYS_STREAM, &wraps, &links))?;
+            wrote = true;
+        }
+        self.state.word_keys.counts_when_served = counts;
+        Ok(wrote)
+    }
+
+    fn due_deliveries(&self) -> Vec<Delivery> {
+        let (control, me) = (self.control(), self.identity.device_id());
+        let mut entitlements = BTreeMap::new();
+        for (stream, key) in self.state.views.word_keys() {
+            let readers = self.readers_to_serve(stream);
+            if readers.is_empty() {
+                continue;
+            }
+            // Only the receiver can check a copy, so those of other members don't count.
+            let holders = self.state.word_keys.holders(key, |sender| {
+                control.member_id_of(&sender) == self.me()
+                    || control.role_of(&sender) >= Some(Role::Facilitator)
+                    || control.member_id_of(&sender) == Some(stream.member)
+            });
+            for card in readers.into_iter().filter(|it| it.device != me) {
+                let empty = Entitlement { card, keys: Vec::new(), lacking: Vec::new() };
+                let entitlement = entitlements.entry((stream.scope, card.device)).or_insert(empty);
+                entitlement.keys.push(key);
+                if !holders.contains(&card.device) {
+                    entitlement.lacking.push(key);
+                }
+            }
+        }
+        let mut deliveries: BTreeMap<Vec<KeyId>, Delivery> = BTreeMap::new();
+        for it in entitlements.into_values().filter(|it| !it.lacking.is_empty()) {
+            let delivery = deliveries.entry(it.keys).or_default();
+            delivery.keys.extend(it.lacking);
+            delivery.receivers.push(it.card.clone());
+        }
+        deliveries.into_values().collect()
+    }
+
+    /// Returns the readers of `stream` to which this device sends its keys.
+    fn readers_to_serve(&self, stream: WordsStream) -> Vec<&DeviceCard> {
+        let (control, me) = (self.control(), self.me());
+        if me.is_none() || matches!(stream.scope, WordsScope::Plan(_)) {
+            return Vec::new();
+        }
+        let mut readers = control.word_readers(stream, self.identity.device_id());
+        if self.my_role() < Some(Role::Facilitator) {
+            // The facilitator who reveals a blind review has all its keys, and serves the respondents at once.
+            let is_blind = matches!(stream.scope, WordsScope::Answers(id) if control.reviews.get(&id).is_some_and(|it| it.secrecy == Secrecy::Blind));
+            let is_left_to_facilitator = |device| {
+                is_blind && control.role_of(device).is_some_and(|it| it < Role::Facilitator)
+            };
+            let is_author = me == Some(stream.member);
+            readers.retain(|it| {
+                control.member_id_of(&it.device) == me
+                    || is_author && !is_left_to_facilitator(&it.device)
+            });
+        }
+        readers
+    }
+}
