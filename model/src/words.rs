@@ -37,7 +37,6 @@ pub enum WordsEdit {
 
 /// The occasion of words, which decides their [readers](crate::control::fold::ControlState::reads_words).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
 pub enum WordsScope {
     /// The words of a respondent's answers.
     Answers(ReviewId),
@@ -78,7 +77,6 @@ impl WordsStream {
 
 /// The item that a text is for.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
 pub enum Subject {
     Answer(NodeId, AnswerField),
     Comment(NodeId),
@@ -91,7 +89,6 @@ pub enum Subject {
 
 /// A part of an answer that consists of words.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
 pub enum AnswerField {
     Note,
     /// An open answer, or the reason why the question doesn't apply.
@@ -100,7 +97,7 @@ pub enum AnswerField {
     Evidence,
 }
 
-/// The payload of an envelope of words, in JSON.
+/// The payload of an envelope of words, in postcard. The order of all fields and variants is the format.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TextContent {
     pub stream: WordsStream,
@@ -111,13 +108,10 @@ pub struct TextContent {
     /// Higher than that of the texts on the same matter that the author had seen.
     pub number: u64,
     /// The edit of the lane whose level the text goes with.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub level: Option<EditId>,
     /// Earlier versions. The text doesn't wait for them.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub replaces: Vec<EditId>,
     /// Whether it also replaces the earlier versions by other devices, which its author couldn't decrypt.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub replaces_sealed: bool,
 }
 
@@ -137,7 +131,7 @@ impl TextContent {
     }
 
     pub fn encode(&self) -> Vec<u8> {
-        serde_json::to_vec(self).unwrap_or_default()
+        postcard::to_stdvec(self).unwrap_or_default()
     }
 
     /// Returns whether `author` may write it as `role`.
@@ -185,7 +179,9 @@ pub(crate) type Texts = Arc<Vec<Arc<Text>>>;
 impl Text {
     /// Reads the payload of an envelope; `None` if it is no text of `stream`.
     pub fn decode(stream: StreamId, author: DeviceId, payload: &[u8]) -> Option<Self> {
-        let content: TextContent = serde_json::from_slice(payload).ok()?;
+        let Ok((content, [])) = postcard::take_from_bytes::<TextContent>(payload) else {
+            return None;
+        };
         let mut hasher = blake3::Hasher::new_derive_key("muster text v1");
         let id = EditId::from_bytes(
             *hasher.update(author.as_bytes()).update(payload).finalize().as_bytes(),

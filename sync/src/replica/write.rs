@@ -111,6 +111,8 @@ impl Replica {
                     it.carry_judgement_from(review, now)?;
                 }
             }
+            // An edit that was sealed meanwhile precedes one of the other envelopes in its log.
+            envelopes.retain(|id| it.is_unsent(id) || it.state.index.contains(id));
             Ok(envelopes)
         })
     }

@@ -146,8 +146,11 @@ impl FaultTest {
     }
 
     fn answer(&mut self, question: usize, note: &str) -> StepResult {
-        let sample =
-            SampleAnswer { question: self.question(question), level: 2, note: note.to_owned() };
+        let sample = SampleAnswer {
+            question: self.question(question),
+            level: note.len() % 4,
+            note: note.to_owned(),
+        };
         self.world.device("ana").replica.set_sealing(Sealing::Later);
         let ids = self.world.answer("ana", self.review, &sample)?;
         self.saved_notes.push(sample.note);

@@ -19,11 +19,12 @@ fn every_plan_converges_without_losing_data() {
     let steps = usize::try_from(setting("MUSTER_STEPS", 40)).unwrap();
     let summary = run_seeds(first..first + seed_count, devices, steps);
     println!(
-        "{seed_count} seeds, {steps} steps, {} devices, {} of them removed, {} assessments destroyed: {} messages, {} bytes, {} envelopes, \
+        "{seed_count} seeds, {steps} steps, {} devices, {} of them removed, {} assessments destroyed, {} texts erased: {} messages, {} bytes, {} envelopes, \
  {} of them forged, {} disk errors, {} answers found again, {} of them by guests, {} edits sealed later; at most {} MiB of memory",
         summary.devices,
         summary.removed,
         summary.destroyed,
+        summary.erased_texts,
         summary.messages,
         summary.bytes,
         summary.envelopes,
@@ -41,6 +42,7 @@ fn every_plan_converges_without_losing_data() {
     assert!(is_common(summary.answers), "no answers were checked");
     assert!(is_common(summary.sealed_later), "no edits waited");
     assert!(seed_count < 20 || summary.guest_answers > 0, "no answers of guests were checked");
+    assert!(seed_count < 20 || summary.erased_texts > 0, "no words were erased");
     // With few devices, other tests in the same process need more memory than this one.
     let max_mib = BASE_MIB + MIB_PER_DEVICE * setting("MUSTER_DEVICES", 5);
     let fits = devices < 100 || peak_mib().is_none_or(|it| it <= max_mib);

@@ -22,6 +22,7 @@ use muster_model::{
     edit::Edit,
     ids::{DeviceId, FileId, MemberId, ReviewId},
     time::Timestamp,
+    words::WordsEdit,
 };
 use muster_sync::{
     bundle::RequestFile,
@@ -172,7 +173,8 @@ impl Team {
         let who = self.any_device();
         let owner = if self.rng.once_in(2) { "ana" } else { "bob" };
         match self.rng.below(choices) {
-            0..=14 => self.answer(&who),
+            0 => self.withdraw_notes(&who),
+            1..=14 => self.answer(&who),
             15..=17 => self.edit(&who, Edit::Submit(self.review)),
             18 | 19 => self.attach(&who),
             20..=39 => self.visit(&who),
@@ -338,7 +340,27 @@ impl Team {
         if let Some(member) = member.filter(|it| it.role < Role::Owner) {
             let remover = if self.rng.once_in(5) { target } else { owner };
             self.story.push(format!("{remover} removes {target}"));
-            self.edit(remover, Edit::Remove(member.id));
+            let erases = remover == owner && self.rng.once_in(3);
+            self.edit(
+                remover,
+                if erases {
+                    Edit::Words(WordsEdit::Erase(member.id))
+                } else {
+                    Edit::Remove(member.id)
+                },
+            );
+        }
+    }
+
+    fn withdraw_notes(&mut self, name: &str) {
+        let Some(member) = self.world.snapshot(name).me else { return };
+        let questions: Vec<_> =
+            self.world.framework.questions().iter().take(3).map(|it| it.id.clone()).collect();
+        for question in questions {
+            self.edit(
+                name,
+                Edit::Words(WordsEdit::Withdraw { review: self.review, member, question }),
+            );
         }
     }
 

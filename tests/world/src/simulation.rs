@@ -18,6 +18,7 @@ mod pack;
 mod scenario;
 mod shrink;
 mod unsent;
+mod words;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -37,7 +38,9 @@ use muster_model::{
     ids::{EnvelopeId, ReviewId},
 };
 
-use self::{identities::WrittenAnswer, network::SimulatedNetwork, unsent::WaitingEdit};
+use self::{
+    identities::WrittenAnswer, network::SimulatedNetwork, unsent::WaitingEdit, words::WordOrders,
+};
 pub use self::{
     pack::small_framework,
     scenario::{Scenario, SimulationEvent, Step},
@@ -64,6 +67,8 @@ pub struct RunSummary {
     pub removed: usize,
     /// Assessments that were destroyed.
     pub destroyed: usize,
+    /// Texts that were withdrawn, erased or destroyed.
+    pub erased_texts: usize,
     /// Answers that were found under their author's name in the end.
     pub answers: usize,
     /// Those of guests among them.
@@ -84,6 +89,7 @@ impl RunSummary {
         self.failures += other.failures;
         self.removed += other.removed;
         self.destroyed += other.destroyed;
+        self.erased_texts += other.erased_texts;
         self.answers += other.answers;
         self.guest_answers += other.guest_answers;
         self.sealed_later += other.sealed_later;
@@ -191,6 +197,9 @@ struct Simulation {
     closed: bool,
     /// Whether the assessment was destroyed.
     destroyed: bool,
+    word_orders: WordOrders,
+    /// Members who ever tried to give an answer or to take one back.
+    lane_writers: BTreeSet<String>,
     steps: usize,
     answer_count: usize,
     attacks: usize,
@@ -268,6 +277,8 @@ impl Simulation {
             revealed: false,
             closed: false,
             destroyed: false,
+            word_orders: WordOrders::default(),
+            lane_writers: BTreeSet::new(),
             steps: 0,
             answer_count: 0,
             attacks: 0,

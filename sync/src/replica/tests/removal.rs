@@ -33,9 +33,13 @@ fn control_key(replica: &Replica) -> KeyId {
 }
 
 /// Writes a comment on the board. That needs the current control key.
+/// Writes a comment on the board, as version 0.1.0 did. It is sealed with the control key.
 fn comment(replica: &mut Replica, review: ReviewId, text: &str) {
     let question = framework::shipped_frameworks()[0].questions()[0].id.clone();
-    replica.commit_edit(Edit::Comment { review, question, text: text.to_owned() }, NOW).unwrap();
+    let assessment = replica.control().reviews[&review].assessment;
+    let edit =
+        muster_model::document::BoardEdit::Comment { review, question, text: text.to_owned() };
+    replica.in_transaction(|it| it.write_board(assessment, &[edit], NOW)).unwrap();
 }
 
 fn comments(replica: &mut Replica) -> Vec<String> {

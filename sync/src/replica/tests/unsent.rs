@@ -9,7 +9,7 @@ use super::{
     *,
 };
 use crate::{
-    envelope::{EnvelopeKind, edit_list},
+    envelope::{EnvelopeKind, SealedEnvelope, edit_list},
     files::PackedFiles,
     replica::Sealing,
     store::{StoreError, run_sql, salvage_log},
@@ -31,7 +31,7 @@ fn question() -> NodeId {
 
 /// Answers the first question, `number` seconds after the review was opened.
 fn answer(replica: &mut Replica, review: ReviewId, number: u64) {
-    let answer = Answer { note: format!("note {number}"), ..Answer::new(AnswerValue::DontKnow) };
+    let answer = Answer::new(AnswerValue::DontKnow);
     let edit = Edit::Answer { review, answers: vec![(question(), Some(answer))] };
     replica.commit_edit(edit, NOW.plus_millis(number * 1_000)).unwrap();
 }
@@ -60,7 +60,7 @@ fn open_at(path: &Path, replica: &mut Replica) -> Replica {
 }
 
 #[test]
-fn edits_survive_a_restart_and_leave_as_one_envelope_for_each_document() {
+fn edits_survive_a_restart_and_leave_as_one_envelope_for_each_document_or_text() {
     let (mut ana, mut ben, review) = offline_respondent();
     answer(&mut ben, review, 1);
     let before = all_records(&mut ben).len();
@@ -73,8 +73,14 @@ fn edits_survive_a_restart_and_leave_as_one_envelope_for_each_document() {
     assert_eq!(ben.snapshot(), shown);
 
     assert!(ben.seal_unsent_edits().unwrap() && !ben.seal_unsent_edits().unwrap());
-    let lengths: Vec<usize> = all_records(&mut ben)[before..].iter().map(Vec::len).collect();
-    assert_eq!((lengths, ben.unsent_records().unwrap().len()), (vec![490, 490], 0));
+    let new = all_records(&mut ben).split_off(before);
+    let kinds: Vec<_> =
+        new.iter().map(|it| SealedEnvelope::parse(it).unwrap().header().kind).collect();
+    assert_eq!(
+        kinds,
+        [EnvelopeKind::Lane, EnvelopeKind::WordKeys, EnvelopeKind::Words, EnvelopeKind::Words]
+    );
+    assert_eq!((new[0].len(), ben.unsent_records().unwrap().len()), (490, 0));
     assert_eq!(ben.snapshot(), shown);
     assert_verified(&mut ben);
     sync(&mut ana, &mut ben);
@@ -125,7 +131,7 @@ fn a_member_who_was_removed_meanwhile_can_not_read_them() {
     for (reader, may_read) in [(&mut ana, true), (&mut eve, false)] {
         send_records(&mut ben, reader);
         let shown = reader.snapshot();
-        assert_eq!([shows(&shown, "note 1"), shows(&shown, "comment 2")], [may_read; 2]);
+        assert_eq!([count_answers(reader, review) == 1, shows(&shown, "comment 2")], [may_read; 2]);
     }
 }
 

@@ -1,7 +1,10 @@
 //! Checks at the end of a run, once the folder works well and the members have used it for some days.
 
 use muster_model::ids::StreamId;
-use muster_sync::{bundle::BundleError, envelope::SealedEnvelope};
+use muster_sync::{
+    bundle::BundleError,
+    envelope::{EnvelopeKind, SealedEnvelope},
+};
 
 use super::{DAY_MS, Team};
 
@@ -13,6 +16,7 @@ impl Team {
         self.check_same(&members)?;
         self.check_requests_answered()?;
         self.check_destroyed()?;
+        self.check_erased_words()?;
         self.check_removed(&members)
     }
 
@@ -98,7 +102,7 @@ impl Team {
     fn check_requests_answered(&mut self) -> Result<(), String> {
         let members = self.world.snapshot("ana").members;
         for name in self.newcomers.keys().cloned().collect::<Vec<_>>() {
-            let was_member = members.values().any(|it| it.name == name);
+            let was_member = members.values().any(|it| it.name == name || it.is_erased);
             if self.check_request(&name).is_none() && !was_member {
                 return Err(format!("{name} is neither admitted nor refused"));
             }
@@ -130,6 +134,33 @@ impl Team {
                     Err(BundleError::Damaged) => return Err(format!("{name} finds {path} cut")),
                     Ok(_) | Err(_) => {}
                 }
+            }
+        }
+        Ok(())
+    }
+
+    /// Checks that no file of the folder has the content of words that Ana's device has erased.
+    fn check_erased_words(&mut self) -> Result<(), String> {
+        let parse = |records: Vec<Vec<u8>>| {
+            records.into_iter().filter_map(|it| SealedEnvelope::parse(&it).ok())
+        };
+        let erased = parse(self.world.records("ana"))
+            .filter(|it| it.is_bare() && it.header().kind == EnvelopeKind::Words);
+        let erased: Vec<_> = erased.map(|it| *it.header()).collect();
+        self.summary.count("erased texts", erased.len());
+        if erased.is_empty() {
+            return Ok(());
+        }
+        for (path, file) in self.cloud.server_files() {
+            let opened = self
+                .world
+                .devices
+                .values()
+                .find_map(|it| it.replica.open_bundle(&file.bytes, None).ok());
+            if opened.is_some_and(|it| {
+                parse(it.records).any(|it| !it.is_bare() && erased.contains(it.header()))
+            }) {
+                return Err(format!("{path} still has erased words"));
             }
         }
         Ok(())

@@ -122,6 +122,7 @@ impl Simulation {
         for signature in &sign_offs.signatures {
             let signer = snapshot.members.get(&signature.by).map_or("?", |it| it.name.as_str());
             let is_allowed = signer == "ana"
+                || snapshot.members.get(&signature.by).is_some_and(|it| it.is_erased)
                 || self.ever_facilitators.contains(signer)
                 || self.asked_to_sign.contains(signer);
             if !is_allowed || !(self.revealed || self.secrecy == Secrecy::Open) {

@@ -11,7 +11,7 @@ use muster_model::{
     workspace::{LaneAccess, Review, ReviewState, Workspace},
 };
 
-use super::{RunSummary, Simulation};
+use super::{RunSummary, Simulation, words::reads_notes};
 use crate::{
     insider::FORGED,
     rng::SeededRng,
@@ -81,7 +81,11 @@ impl Simulation {
     fn check_no_forgery(&self, name: &str, snapshot: &Workspace) -> Result<(), String> {
         let people: BTreeSet<&String> =
             self.person_of_device.values().chain(&self.guests).collect();
-        for member in snapshot.members.values() {
+        let erased = snapshot.members.values().filter(|it| it.is_erased);
+        if erased.count() > self.word_orders.erased.len() {
+            return Err(format!("{name} shows an erasure that never happened"));
+        }
+        for member in snapshot.members.values().filter(|it| !it.is_erased) {
             let given_roles = self.roles.get(&member.name);
             let role_is_fine = match member.role {
                 Role::Owner => member.name == "ana",
@@ -166,6 +170,7 @@ impl Simulation {
             self.check_no_plain_text()?;
         }
         self.check_same_envelopes()?;
+        self.check_words()?;
         if self.can_be_revealed() {
             let written = self.world.edit("ana", Edit::Reveal(self.review));
             self.revealed |= written.is_ok();
@@ -195,6 +200,7 @@ impl Simulation {
             failures: self.failures,
             removed: removed.len(),
             destroyed: usize::from(destroyed),
+            erased_texts: self.check_words()?,
             devices: self.names.len(),
             answers,
             guest_answers,
@@ -244,7 +250,7 @@ impl Simulation {
     }
 
     /// Returns the devices that have been removed, according to Ana's.
-    fn removed_devices(&mut self) -> BTreeSet<String> {
+    pub(super) fn removed_devices(&mut self) -> BTreeSet<String> {
         let snapshot = self.world.snapshot("ana");
         let remaining: BTreeSet<DeviceId> =
             snapshot.members.values().flat_map(|it| &it.devices).map(|it| it.device).collect();
@@ -255,7 +261,7 @@ impl Simulation {
         self.names.iter().filter(is_gone).cloned().collect()
     }
 
-    /// Checks that all remaining members read a new comment and answer, and that removed ones don't.
+    /// Checks that all remaining readers get a new comment and answer, and that removed ones don't.
     fn check_removed(&mut self, removed: &BTreeSet<String>) -> Result<(), String> {
         const TEXT: &str = "only for remaining members";
         let question = self.question(0);
@@ -282,14 +288,17 @@ impl Simulation {
             let review = snapshot.reviews.get(&self.review);
             let reads_comment =
                 review.is_some_and(|it| it.board.comments.iter().any(|it| it.3 == TEXT));
-            if reads_comment == removed.contains(&name) {
+            let is_reader = reads_notes(&snapshot, review);
+            if reads_comment == removed.contains(&name) && (reads_comment || is_reader) {
                 return Err(format!(
                     "{name} reads a comment written after the removal: {reads_comment}"
                 ));
             }
             let reads_answer = format!("{:?}", review.map(|it| &it.lanes)).contains(TEXT);
             let may_read = answered && !removed.contains(&name);
-            if reads_answer && !may_read || !reads_answer && may_read && is_visible_to_all {
+            if reads_answer && !may_read
+                || !reads_answer && may_read && is_visible_to_all && is_reader
+            {
                 return Err(format!(
                     "{name} reads an answer written after the removal: {reads_answer}"
                 ));
@@ -303,7 +312,7 @@ impl Simulation {
     fn sync_all(&mut self) -> Result<(), String> {
         let all: Vec<usize> = (0..self.names.len()).collect();
         let mut finished = self.connect_and_deliver(&all)?;
-        if self.destroyed {
+        if self.erases() {
             // Removed devices still request destroyed content, so they may never finish.
             let removed = self.removed_devices();
             let staying: Vec<usize> =
@@ -331,7 +340,7 @@ impl Simulation {
     fn check_same_envelopes(&mut self) -> Result<(), String> {
         let expected = self.world.device("ana").replica.index().root_digest();
         // Removed devices are skipped: they don't learn that content was destroyed, and keep requesting it.
-        let skipped = if self.destroyed { self.removed_devices() } else { BTreeSet::new() };
+        let skipped = if self.erases() { self.removed_devices() } else { BTreeSet::new() };
         for name in self.names.clone().into_iter().filter(|it| !skipped.contains(it)) {
             let replica = &self.world.device(&name).replica;
             if replica.index().root_digest() != expected {
@@ -361,7 +370,10 @@ impl Simulation {
             let mine = without_viewer(snapshot.clone());
             if is_visible_to_all
                 && !removed.contains(&name)
-                && let Some(details) = difference(&shared_part(&first), &shared_part(&mine))
+                && let Some(details) = difference(
+                    &self.words_for(&snapshot, shared_part(&first)),
+                    &self.words_for(&snapshot, shared_part(&mine)),
+                )
             {
                 return Err(format!("{name} does not show what ana shows: {details}"));
             }
@@ -401,7 +413,8 @@ fn check_lanes(name: &str, snapshot: &Workspace, review: &Review) -> Result<(), 
             for value in std::iter::once(&answer_state.now).chain(&answer_state.conflicting_values)
             {
                 let answer = value.answer.as_ref();
-                if answer.is_some_and(|it| !it.note.starts_with(&own_prefix)) {
+                if answer.is_some_and(|it| !it.note.is_empty() && !it.note.starts_with(&own_prefix))
+                {
                     return Err(format!("{name} is shown in {author}'s lane: {answer:?}"));
                 }
             }

@@ -6,7 +6,7 @@ use muster_model::{
     edit::Edit,
     ids::{EnvelopeId, StreamId},
 };
-use muster_sync::envelope::{SealedEnvelope, VerifiedEnvelope};
+use muster_sync::envelope::{EnvelopeKind, SealedEnvelope, VerifiedEnvelope};
 
 use super::Simulation;
 use crate::rng::SeededRng;
@@ -40,7 +40,7 @@ impl Simulation {
     ) -> Result<(), String> {
         let mut records = self.world.records(&self.name(from));
         SeededRng::new(seed).shuffle(&mut records);
-        let receiver = self.name(to);
+        let (receiver, erases) = (self.name(to), self.erases());
         let (crypto, replica) =
             (Arc::clone(self.world.crypto()), &self.world.device(&receiver).replica);
         let workspace = replica.workspace();
@@ -48,8 +48,8 @@ impl Simulation {
         let parsed = parsed.filter(|it| it.header().kind.may_be_bare()).take(5);
         let verified = parsed.filter_map(|it| it.verify_with(&*crypto, workspace).ok());
         let all: Vec<VerifiedEnvelope> = verified.filter(|it| !it.is_bare()).collect();
-        let missing =
-            all.iter().map(VerifiedEnvelope::id).filter(|it| !replica.index().contains(it));
+        let needed = all.iter().filter(|it| !erases || it.header().kind != EnvelopeKind::Words);
+        let missing = needed.map(VerifiedEnvelope::id).filter(|it| !replica.index().contains(it));
         let missing: Vec<EnvelopeId> = missing.collect();
         let bare: Vec<Vec<u8>> =
             all.iter().map(|it| it.without_payload().record().to_vec()).collect();

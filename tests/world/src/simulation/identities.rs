@@ -53,6 +53,10 @@ impl Simulation {
         note
     }
 
+    pub(super) fn last_question_of(&self, author: &str) -> Option<NodeId> {
+        self.answers.iter().rfind(|it| it.author == author).map(|it| it.question.clone())
+    }
+
     /// Records the envelopes of the answer with the latest note.
     pub(super) fn record_answer(
         &mut self,
@@ -192,7 +196,12 @@ impl Simulation {
                 && answer.envelopes.iter().all(|it| self.saved_by.contains_key(it));
             let is_guest = writer != answer.author;
             // A guest is gone too if the admission doesn't count.
-            let may_be_void = self.restricted.contains(&writer)
+            let may_be_void = self.word_orders.erased.contains(&answer.author)
+                || self
+                    .word_orders
+                    .withdrawn
+                    .contains(&(answer.author.clone(), answer.question.clone()))
+                || self.restricted.contains(&writer)
                 || self.attackers.contains(&writer)
                 || is_guest && !self.restricted.is_disjoint(&self.ever_facilitators)
                 || is_guest && self.restricted.contains("ana");

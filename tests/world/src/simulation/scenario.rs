@@ -38,7 +38,9 @@ pub enum SimulationEvent {
     Answer { who: usize, question: usize, level: usize },
     /// Takes an answer back.
     Withdraw { who: usize, question: usize },
-    /// Comments on the board.
+    /// Writes, shares, withdraws or erases words.
+    Words { who: usize, question: usize, seed: u64 },
+    /// Comments on a question.
     Comment { who: usize, question: usize },
     /// Records an agreed answer, if allowed.
     Agree { who: usize, question: usize, level: usize },
@@ -160,7 +162,10 @@ fn random_event(rng: &mut SeededRng, devices: usize, review_end: ReviewEnd) -> S
     let (question, level, seed) = (rng.below(12), rng.below(5), rng.next_number());
     // The ranges decide how often each event occurs.
     match rng.below(144) {
-        0..=29 => SimulationEvent::Answer { who, question, level },
+        0..=5 => {
+            SimulationEvent::Words { who: if rng.once_in(3) { 0 } else { who }, question, seed }
+        }
+        6..=29 => SimulationEvent::Answer { who, question, level },
         30..=32 => SimulationEvent::Withdraw { who, question },
         33 | 34 => SimulationEvent::Comment { who, question },
         35 => SimulationEvent::Agree { who: if rng.once_in(2) { 0 } else { who }, question, level },

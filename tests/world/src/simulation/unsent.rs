@@ -4,7 +4,10 @@
 use std::collections::BTreeSet;
 
 use muster_model::ids::{DeviceId, EnvelopeId, StreamId};
-use muster_sync::{envelope::SealedEnvelope, replica::Sealing};
+use muster_sync::{
+    envelope::{EnvelopeKind, SealedEnvelope},
+    replica::Sealing,
+};
 
 use super::Simulation;
 
@@ -16,6 +19,7 @@ pub(super) struct WaitingEdit {
     id: EnvelopeId,
     author: DeviceId,
     stream: StreamId,
+    is_text: bool,
     /// Envelopes of this author and stream that the device had when the edit was written.
     earlier: BTreeSet<EnvelopeId>,
 }
@@ -39,27 +43,39 @@ impl Simulation {
         }
     }
 
-    /// Begins to follow the edit `id`, which is the latest unsent one of `device`.
+    /// Begins to follow the edit `id`, which is unsent on `device`.
     pub(super) fn follow_unsent(&mut self, device: &str, id: EnvelopeId) -> Result<(), String> {
-        let record = self.world.unsent_records(device).pop().unwrap_or_default();
+        let record = self
+            .world
+            .unsent_records(device)
+            .into_iter()
+            .find(|it| blake3::derive_key("muster unsent edit v1", it) == *id.as_bytes())
+            .unwrap_or_default();
         let record = SealedEnvelope::parse(&record);
         let record = record.map_err(|_flaw| format!("{device} didn't store its unsent edit"))?;
         let (author, stream) = (record.header().author, record.header().stream);
         let earlier = self.envelopes_of(device, author, stream);
-        self.waiting.push(WaitingEdit { device: device.to_owned(), id, author, stream, earlier });
+        self.waiting.push(WaitingEdit {
+            device: device.to_owned(),
+            id,
+            author,
+            stream,
+            is_text: record.header().kind == EnvelopeKind::Words,
+            earlier,
+        });
         Ok(())
     }
 
     /// Replaces each edit that no longer waits by the envelopes that may hold it. Fails if there is none.
     pub(super) fn find_sealed_edits(&mut self) -> Result<(), String> {
         for edit in std::mem::take(&mut self.waiting) {
-            let WaitingEdit { device, id, author, stream, earlier } = &edit;
+            let WaitingEdit { device, id, author, stream, earlier, .. } = &edit;
             if self.world.device(device).replica.is_unsent(id) {
                 self.waiting.push(edit);
                 continue;
             }
             let new = &self.envelopes_of(device, *author, *stream) - earlier;
-            if new.is_empty() && !self.destroyed {
+            if new.is_empty() && !(if edit.is_text { self.erases() } else { self.destroyed }) {
                 return Err(format!("{device} lost an unsent edit"));
             }
             for envelope in &new {

@@ -138,7 +138,7 @@ fn every_reject_reason_has_an_english_sentence() {
 }
 
 /// Refusals of names.
-fn invalid_names() -> Vec<Refusal> {
+fn refused_names_and_words() -> Vec<Refusal> {
     let named = [
         NamedItem::Workspace,
         NamedItem::Member,
@@ -151,7 +151,11 @@ fn invalid_names() -> Vec<Refusal> {
         [Refusal::BadName { what, most: 3 }, Refusal::NameTaken { what, name: text("Acme") }]
     };
     let own = Refusal::OwnName { name: text("me") };
-    named.into_iter().flat_map(both).chain([own]).collect()
+    named
+        .into_iter()
+        .flat_map(both)
+        .chain([own, Refusal::NothingToWithdraw, Refusal::WordsInLevel, Refusal::MemberErased])
+        .collect()
 }
 
 #[test]
@@ -205,7 +209,7 @@ fn refusals_exist_in_both_languages() {
         Refusal::Void(RejectReason::ReviewRemoved),
         Refusal::Void(RejectReason::SignedOff),
     ];
-    let all = all.into_iter().chain(invalid_names()).chain(invalid_entries());
+    let all = all.into_iter().chain(refused_names_and_words()).chain(invalid_entries());
     let all: Vec<Refusal> = all.collect();
     let english: Vec<String> = all.iter().map(describe_refusal).collect();
     with_locale(Locale::German, || {

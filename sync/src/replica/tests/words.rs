@@ -1,0 +1,328 @@
+//! Tests of who can decrypt words, of their merging, and of their erasure. Every text contains [`MARK`].
+
+use std::collections::BTreeSet;
+
+use muster_model::{
+    answer::AnswerRoute,
+    control::op::ControlOp,
+    edit::{Agreement, Decision, GuestEdit},
+    evidence::Evidence,
+    signing::SignatureStatus,
+    words::{AnswerField, Subject, TextContent, WordsEdit, WordsScope},
+};
+
+use super::*;
+use crate::{
+    envelope::{SealedEnvelope, compression::decompress},
+    replica::Sealing,
+    request_book::AskedMember,
+};
+
+const MARK: &str = "said:";
+
+/// Ana owns the workspace. She, Ben and Cleo are asked.
+struct Team {
+    ana: Replica,
+    ben: Replica,
+    cleo: Replica,
+    review: ReviewId,
+}
+
+impl Team {
+    fn new(secrecy: Secrecy) -> Self {
+        let mut ana = new_workspace();
+        let ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
+        let cleo = join(&mut ana, "Cleo", 3, JoinAs::NewMember);
+        let people: Vec<MemberId> = ana.snapshot().members.keys().copied().collect();
+        let review = open_review(&mut ana, secrecy, &people);
+        let mut team = Self { ana, ben, cleo, review };
+        team.sync();
+        team
+    }
+
+    /// Ben has submitted a note, evidence and a reason, and Cleo only a level.
+    fn answered(secrecy: Secrecy) -> Self {
+        let mut team = Self::new(secrecy);
+        let review = team.review;
+        let evidence = vec![Evidence::of_text("said:evidence", "record", Some(NOW.date()))];
+        let reason = Answer::new(AnswerValue::NotApplicable { reason: "said:reason".to_owned() });
+        let answers = vec![
+            (question(0), Some(Answer { evidence, ..answer(1, "said:note") })),
+            (question(1), Some(reason)),
+        ];
+        team.ben.set_sealing(Sealing::Later);
+        team.ben
+            .commit_edits(vec![Edit::Answer { review, answers }, Edit::Submit(review)], NOW)
+            .unwrap();
+        team.ben.set_sealing(Sealing::AtOnce);
+        write(&mut team.cleo, review, answer(2, ""));
+        team.cleo.commit_edit(Edit::Submit(review), NOW).unwrap();
+        team.sync();
+        team
+    }
+
+    /// Reveals the review, lets Ben comment and dissent, and signs and closes it.
+    fn finish(&mut self) {
+        let review = self.review;
+        self.ana.commit_edit(Edit::Reveal(review), NOW).unwrap();
+        self.sync();
+        let comment =
+            Edit::Comment { review, question: question(0), text: "said:comment".to_owned() };
+        self.ben.commit_edit(comment, NOW).unwrap();
+        let agreed = Agreement {
+            value: Some(answer(2, "").value),
+            decision: Decision::Majority,
+            reason: String::new(),
+            dissent: vec![(member_id(&mut self.ben), "said:dissent".to_owned())],
+            based_on: Vec::new(),
+        };
+        self.ana
+            .commit_edit(Edit::Agree { review, agreed: vec![(question(0), Some(agreed))] }, NOW)
+            .unwrap();
+        let fingerprint = only_review(&self.ana.snapshot()).fingerprint.clone();
+        self.ana
+            .commit_edit(Edit::SignOff { review, fingerprint, note: String::new() }, NOW)
+            .unwrap();
+        // The board moves on after the signature, so each device keeps a copy of the signed review.
+        let asked = AskedMember {
+            member: member_id(&mut self.ben),
+            address: Some("said:address".to_owned()),
+            route: None,
+            is_sent: true,
+        };
+        self.ana.record_requests(review, &[asked], NOW).unwrap();
+        self.ana.commit_edit(Edit::CloseReview(review), NOW).unwrap();
+        self.sync();
+    }
+
+    fn sync(&mut self) {
+        sync(&mut self.ana, &mut self.ben);
+        sync(&mut self.ana, &mut self.cleo);
+        sync(&mut self.ana, &mut self.ben);
+    }
+}
+
+fn question(position: usize) -> NodeId {
+    framework::shipped_frameworks()[0].questions()[position].id.clone()
+}
+
+fn answer(level: usize, note: &str) -> Answer {
+    let shipped = framework::shipped_frameworks();
+    let option = shipped[0].scale_of(shipped[0].questions()[0]).unwrap().options[level].id.clone();
+    Answer { note: note.to_owned(), ..Answer::new(AnswerValue::Option(option)) }
+}
+
+fn write(replica: &mut Replica, review: ReviewId, answer: Answer) {
+    replica
+        .commit_edit(Edit::Answer { review, answers: vec![(question(0), Some(answer))] }, NOW)
+        .unwrap();
+}
+
+/// Returns the words that follow a [`MARK`] in `text`, sorted.
+fn marked(text: &str) -> String {
+    let words =
+        text.split(MARK).skip(1).filter_map(|it| it.split(|it: char| !it.is_alphabetic()).next());
+    Vec::from_iter(words.collect::<BTreeSet<_>>()).join(" ")
+}
+
+fn shown(replica: &mut Replica) -> String {
+    marked(&format!("{:?}", replica.snapshot()))
+}
+
+/// Returns the words that any key of `replica` finds in its log, whether it would show them or not.
+fn decryptable(replica: &mut Replica) -> String {
+    let mut text = String::new();
+    for record in all_records(replica) {
+        let envelope = SealedEnvelope::parse(&record).unwrap().verify(replica.workspace).unwrap();
+        let key = replica.state.keys.keyring.get(&envelope.header().key);
+        let payload = key.and_then(|it| envelope.open_payload(it).ok()).unwrap_or_default();
+        text.push_str(&String::from_utf8_lossy(&decompress(&payload).unwrap_or_default()));
+        text.push_str(&String::from_utf8_lossy(&payload));
+    }
+    marked(&text)
+}
+
+/// Returns the fingerprint, after checking that the signature covers the current result.
+fn signed_fingerprint(replica: &mut Replica) -> String {
+    let workspace = replica.snapshot();
+    let signature = &workspace.sign_offs.values().next().unwrap().signatures[0];
+    assert_eq!((signature.status, signature.outdated), (SignatureStatus::Holds, false));
+    assert_verified(replica);
+    only_review(&workspace).fingerprint.clone()
+}
+
+#[test]
+fn no_key_of_a_later_respondent_opens_earlier_words() {
+    const OF_ANSWERS: &str = "evidence note reason";
+    const ALL: &str = "comment dissent evidence note reason";
+    for (secrecy, early) in [
+        (Secrecy::Open, [OF_ANSWERS; 2]),
+        (Secrecy::Blind, [OF_ANSWERS, ""]),
+        (Secrecy::Strict, [""; 2]),
+    ] {
+        let mut team = Team::answered(secrecy);
+        assert_eq!([&mut team.ana, &mut team.cleo].map(decryptable), early, "{secrecy:?}");
+        team.finish();
+        assert_eq!([shown(&mut team.cleo), decryptable(&mut team.cleo)], [ALL; 2], "{secrecy:?}");
+
+        let mut boss = join(&mut team.ana, "Boss", 4, JoinAs::NewMember);
+        sync(&mut team.ben, &mut boss);
+        assert_eq!(decryptable(&mut boss), "", "{secrecy:?}");
+        assert_eq!(signed_fingerprint(&mut boss), signed_fingerprint(&mut team.ana));
+        assert_eq!(only_review(&boss.snapshot()).result, only_review(&team.ana.snapshot()).result);
+
+        let share =
+            Edit::Words(WordsEdit::Share { review: team.review, reader: member_id(&mut boss) });
+        assert!(team.cleo.commit_edit(share.clone(), NOW).is_err());
+        team.ana.commit_edit(share, NOW).unwrap();
+        sync(&mut team.ana, &mut boss);
+        assert_eq!([shown(&mut boss), decryptable(&mut boss)], [ALL; 2], "{secrecy:?}");
+    }
+}
+
+#[test]
+fn answering_unasked_opens_no_words() {
+    let mut team = Team::answered(Secrecy::Open);
+    let mut boss = join(&mut team.ana, "Boss", 4, JoinAs::NewMember);
+    write(&mut boss, team.review, answer(0, ""));
+    sync(&mut team.ana, &mut boss);
+    assert_eq!(decryptable(&mut boss), "");
+}
+
+#[test]
+fn notes_of_an_interview_need_no_level_and_stay_with_facilitators() {
+    let mut team = Team::answered(Secrecy::Blind);
+    let (ana, review) = (&mut team.ana, team.review);
+    ana.commit_edit(
+        Edit::Guest(GuestEdit::Add { name: "Sue".to_owned(), dimensions: Vec::new() }),
+        NOW,
+    )
+    .unwrap();
+    let guest = ana.snapshot().members.values().find(|it| it.guest).unwrap().id;
+    let note = WordsEdit::Note {
+        review,
+        member: guest,
+        question: question(0),
+        text: "said:private".to_owned(),
+    };
+    ana.commit_edit(Edit::Words(note), NOW).unwrap();
+    assert_eq!(only_review(&ana.snapshot()).lanes[&guest].notes[&question(0)], "said:private");
+
+    let answers = vec![(question(0), Some(answer(1, "")))];
+    let reply =
+        GuestEdit::Answer { guest, review, answers, route: AnswerRoute::Mail, date: NOW.date() };
+    ana.commit_edit(Edit::Guest(reply), NOW).unwrap();
+    let lane = only_review(&ana.snapshot()).lanes[&guest].clone();
+    assert!(lane.notes.is_empty() && lane.answers[&question(0)].now.is_confidential);
+    team.finish();
+    assert!(!decryptable(&mut team.cleo).contains("private"));
+
+    let member = member_id(&mut team.cleo);
+    team.ana.commit_edit(Edit::SetRole { member, role: Role::Facilitator }, NOW).unwrap();
+    team.sync();
+    assert!(shown(&mut team.cleo).contains("private"));
+}
+
+#[test]
+fn a_note_and_a_level_merge_and_two_notes_conflict() {
+    let Team { mut ben, review, .. } = Team::new(Secrecy::Strict);
+    write(&mut ben, review, answer(1, "first"));
+    let mut phone = join(&mut ben, "Ben", 5, JoinAs::OwnDevice);
+    let me = member_id(&mut ben);
+    let state =
+        |it: &mut Replica| only_review(&it.snapshot()).lanes[&me].answers[&question(0)].clone();
+
+    write(&mut ben, review, answer(3, "first"));
+    write(&mut phone, review, answer(1, "second"));
+    sync(&mut ben, &mut phone);
+    assert_eq!(state(&mut ben).now.answer.as_deref(), Some(&answer(3, "second")));
+    assert!(!state(&mut ben).is_conflict());
+
+    write(&mut ben, review, answer(3, "third"));
+    write(&mut phone, review, answer(3, "fourth"));
+    sync(&mut ben, &mut phone);
+    assert_eq!(state(&mut ben), state(&mut phone));
+    assert!(state(&mut ben).is_conflict() && !state(&mut ben).is_level_conflict());
+    write(&mut ben, review, answer(3, "third"));
+    assert!(!state(&mut ben).is_conflict());
+}
+
+#[test]
+fn withdrawn_words_are_erased_in_every_version_and_the_signature_holds() {
+    let mut team = Team::answered(Secrecy::Blind);
+    let (review, member) = (team.review, member_id(&mut team.ben));
+    write(&mut team.ben, review, answer(1, "said:milder"));
+    team.sync();
+    team.finish();
+    let fingerprint = signed_fingerprint(&mut team.ana);
+    let withdraw = Edit::Words(WordsEdit::Withdraw { review, member, question: question(0) });
+    assert!(team.ana.commit_edit(withdraw.clone(), NOW).is_err());
+    team.ben.commit_edit(withdraw, NOW).unwrap();
+    team.sync();
+    for replica in [&mut team.ben, &mut team.cleo] {
+        assert_eq!([shown(replica), decryptable(replica)], ["comment dissent reason"; 2]);
+        assert_eq!(signed_fingerprint(replica), fingerprint);
+    }
+}
+
+#[test]
+fn an_erased_member_leaves_levels_and_signatures_but_no_words() {
+    let mut team = Team::answered(Secrecy::Blind);
+    team.finish();
+    let (fingerprint, ben) = (signed_fingerprint(&mut team.ana), member_id(&mut team.ben));
+    assert_eq!(team.ana.request_book().address(team.review, ben), "said:address");
+    assert!(team.cleo.commit_edit(Edit::Words(WordsEdit::Erase(ben)), NOW).is_err());
+    team.ana.commit_edit(Edit::Words(WordsEdit::Erase(ben)), NOW).unwrap();
+    // Ben's device still has everything, and sends it again.
+    team.sync();
+    for replica in [&mut team.ana, &mut team.cleo] {
+        assert_eq!([shown(replica), decryptable(replica)], [""; 2]);
+        assert_eq!(signed_fingerprint(replica), fingerprint);
+        let workspace = Workspace { events: Vec::new(), ..replica.snapshot() };
+        assert_eq!(workspace.members[&ben].name, "Former participant");
+        assert!(!format!("{workspace:?}").contains("\"Ben\""));
+    }
+    assert_eq!(team.ana.request_book().address(team.review, ben), "");
+}
+
+#[test]
+fn a_member_neither_writes_nor_withdraws_the_words_of_another() {
+    let mut team = Team::answered(Secrecy::Open);
+    let (review, ben, cleo) = (team.review, member_id(&mut team.ben), member_id(&mut team.cleo));
+    let before = only_review(&team.ana.snapshot()).clone();
+    let subjects = [
+        Subject::Answer(question(0), AnswerField::Note),
+        Subject::Comment(question(0)),
+        Subject::Dissent(question(0)),
+    ];
+    for scope in WordsScope::of_review(review) {
+        for subject in subjects.clone() {
+            team.cleo
+                .write_text(&TextContent::new(scope.of(ben), subject, "forged".to_owned(), NOW))
+                .unwrap();
+        }
+    }
+    let envelopes: Vec<_> = team.cleo.index().all_ids().map(|(id, _)| id).collect();
+    let withdraw =
+        |member| ControlOp::WithdrawWords { review, member, envelopes: envelopes.clone() };
+    assert!(team.cleo.commit_op(withdraw(ben), NOW).is_err());
+    team.cleo.commit_op(withdraw(cleo), NOW).unwrap();
+    team.ana.commit_op(withdraw(ben), NOW).unwrap();
+    team.sync();
+    assert_eq!(*only_review(&team.ana.snapshot()), before);
+}
+
+#[test]
+fn an_unsent_note_survives_a_restart_and_is_closed_to_a_member_removed_meanwhile() {
+    let mut team = Team::new(Secrecy::Open);
+    write(&mut team.ben, team.review, answer(1, "said:before"));
+    team.ben.set_sealing(Sealing::Later);
+    write(&mut team.ben, team.review, answer(1, "said:after"));
+    team.ben = guests::reopen(team.ben);
+    assert_eq!(shown(&mut team.ben), "after");
+    team.ana.commit_edit(Edit::Remove(member_id(&mut team.cleo)), NOW).unwrap();
+    send_records(&mut team.ana, &mut team.ben);
+    team.ben.seal_unsent_edits().unwrap();
+    team.sync();
+    assert_eq!([&mut team.ana, &mut team.cleo].map(decryptable), ["after before", "before"]);
+}

@@ -1,0 +1,217 @@
+//! Notes, their readers and their erasure in the simulation.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+use muster_model::{
+    answer::AnswerState,
+    control::op::{Role, Secrecy},
+    edit::Edit,
+    ids::{KeyId, MemberId, NodeId},
+    words::{Text, TextContent, WordsEdit, WordsScope},
+    workspace::{Review, Workspace},
+};
+use muster_sync::{
+    envelope::{EnvelopeKind, SealedEnvelope, VerifiedEnvelope},
+    keys::{ContentKey, KeysPayload, keys_stream_key},
+};
+
+use super::Simulation;
+use crate::rng::SeededRng;
+
+/// The attempts to share, withdraw and erase words. One may have been stored although the disk reported an error.
+#[derive(Default)]
+pub(super) struct WordOrders {
+    named_readers: BTreeSet<MemberId>,
+    /// Authors and questions.
+    pub(super) withdrawn: BTreeSet<(String, NodeId)>,
+    pub(super) erased: BTreeSet<String>,
+}
+
+impl Simulation {
+    /// Writes a note, withdraws one, names a reader or erases a person, if allowed.
+    pub(super) fn edit_words(
+        &mut self,
+        who: usize,
+        question: usize,
+        seed: u64,
+    ) -> Result<(), String> {
+        let (name, question, review) = (self.name(who), self.question(question), self.review);
+        let (snapshot, mut rng) = (self.world.snapshot(&name), SeededRng::new(seed));
+        let members: Vec<_> = snapshot.members.values().collect();
+        let (Some(me), Some(other)) = (snapshot.own_member(), rng.one_of(&members).copied()) else {
+            return Ok(());
+        };
+        let author = if other.guest { other } else { me };
+        let edit = match rng.below(10) {
+            0 | 1 => {
+                let Some(last) = self.last_question_of(&author.name) else { return Ok(()) };
+                self.word_orders.withdrawn.insert((author.name.clone(), last.clone()));
+                WordsEdit::Withdraw { review, member: author.id, question: last }
+            }
+            2 if self.may_facilitate(&name) => {
+                self.word_orders.named_readers.insert(other.id);
+                WordsEdit::Share { review, reader: other.id }
+            }
+            // Ana's first device is never revoked, so the erasure stays valid.
+            3 if name == "ana" && other.id != me.id => {
+                self.has_removals = true;
+                self.restricted.insert(other.name.clone());
+                self.word_orders.erased.insert(other.name.clone());
+                WordsEdit::Erase(other.id)
+            }
+            _ => {
+                let text = self.next_note(&name, &author.name, &question);
+                WordsEdit::Note { review, member: author.id, question, text }
+            }
+        };
+        self.edit(who, Edit::Words(edit))
+    }
+
+    /// Returns whether envelopes may have lost their content.
+    pub(super) fn erases(&self) -> bool {
+        self.destroyed
+            || !self.word_orders.withdrawn.is_empty()
+            || !self.word_orders.erased.is_empty()
+    }
+
+    /// Checks that no device can decrypt words that its member was never meant to read, and that erased words are gone
+    /// from all remaining devices. Returns the number of erased texts.
+    pub(super) fn check_words(&mut self) -> Result<usize, String> {
+        let (snapshot, removed) = (self.world.snapshot("ana"), self.removed_devices());
+        let gone =
+            snapshot.members.values().filter(|it| it.is_erased || !snapshot.destroyed.is_empty());
+        let scopes = WordsScope::of_review(self.review);
+        let gone: BTreeSet<_> =
+            gone.flat_map(|it| scopes.map(|scope| scope.of(it.id).id())).collect();
+        let mut bare_on_first = None;
+        for name in self.names.clone() {
+            let envelopes = self.word_envelopes(&name);
+            let me = self.world.snapshot(&name).me;
+            if let Some(text) = self
+                .decrypt_words(&name, &envelopes)
+                .iter()
+                .find(|it| !self.may_decrypt(&name, me, it))
+            {
+                return Err(format!("{name} can decrypt {text:?}"));
+            }
+            if removed.contains(&name) {
+                continue;
+            }
+            let bare: BTreeSet<_> =
+                envelopes.iter().filter(|it| it.is_bare()).map(VerifiedEnvelope::id).collect();
+            let keeps_erased =
+                envelopes.iter().any(|it| !it.is_bare() && gone.contains(&it.header().stream));
+            if keeps_erased || *bare_on_first.get_or_insert_with(|| bare.clone()) != bare {
+                return Err(format!("{name} has not erased the right words"));
+            }
+        }
+        Ok(bare_on_first.map_or(0, |it| it.len()))
+    }
+
+    /// Decides from the story alone whether the device `name` of the member `me` may have the key of `text`.
+    fn may_decrypt(&self, name: &str, me: Option<MemberId>, text: &TextContent) -> bool {
+        let person = self.person_of_device.get(name).cloned().unwrap_or_default();
+        let is_own = text.text.is_empty() || text.text.contains(&format!("needle-{person}-"));
+        let is_facilitator = self.may_facilitate(name);
+        match text.stream.scope {
+            WordsScope::Confidential(_) => is_facilitator,
+            WordsScope::Answers(_) if is_own || self.secrecy == Secrecy::Open => true,
+            WordsScope::Answers(_) if !self.revealed => {
+                is_facilitator && self.secrecy == Secrecy::Blind
+            }
+            WordsScope::Answers(_) => {
+                let has_written =
+                    self.lane_writers.contains(&person) || self.attackers.contains(&person);
+                is_facilitator
+                    || has_written
+                    || me.is_none_or(|it| self.word_orders.named_readers.contains(&it))
+            }
+            WordsScope::Discussion(_) | WordsScope::Plan(_) => true,
+        }
+    }
+
+    fn word_envelopes(&mut self, name: &str) -> Vec<VerifiedEnvelope> {
+        let (records, workspace) =
+            (self.world.records(name), self.world.device(name).replica.workspace());
+        let parsed = records.iter().filter_map(|it| SealedEnvelope::parse(it).ok());
+        let of_words = parsed
+            .filter(|it| matches!(it.header().kind, EnvelopeKind::Words | EnvelopeKind::WordKeys));
+        of_words.filter_map(|it| it.verify_with(&**self.world.crypto(), workspace).ok()).collect()
+    }
+
+    /// Decrypts all that the device's secret leads to, as a modified program would.
+    fn decrypt_words(&mut self, name: &str, envelopes: &[VerifiedEnvelope]) -> Vec<TextContent> {
+        let replica = &self.world.device(name).replica;
+        let (identity, public_key) =
+            (replica.identity().clone(), keys_stream_key(replica.workspace()));
+        let payloads = envelopes
+            .iter()
+            .filter_map(|it| KeysPayload::parse(&it.open_payload(&public_key).ok()?).ok());
+        let payloads: Vec<KeysPayload> = payloads.collect();
+        let own = payloads
+            .iter()
+            .flat_map(|it| &it.wraps)
+            .filter(|(_, it)| it.device == identity.device_id());
+        let mut keys: BTreeMap<KeyId, ContentKey> = own
+            .filter_map(|(id, it)| {
+                Some((*id, self.world.crypto().unwrap_key(&it.sealed, &identity).ok()?))
+            })
+            .collect();
+        for link in payloads.iter().flat_map(|it| &it.links) {
+            let older = keys.get(&link.newer).and_then(|it| link.open(it));
+            keys.extend(older.map(|it| (link.older, it)));
+        }
+        let read = |it: &VerifiedEnvelope| {
+            let payload = it.open_payload(keys.get(&it.header().key)?).ok()?;
+            Some(Text::decode(it.header().stream, it.header().author, &payload)?.content)
+        };
+        envelopes.iter().filter_map(read).collect()
+    }
+
+    /// Returns `snapshot` without the words that the user of `reader` needn't have.
+    pub(super) fn words_for(&self, reader: &Workspace, mut snapshot: Workspace) -> Workspace {
+        if reader.my_role() >= Some(Role::Facilitator) {
+            return snapshot;
+        }
+        let reads_notes = reads_notes(reader, reader.reviews.get(&self.review));
+        let signatures = snapshot.sign_offs.values_mut().flat_map(|it| &mut it.signatures);
+        for review in
+            snapshot.reviews.values_mut().chain(signatures.filter_map(|it| it.review.as_mut()))
+        {
+            let review = Arc::make_mut(review);
+            let is_hidden = |member: MemberId| {
+                reader.is_guest(member) || !reads_notes && Some(member) != reader.me
+            };
+            for lane in review.lanes.values_mut().filter(|it| is_hidden(it.member)) {
+                for answers in [&mut lane.answers, &mut lane.counted] {
+                    Arc::make_mut(answers).values_mut().for_each(keep_levels);
+                }
+                lane.notes.clear();
+                lane.late.clear();
+            }
+            review.lanes.retain(|member, it| {
+                !is_hidden(*member) || it.answers.values().any(AnswerState::is_given)
+            });
+            if !reads_notes {
+                review.board.comments.clear();
+            }
+        }
+        snapshot
+    }
+}
+
+pub(super) fn reads_notes(reader: &Workspace, review: Option<&Arc<Review>>) -> bool {
+    review.zip(reader.me).is_some_and(|(review, me)| review.note_readers.contains(&me))
+}
+
+fn keep_levels(state: &mut AnswerState) {
+    let mut edits = BTreeSet::from([state.now.change]);
+    state.conflicting_values.retain(|it| edits.insert(it.change));
+    for version in state.conflicting_values.iter_mut().chain([&mut state.now]) {
+        version.answer = version.scored().cloned();
+        (version.level, version.is_confidential) = (None, false);
+    }
+}
