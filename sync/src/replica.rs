@@ -22,7 +22,6 @@ mod introduction;
 mod join;
 mod judgement;
 mod key_distribution;
-mod lazy_lanes;
 mod migrate;
 mod names;
 mod network_info;
@@ -31,6 +30,7 @@ mod quota;
 mod recovery;
 mod removal;
 mod sign_off;
+mod stored_documents;
 mod submission;
 mod unsent;
 mod verification;
@@ -68,8 +68,8 @@ pub use self::{
     founding::{FoundingNames, WorkspaceFounding},
     ingest::IngestResult,
     join::{JoinAnswer, JoinRequest, UNKNOWN_INVITATION},
-    lazy_lanes::{LazyLaneSource, ReadRows, SavedReviews},
     recovery::{RestoreError, RestorePreview},
+    stored_documents::{DocumentStorage, ReadRows, SavedReviews},
     submission::SubmittedEnvelopes,
     unsent::Sealing,
     verification::VerifyProblem,
@@ -78,7 +78,7 @@ pub use self::{
 use self::{
     device_logs::DeviceLogs, erasure::ErasureIndex, framework_packs::PackParts,
     key_distribution::KeyDistribution, quota::StorageQuota, removal::ReceivedState,
-    unsent::UnsentEdits, word_keys::WordKeys,
+    stored_documents::StreamRecords, unsent::UnsentEdits, word_keys::WordKeys,
 };
 use crate::{
     crypto_provider::{CryptoProvider, SystemCrypto},
@@ -111,8 +111,8 @@ pub struct Replica {
     recovery: Option<Identity>,
     /// Recovery code that the last edit made, until it is taken to be shown.
     new_recovery_code: Option<String>,
-    /// Source of unloaded lanes. Without it, all lanes stay in memory.
-    lazy: Option<LazyLaneSource>,
+    /// Place of the stored documents. Without it, all documents stay in memory.
+    storage: Option<DocumentStorage>,
     state: DerivedState,
     /// Counter that increases whenever the snapshot may have changed.
     revision: u64,
@@ -137,13 +137,13 @@ struct DerivedState {
     sealed: BTreeMap<KeyId, Vec<VerifiedEnvelope>>,
     packs: PackParts,
     /// Rows of the edits of each lane and board, up to `last_row`.
-    stream_rows: BTreeMap<StreamId, Vec<u64>>,
-    /// Set during the first pass over the log, which decrypts no edits; see [`lazy_lanes`].
+    stream_rows: BTreeMap<StreamId, StreamRecords>,
+    /// Set during the first pass over the log, which decrypts no edits; see [`stored_documents`].
     is_first_pass: bool,
     /// Number of edits that were applied since lanes were last unloaded.
     loaded_edits: usize,
     /// Set if loading a lane on demand failed. The snapshot then lacks answers, and must not be cached.
-    has_lazy_read_failed: Arc<AtomicBool>,
+    has_read_failed: Arc<AtomicBool>,
     /// Edits of lanes and boards that aren't applied yet.
     pending_edits: Vec<(EnvelopeKind, DocumentChange)>,
     unsent: UnsentEdits,
@@ -178,7 +178,7 @@ impl DerivedState {
             stream_rows: BTreeMap::new(),
             is_first_pass: false,
             loaded_edits: 0,
-            has_lazy_read_failed: Arc::default(),
+            has_read_failed: Arc::default(),
             pending_edits: Vec::new(),
             unsent: UnsentEdits::default(),
             views,
@@ -205,13 +205,13 @@ impl Replica {
         Self::open_with(Arc::new(SystemCrypto), workspace, identity, store, None)
     }
 
-    /// Opens a workspace with the given source of randomness. With `lazy`, lanes are loaded only when they are needed.
+    /// Opens a workspace with the given source of randomness. With `storage`, documents are stored, and loaded on demand.
     pub fn open_with(
         crypto: Arc<dyn CryptoProvider>,
         workspace: WorkspaceId,
         identity: Identity,
         store: Box<dyn EnvelopeStore>,
-        lazy: Option<LazyLaneSource>,
+        storage: Option<DocumentStorage>,
     ) -> Result<Self, StoreError> {
         let state = DerivedState::new(workspace, identity.device_id(), &crypto);
         let mut replica = Self {
@@ -223,7 +223,7 @@ impl Replica {
             store,
             recovery: None,
             new_recovery_code: None,
-            lazy,
+            storage,
             state,
             revision: 0,
             new_envelopes: Vec::new(),
@@ -287,7 +287,7 @@ impl Replica {
                     Ok(envelope) => {
                         if envelope.has_edit() {
                             let rows = self.state.stream_rows.entry(envelope.header().stream);
-                            rows.or_default().push(stored.row);
+                            rows.or_default().add(stored.row, envelope.id());
                         }
                         self.apply_envelope(envelope);
                     }
@@ -345,7 +345,7 @@ impl Replica {
     /// Also rebuilds it if a lane could not be loaded, because that lane looks empty.
     fn rebuild_if_invalid(&mut self) -> Result<(), StoreError> {
         let DerivedState { keys, views, .. } = &mut self.state;
-        if keys.has_lost_grant(views, self.identity.device_id()) || self.state.lacks_lane() {
+        if keys.has_lost_grant(views, self.identity.device_id()) || self.state.lacks_document() {
             self.rebuild_state()
         } else {
             Ok(())
@@ -607,10 +607,17 @@ impl Replica {
 
     /// Discards the derived state and reads the whole log again, for example after a rollback.
     pub fn rebuild_state(&mut self) -> Result<(), StoreError> {
+        self.rebuild_with(Self::read_log)
+    }
+
+    fn rebuild_with(
+        &mut self,
+        read_log: fn(&mut Self) -> Result<(), StoreError>,
+    ) -> Result<(), StoreError> {
         self.state = DerivedState::new(self.workspace, self.identity.device_id(), &self.crypto);
         self.state.keys.recovery.clone_from(&self.recovery);
         let new_envelopes = std::mem::take(&mut self.new_envelopes);
-        let read = self.read_log();
+        let read = read_log(self);
         // Envelopes of a transaction that was rolled back are gone.
         let is_here = |it: &EnvelopeId| self.state.index.knows(it);
         self.new_envelopes = new_envelopes.into_iter().filter(is_here).collect();

@@ -18,6 +18,7 @@ use crate::{
 };
 
 pub mod disk;
+pub(crate) mod documents;
 pub(crate) mod folder;
 pub mod lock;
 mod sqlite;

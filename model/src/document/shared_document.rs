@@ -379,7 +379,20 @@ impl SharedDocument {
         found.into_values().collect()
     }
 
-    /// Returns the document as a file that any Automerge tool can read.
+    /// Restores the output of [`Self::save`]; `None` if it is damaged. The bytes must never come from another device.
+    pub fn load(kind: DocumentKind, bytes: &[u8]) -> Option<Self> {
+        let automerge = Automerge::load(bytes).ok()?;
+        let mut edits_of_device = BTreeMap::new();
+        for change in automerge.get_changes_meta(&[]) {
+            let Some(author) = change.author else { continue };
+            let device = DeviceId::from_bytes(author.as_bytes().try_into().ok()?);
+            let weight: usize = change.message.map_or(Ok(1), |it| it.parse()).ok()?;
+            *edits_of_device.entry(device).or_default() += weight;
+        }
+        Some(Self { kind, automerge, edits_of_device })
+    }
+
+    /// Returns the document in Automerge's format.
     pub fn save(&self) -> Vec<u8> {
         self.automerge.save()
     }

@@ -52,7 +52,7 @@ use crate::{
 
 pub use self::{
     confirmation::ReceivedHistory,
-    documents::{CompleteLane, CompleteLanes, ReadLane, RunTasks, Task},
+    documents::{DocumentSource, DocumentSummary, RunTasks, Task},
     log_order::LogLink,
 };
 

@@ -327,6 +327,7 @@ impl NodeActor {
             open.stop_network().await;
             open.seal_if_key_is_protected();
             let (dir, snapshot) = (open.dir.clone(), open.prepare_snapshot());
+            open.store_documents();
             // Closed before the snapshot is written: that records the state of the log's file, which closing changes.
             drop(open);
             if let Some(Err(err)) = snapshot.map(|it| it.write_file(&dir)) {

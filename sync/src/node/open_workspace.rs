@@ -513,6 +513,15 @@ impl OpenWorkspace {
         }
     }
 
+    /// Stores the documents that have changed, so that the next start needn't build them.
+    pub(super) fn store_documents(&mut self) {
+        if self.read_only.is_none()
+            && let Err(err) = self.replica.store_documents()
+        {
+            tracing::info!(%err, "no documents are stored for the next start");
+        }
+    }
+
     /// Returns the snapshot to cache for the next start. `None` if the next start has to read the log anyway: it was
     /// repaired, is read-only, under a passphrase or unreadable, has unfinished steps, or another process changed it.
     pub(super) fn prepare_snapshot(&mut self) -> Option<PendingSnapshot> {
@@ -532,12 +541,14 @@ impl OpenWorkspace {
             return None;
         }
         self.update_snapshot();
-        let lanes = self.replica.complete_lanes()?;
+        if self.replica.lacks_document() {
+            return None;
+        }
         let mut synced = self.current_state();
         // The override and the network problem of this run don't apply to the next.
         synced.sync.mode = self.settings.mode;
         synced.sync.network_problem = None;
-        Some(PendingSnapshot { synced, key: self.replica.identity().local_key(), lanes, end })
+        Some(PendingSnapshot { synced, key: self.replica.identity().local_key(), end })
     }
 
     /// Returns the status of every file that an answer refers to.

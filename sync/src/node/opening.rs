@@ -8,7 +8,7 @@ use super::{command::CommandError, workspace_dir::WorkspaceDir};
 use crate::{
     envelope::{SealedEnvelope, VerifiedEnvelope},
     identity::Identity,
-    replica::{LazyLaneSource, Replica, SavedReviews},
+    replica::{DocumentStorage, Replica, SavedReviews},
     store::{self, EnvelopeStore as _, SqliteStore, StoreError, disk, folder},
 };
 
@@ -52,8 +52,13 @@ pub(super) fn open_workspace(
     // `saved` refers to row numbers, which a repair changes.
     let saved = saved.filter(|_| repair_notice.is_none());
     let read_rows = Arc::new(move |rows: &[u64]| SqliteStore::read_rows(&log, rows));
-    let source = LazyLaneSource { read_rows, saved, max_loaded_edits: 5_000 };
-    let mut replica = Replica::open_lazily(dir.workspace(), identity, store, source)?;
+    let source = DocumentStorage {
+        folder: dir.folder().join("documents"),
+        read_rows,
+        saved,
+        max_loaded_edits: 5_000,
+    };
+    let mut replica = Replica::open_stored(dir.workspace(), identity, store, source)?;
     if repair_notice.is_some() {
         replica.copy_own_records()?;
     }

@@ -3,11 +3,10 @@
 //!
 //! ```text
 //! file    = "muster shown " | format:1 | sealed content
-//! content = LogState | LogEnd | complete lanes | snapshot | SyncState as JSON     in postcard, sealed with the local key
+//! content = LogState | LogEnd | snapshot | SyncState as JSON     in postcard, sealed with the local key
 //! ```
 //!
-//! The cache also speeds up reading the log. Lanes that were fully applied (*complete lanes*) are decrypted only when
-//! they are needed: the reviews are taken from the cached snapshot.
+//! The cache also speeds up reading the log. Its reviews are taken over, so no stored document is loaded for them.
 //!
 //! **Invariant:** a cached snapshot is used only while the executable and the log are unchanged since it was written.
 //! It is for display: nothing is written or sent on its basis. Deleting the file only slows the next start.
@@ -20,7 +19,7 @@ use std::{
     time::UNIX_EPOCH,
 };
 
-use muster_model::workspace::{Workspace, views::CompleteLanes, visible::Visible};
+use muster_model::workspace::{Workspace, visible::Visible};
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -38,7 +37,7 @@ use crate::{
 };
 
 /// First bytes of the file, ending in the format version.
-const MAGIC: &[u8] = b"muster shown \x01";
+const MAGIC: &[u8] = b"muster shown \x02";
 /// Name under which the content is sealed.
 const SEAL_NAME: &str = "shown";
 /// Length of the `SQLite` file header, which contains a change counter.
@@ -80,7 +79,6 @@ impl LogEnd {
 struct CacheContent {
     state: LogState,
     end: LogEnd,
-    lanes: CompleteLanes,
     #[serde(with = "serde_bytes")]
     workspace: Vec<u8>,
     #[serde(with = "serde_bytes")]
@@ -93,8 +91,6 @@ pub(super) struct PendingSnapshot {
     pub(super) synced: SyncedWorkspace,
     /// The key that seals files beside the log.
     pub(super) key: LocalKey,
-    /// Result of [`Replica::complete_lanes`](crate::replica::Replica::complete_lanes).
-    pub(super) lanes: CompleteLanes,
     /// Extent of the log that the snapshot shows.
     pub(super) end: LogEnd,
 }
@@ -111,8 +107,7 @@ impl PendingSnapshot {
         let workspace = self.synced.workspace.unredacted().to_bytes();
         let workspace = workspace.ok_or_else(|| io::Error::other("it has no written form"))?;
         let sync = serde_json::to_vec(&self.synced.sync)?;
-        let lanes = self.lanes.clone();
-        let content = postcard::to_stdvec(&CacheContent { state, end, lanes, workspace, sync });
+        let content = postcard::to_stdvec(&CacheContent { state, end, workspace, sync });
         let content = content.map_err(io::Error::other)?;
         let sealed = local_values::seal_value(&self.key, SEAL_NAME, &content)?;
         folder::write_quickly(&dir.snapshot_path(), &[MAGIC, &sealed].concat())
@@ -128,7 +123,6 @@ pub(super) struct CachedWorkspace {
     pub(super) key: LocalKey,
     state: LogState,
     end: LogEnd,
-    lanes: CompleteLanes,
 }
 
 impl CachedWorkspace {
@@ -159,7 +153,7 @@ impl CachedWorkspace {
     ) -> Option<Self> {
         let content = key.open_local_value(SEAL_NAME, bytes.strip_prefix(MAGIC)?)?;
         let content: CacheContent = postcard::from_bytes(&content).ok()?;
-        let CacheContent { state, end, lanes, workspace, sync } = content;
+        let CacheContent { state, end, workspace, sync } = content;
         // The end is compared too: after a power cut, a log with new records may have its old length and time.
         if state != LogState::read_state(dir).ok()?
             || end != LogEnd::read_end(dir).ok()?
@@ -174,14 +168,13 @@ impl CachedWorkspace {
             sync.mode = mode.unwrap_or(sync.mode);
         }
         let synced = Arc::new(SyncedWorkspace { workspace, sync });
-        Some(Self { dir: dir.clone(), synced, key, state, end, lanes })
+        Some(Self { dir: dir.clone(), synced, key, state, end })
     }
 
     /// Returns the reviews for opening the workspace, if the log is unchanged.
     pub(super) fn saved_reviews(&self) -> Option<SavedReviews> {
         self.is_current().then(|| SavedReviews {
             workspace: Arc::clone(self.synced.workspace.unredacted()),
-            lanes: self.lanes.clone(),
             last_row: self.end.last_row,
             unsent: self.end.unsent,
         })
@@ -245,9 +238,8 @@ mod tests {
         drop(opened);
         let last_row = u64::try_from(founding.envelopes.len()).unwrap();
         let synced = SyncedWorkspace { workspace, sync: SyncState::default() };
-        let lanes = CompleteLanes::new();
         let end = LogEnd { last_row: last_row - 1, unsent: 0 };
-        let mut snapshot = PendingSnapshot { synced, key, lanes, end };
+        let mut snapshot = PendingSnapshot { synced, key, end };
         assert!(snapshot.write_file(&dir).is_err(), "the log has another envelope");
         snapshot.end = LogEnd { last_row, unsent: 1 };
         assert!(snapshot.write_file(&dir).is_err(), "the log has other unsent edits");

@@ -140,6 +140,11 @@ impl DeviceLogs {
         self.last_in_lane.get(&(lane, device)).map(|it| it.id)
     }
 
+    /// Returns whether an envelope of `stream` waits for its predecessor.
+    pub(super) fn has_waiting_in(&self, stream: StreamId) -> bool {
+        self.waiting.values().flat_map(BTreeMap::values).any(|it| it.header().stream == stream)
+    }
+
     /// Returns how many envelopes wait for their predecessor.
     pub(super) fn waiting_count(&self) -> usize {
         self.waiting.values().map(BTreeMap::len).sum()

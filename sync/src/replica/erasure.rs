@@ -42,8 +42,8 @@ pub(super) struct ErasureIndex {
     complete_words: BTreeSet<(EnvelopeId, StreamId)>,
     /// Number of operations from which `destroyed_streams` and `withdrawn` were computed.
     operations: usize,
-    /// Number of envelopes of each lane and board that are stored with their content.
-    pub(super) with_payload: BTreeMap<StreamId, usize>,
+    /// Streams with an envelope that is stored with its content.
+    pub(super) with_payload: BTreeSet<StreamId>,
     /// Envelopes that are here without their content.
     bare: BTreeMap<EnvelopeId, (StreamId, IndexEntry)>,
     /// Set if the replica's derived state is wrong and must be rebuilt: a bare envelope got its content, or a
@@ -91,8 +91,7 @@ impl ErasureIndex {
         if header.kind == EnvelopeKind::Words {
             self.complete_words.insert((envelope.id(), header.stream));
         }
-        let count = self.with_payload.entry(header.stream).or_default();
-        *count = count.saturating_add(1);
+        self.with_payload.insert(header.stream);
         // If it was here as a bare envelope, the state is rebuilt, so that its payload is applied too.
         self.needs_rebuild |= self.bare.remove(&envelope.id()).is_some();
     }
@@ -137,13 +136,13 @@ impl Replica {
         let ErasureIndex { destroyed_streams, with_payload, withdrawn, complete_words, .. } =
             &self.state.erasures;
         let has_content =
-            |it: &StreamId| with_payload.contains_key(it) || self.state.unsent.has_stream(*it);
+            |it: &StreamId| with_payload.contains(it) || self.state.unsent.has_stream(*it);
         if !destroyed_streams.iter().any(has_content) && withdrawn.is_disjoint(complete_words) {
             return Ok(());
         }
         // If this fails, the streams stay in `with_payload`, and the next call tries again.
         self.erase_payloads()?;
-        self.rebuild_state()?;
+        self.rebuild_with(Self::read_log_in_two_passes).or_else(|_err| self.rebuild_state())?;
         self.wipe_erased()
     }
 
@@ -190,7 +189,7 @@ impl Replica {
         if !self.is_wipe_pending()? {
             return Ok(());
         }
-        match self.store.wipe_replaced() {
+        match self.remove_destroyed_documents().and_then(|()| self.store.wipe_replaced()) {
             Ok(()) => self.store.set_local_value(WIPE_PENDING, &[0]),
             Err(err) => {
                 tracing::info!(%err, "destroyed content is wiped from the file later");
@@ -207,6 +206,7 @@ impl Replica {
     pub fn finish_erasure(&mut self) -> Result<(), StoreError> {
         self.erase_destroyed()?;
         if self.is_wipe_pending()? {
+            self.remove_destroyed_documents()?;
             self.store.wipe_replaced()?;
             self.store.set_local_value(WIPE_PENDING, &[0])?;
         }

@@ -65,7 +65,7 @@ impl Replica {
             self.apply_envelope(envelope);
         }
         self.process_pending();
-        let unloaded = self.unload_lanes_if_many();
+        let unloaded = self.store_documents_if_many();
         self.rebuild_if_invalid()?;
         self.erase_destroyed()?;
         unloaded.map(|()| results)

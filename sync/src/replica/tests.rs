@@ -34,10 +34,10 @@ mod guests;
 mod introduction;
 mod join_by_file;
 mod joining;
-mod lazy_lanes;
 mod quota;
 mod removal;
 mod several_devices;
+mod stored_documents;
 mod unsent;
 mod words;
 

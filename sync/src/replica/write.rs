@@ -134,7 +134,7 @@ impl Replica {
         }
         let before = (self.revision, self.unsent_edits());
         let done = work(self).and_then(|done| {
-            if self.state.lacks_lane() {
+            if self.state.lacks_document() {
                 let why = std::io::Error::other("earlier answers could not be read");
                 return Err(StoreError::Io(why).into());
             }

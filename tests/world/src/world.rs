@@ -18,14 +18,14 @@ use muster_model::{
     framework::{self, Framework},
     ids::{EnvelopeId, MemberId, NodeId, ReviewId, WorkspaceId},
     time::Timestamp,
-    workspace::{LaneAccess, Review, Workspace, views::CompleteLanes},
+    workspace::{LaneAccess, Review, Workspace},
 };
 use muster_sync::{
     crypto_provider::{CryptoProvider, SystemCrypto},
     envelope::{SealedEnvelope, VerifiedEnvelope},
     identity::Identity,
     replica::{
-        FoundingNames, JoinAnswer, JoinRequest, LazyLaneSource, ReadRows, Replica, SavedReviews,
+        DocumentStorage, FoundingNames, JoinAnswer, JoinRequest, ReadRows, Replica, SavedReviews,
         WorkspaceFounding, WriteError,
     },
     store::{EnvelopeStore, SqliteStore},
@@ -81,6 +81,8 @@ pub struct World {
     /// Cache of verified envelopes, because devices restart often.
     verified: BTreeMap<[u8; 32], VerifiedEnvelope>,
     crypto: Arc<dyn CryptoProvider>,
+    /// Stored documents of the devices that were restarted. They stay when a log goes back to a backup.
+    documents: Option<tempfile::TempDir>,
 }
 
 /// Returns the identity of the device with this number.
@@ -102,15 +104,10 @@ fn store_in_memory(
 }
 
 /// Returns what a device keeps for its next start.
-fn save_reviews(
-    snapshot: &Workspace,
-    lanes: CompleteLanes,
-    last_row: u64,
-    unsent: usize,
-) -> SavedReviews {
+fn save_reviews(snapshot: &Workspace, last_row: u64, unsent: usize) -> SavedReviews {
     let bytes = snapshot.to_bytes().expect("a snapshot can be written");
     let workspace = Workspace::from_bytes(&bytes).expect("a snapshot can be read");
-    SavedReviews { workspace: Arc::new(workspace), lanes, last_row, unsent }
+    SavedReviews { workspace: Arc::new(workspace), last_row, unsent }
 }
 
 impl World {
@@ -169,6 +166,7 @@ impl World {
             device_count: 1,
             verified: BTreeMap::new(),
             crypto,
+            documents: None,
         }
     }
 
@@ -458,7 +456,8 @@ impl World {
         let (workspace, identity) = (replica.workspace(), replica.identity().clone());
         let has_failed = disk_fault.has_fired();
         disk_fault.cancel();
-        let snapshot = (!has_failed).then(|| (replica.snapshot(), replica.complete_lanes()));
+        let snapshot =
+            (!has_failed).then(|| replica.snapshot()).filter(|_| !replica.lacks_document());
         let unsent = replica.unsent_edits();
         let mut store = replica.close();
         store.rollback().expect("a transaction can be rolled back");
@@ -466,13 +465,20 @@ impl World {
         let last_row = records.last().map_or(0, |it| it.row);
         // Every third start is one after a crash or an update, without a saved snapshot.
         let snapshot = snapshot.filter(|_| last_row % 3 != 0);
-        let saved = snapshot
-            .and_then(|(snapshot, lanes)| Some(save_reviews(&snapshot, lanes?, last_row, unsent)));
+        let saved = snapshot.map(|it| save_reviews(&it, last_row, unsent));
         // Lanes are unloaded after a few edits, not after thousands.
         let max_loaded_edits = records.len() % 4;
-        let lazy = LazyLaneSource { read_rows: Arc::clone(&read_rows), saved, max_loaded_edits };
+        let documents = self
+            .documents
+            .get_or_insert_with(|| tempfile::tempdir().expect("a folder can be made"));
+        let storage = DocumentStorage {
+            folder: documents.path().join(name),
+            read_rows: Arc::clone(&read_rows),
+            saved,
+            max_loaded_edits,
+        };
         let crypto = Arc::clone(&self.crypto);
-        let opened = Replica::open_with(crypto, workspace, identity, store, Some(lazy));
+        let opened = Replica::open_with(crypto, workspace, identity, store, Some(storage));
         let replica = opened.expect("a stored workspace can be opened");
         let device = Device { name: device_name, replica, disk_fault, read_rows, ahead };
         self.devices.insert(name.to_owned(), device);
@@ -510,6 +516,7 @@ impl World {
     pub fn split_off(&mut self, names: &[String]) -> Self {
         let devices = names.iter().filter_map(|it| self.devices.remove_entry(it)).collect();
         Self {
+            documents: None,
             devices,
             framework: Arc::clone(&self.framework),
             founder: self.founder.clone(),

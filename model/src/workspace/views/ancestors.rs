@@ -22,19 +22,15 @@ impl WorkspaceViews {
         heads: &BTreeMap<StreamId, BTreeSet<EditId>>,
     ) -> Self {
         let parents = self.entries.get(&op).map(|it| it.body.parents.clone()).unwrap_or_default();
-        self.rebuild_from(
-            self.operations_with_ancestors(&parents),
-            self.changes_with_ancestors(heads),
-        )
-    }
-
-    fn rebuild_from(&self, entries: Vec<ControlEntry>, changes: Vec<DocumentChange>) -> Self {
+        let entries = self.operations_with_ancestors(&parents);
         let mut views = Self::new(self.workspace, self.device, Arc::clone(&self.verify_claim));
         views.frameworks = self.frameworks.clone();
         views.logs = self.logs.clone();
         views.checked_proofs = self.checked_proofs.clone();
         views.entries = entries.into_iter().map(|it| (it.id, it)).collect();
-        views.add_changes(changes);
+        let mut heads = heads.clone();
+        heads.retain(|stream, heads| !self.share_stored(&mut views, *stream, heads));
+        views.add_changes(self.changes_with_ancestors(&heads));
         views
     }
 

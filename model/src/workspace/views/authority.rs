@@ -16,6 +16,7 @@ use crate::{
         fold::ControlState,
         op::{LogCutoff, Role},
     },
+    document::DocumentKind,
     ids::{AssessmentId, DeviceId, EditId, EnvelopeId, KeyId, MemberId, ReviewId, StreamId},
     workspace::warning::ChangeRefusal,
 };
@@ -38,6 +39,15 @@ pub(super) enum StreamTarget {
     Board(AssessmentId),
 }
 
+impl StreamTarget {
+    pub(super) fn kind(self) -> DocumentKind {
+        match self {
+            Self::Lane(..) => DocumentKind::Lane,
+            Self::Board(_) => DocumentKind::Board,
+        }
+    }
+}
+
 /// Decision on a change.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum WriteVerdict {
@@ -51,7 +61,7 @@ pub(super) enum WriteVerdict {
 }
 
 /// Current and former permissions of a device.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, PartialEq, Eq, serde::Serialize)]
 struct WriteRight {
     member: MemberId,
     /// For each operation that removed the device: the part of its log that the remover had seen. An envelope counts
@@ -141,6 +151,18 @@ impl WriteAuthority {
         };
         (old.target(stream).is_none() || self.target(stream).is_some())
             && old.keys.get(&stream).is_none_or(keeps_keys)
+    }
+
+    /// Returns a hash that changes with the permissions of any of `devices`.
+    pub(super) fn hash_rights(&self, devices: &BTreeSet<DeviceId>) -> [u8; 32] {
+        let rights: Vec<_> = devices.iter().map(|it| self.devices.get(it)).collect();
+        blake3::hash(&postcard::to_stdvec(&rights).unwrap_or_default()).into()
+    }
+
+    /// Returns whether `stream` is a board, or a lane for which all of `keys` are announced.
+    pub(super) fn accepts_keys(&self, stream: StreamId, keys: &BTreeSet<KeyId>) -> bool {
+        matches!(self.target(stream), Some(StreamTarget::Board(_)))
+            || self.keys.get(&stream).is_some_and(|it| it.is_superset(keys))
     }
 
     /// Returns the heads of `stream` that reveals and closings name.

@@ -3,17 +3,16 @@
 //! A *change* is an edit with the data of its envelope. It is *expired* if its author had lost the right to write it.
 //! An expired change is still applied (*adopted*) if a reveal or closing pinned it, or if a valid change builds on it.
 //! Otherwise removing a member would alter finished results, or block other members' edits.
-//!
-//! A lane is *complete* if every change that arrived for it was applied, and none of them had
-//! expired. Such a lane needn't stay in memory: it becomes a *lazy* lane, which is read from the log on demand.
+
+mod stored;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
     sync::{Arc, OnceLock},
 };
 
-use serde::{Deserialize, Serialize};
-
+use self::stored::StoredDocument;
+pub use self::stored::{DocumentSource, DocumentSummary};
 use super::{
     ChangeId, DocumentChange,
     authority::{StreamTarget, WriteAuthority, WriteVerdict},
@@ -34,42 +33,13 @@ pub type RunTasks = fn(&mut [Task<'_>]);
 /// A task for [`RunTasks`].
 pub type Task<'a> = Box<dyn FnMut() + Send + 'a>;
 
-/// Reads all changes of a lane from the log.
-pub type ReadLane = Arc<dyn Fn(StreamId) -> Vec<DocumentChange> + Send + Sync>;
-
-/// Summaries of the lanes whose changes are all applied, by stream.
-pub type CompleteLanes = BTreeMap<StreamId, CompleteLane>;
-
-/// Summary of a lane whose changes are all in its document.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CompleteLane {
-    /// The latest edits, sorted.
-    heads: Vec<EditId>,
-    /// The latest edits that count in the review.
-    pub(super) counted: Vec<EditId>,
-    /// Devices that wrote the changes.
-    devices: BTreeSet<DeviceId>,
-    /// Number of envelopes that carried them.
-    pub envelopes: usize,
-}
-
-/// A complete lane. It stays in the log until something asks for its content.
-struct LazyLane {
-    lane: CompleteLane,
-    read_lane: ReadLane,
-    /// The counters of the [`DocumentStream`] that it replaces, so that caches stay valid.
-    revision: u64,
-    generation: u64,
-    stream: OnceLock<Box<DocumentStream>>,
-}
-
 #[derive(Default)]
 pub(super) struct DocumentStore {
     /// Write permissions with which the documents were built.
     pub(super) authority: WriteAuthority,
     streams: BTreeMap<StreamId, DocumentStream>,
-    /// Lanes that are loaded on demand. They aren't in `streams`.
-    lazy_lanes: BTreeMap<StreamId, LazyLane>,
+    /// Documents that are loaded on demand. They aren't in `streams`.
+    stored: BTreeMap<StreamId, StoredDocument>,
     /// Builds several documents in parallel; without it, one is built after the other.
     run_tasks: Option<RunTasks>,
 }
@@ -130,10 +100,7 @@ impl DocumentStream {
     /// Applies all permitted changes that aren't in the document yet.
     fn apply_pending(&mut self, id: StreamId, authority: &WriteAuthority) {
         let Some(target) = authority.target(id) else { return };
-        let kind = match target {
-            StreamTarget::Lane(..) => DocumentKind::Lane,
-            StreamTarget::Board(_) => DocumentKind::Board,
-        };
+        let kind = target.kind();
         self.revision = self.revision.saturating_add(1);
         self.action_plan = OnceLock::new();
         self.apply_changes(kind, authority);
@@ -244,6 +211,10 @@ impl DocumentStream {
         matches!(why, Some(ExclusionReason::Expired | ExclusionReason::Refused(_)))
     }
 
+    fn is_complete(&self) -> bool {
+        self.left_out.is_empty() && self.adopted.is_empty()
+    }
+
     fn has_changes_of(&self, devices: &BTreeSet<DeviceId>) -> bool {
         !devices.is_empty() && self.changes.values().any(|it| devices.contains(&it.author))
     }
@@ -287,52 +258,6 @@ impl DocumentStore {
         changes.iter().all(|it| self.authority.check_change(it) == WriteVerdict::Allowed)
     }
 
-    /// Makes complete `lanes` lazy: their changes leave the memory, and `read_lane` reads them on demand.
-    pub(super) fn unload_lanes(&mut self, lanes: CompleteLanes, read_lane: &ReadLane) {
-        for (id, lane) in lanes {
-            let (revision, generation) = (self.revision(id), self.generation(id));
-            let (read_lane, stream) = (Arc::clone(read_lane), OnceLock::new());
-            self.streams.remove(&id);
-            self.lazy_lanes.insert(id, LazyLane { lane, read_lane, revision, generation, stream });
-        }
-    }
-
-    /// Returns a lane or board with its changes.
-    fn stream(&self, id: StreamId) -> Option<&DocumentStream> {
-        let Some(lazy) = self.lazy_lanes.get(&id) else { return self.streams.get(&id) };
-        Some(lazy.stream.get_or_init(|| {
-            let LazyLane { revision, generation, .. } = *lazy;
-            let mut stream = DocumentStream { revision, generation, ..DocumentStream::default() };
-            for change in (lazy.read_lane)(id) {
-                stream.add_change(change);
-            }
-            stream.apply_pending(id, &self.authority);
-            Box::new(stream)
-        }))
-    }
-
-    /// Loads the lane `id` if it is lazy, and moves it to `streams`, so that it can change.
-    fn load_lane(&mut self, id: StreamId) {
-        // Fills the `OnceLock` of a lazy lane.
-        self.stream(id);
-        let loaded = self.lazy_lanes.remove(&id).and_then(|it| it.stream.into_inner());
-        self.streams.extend(loaded.map(|it| (id, *it)));
-    }
-
-    /// Returns the summary of the lane `id`; `None` if some of its changes are left out or adopted. `counted` are the
-    /// heads that count in the review.
-    pub(super) fn complete_lane(&self, id: StreamId, counted: Vec<EditId>) -> Option<CompleteLane> {
-        if let Some(lazy) = self.lazy_lanes.get(&id) {
-            return Some(CompleteLane { counted, ..lazy.lane.clone() });
-        }
-        let stream = self.streams.get(&id)?;
-        let devices = stream.changes.values().map(|it| it.author).collect();
-        let envelopes = stream.changes.keys().filter(|(_, position)| *position == 0).count();
-        let heads = self.heads(id);
-        let is_complete = stream.left_out.is_empty() && stream.adopted.is_empty();
-        is_complete.then_some(CompleteLane { heads, counted, devices, envelopes })
-    }
-
     /// Returns the document of `stream`, if something was written there.
     pub(super) fn document(&self, stream: StreamId) -> Option<&SharedDocument> {
         self.stream(stream)?.written_document()
@@ -361,8 +286,8 @@ impl DocumentStore {
 
     /// Returns the latest edits of a lane or board, sorted; none where nothing was written.
     pub(super) fn heads(&self, stream: StreamId) -> Vec<EditId> {
-        match self.lazy_lanes.get(&stream) {
-            Some(lazy) => lazy.lane.heads.clone(),
+        match self.stored.get(&stream) {
+            Some(stored) => stored.summary.heads.clone(),
             None => self.document(stream).map(SharedDocument::heads).unwrap_or_default(),
         }
     }
@@ -390,7 +315,7 @@ impl DocumentStore {
 
     /// Finds `heads` in a lane.
     pub(super) fn present_edits(&self, lane: StreamId, heads: &[EditId]) -> PresentEdits {
-        if self.lazy_lanes.get(&lane).is_some_and(|it| it.lane.heads == heads) {
+        if self.stored.get(&lane).is_some_and(|it| it.summary.heads == heads) {
             return PresentEdits { heads: heads.to_vec(), is_partial: false };
         }
         let nothing = || PresentEdits { heads: Vec::new(), is_partial: true };
@@ -399,14 +324,14 @@ impl DocumentStore {
 
     /// Returns a number that changes whenever the content of `stream` does.
     pub(super) fn revision(&self, stream: StreamId) -> u64 {
-        let lazy = || Some(self.lazy_lanes.get(&stream)?.revision);
-        self.streams.get(&stream).map(|it| it.revision).or_else(lazy).unwrap_or(0)
+        let stored = || Some(self.stored.get(&stream)?.revision);
+        self.streams.get(&stream).map(|it| it.revision).or_else(stored).unwrap_or(0)
     }
 
     /// Returns a number that changes whenever something that was in the document of `stream` may not be there any more.
     pub(super) fn generation(&self, stream: StreamId) -> u64 {
-        let lazy = || Some(self.lazy_lanes.get(&stream)?.generation);
-        self.streams.get(&stream).map(|it| it.generation).or_else(lazy).unwrap_or(0)
+        let stored = || Some(self.stored.get(&stream)?.generation);
+        self.streams.get(&stream).map(|it| it.generation).or_else(stored).unwrap_or(0)
     }
 
     /// Returns every change that has arrived for `stream`, in its document or not.
@@ -450,12 +375,13 @@ impl DocumentStore {
             return;
         }
         let changed = updated.changed_devices(&self.authority);
-        // Lazy lanes that may have to be rebuilt are loaded first, still under the old permissions.
-        let affected_lanes = self.lazy_lanes.iter().filter(|(id, it)| {
-            !updated.keeps_stream(**id, &self.authority) || !it.lane.devices.is_disjoint(&changed)
+        // Stored documents that may have to be rebuilt are loaded first, still under the old permissions.
+        let affected = self.stored.iter().filter(|(id, it)| {
+            !updated.keeps_stream(**id, &self.authority)
+                || !it.summary.devices.is_disjoint(&changed)
         });
-        for id in affected_lanes.map(|(id, _)| *id).collect::<Vec<_>>() {
-            self.load_lane(id);
+        for id in affected.map(|(id, _)| *id).collect::<Vec<_>>() {
+            self.load_stream(id);
         }
         let old_authority = std::mem::replace(&mut self.authority, updated);
         for (id, stream) in &mut self.streams {
@@ -475,7 +401,7 @@ impl DocumentStore {
     pub(super) fn add_changes(&mut self, changes: Vec<DocumentChange>) {
         let streams: BTreeSet<StreamId> = changes.iter().map(|it| it.stream).collect();
         for id in &streams {
-            self.load_lane(*id);
+            self.load_stream(*id);
         }
         for change in changes {
             self.streams.entry(change.stream).or_default().add_change(change);
@@ -485,7 +411,7 @@ impl DocumentStore {
 
     /// Removes the only changes of `envelopes`. The document is built again unless other changes hold their edits.
     pub(super) fn remove_changes(&mut self, id: StreamId, envelopes: &[EnvelopeId]) {
-        self.load_lane(id);
+        self.load_stream(id);
         let Some(stream) = self.streams.get_mut(&id) else { return };
         let mut applied = BTreeSet::new();
         for change in envelopes.iter().map(|it| (*it, 0)) {

@@ -4,6 +4,7 @@
 //! of these heads count, and later ones are *late*. A lane is *sealed* if this device lacks its key.
 
 use std::{
+    cell::LazyCell,
     collections::{BTreeMap, BTreeSet},
     sync::Arc,
 };
@@ -12,6 +13,7 @@ use super::{documents::PresentEdits, review::ReviewSource};
 use crate::{
     answer::{Answer, AnswerState},
     control::fold::{LaneRecord, ReviewRecord},
+    document::Lane,
     ids::{EditId, MemberId, NodeId, ReviewId, StreamId},
     map_diff,
     rights::Visibility,
@@ -58,16 +60,16 @@ impl LaneCacheKey {
 }
 
 impl CachedLane {
-    /// Reuses `view` from the snapshot that was saved before the last exit. No answer may be missing in it. `heads` are
-    /// the heads that count.
+    /// Reuses `view` from the snapshot that was saved before the last exit.
     pub(super) fn from_saved(
         source: &ReviewSource<'_>,
         record: &ReviewRecord,
         view: &LaneView,
-        heads: &[EditId],
     ) -> Self {
         let cache_key = LaneCacheKey::new(source, record, view.member);
-        Self { view: view.clone(), heads: heads.to_vec(), is_incomplete: false, cache_key }
+        let PresentEdits { heads, is_partial } =
+            counted_edits(source, record, view.member, cache_key.access);
+        Self { view: view.clone(), heads, is_incomplete: is_partial, cache_key }
     }
 
     /// Builds the view of the lane of `member`, or returns `previous` if nothing about it changed.
@@ -83,18 +85,14 @@ impl CachedLane {
         }
         let lane_record = cache_key.record.as_deref();
         let is_sealed = cache_key.access == LaneAccess::Sealed;
-        // Asking for the lane loads it if it is lazy. A submission or reveal alone doesn't need that.
-        let lane = || source.documents.lane(record.id, member).filter(|_| !is_sealed);
         let stream = StreamId::lane(record.id, member);
+        // A submission or reveal alone doesn't need the document.
+        let document =
+            LazyCell::new(|| if is_sealed { None } else { source.documents.read_document(stream) });
+        let lane = || document.as_deref().map(Lane);
         let lane_heads = if is_sealed { Vec::new() } else { source.documents.heads(stream) };
-        let counted_edits = if is_sealed {
-            PresentEdits { heads: Vec::new(), is_partial: may_count(record, lane_record) }
-        } else if record.is_pinned() {
-            pinned_edits(source, record.id, member)
-        } else {
-            PresentEdits { heads: lane_heads.clone(), is_partial: false }
-        };
-        let PresentEdits { heads, is_partial: is_incomplete } = counted_edits;
+        let PresentEdits { heads, is_partial: is_incomplete } =
+            counted_edits(source, record, member, cache_key.access);
         let answers = match previous.filter(|it| it.cache_key.has_same_answers(&cache_key)) {
             Some(previous) => Arc::clone(&previous.view.answers),
             None => lane().map(|it| Arc::new(cache_key.words.answers(it))).unwrap_or_default(),
@@ -125,6 +123,27 @@ impl CachedLane {
             alarm: lane_record.and_then(|it| it.alarm).or(not_received).or(unreadable),
         };
         Self { view, heads, is_incomplete, cache_key }
+    }
+}
+
+fn counted_edits(
+    source: &ReviewSource<'_>,
+    record: &ReviewRecord,
+    member: MemberId,
+    access: LaneAccess,
+) -> PresentEdits {
+    if access == LaneAccess::Sealed {
+        PresentEdits {
+            heads: Vec::new(),
+            is_partial: may_count(record, record.lanes.get(&member).map(AsRef::as_ref)),
+        }
+    } else if record.is_pinned() {
+        pinned_edits(source, record.id, member)
+    } else {
+        PresentEdits {
+            heads: source.documents.heads(StreamId::lane(record.id, member)),
+            is_partial: false,
+        }
     }
 }
 

@@ -9,7 +9,7 @@ use std::{
 };
 
 use super::{
-    documents::{CompleteLanes, DocumentStore},
+    documents::DocumentStore,
     fingerprint::{FingerprintInputs, fingerprint_text},
     lane::CachedLane,
     settings,
@@ -232,34 +232,14 @@ impl ReviewCache {
         lanes.map(|(member, lane)| (*member, lane.heads.clone())).collect()
     }
 
-    /// Returns the lanes in which every change was applied. They can be loaded on demand.
-    pub(super) fn complete_lanes(&self, documents: &DocumentStore) -> CompleteLanes {
-        let mut found = CompleteLanes::new();
-        for cached in self.reviews.values() {
-            for (member, lane) in cached.lanes.iter().filter(|(_, it)| !it.is_incomplete) {
-                let id = StreamId::lane(cached.review.id, *member);
-                let complete = documents.complete_lane(id, lane.heads.clone());
-                found.extend(complete.map(|it| (id, it)));
-            }
-        }
-        found
-    }
-
-    /// Fills the cache with the reviews of `saved`, which was computed from the same envelopes. The views of
-    /// `lanes` are taken from `saved` too, so their changes needn't be loaded.
-    pub(super) fn restore_reviews(
-        &mut self,
-        source: &ReviewSource<'_>,
-        saved: &Workspace,
-        lanes: &CompleteLanes,
-    ) {
+    /// Fills the cache with the reviews of `saved`, which was computed from the same envelopes.
+    pub(super) fn restore_reviews(&mut self, source: &ReviewSource<'_>, saved: &Workspace) {
         for review in saved.reviews.values() {
             let Some(record) = source.control.reviews.get(&review.id) else { continue };
             let people = source.documents.counted_members(record);
             let restore_lane = |member: &MemberId| {
-                let complete = lanes.get(&StreamId::lane(review.id, *member));
-                let lane = match review.lanes.get(member).zip(complete) {
-                    Some((view, it)) => CachedLane::from_saved(source, record, view, &it.counted),
+                let lane = match review.lanes.get(member) {
+                    Some(view) => CachedLane::from_saved(source, record, view),
                     None => CachedLane::new(source, record, *member, None),
                 };
                 (*member, lane)

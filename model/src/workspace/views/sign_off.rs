@@ -204,9 +204,12 @@ impl WorkspaceViews {
             let lane = review.lanes.get(&it.member);
             lane.is_some_and(|it| it.access == LaneAccess::Sealed)
         };
-        let are_here = |stream: StreamId, edits: &[EditId]| match self.document(stream) {
-            Some(document) => document.has_edits(edits),
-            None => edits.is_empty(),
+        let are_here = |stream: StreamId, edits: &[EditId]| {
+            edits == self.documents.heads(stream)
+                || match self.document(stream) {
+                    Some(document) => document.has_edits(edits),
+                    None => edits.is_empty(),
+                }
         };
         let is_lane_here = |it: &SignedLane| {
             let lane = StreamId::lane(review.id, it.member);

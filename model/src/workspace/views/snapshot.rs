@@ -2,9 +2,7 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use super::{
-    CompleteLanes, ReadLane, WorkspaceViews, expired, review, review::ReviewCache, sign_off,
-};
+use super::{WorkspaceViews, expired, review, review::ReviewCache, sign_off};
 use crate::{
     control::{
         fold::{ControlState, MarkReason},
@@ -31,33 +29,17 @@ impl WorkspaceViews {
         workspace
     }
 
-    /// Returns the lanes that can be loaded on demand, as of the last snapshot.
-    ///
-    /// These lanes are *complete*: every change that arrived for them was applied.
-    pub fn complete_lanes(&self) -> CompleteLanes {
-        self.cache.complete_lanes(&self.documents)
-    }
-
-    /// Removes complete `lanes` from memory. `read_lane` loads them again on demand.
-    pub fn unload_lanes(&mut self, lanes: CompleteLanes, read_lane: &ReadLane) {
-        self.documents.unload_lanes(lanes, read_lane);
-    }
-
     /// Restores reviews and checked signatures from `saved` instead of computing them again.
     ///
-    /// `saved` must have been computed from the same envelopes. The caller has added all of them to these views, except
-    /// the changes of `lanes` (see [`Self::complete_lanes`]), which `read_lane` loads on demand.
+    /// `saved` must have been computed from the same envelopes.
     pub fn restore_reviews(
         &mut self,
         saved: &Workspace,
-        lanes: &CompleteLanes,
-        read_lane: &ReadLane,
         readable: &dyn Fn(ReviewId, MemberId) -> bool,
     ) {
         self.process_pending();
-        self.unload_lanes(lanes.clone(), read_lane);
         let mut cache = ReviewCache::default();
-        cache.restore_reviews(&self.review_source(readable), saved, lanes);
+        cache.restore_reviews(&self.review_source(readable), saved);
         self.cache = cache;
         self.restore_signatures(saved, readable);
     }

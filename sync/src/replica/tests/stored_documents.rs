@@ -1,9 +1,10 @@
-//! Tests of lanes that are read on demand, with and without the saved snapshot of an earlier run.
+//! Tests of documents that are stored and loaded on demand, with and without the saved snapshot of an earlier run.
 
 use std::sync::{
     Arc,
     atomic::{AtomicUsize, Ordering},
 };
+use std::{fs, path::Path};
 
 use muster_model::{
     edit::{Agreement, Decision},
@@ -14,7 +15,7 @@ use super::*;
 use crate::{
     crypto_provider::SystemCrypto,
     envelope::{EnvelopeKind, edit_list},
-    replica::{LazyLaneSource, SavedReviews},
+    replica::{DocumentStorage, SavedReviews},
 };
 
 /// Ana's and Ben's devices with an open review that both answered.
@@ -46,21 +47,36 @@ fn save_reviews(replica: &mut Replica, title: &str) -> SavedReviews {
         Arc::make_mut(review).title = title.to_owned();
     }
     let last_row = replica.store.records_after(0, usize::MAX).unwrap().last().unwrap().row;
-    let lanes = replica.complete_lanes().unwrap();
-    SavedReviews { workspace: Arc::new(workspace), lanes, last_row, unsent: replica.unsent_edits() }
+    SavedReviews { workspace: Arc::new(workspace), last_row, unsent: replica.unsent_edits() }
 }
 
 fn reopen(replica: Replica, saved: SavedReviews) -> Replica {
     reopen_counting(replica, Some(saved), usize::MAX).0
 }
 
-/// Opens `replica` again. Also returns the number of lanes and boards that it has read; reads after the first `limit`
-/// find nothing.
+/// Stores the documents of `replica`, and opens it again like [`reopen_in`]. The folder lasts as long as the counter.
 fn reopen_counting(
-    mut replica: Replica,
+    replica: Replica,
     saved: Option<SavedReviews>,
     limit: usize,
 ) -> (Replica, impl Fn() -> usize) {
+    let folder = tempfile::tempdir().unwrap();
+    let (replica, _) = reopen_in(folder.path(), replica, None, usize::MAX);
+    let (replica, reads) = reopen_in(folder.path(), replica, saved, limit);
+    (replica, move || {
+        assert!(folder.path().exists());
+        reads()
+    })
+}
+
+/// Opens `replica` again, with its documents in `folder`. Also returns the number of lanes and boards that it has read from
+/// the log; reads after the first `limit` find nothing.
+fn reopen_in(
+    folder: &Path,
+    mut replica: Replica,
+    saved: Option<SavedReviews>,
+    limit: usize,
+) -> (Replica, impl Fn() -> usize + use<>) {
     let records = replica.store.records_after(0, usize::MAX).unwrap();
     let reads = Arc::new(AtomicUsize::new(0));
     let counter = Arc::clone(&reads);
@@ -69,9 +85,11 @@ fn reopen_counting(
         Ok(records.iter().filter(|it| is_allowed && rows.contains(&it.row)).cloned().collect())
     });
     let (workspace, identity) = (replica.workspace(), replica.identity().clone());
-    let (crypto, lazy) =
-        (Arc::new(SystemCrypto), LazyLaneSource { read_rows, saved, max_loaded_edits: 0 });
-    let opened = Replica::open_with(crypto, workspace, identity, replica.close(), Some(lazy));
+    let (crypto, storage) = (
+        Arc::new(SystemCrypto),
+        DocumentStorage { folder: folder.to_owned(), read_rows, saved, max_loaded_edits: 0 },
+    );
+    let opened = Replica::open_with(crypto, workspace, identity, replica.close(), Some(storage));
     (opened.unwrap(), move || reads.load(Ordering::Relaxed))
 }
 
@@ -85,18 +103,15 @@ fn lanes_of_a_closed_review_are_read_when_their_history_is_needed() {
     let history = ana.history(id, &first_question(), None);
     assert_eq!(history.lanes.len(), 2);
     let saved = save_reviews(&mut ana, "saved");
-    let lanes = saved.lanes.clone();
-    assert_eq!(lanes.len(), 2, "both lanes are complete");
     // The title tells that the review wasn't computed again.
     let mut ana = reopen(ana, saved);
     assert_eq!(only_review(&ana.snapshot()).title, "saved");
     assert_eq!(ana.history(id, &first_question(), None), history);
     assert_eq!(only_review(&ana.snapshot()).title, "saved");
-    assert_eq!(ana.complete_lanes().unwrap(), lanes, "the next start doesn't need them either");
 }
 
 #[test]
-fn without_a_saved_snapshot_the_lanes_of_a_closed_review_are_unloaded_after_the_start() {
+fn without_a_saved_snapshot_the_result_comes_from_the_stored_documents() {
     let (mut ana, _, id) = closed_review();
     let (shown, history) = (ana.snapshot(), ana.history(id, &first_question(), None));
     let (mut ana, reads) = reopen_counting(ana, None, usize::MAX);
@@ -104,9 +119,9 @@ fn without_a_saved_snapshot_the_lanes_of_a_closed_review_are_unloaded_after_the_
     let edit = Edit::SetTeam { member: member_id(&mut ana), team: "IT".to_owned() };
     ana.commit_edit(edit, NOW).unwrap();
     ana.snapshot();
-    assert_eq!(reads(), 2, "each lane was read once, and the result needs it no more");
+    assert_eq!(reads(), 0);
     assert_eq!(ana.history(id, &first_question(), None), history);
-    assert_eq!(reads(), 4, "the history reads both lanes again");
+    assert_eq!(reads(), 2);
 }
 
 #[test]
@@ -121,10 +136,15 @@ fn lanes_that_arrive_while_the_device_runs_are_unloaded_too() {
         counter.fetch_add(1, Ordering::Relaxed);
         SqliteStore::read_rows(&log, rows)
     });
-    let lazy = LazyLaneSource { read_rows, saved: None, max_loaded_edits: 0 };
+    let storage = DocumentStorage {
+        folder: folder.path().join("documents"),
+        read_rows,
+        saved: None,
+        max_loaded_edits: 0,
+    };
     let (crypto, identity) = (Arc::new(SystemCrypto), ana.identity().clone());
     let mut copy =
-        Replica::open_with(crypto, ana.workspace(), identity, store, Some(lazy)).unwrap();
+        Replica::open_with(crypto, ana.workspace(), identity, store, Some(storage)).unwrap();
 
     send_records(&mut ana, &mut copy);
     assert_eq!(copy.snapshot(), ana.snapshot());
@@ -170,9 +190,9 @@ fn no_snapshot_is_kept_if_a_lane_could_not_be_read() {
     let (mut ana, _, id) = closed_review();
     let saved = save_reviews(&mut ana, "2026 H2");
     let (mut ana, _) = reopen_counting(ana, Some(saved), 0);
-    assert!(ana.complete_lanes().is_some());
-    assert_eq!(ana.history(id, &first_question(), None).lanes, []);
-    assert!(ana.complete_lanes().is_none());
+    assert!(!ana.lacks_document());
+    ana.history(id, &first_question(), None);
+    assert!(ana.lacks_document());
 }
 
 #[test]
@@ -214,9 +234,7 @@ fn a_restored_review_handles_late_answers_and_removals_like_a_computed_one() {
     let shown = ana.snapshot();
     let lane = &only_review(&shown).lanes[&me];
     assert_eq!((lane.late.len(), lane.alarm), (1, None));
-    // The lane with the late answer needn't be loaded at the next start either.
     let saved = save_reviews(&mut ana, "2026 H2");
-    assert_eq!(saved.lanes.len(), 2);
     let mut ana = reopen(ana, saved);
     assert_eq!(ana.snapshot(), shown);
     ana.commit_edit(Edit::Remove(me), NOW).unwrap();
@@ -240,7 +258,6 @@ fn a_restored_review_is_recomputed_if_a_concurrent_close_wins() {
     ana.commit_edit(Edit::CloseReview(id), NOW.plus_millis(1)).unwrap();
     let before = only_review(&ana.snapshot()).fingerprint.clone();
     let saved = save_reviews(&mut ana, "2026 H2");
-    assert_eq!(saved.lanes.len(), 1);
 
     let mut ana = reopen(ana, saved);
     assert_eq!(only_review(&ana.snapshot()).fingerprint, before);
@@ -270,4 +287,51 @@ fn a_change_right_after_the_start_makes_a_signature_outdated() {
     let agreed = vec![(first_question(), Some(agreed))];
     ana.commit_edit(Edit::Agree { review, agreed }, NOW).unwrap();
     assert!(ana.snapshot().sign_offs[&review].signatures[0].outdated);
+}
+
+#[test]
+fn a_damaged_foreign_or_outdated_document_is_rebuilt_from_the_log() {
+    let (ana, mut ben, id) = answered_review();
+    let folder = tempfile::tempdir().unwrap();
+    let (mut ana, _) = reopen_in(folder.path(), ana, None, usize::MAX);
+    let [own, path] = [&mut ana, &mut ben]
+        .map(|it| folder.path().join(StreamId::lane(id, member_id(it)).to_string()));
+    let outdated = fs::read(&path).unwrap();
+    answer_all(&mut ben, id, 2);
+    send_records(&mut ben, &mut ana);
+    let (shown, mut flipped) = (ana.snapshot(), fs::read(&path).unwrap());
+    let cut = flipped[..flipped.len() / 2].to_vec();
+    flipped[100] ^= 1;
+    for bytes in [Vec::new(), cut, flipped, fs::read(own).unwrap(), outdated] {
+        fs::write(&path, bytes).unwrap();
+        for expected_reads in [1, 0] {
+            let reads;
+            (ana, reads) = reopen_in(folder.path(), ana, None, usize::MAX);
+            assert!(ana.snapshot() == shown);
+            assert_eq!(reads(), expected_reads);
+        }
+    }
+}
+
+#[test]
+fn a_document_that_was_stored_before_its_author_was_cut_off_is_not_used() {
+    let (mut ana, mut ben, id) = answered_review();
+    let folder = tempfile::tempdir().unwrap();
+    answer_all(&mut ben, id, 2);
+    ana.commit_edit(Edit::Remove(member_id(&mut ben)), NOW).unwrap();
+    let (mut ben, _) = reopen_in(folder.path(), ben, None, usize::MAX);
+    send_records(&mut ana, &mut ben);
+    let (mut ben, _) = reopen_in(folder.path(), ben, None, usize::MAX);
+    assert_eq!(only_review(&ben.snapshot()).fingerprint, only_review(&ana.snapshot()).fingerprint);
+}
+
+#[test]
+fn a_destruction_deletes_the_stored_documents() {
+    let folder = tempfile::tempdir().unwrap();
+    let (mut ana, _) = reopen_in(folder.path(), closed_review().0, None, usize::MAX);
+    assert_eq!(fs::read_dir(&folder).unwrap().count(), 2);
+    let assessment = only_review(&ana.snapshot()).assessment;
+    ana.commit_edit(Edit::Destroy(assessment), NOW).unwrap();
+    ana.store_documents().unwrap();
+    assert_eq!(fs::read_dir(&folder).unwrap().count(), 0);
 }

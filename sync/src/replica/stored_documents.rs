@@ -1,0 +1,325 @@
+//! Lanes and boards on disk: each is stored as an Automerge document, with the envelopes of the log that it covers.
+//!
+//! Documents are stored when the program ends, and whenever many edits were applied; they then leave the memory.
+//!
+//! At the start, a first pass over the log applies the control history, and only notes the envelopes of each lane and
+//! board. A stored document that covers exactly these is used as it is. The second pass builds the others, a few at a time.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    path::PathBuf,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
+};
+
+use muster_model::{
+    control::fold::ReviewRecord,
+    document::{DocumentKind, SharedDocument},
+    ids::{EnvelopeId, StreamId, WorkspaceId},
+    workspace::{
+        Workspace,
+        views::{DocumentChange, DocumentSource},
+    },
+};
+use rayon::prelude::*;
+
+use super::{DerivedState, Replica, map_records};
+use crate::{
+    crypto_provider::SystemCrypto,
+    envelope::{EnvelopeHeader, VerifiedEnvelope, edit_list},
+    identity::Identity,
+    keys::KeyRing,
+    store::{
+        EnvelopeStore, StoreError, StoredRecord,
+        documents::{DocumentFolder, DocumentHeader},
+    },
+};
+
+/// Number of lanes that are read and built in parallel at the start.
+const LANES_AT_ONCE: usize = 10;
+
+/// Function that reads the given rows of the log, through a database connection of its own. The rows are ascending.
+pub type ReadRows = Arc<dyn Fn(&[u64]) -> Result<Vec<StoredRecord>, StoreError> + Send + Sync>;
+
+/// The places from which documents and reviews are read.
+#[expect(missing_debug_implementations, reason = "a function has no useful form")]
+pub struct DocumentStorage {
+    /// Folder of the stored documents. It is created when needed.
+    pub folder: PathBuf,
+    pub read_rows: ReadRows,
+    /// Snapshot of an earlier run, from which unchanged reviews can be taken.
+    pub saved: Option<SavedReviews>,
+    /// Number of applied edits above which documents are stored and unloaded. An edit takes about 2 KB.
+    pub max_loaded_edits: usize,
+}
+
+/// Saved snapshot of an earlier run.
+#[derive(Debug)]
+pub struct SavedReviews {
+    pub workspace: Arc<Workspace>,
+    /// Row of the last record in the log at that time.
+    pub last_row: u64,
+    /// Number of unsent edits at that time. It only grows while the last row stays the same.
+    pub unsent: usize,
+}
+
+/// The envelopes of a lane or board in the log.
+#[derive(Default)]
+pub(super) struct StreamRecords {
+    rows: Vec<u64>,
+    /// Hash over their ids, in the order of the rows.
+    coverage: [u8; 32],
+}
+
+impl StreamRecords {
+    pub(super) fn add(&mut self, row: u64, envelope: EnvelopeId) {
+        self.rows.push(row);
+        self.coverage = blake3::keyed_hash(&self.coverage, envelope.as_bytes()).into();
+    }
+}
+
+/// Reads stored documents, and the envelopes that a lane or board had when the reader was made.
+struct StreamReader {
+    workspace: WorkspaceId,
+    folder: DocumentFolder,
+    keyring: KeyRing,
+    rows: BTreeMap<StreamId, Vec<u64>>,
+    read_rows: ReadRows,
+    /// Set if the changes of a stored document could not be read.
+    has_failed: Arc<AtomicBool>,
+}
+
+/// An envelope with its edits, if it can be decrypted.
+type OpenedEnvelope = (VerifiedEnvelope, Option<Vec<DocumentChange>>);
+
+impl StreamReader {
+    /// Returns the envelopes of `stream`. Fails if one of them is no longer as it was when its row was noted.
+    fn read_stream(&self, stream: StreamId) -> Result<Vec<OpenedEnvelope>, StoreError> {
+        let open = |record: &StoredRecord| {
+            let envelope = record.verify(self.workspace, &self.folder.key).ok()?;
+            let EnvelopeHeader { key, stream: found, .. } = *envelope.header();
+            let payload = self.keyring.get(&key).and_then(|it| envelope.open_payload(it).ok());
+            let changes = payload.map(|it| edit_list::decode(&envelope, &it));
+            (found == stream).then_some((envelope, changes))
+        };
+        let rows = self.rows.get(&stream).map(Vec::as_slice).unwrap_or_default();
+        let opened: Vec<_> =
+            map_records(&(self.read_rows)(rows)?, open).into_iter().flatten().collect();
+        if opened.len() < rows.len() {
+            return Err(StoreError::Damaged { what: "an envelope is missing".to_owned() });
+        }
+        Ok(opened)
+    }
+}
+
+impl DocumentSource for StreamReader {
+    fn load_document(&self, stream: StreamId, kind: DocumentKind) -> Option<SharedDocument> {
+        SharedDocument::load(kind, &self.folder.read(stream)?.1)
+    }
+
+    fn read_changes(&self, stream: StreamId) -> Vec<DocumentChange> {
+        let opened = self.read_stream(stream).ok();
+        let lists: Option<Vec<_>> = opened.and_then(|all| all.into_iter().map(|it| it.1).collect());
+        let lists = lists.unwrap_or_else(|| {
+            tracing::warn!("the changes of a document can't be read from the log");
+            self.has_failed.store(true, Ordering::Relaxed);
+            Vec::new()
+        });
+        lists.into_iter().flatten().collect()
+    }
+}
+
+impl DerivedState {
+    /// Returns whether a lane could not be loaded. Nothing may be written on this state.
+    pub(super) fn lacks_document(&self) -> bool {
+        self.has_read_failed.load(Ordering::Relaxed)
+    }
+}
+
+impl Replica {
+    /// Opens a workspace from its log. Lanes are loaded from `source` when they are needed.
+    pub fn open_stored(
+        workspace: WorkspaceId,
+        identity: Identity,
+        store: Box<dyn EnvelopeStore>,
+        source: DocumentStorage,
+    ) -> Result<Self, StoreError> {
+        Self::open_with(Arc::new(SystemCrypto), workspace, identity, store, Some(source))
+    }
+
+    /// Returns the result of `read`. If a lane could not be loaded for it, the state is rebuilt and `read` is repeated.
+    pub fn read_fully<T>(&mut self, read: impl Fn(&mut Self) -> T) -> Result<T, StoreError> {
+        let found = read(self);
+        if self.state.lacks_document() {
+            self.rebuild_state().map(|()| read(self))
+        } else {
+            Ok(found)
+        }
+    }
+
+    /// Returns whether a document could not be read in this run, so that the snapshot may lack answers.
+    pub fn lacks_document(&self) -> bool {
+        self.state.lacks_document()
+    }
+
+    /// Reads the log in the two passes that the module documentation describes.
+    pub(super) fn read_log_in_two_passes(&mut self) -> Result<(), StoreError> {
+        let saved = self.storage.as_mut().and_then(|it| it.saved.take());
+        if let Some(saved) = &saved {
+            self.state.packs.checked.clone_from(&saved.workspace.frameworks);
+        }
+        self.state.is_first_pass = self.storage.is_some();
+        self.read_log()?;
+        self.state.is_first_pass = false;
+        let Some(reader) = self.stream_reader() else { return Ok(()) };
+        let source: Arc<dyn DocumentSource> = Arc::<StreamReader>::clone(&reader);
+        let mut unread: BTreeSet<StreamId> = reader.rows.keys().copied().collect();
+        unread.retain(|it| {
+            !reader
+                .folder
+                .read(*it)
+                .is_some_and(|(header, _)| self.use_stored(*it, header, &source))
+        });
+
+        let is_current = |saved: &SavedReviews| {
+            saved.last_row == self.state.last_row && saved.unsent == self.unsent_edits()
+        };
+        if let Some(saved) = saved.filter(is_current) {
+            self.apply_streams(&reader, &Vec::from_iter(unread))?;
+            let is_readable = self.lanes_with_keys();
+            let views = &mut self.state.views;
+            views.restore_reviews(&saved.workspace, &is_readable);
+            return Ok(());
+        }
+        // In the order of the reviews, so that few of them have to be computed again after each step.
+        let of_reviews = self.control().reviews.values().flat_map(|it| streams_of(it));
+        let mut streams: Vec<StreamId> = of_reviews.filter(|it| unread.remove(it)).collect();
+        streams.extend(unread);
+        for some in streams.chunks(LANES_AT_ONCE) {
+            self.apply_streams(&reader, some)?;
+            self.store_documents_if_many()?;
+        }
+        Ok(())
+    }
+
+    /// Stores the documents if more than [`DocumentStorage::max_loaded_edits`] edits were applied since the last
+    /// time. Must not be called during a transaction.
+    pub(super) fn store_documents_if_many(&mut self) -> Result<(), StoreError> {
+        if self.storage.as_ref().is_none_or(|it| self.state.loaded_edits <= it.max_loaded_edits) {
+            return Ok(());
+        }
+        // The snapshot computes the reviews, which then stay cached.
+        drop(self.snapshot());
+        self.store_documents()
+    }
+
+    /// Writes the complete documents that have changed to disk, and frees their memory. One that can't be written is
+    /// built from the log when it is needed. Must not be called during a transaction.
+    pub fn store_documents(&mut self) -> Result<(), StoreError> {
+        // This notes the envelopes that were stored in this run.
+        self.read_log()?;
+        self.state.loaded_edits = 0;
+        let Some(reader) = self.stream_reader().filter(|_| !self.state.lacks_document()) else {
+            return Ok(());
+        };
+        self.state.views.process_pending();
+        let mut stored = Vec::new();
+        for (stream, summary, document) in self.state.views.documents_to_store() {
+            // If there are more envelopes than were applied, some still wait or can't be decrypted.
+            let records =
+                self.state.stream_rows.get(&stream).filter(|it| it.rows.len() == summary.envelopes);
+            let (Some(records), Ok(nonce)) = (records, self.crypto.random_bytes()) else {
+                continue;
+            };
+            let header = DocumentHeader { coverage: records.coverage, summary };
+            if let Err(err) = reader.folder.write(stream, &header, &document.save(), nonce) {
+                tracing::info!(%err, "a document could not be stored");
+            }
+            stored.push((stream, header));
+        }
+        let source: Arc<dyn DocumentSource> = reader;
+        for (stream, header) in stored {
+            self.use_stored(stream, header, &source);
+        }
+        self.state.views.unload_documents();
+        Ok(())
+    }
+
+    /// Uses a stored document if the log would build the same one. Returns whether it does.
+    fn use_stored(
+        &mut self,
+        stream: StreamId,
+        header: DocumentHeader,
+        source: &Arc<dyn DocumentSource>,
+    ) -> bool {
+        let DerivedState { stream_rows, keys, unsent, device_logs, views, .. } = &mut self.state;
+        stream_rows.get(&stream).is_some_and(|it| it.coverage == header.coverage)
+            && header.summary.keys.iter().all(|it| keys.keyring.contains(it))
+            && !unsent.has_stream(stream)
+            && !device_logs.has_waiting_in(stream)
+            && views.use_stored(stream, header.summary, source)
+    }
+
+    /// Deletes the stored documents of destroyed assessments.
+    pub(super) fn remove_destroyed_documents(&self) -> Result<(), StoreError> {
+        let Some(folder) = self.document_folder() else { return Ok(()) };
+        Ok(folder.remove(|it| self.state.erasures.is_destroyed(it))?)
+    }
+
+    fn document_folder(&self) -> Option<DocumentFolder> {
+        Some(DocumentFolder {
+            path: self.storage.as_ref()?.folder.clone(),
+            key: self.identity.local_key(),
+        })
+    }
+
+    fn stream_reader(&self) -> Option<Arc<StreamReader>> {
+        Some(Arc::new(StreamReader {
+            read_rows: Arc::clone(&self.storage.as_ref()?.read_rows),
+            workspace: self.workspace,
+            folder: self.document_folder()?,
+            keyring: self.state.keys.keyring.clone(),
+            rows: self
+                .state
+                .stream_rows
+                .iter()
+                .map(|(stream, it)| (*stream, it.rows.clone()))
+                .collect(),
+            has_failed: Arc::clone(&self.state.has_read_failed),
+        }))
+    }
+
+    /// Applies the envelopes of `streams` that the first pass left out.
+    fn apply_streams(
+        &mut self,
+        reader: &StreamReader,
+        streams: &[StreamId],
+    ) -> Result<(), StoreError> {
+        let read: Result<Vec<_>, _> =
+            streams.par_iter().map(|it| reader.read_stream(*it)).collect();
+        for (envelope, changes) in read?.into_iter().flatten() {
+            let EnvelopeHeader { author, seq, kind, .. } = *envelope.header();
+            // An envelope that waits for its predecessor is opened when that one arrives.
+            if !self.state.views.has_log_link(author, seq, envelope.id()) {
+                continue;
+            }
+            match changes {
+                Some(changes) => {
+                    self.state.pending_edits.extend(changes.into_iter().map(|it| (kind, it)));
+                }
+                // This keeps it until its key comes, or reports it.
+                None => self.open_envelope(envelope),
+            }
+        }
+        self.process_pending();
+        Ok(())
+    }
+}
+
+/// Returns the board and the lanes that `review` is computed from.
+fn streams_of(review: &ReviewRecord) -> Vec<StreamId> {
+    let lanes = review.lanes.keys().map(|member| StreamId::lane(review.id, *member));
+    lanes.chain([StreamId::board(review.assessment)]).collect()
+}

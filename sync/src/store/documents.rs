@@ -1,0 +1,91 @@
+//! The folder in which a device stores its lanes and boards as Automerge documents, one file for each.
+//!
+//! ```text
+//! file = seal(local key, postcard(DocumentHeader) | Automerge's `save`)
+//! ```
+//!
+//! The seal covers the stream and the program's version, and only this device can make it. So Automerge never parses
+//! bytes from anywhere else. Deleting the folder loses nothing: the log builds every document again.
+
+use std::{
+    fs, io,
+    path::{Path, PathBuf},
+};
+
+use muster_model::{ids::StreamId, workspace::views::DocumentSummary};
+use serde::{Deserialize, Serialize};
+
+use super::folder;
+use crate::keys::LocalKey;
+
+/// Description of a stored document.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct DocumentHeader {
+    /// Hash of the ids of the envelopes that the document was built from.
+    pub(crate) coverage: [u8; 32],
+    pub(crate) summary: DocumentSummary,
+}
+
+pub(crate) struct DocumentFolder {
+    pub(crate) path: PathBuf,
+    pub(crate) key: LocalKey,
+}
+
+impl DocumentFolder {
+    /// Returns the header and Automerge's bytes; `None` if there is no usable file. A damaged one is removed.
+    pub(crate) fn read(&self, stream: StreamId) -> Option<(DocumentHeader, Vec<u8>)> {
+        let path = self.path.join(stream.to_string());
+        let content = self
+            .key
+            .open_local_value(&seal_name(stream), &fs::read(&path).ok()?)
+            .unwrap_or_default();
+        let Ok((header, document)) = postcard::take_from_bytes(&content) else {
+            let is_removed = folder::remove_if_exists(&path).is_ok();
+            tracing::warn!(
+                is_removed,
+                "a stored document is damaged or from another version, and is rebuilt from the log"
+            );
+            return None;
+        };
+        Some((header, document.to_vec()))
+    }
+
+    /// Replaces the file of `stream`. `nonce` is random.
+    pub(crate) fn write(
+        &self,
+        stream: StreamId,
+        header: &DocumentHeader,
+        document: &[u8],
+        nonce: [u8; 24],
+    ) -> io::Result<()> {
+        let mut content = postcard::to_stdvec(header).map_err(io::Error::other)?;
+        content.extend(document);
+        // Another process may have deleted the whole workspace, which must not come back.
+        if !self.path.exists() && self.path.parent().is_some_and(Path::exists) {
+            folder::make_private(&self.path)?;
+        }
+        folder::write_quickly(
+            &self.path.join(stream.to_string()),
+            &self.key.seal_local_value(&seal_name(stream), nonce, &content),
+        )
+    }
+
+    /// Deletes the documents that `is_destroyed` selects, including remains of interrupted writes.
+    pub(crate) fn remove(&self, is_destroyed: impl Fn(&StreamId) -> bool) -> io::Result<()> {
+        if !self.path.exists() {
+            return Ok(());
+        }
+        for path in folder::list_entries(&self.path)?.into_iter().map(|it| it.path()) {
+            let stream = path.file_stem().and_then(|it| it.to_str()?.parse().ok());
+            if stream.as_ref().is_some_and(&is_destroyed) {
+                folder::remove_if_exists(&path)?;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Another version may judge the same changes differently, so it builds its own documents.
+fn seal_name(stream: StreamId) -> String {
+    format!("document {} {stream}", env!("CARGO_PKG_VERSION"))
+}
