@@ -215,6 +215,7 @@ pub(crate) fn workspace(framework: &Arc<Framework>, people: u16) -> Workspace {
         plans: BTreeMap::new(),
         removed_reviews: BTreeMap::new(),
         own_sealed_answers: BTreeMap::new(),
+        compatibility: muster_model::version::Compatibility::default(),
         answers_only_on_old_device: BTreeMap::new(),
         sign_offs: BTreeMap::new(),
         marks: BTreeMap::new(),

@@ -6,6 +6,7 @@
 
 mod board;
 mod edit;
+mod known;
 mod lane;
 mod shared_document;
 

@@ -200,6 +200,8 @@ pub enum Edit {
     ApproveDevice(DeviceId),
     /// Renews an invitation whose author was removed, so that it stays valid.
     RenewInvite(InviteId),
+    /// Raises the workspace to the version of this program.
+    Upgrade,
     /// Changes which members are asked to sign off a review.
     AskToSign {
         review: ReviewId,

@@ -33,6 +33,7 @@ mod run_exercise;
 mod set_due;
 mod sign_off;
 mod submit_answers;
+mod upgrade;
 
 #[cfg(test)]
 mod tests;
@@ -69,6 +70,7 @@ pub use self::{
     set_due::SetDue,
     sign_off::{AskToSign, SignOff},
     submit_answers::SubmitAnswers,
+    upgrade::Upgrade,
 };
 use crate::{
     edit::Edit,
@@ -99,6 +101,7 @@ pub trait Intent {
     ///
     /// - [`Refusal::NotAdmitted`], [`Refusal::MemberRemoved`] or [`Refusal::DeviceRevoked`] if this device isn't a
     ///   member's
+    /// - [`Refusal::NeedsUpgrade`] or [`Refusal::NeedsNewerMuster`] if the data has another version than this program
     /// - [`Refusal::RoleTooLow`] with the permission that the user lacks
     /// - [`Refusal::NoReview`], [`Refusal::NoAssessment`] or [`Refusal::Void`] for an id that the snapshot doesn't have
     /// - [`Refusal::PackNotHere`] if the intent needs a framework that hasn't reached this device
@@ -120,11 +123,13 @@ pub struct EditPlan {
 }
 
 impl EditPlan {
-    /// Creates a plan. It has a caution if an edit can't be undone and the clock is far from the records.
+    /// Creates a plan. It has a caution if an edit can't be undone and the clock is far from the records, or if it
+    /// concludes a review with unreadable entries.
     pub(crate) fn new(context: &IntentContext<'_>, edits: Vec<Edit>) -> Self {
         let doubt =
             edits.iter().find_map(|it| context.workspace.clock_doubt_before(it, context.now));
-        Self { edits, cautions: doubt.map(Caution::Clock).into_iter().collect() }
+        let unreadable = context.workspace.unreadable_cautions(&edits);
+        Self { edits, cautions: doubt.map(Caution::Clock).into_iter().chain(unreadable).collect() }
     }
 
     /// Creates a plan that no intent has checked. It is for undo, which restores earlier values, and for tests.

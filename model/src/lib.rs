@@ -74,6 +74,7 @@ pub mod refusal;
 pub mod rights;
 pub mod signing;
 pub mod site_card;
+pub mod version;
 pub mod workspace;
 pub mod xray;
 

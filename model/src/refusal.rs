@@ -74,6 +74,10 @@ pub enum Refusal {
     /// The member has no answers in a review that is neither signed nor closed.
     NothingToExclude,
     PackNotHere,
+    /// The workspace has an older version, until an owner upgrades it.
+    NeedsUpgrade,
+    /// The workspace, review or pack has a version that this program lacks.
+    NeedsNewerMuster,
     BadPack {
         problems: usize,
         first: String,

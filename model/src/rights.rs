@@ -108,6 +108,8 @@ pub enum Permission {
     UseRecoveryCode,
     /// Replacing the recovery code by a new one.
     ReplaceRecoveryCode,
+    /// Raising the workspace to the version of this program.
+    Upgrade,
 
     // Targets, actions and exercises.
     /// Setting targets from this review on; `None` before the first review.
@@ -136,7 +138,8 @@ impl Workspace {
     ///
     /// # Errors
     ///
-    /// Returns the first obstacle: this device isn't a member's, the role is too low, or the state doesn't allow it.
+    /// Returns the first obstacle: this device isn't a member's, the version differs, the role is too low, or the state
+    /// doesn't allow it.
     #[expect(
         clippy::too_many_lines,
         clippy::match_same_arms,
@@ -144,6 +147,7 @@ impl Workspace {
     )]
     pub fn may(&self, permission: Permission) -> Result<(), Refusal> {
         let role = self.current_role()?;
+        self.check_version_for(permission)?;
         let at_least = |needed: Role| {
             if role >= needed { Ok(()) } else { Err(Refusal::RoleTooLow(permission)) }
         };
@@ -193,7 +197,9 @@ impl Workspace {
             Permission::Invite(role) => self.may_invite(role),
             Permission::InviteDevice(member) => self.may_invite_device(member),
             Permission::RevokeInvitation(invite) => self.may_revoke_invitation(invite),
-            Permission::RenewInvitation | Permission::ReplaceRecoveryCode => at_least(Role::Owner),
+            Permission::RenewInvitation | Permission::ReplaceRecoveryCode | Permission::Upgrade => {
+                at_least(Role::Owner)
+            }
             Permission::DecideRequest(device) => self.may_decide_request(device),
             Permission::ApproveDevice(device) => self.may_approve_device(device),
             Permission::RevokeDevice(device) => self.may_revoke_device(device),
@@ -228,6 +234,11 @@ impl Workspace {
             Permission::StartExercise(review) => self.may_start_exercise(review),
             Permission::MarkTested(review, guest) => self.may_mark_tested(review, guest),
         }
+    }
+
+    /// Returns whether the user is a facilitator or owner, also while the version of the workspace allows no change.
+    pub fn is_facilitating(&self) -> bool {
+        self.current_role().is_ok_and(|it| it >= Role::Facilitator)
     }
 
     /// Returns the user's role, or the reason why this device isn't a member's: not yet, or no longer.

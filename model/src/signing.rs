@@ -86,6 +86,8 @@ pub enum MissingInput {
     Key,
     /// The framework pack has not arrived.
     Framework,
+    /// The review has a version that this program lacks.
+    NewerMuster,
 }
 
 /// Part of the signed state that differs from the documents.

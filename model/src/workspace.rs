@@ -48,6 +48,7 @@ use crate::{
     setting::ReviewSettings,
     signing::SignOff,
     time::{Date, Timestamp},
+    version::Compatibility,
     workspace::{
         amendments::Amendment,
         decisions::{LateDecision, PastAgreement},
@@ -61,6 +62,7 @@ use crate::{
 pub struct Workspace {
     pub id: WorkspaceId,
     pub name: String,
+    pub compatibility: Compatibility,
     /// Member that this device belongs to; `None` before admission.
     pub me: Option<MemberId>,
     /// The device for which the snapshot was built.
@@ -414,7 +416,8 @@ pub struct Review {
     pub fixed_names: Option<Arc<FixedNames>>,
     /// Shared decisions.
     pub board: BoardView,
-    /// The result of the answers that this device can read; `None` while the framework pack is not here.
+    /// The result of the answers that this device can read; `None` without the framework pack, or if the review needs a
+    /// newer program.
     #[serde(skip)]
     pub result: Option<Arc<ReviewOutcome>>,
     /// Inputs of the score, for “what if” calculations; `None` while the framework pack is missing.

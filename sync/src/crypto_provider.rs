@@ -40,7 +40,7 @@ pub trait CryptoProvider: fmt::Debug + Send + Sync {
 
     /// Reads a framework pack as envelopes carry it.
     fn read_pack(&self, bytes: &[u8]) -> Result<Arc<Framework>, Vec<PackProblem>> {
-        Framework::parse(bytes, "pack.json").map(Arc::new)
+        Framework::parse_received(bytes).map(Arc::new)
     }
 }
 

@@ -340,7 +340,8 @@ pub struct KeysPayload {
 }
 
 impl KeysPayload {
-    const VERSION: u8 = 1;
+    /// Version 1 has the same layout. The number keeps new keys from Muster 0.1.0.
+    const VERSION: u8 = 2;
 
     /// Returns the bytes: a version byte, then postcard.
     pub fn encode(&self) -> Vec<u8> {
@@ -350,7 +351,7 @@ impl KeysPayload {
     /// Reads the bytes. Nothing may follow.
     pub fn parse(bytes: &[u8]) -> Result<Self, EnvelopeFlaw> {
         match bytes.split_first() {
-            Some((&Self::VERSION, rest)) => {
+            Some((1..=Self::VERSION, rest)) => {
                 decode_exact(rest).ok_or(EnvelopeFlaw::DamagedKeyPayload)
             }
             Some((&found, _)) if found > Self::VERSION => {

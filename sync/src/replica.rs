@@ -33,6 +33,7 @@ mod removal;
 mod sign_off;
 mod submission;
 mod unsent;
+mod upgrade;
 mod verification;
 mod write;
 
@@ -73,8 +74,12 @@ pub use self::{
     write::WriteError,
 };
 use self::{
-    device_logs::DeviceLogs, erasure::ErasureIndex, framework_packs::PackParts,
-    key_distribution::KeyDistribution, quota::StorageQuota, removal::ReceivedState,
+    device_logs::DeviceLogs,
+    erasure::ErasureIndex,
+    framework_packs::{PackParts, ReceivedPack},
+    key_distribution::KeyDistribution,
+    quota::StorageQuota,
+    removal::ReceivedState,
     unsent::UnsentEdits,
 };
 use crate::{
@@ -418,7 +423,10 @@ impl Replica {
         if envelope.is_bare() || self.state.is_first_pass && envelope.has_edit() {
             return;
         }
-        let key = envelope.header().key;
+        let EnvelopeHeader { key, kind, author, .. } = *envelope.header();
+        if let EnvelopeKind::Other(_) = kind {
+            return self.state.views.add_unknown_envelope(envelope.id(), author);
+        }
         match self.state.keys.keyring.get(&key).map(|it| envelope.open_payload(it)) {
             None => self.state.sealed.entry(key).or_default().push(envelope),
             Some(Ok(payload)) => self.apply_payload(&envelope, &payload),
@@ -444,6 +452,9 @@ impl Replica {
             },
             EnvelopeKind::Keys => match KeysPayload::parse(payload) {
                 Ok(payload) => keys.add_payload(crypto, identity, author, payload),
+                Err(EnvelopeFlaw::NewerKeyPayloadFormat(_)) => {
+                    views.add_unknown_envelope(envelope.id(), author);
+                }
                 Err(flaw) => self.add_warning(envelope, flaw),
             },
             EnvelopeKind::Lane | EnvelopeKind::Board => {
@@ -451,11 +462,12 @@ impl Replica {
                 pending_edits.extend(changes.into_iter().map(|it| (kind, it)));
             }
             EnvelopeKind::Pack => match packs.add_part(crypto, payload) {
-                Ok(Some(framework)) => views.add_framework(framework),
-                Ok(None) => {}
+                Ok(ReceivedPack::Readable(framework)) => views.add_framework(framework),
+                Ok(ReceivedPack::Newer(hash)) => views.add_newer_pack(hash),
+                Ok(ReceivedPack::Incomplete) => {}
                 Err(flaw) => self.add_warning(envelope, flaw.into()),
             },
-            // A newer version reads it. Here it is only stored and forwarded.
+            // `open_envelope` has counted it.
             EnvelopeKind::Other(_) => {}
         }
     }
@@ -525,6 +537,7 @@ impl Replica {
         let is_readable = self.lanes_with_keys();
         let mut workspace = self.state.views.snapshot(&is_readable);
         workspace.warnings.extend(self.warnings());
+        workspace.warnings.extend(self.newer_records_warning());
         workspace.own_sealed_answers = self.sealed_own_answers();
         workspace.answers_only_on_old_device = self.absent_answers();
         workspace

@@ -148,7 +148,8 @@ impl fmt::Debug for Ticket {
 
 /// Text before the version of a ticket.
 const PREFIX: &str = "muster";
-const VERSION: u8 = 1;
+/// Version 1 has the same layout. The number tells the holder of Muster 0.1.0 to update before joining.
+const VERSION: u8 = 2;
 const CHECKSUM_LENGTH: usize = 4;
 
 impl fmt::Display for Ticket {
@@ -183,12 +184,12 @@ impl FromStr for Ticket {
             return Err(if web { TicketError::WebAddress } else { TicketError::NotATicket });
         };
         match rest.split_at_checked(1) {
-            Some(("1", rest)) => {
+            Some(("1" | "2", rest)) => {
                 let decoded = BASE32_NOPAD.decode(rest.to_ascii_uppercase().as_bytes());
                 let ticket = decoded.ok().and_then(|it| Self::from_bytes(&it));
                 ticket.ok_or(TicketError::Damaged)
             }
-            Some(("2" | "3" | "4" | "5" | "6" | "7" | "8" | "9", _)) => Err(TicketError::Newer),
+            Some(("3" | "4" | "5" | "6" | "7" | "8" | "9", _)) => Err(TicketError::Newer),
             Some(_) => Err(TicketError::NotATicket),
             None => Err(TicketError::Damaged),
         }

@@ -8,7 +8,10 @@
 
 mod disconnect_reason;
 
-use muster_model::ids::{EnvelopeId, FileId};
+use muster_model::{
+    ids::{EnvelopeId, FileId},
+    version::Version,
+};
 use serde::{Deserialize, Serialize};
 
 pub use self::disconnect_reason::DisconnectReason;
@@ -35,6 +38,8 @@ pub enum SyncMessage {
         /// Group of the sender's own device.
         device: DevicePrefix,
         state: ReplicaState,
+        /// Version of the sender's program.
+        version: Version,
     },
     /// Groups of the sender, one summary each.
     Summary(Vec<GroupSummary>),

@@ -14,12 +14,12 @@ use crate::devices::Device;
 #[test]
 fn files_of_newer_versions_are_refused_with_an_explanation() {
     let check = |refused: String, expected: Expect| expected.assert_eq(&refused);
-    let ticket = "muster2abc".parse::<Ticket>().unwrap_err();
+    let ticket = "muster3abc".parse::<Ticket>().unwrap_err();
     check(
         advice::on_ticket(ticket).headline,
         expect!["The invitation was made by a newer version of Muster"],
     );
-    assert_eq!(KeysPayload::parse(&[2]).map(drop), Err(EnvelopeFlaw::NewerKeyPayloadFormat(2)));
+    assert_eq!(KeysPayload::parse(&[3]).map(drop), Err(EnvelopeFlaw::NewerKeyPayloadFormat(3)));
     let pack = Framework::parse(b"muster_pack: 2\nid: x\n", "pack.yaml").map(drop).unwrap_err();
     check(
         pack[0].to_string(),
@@ -78,7 +78,7 @@ fn records_of_newer_versions_are_refused_with_an_explanation() {
 fn every_format_has_a_test_that_fixes_its_bytes() {
     let tests = [
         ("sync/src/envelope/tests.rs", "the_encoding_is_stable"),
-        ("sync/src/wire/tests.rs", "the_bytes_of_version_1_stay_as_they_are"),
+        ("sync/src/wire/tests.rs", "the_bytes_of_version_2_stay_as_they_are"),
         ("sync/src/ticket/tests.rs", "the_text_format_of_a_ticket_is_stable"),
         ("sync/src/keys/tests.rs", "the_encoding_of_sealed_keys_is_stable"),
         ("sync/src/identity/tests.rs", "the_keys_derived_from_a_seed_are_stable"),

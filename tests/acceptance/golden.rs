@@ -71,6 +71,10 @@ fn offline(device: &Device, args: &[&str]) -> Value {
     device.json(&[&["--offline"], args].concat())
 }
 
+fn upgrade(device: &Device) {
+    assert_eq!(offline(device, &["organisation", "upgrade", "--yes"])["upgraded"], true);
+}
+
 fn items(list: &Value) -> impl Iterator<Item = &Value> {
     list.as_array().unwrap().iter()
 }
@@ -118,6 +122,7 @@ fn the_bundle_and_the_replies_bring_their_answers() {
     let golden = Golden::copy();
     let ana = golden.ana();
     offline(&ana, &["bundle", "import", &golden.path("ben.muster-bundle")]);
+    upgrade(&ana);
     for reply in ["reply.eml", "page-answers.txt"] {
         offline(&ana, &["answers", "import", &golden.path(reply)]);
     }
@@ -144,6 +149,7 @@ fn the_ticket_is_read_and_its_request_is_admitted() {
     let refused = golden.new_device().run(&join);
     assert!(refused.code == 1 && refused.err.contains("expired on 2026-01-2"), "{refused:?}");
 
+    upgrade(&ana);
     // An owner can still accept a request that was made in time.
     offline(&ana, &["members", "accept", &golden.path("dora.muster-request"), "--yes"]);
     let ticket: Ticket = golden.text("dora.muster-ticket").parse().unwrap();
@@ -171,4 +177,31 @@ fn the_site_card_is_imported() {
     offline(&ana, &["sites", "import", &golden.path("site.muster-card")]);
     let sites = ana.ok(&["--offline", "sites", "list"]);
     assert!(sites.contains("Harbour") && sites.contains("Strategic"), "{sites}");
+}
+
+#[test]
+fn a_team_is_read_only_until_an_owner_upgrades_and_two_upgrades_merge() {
+    let golden = Golden::copy();
+    let devices = [golden.ana(), golden.restore("ben.muster-bundle")];
+    for (device, question) in devices.iter().zip(["L1", "L2"]) {
+        let refused = device.run(&["--offline", "answer", question, "2"]);
+        assert!(refused.code == 1 && refused.err.contains("organisation upgrade"), "{refused:?}");
+        assert_eq!(device.run(&["--offline", "organisation", "upgrade"]).code, 3);
+        upgrade(device);
+        offline(device, &["answer", question, "2"]);
+    }
+    for (turn, (from, to)) in [(1, 0), (0, 1), (1, 0)].into_iter().enumerate() {
+        let file = golden.path(&format!("{turn}.muster-bundle"));
+        offline(&devices[from], &["bundle", "export", &file]);
+        offline(&devices[to], &["bundle", "import", &file]);
+    }
+    for device in &devices {
+        assert_eq!(offline(device, &["organisation", "upgrade"])["upgraded"], false);
+        for question in ["L1", "L2"] {
+            assert_eq!(answers(device, "Second", question), ["Ana level2 "]);
+        }
+        assert_eq!(offline(device, &["verify"])["report"]["signatures"], 1);
+    }
+    let status = devices[0].ok(&["--offline", "review", "status"]);
+    assert!(status.contains("Last seen with an older Muster: Ben."), "{status}");
 }

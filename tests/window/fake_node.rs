@@ -349,6 +349,7 @@ pub(super) fn workspace(number: u8, name: &str, people: &[&str]) -> Workspace {
         reviews: BTreeMap::new(),
         removed_reviews: BTreeMap::new(),
         own_sealed_answers: BTreeMap::new(),
+        compatibility: muster_model::version::Compatibility::default(),
         answers_only_on_old_device: BTreeMap::new(),
         sign_offs: BTreeMap::new(),
         events: vec![HistoryLine {
@@ -447,6 +448,7 @@ pub(super) fn sync_state(workspace: &Workspace, mode: NetworkMode) -> SyncState 
     for member in workspace.members.values().filter(|it| Some(it.id) != workspace.me) {
         let is_second = member.seniority == 1;
         let peer = PeerDevice {
+            version: None,
             has_current_key: true,
             member: member.id,
             online: is_second && mode != NetworkMode::Off,

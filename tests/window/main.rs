@@ -60,6 +60,7 @@ mod typed_answers;
 mod typing;
 #[path = "../journeys/main.rs"]
 mod user_journeys;
+mod versions;
 mod welcome;
 mod workspace_switch;
 

@@ -211,6 +211,9 @@ pub(super) fn framework_of<'a>(
     workspace: &'a Workspace,
     review: &Review,
 ) -> Result<&'a Arc<Framework>, Failure> {
+    if let Some(advice) = muster_view::text::versions::describe_newer_review(workspace, review) {
+        return Err(Failure::failed(advice.headline, advice.remedy));
+    }
     workspace.framework_of(review).ok_or_else(|| {
         Failure::failed(
             "The framework of this review has not arrived here yet",

@@ -22,7 +22,7 @@ use muster_view::text::{
     i18n::tr,
     labels, network_mode,
     safety::{SafetyFinding, WorkspaceSafety},
-    unfinished,
+    unfinished, versions,
 };
 
 use super::{
@@ -349,6 +349,15 @@ fn check_clock(workspace: &Workspace) -> Option<HealthFinding> {
     )
 }
 
+/// Returns a failure if the workspace or one of its reviews has another version than this program.
+fn check_version(workspace: &Workspace) -> Option<HealthFinding> {
+    let of_workspace = versions::VersionNotice::new(workspace).map(|it| it.text.to_owned());
+    let of_review =
+        workspace.reviews.values().find_map(|it| versions::describe_newer_review(workspace, it));
+    let text = of_workspace.or(of_review.map(|it| it.headline))?;
+    Some(bad_finding("workspace", format!("“{}”: {text}", workspace.name)))
+}
+
 fn check_workspaces(session: &CliSession) -> Vec<HealthFinding> {
     let node_state = session.node_state();
     let mut findings = Vec::new();
@@ -388,6 +397,7 @@ fn check_workspaces(session: &CliSession) -> Vec<HealthFinding> {
         }
     }
     for synced in node_state.workspaces.values() {
+        findings.extend(check_version(&synced.workspace));
         findings.extend(check_files(synced));
         findings.extend(check_clock(&synced.workspace));
     }

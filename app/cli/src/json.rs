@@ -149,6 +149,7 @@ outputs! {
     KeyProtected: "organisation protect";
     WorkspaceRemoved: "organisation remove";
     WorkspaceRenamed<'_>: "organisation rename";
+    WorkspaceUpgraded: "organisation upgrade";
     WorkspaceDetails<'_>: "organisation show";
     Outcome<ReportSaved>: "report";
     Outcome<RestoreSummary>: "restore";

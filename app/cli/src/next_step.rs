@@ -112,6 +112,9 @@ fn find_step(session: &CliSession, last: &LastStep) -> Option<NextStep> {
         return (*last == LastStep::Joined)
             .then(|| step("review status", "leads to your questions once you are let in"));
     };
+    if synced.workspace.me.is_some() && synced.workspace.check_version().is_err() {
+        return None;
+    }
     if synced.workspace.reviews.is_empty() {
         return first_review(&synced.workspace);
     }

@@ -24,7 +24,7 @@ use muster_model::{
 use muster_system::local_time;
 use muster_view::{
     review::defaults::{self, QuestionSet},
-    text::{explain::describe_alarm, labels},
+    text::{explain::describe_alarm, labels, versions},
 };
 
 use super::{
@@ -264,8 +264,7 @@ impl OpenCommand {
         workspace.may(Permission::OpenReview)?;
         let like = self.like.as_deref().map(|it| find::review(workspace, Some(it))).transpose()?;
         let assessment = self.find_assessment(workspace, like.as_deref())?;
-        let framework =
-            defaults::framework_of(workspace, &assessment).ok_or(Refusal::PackNotHere)?;
+        let framework = assessment.framework(workspace)?;
         let today = local_time::local_day(muster_sync::node::clock::now());
         let mut open = defaults::review(workspace, assessment.clone(), self.date.unwrap_or(today));
         if let Some(like) = &like {
@@ -361,6 +360,9 @@ fn print_status(
         people.push(lane_json(context, lane));
     }
     out.table(&rows)?;
+    if let Some(line) = versions::describe_outdated(&context.synced) {
+        out.line(line)?;
+    }
     let open_replies = open_replies::print(context.workspace(), replies, out)?;
     late::print_remarks(context, out)?;
     if let Some(line) = delivery::describe(&context.synced, review) {
@@ -384,6 +386,7 @@ fn print_status(
         people,
         coverage,
         sealed: review.sealed,
+        must_update: versions::outdated_members(&context.synced),
         late_submissions: &review.late_submissions,
         amendments: &review.amendments,
         delivery: delivery::to_json(&context.synced, review),

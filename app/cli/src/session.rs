@@ -32,7 +32,11 @@ use muster_sync::node::{
 };
 use muster_system::{keychain, local_time};
 use muster_view::text::labels::{self, join_names};
-use muster_view::text::{advice::Advice, caution::describe_caution};
+use muster_view::text::{
+    advice::Advice,
+    caution::describe_caution,
+    versions::{self, VersionNotice},
+};
 use tokio::sync::broadcast::error::RecvError;
 
 use super::{
@@ -339,6 +343,20 @@ impl CliSession {
         ))
     }
 
+    /// Returns remarks if the workspace has another version, or the chosen review has unreadable entries.
+    pub(super) fn version_notices(&self) -> Vec<String> {
+        let Ok(synced) = self.synced_workspace() else { return Vec::new() };
+        let workspace = &synced.workspace;
+        let notice = VersionNotice::new(workspace).map(|it| {
+            let command =
+                if it.offers_upgrade { " `muster organisation upgrade` does that." } else { "" };
+            format!("{}{command}", it.text)
+        });
+        let review = find::review(workspace, self.review_name.as_deref()).ok();
+        let unreadable = review.and_then(|it| versions::describe_unreadable_in(workspace, &it));
+        notice.into_iter().chain(unreadable).collect()
+    }
+
     /// Returns the data directory.
     pub(super) fn data_dir(&self) -> &Path {
         &self.data_dir
@@ -450,9 +468,11 @@ impl CliSession {
             return Ok(PlanningContext { synced, assessment, framework, review: Some(review) });
         };
         let assessment = next.id;
-        let framework = workspace.frameworks.get(&next.framework).cloned().ok_or_else(|| {
-            Failure::failed("The framework of this assessment is not here yet", "Sync first")
-        })?;
+        let framework = workspace
+            .frameworks
+            .get(&next.framework)
+            .cloned()
+            .ok_or_else(|| workspace.why_no_pack(next.framework))?;
         let reviews = workspace.reviews.values().filter(|it| it.assessment == assessment);
         let review = reviews.max_by_key(|it| it.ordinal).cloned();
         Ok(PlanningContext { synced, assessment, framework, review })

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
-use muster_model::{ids::WorkspaceId, rights::Permission};
+use muster_model::{ids::WorkspaceId, intent::Upgrade, rights::Permission};
 use muster_sync::{
     bundle::Passphrase,
     identity::RecoverySecret,
@@ -15,7 +15,7 @@ use muster_sync::{
 };
 use muster_system::{desktop, keychain};
 use muster_view::text::{
-    delivery, explain, i18n::tr, labels, network_mode, safety::check_code_file,
+    delivery, explain, i18n::tr, labels, network_mode, safety::check_code_file, versions,
 };
 
 use super::{
@@ -62,6 +62,17 @@ pub(super) enum WorkspaceCommand {
         /// New name
         #[arg(value_name = "NAME")]
         name: String,
+    },
+    /// Upgrade an organisation that an older Muster created
+    ///
+    /// An owner does this once; until then the organisation is read-only in this version. Devices with an older Muster
+    /// receive nothing new until they are updated. What people enter there is kept, and signatures stay valid.
+    Upgrade {
+        /// Name or id [default: the only one]
+        name: Option<String>,
+        /// Upgrade without asking
+        #[arg(long)]
+        yes: bool,
     },
     /// Replace the recovery code, for example if it was lost or seen by others
     ///
@@ -138,6 +149,7 @@ impl WorkspaceCommand {
                 let recovery = code.print(out)?;
                 out.json(json::RecoveryCodeCreated { workspace, name, recovery })
             }
+            Self::Upgrade { name, yes } => upgrade(session, name.as_deref(), yes.into(), out).await,
             Self::List => list_workspaces(session, out),
             Self::Show { name } => {
                 let synced = session.find_workspace(name.as_deref())?;
@@ -158,6 +170,27 @@ impl WorkspaceCommand {
             Self::Remove { name, yes } => remove_workspace(session, &name, yes.into(), out).await,
         }
     }
+}
+
+async fn upgrade(
+    session: &CliSession,
+    name: Option<&str>,
+    consent: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let synced = session.find_workspace(name)?;
+    let workspace = &synced.workspace;
+    let upgraded = workspace.compatibility.version.check_writable().is_err();
+    if upgraded {
+        session.commit(workspace, &Upgrade, consent).await?;
+        out.line(format!("Upgraded “{}”", workspace.name))?;
+    } else {
+        out.line(format!("“{}” needs no upgrade", workspace.name))?;
+    }
+    if let Some(line) = versions::describe_outdated(&synced) {
+        out.line(line)?;
+    }
+    out.json(json::WorkspaceUpgraded { workspace: workspace.id, upgraded })
 }
 
 /// A new recovery code. It is shown only once.

@@ -31,5 +31,6 @@ pub mod safety;
 pub mod screen;
 pub mod sign_off;
 pub mod unfinished;
+pub mod versions;
 pub mod workspace_language;
 pub mod xray;

@@ -26,7 +26,7 @@ use muster_sync::{
 };
 use muster_view::{
     review::navigation::UserPart,
-    text::{i18n::tr, screen::Screen},
+    text::{i18n::tr, screen::Screen, versions},
 };
 
 use crate::{
@@ -34,7 +34,7 @@ use crate::{
     page::{PageContext, answer_check, memo::PageMemo},
     task::Task,
     theme::{self, icon},
-    widgets::{Button, layout, popup, table::RowOrder, text},
+    widgets::{Button, feedback, layout, popup, table::RowOrder, text},
 };
 use action::{CollectAction, Offer};
 use data::CollectPage;
@@ -142,6 +142,9 @@ pub fn ui(
         draw_header(ui, cx, &page, &mut chosen);
         join_requests::ui(ui, cx, &page.requests);
         answer_check::draw_lost_changes(ui, cx, &page.lost);
+        if let Some(sentences) = versions::describe_outdated(synced) {
+            feedback::warning_card(ui, &sentences, "");
+        }
         answer_check::draw_alarms(ui, &page.answer_check);
         draw_waiting_replies(ui, cx);
         people_table::ui(ui, cx, &page, &mut chosen);

@@ -13,10 +13,13 @@ mod sidebar;
 mod status;
 pub mod timeline;
 pub mod unsaved;
+mod versions;
 
 use egui::{Frame, Id, Margin, Panel, Rect, Stroke, Ui, UiBuilder, Vec2};
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::text::{explain, i18n::tr, labels, screen::Screen, unfinished};
+use muster_view::text::{
+    explain, i18n::tr, labels, screen::Screen, unfinished, versions::VersionNotice,
+};
 
 use self::drafts::ShellContext;
 use crate::{
@@ -103,6 +106,7 @@ fn draw_page(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let colors = theme::colors(ui);
     let side = Frame::new().fill(colors.side);
     draw_banner(ui, cx);
+    versions::draw_unreadable(ui, cx);
     if cx.state.details && cx.state.screen.needs_workspace() {
         Panel::right("details")
             .default_size(300.0)
@@ -127,6 +131,8 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         panel.show(ui, |ui| feedback::alert(ui, &unfinished::step_notice(step), None));
     } else if let Some(text) = synced.and_then(|it| describe_device_removal(it)) {
         panel.show(ui, |ui| feedback::banner(ui, &text, None));
+    } else if let Some(notice) = synced.and_then(|it| VersionNotice::new(&it.workspace)) {
+        panel.show(ui, |ui| versions::draw_banner(ui, cx, notice));
     } else if let Some(folder) = synced.and_then(|it| folders::broken_shared_folder(it))
         // Sync and backup shows the problem in its list of folders.
         && cx.state.screen != Screen::Exchange

@@ -183,7 +183,7 @@ explain-revoked-unknown = { $who } hat ein unbekanntes Gerät gesperrt
 explain-revoked-stand-in = { $who } hat das Erfassen für den Gast { $name } auf einem Gerät beendet
 explain-out-of-team = { $who } hat { $name } aus dem Team genommen
 explain-into-team = { $who } hat { $name } dem Team „{ $team }“ zugeordnet
-explain-newer = { $who } hat etwas getan, das eine neuere Version von Muster braucht
+explain-newer = { $who } hat etwas getan, das diese Version von Muster nicht lesen kann
 explain-began = { $who } hat die Bewertung „{ $title }“ begonnen
 explain-opened = { $who } hat den Durchgang „{ $title }“ eröffnet
 explain-got-ready = { $who } ist bereit, in { $review } zu antworten
@@ -275,7 +275,7 @@ explain-rejected-not-approver = nur das Mitglied selbst kann sein Gerät bestät
 explain-rejected-not-marked = das Gerät braucht keine Bestätigung
 explain-rejected-code-replaced = der Wiederherstellungscode war ersetzt worden
 explain-rejected-not-confirmer = die Leitung muss dieses Gerät auf einem anderen Gerät bestätigen
-explain-rejected-newer = es stammt von einer neueren Version von Muster
+explain-rejected-newer = es ist ungültig oder braucht ein neueres Muster
 
 # Warum etwas, das verlangt wurde, nicht geschieht.
 explain-refusal-no-review = diesen Durchgang gibt es in dieser Organisation nicht

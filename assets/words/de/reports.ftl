@@ -3,7 +3,7 @@
 reports-about = Betrifft
 reports-action = Maßnahme
 reports-action-before = (vorher: { $values })
-reports-action-newer-content = Diese Maßnahme enthält Inhalte aus einer neueren Version von Muster, die sich nicht anzeigen lassen.
+reports-action-newer-content = Diese Maßnahme hat Inhalte, die diese Version von Muster nicht lesen kann.
 reports-action-comment-at = { $name }, { $at }: { $text }
 reports-action-overdue = { $status }, überfällig
 reports-action-conflict =

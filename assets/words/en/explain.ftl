@@ -180,7 +180,7 @@ explain-revoked-unknown = { $who } revoked an unknown device
 explain-revoked-stand-in = { $who } stopped a device from recording for the guest { $name }
 explain-out-of-team = { $who } removed { $name } from their team
 explain-into-team = { $who } added { $name } to the team “{ $team }”
-explain-newer = { $who } did something that needs a newer version of Muster
+explain-newer = { $who } did something that this version of Muster can't read
 explain-began = { $who } started the assessment “{ $title }”
 explain-opened = { $who } opened the review “{ $title }”
 explain-got-ready = { $who } got ready to answer { $review }
@@ -272,7 +272,7 @@ explain-rejected-not-approver = only its member can approve a device, on one tha
 explain-rejected-not-marked = the device needs no approval
 explain-rejected-code-replaced = the recovery code had been replaced
 explain-rejected-not-confirmer = an owner has to approve this device, on another one
-explain-rejected-newer = it was made by a newer version of Muster
+explain-rejected-newer = it is invalid, or needs a newer Muster
 
 # Why something that was asked for is not done.
 explain-refusal-no-review = there is no such review in this organisation

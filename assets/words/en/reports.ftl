@@ -3,7 +3,7 @@
 reports-about = About
 reports-action = Action
 reports-action-before = (before: { $values })
-reports-action-newer-content = This action has content from a newer version of Muster that can't be shown.
+reports-action-newer-content = This action has content that this version of Muster can't read.
 reports-action-comment-at = { $name }, { $at }: { $text }
 reports-action-overdue = { $status }, overdue
 reports-action-conflict =

@@ -14,6 +14,7 @@ pub mod parse;
 mod presentation;
 pub mod problem;
 mod proof;
+mod received;
 mod rules;
 mod schema;
 pub mod settings;

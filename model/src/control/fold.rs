@@ -27,6 +27,7 @@ mod recoveries;
 mod revocations;
 mod rules;
 mod state;
+mod upgrades;
 
 #[cfg(test)]
 pub(crate) mod tests;
@@ -111,6 +112,7 @@ pub fn fold_history(
         let mut control = settle_history(entries, past, read);
         let Some(recovery) = recoveries::next_to_release(&control, past) else {
             control.find_early_openings(entries, past);
+            control.find_newer_reviews(past);
             return control;
         };
         suspended.remove(&recovery);

@@ -21,6 +21,7 @@ use crate::{
         NodeId, ReviewId, RungId,
     },
     time::{Date, Timestamp},
+    version::Version,
 };
 
 /// A signed operation of the control history, with the data of its envelope.
@@ -39,7 +40,7 @@ impl ControlEntry {
     /// Returns the control key that this operation introduces. The first operation introduces the one that it is sealed
     /// with.
     pub(super) fn named_key(&self) -> Option<KeyId> {
-        if let ControlOp::ChangeKey { key } = &self.body.op {
+        if let ControlOp::ChangeKey { key } | ControlOp::Upgrade { key, .. } = &self.body.op {
             return Some(*key);
         }
         self.sealing_key.filter(|_| matches!(self.body.op, ControlOp::Genesis { .. }))
@@ -79,7 +80,7 @@ impl ControlBody {
 
     /// Decodes the content of a control envelope.
     ///
-    /// If only a newer version knows the operation, its parents and time are read, and the operation is
+    /// If the operation or one of its fields is unknown, its parents and time are read, and the operation is
     /// [`ControlOp::Newer`], so that later operations don't wait for it forever.
     pub fn decode(bytes: &[u8]) -> Result<Self, ControlBodyError> {
         if let Ok((body, [])) = postcard::take_from_bytes::<Self>(bytes) {
@@ -87,10 +88,8 @@ impl ControlBody {
         }
         // Reads only the parents, the time and the number of the enum variant.
         match postcard::take_from_bytes::<(Vec<EnvelopeId>, Timestamp, u32)>(bytes) {
-            Ok(((parents, at, number), _)) if number >= ControlOp::KNOWN => {
-                Ok(Self { parents, at, op: ControlOp::Newer })
-            }
-            Ok(_) | Err(_) => Err(ControlBodyError),
+            Ok(((parents, at, _), _)) => Ok(Self { parents, at, op: ControlOp::Newer }),
+            Err(_) => Err(ControlBodyError),
         }
     }
 }
@@ -465,15 +464,14 @@ pub enum ControlOp {
         /// Access token, if the relay needs one.
         token: Option<String>,
     },
-    /// An operation that only a newer version knows. It is never written, and has no effect.
+    /// Raises the version of the workspace, and names a new control key like [`Self::ChangeKey`].
+    Upgrade { version: Version, key: KeyId },
+    /// An operation that this version can't decode. It is never written, and has no effect.
     #[serde(skip)]
     Newer,
 }
 
 impl ControlOp {
-    /// Number of operations that this version knows.
-    pub const KNOWN: u32 = 35;
-
     /// Returns the device that the operation brings in, if it takes effect.
     pub fn admitted_card(&self) -> Option<&DeviceCard> {
         if let Self::Genesis { card, .. } | Self::Admit { card, .. } | Self::Recover { card, .. } =

@@ -5,6 +5,7 @@
 //! reads the board as of the *heads* (latest edits) that its closing names.
 
 mod entry;
+mod known;
 mod plan;
 
 use std::{

@@ -14,6 +14,7 @@ use serde_json::{Map, Value};
 
 use super::{
     AuthoredValue, DocumentEdit, InvalidEdit,
+    known::{is_fully_read, is_known_evidence},
     shared_document::{ConcurrentValues, SharedDocument},
 };
 use crate::{
@@ -87,6 +88,19 @@ impl Lane<'_> {
             }
         }
         self.0.prepare_edit(at, self.0.heads(), entries)
+    }
+
+    /// Returns whether this version reads all of an entry's `text`.
+    pub(super) fn is_known_entry(text: &str) -> bool {
+        let answer = read_answer(text);
+        let stored = store_answer(answer.as_ref());
+        let is_complete = stored == text || {
+            let mark = serde_json::from_str::<ReplacementMark>(text);
+            let marked =
+                mark_replaced(stored, &mark.map(|it| it.replaces_sealed).unwrap_or_default());
+            is_fully_read(text, serde_json::from_str::<Value>(&marked).ok())
+        };
+        is_complete && answer.is_none_or(|it| is_known_evidence(&it.evidence))
     }
 
     /// Returns the questions that `edit` answers or takes back.
@@ -171,7 +185,7 @@ fn mark_replaced(text: String, sealed: &[EditId]) -> String {
     Value::from(fields).to_string()
 }
 
-/// Reads an answer; `None` where it was taken back, or a later version wrote it in a way that this one can't read.
+/// Reads an answer; `None` where it was taken back, or is invalid.
 fn read_answer(text: &str) -> Option<Answer> {
     let StoredAnswer { value, note, basis, evidence, recording } =
         serde_json::from_str(text).ok()?;

@@ -87,7 +87,10 @@ impl Migrate {
         workspace: &'a Workspace,
     ) -> Result<Option<&'a Assessment>, Refusal> {
         let from = workspace.assessments.get(&self.from).ok_or(Refusal::NoAssessment)?;
-        let current = workspace.frameworks.get(&from.framework).ok_or(Refusal::PackNotHere)?;
+        let current = workspace
+            .frameworks
+            .get(&from.framework)
+            .ok_or_else(|| workspace.why_no_pack(from.framework))?;
         if current.hash() == self.to.hash() {
             return Err(Refusal::SameVersion);
         }

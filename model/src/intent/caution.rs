@@ -4,6 +4,7 @@ use crate::{
     clock_check::ClockDoubt,
     ids::{DeviceId, MemberId, NodeId, ReviewId},
     time::Date,
+    version::Unreadable,
     workspace::participation::AnswerCount,
     xray::XrayFinding,
 };
@@ -118,6 +119,10 @@ pub enum Caution {
     },
     /// Some changes are known to be missing here. Those of the removed devices won't count when they arrive.
     ChangesMissing,
+    /// Devices with an older program receive nothing until they are updated.
+    Upgrades,
+    /// The result leaves out entries that can't be read.
+    Unreadable(Unreadable),
     /// The device is revoked for good.
     Revocation(DeviceId),
     /// The revoked device is the one in use.

@@ -107,7 +107,8 @@ impl CreateTicket {
         // observer, or one for the user's own further device.
         let (role, member, uses, auto_admit) = match self.invitee {
             Invitee::NewMember(role) => {
-                (role, None, self.uses, self.uses == 1 && role <= Role::Respondent)
+                let is_low_risk = self.uses == 1 && role <= Role::Respondent;
+                (role, None, self.uses, is_low_risk && !workspace.compatibility.has_legacy_notes)
             }
             Invitee::DeviceOf(id) => {
                 (workspace.known_member(id)?.role, Some(id), 1, workspace.me == Some(id))

@@ -41,14 +41,15 @@ impl ReviewedAssessment {
         }
     }
 
-    pub(super) fn framework<'a>(
-        &'a self,
-        workspace: &'a Workspace,
-    ) -> Result<&'a Framework, Refusal> {
+    /// Returns its framework, or the reason why this device has none.
+    pub fn framework<'a>(&'a self, workspace: &'a Workspace) -> Result<&'a Framework, Refusal> {
         Ok(match self {
             Self::Existing(id) => {
                 let assessment = workspace.assessments.get(id).ok_or(Refusal::NoAssessment)?;
-                workspace.frameworks.get(&assessment.framework).ok_or(Refusal::PackNotHere)?
+                workspace
+                    .frameworks
+                    .get(&assessment.framework)
+                    .ok_or_else(|| workspace.why_no_pack(assessment.framework))?
             }
             Self::Migrated(migrate) => &migrate.to,
             Self::New(create, _) => &create.framework,

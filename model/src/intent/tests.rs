@@ -54,6 +54,7 @@ impl TestWorkspace {
             reviews: BTreeMap::new(),
             removed_reviews: BTreeMap::new(),
             own_sealed_answers: BTreeMap::new(),
+            compatibility: crate::version::Compatibility::default(),
             answers_only_on_old_device: BTreeMap::new(),
             sign_offs: BTreeMap::new(),
             warnings: Vec::new(),

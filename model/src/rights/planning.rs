@@ -21,7 +21,10 @@ impl Workspace {
     /// Looks up the framework that the plan and the settings of an assessment refer to.
     pub(crate) fn planning_framework(&self, id: AssessmentId) -> Result<&Framework, Refusal> {
         let assessment = self.assessments.get(&id).ok_or(Refusal::NoAssessment)?;
-        self.frameworks.get(&assessment.framework).map(AsRef::as_ref).ok_or(Refusal::PackNotHere)
+        self.frameworks
+            .get(&assessment.framework)
+            .map(AsRef::as_ref)
+            .ok_or_else(|| self.why_no_pack(assessment.framework))
     }
 
     /// Targets can still change in a closed review, unless its result depends on them.

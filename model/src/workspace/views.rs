@@ -20,6 +20,7 @@ mod review;
 mod settings;
 mod sign_off;
 mod snapshot;
+mod unreadable;
 
 #[cfg(test)]
 mod tests;
@@ -80,6 +81,10 @@ pub struct WorkspaceViews {
     /// Whether the lanes and boards were built with the current control history.
     is_up_to_date: bool,
     frameworks: BTreeMap<FrameworkHash, Arc<Framework>>,
+    /// Packs that have arrived, but can't be read.
+    newer_packs: BTreeSet<FrameworkHash>,
+    /// Envelopes that can't be read, with their authors.
+    unknown_envelopes: BTreeMap<EnvelopeId, DeviceId>,
     logs: LogOrder,
     documents: DocumentStore,
     cache: ReviewCache,
@@ -158,6 +163,8 @@ impl WorkspaceViews {
             next_state: None,
             is_up_to_date: false,
             frameworks: BTreeMap::new(),
+            newer_packs: BTreeSet::new(),
+            unknown_envelopes: BTreeMap::new(),
             logs: LogOrder::default(),
             documents: DocumentStore::default(),
             cache: ReviewCache::default(),

@@ -11,6 +11,7 @@ use crate::{
     document::EditError,
     ids::{DeviceId, EnvelopeId, KeyId},
     signing::SignedPart,
+    version::Unreadable,
 };
 
 /// A warning. Members are given by name; `None` stands for an unknown person.
@@ -89,6 +90,8 @@ pub enum Warning {
     EnvelopesWait(usize),
     /// Number of envelopes that arrived without their content, although no owner destroyed their assessment.
     MissingContent(usize),
+    /// Entries are invalid, or need a newer program.
+    Unreadable(Unreadable),
 }
 
 impl super::Workspace {

@@ -10,7 +10,7 @@
 
 use muster_model::ids::{InviteId, WorkspaceId};
 
-use super::{BundleError, VERSION, strip_header};
+use super::{BundleError, FIRST_VERSION, strip_header};
 use crate::{keys::ContentKey, replica::JoinRequest};
 
 /// First bytes of a request file.
@@ -48,7 +48,7 @@ impl RequestFile {
 
     /// Returns the bytes of the file: magic, version, workspace id and encrypted request.
     pub fn encode(&self) -> Vec<u8> {
-        [MAGIC.as_slice(), &[VERSION], self.workspace.as_bytes(), &self.sealed].concat()
+        [MAGIC.as_slice(), &[FIRST_VERSION], self.workspace.as_bytes(), &self.sealed].concat()
     }
 
     /// Reads a file without decrypting it.
@@ -59,7 +59,7 @@ impl RequestFile {
     /// another version of the format, [`BundleError::TooLarge`] above [`Self::MAX`], and otherwise
     /// [`BundleError::Damaged`].
     pub fn parse(bytes: &[u8]) -> Result<Self, BundleError> {
-        let rest = strip_header(bytes, MAGIC)?;
+        let rest = strip_header(bytes, MAGIC, FIRST_VERSION)?;
         if u64::try_from(bytes.len()).is_ok_and(|it| it > Self::MAX) {
             return Err(BundleError::TooLarge);
         }

@@ -28,7 +28,10 @@ mod round;
 
 use std::time::Duration;
 
-use muster_model::ids::{DeviceId, EnvelopeId};
+use muster_model::{
+    ids::{DeviceId, EnvelopeId},
+    version::Version,
+};
 
 use self::{
     record_requests::RecordRequests,
@@ -115,6 +118,8 @@ pub struct PeerProgress {
     pub has_everything: bool,
     /// Number of envelopes written by this device that the peer lacks.
     pub lacks: u32,
+    /// Version of the peer's program.
+    pub version: Version,
 }
 
 /// Reason for a disconnection.
@@ -144,6 +149,7 @@ pub struct SyncSession {
     own_group: DevicePrefix,
     /// Group of the peer's own envelopes, once it said hello.
     peer_group: Option<DevicePrefix>,
+    peer_version: Version,
     /// Last reported state of the peer.
     peer_state: Option<ReplicaState>,
     /// Number of envelopes written by this device that the peer has; `None` until the peer has reported it.
@@ -169,6 +175,7 @@ impl SyncSession {
         Self {
             own_group: DevicePrefix::of_device(device),
             peer_group: None,
+            peer_version: Version::FIRST,
             peer_state: None,
             own_count_at_peer: None,
             reported_progress: None,
@@ -221,7 +228,11 @@ impl SyncSession {
         let has_everything = self.peer_state?.root == index.root_digest();
         let own_count = index.count_in(self.own_group);
         let own_count_at_peer = if has_everything { own_count } else { self.own_count_at_peer? };
-        Some(PeerProgress { has_everything, lacks: own_count.saturating_sub(own_count_at_peer) })
+        Some(PeerProgress {
+            has_everything,
+            lacks: own_count.saturating_sub(own_count_at_peer),
+            version: self.peer_version,
+        })
     }
 
     fn process_input(
@@ -278,7 +289,8 @@ impl SyncSession {
         out: &mut Vec<SessionAction>,
     ) -> Result<(), ProtocolViolation> {
         match message {
-            SyncMessage::Hello { device, state } => {
+            SyncMessage::Hello { device, state, version } => {
+                self.peer_version = version;
                 if *self.peer_group.get_or_insert(device) != device {
                     return Err(ProtocolViolation::Unexpected("it changed its device"));
                 }
@@ -334,7 +346,11 @@ impl SyncSession {
     fn begin_round(&mut self, index: &EnvelopeIndex, out: &mut Vec<SessionAction>) {
         if self.is_between_rounds() {
             let state = self.replica_state(index);
-            out.push(SessionAction::Send(SyncMessage::Hello { device: self.own_group, state }));
+            out.push(SessionAction::Send(SyncMessage::Hello {
+                device: self.own_group,
+                state,
+                version: Version::CURRENT,
+            }));
             self.round = SyncRound::HelloSent { root: state.root };
         }
     }

@@ -335,6 +335,7 @@ fn index_bundle(bundle: &OpenedBundle, results: &RecordResults) -> Result<Bundle
             (Some(Ok(id)), Ok(envelope)) => index.add_record(*id, &envelope),
             // Unknown authors share a small quota, and this one's admission may still arrive.
             (Some(Err(EnvelopeFlaw::OverQuota(_))), _) => return Err(FileFlaw::NoKey),
+            (Some(Err(EnvelopeFlaw::NewerFormat(_))), _) => return Err(FileFlaw::Newer),
             _ => return Err(FileFlaw::Damaged),
         }
     }

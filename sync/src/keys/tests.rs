@@ -114,12 +114,12 @@ fn the_encoding_of_sealed_keys_is_stable() {
     let wrap = WrappedKey { device: ann().device_id(), sealed: vec![0xa6; 5] };
     let payload = KeysPayload { wraps: vec![(key().id(), wrap)], links: Vec::new() };
     let bytes = payload.encode();
-    expect!["0101207a861bad5937df089d367abbf0106c37f861af3c17e8d8364962dd3771771056200bdc5eb9ccc6a76aab8de2f0c79aaeacca8cc3d42749f61cd5a5a5810682f27705a6a6a6a6a600"].assert_eq(&data_encoding::HEXLOWER.encode(&bytes));
+    expect!["0201207a861bad5937df089d367abbf0106c37f861af3c17e8d8364962dd3771771056200bdc5eb9ccc6a76aab8de2f0c79aaeacca8cc3d42749f61cd5a5a5810682f27705a6a6a6a6a600"].assert_eq(&data_encoding::HEXLOWER.encode(&bytes));
     assert_eq!(KeysPayload::parse(&bytes), Ok(payload));
 
     let mut newer = bytes.clone();
-    newer[0] = 2;
-    assert_eq!(KeysPayload::parse(&newer), Err(EnvelopeFlaw::NewerKeyPayloadFormat(2)));
+    newer[0] = 3;
+    assert_eq!(KeysPayload::parse(&newer), Err(EnvelopeFlaw::NewerKeyPayloadFormat(3)));
     assert_eq!(
         KeysPayload::parse(&[bytes.as_slice(), &[0]].concat()),
         Err(EnvelopeFlaw::DamagedKeyPayload)
@@ -137,7 +137,7 @@ fn the_new_key_gives_access_to_the_old_one() {
     assert_eq!(link.open(&old), None);
     let payload = KeysPayload { wraps: Vec::new(), links: vec![link.clone()] };
     let bytes = payload.encode();
-    expect!["01000120e4d60b4531b114100aab5f9907d1718c613e603482a15bee8ccda17e5c9bb3ea209515049071ed913149a80d3bb7891fcd4c6c1e3d14ad878939a80f9b9a91e08c480303030303030303030303030303030303030303030303035c08205e3c523b86813286cf358e79f89870d2338f8ff1134fa8a10268d9255551b5a1f85659f5533bb68c64b6d7f5c5"].assert_eq(&data_encoding::HEXLOWER.encode(&bytes));
+    expect!["02000120e4d60b4531b114100aab5f9907d1718c613e603482a15bee8ccda17e5c9bb3ea209515049071ed913149a80d3bb7891fcd4c6c1e3d14ad878939a80f9b9a91e08c480303030303030303030303030303030303030303030303035c08205e3c523b86813286cf358e79f89870d2338f8ff1134fa8a10268d9255551b5a1f85659f5533bb68c64b6d7f5c5"].assert_eq(&data_encoding::HEXLOWER.encode(&bytes));
     assert_eq!(KeysPayload::parse(&bytes), Ok(payload));
     for at in 0..link.sealed.len() {
         let mut damaged = link.clone();

@@ -30,6 +30,7 @@ use std::{
 use muster_model::{
     ids::{DeviceId, EnvelopeId, FileId, KeyId, WorkspaceId},
     time::Timestamp,
+    version::Version,
     workspace::{Workspace, visible::Visible},
 };
 use serde::{Deserialize, Serialize};
@@ -114,6 +115,8 @@ struct LastSeen {
     own_envelopes: u64,
     /// The control key here when the peer last had everything.
     key: Option<KeyId>,
+    #[serde(default)]
+    version: Version,
 }
 
 #[derive(Debug)]

@@ -9,6 +9,7 @@ use std::{
 use muster_model::{
     ids::{DeviceId, FileId, MemberId, ReviewId, WorkspaceId},
     time::Timestamp,
+    version::Version,
     workspace::{Review, visible::Visible},
 };
 
@@ -256,6 +257,8 @@ pub struct PeerDevice {
     /// Whether it is known to have the key that replaced an earlier one after a removal. Until it has, a removed
     /// member with access to the shared folder can read what it writes.
     pub has_current_key: bool,
+    /// Version of its program, by its last greeting or receipt; `None` without either.
+    pub version: Option<Version>,
     /// Transport while it is connected.
     pub transport: Option<Transport>,
     /// Reason that the peer gave when it last refused or closed a connection, unless that was routine (leaving, or

@@ -3,7 +3,11 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use muster_model::{framework::Framework, ids::FrameworkHash, workspace::warning::PackFlaw};
+use muster_model::{
+    framework::{self, Framework},
+    ids::FrameworkHash,
+    workspace::warning::PackFlaw,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -27,6 +31,14 @@ struct PackPart {
     bytes: Vec<u8>,
 }
 
+/// State of a pack after one of its parts has arrived.
+pub(super) enum ReceivedPack {
+    Incomplete,
+    Readable(Arc<Framework>),
+    /// It has the hash under which it was sent, but this program can't read it.
+    Newer(FrameworkHash),
+}
+
 /// Packs of which not all parts are here.
 #[derive(Debug, Default)]
 pub(super) struct PackParts {
@@ -42,7 +54,7 @@ impl PackParts {
         &mut self,
         crypto: &dyn CryptoProvider,
         payload: &[u8],
-    ) -> Result<Option<Arc<Framework>>, PackFlaw> {
+    ) -> Result<ReceivedPack, PackFlaw> {
         let content = decompress(payload).ok_or(PackFlaw::Unreadable)?;
         let part: PackPart = decode_exact(&content).ok_or(PackFlaw::Unreadable)?;
         if part.total > MAX_PARTS {
@@ -52,20 +64,26 @@ impl PackParts {
         let parts = self.parts.entry(key).or_default();
         parts.insert(part.number, part.bytes);
         if parts.len() < usize::from(part.total) {
-            return Ok(None);
+            return Ok(ReceivedPack::Incomplete);
         }
         let canonical = parts.values().map(Vec::as_slice).collect::<Vec<_>>().concat();
         self.parts.remove(&key);
         if let Some(it) =
             self.checked.get(&part.pack).filter(|it| it.canonical_bytes() == canonical)
         {
-            return Ok(Some(Arc::clone(it)));
+            return Ok(ReceivedPack::Readable(Arc::clone(it)));
         }
-        let framework = crypto.read_pack(&canonical).map_err(|problems| {
-            let first = problems.first().map(ToString::to_string).unwrap_or_default();
-            PackFlaw::Bad { problems: problems.len(), first }
-        })?;
-        if framework.hash() == part.pack { Ok(Some(framework)) } else { Err(PackFlaw::WrongHash) }
+        match crypto.read_pack(&canonical) {
+            Ok(it) if it.hash() == part.pack => Ok(ReceivedPack::Readable(it)),
+            _ if framework::canonical::hash(&canonical) == part.pack => {
+                Ok(ReceivedPack::Newer(part.pack))
+            }
+            Ok(_) => Err(PackFlaw::WrongHash),
+            Err(problems) => {
+                let first = problems.first().map(ToString::to_string).unwrap_or_default();
+                Err(PackFlaw::Bad { problems: problems.len(), first })
+            }
+        }
     }
 }
 

@@ -100,7 +100,10 @@ impl Replica {
     ) -> Result<RequestBook, WriteError> {
         let opening = opening.map(|it| it.trim().to_owned());
         let batch = RequestBatch { opening, ..self.new_batch(review, asked, now)? };
-        self.in_transaction(|it| it.write_batch(review, batch, now))?;
+        self.in_transaction(|it| {
+            it.require_current_version(now)?;
+            it.write_batch(review, batch, now)
+        })?;
         Ok(self.request_book())
     }
 

@@ -26,6 +26,7 @@ use muster_model::{
     },
     ids::{DeviceId, KeyId, MemberId, ReviewId, WorkspaceId},
     time::Timestamp,
+    version::Version,
     workspace::{ReviewState, views::WorkspaceViews},
 };
 
@@ -341,6 +342,9 @@ impl Replica {
     /// These are confirmations for the logs of removed devices, copies of recovered keys, revocations of leftover
     /// stand-in devices, announcements of lane keys, renewed submissions, complaints, request keys and control keys.
     pub fn write_due_operations(&mut self, now: Timestamp) -> Result<bool, WriteError> {
+        if !Version::CURRENT.supports(self.control().version()) {
+            return Ok(false);
+        }
         // Confirmations come first: they can make an admission valid, and keys are sent only to validly admitted
         // members.
         let mut wrote = self.confirm_received_history(now)?;

@@ -30,7 +30,7 @@ impl Replica {
         let Some(old_framework) = workspace.frameworks.get(&assessment.framework) else {
             return refuse_edit(Refusal::PackNotHere);
         };
-        let new_framework = Framework::parse(pack, "pack.json").ok();
+        let new_framework = Framework::parse_received(pack).ok();
         let new_framework = new_framework.filter(|it| is_version_of(old_framework, it));
         let new_framework = new_framework.ok_or(Refusal::OtherFramework)?;
         let settings = workspace.settings.get(&from).cloned().unwrap_or_default();

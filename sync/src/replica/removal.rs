@@ -214,19 +214,27 @@ impl Replica {
         })
     }
 
-    /// Replaces the control key if `must_renew_key` says so. Writes a copy of the new key for each device, links to the
-    /// older keys, and the operation that makes it current.
+    /// Replaces the control key if `must_renew_key` says so.
     pub(super) fn renew_key(&mut self, now: Timestamp) -> WriteResult {
         if !self.must_renew_key() {
             return Ok(Vec::new());
         }
+        self.replace_key(|key| ControlOp::ChangeKey { key }, now)
+    }
+
+    /// Writes a copy of a new control key for each device, links to the older keys, and the operation that names it.
+    pub(super) fn replace_key(
+        &mut self,
+        naming_op: fn(KeyId) -> ControlOp,
+        now: Timestamp,
+    ) -> WriteResult {
         let key = ContentKey::from_bytes(self.crypto.random_bytes()?);
         let wraps = wrap_key_with_id(&*self.crypto, &key, self.control().cards_for_keys());
         let links = link_keys(&*self.crypto, &key, &self.unlinked_keys(None))?;
         let id = self.state.keys.keyring.insert(key);
         let keys = self.write_keys(&KeysPayload { wraps, links })?;
         // The operation is encrypted with the new key, so only devices that have the key can read it.
-        let change_op = self.write_op_under(id, ControlOp::ChangeKey { key: id }, now)?;
+        let change_op = self.write_op_under(id, naming_op(id), now)?;
         Ok(vec![keys, change_op])
     }
 

@@ -39,6 +39,7 @@ mod quota;
 mod removal;
 mod several_devices;
 mod unsent;
+mod versions;
 
 const NOW: Timestamp = Timestamp(1_795_000_000_000);
 

@@ -106,6 +106,7 @@ impl Replica {
         self.in_transaction(|it| {
             let mut envelopes = Vec::new();
             for edit in edits {
+                it.require_version_for(&edit, now)?;
                 let judged = judged_review(&edit);
                 envelopes.extend(it.write_edit(edit, now)?);
                 if let Some(review) = judged {
@@ -217,6 +218,7 @@ impl Replica {
             Edit::RemoveWithAnswers(member) => self.remove_with_answers(member, now),
             Edit::RevokeDevice(device) => self.revoke_device(device, now),
             Edit::ApproveDevice(device) => self.approve_device(device, now),
+            Edit::Upgrade => self.write_upgrade(now),
             Edit::RenewInvite(invite) => self.write_one(Op::RenewInvite { invite }, now),
             Edit::AskToSign { review, add, remove } => {
                 self.write_one(Op::AskToSign { review, add, remove }, now)
@@ -462,7 +464,7 @@ impl Replica {
         scope: String,
         now: Timestamp,
     ) -> WriteResult {
-        let framework = Framework::parse(pack, "pack.json").map_err(|problems| {
+        let framework = Framework::parse_received(pack).map_err(|problems| {
             let first = problems.first().map(ToString::to_string).unwrap_or_default();
             WriteError::Refused(Refusal::BadPack { problems: problems.len(), first })
         })?;

@@ -21,7 +21,11 @@ fn examples() -> Vec<SyncMessage> {
         digests: vec![(0, Digest([4; 12])), (200, Digest([5; 12]))],
     };
     vec![
-        SyncMessage::Hello { device: DevicePrefix([9; 8]), state: state() },
+        SyncMessage::Hello {
+            version: Version::CURRENT,
+            device: DevicePrefix([9; 8]),
+            state: state(),
+        },
         SyncMessage::Summary(vec![group_summary]),
         SyncMessage::Buckets { groups: vec![group], part: MessagePart::Last },
         SyncMessage::Have { control: vec![id(6)], rest: vec![id(7)], part: MessagePart::More },
@@ -73,13 +77,13 @@ fn check_frame(message: &SyncMessage, expected: &Expect) {
 }
 
 #[test]
-fn the_bytes_of_version_1_stay_as_they_are() {
+fn the_bytes_of_version_2_stay_as_they_are() {
     let [hello, summary, buckets, have, want, data, push, ack, done, gossip] =
         examples().try_into().unwrap();
     check_frame(
         &hello,
         &expect![
-            "2b000000000909090909090909aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa0105"
+            "2d000000000909090909090909aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa01050201"
         ],
     );
     check_frame(&summary, &expect!["1600000001010101010101010101020202020202020202020202"]);

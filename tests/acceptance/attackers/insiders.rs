@@ -10,6 +10,7 @@ use muster_model::{
     ids::{MemberId, ReviewId},
     intent::PlannedInvitation,
     time::Timestamp,
+    version::Version,
     workspace::{LaneAccess, LaneView, Workspace, warning::Warning},
 };
 use muster_sync::{
@@ -102,6 +103,7 @@ async fn a_removed_member_is_refused_and_cannot_read_later_records() {
     scene.ben.sync_with(&scene.ana).await;
 
     let hello = SyncMessage::Hello {
+        version: Version::CURRENT,
         device: DevicePrefix::of_device(&mallory.identity.device_id()),
         state: ReplicaState::default(),
     };

@@ -168,7 +168,7 @@ fn a_broken_signature_and_unreadable_answers_are_stated_without_the_respondent()
         &[
             "mismatch in the answers of Ludovic",
             "1 person couldn't be read",
-            "from a newer version",
+            "content that this version of Muster",
         ],
     );
 }

@@ -78,6 +78,7 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         | Edit::Remove(_)
         | Edit::RevokeDevice(_)
         | Edit::ApproveDevice(_)
+        | Edit::Upgrade
         | Edit::RenewInvite(_) => Vec::new(),
     }
 }

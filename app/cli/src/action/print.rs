@@ -146,7 +146,7 @@ pub(super) fn show_action(
     out.table(&rows)?;
     print_conflicts(planning, &[action], out)?;
     if action.has_newer_content {
-        out.line("A newer version of Muster wrote something here that this one can't show.")?;
+        out.line("Some of its content is invalid, or needs a newer Muster.")?;
     }
     out.line("\nHistory")?;
     let rows: Vec<Vec<String>> =

@@ -157,7 +157,10 @@ impl<'a> MigrationPlan<'a> {
         migrate: &Migrate,
     ) -> Result<Self, Refusal> {
         let successor = migrate.successor(workspace)?;
-        let before = workspace.frameworks.get(&assessment.framework).ok_or(Refusal::PackNotHere)?;
+        let before = workspace
+            .frameworks
+            .get(&assessment.framework)
+            .ok_or_else(|| workspace.why_no_pack(assessment.framework))?;
         let reviews = workspace.reviews.values().filter(|it| it.assessment == assessment.id);
         let last_review = reviews.max_by_key(|it| it.ordinal).map(AsRef::as_ref);
         Ok(Self {

@@ -84,6 +84,8 @@ pub(crate) struct ReviewStatus<'a> {
     pub coverage: Option<Coverage>,
     /// Whether this device can't read some answers.
     pub sealed: bool,
+    /// Members with a device that was last seen with an older Muster.
+    pub must_update: BTreeSet<MemberId>,
     pub late_submissions: &'a BTreeSet<MemberId>,
     pub amendments: &'a [Amendment],
     pub delivery: Option<AnswerDelivery>,

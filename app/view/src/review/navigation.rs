@@ -3,7 +3,6 @@
 use muster_model::{
     control::op::Secrecy,
     progress::Progress,
-    rights::Permission,
     workspace::{Review, ReviewState, Workspace},
 };
 
@@ -23,7 +22,7 @@ pub enum UserPart {
 impl UserPart {
     /// Returns the part that the user has in `workspace`.
     pub fn of(workspace: &Workspace) -> Self {
-        if workspace.may(Permission::OpenReview).is_err() {
+        if !workspace.is_facilitating() {
             Self::TakesPart
         } else if workspace.is_alone() {
             Self::Alone

@@ -10,7 +10,7 @@ use muster_model::{
     xray::XrayFinding,
 };
 
-use super::{advice::Advice, i18n::tr, labels, remarks, xray};
+use super::{advice::Advice, i18n::tr, labels, remarks, versions, xray};
 use crate::review::brief;
 
 /// Describes a caution. The headline has no full stop. The remedy names the consequence or the alternative, in words
@@ -21,6 +21,10 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         Caution::Clock(doubt) => {
             Advice::new(remarks::describe_clock(*doubt), tr!("explain-clock-remedy"))
         }
+        Caution::Upgrades => {
+            Advice::new(tr!("versions-upgrade-caution"), tr!("versions-upgrade-means"))
+        }
+        Caution::Unreadable(it) => Advice::new(versions::describe_unreadable(it), ""),
         Caution::PastDue(day) => {
             Advice::new(tr!("caution-past-due", day = labels::format_day(*day)), "")
         }

@@ -107,7 +107,7 @@ fn describe_changed_result(
 ) -> Option<String> {
     let old = before.reviews.get(&review.id)?;
     let was_final = old.state == ReviewState::Closed && !old.sealed && old.result.is_some();
-    if !was_final || old.fingerprint == review.fingerprint {
+    if !was_final || review.result.is_none() || old.fingerprint == review.fingerprint {
         return None;
     }
     let tier = |it: &Review| {

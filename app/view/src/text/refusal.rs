@@ -55,6 +55,8 @@ pub fn describe_refusal(it: &Refusal) -> String {
         }
         Refusal::NothingToSubmit => tr!("explain-refusal-nothing-to-submit"),
         Refusal::NothingToExclude => tr!("explain-refusal-nothing-to-exclude"),
+        Refusal::NeedsUpgrade => tr!("versions-needs-upgrade"),
+        Refusal::NeedsNewerMuster => tr!("versions-needs-newer"),
         Refusal::PackNotHere => tr!("explain-refusal-pack-not-here"),
         Refusal::BadPack { problems, first } => return describe_invalid_pack(*problems, first),
         Refusal::OtherFramework => tr!("explain-refusal-other-framework"),
@@ -183,6 +185,7 @@ fn describe_role_needed(permission: Permission) -> &'static str {
         Permission::SetTeam => tr!("rights-set-team"),
         Permission::InviteDevice(_)
         | Permission::RenewInvitation
+        | Permission::Upgrade
         | Permission::ApproveDevice(_)
         | Permission::RevokeDevice(_)
         | Permission::SetRole(_)

@@ -226,6 +226,7 @@ pub fn missing_data(missing: MissingInput) -> &'static str {
     match missing {
         MissingInput::Changes => tr!("results-lack-changes"),
         MissingInput::Key => tr!("results-lack-key"),
+        MissingInput::NewerMuster => tr!("versions-needs-newer"),
         MissingInput::Framework => tr!("results-lack-framework"),
     }
 }

@@ -13,7 +13,7 @@ use muster_model::{
 };
 use muster_sync::{node::state::SyncedWorkspace, request_book::RequestBook};
 use muster_system::local_time;
-use muster_view::text::{i18n::tr, labels, refusal, screen::Screen};
+use muster_view::text::{i18n::tr, labels, refusal, screen::Screen, versions};
 
 use super::action::{CollectAction, Offer};
 use crate::{
@@ -177,7 +177,13 @@ impl CollectPage {
             requests: join_requests(workspace),
             ..Self::default()
         };
-        page.subtitle = if !workspace.reviews.is_empty() {
+        let newer = workspace
+            .reviews
+            .values()
+            .find_map(|it| versions::describe_newer_review(workspace, it));
+        page.subtitle = if let Some(advice) = newer {
+            advice.headline
+        } else if !workspace.reviews.is_empty() {
             tr!("collect-no-framework").to_owned()
         } else if let Some(reason) = why_no_new_review(workspace) {
             format!("{} {reason}.", tr!("collect-no-review"))

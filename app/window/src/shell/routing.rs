@@ -2,7 +2,7 @@
 
 use muster_view::text::{i18n::tr, screen::Screen};
 
-use super::{correct, drafts::ShellContext, dropped_files};
+use super::{correct, drafts::ShellContext, dropped_files, versions};
 use crate::{
     answer,
     bridge::requests::ReplaceRecoveryCode,
@@ -95,7 +95,9 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
 
 /// Draws the page without the dialogs that every page has.
 fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
-    if early_reading::draw_confirmation(screen, ui, cx) {
+    if versions::draw_newer_review(screen, ui, cx)
+        || early_reading::draw_confirmation(screen, ui, cx)
+    {
         return;
     }
     match screen {

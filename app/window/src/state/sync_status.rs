@@ -266,6 +266,7 @@ mod tests {
             marks: BTreeMap::new(),
             waiting_recoveries: Vec::new(),
             names_over_time: BTreeMap::new(),
+            compatibility: muster_model::version::Compatibility::default(),
             answers_only_on_old_device: BTreeMap::new(),
             sign_offs: BTreeMap::new(),
             events: Vec::new(),
@@ -283,6 +284,7 @@ mod tests {
         for (at, letter) in (1_u8..).zip(peers.chars()) {
             let device = DeviceId::from_bytes([at; 32]);
             let peer = PeerDevice {
+                version: None,
                 has_current_key: true,
                 member: MemberId::of_first_device(device),
                 online: letter == 'o' || letter == 'e',

@@ -158,6 +158,7 @@ impl UndoHistory {
         Some(UndoStep { workspace: workspace.id, edits, subject: subjects.pop()? })
     }
 
+    #[expect(clippy::too_many_lines, reason = "one arm for each edit")]
     fn inverse_edit(&self, workspace: &Workspace, edit: &Edit) -> Option<(Edit, UndoSubject)> {
         Some(match edit {
             Edit::Answer { .. } | Edit::Guest(GuestEdit::Answer { .. }) => (
@@ -216,6 +217,7 @@ impl UndoHistory {
             | Edit::Remove(_)
             | Edit::RevokeDevice(_)
             | Edit::ApproveDevice(_)
+            | Edit::Upgrade
             | Edit::Finish { .. }
             | Edit::SignOff { .. } => return None,
         })

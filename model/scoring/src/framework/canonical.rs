@@ -6,7 +6,7 @@
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error as _};
 use serde_bytes::ByteBuf;
 
-use super::{Framework, Pack};
+use super::{Framework, Pack, received::without_unknown_fields};
 use crate::ids::FrameworkHash;
 
 const CONTEXT: &str = "muster framework v1";
@@ -41,5 +41,7 @@ impl<'de> Deserialize<'de> for Framework {
 
 /// Reads canonical bytes without checking the pack. It isn't generic, so it is compiled once, in this package.
 fn read_canonical(bytes: &[u8]) -> serde_json::Result<Framework> {
-    Ok(Framework::with_canonical_bytes(bytes, serde_json::from_slice(bytes)?))
+    let pack = serde_json::from_slice(bytes)
+        .or_else(|_| serde_json::from_slice(&without_unknown_fields(bytes)?))?;
+    Ok(Framework::with_canonical_bytes(bytes, pack))
 }

@@ -64,7 +64,7 @@ impl Framework {
     }
 }
 
-fn parse_tree(bytes: &[u8], file_name: &str) -> Result<LocatedValue, PackProblem> {
+pub(super) fn parse_tree(bytes: &[u8], file_name: &str) -> Result<LocatedValue, PackProblem> {
     let text = decode_text(bytes)?;
     let extension = file_name.rsplit_once('.').map(|(_, it)| it.to_ascii_lowercase());
     match extension.as_deref() {

@@ -182,3 +182,38 @@ const EXPECTED: Expect = expect![[r"
 fn shipped_frameworks_give_the_expected_results() {
     EXPECTED.assert_eq(&describe_all());
 }
+
+/// Scores three respondents who disagree. Each choice follows from the id of its question.
+fn score_group(framework: &Framework) -> ReviewOutcome {
+    let mut inputs = ScoringInputs::new("2026-11-21".parse().unwrap());
+    for node in framework.questions() {
+        let Some(levels) = framework.scale_of(node).map(levels) else { continue };
+        let choices = blake3::hash(node.id.as_str().as_bytes());
+        for (person, choice) in (1..=3).zip(choices.as_bytes()) {
+            let answer = Answer::new(levels[usize::from(*choice) % levels.len()].clone());
+            inputs
+                .answers_mut(node.id.clone())
+                .insert(MemberId::from_bytes([person; 16]), answer.into());
+        }
+    }
+    score_review(framework, &inputs)
+}
+
+/// Signatures cover every figure. If a line changes although its pack didn't, the change needs a new scoring version, and
+/// earlier reviews have to keep these results.
+#[test]
+fn scoring_version_1_gives_the_same_figures_for_every_shipped_framework() {
+    let mut out = String::new();
+    for framework in framework::shipped_frameworks() {
+        let outcome = score_group(&framework);
+        let measures = outcome.measures.iter().map(|it| &it.value);
+        let scores = measures.chain(outcome.dimensions.iter().map(|it| &it.score));
+        let scores: Vec<_> = scores.map(|it| it.as_ref().map(ToString::to_string)).collect();
+        let rungs: Vec<_> = outcome.ladders.iter().map(|it| tier_id(it.reached.as_ref())).collect();
+        let figures = (scores, rungs, outcome.coverage.answered, outcome.coverage.applicable);
+        let digest = blake3::hash(&serde_json::to_vec(&figures).unwrap()).to_string();
+        writeln!(out, "{digest:.16} {}: {}", framework.pack().id, describe_outcome(&outcome))
+            .unwrap();
+    }
+    expect![""].assert_eq(&out);
+}

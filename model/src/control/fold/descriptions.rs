@@ -65,8 +65,11 @@ impl EventDescriber<'_> {
             Op::Refuse { device } => EventKind::Refused(self.name_in_request(*device)),
             Op::CreateAssessment { title, .. } => EventKind::BeganAssessment(single_line(title)),
             Op::OpenReview { title, .. } => EventKind::OpenedReview(single_line(title)),
-            Op::ChangeKey { .. } if self.control.control_keys.is_empty() => EventKind::SetKey,
+            Op::ChangeKey { .. } | Op::Upgrade { .. } if self.control.control_keys.is_empty() => {
+                EventKind::SetKey
+            }
             Op::ChangeKey { .. } => EventKind::ChangedKey,
+            Op::Upgrade { .. } => EventKind::Upgraded,
             Op::SetRole { member, role, .. } => {
                 EventKind::ChangedRole(self.member_name(*member), *role)
             }

@@ -22,11 +22,13 @@ use super::{
     FoldContext,
     revocations::{AuthorRank, Revocation, RevocationKind},
     state::ControlState,
+    upgrades::UpgradeRecord,
 };
 use crate::{
     control::op::{AuthoredOperation, ControlEntry, ControlOp, Role},
-    ids::{DeviceId, EnvelopeId, MemberId},
+    ids::{DeviceId, EnvelopeId, KeyId, MemberId},
     time::Timestamp,
+    version::Version,
 };
 
 /// Reason why an operation has no effect. The sentences are the messages `explain-rejected-…` in `assets/words`.
@@ -120,7 +122,7 @@ pub enum RejectReason {
     CodeReplaced,
     /// The author may not confirm this recovery.
     NotConfirmer,
-    /// Only a newer version of Muster knows the operation.
+    /// This version can't decode the operation.
     Newer,
 }
 
@@ -231,8 +233,20 @@ impl PendingOperation<'_> {
             }
             ControlOp::ConfirmLogs { logs } => self.confirm_logs(author?, logs),
             ControlOp::SetRelay { url, token } => self.set_relay(author?, url, token.as_deref()),
+            ControlOp::Upgrade { version, key } => self.upgrade(author?, *version, *key),
             ControlOp::Newer => author.and(Err(RejectReason::Newer)),
         }
+    }
+
+    fn upgrade(
+        &mut self,
+        author: OperationAuthor,
+        version: Version,
+        key: KeyId,
+    ) -> Result<(), RejectReason> {
+        author.require_owner()?;
+        self.control.upgrades.push(UpgradeRecord { op: self.id, version, key });
+        self.change_key(author, key)
     }
 
     /// Returns the author with the role that counts for this operation.

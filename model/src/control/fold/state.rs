@@ -18,6 +18,7 @@ use crate::{
             receipts::LogConfirmation,
             recoveries::{RecoveryCode, RecoveryConfirmation, WaitingRecovery},
             rules::RejectReason,
+            upgrades::UpgradeRecord,
         },
         op::{
             AuthoredOperation, ControlEntry, DeviceCard, LogCutoff, RenameTarget, ReviewDate, Role,
@@ -29,6 +30,7 @@ use crate::{
         StreamId,
     },
     time::{Date, Timestamp},
+    version::Version,
     workspace::{
         Assessment, HistoryLine, Invite, JoinRequest, Member, ReviewAlarm, ReviewState,
         amendments::Amendment, fixed_names::FixedNames,
@@ -78,6 +80,7 @@ pub struct ControlState {
     pub needs_new_key: bool,
     /// The relay at which members' devices meet: the last that was named, in the order of the history.
     pub relay: Option<WorkspaceRelay>,
+    pub(super) upgrades: Vec<UpgradeRecord>,
     /// Every operation read, in the order of the history.
     pub log: Vec<HistoryLine>,
     /// Operations without descendants: the parents of the next one.
@@ -175,6 +178,10 @@ pub struct ReviewRecord {
     pub id: ReviewId,
     pub assessment: AssessmentId,
     pub title: String,
+    /// Version of the workspace at the opening. It decides the scoring for good.
+    pub version: Version,
+    /// Whether an upgrade that this program doesn't support came before the closing.
+    pub needs_newer_program: bool,
     /// Visibility of answers before the reveal.
     pub secrecy: Secrecy,
     pub state: ReviewState,

@@ -105,6 +105,10 @@ fn rights_ops() -> Vec<ControlOp> {
         ControlOp::ApproveDevice { device: card().device },
         ControlOp::ConfirmRecovery { recovery: EnvelopeId::from_bytes([0x4d; 32]) },
         ControlOp::SetRelay { url: "r".to_owned(), token: Some("t".to_owned()) },
+        ControlOp::Upgrade {
+            version: Version { format: 2, scoring: 1 },
+            key: KeyId::from_bytes([0x6b; 32]),
+        },
     ]
 }
 
@@ -218,14 +222,13 @@ fn the_bytes_of_corrections_stay_the_same() {
 #[test]
 fn an_operation_of_a_newer_version_is_decoded_with_its_parents_and_time() {
     let known = bodies_of(sign_off_ops()).pop().unwrap();
-    let mut bytes = postcard::to_stdvec(&(&known.parents, known.at, ControlOp::KNOWN)).unwrap();
+    let mut bytes = postcard::to_stdvec(&(&known.parents, known.at, 1_000_u32)).unwrap();
     bytes.extend([7; 9]);
     assert_eq!(
         ControlBody::decode(&bytes),
         Ok(ControlBody { op: ControlOp::Newer, ..known.clone() })
     );
-    // A known operation with missing bytes is damaged, not from a newer version.
-    let truncated = postcard::to_stdvec(&(&known.parents, known.at, ControlOp::KNOWN - 1)).unwrap();
+    let truncated = postcard::to_stdvec(&(&known.parents, known.at)).unwrap();
     assert_eq!(ControlBody::decode(&truncated), Err(ControlBodyError));
     assert!(postcard::to_stdvec(&ControlBody { op: ControlOp::Newer, ..known }).is_err());
 }
@@ -260,6 +263,7 @@ fn the_bytes_of_other_operations_stay_the_same() {
         0120[0e*32]01[20*2][d1*32]
         0120[0e*32]012120[4d*32]
         0120[0e*32]01220172[01*2]74
+        0120[0e*32]0123020120[6b*32]
     "]]
     .assert_eq(&text);
 }

@@ -5,7 +5,8 @@
 //! Otherwise removing a member would alter finished results, or block other members' edits.
 //!
 //! A lane is *complete* if every change that arrived for it was applied, and none of them had
-//! expired. Such a lane needn't stay in memory: it becomes a *lazy* lane, which is read from the log on demand.
+//! expired or has unknown entries.
+//! Such a lane needn't stay in memory: it becomes a *lazy* lane, which is read from the log on demand.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -82,6 +83,8 @@ struct DocumentStream {
     left_out: BTreeMap<ChangeId, ExclusionReason>,
     /// Expired changes that are applied nevertheless (see the module documentation).
     adopted: BTreeSet<ChangeId>,
+    /// Applied edits with entries that this version doesn't know: their author, and the number of these entries.
+    unknown_entries: BTreeMap<EditId, (DeviceId, usize)>,
     document: Option<SharedDocument>,
     /// The action plan of a board, read from the document on first use.
     action_plan: OnceLock<Arc<ActionPlan>>,
@@ -172,6 +175,11 @@ impl DocumentStream {
             let why = match error {
                 None => {
                     self.left_out.remove(&change.id());
+                    if let Ok(edit) = &change.edit
+                        && let count @ 1.. = kind.count_unknown_entries(edit)
+                    {
+                        self.unknown_entries.insert(edit.id, (edit.author, count));
+                    }
                     continue;
                 }
                 Some(EditError::Missing(_)) => ExclusionReason::Incomplete,
@@ -271,6 +279,7 @@ impl DocumentStream {
     fn reset(&mut self) {
         self.document = None;
         self.adopted.clear();
+        self.unknown_entries.clear();
         self.left_out = self.changes.keys().map(|it| (*it, ExclusionReason::Undecided)).collect();
         self.generation = self.generation.saturating_add(1);
     }
@@ -329,7 +338,9 @@ impl DocumentStore {
         let devices = stream.changes.values().map(|it| it.author).collect();
         let envelopes = stream.changes.keys().filter(|(_, position)| *position == 0).count();
         let heads = self.heads(id);
-        let is_complete = stream.left_out.is_empty() && stream.adopted.is_empty();
+        let is_complete = stream.left_out.is_empty()
+            && stream.adopted.is_empty()
+            && stream.unknown_entries.is_empty();
         is_complete.then_some(CompleteLane { heads, counted, devices, envelopes })
     }
 
@@ -433,6 +444,16 @@ impl DocumentStore {
             let ExclusionReason::Refused(refusal) = why else { return None };
             Some((change.author, refusal))
         })
+    }
+
+    /// Returns the stream, author and number of unknown entries. An edit that can't be decoded counts as one.
+    pub(super) fn unknown_entries(&self) -> impl Iterator<Item = (StreamId, DeviceId, usize)> {
+        let undecoded = ExclusionReason::Refused(ChangeRefusal::InvalidEdit(EditError::Unreadable));
+        let refused = self.left_out().filter(move |(_, why)| **why == undecoded);
+        let applied = self.streams.iter().flat_map(|(id, stream)| {
+            stream.unknown_entries.values().map(|(author, count)| (*id, *author, *count))
+        });
+        applied.chain(refused.map(|(it, _)| (it.stream, it.author, 1)))
     }
 
     /// Returns every change that is not in its document, with the reason.

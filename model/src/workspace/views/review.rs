@@ -320,10 +320,14 @@ fn role_and_team(
     at_closing.or_else(current)
 }
 
+/// Returns the framework to score `record` with; `None` if it is missing, or only a newer program can score it.
 fn review_framework<'a>(
     source: &ReviewSource<'a>,
     record: &ReviewRecord,
 ) -> Option<&'a Arc<Framework>> {
+    if record.needs_newer_program {
+        return None;
+    }
     source.frameworks.get(&source.control.assessments.get(&record.assessment)?.framework)
 }
 
@@ -383,7 +387,9 @@ fn build_review(
         review.set_result(framework, inputs, Arc::clone(scored.outcome()));
         scored
     });
-    set_fingerprint(&mut review, source, record, cached, &counted);
+    if scored.is_some() {
+        set_fingerprint(&mut review, source, record, cached, &counted);
+    }
     (review, scored)
 }
 

@@ -84,6 +84,11 @@ impl WorkspaceViews {
             let current = self.state_to_sign(review);
             let mut signatures = Vec::new();
             for signature in latest_signatures(record) {
+                if self.needs_newer_program(record.id) {
+                    let status = SignatureStatus::Unchecked(MissingInput::NewerMuster);
+                    signatures.push(build_signature(signature, status, None, review));
+                    continue;
+                }
                 if current.as_ref() == Some(&signature.state) {
                     let status = SignatureStatus::Holds;
                     signatures.push(build_signature(signature, status, None, review));

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     control::{
-        fold::{ControlState, MarkReason},
+        fold::{ControlState, MarkReason, RejectReason},
         history_event::EventKind,
         op::AuthoredOperation,
     },
@@ -86,6 +86,7 @@ impl WorkspaceViews {
         let workspace = Workspace {
             id: self.workspace,
             name: control.name.clone(),
+            compatibility: self.compatibility(),
             me: source.me,
             device: self.device,
             members: control.members.clone(),
@@ -127,8 +128,11 @@ impl WorkspaceViews {
         let control = self.control();
         let name = |it: MemberId| control.members.get(&it).map(|it| it.name.clone());
         let mut out = device_warnings(control, self.device);
+        out.extend(self.unreadable_warnings());
         for line in &control.log {
-            if let Some(why) = line.reject_reason.filter(|it| !it.is_harmless()) {
+            if let Some(why) =
+                line.reject_reason.filter(|it| !it.is_harmless() && *it != RejectReason::Newer)
+            {
                 out.push(Warning::NoEffect { what: line.what.clone(), why });
             }
         }

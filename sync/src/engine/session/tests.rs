@@ -208,8 +208,8 @@ fn equal_replicas_need_one_round_trip() {
     check_log(
         &pair,
         &expect![[r"
-        ← hello, 42 B
-        → hello, 42 B
+        ← hello, 44 B
+        → hello, 44 B
         ← round over, equal: true
         → round over, equal: true
     "]],
@@ -226,8 +226,8 @@ fn syncing_one_offline_answer_takes_few_bytes() {
     check_log(
         &pair,
         &expect![[r"
-        ← hello, 42 B
-        → hello, 42 B
+        ← hello, 44 B
+        → hello, 44 B
         ← summary of 50, 1002 B
         → summary of 50, 1002 B
         ← 1 buckets of 1, 25 B
@@ -270,7 +270,10 @@ fn an_answer_is_pushed_to_connected_peers_and_acknowledged() {
     pair.connect_and_sync();
     pair.log.clear();
     pair.write(0, entry(200, 0, 0));
-    assert_eq!(pair.sides[0].progress, Some(PeerProgress { has_everything: false, lacks: 1 }));
+    assert_eq!(
+        pair.sides[0].progress,
+        Some(PeerProgress { has_everything: false, lacks: 1, version: Version::CURRENT })
+    );
     pair.deliver(100);
     check_log(
         &pair,
@@ -279,7 +282,10 @@ fn an_answer_is_pushed_to_connected_peers_and_acknowledged() {
         ← ack, 36 B
     "]],
     );
-    assert_eq!(pair.sides[0].progress, Some(PeerProgress { has_everything: true, lacks: 0 }));
+    assert_eq!(
+        pair.sides[0].progress,
+        Some(PeerProgress { has_everything: true, lacks: 0, version: Version::CURRENT })
+    );
     assert!(pair.is_converged());
 }
 

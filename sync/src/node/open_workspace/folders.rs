@@ -8,6 +8,7 @@ use std::{
 use muster_model::{
     ids::{DeviceId, EnvelopeId, FileId},
     time::Timestamp,
+    version::Version,
 };
 
 use super::OpenWorkspace;
@@ -63,6 +64,12 @@ fn value_name(path: &Path) -> String {
     format!("folder {}", blake3::hash(path.as_os_str().as_encoded_bytes()))
 }
 
+/// Decodes what this version knew of a folder. After an update every file is read again, because it may open now.
+fn decode_folder(bytes: &[u8]) -> Option<FolderSync> {
+    let (version, rest) = postcard::take_from_bytes::<Version>(bytes).ok()?;
+    if version == Version::CURRENT { postcard::from_bytes(rest).ok() } else { None }
+}
+
 fn attachments(files: &WorkspaceFiles) -> Attachments<'_> {
     Attachments {
         here: files.local_files().keys().copied().collect(),
@@ -95,7 +102,7 @@ impl OpenWorkspace {
             let (problem, checked) =
                 known.as_ref().map(|it| (it.problem.clone(), it.checked)).unzip();
             let unchanged = known.filter(|it| it.stored == stored).map(|it| it.sync);
-            let sync = unchanged.or_else(|| postcard::from_bytes(&bytes?).ok());
+            let sync = unchanged.or_else(|| decode_folder(&bytes?));
             let sync = sync.filter(|it| it.kind() == kind).unwrap_or_else(|| FolderSync::new(kind));
             let (problem, checked) = (problem.flatten(), checked.flatten());
             folders.push(Folder { path, sync, stored, problem, checked });
@@ -239,7 +246,7 @@ impl OpenWorkspace {
         self.has_changed = true;
         let folder = find(&mut self.folders, path)?;
         folder.problem = problem;
-        let bytes = postcard::to_stdvec(&folder.sync).unwrap_or_default();
+        let bytes = postcard::to_stdvec(&(Version::CURRENT, &folder.sync)).unwrap_or_default();
         if folder.stored != Some(blake3::hash(&bytes)) {
             local_values::write_bytes(&mut self.replica, &value_name(path), &bytes)?;
             folder.stored = Some(blake3::hash(&bytes));
@@ -306,7 +313,7 @@ impl OpenWorkspace {
         let by_receipt = self.receipts.get(&device).and_then(|it| it.key);
         let by_connection = self.last_seen.get(&device).and_then(|it| it.key);
         !control.needs_new_key
-            && (control.control_keys.len() <= 1
+            && (!control.has_replaced_key()
                 || [by_receipt, by_connection].contains(&control.current_key()))
     }
 

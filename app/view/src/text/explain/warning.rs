@@ -25,7 +25,7 @@ use muster_sync::{
 };
 
 use super::{describe_event, describe_reject_reason, events::list_first_names};
-use crate::text::{i18n::tr, labels, remarks};
+use crate::text::{i18n::tr, labels, remarks, versions};
 
 /// Maximum number of questions named in one sentence.
 const MAX_LISTED: usize = 5;
@@ -34,6 +34,9 @@ const MAX_LISTED: usize = 5;
 pub fn describe_notes(workspace: &Workspace) -> Vec<String> {
     let warnings = workspace.warnings.iter().map(describe_warning);
     let mut notes = describe_own_losses(workspace);
+    let newer =
+        workspace.reviews.values().filter_map(|it| versions::describe_newer_review(workspace, it));
+    notes.extend(newer.map(|it| it.headline));
     notes.extend(describe_exceeded_invitations(workspace));
     notes.extend(remarks::describe_lookalikes(workspace));
     notes.extend(warnings);
@@ -142,6 +145,7 @@ pub fn describe_warning(it: &Warning) -> String {
         }
         Warning::NoRecoveryCode => tr!("explain-warning-no-recovery-code").to_owned(),
         Warning::NeedsRecoveryCode => tr!("explain-warning-needs-recovery-code").to_owned(),
+        Warning::Unreadable(it) => versions::describe_unreadable(it),
         Warning::More(n) => tr!("explain-warning-more", n = *n),
         Warning::InvalidRecord { row, why } => {
             tr!("explain-warning-invalid-record", row = *row, why = describe_flaw(why))

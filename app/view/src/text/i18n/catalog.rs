@@ -78,6 +78,7 @@ const AREAS: &[MessageArea] = &[
     area!("state"),
     area!("tables"),
     area!("targets"),
+    area!("versions"),
     area!("welcome"),
     area!("widgets"),
     area!("words"),

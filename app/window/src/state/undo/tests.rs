@@ -98,6 +98,7 @@ fn workspace(option: Option<&str>) -> Workspace {
         marks: BTreeMap::new(),
         waiting_recoveries: Vec::new(),
         names_over_time: BTreeMap::new(),
+        compatibility: muster_model::version::Compatibility::default(),
         answers_only_on_old_device: BTreeMap::new(),
         sign_offs: BTreeMap::new(),
         events: Vec::new(),

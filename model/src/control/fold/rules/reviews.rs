@@ -77,6 +77,8 @@ impl PendingOperation<'_> {
             id,
             assessment: *assessment,
             title: single_line(title),
+            version: self.control.version_at(self.context.past, self.id),
+            needs_newer_program: false,
             secrecy: *secrecy,
             state: ReviewState::Open,
             due: *due,

@@ -1,0 +1,28 @@
+//! The entries of a board that this version knows.
+
+use super::{
+    Board,
+    entry::{
+        BoardKey, StoredComment, from_json, read_action_entry, read_setting, read_status_report,
+    },
+};
+use crate::{compare::retrospect::Retrospect, document::known::is_fully_read, edit::Agreement};
+
+impl Board<'_> {
+    /// Returns whether this version reads `key` and all of its `text`.
+    pub(in crate::document) fn is_known_entry(key: &str, text: &str) -> bool {
+        match BoardKey::parse(key) {
+            Some(BoardKey::Agreed(..)) => is_fully_read(text, from_json::<Option<Agreement>>(text)),
+            Some(BoardKey::Comment(..) | BoardKey::ActionComment(..)) => {
+                is_fully_read(text, from_json::<StoredComment>(text))
+            }
+            Some(BoardKey::Setting(_, about)) => is_fully_read(text, read_setting(&about, text)),
+            Some(BoardKey::Action(_, field)) => read_action_entry(&field, text).is_some_and(|it| {
+                read_status_report(text).is_some() || is_fully_read(text, Some(it))
+            }),
+            Some(BoardKey::Requests(..)) => from_json::<String>(text).is_some(),
+            Some(BoardKey::Retrospect(_)) => is_fully_read(text, from_json::<Retrospect>(text)),
+            None => false,
+        }
+    }
+}

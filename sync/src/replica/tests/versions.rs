@@ -1,0 +1,427 @@
+//! Tests of the upgrade, and of data that a later version or a modified program writes.
+
+use std::collections::BTreeMap;
+
+use muster_model::{
+    control::op::ControlOp,
+    ids::{EditId, StreamId},
+    intent::{Caution, Intent as _, IntentContext, Reveal},
+    rights::Permission,
+    signing::{MissingInput, SignatureStatus, SignedPart},
+    version::Version,
+};
+use serde_json::{Value, json};
+
+use super::*;
+use crate::{
+    envelope::{EnvelopeKind, edit_list},
+    keys::{KEYS_STREAM, keys_stream_key},
+    replica::framework_packs::split_pack,
+};
+
+const NEXT_FORMAT: Version = Version { format: Version::CURRENT.format + 1, ..Version::CURRENT };
+const NEXT_SCORING: Version = Version { scoring: Version::CURRENT.scoring + 1, ..Version::CURRENT };
+
+/// Two owners in an open review. Ana has answered, and Ben has the other program.
+struct Team {
+    ana: Replica,
+    ben: Replica,
+    review: ReviewId,
+}
+
+impl Team {
+    fn new() -> Self {
+        let mut ana = new_workspace();
+        let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
+        let people = [member_id(&mut ana), member_id(&mut ben)];
+        ana.commit_edit(Edit::SetRole { member: people[1], role: Role::Owner }, NOW).unwrap();
+        let review = open_review(&mut ana, Secrecy::Open, &people);
+        answer_all(&mut ana, review, 3);
+        send_records(&mut ana, &mut ben);
+        Self { ana, ben, review }
+    }
+
+    fn write(&mut self, kind: EnvelopeKind, stream: StreamId, payload: &[u8]) {
+        let (review, me) = (self.review, member_id(&mut self.ben));
+        let written = self.ben.in_transaction(|it| {
+            let key = if kind == EnvelopeKind::Lane {
+                it.lane_key(review, me, NOW, &mut Vec::new())?
+            } else if kind == EnvelopeKind::Keys {
+                keys_stream_key(it.workspace).id()
+            } else {
+                it.current_key()?
+            };
+            it.write_envelope(kind, stream, key, payload)
+        });
+        written.unwrap();
+    }
+
+    fn write_edit(&mut self, kind: EnvelopeKind, edit: &[u8]) {
+        let stream = if kind == EnvelopeKind::Lane {
+            StreamId::lane(self.review, member_id(&mut self.ben))
+        } else {
+            StreamId::board(self.ben.control().reviews[&self.review].assessment)
+        };
+        self.write(
+            kind,
+            stream,
+            &edit_list::encode(stream, self.ben.identity.device_id(), &[edit]),
+        );
+    }
+
+    fn write_entry(&mut self, kind: EnvelopeKind, key: &str, text: &str) {
+        let edit = (Vec::<EditId>::new(), 1_u32, NOW, BTreeMap::from([(key, text)]));
+        self.write_edit(kind, &postcard::to_stdvec(&edit).unwrap());
+    }
+
+    /// Writes an operation from its number and fields.
+    fn write_operation(&mut self, op: impl serde::Serialize) {
+        let body = postcard::to_stdvec(&(self.ben.control().next_parents(), NOW, op)).unwrap();
+        self.write(EnvelopeKind::Control, StreamId::CONTROL, &body);
+    }
+
+    fn upgrade(&mut self, version: Version) {
+        self.write_operation(ControlOp::Upgrade { version, key: self.ben.current_key().unwrap() });
+    }
+
+    /// Opens a review with the first shipped pack after `change`.
+    fn open_with_pack(&mut self, change: impl FnOnce(&mut Value)) {
+        let shipped = framework::shipped_frameworks()[0].canonical_bytes();
+        let mut pack: Value = serde_json::from_slice(&shipped).unwrap();
+        change(&mut pack);
+        pack.sort_all_objects();
+        let bytes = serde_json::to_vec(&pack).unwrap();
+        let framework = framework::canonical::hash(&bytes);
+        for part in split_pack(framework, &bytes).unwrap() {
+            self.write(EnvelopeKind::Pack, StreamId::PACKS, &part);
+        }
+        let create =
+            ControlOp::CreateAssessment { framework, title: "Later".into(), scope: String::new() };
+        let assessment = AssessmentId::of_op(self.ben.commit_op(create, NOW).unwrap());
+        self.review = open_directly(&mut self.ben, assessment);
+    }
+
+    /// Returns Ana's snapshot with everything that Ben wrote.
+    fn receive(&mut self) -> Workspace {
+        let new = self.ben.drain_new_envelopes();
+        let (records, _) = self.ben.read_records(&new, usize::MAX).unwrap();
+        self.ana.accept_records(&records).unwrap();
+        self.ana.snapshot()
+    }
+
+    /// Returns the number of Ben's entries that Ana's device names.
+    fn count_unreadable(&mut self) -> usize {
+        let is_newer = self.ben.control().version() != Version::CURRENT;
+        let shown = self.receive();
+        let all = shown.unreadable_in(&shown.reviews[&self.review]);
+        assert!(all.iter().all(|it| it.by.as_deref() == Some("Ben") && it.is_newer == is_newer));
+        all.iter().map(|it| it.count).sum()
+    }
+
+    fn conclusion(&mut self) -> [Edit; 3] {
+        let review = self.review;
+        let fingerprint = self.receive().reviews[&review].fingerprint.clone();
+        [
+            Edit::SignOff { review, fingerprint, note: String::new() },
+            Edit::Reveal(review),
+            Edit::CloseReview(review),
+        ]
+    }
+
+    fn assert_needs_newer_program(&mut self) {
+        let shown = self.receive();
+        for it in [&shown, &Workspace::from_bytes(&shown.to_bytes().unwrap()).unwrap()] {
+            let review = &it.reviews[&self.review];
+            assert!(review.result.is_none() && review.fingerprint.is_empty());
+            for permission in [Permission::Reveal, Permission::SignOff, Permission::CloseReview] {
+                assert_eq!(it.may(permission(self.review)), Err(Refusal::NeedsNewerMuster));
+            }
+        }
+        for edit in self.conclusion() {
+            assert_eq!(refusal(self.ana.commit_edit(edit, NOW)), Refusal::NeedsNewerMuster);
+        }
+    }
+}
+
+/// Opens a review without the checks of an edit.
+fn open_directly(replica: &mut Replica, assessment: AssessmentId) -> ReviewId {
+    let (title, secrecy, assignments) = ("Other".to_owned(), Secrecy::Open, Vec::new());
+    let open =
+        ControlOp::OpenReview { assessment, title, secrecy, due: None, assignments, date: None };
+    ReviewId::of_op(replica.commit_op(open, NOW).unwrap())
+}
+
+/// Lets `write` add unreadable data twice: without an upgrade it is invalid, and after one it is newer. `write` calls its
+/// second argument after each item.
+fn assert_rule(write: impl Fn(&mut Team, &mut dyn FnMut(&mut Team, &str))) {
+    for is_newer in [false, true] {
+        let (mut team, mut count) = (Team::new(), 0);
+        if is_newer {
+            team.upgrade(NEXT_FORMAT);
+        }
+        write(&mut team, &mut |team, what| {
+            count += 1;
+            assert_eq!(team.count_unreadable(), count, "{what}");
+        });
+        team.ana.rebuild_state().unwrap();
+        assert_eq!(team.count_unreadable(), count);
+        if is_newer {
+            team.assert_needs_newer_program();
+            continue;
+        }
+        team.ben
+            .commit_edit(Edit::SetDue { review: team.review, due: Some(NOW.date()) }, NOW)
+            .unwrap();
+        let workspace = &team.receive();
+        assert!(only_review(workspace).due.is_some(), "later operations are read");
+        let context = IntentContext { workspace, now: NOW, today: NOW.date() };
+        let plan = Reveal { review: team.review }.plan(&context).unwrap();
+        assert!(matches!(plan.cautions()[0], Caution::Unreadable(_)));
+        let conclusion = team.conclusion();
+        team.ana.commit_edits(conclusion.into(), NOW).unwrap();
+    }
+}
+
+/// Returns `template` as it is, and once for each place where it has something unknown instead. `^` stands before the
+/// name of a variant, and `+` where a field can be added.
+fn variations(template: &str) -> (String, Vec<String>) {
+    let plain = |text: &str| text.replace(['^', '+'], "");
+    let unknown = template.match_indices(['^', '+']).map(|(at, mark)| {
+        let (before, after) = template.split_at(at);
+        plain(&[before, if mark == "^" { "new-" } else { r#""new":1,"# }, after].concat())
+    });
+    (plain(template), unknown.collect())
+}
+
+/// Checks entries, each of which is a line with a key, a space and a text.
+fn assert_rule_for_entries(kind: EnvelopeKind, templates: &str) {
+    assert_rule(|team, is_counted| {
+        let templates = templates
+            .replace("REVIEW", &json!(team.review).to_string())
+            .replace("ID", &json!(member_id(&mut team.ben)).to_string())
+            .replace("DAY", r#""2026-01-10""#);
+        for (known, unknown) in templates.trim().lines().map(|it| variations(it.trim())) {
+            let (key, text) = known.split_once(' ').unwrap();
+            team.write_entry(kind, key, text);
+            for line in unknown {
+                let (key, text) = line.split_once(' ').unwrap();
+                team.write_entry(kind, key, text);
+                is_counted(team, &line);
+            }
+        }
+    });
+}
+
+#[test]
+fn unknown_variants_and_fields_of_answers_are_named() {
+    assert_rule_for_entries(
+        EnvelopeKind::Lane,
+        r#"
+        staffing.roles null
+        staffing.roles {"replaces_sealed":["0101010101010101010101010101010101010101010101010101010101010101"]}
+        staffing.roles {+"value":{"^option":"level1"},"basis":"^documented"}
+        staffing.roles {"value":{"not-applicable":{+"reason":"none"}},"note":"","basis":{"^tested":DAY}}
+        staffing.roles {"value":"^dont-know","recording":{+"route":"^mail","by":ID,"date":DAY,"sent":null}}
+    "#,
+    );
+    assert_rule(|team, is_counted| {
+        let text = r#"{"value":"dont-know","evidence":["muster-evidence/2 {}"]}"#;
+        team.write_entry(EnvelopeKind::Lane, "staffing.roles", text);
+        is_counted(team, text);
+    });
+}
+
+#[test]
+fn unknown_keys_variants_and_fields_of_boards_are_named() {
+    assert_rule_for_entries(
+        EnvelopeKind::Board,
+        r#"
+        {"^agreed":[REVIEW,"a"]} {+"value":{"^option":"level1"},"decision":"^agreed","reason":"","dissent":[],"based_on":[]}
+        {"comment":[REVIEW,"a",{"start":1,"number":0}]} {+"sort_key":1,"text":"a"}
+        {"setting":[REVIEW,{"^target":"a"}]} {"^target":{+"node":"a","target_level":{"^option":"level1"}}}
+        {"setting":[REVIEW,{"judgement":"^marking"}]} {"judgement":{+"key":"^marking","value":{"^text":"a"}}}
+        {"setting":[REVIEW,{"judgement":{"check":"a"}}]} {"judgement":{"key":{"check":"a"},"value":{"check":{+"level":"level1","method":"^tested","seen":"a","date":DAY,"by":ID,"evidence":[]}}}}
+        {"setting":[REVIEW,{"judgement":{"finding":"a"}}]} {"judgement":{"key":{"finding":"a"},"value":{"tracked-finding":{+"position":0,"questions":[],"title":"a","observation":"","next_step":"","severity":"^low","consequence":"","response":"","status":"^open"}}}}
+        {"setting":[REVIEW,{"judgement":{"carried":"^list"}}]} {"judgement":{"key":{"carried":"list"},"value":{"carried":{+"since":"a","answers":{},"content":{"^list":{"last_number":0,"dismissed":{}}}}}}}
+        {"action":[ID,"^effort"]} {"^effort":"^low"}
+        {"action":[ID,"status"]} {"status":"^open"}
+        {"action":[ID,"status"]} {"^reported":{"^done":DAY}}
+        {"action":[ID,"owner"]} {"owner":{+"kind":"^named","value":"a"}}
+        {"action":[ID,"origin"]} {"origin":{"kind":"^gap","value":"a"}}
+        {"retrospect":REVIEW} {+"about":"","older":[],"previous":{"title":"a","day":DAY},"scores":{},"figures":{},"causes":{"parts":{},"of_tier":["^people"],"questions":{},"compared":0,"other_people":0},"actions":{"done":[],"dropped":[],"overdue":0,"open":0}}
+    "#,
+    );
+}
+
+#[test]
+fn unknown_operations_and_envelopes_are_named() {
+    assert_rule(|team, is_counted| {
+        let (review, member) = (team.review, member_id(&mut team.ben));
+        team.write_operation(1_000_u32);
+        is_counted(team, "an operation");
+        team.write_operation((ControlOp::SetDue { review, due: None }, "more"));
+        is_counted(team, "a field of an operation");
+        team.write_operation((15_u8, member, 99_u8, 0_u8));
+        is_counted(team, "a role");
+        team.write_operation((7_u8, review, "title", 99_u8, [0_u8; 3]));
+        is_counted(team, "a secrecy");
+        team.write_operation((24_u8, 99_u8, "name"));
+        is_counted(team, "a renamed item");
+        team.write(EnvelopeKind::Other(200), StreamId::CONTROL, b"new");
+        is_counted(team, "a kind of envelope");
+        team.write(EnvelopeKind::Keys, KEYS_STREAM, &[200]);
+        is_counted(team, "a version of keys");
+        team.write_edit(EnvelopeKind::Lane, b"new");
+        is_counted(team, "a layout of edits");
+    });
+}
+
+#[test]
+fn a_newer_envelope_is_named_as_the_cause_of_a_gap() {
+    let mut team = Team::new();
+    answer_all(&mut team.ben, team.review, 0);
+    team.ben.commit_edit(Edit::Submit(team.review), NOW).unwrap();
+    let mut records = all_records(&mut team.ben);
+    let answers = records.iter_mut().nth_back(1).unwrap();
+    answers[12] = 2;
+    let check = blake3::hash(&answers[12..]);
+    answers[4..12].copy_from_slice(&check.as_bytes()[..8]);
+    for _ in 0..2 {
+        team.ana.accept_records(&records).unwrap();
+    }
+    team.ana.commit_edit(Edit::Reveal(team.review), NOW).unwrap();
+    team.ana.rebuild_state().unwrap();
+    let shown = team.ana.snapshot();
+    let unreadable = shown.unreadable_in(only_review(&shown));
+    assert!(matches!(unreadable[..], [it] if it.count == 1 && it.is_newer));
+    assert_eq!(shown.may(Permission::SignOff(team.review)), Err(Refusal::SealedToSign));
+    assert_eq!(team.receive().warnings, [], "a forged claim ends with the gap");
+}
+
+#[test]
+fn a_pack_with_unknown_rules_needs_a_newer_program_and_blocks_no_other_review() {
+    let changes: [fn(&mut Value); 7] = [
+        |it| it["muster_pack"] = json!(2),
+        |it| it["respondents"]["new"] = json!(1),
+        |it| it["measures"][0]["new"] = json!(1),
+        |it| it["measures"][0]["op"] = json!("new"),
+        |it| it["ladders"][0]["mode"] = json!("new"),
+        |it| it["ladders"][0]["rungs"][0]["require"] = json!([{"new": 1}]),
+        |it| it["nodes"][0]["status"] = json!("new"),
+    ];
+    let mut team = Team::new();
+    let first = team.conclusion();
+    for change in changes {
+        team.open_with_pack(change);
+        team.assert_needs_newer_program();
+    }
+    team.ana.commit_edits(first.into(), NOW).unwrap();
+}
+
+#[test]
+fn a_pack_with_unknown_descriptions_gives_the_same_result() {
+    let mut team = Team::new();
+    let first = team.review;
+    team.open_with_pack(|pack| {
+        let node = pack["nodes"][0]["id"].clone();
+        let text = json!({"en": "a", "de": "a"});
+        pack["mappings"] = json!([{"node": node, "framework": "a", "other": "a", "relation": "equal", "new": 1}]);
+        pack["benchmarks"] = json!([{"node": node, "text": text, "figure": "1", "source": "a", "date": "2026", "new": 1}]);
+        pack["cadence"] = json!([{"nodes": [node], "every_days": 9, "new": 1}]);
+        pack["headline"] = json!({"text": text, "new": 1});
+        for place in ["", "/nodes/0", "/barriers/0", "/ladders/0/rungs/0"] {
+            pack.pointer_mut(place).unwrap()["new"] = json!(1);
+        }
+        for scale in pack["scales"].as_object_mut().unwrap().values_mut() {
+            scale["options"][0]["new"] = json!(1);
+        }
+        for baseline in pack["baselines"].as_object_mut().unwrap().values_mut() {
+            baseline["new"] = json!(1);
+        }
+        let bytes = pack.to_string().into_bytes();
+        framework::Framework::parse(&bytes, "pack.json").expect_err("a file has no such keys");
+    });
+    team.receive();
+    answer_all(&mut team.ana, team.review, 3);
+    let shown = Workspace::from_bytes(&team.receive().to_bytes().unwrap()).unwrap();
+    let [before, after] = [first, team.review].map(|it| shown.reviews[&it].result.clone().unwrap());
+    assert_eq!((&before.tier, &before.measures), (&after.tier, &after.measures));
+    assert_eq!(shown.warnings, []);
+}
+
+#[test]
+fn a_signature_over_other_figures_is_invalid_unless_the_scoring_is_newer() {
+    let mut team = Team::new();
+    let (review, shown) = (team.review, team.ben.snapshot());
+    let mut state = team.ben.state.views.state_to_sign(only_review(&shown)).unwrap();
+    state.result[0] ^= 1;
+    let sign = |team: &mut Team, review| {
+        let (state, note, proof) = (state.clone(), String::new(), vec![0; 64]);
+        team.write_operation(ControlOp::Sign { review, state, note, proof });
+        team.receive().sign_offs[&review].signatures[0].status
+    };
+    assert_eq!(sign(&mut team, review), SignatureStatus::Broken(SignedPart::Result));
+    team.upgrade(NEXT_SCORING);
+    let next = open_directly(&mut team.ben, only_review(&shown).assessment);
+    assert_eq!(sign(&mut team, next), SignatureStatus::Unchecked(MissingInput::NewerMuster));
+    let versions = [review, next].map(|it| team.ana.control().reviews[&it].version);
+    assert_eq!(versions, [Version::CURRENT, NEXT_SCORING]);
+}
+
+#[test]
+fn a_review_that_was_closed_before_a_newer_version_keeps_its_result() {
+    let mut team = Team::new();
+    let conclusion = team.conclusion();
+    team.ana.commit_edits(conclusion.into(), NOW).unwrap();
+    send_records(&mut team.ana, &mut team.ben);
+    let before = team.receive();
+    team.upgrade(NEXT_SCORING);
+    let after = team.receive();
+    assert_eq!(after.may(Permission::OpenReview), Err(Refusal::NeedsNewerMuster));
+    assert!(after.reviews == before.reviews && after.sign_offs == before.sign_offs);
+}
+
+#[test]
+fn only_an_owner_raises_the_version() {
+    let mut team = Team::new();
+    let member = member_id(&mut team.ben);
+    team.ana.commit_edit(Edit::SetRole { member, role: Role::Facilitator }, NOW).unwrap();
+    send_records(&mut team.ana, &mut team.ben);
+    team.upgrade(NEXT_FORMAT);
+    assert_eq!(team.receive().may(Permission::SignOff(team.review)), Ok(()));
+}
+
+/// Returns a workspace that was founded as by 0.1.0, without an upgrade.
+fn legacy_workspace() -> Replica {
+    let mut founded = new_workspace();
+    let store = Box::new(SqliteStore::in_memory().unwrap());
+    let mut ana = Replica::open(founded.workspace, founded.identity.clone(), store).unwrap();
+    ana.accept_records(&all_records(&mut founded)[..2]).unwrap();
+    let key = founded.current_key().unwrap();
+    ana.in_transaction(|it| it.write_op_under(key, ControlOp::ChangeKey { key }, NOW)).unwrap();
+    ana
+}
+
+#[test]
+fn the_only_device_upgrades_with_its_first_change_and_old_notes_end_automatic_admission() {
+    for has_review in [false, true] {
+        let mut ana = legacy_workspace();
+        if has_review {
+            let framework = framework::shipped_frameworks()[0].hash();
+            let create = ControlOp::CreateAssessment {
+                framework,
+                title: "Old".into(),
+                scope: String::new(),
+            };
+            let assessment = AssessmentId::of_op(ana.commit_op(create, NOW).unwrap());
+            open_directly(&mut ana, assessment);
+        }
+        assert_eq!(ana.snapshot().may(Permission::Invite(Role::Respondent)), Ok(()));
+        assert_eq!(ana.control().version(), Version::FIRST);
+        let ticket = invite(&mut ana, JoinAs::NewMember, 2);
+        assert_eq!(ana.control().version(), Version::CURRENT);
+        let request = join_request(&ticket, &Identity::from_seed([2; 32]), "Ben");
+        let answer = ana.answer_join_request(&request, NOW).unwrap();
+        assert_eq!(matches!(answer, JoinAnswer::Waiting { .. }), has_review);
+    }
+}
