@@ -39,6 +39,7 @@ mod removal;
 mod several_devices;
 mod stored_documents;
 mod unsent;
+mod versions;
 mod words;
 
 const NOW: Timestamp = Timestamp(1_795_000_000_000);

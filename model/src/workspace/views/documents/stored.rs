@@ -1,6 +1,7 @@
 //! Documents that are on disk in Automerge's format, and in memory only while they are needed.
 //!
-//! Only a *complete* document is stored: every change that arrived for it was applied, and none had expired.
+//! Only a *complete* document is stored: every change that arrived for it was applied, and none had expired or has
+//! unknown entries.
 //!
 //! **Invariant:** a stored document equals the one that its changes build. If it can't be loaded, they build it again.
 
