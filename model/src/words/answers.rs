@@ -86,6 +86,13 @@ impl AnswerWords {
             if is_stored {
                 continue;
             }
+            // Adding to the notes of an interview must not give them new readers.
+            let repeated = current.iter().find(|it| {
+                is_confidential(it)
+                    && !it.content.text.is_empty()
+                    && text.contains(&it.content.text)
+            });
+            let stream = repeated.map_or(stream, |it| it.content.stream);
             texts.push(TextContent {
                 number: current.first().map_or(0, |it| it.content.number.saturating_add(1)),
                 replaces: current.iter().map(|it| it.id).collect(),

@@ -217,3 +217,51 @@ fn scoring_version_1_gives_the_same_figures_for_every_shipped_framework() {
     }
     expect![""].assert_eq(&out);
 }
+
+#[test]
+fn levels_score_like_the_answers_with_their_words() {
+    let mut differs_without_placeholders = false;
+    for framework in framework::shipped_frameworks() {
+        for (round, text) in ["", " ", "why", "because"].into_iter().cycle().take(8).enumerate() {
+            let [mut whole, mut levels, mut emptied] =
+                [(); 3].map(|()| ScoringInputs::new("2026-11-21".parse().unwrap()));
+            for (position, node) in framework.questions().into_iter().enumerate() {
+                let options = framework.scale_of(node).into_iter().flat_map(|it| &it.options);
+                let mut values: Vec<_> =
+                    options.map(|it| AnswerValue::Option(it.id.clone())).collect();
+                values.extend([
+                    AnswerValue::Text(text.to_owned()),
+                    AnswerValue::NotApplicable { reason: text.to_owned() },
+                ]);
+                let kind = node.evidence.as_ref().map_or("", |it| it.kind.as_str());
+                let evidence =
+                    vec![Evidence::of_text(text, kind, (round >= 4).then_some(whole.as_of))];
+                let answer = Answer {
+                    note: text.to_owned(),
+                    evidence,
+                    ..Answer::new(values[(position + round) % values.len()].clone())
+                };
+                let level = answer.to_level(&framework, &node.id);
+                assert!(text.trim().is_empty() || !format!("{level:?}").contains(text));
+                let mut empty = level.clone();
+                empty.clear_placeholders();
+                for (inputs, answer) in
+                    [(&mut whole, answer), (&mut levels, level), (&mut emptied, empty)]
+                {
+                    inputs
+                        .answers_mut(node.id.clone())
+                        .insert(MemberId::from_bytes([7; 16]), answer.into());
+                }
+            }
+            let expected = score_review(&framework, &whole);
+            assert!(
+                score_review(&framework, &levels) == expected,
+                "{}, round {round}",
+                framework.pack().id
+            );
+            differs_without_placeholders =
+                differs_without_placeholders || score_review(&framework, &emptied) != expected;
+        }
+    }
+    assert!(differs_without_placeholders);
+}

@@ -180,6 +180,23 @@ fn the_bytes_of_signatures_stay_the_same() {
     .assert_eq(&encode_all(bodies_of(sign_off_ops())));
 }
 
+#[test]
+fn the_bytes_of_operations_on_words_stay_the_same() {
+    let (review, member) = (ReviewId::from_bytes([0x4e; 16]), MemberId::from_bytes([0x3e; 16]));
+    let envelopes = vec![EnvelopeId::from_bytes([0x4d; 32])];
+    let ops = vec![
+        ControlOp::ShareWords { review, reader: member },
+        ControlOp::WithdrawWords { review, member, envelopes },
+        ControlOp::Erase { member },
+    ];
+    expect![[r"
+        0120[0e*32]012410[4e*16]10[3e*16]
+        0120[0e*32]012510[4e*16]10[3e*16]0120[4d*32]
+        0120[0e*32]012610[3e*16]
+    "]]
+    .assert_eq(&encode_all(bodies_of(ops)));
+}
+
 fn correction_ops() -> Vec<ControlOp> {
     let (review, member) = (ReviewId::from_bytes([0x4e; 16]), MemberId::from_bytes([0x3e; 16]));
     vec![
