@@ -9,7 +9,13 @@ const IDLE_INTERVAL = 3000;
 /** Milliseconds after which a request counts as lost. */
 const REQUEST_TIMEOUT = 10_000;
 /** Most changes in one message, so that it stays below the room's size limit. */
-const MAX_CHANGES = 16;
+const MAX_CHANGES = 12;
+/** Most UTF-16 units of an open answer, and of a note or reason. In JSON, each takes up to three bytes. */
+const MAX_TEXT = 4000;
+const MAX_NOTE = 2000;
+/** Bytes of a message without changes, and of each change. The longest name, ids and texts fit. */
+const MESSAGE_SIZE = 2048;
+const CHANGE_SIZE = 1024 + 3 * (MAX_TEXT + MAX_NOTE);
 
 const allQuestions = data.sections.flatMap((section) => section.questions);
 
@@ -112,6 +118,13 @@ function hasMessage() {
   return sendable().length > 0 || (phone.isDone && !phone.recorded.isSubmitted && phone.recorded.answered.length > 0);
 }
 
+/** Returns a message as JSON with trailing spaces, so that its size tells a listener only the number of changes. */
+function padded(message) {
+  const json = JSON.stringify(message);
+  const size = MESSAGE_SIZE + CHANGE_SIZE * Object.keys(message.changes).length;
+  return json.padEnd(json.length + size - new TextEncoder().encode(json).length);
+}
+
 /** Sends the name and the oldest changes. Returns whether the room confirmed them. */
 async function sendMessage() {
   update(() => (phone.number += 1));
@@ -120,7 +133,7 @@ async function sendMessage() {
   const changes = Object.fromEntries(batch.map((it) => [it.id, finalAnswer(it.id)]));
   const isDone = phone.isDone && batch.length === sendable().length;
   const message = { review: data.review, mark, number, guest, name, isSamePerson, changes, isDone, code: currentCode() };
-  const reply = await request(seal.encrypt(JSON.stringify(message), data.recipients.map(seal.fromBase64)));
+  const reply = await request(seal.encrypt(padded(message), data.recipients.map(seal.fromBase64)));
   load();
   if (reply === null || name !== phone.name) return false;
   mustSend = false;
@@ -318,7 +331,7 @@ function levelOption(question, level) {
 function openField(question) {
   const kind = question.open === "text" ? "text" : "number";
   const value = phone.answers[question.id]?.value[kind] ?? "";
-  const input = make(kind === "text" ? "textarea" : "input", { value, maxLength: kind === "text" ? 4000 : 32, "aria-labelledby": "question" });
+  const input = make(kind === "text" ? "textarea" : "input", { value, maxLength: kind === "text" ? MAX_TEXT : 32, "aria-labelledby": "question" });
   if (kind === "number") Object.assign(input, { type: "text", inputMode: "decimal" });
   input.oninput = () => {
     const typed = kind === "text" ? input.value.trim() : input.value.trim().replace(",", ".");
@@ -332,7 +345,7 @@ function openField(question) {
 function noteField(question) {
   const { value, note } = phone.answers[question.id];
   const isReason = kindOf(value) === "not-applicable";
-  const input = make("textarea", { value: isReason ? value["not-applicable"].reason : note, rows: 3, maxLength: 2000 });
+  const input = make("textarea", { value: isReason ? value["not-applicable"].reason : note, rows: 3, maxLength: MAX_NOTE });
   input.oninput = () => change(question, isReason ? { value: { "not-applicable": { reason: input.value } } } : { note: input.value }, 700);
   return make("label", { className: "field" }, make("span", {}, say(isReason ? "reason" : "note")), input);
 }

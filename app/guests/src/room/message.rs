@@ -1,6 +1,7 @@
 //! Messages between the page on a phone and the room.
 //!
-//! A phone's messages are encrypted. The replies travel as plain HTTP, so they contain no answers.
+//! A phone's messages are padded and encrypted: their size depends only on the number of changes.
+//! The replies travel as plain HTTP, so they contain no answers.
 
 use std::{collections::BTreeMap, net::IpAddr};
 
