@@ -17,6 +17,7 @@ mod change_actions;
 mod change_device;
 mod change_member;
 mod change_settings;
+mod change_words;
 mod check;
 mod end_review;
 mod finish_review;
@@ -47,6 +48,7 @@ pub use self::{
     change_device::{ApproveDevice, RevokeDevice},
     change_member::{RemoveMember, SetRole, SetTeam},
     change_settings::ChangeSettings,
+    change_words::{EraseMember, ShareNotes, WithdrawWords, WriteNote},
     check::{RecordCheck, WithdrawCheck},
     end_review::{AcceptLate, CloseReview, Reveal},
     finish_review::FinishReview,

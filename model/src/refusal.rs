@@ -104,6 +104,8 @@ pub enum Refusal {
     NotWaiting,
     FileUnnamed,
     NoAnswerToProve,
+    /// Notes can't be shared with a guest, who has no device to read them on.
+    GuestAsReader,
     HereAlready,
     SealedToSign,
     NoUsableKey,

@@ -65,6 +65,10 @@ pub enum Permission {
     Submit(ReviewId, Option<MemberId>),
     /// Withdrawing all of the user's own answers, or all of this guest.
     ClearAnswers(ReviewId, Option<MemberId>),
+    /// Erasing the words of an answer of the user, or of this guest, also in a closed review.
+    WithdrawWords(ReviewId, Option<MemberId>),
+    /// Letting this member read the notes of a review.
+    ShareNotes(ReviewId, MemberId),
     /// Recording or withdrawing agreed answers.
     Agree(ReviewId),
     /// Commenting on a question.
@@ -104,6 +108,8 @@ pub enum Permission {
     RemoveMember(MemberId),
     /// Removing another member, unless that has happened, and taking their answers out.
     ExcludeAnswers(MemberId),
+    /// Erasing another member, who may have been removed.
+    Erase(MemberId),
     /// Entering the recovery code, to become an owner or to open changes that are sealed for it.
     UseRecoveryCode,
     /// Replacing the recovery code by a new one.
@@ -179,6 +185,20 @@ impl Workspace {
             }
             Permission::Submit(review, guest) => self.may_submit(review, guest),
             Permission::ClearAnswers(review, guest) => self.may_change_counted(review, guest),
+            Permission::WithdrawWords(review, guest) => {
+                if let Some(guest) = guest {
+                    at_least(Role::Facilitator).and(self.guest(guest))?;
+                }
+                self.review(review).map(drop)
+            }
+            Permission::ShareNotes(review, reader) => {
+                at_least(Role::Facilitator).and(self.review(review))?;
+                if self.present_member(reader)?.guest {
+                    Err(Refusal::GuestAsReader)
+                } else {
+                    Ok(())
+                }
+            }
             Permission::Agree(review) => {
                 at_least(Role::Facilitator)?;
                 self.takes_agreements(review)
@@ -208,6 +228,12 @@ impl Workspace {
             }
             Permission::RemoveMember(member) => self.may_remove_member(member),
             Permission::ExcludeAnswers(member) => self.may_exclude_answers(member),
+            Permission::Erase(member) if self.me == Some(member) => {
+                Err(Refusal::RoleTooLow(permission))
+            }
+            Permission::Erase(member) => {
+                at_least(Role::Owner).and(self.known_member(member).map(drop))
+            }
             Permission::UseRecoveryCode => self.may_use_recovery_code(),
 
             // Targets, actions and exercises.

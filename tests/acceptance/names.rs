@@ -27,7 +27,7 @@ fn names_and_teams_cannot_be_swapped_under_a_signature() {
     let (_folder, ana) = start_review(FRAMEWORK);
     for (name, level, note) in [("Ben", "1", NOTE), ("Cem", "5", "all is well")] {
         ana.ok(&["members", "add", name]);
-        ana.ok(&["answer", "S2", level, "--for", name, "--note", note]);
+        ana.ok(&["answer", "S2", level, "--for", name, "--via", "mail", "--note", note]);
     }
     ana.ok(&["members", "team", "Ben", "IT"]);
     ana.ok(&["sign", "--yes"]);

@@ -7,6 +7,7 @@ mod edit_texts;
 #[cfg(test)]
 mod files;
 #[cfg(test)]
+mod notes;
 mod slides;
 
 use std::{

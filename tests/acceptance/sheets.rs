@@ -65,7 +65,8 @@ fn an_older_sheet_replaces_newer_answers_only_if_confirmed() {
     let (temp_dir, ana) = start_review(FRAMEWORK);
     ana.ok(&["members", "add", "Emil", "--dimensions", "none"]);
     for respondent in [&[][..], &["--for", "Emil"]] {
-        let answer = |args: &[&str]| ana.ok(&[&["answer"], args, respondent].concat());
+        let route: &[&str] = if respondent.is_empty() { &[] } else { &["--via", "mail"] };
+        let answer = |args: &[&str]| ana.ok(&[&["answer"], args, respondent, route].concat());
         let levels = || ["S1", "S2", "S3", "S4"].map(|it| answer(&[it]));
         for question in ["S1", "S2", "S4"] {
             answer(&[question, "2"]);

@@ -80,7 +80,7 @@ fn answers_of_a_guest_are_recorded_by_keyboard_and_marked_as_theirs() {
     go_to(&mut window, Screen::Collect);
     press(&mut window, "Interview: Jonas Weber");
     assert!(shows(&window, "Interview with Jonas Weber"));
-    press_key(&mut window, Key::Num2);
+    super::press_shortcut(&mut window, egui::Modifiers::COMMAND, Key::Num2);
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 1, "{requested:#?}");
     assert!(

@@ -107,7 +107,8 @@ fn after_a_guest_is_chosen_by_key_each_answer_belongs_to_its_question() {
     let (mut window, fake_node) = open(guests::with_guest(Secrecy::Blind).node_state());
     open_question_on(&mut window, Screen::Collect, None);
     tab_to(&mut window, "Interview: Jonas Weber");
-    send_in_one_frame(&mut window, keys("\n3\n2"));
+    let with_ctrl = [Key::Num3, Key::Enter, Key::Num2].map(|it| chord(Modifiers::COMMAND, it));
+    send_in_one_frame(&mut window, [keys("\n"), with_ctrl.concat()].concat());
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 2, "{requested:#?}");
     let expected = [("leadership.ownership", "level3"), ("leadership.plan", "level2")];
@@ -122,7 +123,9 @@ fn undo_says_whose_answer_it_takes_back() {
     let (mut window, fake_node) = open(guests::with_guest(Secrecy::Blind).node_state());
     open_question_on(&mut window, Screen::Collect, None);
     press(&mut window, "Interview: Jonas Weber");
-    send_in_one_frame(&mut window, keys("3"));
+    send_in_one_frame(&mut window, chord(Modifiers::COMMAND, Key::Num3));
+    // In the note, Ctrl+Z would undo typing.
+    press_key(&mut window, Key::Escape);
     let saved = guests::with_guest(Secrecy::Blind).answer(JONAS, "leadership.ownership", level(3));
     fake_node.set_node_state(saved.node_state());
     report_all_saved(&fake_node);

@@ -29,6 +29,7 @@ mod gallery;
 mod guests;
 mod home;
 mod interrupted;
+mod interview;
 mod invite;
 mod join;
 mod join_file;

@@ -256,9 +256,25 @@ fn the_question_mark_opens_help_even_if_shift_is_released_first() {
 }
 
 #[test]
-fn a_comment_without_a_level_survives_a_crash() {
+fn a_comment_without_a_level_is_saved_and_stays_in_its_field_if_that_fails() {
     let (mut window, fake_node) = open_question("leadership.budget");
-    send_in_one_frame(&mut window, keys("c"));
+    send_in_one_frame(&mut window, keys("cask finance"));
+    let requested = fake_node.requested();
+    assert!(
+        matches!(&requested[..], [it] if it.contains("Words(Note") && it.contains("ask finance")),
+        "{requested:?}"
+    );
+    // The node's state still lacks the note.
+    report_all_saved(&fake_node);
+    window.run_steps(20);
+    assert_eq!(field_value(&window, "Comment"), "ask finance");
+    assert_eq!(fake_node.requested(), requested);
+}
+
+#[test]
+fn evidence_without_a_level_survives_a_crash() {
+    let (mut window, fake_node) = open_question("leadership.budget");
+    send_in_one_frame(&mut window, keys("v"));
     send_in_one_frame(&mut window, keys("ask finance"));
     assert!(fake_node.requested().is_empty());
     // As in a crash, the window isn't closed first.
@@ -266,7 +282,7 @@ fn a_comment_without_a_level_survives_a_crash() {
     let mut window = open_with_bridge(Box::new(fake_node.clone()));
     open_question_on(&mut window, Screen::Answer, None);
     assert_eq!(window.state().state().question, Some(node_id("leadership.budget")));
-    assert_eq!(field_value(&window, "Comment"), "ask finance");
+    assert_eq!(field_value(&window, "Evidence"), "ask finance");
     send_in_one_frame(&mut window, keys("2"));
     let requested = fake_node.requested();
     assert!(
@@ -394,7 +410,9 @@ fn the_first_field_of_a_form_has_the_focus_and_enter_submits() {
 fn comments_typed_on_two_devices_are_concatenated() {
     let (mut window, fake_node) = open_question("leadership.ownership");
     send_in_one_frame(&mut window, keys("c"));
-    send_in_one_frame(&mut window, keys("mine"));
+    // The other comment arrives before the pause in which this one is saved.
+    window.input_mut().events.extend(keys("mine"));
+    window.step();
     let mut theirs = level(2);
     theirs.note = "from my laptop".to_owned();
     let node_state = blind_review().answer(MARA, "leadership.ownership", theirs).node_state();

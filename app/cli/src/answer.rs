@@ -2,6 +2,7 @@
 
 mod confirm;
 pub(super) mod import;
+pub(super) mod note;
 pub(super) mod open_replies;
 mod replies;
 pub(super) mod reply_rows;
@@ -56,7 +57,7 @@ const MAX_LEVEL_TEXT_WIDTH: usize = 80;
 /// With the question alone it shows your answer. A new answer keeps the earlier note unless you give another one, and
 /// adds its evidence to the earlier evidence. The basis belongs to the level: with another level, give it again.
 #[derive(Debug, clap::Args)]
-#[command(group(ArgGroup::new("said").args(["level", "na", "dont_know", "text", "number", "keep", "clear", "confirm"])))]
+#[command(group(ArgGroup::new("said").args(["level", "na", "dont_know", "text", "number", "keep", "clear", "confirm", "erase_note"])))]
 pub(super) struct AnswerCommand {
     /// Question, by id or reference, or by a unique suffix of either
     question: String,
@@ -83,9 +84,15 @@ pub(super) struct AnswerCommand {
     /// Repeat the answer of the previous review
     #[arg(long)]
     confirm: bool,
-    /// Note that explains the answer
+    /// Note that explains the answer; it needs no level. Only facilitators read the notes of an interview
     #[arg(long)]
     note: Option<String>,
+    /// Erase every version of the note, text and evidence on all devices, even in a finished review. The level stays
+    #[arg(long, conflicts_with_all = ["note", "basis", "date", "evidence"])]
+    erase_note: bool,
+    /// Erase without asking
+    #[arg(long, requires = "erase_note")]
+    yes: bool,
     /// Basis of the answer
     #[arg(long, value_enum)]
     basis: Option<BasisArgument>,
@@ -115,6 +122,9 @@ impl AnswerCommand {
             context.require_answering()?;
         }
         let question = find::question(&context.framework, &self.question)?;
+        if self.erase_note {
+            return note::erase_words(session, &context, question, self.yes.into(), out).await;
+        }
         note_promise(&context, out)?;
         let state = current_answer(&context, question);
         let previous = previous_answer(&context, question);
@@ -131,6 +141,13 @@ impl AnswerCommand {
             Some(self.confirm_previous(question, previous)?)
         } else {
             let patch = self.patch(self.value(&context.framework, question)?, old_answer)?;
+            let is_only_note = old_answer.is_none()
+                && patch.value.is_none()
+                && patch.basis.is_none()
+                && self.evidence.is_empty();
+            if is_only_note && let Some(text) = &self.note {
+                return note::write_note(session, &context, question, text, out).await;
+            }
             let no_answer =
                 || Failure::usage("There is no answer yet to add this to", "Give a level too");
             Some(patch.applied_to(old_answer).ok_or_else(no_answer)?)
@@ -140,12 +157,25 @@ impl AnswerCommand {
             session.commit(context.workspace(), &record, UserConsent::Missing).await?.envelopes;
         // The node replaces the record of how a guest's earlier answer was given.
         let answer = answer.map(|it| Answer { recording: None, ..it });
+        self.print_saved(&context, question, answer.as_ref(), out)?;
+        out.json(json::AnswerSaved { question: &question.id, answer, saved: &saved })
+    }
+
+    /// Prints the saved `answer`. `context` is the state before it.
+    fn print_saved(
+        &self,
+        context: &ReviewContext,
+        question: &Node,
+        answer: Option<&Answer>,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let old_answer = current_answer(context, question).and_then(|it| it.now.answer.as_deref());
         let (name, saved_here) = (labels::short_name(question), context.saved_notice());
         let name = match &context.guest {
             Some(guest) => format!("{}, {name}", guest.name),
             None => name,
         };
-        match &answer {
+        match answer {
             Some(answer) => {
                 let text = labels::describe_full_answer(&context.framework, Some(question), answer);
                 out.line(format!("{name}: {}. {saved_here}", text.trim_end_matches('.')))?;
@@ -155,7 +185,7 @@ impl AnswerCommand {
                 if let Some(note) = old_answer.and_then(|it| self.dropped_basis(it, answer)) {
                     out.note(note)?;
                 }
-                if let Some(note) = missing_record(&context, question, answer) {
+                if let Some(note) = missing_record(context, question, answer) {
                     out.note(note)?;
                 }
                 if let Some(note) = context.unassigned_note(&[&question.id]) {
@@ -164,7 +194,7 @@ impl AnswerCommand {
             }
             None => out.line(format!("{name}: taken back. {saved_here}"))?,
         }
-        out.json(json::AnswerSaved { question: &question.id, answer, saved: &saved })
+        Ok(())
     }
 
     /// Returns the answer of the previous review, with the given note, basis and evidence.
@@ -286,7 +316,9 @@ pub(super) fn note_promise(context: &ReviewContext, out: &mut CliOutput) -> Resu
         return Ok(());
     }
     let promise = with_locale(SystemLocale::current().forced.unwrap_or_default(), || {
-        promise::for_user(context.workspace(), &context.review, context.guest_id())
+        let route = context.record(Vec::new()).source.map(|it| it.route);
+        let interviewed = context.guest_id().filter(|_| route == Some(AnswerRoute::Interview));
+        promise::for_user(context.workspace(), &context.review, interviewed)
     });
     promise.map_or(Ok(()), |it| out.note(it))
 }
@@ -449,6 +481,8 @@ fn show_answer(
     if versions.iter().all(|it| it.answer.is_none()) && versions.len() < 2 {
         out.line(describe_missing_answer(context))?;
     }
+    let note = note::find_note(context, question);
+    note.map_or(Ok(()), |it| out.line(format!("Note: {it}")))?;
     let mut values = Vec::new();
     for (number, version) in (1..).zip(&versions) {
         let text = match &version.answer {
@@ -496,7 +530,7 @@ fn show_answer(
         )?;
     }
     let last_time = previous.map(|it| json::LastAnswer { answer: &it.answer, question: it.change });
-    out.json(json::AnswerShown { question: &question.id, values, conflict, last_time })?;
+    out.json(json::AnswerShown { question: &question.id, values, note, conflict, last_time })?;
     if conflict {
         return Err(conflict_failure(context, question));
     }

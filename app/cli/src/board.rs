@@ -10,7 +10,10 @@ use muster_model::{
     rights::Permission,
 };
 use muster_system::local_time;
-use muster_view::{review::brief, text::labels};
+use muster_view::{
+    review::brief,
+    text::{labels, promise},
+};
 
 use super::{
     UserConsent,
@@ -218,7 +221,10 @@ fn show_comments(
         comments.push(json::Comment { by: *by, name, at: *at, text });
     }
     if comments.is_empty() {
-        out.line("There are no comments yet.")?;
+        out.line(
+            promise::describe_unread_notes(context.workspace(), &context.review)
+                .unwrap_or("There are no comments yet."),
+        )?;
     }
     out.json(json::CommentList { question: &question.id, comments })
 }

@@ -119,6 +119,11 @@ const EXAMPLES: &CommandExamples = &[
         &[("Rename this device", "muster members rename-device \"Laptop in the office\"")],
     ),
     ("members role", &[("Let Ben run reviews", "muster members role Ben facilitator")]),
+    ("members erase", &[("See what is erased, and what remains", "muster members erase Ben")]),
+    (
+        "review share-notes",
+        &[("Let a newcomer read the notes", "muster review share-notes Ben --yes")],
+    ),
     (
         "members remove",
         &[

@@ -68,7 +68,7 @@ enum FindingsChange {
         #[arg(long, conflicts_with = "text")]
         hide: bool,
     },
-    /// Pick an answer in words for the report to quote, without a name
+    /// Pick an answer in words or an interview note for the report to quote, without a name
     Quote {
         /// Number of the answer [default: list them]
         number: Option<usize>,

@@ -57,6 +57,8 @@ outputs! {
     AgreementSaved<'_>: "agree";
     AnswerSaved<'_>: "answer";
     AnswerShown<'_>: "answer";
+    NoteSaved<'_>: "answer";
+    NotesShared: "review share-notes";
     AnswersCleared: "answers clear";
     AnswersConfirmed<'_>: "answers confirm";
     AnswersExported: "answers export";
@@ -130,6 +132,7 @@ outputs! {
     RequestAccepted<'_>: "members accept";
     Outcome<GuestAdded>: "members add";
     DeviceApproved<'_>: "members approve";
+    MemberErased: "members erase";
     MemberList<'_>: "members list";
     OwnershipRecovered: "members recover";
     RequestRefused<'_>: "members refuse";

@@ -113,6 +113,17 @@ pub(super) enum MembersCommand {
         #[arg(long)]
         yes: bool,
     },
+    /// Erase a person's words, files and address on every device, and show them as “Former participant”
+    ///
+    /// Only an owner can do this. It removes the member too, and can't be undone. Signatures stay valid. Without --yes it
+    /// only says what is erased and what remains.
+    Erase {
+        /// Member: the full name, or the id
+        who: String,
+        /// Erase without asking
+        #[arg(long)]
+        yes: bool,
+    },
     /// Revoke a device that is lost, stolen or no longer used
     RevokeDevice {
         /// Its full name or id, or its owner if they have only one
@@ -164,7 +175,10 @@ impl MembersCommand {
     /// Returns whether the command connects to another device.
     pub(super) fn needs_network(&self) -> bool {
         match self {
-            Self::Reinvite { .. } | Self::Remove { .. } | Self::RevokeDevice { .. } => true,
+            Self::Reinvite { .. }
+            | Self::Remove { .. }
+            | Self::Erase { .. }
+            | Self::RevokeDevice { .. } => true,
             Self::List
             | Self::Approve { .. }
             | Self::Recover { .. }
@@ -223,6 +237,7 @@ impl MembersCommand {
                 };
                 access::remove_member(session, &who, intent, yes.into(), out).await
             }
+            Self::Erase { who, yes } => access::erase_member(session, &who, yes.into(), out).await,
             Self::RevokeDevice { device, yes } => {
                 access::revoke_device(session, &device, yes.into(), out).await
             }

@@ -11,7 +11,7 @@ use muster_model::{
     intent::DestroyAssessment,
     workspace::Workspace,
 };
-use muster_sync::node::{NodeHandle, state::SyncedWorkspace, unfinished::StepKind};
+use muster_sync::node::{NodeHandle, state::SyncedWorkspace};
 use muster_view::{
     text::{folder, i18n::tr, unfinished},
     use_case::{CaseContext, CaseError, Doubt, FollowUp, Outcome, Preview, UseCase},
@@ -86,20 +86,13 @@ impl UseCase for Destroy {
         let title =
             before.assessments.get(&assessment).map(|it| it.title.clone()).unwrap_or_default();
         let reviews = before.reviews.values().filter(|it| it.assessment == assessment).count();
-        let left = context.node_state.unfinished.iter().filter(|it| {
-            it.workspace == before.id
-                && [StepKind::WipeLog, StepKind::DeleteDestroyedFiles].contains(&it.kind)
-        });
-        let mut warnings: Vec<String> = left.map(unfinished::step_notice).collect();
+        let mut warnings = unfinished::left_on_device(context.node_state, before.id);
         let headline = if warnings.is_empty() {
             tr!("destroyed-done", title = &title)
         } else {
             tr!("destroyed-partly", title = &title)
         };
-        let unreachable = context.synced()?.sync.folders.iter().filter(|it| it.problem.is_some());
-        warnings.extend(
-            unreachable.map(|it| tr!("destroyed-in-folder", path = it.path.display().to_string())),
-        );
+        warnings.extend(unfinished::left_in_folders(&context.synced()?.sync));
         let exported = self
             .export
             .iter()

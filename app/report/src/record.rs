@@ -10,10 +10,10 @@ mod sign_off;
 
 use std::sync::Arc;
 
-use muster_model::{scoring::ReviewOutcome, time::Date};
+use muster_model::{scoring::ReviewOutcome, time::Date, workspace::LaneView};
 use muster_view::{
     review::brief,
-    text::{i18n::tr, labels, late::DecisionFormatter, remarks, result_json},
+    text::{i18n::tr, labels, late::DecisionFormatter, promise, remarks, result_json},
 };
 use serde::{Serialize, Serializer};
 
@@ -149,9 +149,13 @@ fn recorded_review(source: ReportSource<'_>, facts: &ReviewFacts) -> RecordedRev
     } else {
         tr!("reports-secrecy-blind-named", names = readers.join(", "))
     };
+    let has_interview = review.lanes.values().any(LaneView::has_interview);
+    let omitted = promise::describe_unread_notes(workspace, review)
+        .or(has_interview.then(|| tr!("notes-not-exported")));
     let remarks = remarks::review_remarks(workspace, review)
         .iter()
         .map(|it| labels::capitalize(it))
+        .chain(omitted.map(|it| it.trim_end_matches('.').to_owned()))
         .collect();
     RecordedReview { facts: facts.clone(), secrecy_text, remarks }
 }

@@ -7,6 +7,7 @@ mod draft;
 mod editor;
 mod ending;
 mod head;
+mod interview;
 mod keys;
 mod list;
 
@@ -16,17 +17,17 @@ use egui::{Frame, Margin, Panel, Ui};
 use muster_model::{
     answer::Answer,
     ids::{MemberId, NodeId, ReviewId},
-    intent::{GuestSource, RecordAnswers},
+    intent::{GuestSource, RecordAnswers, WriteNote},
 };
 use muster_sync::ticket::verification_words;
 use muster_system::local_time;
-use muster_view::text::{i18n::tr, labels};
+use muster_view::text::i18n::tr;
 
 use crate::{
     command::Effect,
     page::{PageContext, evidence, question_list, rights},
-    theme::{self, icon},
-    widgets::{feedback, layout},
+    theme::icon,
+    widgets::layout,
 };
 use data::{
     AnswerCard, AnswerContext, AnswerFields, AnswerFilter, AnswerPage, AnswerPlace, PendingAnswers,
@@ -105,7 +106,11 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
     let question =
         question.map(|(card, place)| CurrentQuestion { page, card, place, read_only, now });
     update_draft(ui.ctx(), cx, &context, question.as_ref());
-    if let Some(question) = &question {
+    if let Some(question) = &question
+        && guest.is_some()
+    {
+        interview::handle_input(ui.ctx(), cx, question);
+    } else if let Some(question) = &question {
         keys::focus_answer_field(ui.ctx(), question, cx);
         if let Some(action) = keys::pressed_action(ui.ctx(), cx.state, &question.card.kind) {
             keys::perform_action(action, question, cx);
@@ -194,6 +199,13 @@ struct CurrentQuestion<'a> {
     now: f64,
 }
 
+impl CurrentQuestion<'_> {
+    /// Returns `key` if single keys are shortcuts on this question; else an empty text.
+    fn shortcut(&self, key: &'static str) -> &'static str {
+        if self.card.kind.takes_typed_answer() || self.place.guest.is_some() { "" } else { key }
+    }
+}
+
 /// Saves typed input, because another page is shown or the window closes.
 pub fn save_and_leave(cx: &mut PageContext<'_, AnswerDraft>) {
     let draft = &mut *cx.drafts;
@@ -275,21 +287,14 @@ fn draw_page(
             return;
         }
     }
+    if question.place.guest.is_some() {
+        return interview::ui(ui, cx, question);
+    }
     let is_centred = !shows_list && !cx.state.has_sidebar(cx.node_state);
     let indent = if is_centred { layout::centring_indent(ui, WIDTH) } else { 0.0 };
     let draw_question = |ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>| {
         ui.push_id(&question.card.id, |ui| {
             layout::indented_column(ui, WIDTH, indent, |ui| {
-                if let Some(source) = &page.source {
-                    feedback::note_card(ui, source, tr!("tables-not-yours"));
-                    ui.add_space(theme::M);
-                } else if let Some(reason) = question.read_only {
-                    feedback::note_card(ui, tr!("answer-shut"), &labels::capitalize(reason));
-                    ui.add_space(theme::M);
-                } else if let Some(note) = page.phase_note {
-                    feedback::note_card(ui, note, "");
-                    ui.add_space(theme::M);
-                }
                 editor::ui(ui, cx, question);
             });
         });
@@ -323,6 +328,14 @@ fn record_answer(
     cx.commit_in(workspace, &RecordAnswers { review, source, answers: vec![(question, answer)] });
 }
 
+/// Saves the typed note of a question that has no answer.
+fn save_note(cx: &mut PageContext<'_, AnswerDraft>, place: &AnswerPlace, now: f64) {
+    let Some(text) = cx.drafts.take_changed_note(cx.node_state, place) else { return };
+    let AnswerPlace { workspace, review, question, guest } = place.clone();
+    cx.drafts.sent_at = now;
+    cx.commit_in(workspace, &WriteNote { review, guest, question, text });
+}
+
 /// Saves typed input for which `is_due` returns true, if it is valid. Waits while a file is being attached, because
 /// that changes the same answer.
 fn save_typed(
@@ -342,6 +355,7 @@ fn save_typed(
         .collect();
     let today = local_time::local_day(cx.now);
     for place in places {
+        save_note(cx, &place, now);
         let draft = &mut *cx.drafts;
         let Some((place, answer)) = draft.take_changed_answer(cx.node_state, &place, today) else {
             continue;

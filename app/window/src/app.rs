@@ -319,7 +319,18 @@ impl App {
         ui.ctx().accesskit_node_builder(egui::accesskit_root_id(), |it| {
             it.set_label(tr!("shell-muster"));
         });
-        shortcuts::handle_keys(ui.ctx(), &self.state, &self.node_state, &mut self.effects);
+        let overridden = self
+            .drafts
+            .answer
+            .takes_ctrl_zero()
+            .then_some(crate::command::WindowCommand::NormalSize);
+        shortcuts::handle_keys(
+            ui.ctx(),
+            &self.state,
+            &self.node_state,
+            overridden,
+            &mut self.effects,
+        );
         focus::scroll_to_focus(ui.ctx());
         let node_state = self.review_names.apply(&self.node_state, &self.state);
         let mut cx = ShellContext {

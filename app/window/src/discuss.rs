@@ -170,7 +170,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     match cx.drafts.page.tab {
         DiscussTab::ToDecide => agenda::ui(ui, cx, synced, &agenda),
         DiscussTab::AllQuestions => grid::ui(ui, cx, synced, GridFilter::All),
-        DiscussTab::InWords => answers::draw_in_words(ui, cx, &page.in_words),
+        DiscussTab::InWords => answers::draw_in_words(ui, cx, &page),
         DiscussTab::Checks => checks::ui(ui, cx, synced),
         DiscussTab::Teams => grid::ui(ui, cx, synced, GridFilter::Groups),
     }
@@ -241,7 +241,9 @@ fn draw_tabs(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) 
         (DiscussTab::AllQuestions, tr!("agree-all")),
         (DiscussTab::Checks, tr!("agree-checks")),
     ];
-    if !page.in_words.is_empty() {
+    let may_quote =
+        !page.quotable.is_empty() && cx.review().is_some_and(|it| checks::may_judge(cx, it));
+    if !page.in_words.is_empty() || may_quote {
         tabs.push((DiscussTab::InWords, tr!("agree-in-their-words")));
     }
     if page.has_teams {

@@ -20,6 +20,8 @@ pub enum Route {
     DevicesOf(MemberId),
     /// Goes to the checks on Discuss.
     Checks,
+    /// Opens the form for a check of this question above the page shown.
+    RecordCheck(NodeId),
     /// Opens the form for a new action above the page shown.
     NewAction(ActionOrigin),
     /// Opens the form of an action on Plan.

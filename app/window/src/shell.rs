@@ -48,7 +48,10 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, palette_input: &mut Pal
         overlays::ui(ui, cx, palette_input);
         return draw_toasts(ui, cx);
     }
-    if cx.state.has_sidebar(cx.node_state) {
+    let is_interview = cx.state.screen == Screen::Answer
+        && cx.drafts.answer.is_interview()
+        && cx.shown().is_some();
+    if cx.state.has_sidebar(cx.node_state) && !is_interview {
         draw_with_sidebar(ui, cx, window);
     } else if cx.state.screen == Screen::Answer {
         draw_within(ui, Id::unique("page"), toast::make_room(ui, window), |ui| draw_page(ui, cx));

@@ -41,7 +41,8 @@ async function measure() {
 /** Runs `measure` in the page. The browser is replaced by an object that accepts every call. */
 function measurePage(html) {
   const [textContent, ...scripts] = Array.from(html.matchAll(/<script[^>]*>(.*?)<\/script>/gs), (it) => it[1]);
-  const fixed = { textContent, languages: [], getItem: () => null, state: null, [Symbol.toPrimitive]: () => "" };
+  const getElementById = (id) => (id === "problem" ? null : inert);
+  const fixed = { textContent, getElementById, languages: [], getItem: () => null, state: null, [Symbol.toPrimitive]: () => "" };
   const inert = new Proxy(() => {}, { get: (_, name) => (name in fixed ? fixed[name] : inert), set: () => true, apply: () => inert });
   const names = ["document", "window", "navigator", "location", "history", "localStorage", "addEventListener", "setTimeout", "fetch"];
   return compileFunction(`${scripts.join("\n")}\nreturn (${measure})();`, names)(...names.map(() => inert));

@@ -29,14 +29,15 @@ ask-expects-percent = Erwartet: ein Prozentwert von 0 bis 100
 ask-expects-number = Erwartet: eine Zahl
 ask-last-time = Letztes Mal: { $answer }
 ask-member = Bitte beantworten Sie Ihre Fragen in Muster.
-ask-promise-open =
-    Alle, die dieser Organisation in Muster jetzt oder später angehören, können Ihre Antworten und Kommentare mit Ihrem Namen
-    lesen und exportieren.
+ask-promise-open = Alle, die dieser Organisation in Muster jetzt oder später angehören, sehen Ihre Reifegrade mit Ihrem Namen.
 ask-promise-blind = Bis das Sammeln endet, können nur Moderation und Leitung Ihre Antworten und Kommentare lesen.
 ask-promise-strict = Bis das Sammeln endet, können nur Sie Ihre Antworten und Kommentare lesen.
-ask-promise-then =
-    Danach können alle, die dieser Organisation in Muster jetzt oder später angehören, beides mit Ihrem Namen lesen und
-    exportieren.
+ask-promise-then = Danach sehen alle, die dieser Organisation in Muster jetzt oder später angehören, Ihre Reifegrade mit Ihrem Namen.
+ask-promise-comments =
+    Ihre Texte können nur die Teilnehmenden, Moderation und Leitung (auch künftige) und von diesen Benannte lesen und exportieren.
+ask-promise-interview =
+    Meine Notizen lesen nur Moderation und Leitung, auch künftige. Ihre Reifegrade werden alle Mitglieder in Muster mit Ihrem
+    Namen sehen.
 ask-promise-reports =
     Berichte sagen nicht, wer was geantwortet hat, können Sie aber ohne Namen zitieren. In einer kleinen Gruppe lässt es sich
     vielleicht trotzdem erraten.

@@ -18,9 +18,7 @@ destroyed-dialog-type = Zum Fortfahren den Titel eingeben
 destroyed-type-first = Zuerst den Titel eingeben
 destroyed-do = Endgültig vernichten
 destroyed-keep = Abbrechen
-destroyed-first =
-    Zuerst wird alles in einen Ordner geschrieben: von jedem Durchgang die Akte mit allen Namen, dieselbe signiert für
-    Maschinen, und die Nachweise, die hier sind.
+destroyed-first = Zuerst wird in einen Ordner exportiert: die Akte jedes Durchgangs mit allen Namen, aber ohne Notizen aus Interviews, eine signierte maschinenlesbare Kopie und die Nachweise auf diesem Gerät.
 destroyed-secret = Antworten nie allen gezeigt: { $titles }. Solange das so bleibt, enthält der Export daraus nur die eigenen Antworten.
 destroyed-folder = Ordner
 destroyed-folder-hint = /home/ana/sicherheit-2026

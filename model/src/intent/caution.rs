@@ -90,6 +90,10 @@ pub enum Caution {
     },
     /// An import replaces this number of answers that may be newer than the sheet.
     ReplacesNewerAnswers(usize),
+    /// The words of an answer are erased for good.
+    WithdrawsWords,
+    /// This member can read the notes of the review from then on.
+    SharesNotes(ReviewId, MemberId),
     // Members, devices and invitations.
     /// The member becomes an owner, and can then remove every other member.
     NewOwner(MemberId),
@@ -101,6 +105,8 @@ pub enum Caution {
     SeniorOwner(MemberId),
     /// The member, who may be the user, is removed with all devices.
     Removal(MemberId),
+    /// The words of this member are erased for good, while other traces of them remain.
+    Erases(MemberId),
     /// The answers of a removed member go on counting, as far as they have arrived.
     AnswersStay {
         /// The member who is removed.

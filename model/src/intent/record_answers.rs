@@ -11,7 +11,7 @@ use crate::{
     refusal::Refusal,
     rights::Permission,
     time::Date,
-    workspace::{Review, Workspace},
+    workspace::{Review, Workspace, visible::lacks_words},
 };
 
 /// A guest whose answers are recorded, and the way in which they answered.
@@ -81,6 +81,27 @@ impl RecordAnswers {
         self.source.map(|it| it.guest)
     }
 
+    /// Returns the edits. An answer that repeats words of last time's interview is recorded as from an interview again,
+    /// because more people read the words of other routes.
+    fn into_edits(mut self, workspace: &Workspace) -> Result<Vec<Edit>, Refusal> {
+        let Some(source) = self.source.filter(|it| it.route != AnswerRoute::Interview) else {
+            return Ok(vec![self.into_edit()]);
+        };
+        let before = workspace
+            .review_before(workspace.review(self.review)?)
+            .and_then(|it| it.lanes.get(&source.guest));
+        let is_repeated = |it: &Answer| before.is_some_and(|lane| lane.has_interview_words_of(it));
+        let answers =
+            self.answers.extract_if(.., |it| it.1.as_ref().is_some_and(is_repeated)).collect();
+        let source = Some(GuestSource { route: AnswerRoute::Interview, ..source });
+        let repeated = Self { review: self.review, source, answers };
+        Ok([self, repeated]
+            .into_iter()
+            .filter(|it| !it.answers.is_empty())
+            .map(Self::into_edit)
+            .collect())
+    }
+
     /// Returns the edit, without any check.
     pub(crate) fn into_edit(self) -> Edit {
         let Self { review, source, answers } = self;
@@ -110,7 +131,7 @@ impl Intent for RecordAnswers {
         if self.answers.is_empty() {
             return Ok(EditPlan::default());
         }
-        Ok(EditPlan::new(context, vec![self.clone().into_edit()]))
+        Ok(EditPlan::new(context, self.clone().into_edits(workspace)?))
     }
 }
 
@@ -211,7 +232,7 @@ impl Intent for ClearAnswers {
 pub struct AnswersToConfirm<'a> {
     /// Previous answers to questions that are still the same, for [`RecordAnswers`].
     pub answers: Vec<(NodeId, Option<Answer>)>,
-    /// Questions that changed since. They have to be answered again.
+    /// Questions that changed since, or whose answer was erased. They have to be answered again.
     pub changed: Vec<&'a Node>,
     /// Questions without an answer that counted last time.
     pub never_answered: Vec<&'a Node>,
@@ -230,7 +251,9 @@ impl Workspace {
         let mut sorted = AnswersToConfirm::default();
         for question in questions.iter().copied().filter(is_untouched) {
             match self.previous_answer(review, member, &question.id) {
-                Some(PreviousAnswer { answer, change: QuestionChange::Same }) => {
+                Some(PreviousAnswer { answer, change: QuestionChange::Same })
+                    if !lacks_words(&answer.value) =>
+                {
                     let answer = Answer { recording: None, ..answer };
                     sorted.answers.push((question.id.clone(), Some(answer)));
                 }

@@ -5,6 +5,8 @@
 //! a file. [`Visible`] takes these answers out, with everything that was computed from them. A view that ignores secrecy
 //! therefore has nothing to disclose. It asks [`Workspace::reading`] only to explain what is missing.
 
+mod interviews;
+
 use std::{collections::BTreeMap, fmt, ops::Deref, sync::Arc};
 
 use super::{
@@ -18,6 +20,8 @@ use crate::{
     rights::Visibility,
     scoring,
 };
+
+pub use interviews::{for_respondent, is_from_interview, lacks_words};
 
 /// Reason why other people's answers are missing from a review.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -73,7 +77,9 @@ impl Visible {
 
     /// Returns what the readers of a file may see. A secret review has only the user's answers and no result, unless it
     /// is [private](Review::is_private). The rest is dropped, so reading early doesn't bring it back.
-    pub fn for_others(mut workspace: Workspace) -> Self {
+    /// No file has the notes of an interview.
+    pub fn for_others(workspace: Workspace) -> Self {
+        let mut workspace = workspace.without_interview_notes();
         for review in workspace.reviews.values_mut().filter(|it| it.hides_answers()) {
             let mut redacted = without_result(review, Seal::UntilReveal);
             for lane in redacted.lanes.values_mut().filter(|it| it.access != LaneAccess::Mine) {

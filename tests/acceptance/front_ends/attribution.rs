@@ -38,8 +38,10 @@ fn every_way_of_answering_gives_the_same_promise() {
             let folder = tempfile::tempdir().unwrap();
             let ana = start(folder.path(), option);
             let promise = with_locale(locale, || promise::describe(secrecy));
+            let spoken = with_locale(locale, promise::describe_interview);
             let check = |way: &str, text: &str| {
-                assert!(text.contains(&promise), "{way}, {option}, {locale:?}: {text:.3000}");
+                let promise = if way.starts_with("interview") { &spoken } else { &promise };
+                assert!(text.contains(promise), "{way}, {option}, {locale:?}: {text:.3000}");
             };
             let run =
                 |args: &[&str]| ana.run_with_variables(&[("MUSTER_LANGUAGE", locale.code())], args);
@@ -180,4 +182,47 @@ fn an_imported_review_is_shown_as_its_source_with_its_targets() {
     ana.ok(&["review", "open"]);
     assert!(ana.json(&["answer", "L1"])["last_time"].is_null());
     assert_eq!(ana.json(&["answers", "confirm", "all"])["confirmed"], 0);
+}
+
+/// Returns the text of Sue's interview, at a question that was decided last time and that Dora and Eli have answered.
+fn second_interview(locale: Locale, unfold: &str) -> String {
+    let folder = tempfile::tempdir().unwrap();
+    let ana = start(folder.path(), "--open");
+    ana.ok(&["answer", "L2", "3"]);
+    ana.ok(&["agree", "L2", "2", "--kind", "facilitator", "--reason", "The plan reaches IT only."]);
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["review", "open", "Second"]);
+    for (name, level, note) in
+        [("Dora", "2", "Not on every pier"), ("Eli", "3", ""), ("Sue", "3", "All 4 piers")]
+    {
+        ana.ok(&["members", "add", name, "--dimensions", "leadership"]);
+        ana.ok(&["answer", "L2", level, "--for", name, "--note", note]);
+    }
+    ana.ok(&["answer", "L1", "3", "--for", "Sue"]);
+    let mut window = Window::open(&folder.path().join("ana"));
+    window.go("Collect");
+    for control in ["More for Sue", "Enter or correct answers", "Back"] {
+        window.press(control);
+    }
+    window.set_language(locale);
+    window.press(unfold);
+    let shown = window.describe();
+    window.close();
+    assert!(shown.contains("Not on every pier") && !shown.contains("Dora"), "{shown}");
+    shown
+}
+
+#[test]
+fn an_interview_shows_last_times_decision_and_other_answers_without_names() {
+    let shown = second_interview(Locale::English, "Show: What others said");
+    for text in ["The plan reaches IT only.", "decided earlier", "Only facilitators read this"] {
+        assert!(shown.contains(text), "{text}: {shown}");
+    }
+}
+
+#[test]
+fn an_interview_is_in_german_too() {
+    assert!(
+        second_interview(Locale::German, "Anzeigen: Was andere").contains("Letzte Entscheidung")
+    );
 }

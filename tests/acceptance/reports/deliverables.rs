@@ -15,7 +15,7 @@ use super::{FOUNDER, SECOND, SampleReview, Secrecy, archive_files, full_review, 
 use crate::devices::{Device, start_review};
 
 /// Returns the text of a file that `device` writes with `options`.
-fn export(device: &Device, extension: &str, options: &[&str]) -> String {
+pub(super) fn export(device: &Device, extension: &str, options: &[&str]) -> String {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join(format!("file.{extension}"));
     device.ok(&[&["--offline", "report", "--out", path.to_str().unwrap()], options].concat());
@@ -31,14 +31,14 @@ fn page_and_slides(device: &Device) -> String {
 }
 
 #[track_caller]
-fn assert_has(text: &str, needles: &[&str]) {
+pub(super) fn assert_has(text: &str, needles: &[&str]) {
     for needle in needles {
         assert!(text.contains(needle), "“{needle}” is missing: {text}");
     }
 }
 
 #[track_caller]
-fn assert_lacks(text: &str, needles: &[&str]) {
+pub(super) fn assert_lacks(text: &str, needles: &[&str]) {
     for needle in needles {
         assert_eq!(text.lines().find(|it| it.contains(needle)), None, "{needle}");
     }
@@ -235,7 +235,17 @@ fn review_with_a_critic() -> (TempDir, Device) {
         ana.ok(&["members", "add", name, "--dimensions", "all"]);
         ana.ok(&["answers", "import", &write_table(&folder, level), "--for", name, "--accept"]);
     }
-    ana.ok(&["answer", "L1", "1", "--for", "Özlem", "--note", "the CEO ignores us"]);
+    ana.ok(&[
+        "answer",
+        "L1",
+        "1",
+        "--for",
+        "Özlem",
+        "--via",
+        "mail",
+        "--note",
+        "the CEO ignores us",
+    ]);
     (folder, ana)
 }
 
@@ -389,7 +399,6 @@ fn a_statement_of_applicability_has_only_the_facilitators_words() {
         ana.ok(&["answer", control, "--na", "quince", "--for", "Ben"]);
     }
     ana.ok(&["review", "reveal", "--yes"]);
-    ana.ok(&["agree", "A.7.3", "--na", "quince", "--kind", "agreed"]);
     ana.ok(&["agree", "A.7.4", "--na", "We have no premises.", "--kind", "agreed"]);
     ana.ok(&[
         "agree",
@@ -405,6 +414,9 @@ fn a_statement_of_applicability_has_only_the_facilitators_words() {
         assert_has(&report, &["We have no premises.", "The insurer requires it."]);
         assert_lacks(&report, &["walnut", "quince"]);
     }
+    // A reason that the facilitator repeats is theirs. Devices that can't read the original have to print the same.
+    ana.ok(&["agree", "A.7.3", "--na", "quince", "--kind", "agreed"]);
+    assert_has(&export(&ana, "md", &[]), &["quince"]);
 }
 
 #[test]

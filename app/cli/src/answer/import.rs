@@ -330,6 +330,18 @@ impl SheetComparison {
                 continue;
             }
             let is_newer = has_answered && (is_foreign || !entry.is_based_on(before.as_ref()));
+            let stored =
+                context.respondent().and_then(|it| context.review.answer_of(it, &question));
+            if let Some((stored, exported)) = stored.zip(before.as_ref()) {
+                // The sheet lacks the words of an interview. They stay unless their cell was edited.
+                if after.note == exported.note {
+                    after.note.clone_from(&stored.note);
+                }
+                if after.evidence == exported.evidence {
+                    after.evidence.clone_from(&stored.evidence);
+                }
+            }
+            let before = stored.cloned();
             let change = AnswerChange { question, before, after, changed_by: None };
             if has_answered && !is_foreign && entry.is_unedited() {
                 comparison.outdated.push(change);

@@ -12,6 +12,7 @@ use muster_model::{
     answer::{Answer, AnswerRoute},
     framework::Node,
     ids::NodeId,
+    workspace::visible::for_respondent,
 };
 use muster_view::text::labels;
 
@@ -359,12 +360,10 @@ enum SheetExtent {
     All,
 }
 
-/// Returns the respondent's answers. Those that were taken back are left out.
+/// Returns the respondent's answers as a sheet has them, without interview notes. Those that were taken back are left out.
 pub(super) fn current_answers(context: &ReviewContext) -> BTreeMap<NodeId, Answer> {
     let answer_states = own_answers(context).into_iter().flatten();
-    answer_states
-        .filter_map(|(id, it)| Some((id.clone(), it.now.answer.as_deref()?.clone())))
-        .collect()
+    answer_states.filter_map(|(id, it)| Some((id.clone(), for_respondent(&it.now)?))).collect()
 }
 
 /// Returns the questions that the respondent is asked, answered or not.

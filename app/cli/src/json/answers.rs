@@ -23,6 +23,23 @@ pub(crate) struct AnswerSaved<'a> {
     pub saved: &'a [EnvelopeId],
 }
 
+/// A note that was written without an answer, or erased.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct NoteSaved<'a> {
+    pub question: &'a NodeId,
+    /// Empty if there is none any more.
+    pub note: &'a str,
+}
+
+/// A member who may read the notes of a review.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct NotesShared {
+    pub review: ReviewId,
+    pub reader: MemberId,
+}
+
 /// One of the current values of an answer.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -41,6 +58,8 @@ pub(crate) struct NumberedAnswer<'a> {
 pub(crate) struct AnswerShown<'a> {
     pub question: &'a NodeId,
     pub values: Vec<NumberedAnswer<'a>>,
+    /// The note, if the question has no answer.
+    pub note: Option<&'a str>,
     /// Whether the respondent has to choose one of the values.
     pub conflict: bool,
     pub last_time: Option<LastAnswer<'a>>,

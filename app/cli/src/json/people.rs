@@ -6,6 +6,7 @@ use muster_model::{
     time::Timestamp,
 };
 use muster_view::use_case::join::JoinState;
+use muster_view::use_case::{Outcome, erase_person::PersonErased};
 use serde::Serialize;
 
 /// A new name of a member.
@@ -292,4 +293,14 @@ pub(crate) struct JoinFileWritten {
     #[serde(flatten)]
     pub state: JoinState,
     pub file: String,
+}
+
+/// A member who was erased.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct MemberErased {
+    #[serde(flatten)]
+    pub outcome: Outcome<PersonErased>,
+    /// The new recovery code, if the member was an owner.
+    pub recovery: Option<String>,
 }

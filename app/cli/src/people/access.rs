@@ -14,11 +14,14 @@ use muster_model::{
 };
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::local_time;
-use muster_view::text::{
-    advice::{self, RemovedAuthor},
-    folder,
-    i18n::tr,
-    labels,
+use muster_view::{
+    text::{
+        advice::{self, RemovedAuthor},
+        folder,
+        i18n::tr,
+        labels,
+    },
+    use_case::erase_person::ErasePerson,
 };
 
 use super::super::{
@@ -175,6 +178,31 @@ pub(super) async fn remove_member(
     }
     let recovery = print_new_code(new_code, out)?;
     out.json(json::MemberRemoved { removed: id, name, excluded_from, recovery })
+}
+
+/// Erases a member's words, and removes the member unless that has happened.
+pub(super) async fn erase_member(
+    session: &CliSession,
+    who: &str,
+    consent: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let before = session.synced_workspace()?;
+    let member = find::member_to_remove(&before.workspace, who)?;
+    before.workspace.may(Permission::Erase(member.id))?;
+    if member.removed.is_none() {
+        let author = RemovedAuthor::Member(&member.name);
+        note_unsynced(sync_before_removal(session, &before.workspace, author).await, consent, out)?;
+    }
+    let (outcome, new_code) =
+        session.run_with_code(&ErasePerson(member.id), consent.into()).await?;
+    out.describe(&outcome)?;
+    if !member.guest && member.removed.is_none() {
+        note_folder_access(&before, &member.name, out)?;
+    }
+    let (is_complete, recovery) = (outcome.warnings.is_empty(), print_new_code(new_code, out)?);
+    out.json(json::MemberErased { outcome, recovery })?;
+    if is_complete { Ok(()) } else { Err(Failure::Unfinished) }
 }
 
 /// Revokes a device.

@@ -11,7 +11,7 @@ use muster_view::{
         discussion::{self, AgreementState},
         participation,
     },
-    text::{i18n::tr, labels},
+    text::{i18n::tr, labels, promise},
 };
 
 use crate::{
@@ -72,6 +72,10 @@ impl DisagreementCommand {
             .unwrap_or_default();
         for it in &differences {
             print_group_difference(&context, it, out)?;
+        }
+        if let Some(sentence) = promise::describe_unread_notes(context.workspace(), &context.review)
+        {
+            out.line(sentence)?;
         }
         if context.review.sealed {
             out.line("Sealed answers are not among these.")?;
@@ -168,6 +172,12 @@ fn print_disagreement(
             labels::respondent_name(context.workspace(), &context.review, member, Some(answer));
         let value = labels::describe_full_answer(&context.framework, question, answer);
         out.line(format!("    {who}  {}", value.replace(['\r', '\n'], " ")))?;
+    }
+    for lane in context.review.lanes.values() {
+        if let Some(note) = lane.notes.get(&row.question) {
+            let who = labels::lane_name(context.workspace(), &context.review, lane.member);
+            out.line(format!("    {who}  note: {}", note.replace(['\r', '\n'], " ")))?;
+        }
     }
     let missing =
         participation::without_answer(context.workspace(), &context.review, &row.question);

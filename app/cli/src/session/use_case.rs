@@ -1,6 +1,6 @@
 //! Runs a whole use case: asks about its doubts, carries it out, and returns its outcome.
 
-use muster_sync::node::clock;
+use muster_sync::node::{clock, command::Committed};
 use muster_view::use_case::{CaseContext, Doubt, DoubtKind, Outcome, Preview, UseCase};
 
 use super::{CliSession, confirm_cautions};
@@ -57,7 +57,15 @@ impl CliSession {
         case: &C,
         accepted: impl Into<Accepted>,
     ) -> Result<Outcome<C::Facts>, Failure> {
-        let accepted = accepted.into();
+        Ok(self.run_with_code(case, accepted.into()).await?.0)
+    }
+
+    /// Like [`Self::run`], for a use case that may replace the recovery code. Also returns the new code.
+    pub(crate) async fn run_with_code<C: UseCase>(
+        &self,
+        case: &C,
+        accepted: Accepted,
+    ) -> Result<(Outcome<C::Facts>, Option<String>), Failure> {
         let synced = if C::NEEDS_WORKSPACE { Some(self.synced_workspace()?) } else { None };
         let (workspace, before) = (synced.as_ref().map(|it| it.workspace.id), self.node_state());
         let context = CaseContext { node_state: &before, workspace, now: clock::now() };
@@ -71,9 +79,10 @@ impl CliSession {
         }
         let done = case.run(&self.node).await?;
         let saved = match workspace {
-            Some(id) if !plan.is_empty() => self.commit_confirmed(id, plan).await?.envelopes,
-            Some(_) | None => Vec::new(),
+            Some(id) if !plan.is_empty() => self.commit_confirmed(id, plan).await?,
+            Some(_) | None => Committed::default(),
         };
-        Ok(case.outcome(CaseContext { node_state: &self.node_state(), ..context }, done, &saved)?)
+        let after = CaseContext { node_state: &self.node_state(), ..context };
+        Ok((case.outcome(after, done, &saved.envelopes)?, saved.recovery_code))
     }
 }

@@ -83,7 +83,11 @@ pub fn last_answers(
     let answer = |question: &Node| {
         let last = workspace.previous_answer(review, member, &question.id)?;
         let is_same = last.change == QuestionChange::Same;
-        is_same.then(|| (question.id.clone(), last.answer.value))
+        let mut answer = last.answer;
+        let is_interview = answer.recording.is_some_and(|it| it.route == AnswerRoute::Interview);
+        // An interviewer's words go into no mail.
+        let is_missing = answer.value.text_mut().is_some_and(|it| is_interview || it.is_empty());
+        (is_same && !is_missing).then(|| (question.id.clone(), answer.value))
     };
     review.questions(framework).into_iter().filter_map(answer).collect()
 }

@@ -208,7 +208,11 @@ fn agreed_details(agreed: &AgreedAnswer, agreed_count: usize) -> Vec<String> {
         out.push(tr!("reports-agreed-reason", text = &agreed.reason));
     }
     for (name, text) in &agreed.dissent {
-        out.push(tr!("reports-dissent", name = name, text = text));
+        out.push(if text.is_empty() {
+            tr!("agree-dissent-of", who = name)
+        } else {
+            tr!("reports-dissent", name = name, text = text)
+        });
     }
     let at = labels::format_moment(agreed.at);
     out.push(tr!("reports-recorded-at", name = name_or_somebody(&agreed.by), at = at));

@@ -93,13 +93,7 @@ pub(super) fn gather_values(source: ReportSource<'_>, result: &ReviewOutcome) ->
 fn justification(review: &Review, question: &NodeId) -> Option<String> {
     let (agreement, _, _) = review.board.agreed.get(question)?.first()?;
     let reasons = [agreement.reason.as_str(), reason_of(agreement.value.as_ref()?)];
-    // Adopting an answer copies its words into the agreed one.
-    let is_respondents = |text: &str| {
-        let mut answers =
-            review.lanes.values().filter_map(|it| it.counted.get(question)?.now.answer.as_ref());
-        answers.any(|it| [reason_of(&it.value).trim(), it.note.trim()].contains(&text.trim()))
-    };
-    reasons.into_iter().find(|it| !it.is_empty() && !is_respondents(it)).map(str::to_owned)
+    reasons.into_iter().find(|it| !it.is_empty()).map(str::to_owned)
 }
 
 /// Returns the reason why a question doesn't apply; empty for other answers.

@@ -95,6 +95,9 @@ fn person_facts(source: ReportSource<'_>, history: &PageHistory, member: &Member
     };
     let sealed = lane.is_some_and(|it| it.access == LaneAccess::Sealed);
     let readable = lane.filter(|_| !sealed);
+    // The codes cover the notes. Without these they would be wrong.
+    let has_words = !member.is_erased
+        && source.workspace.me.is_some_and(|it| review.note_readers.contains(&it));
     let removed = member.removed.as_ref();
     let marks = source.workspace.marks.values().filter(|it| it.member == member.id);
     let job_title = review.settings.judged_text(&JudgementKey::JobTitle(member.id));
@@ -115,7 +118,10 @@ fn person_facts(source: ReportSource<'_>, history: &PageHistory, member: &Member
         submitted: lane.and_then(|it| it.submitted.as_ref()).map(|it| it.0),
         answered: readable
             .map(|it| it.counted.values().filter(|it| it.now.answer.is_some()).count()),
-        answer_codes: readable.map(|it| page_codes::list_codes(it, history)).unwrap_or_default(),
+        answer_codes: readable
+            .filter(|_| has_words)
+            .map(|it| page_codes::list_codes(it, history))
+            .unwrap_or_default(),
         alarm: lane.and_then(|it| it.alarm).map(describe_alarm),
         sealed,
     }

@@ -145,8 +145,15 @@ fn agreed_sheet(record: &RecordFacts) -> WorkbookSheet {
         record.questions.iter().flat_map(|it| it.agreed.iter().map(move |agreed| (it, agreed)));
     let rows = all.map(|(question, it)| {
         let [reference, title, _] = question_cells(question);
-        let dissent: Vec<String> =
-            it.dissent.iter().map(|(name, reason)| format!("{name}: {reason}")).collect();
+        let dissent: Vec<String> = it
+            .dissent
+            .iter()
+            .map(
+                |(name, reason)| {
+                    if reason.is_empty() { name.clone() } else { format!("{name}: {reason}") }
+                },
+            )
+            .collect();
         [
             reference,
             title,

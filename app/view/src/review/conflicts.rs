@@ -186,7 +186,7 @@ fn agreed_value(
     let reason = Some(&agreed.reason).filter(|it| !it.is_empty());
     let reason = reason.map(|it| tr!("words-quoted", text = it));
     let dissent = agreed.dissent.iter().map(|(who, reason)| {
-        tr!("conflicts-dissents", name = labels::member_label(workspace, *who).name, what = reason)
+        labels::describe_dissent(&labels::member_label(workspace, *who).name, reason)
     });
     (text, reason.into_iter().chain(dissent).collect::<Vec<_>>().join(" · "))
 }

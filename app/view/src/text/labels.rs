@@ -357,6 +357,10 @@ pub fn describe_value(
                 None => label.to_owned(),
             }
         }
+        AnswerValue::NotApplicable { reason } if reason.is_empty() => {
+            tr!("answer-mark-not-applicable").to_owned()
+        }
+        AnswerValue::Text(text) if text.is_empty() => tr!("notes-text-missing").to_owned(),
         AnswerValue::NotApplicable { reason } => tr!("words-not-applicable", reason = reason),
         AnswerValue::DontKnow => tr!("words-dont-know").to_owned(),
         AnswerValue::Text(text) => tr!("words-quoted", text = text),
@@ -404,9 +408,18 @@ pub fn describe_agreement(
     }
     for (member, reason) in &agreed.dissent {
         let name = member_name(workspace, *member);
-        text = format!("{text}; {}", tr!("conflicts-dissents", name = name, what = reason));
+        text = format!("{text}; {}", describe_dissent(&name, reason));
     }
     text
+}
+
+/// Names a member who dissents, with their words if there are any to show.
+pub fn describe_dissent(name: &str, words: &str) -> String {
+    if words.is_empty() {
+        tr!("agree-dissent-of", who = name)
+    } else {
+        tr!("conflicts-dissents", name = name, what = words)
+    }
 }
 
 /// Describes an answer in a few words; “taken back” if there is none.

@@ -76,9 +76,10 @@ impl DecisionFormatter<'_> {
         let value =
             value.map(|(value, node)| labels::describe_statement(self.framework, node, value));
         let reason = Some(&agreement.reason).filter(|it| !it.is_empty());
-        let dissent = agreement.dissent.iter().map(|(member, text)| {
-            tr!("conflicts-dissents", name = (self.name)(*member), what = text)
-        });
+        let dissent = agreement
+            .dissent
+            .iter()
+            .map(|(member, text)| labels::describe_dissent(&(self.name)(*member), text));
         let parts = value.into_iter().chain([labels::decision(agreement.decision).to_owned()]);
         let parts = parts.chain(reason.map(|it| tr!("words-quoted", text = it))).chain(dissent);
         parts.collect::<Vec<_>>().join(" · ")

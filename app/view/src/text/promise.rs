@@ -15,7 +15,7 @@ pub fn describe(secrecy: Secrecy) -> String {
         Secrecy::Blind => format!("{} {}", tr!("ask-promise-blind"), tr!("ask-promise-then")),
         Secrecy::Strict => format!("{} {}", tr!("ask-promise-strict"), tr!("ask-promise-then")),
     };
-    format!("{readers} {}", tr!("ask-promise-reports"))
+    format!("{readers} {} {}", tr!("ask-promise-comments"), tr!("ask-promise-reports"))
 }
 
 /// Returns the promise to the user, or the one that they read out to `guest`. There is none in a closed review, or for
@@ -24,11 +24,23 @@ pub fn for_user(workspace: &Workspace, review: &Review, guest: Option<MemberId>)
     if workspace.is_alone() {
         return None;
     }
-    let promise = match review.state {
-        ReviewState::Open => describe(review.secrecy),
-        ReviewState::Revealed => describe(Secrecy::Open),
+    let secrecy = match review.state {
+        ReviewState::Open => review.secrecy,
+        ReviewState::Revealed => Secrecy::Open,
         ReviewState::Closed => return None,
     };
-    let Some(guest) = guest else { return Some(promise) };
+    let Some(guest) = guest else { return Some(describe(secrecy)) };
+    let promise = describe_interview();
     Some(tr!("ask-promise-tell", name = labels::member_name(workspace, guest), promise = promise))
+}
+
+/// Returns the promise that an interviewer reads out.
+pub fn describe_interview() -> String {
+    format!("{} {}", tr!("ask-promise-interview"), tr!("ask-promise-reports"))
+}
+
+/// Explains why the user sees other people's levels in `review` without their words; `None` for a reader of notes.
+pub fn describe_unread_notes(workspace: &Workspace, review: &Review) -> Option<&'static str> {
+    let is_reader = workspace.me.is_some_and(|it| review.note_readers.contains(&it));
+    (!is_reader && !review.is_secret()).then(|| tr!("notes-unread"))
 }

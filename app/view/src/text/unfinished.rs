@@ -1,6 +1,10 @@
 //! Sentences about steps that failed after their change was stored.
 
-use muster_sync::node::unfinished::{StepKind, UnfinishedStep};
+use muster_model::ids::WorkspaceId;
+use muster_sync::node::{
+    state::{NodeState, SyncState},
+    unfinished::{StepKind, UnfinishedStep},
+};
 
 use super::{advice::Advice, i18n::tr};
 
@@ -22,4 +26,19 @@ pub fn describe_step(step: &UnfinishedStep) -> Advice {
 pub fn step_notice(step: &UnfinishedStep) -> String {
     let Advice { headline, remedy } = describe_step(step);
     format!("{headline}. {remedy}.")
+}
+
+/// Describes the failed steps that have left destroyed or erased content of `workspace` on this device.
+pub fn left_on_device(node_state: &NodeState, workspace: WorkspaceId) -> Vec<String> {
+    let left = node_state.unfinished.iter().filter(|it| {
+        it.workspace == workspace
+            && [StepKind::WipeLog, StepKind::DeleteDestroyedFiles].contains(&it.kind)
+    });
+    left.map(step_notice).collect()
+}
+
+/// Names the folders that keep destroyed or erased content, because they can't be used now.
+pub fn left_in_folders(sync: &SyncState) -> Vec<String> {
+    let unreachable = sync.folders.iter().filter(|it| it.problem.is_some());
+    unreachable.map(|it| tr!("destroyed-in-folder", path = it.path.display().to_string())).collect()
 }

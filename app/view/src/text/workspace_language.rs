@@ -8,8 +8,11 @@ use std::sync::Arc;
 use muster_model::{
     derived::DerivedValue,
     scoring::{self, Firmness},
+    words::ERASED_NAME,
     workspace::{Review, Workspace},
 };
+
+use super::i18n::{Locale, tr, with_locale};
 
 /// An earlier snapshot of a workspace and its translation, from which unchanged parts are reused.
 #[derive(Debug, Clone, Copy)]
@@ -43,7 +46,28 @@ pub fn translate_workspace(
             known.map(Arc::clone).or_else(|| translate_review(workspace, review, &translation));
         translation.reviews.extend(translated.map(|it| (*id, it)));
     }
+    translate_erased_names(&mut translation, language);
     translation
+}
+
+/// Translates the name that stands in for erased members, also in signed reviews. Its number stays.
+fn translate_erased_names(workspace: &mut Workspace, language: &str) {
+    let locale = if language == Locale::German.code() { Locale::German } else { Locale::English };
+    let [german, wanted] =
+        [Locale::German, locale].map(|it| with_locale(it, || tr!("notes-former")));
+    for member in workspace.members.values_mut().filter(|it| it.is_erased) {
+        // A report may be made from a workspace that is translated already.
+        member.name = member.name.replace(german, wanted).replace(ERASED_NAME, wanted);
+        for review in workspace.reviews.values_mut() {
+            let fixed = review.fixed_names.as_ref().and_then(|it| it.people.get(&member.id));
+            if fixed.is_some_and(|it| it.name != member.name)
+                && let Some(names) = &mut Arc::make_mut(review).fixed_names
+                && let Some(person) = Arc::make_mut(names).people.get_mut(&member.id)
+            {
+                person.name.clone_from(&member.name);
+            }
+        }
+    }
 }
 
 /// Scores `review` with the framework of `translation`; `None` if the translation didn't change that framework.

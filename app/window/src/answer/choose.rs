@@ -46,8 +46,11 @@ pub(super) fn save_value(
     cx: &mut PageContext<'_, AnswerDraft>,
     value: AnswerValue,
 ) {
+    // The note is saved by itself, so that it stays if the level is undone.
+    super::save_note(cx, question.place, question.now);
     let stored = question.card.answer.as_ref();
     let fields = editor::current_fields(cx, question);
+    let note = fields.note.clone();
     let today = local_time::local_day(cx.now);
     let is_valid = |it: &Answer| it.future_day(today).is_none();
     let mut invalid_day = None;
@@ -74,6 +77,12 @@ pub(super) fn save_value(
     if let Some(day) = invalid_day {
         let typed = AnswerFields { day, dirty: true, ..AnswerFields::new(Some(&answer)) };
         cx.drafts.typed.insert(question.place.clone(), typed);
+    } else if note != answer.note && note.trim() == answer.note {
+        // The user may be in the middle of a sentence, so a space at the end stays in the field.
+        cx.drafts.typed.insert(
+            question.place.clone(),
+            AnswerFields { note, ..AnswerFields::new(Some(&answer)) },
+        );
     }
 }
 
@@ -141,9 +150,14 @@ pub(super) fn repeat_previous_answer(
     question: &CurrentQuestion<'_>,
     cx: &mut PageContext<'_, AnswerDraft>,
 ) {
-    if let Some((_, answer)) = &question.card.previous {
-        change_answer(question, cx, answer.clone());
+    let Some((_, mut answer)) = question.card.previous.clone() else { return };
+    let note = editor::current_fields(cx, question).note;
+    // A respondent's comment explains the level that is replaced. Other notes don't depend on it.
+    if !note.trim().is_empty() && (question.place.guest.is_some() || question.card.answer.is_none())
+    {
+        note.trim().clone_into(&mut answer.note);
     }
+    change_answer(question, cx, answer);
 }
 
 /// Settles the conflict of the question with the answer at `index`.

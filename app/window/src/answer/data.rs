@@ -117,6 +117,11 @@ impl<'a> AnswerContext<'a> {
         self.lane()?.answers.get(question)?.now.answer.as_deref()
     }
 
+    /// Returns the respondent's saved note on a `question` without an answer; empty for none.
+    pub fn note(&self, question: &NodeId) -> &'a str {
+        self.lane().and_then(|it| it.notes.get(question)).map_or("", String::as_str)
+    }
+
     /// Returns whether the respondent's devices have conflicting answers to `question`, and one can still be chosen.
     pub fn is_conflict(&self, question: &NodeId) -> bool {
         let stated = self.lane().and_then(|it| it.answers.get(question));
@@ -216,6 +221,8 @@ pub struct AnswerRow {
     pub status: AnswerStatus,
     /// Whether the user marked it for later.
     pub flagged: bool,
+    /// Whether it has a note, but no answer.
+    pub has_only_note: bool,
 }
 
 /// The page.
@@ -360,6 +367,7 @@ fn answer_lines(
                 id: it.id.clone(),
                 text: labels::question_subject(context.framework, it),
                 status: AnswerStatus::new(context, it),
+                has_only_note: context.answer(&it.id).is_none() && !context.note(&it.id).is_empty(),
                 flagged: flagged.contains(&context.place(&it.id)),
             })
             .collect();

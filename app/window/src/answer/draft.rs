@@ -19,6 +19,7 @@ use super::{
         AnswerCard, AnswerContext, AnswerFields, AnswerFilter, AnswerPage, AnswerPlace,
         FieldProblem, PendingAnswers, SaveTrigger,
     },
+    interview::InterviewDraft,
 };
 use crate::{
     page::{memo::PageMemo, question_list::QuestionScroll},
@@ -42,6 +43,9 @@ pub struct AnswerDraft {
     /// Input that isn't saved yet, and input of the question shown.
     pub(super) typed: BTreeMap<AnswerPlace, AnswerFields>,
     pub(super) pending: PendingAnswers,
+    /// Notes without an answer that were sent to the node and aren't saved yet.
+    pub(super) pending_notes: BTreeMap<AnswerPlace, String>,
+    pub(super) interview: InterviewDraft,
     /// Time of the frame in which the last pending answer was added, in seconds since the window was opened.
     pub(super) sent_at: f64,
     /// Questions of the review with input that can't be saved yet, and the problem.
@@ -73,11 +77,17 @@ impl AnswerDraft {
     /// Shows the answers of `guest`; the user's own if there is none.
     pub fn show_answers_of(&mut self, guest: Option<MemberId>) {
         self.guest = guest;
+        self.interview = InterviewDraft::default();
     }
 
     /// Returns whether the answers of a guest are shown.
     pub fn is_interview(&self) -> bool {
         self.guest.is_some()
+    }
+
+    /// Returns whether Ctrl+0 sets a level, and so isn't the window's shortcut.
+    pub fn takes_ctrl_zero(&self) -> bool {
+        self.is_interview() && self.interview.has_level_zero
     }
 
     /// Shows the list of questions, which has the filter.
@@ -98,6 +108,43 @@ impl AnswerDraft {
         self.sent_at = now;
     }
 
+    fn context_of<'a>(
+        &'a self,
+        node_state: &'a NodeState,
+        place: &AnswerPlace,
+    ) -> Option<AnswerContext<'a>> {
+        let workspace = &node_state.workspaces.get(&place.workspace)?.workspace;
+        let review = workspace.reviews.get(&place.review)?;
+        let framework = workspace.framework_of(review)?;
+        Some(AnswerContext {
+            workspace,
+            review,
+            framework,
+            guest: place.guest,
+            pending: &self.pending,
+        })
+    }
+
+    /// Returns the note to save at `place`, if it was changed and the question has no answer. It is pending from then on.
+    pub(super) fn take_changed_note(
+        &mut self,
+        node_state: &NodeState,
+        place: &AnswerPlace,
+    ) -> Option<String> {
+        let context = self.context_of(node_state, place)?;
+        if context.refusal().is_some() || context.answer(&place.question).is_some() {
+            return None;
+        }
+        let pending = self.pending_notes.get(place).cloned();
+        let stored = pending.unwrap_or_else(|| context.note(&place.question).to_owned());
+        let note = self.typed.get_mut(place).filter(|it| it.dirty)?.settle_note(&stored);
+        if note == stored {
+            return None;
+        }
+        self.pending_notes.insert(place.clone(), note.clone());
+        Some(note)
+    }
+
     /// Returns `place` with the answer to save for its input; an answer of `None` clears the stored one.
     ///
     /// Returns `None` if the input is invalid or changes nothing. Input that changes nothing is marked as saved.
@@ -108,16 +155,9 @@ impl AnswerDraft {
         today: Date,
     ) -> Option<(AnswerPlace, Option<Answer>)> {
         let fields = self.typed.get(place)?;
-        let workspace = &node_state.workspaces.get(&place.workspace)?.workspace;
-        let review = workspace.reviews.get(&place.review)?;
-        let framework = workspace.framework_of(review)?;
-        let (guest, pending) = (place.guest, &self.pending);
-        let context = AnswerContext { workspace, review, framework, guest, pending };
-        if context.refusal().is_some() {
-            return None;
-        }
+        let context = self.context_of(node_state, place).filter(|it| it.refusal().is_none())?;
         let card = AnswerCard::new(&context, &place.question)?;
-        let answer = fields.checked(framework, &card, today).ok()?;
+        let answer = fields.checked(context.framework, &card, today).ok()?;
         if answer == card.answer {
             self.note_saved(place, answer.as_ref());
             return None;
@@ -130,11 +170,14 @@ impl AnswerDraft {
     pub(super) fn note_saved(&mut self, place: &AnswerPlace, answer: Option<&Answer>) {
         if let Some(fields) = self.typed.get_mut(place) {
             fields.dirty = false;
-            fields.based_on = AnswerFields::new(answer).based_on;
+            fields.based_on = match answer {
+                Some(_) => AnswerFields::new(answer).based_on,
+                None => AnswerFields::without_answer(fields.note.trim()).based_on,
+            };
         }
     }
 
-    /// Returns the questions of the review in `context` with input that can't be saved yet. A comment without a level
+    /// Returns the questions of the review in `context` with input that can't be saved yet. Evidence without a level
     /// isn't one of them: the question counts as unanswered.
     pub(super) fn find_unsaveable(
         &self,
@@ -238,8 +281,22 @@ impl AnswerDraft {
     /// Text of a refused change is restored to its fields.
     pub fn confirm_saved(&mut self, node_state: &NodeState, saving: usize, now: f64) {
         // `saving` includes an edit only from the frame after the one that sent it.
-        if saving > 0 || self.pending.is_empty() || now <= self.sent_at {
+        if saving > 0 || now <= self.sent_at {
             return;
+        }
+        for (place, note) in std::mem::take(&mut self.pending_notes) {
+            let context = self.context_of(node_state, &place);
+            let is_saved = context.is_some_and(|it| {
+                it.answer(&place.question).is_some() || it.note(&place.question) == note
+            });
+            if !is_saved {
+                let saved =
+                    AnswerFields::without_answer(context.map_or("", |it| it.note(&place.question)));
+                let fields =
+                    self.typed.entry(place).or_insert_with(|| AnswerFields::without_answer(&note));
+                fields.based_on = saved.based_on;
+                fields.mark_unsaved(SaveTrigger::FurtherInput);
+            }
         }
         for (place, requested) in std::mem::take(&mut self.pending) {
             let Some(requested) = requested else { continue };

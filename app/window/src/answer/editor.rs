@@ -1,9 +1,12 @@
 //! Draws the current question with its levels, and the fields for basis, comment and evidence.
 
 use egui::{Event, Key, Response, Ui};
-use muster_model::answer::{AnswerBasis, AnswerValue};
+use muster_model::{
+    answer::{AnswerBasis, AnswerValue},
+    intent::WithdrawWords,
+};
 use muster_system::local_time;
-use muster_view::text::i18n::tr;
+use muster_view::text::{i18n::tr, labels};
 
 use super::{
     AnswerDraft, CurrentQuestion, EditorField, attached,
@@ -26,21 +29,23 @@ pub(super) fn current_fields(
 ) -> AnswerFields {
     let draft = &*cx.drafts;
     let answer = draft.pending.get(question.place).unwrap_or(&question.card.answer);
-    let saved = AnswerFields::new(answer.as_ref());
+    let saved = match answer {
+        Some(answer) => AnswerFields::new(Some(answer)),
+        None => AnswerFields::without_answer(
+            draft.pending_notes.get(question.place).unwrap_or(&question.card.note),
+        ),
+    };
     let typed = draft.typed.get(question.place);
     typed.filter(|it| it.dirty || it.based_on == saved.based_on).cloned().unwrap_or(saved)
 }
 
-/// Draws the current question.
+/// Draws the current question. In an interview, its note and details are drawn beside it instead.
 pub(super) fn ui(
     ui: &mut Ui,
     cx: &mut PageContext<'_, AnswerDraft>,
     question: &CurrentQuestion<'_>,
 ) {
-    let is_first = question.page.questions().first() == Some(&&question.card.id);
-    if is_first && let Some(promise) = &question.page.promise {
-        text::small(ui, promise);
-    }
+    draw_notices(ui, question);
     draw_question(ui, cx, question);
     let shows_details = unfold_details(cx, question);
     if question.read_only.is_none() {
@@ -48,38 +53,116 @@ pub(super) fn ui(
     } else {
         draw_unsaved(ui, cx, question);
     }
+    edit_fields(ui, cx, question, |ui, cx, fields| {
+        let mut has_left_field = draw_answer_field(ui, cx, question, fields);
+        draw_kept_number(ui, cx, question);
+        // In a window of little height the guidance follows the levels, so that they are visible without scrolling.
+        if layout::has_little_height(ui) {
+            draw_guidance(ui, cx, question.card);
+        }
+        draw_previous_answer(ui, cx, question, fields);
+        has_left_field |= draw_reason(ui, cx, question, fields);
+        if !shows_details
+            && question.card.is_recurring
+            && question.card.chosen.is_some()
+            && Button::link(tr!("answer-add-day")).icon(icon::CLOCK).ui(ui).clicked()
+        {
+            cx.drafts.ask_day(question.card.id.clone());
+        }
+        has_left_field
+    });
+    if question.place.guest.is_none() {
+        draw_details(ui, cx, question);
+    }
+}
+
+/// Draws the state of the review if it affects answering, and the promise before the first question.
+fn draw_notices(ui: &mut Ui, question: &CurrentQuestion<'_>) {
+    let page = question.page;
+    if let Some(source) = &page.source {
+        feedback::note_card(ui, source, tr!("tables-not-yours"));
+        ui.add_space(theme::M);
+    } else if let Some(reason) = question.read_only {
+        feedback::note_card(ui, tr!("answer-shut"), &labels::capitalize(reason));
+        ui.add_space(theme::M);
+    } else if let Some(note) = page.phase_note {
+        feedback::note_card(ui, note, "");
+        ui.add_space(theme::M);
+    }
+    if page.questions().first() == Some(&&question.card.id)
+        && let Some(promise) = &page.promise
+    {
+        text::small(ui, promise);
+    }
+}
+
+/// Draws basis, comment, evidence and status, as far as they are unfolded.
+pub(super) fn draw_details(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    question: &CurrentQuestion<'_>,
+) {
+    let shows_details = cx.drafts.details_of.as_ref() == Some(question.place);
+    if shows_details {
+        edit_fields(ui, cx, question, |ui, cx, fields| {
+            ui.add_space(theme::S);
+            let has_left_day = draw_basis(ui, cx, question, fields);
+            draw_text_fields(ui, cx, question, fields) || has_left_day
+        });
+        attached::ui(ui, cx, question);
+    }
+    let fields = current_fields(cx, question);
+    // The header of an interview tells whether the note is saved.
+    let is_unsaved =
+        fields.dirty && (question.place.guest.is_none() || find_problem(cx, question).is_some());
+    if shows_details || is_unsaved {
+        draw_status(ui, cx, question, &fields);
+    }
+    if shows_details || (question.read_only.is_some() && fields.has_text()) {
+        draw_erase_button(ui, cx, question);
+    }
+}
+
+/// Draws the button that withdraws the words of an answer. It also works in a finished review.
+fn draw_erase_button(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    question: &CurrentQuestion<'_>,
+) {
+    let CurrentQuestion { place, card, .. } = *question;
+    if card.answer.is_none() && card.note.is_empty() {
+        return;
+    }
+    let intent =
+        WithdrawWords { review: place.review, guest: place.guest, question: card.id.clone() };
+    let why_not = cx.plan(&intent).err();
+    if Button::ghost(tr!("notes-withdraw"))
+        .icon(icon::TRASH_2)
+        .why_not(why_not.as_deref())
+        .ui(ui)
+        .clicked()
+    {
+        cx.commit(&intent);
+    }
+}
+
+/// Lets `draw` edit the fields of the current question, and keeps the input. It is saved at once if `draw` returns that
+/// the user has left a field.
+pub(super) fn edit_fields(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    question: &CurrentQuestion<'_>,
+    draw: impl FnOnce(&mut Ui, &mut PageContext<'_, AnswerDraft>, &mut AnswerFields) -> bool,
+) {
     let mut fields = current_fields(cx, question);
-    // Input is saved immediately when the user leaves a field.
-    let mut has_left_field = false;
     // If the review becomes read-only while the user types, the field stays enabled and keeps its text.
     let has_draft = cx.drafts.typed.contains_key(question.place);
     // An answer that can't be changed any more still has to be legible.
     if question.read_only.is_some() {
         ui.visuals_mut().disabled_alpha = 1.0;
     }
-    ui.add_enabled_ui(question.read_only.is_none() || has_draft, |ui| {
-        has_left_field |= draw_answer_field(ui, cx, question, &mut fields);
-        draw_kept_number(ui, cx, question);
-        // In a window of little height the guidance follows the levels, so that they are visible without scrolling.
-        if layout::has_little_height(ui) {
-            draw_guidance(ui, cx, question.card);
-        }
-        draw_previous_answer(ui, cx, question, &mut fields);
-        has_left_field |= draw_reason(ui, cx, question, &mut fields);
-        if shows_details {
-            ui.add_space(theme::S);
-            has_left_field |= draw_basis(ui, cx, question, &mut fields);
-            has_left_field |= draw_text_fields(ui, cx, question, &mut fields);
-        } else if question.card.is_recurring
-            && question.card.chosen.is_some()
-            && Button::link(tr!("answer-add-day")).icon(icon::CLOCK).ui(ui).clicked()
-        {
-            cx.drafts.ask_day(question.card.id.clone());
-        }
-    });
-    if shows_details {
-        attached::ui(ui, cx, question);
-    }
+    let is_enabled = question.read_only.is_none() || has_draft;
+    let has_left_field = ui.add_enabled_ui(is_enabled, |ui| draw(ui, cx, &mut fields)).inner;
     let changed_this_frame = fields != current_fields(cx, question);
     if changed_this_frame {
         fields.mark_unsaved(SaveTrigger::PauseSince(question.now));
@@ -92,9 +175,6 @@ pub(super) fn ui(
     if has_left_field {
         super::save_typed(cx, question.now, |it, _| it == question.place);
     }
-    if shows_details || fields.dirty {
-        draw_status(ui, cx, question, &fields);
-    }
 }
 
 /// Returns whether note, basis and evidence are shown. Once they are needed, they stay until another question is shown.
@@ -106,13 +186,13 @@ fn unfold_details(cx: &mut PageContext<'_, AnswerDraft>, question: &CurrentQuest
         .answer
         .as_ref()
         .is_some_and(|it| it.basis != AnswerBasis::Claimed || !it.evidence.is_empty());
-    let is_requested = matches!(
-        draft.requested_field,
-        Some(EditorField::Note | EditorField::Evidence | EditorField::Day)
-    );
+    let is_requested =
+        matches!(draft.requested_field, Some(EditorField::Evidence | EditorField::Day));
+    let needs_note = draft.requested_field == Some(EditorField::Note) || !fields.note.is_empty();
     let is_needed = has_proof
         || is_requested
-        || !(fields.note.is_empty() && fields.evidence.is_empty())
+        || (needs_note && question.place.guest.is_none())
+        || !fields.evidence.is_empty()
         || draft.flagged.contains(question.place)
         || cx.state.attaching > 0;
     if is_needed {
@@ -313,7 +393,7 @@ fn draw_kept_number(
 ///
 /// Tab leads from an answer or a reason to the note. A typed space would press the buttons between them, which replace
 /// the answer. Shift+Tab reaches those buttons.
-fn draw_field(
+pub(super) fn draw_field(
     ui: &mut Ui,
     cx: &mut PageContext<'_, AnswerDraft>,
     field: EditorField,
@@ -346,7 +426,7 @@ fn draw_previous_answer(
     };
     let name = tr!("answer-same", last = text);
     let is_same = question.card.answer.as_ref() == Some(previous);
-    let key = question.card.kind.shortcut("Y");
+    let key = question.shortcut("Y");
     if picker::chip(ui, Some(icon::HISTORY), &name, key, is_same).clicked() {
         choose::repeat_previous_answer(question, cx);
         *fields = current_fields(cx, question);
@@ -365,7 +445,7 @@ fn draw_reason(
     let (name, hint) = (tr!("answer-reason"), tr!("answer-reason-hint"));
     let has_left_field =
         draw_field(ui, cx, EditorField::Reason, |ui| field::field(ui, name, hint, reason));
-    if reason.trim().is_empty() {
+    if reason.trim().is_empty() && fields.dirty {
         ui.horizontal(|ui| {
             text::icon_in(ui, icon::CIRCLE_ALERT, 16.0, theme::colors(ui).warn.ink);
             text::body(ui, FieldProblem::NoReason.describe());
@@ -407,7 +487,7 @@ fn draw_basis(
     text::caption(ui, tr!("answer-how-known"));
     ui.horizontal_wrapped(|ui| {
         for (choice, label, key) in choices {
-            let key = question.card.kind.shortcut(key);
+            let key = question.shortcut(key);
             let is_editable = question.read_only.is_none();
             let chip = ui.add_enabled_ui(is_editable, |ui| {
                 picker::chip(ui, None, label, key, choice == current)
@@ -447,13 +527,13 @@ fn draw_text_fields(
     fields: &mut AnswerFields,
 ) -> bool {
     let (name, hint) = (tr!("answer-comment"), question.card.kind.comment_hint());
-    let hint = hint_with_key(hint, "C", &question.card.kind);
+    let hint = hint_with_key(hint, question.shortcut("C"));
     let note = &mut fields.note;
-    let note_left =
-        draw_field(ui, cx, EditorField::Note, |ui| field::area(ui, name, &hint, 2, note));
+    let note_left = question.place.guest.is_none()
+        && draw_field(ui, cx, EditorField::Note, |ui| field::area(ui, name, &hint, 2, note));
     ui.add_space(theme::XS);
     let name = tr!("answer-evidence");
-    let hint = hint_with_key(tr!("answer-evidence-hint"), "V", &question.card.kind);
+    let hint = hint_with_key(tr!("answer-evidence-hint"), question.shortcut("V"));
     let evidence = &mut fields.evidence;
     let evidence_left =
         draw_field(ui, cx, EditorField::Evidence, |ui| field::area(ui, name, &hint, 1, evidence));
@@ -467,12 +547,15 @@ fn draw_text_fields(
 }
 
 /// Returns the hint of a field with the key that focuses the field, if the question has single-key shortcuts.
-fn hint_with_key(hint: &str, key: &str, kind: &QuestionKind) -> String {
-    if kind.takes_typed_answer() { hint.to_owned() } else { format!("{hint} ({key})") }
+fn hint_with_key(hint: &str, key: &str) -> String {
+    if key.is_empty() { hint.to_owned() } else { format!("{hint} ({key})") }
 }
 
 /// Width of the footer below which some of its buttons have only an icon.
 const MIN_WIDTH_WITH_LABELS: f32 = 700.0;
+
+/// Room in the footer that the keys of an interview need, with the button after them.
+const MIN_WIDTH_WITH_KEYS: f32 = 620.0;
 
 /// Draws the buttons that lead to other questions, and those for answers other than a level.
 pub(super) fn draw_footer(
@@ -491,19 +574,24 @@ pub(super) fn draw_footer(
     }
     let has_reason = current_fields(cx, question).reason.is_some();
     let is_dont_know = card.answer.as_ref().is_some_and(|it| it.value == AnswerValue::DontKnow);
-    let dont_know =
-        Button::secondary(tr!("answer-dont-know")).selected(is_dont_know && !has_reason);
+    let is_interview = question.place.guest.is_some();
+    let (dont_know, not_applicable) = if is_interview {
+        (tr!("notes-doesnt-know"), tr!("notes-doesnt-apply"))
+    } else {
+        (tr!("answer-dont-know"), tr!("answer-not-applicable"))
+    };
+    let dont_know = Button::secondary(dont_know).selected(is_dont_know && !has_reason);
     if dont_know
-        .key(card.kind.shortcut(card.kind.dont_know_key()))
+        .key(question.shortcut(card.kind.dont_know_key()))
         .why_not(question.read_only)
         .ui(ui)
         .clicked()
     {
         choose::save_value(question, cx, AnswerValue::DontKnow);
     }
-    let not_applicable = Button::secondary(tr!("answer-not-applicable")).selected(has_reason);
+    let not_applicable = Button::secondary(not_applicable).selected(has_reason);
     if not_applicable
-        .key(card.kind.shortcut("N"))
+        .key(question.shortcut("N"))
         .why_not(question.read_only.or(card.na_why_not))
         .ui(ui)
         .clicked()
@@ -511,18 +599,29 @@ pub(super) fn draw_footer(
         choose::choose_not_applicable(question, cx);
     }
     let note =
-        button(icon::MESSAGE_SQUARE_PLUS, tr!("answer-add-note")).key(card.kind.shortcut("C"));
-    if note.why_not(question.read_only).ui(ui).clicked() {
+        button(icon::MESSAGE_SQUARE_PLUS, tr!("answer-add-note")).key(question.shortcut("C"));
+    if !is_interview && note.why_not(question.read_only).ui(ui).clicked() {
         cx.drafts.requested_field = Some(EditorField::Note);
     }
-    layout::at_right(ui, |ui| draw_next(ui, cx, question));
+    let shows_keys =
+        is_interview && question.read_only.is_none() && ui.available_width() >= MIN_WIDTH_WITH_KEYS;
+    layout::at_right(ui, |ui| {
+        if shows_keys {
+            text::small_line(ui, &super::interview::describe_keys(&card.kind));
+        }
+        draw_next(ui, cx, question);
+    });
 }
 
 fn draw_next(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &CurrentQuestion<'_>) {
     let is_last = question.page.next(&question.card.id).is_none() && question.read_only.is_none();
     let label = if is_last { ending::last_step_label(cx) } else { tr!("answer-next") };
     let is_text = matches!(question.card.kind, QuestionKind::Text);
-    let key = if is_text { KeyShortcut::SUBMIT.text() } else { tr!("help-key-enter").to_owned() };
+    let key = if is_text || question.place.guest.is_some() {
+        KeyShortcut::SUBMIT.text()
+    } else {
+        tr!("help-key-enter").to_owned()
+    };
     if Button::primary(label).key(&key).ui(ui).clicked() {
         match find_problem(cx, question).and_then(field_to_correct) {
             Some(field) => cx.drafts.requested_field = Some(field),
@@ -564,10 +663,15 @@ fn draw_status(
             .icon(icon::FLAG)
             .selected(is_flagged)
             .hint(tr!("answer-mark-hint"));
-        if flag.key(question.card.kind.shortcut("M")).ui(ui).clicked() {
+        if flag.key(question.shortcut("M")).ui(ui).clicked() {
             choose::toggle_flag(question, cx);
         }
-        let withdraw = Button::ghost(tr!("answer-take-back")).icon(icon::UNDO_2);
+        let label = if question.place.guest.is_some() {
+            tr!("notes-take-back")
+        } else {
+            tr!("answer-take-back")
+        };
+        let withdraw = Button::ghost(label).icon(icon::UNDO_2);
         if question.card.answer.is_some() && withdraw.ui(ui).clicked() {
             save_answer(cx, question.place, None, question.now);
         }
@@ -595,6 +699,7 @@ fn save_status(
         None if fields.dirty => (icon::PENCIL, tr!("answer-standing-dirty")),
         None if card.is_saving => (icon::LOADER, tr!("answer-standing-saving")),
         None if card.answer.is_some() => (icon::CIRCLE_CHECK, tr!("answer-standing-saved")),
+        None if !card.note.is_empty() => (icon::CIRCLE_DASHED, tr!("notes-saved")),
         None => (icon::CIRCLE_DASHED, tr!("answer-standing-open")),
     }
 }

@@ -5,9 +5,10 @@ use muster_view::text::{i18n::tr, labels, screen::Screen};
 
 use super::{AnswerDraft, data::AnswerPage, ending};
 use crate::{
+    command::Effect,
     page::{PageContext, menus},
     theme::{self, icon},
-    widgets::{Button, layout, progress, sidebar_item, status, text},
+    widgets::{Button, layout, people, progress, sidebar_item, text},
 };
 
 /// Width of the header below which it leaves out details.
@@ -29,7 +30,12 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: Optio
                 }
             });
             if let Some(page) = page {
-                layout::at_right(ui, |ui| draw_buttons(ui, cx, page));
+                layout::at_right(ui, |ui| {
+                    draw_buttons(ui, cx, page);
+                    if cx.drafts.is_interview() {
+                        draw_close(ui, cx, page);
+                    }
+                });
             }
         });
     });
@@ -42,9 +48,9 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: Optio
 fn draw_title(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
     let Some(workspace) = cx.workspace() else { return };
     if let Some(guest) = cx.drafts.guest {
-        let name = labels::member_label(workspace, guest).name;
-        let label = tr!("answer-for-guest", name = &name);
-        status::chip(ui, icon::USERS, &label, theme::colors(ui).warn)
+        let labels::PersonLabel { name, seniority, .. } = labels::member_label(workspace, guest);
+        people::avatar(ui, people::PersonBadge { name: &name, seniority }, 24.0);
+        text::strong(ui, &tr!("answer-for-guest", name = &name))
             .on_hover_text(tr!("answer-for-guest-means", name = &name));
     } else if cx.state.has_sidebar(cx.node_state) {
         text::heading(ui, Screen::Answer.title());
@@ -61,20 +67,39 @@ fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
     }
     let is_wide = ui.ctx().content_rect().width() >= theme::NARROW;
     if is_wide {
-        let count = tr!("answer-count", n = page.progress.answered, of = page.progress.total);
+        let (n, of) = (page.progress.answered, page.progress.total);
+        let count = if !cx.drafts.is_interview() {
+            tr!("answer-count", n = n, of = of)
+        } else if cx.state.saving > 0
+            || cx.drafts.typed.iter().any(|(place, it)| it.dirty && place.guest == cx.drafts.guest)
+        {
+            tr!("notes-count-unsaved", n = n, of = of)
+        } else {
+            tr!("notes-count-saved", n = n, of = of)
+        };
         text::small_line(ui, &count);
     }
     let draft = &mut *cx.drafts;
     let name = tr!("answer-list");
     let list = if is_wide { Button::secondary(name) } else { Button::icon_only(icon::LIST, name) };
-    draft.shows_list ^= list.selected(draft.shows_list).key("F").ui(ui).clicked();
+    let key = if draft.is_interview() { "" } else { "F" };
+    draft.shows_list ^= list.selected(draft.shows_list).key(key).ui(ui).clicked();
     let label =
         if draft.guest.is_some() { tr!("answer-end-interview") } else { tr!("answer-done") };
-    let may_stop = draft.guest.is_some()
-        || draft.shows_list
-        || page.progress.is_complete()
-        || page.is_submitted;
+    let may_stop = draft.shows_list
+        || (!draft.is_interview() && (page.progress.is_complete() || page.is_submitted));
     if may_stop && Button::secondary(label).ui(ui).clicked() {
         ending::finish(cx, ui.input(|it| it.time));
+    }
+}
+
+/// Draws the way out of an interview. One with unanswered questions is left unfinished, to be continued.
+fn draw_close(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
+    if Button::secondary(tr!("notes-close")).ui(ui).clicked() {
+        if page.progress.is_complete() && page.why_not.is_none() && !cx.drafts.is_at_end {
+            ending::finish(cx, ui.input(|it| it.time));
+        } else {
+            cx.push_effect(Effect::Go(Screen::Collect));
+        }
     }
 }

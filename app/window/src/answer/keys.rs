@@ -68,7 +68,7 @@ pub(super) fn focus_answer_field(
 }
 
 /// Returns whether `event` is meant for a text field.
-fn edits_text(event: &Event) -> bool {
+pub(super) fn edits_text(event: &Event) -> bool {
     if let Event::Key { key, pressed: true, modifiers, .. } = event {
         return matches!(key, Key::Backspace | Key::Delete)
             || (*key == Key::A && modifiers.command);

@@ -129,6 +129,8 @@ fn draw_question(
 ) -> bool {
     let status = if unsaveable.is_on() {
         tr!("answer-mark-unready").to_owned()
+    } else if row.has_only_note {
+        tr!("notes-no-answer").to_owned()
     } else {
         row.status.describe()
     };
@@ -137,6 +139,8 @@ fn draw_question(
         layout::row_button(ui, &name, current, |ui| {
             if unsaveable.is_on() {
                 text::icon_in(ui, icon::CIRCLE_ALERT, 16.0, theme::colors(ui).warn.ink);
+            } else if row.has_only_note {
+                text::icon_in(ui, icon::PENCIL, 16.0, theme::colors(ui).muted);
             } else {
                 draw_status_icon(ui, &row.status);
             }

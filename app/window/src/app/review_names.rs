@@ -1,8 +1,9 @@
-//! Gives the pages of a signed or closed review the names that members have in it.
+//! Gives the pages of a signed or closed review the names that members have in it. Keeps interview notes off the
+//! full screen, which a whole meeting sees.
 
 use std::sync::Arc;
 
-use muster_model::ids::ReviewId;
+use muster_model::{ids::ReviewId, workspace::Workspace};
 use muster_sync::node::state::NodeState;
 use muster_view::text::screen::Screen;
 
@@ -18,6 +19,7 @@ pub(super) struct ReviewNames {
 #[derive(Debug)]
 struct RenamedState {
     review: ReviewId,
+    is_projected: bool,
     original: Arc<NodeState>,
     renamed: Arc<NodeState>,
 }
@@ -32,18 +34,29 @@ impl ReviewNames {
         // Collect changes names and teams, so it needs the current ones. It renames its rows itself.
         let shows_review =
             matches!(state.screen, Screen::Answer | Screen::Discuss | Screen::Result);
-        let review = state.review(original).filter(|it| shows_review && it.fixed_names.is_some());
+        let is_projected = state.is_full_screen();
+        let review = state
+            .review(original)
+            .filter(|it| shows_review && (is_projected || it.fixed_names.is_some()));
         let (Some(review), Some(synced)) = (review, state.synced_workspace(original)) else {
             return Arc::clone(original);
         };
-        self.last.take_if(|it| it.review != review.id || !Arc::ptr_eq(&it.original, original));
+        self.last.take_if(|it| {
+            it.review != review.id
+                || it.is_projected != is_projected
+                || !Arc::ptr_eq(&it.original, original)
+        });
         let last = self.last.get_or_insert_with(|| {
+            let mut shown = Arc::clone(synced).with_names_of(review);
+            if is_projected {
+                let workspace = Workspace::clone(&shown.workspace).without_interview_notes();
+                Arc::make_mut(&mut shown).workspace = shown.workspace.reworded(workspace);
+            }
             let mut renamed = NodeState::clone(original);
-            renamed
-                .workspaces
-                .insert(synced.workspace.id, Arc::clone(synced).with_names_of(review));
+            renamed.workspaces.insert(synced.workspace.id, shown);
             RenamedState {
                 review: review.id,
+                is_projected,
                 original: Arc::clone(original),
                 renamed: Arc::new(renamed),
             }

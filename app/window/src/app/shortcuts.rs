@@ -12,11 +12,13 @@ use crate::{
 /// Consumes the keys that belong to a command, and queues its effect.
 ///
 /// Shortcuts that print a character work only outside text fields, and those with Alt only while no text is being
-/// typed. While a dialog, list or menu is open, shortcuts can't change anything or open another page.
+/// typed. While a dialog, list or menu is open, shortcuts can't change anything or open another page. The page
+/// takes the keys of the `overridden` command.
 pub(super) fn handle_keys(
     ctx: &egui::Context,
     state: &WindowState,
     node_state: &NodeState,
+    overridden: Option<WindowCommand>,
     effects: &mut Effects,
 ) {
     let is_in_field = ctx.text_edit_focused();
@@ -32,7 +34,10 @@ pub(super) fn handle_keys(
         // Shortcuts that print a character belong to the text field.
         let prints = keys.key == ShortcutKey::Questionmark || (keys.alt && is_mac);
         let edits_text = prints || matches!(command, WindowCommand::Undo | WindowCommand::Redo);
-        if (is_in_field && edits_text) || (keys.alt && focus::is_typing(ctx)) {
+        if overridden == Some(command)
+            || (is_in_field && edits_text)
+            || (keys.alt && focus::is_typing(ctx))
+        {
             continue;
         }
         // Windows redoes with Ctrl+Y, and a Mac closes a window with Command+W.

@@ -5,7 +5,7 @@ use muster_model::{
     answer::AnswerRoute,
     control::op::RenameTarget,
     ids::{InviteId, MemberId, NodeId},
-    intent::{AddGuest, Assign, RevokeInvitation},
+    intent::{AddGuest, Assign, RevokeInvitation, ShareNotes},
     rights::Permission,
     workspace::{Invite, Review, Workspace},
 };
@@ -59,6 +59,7 @@ pub enum CollectAction {
     Revoke(InviteId),
     AcceptLate(MemberId),
     ClearAnswers(MemberId),
+    ShareNotes(ShareNotes),
     Rename(MemberId),
     /// Saves a file with the changes that a member lacks.
     SaveFileFor(MemberId),
@@ -188,6 +189,7 @@ pub(super) fn perform(
             cx.drafts.page.dialog = CollectDialog::AcceptLate(member);
         }
         CollectAction::ClearAnswers(member) => cx.route(Route::ClearAnswers(member)),
+        CollectAction::ShareNotes(intent) => cx.commit(&intent),
         CollectAction::Rename(member) => {
             let name = labels::member_name(workspace, member);
             cx.route(Route::Rename(workspace.id, RenameTarget::Member(member), name));

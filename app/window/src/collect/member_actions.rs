@@ -13,7 +13,10 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_sync::node::command::SyncSummary;
-use muster_view::text::{advice, i18n::tr, labels};
+use muster_view::{
+    text::{advice, i18n::tr, labels},
+    use_case::{Preview, erase_person::ErasePerson},
+};
 
 use super::{
     Drafts,
@@ -53,6 +56,7 @@ pub struct MemberDialog {
 /// Request to the node that carries out an action.
 enum MemberRequest {
     Commit(EditPlan),
+    Erase(ErasePerson, Preview),
     Ticket(PlannedInvitation),
 }
 
@@ -67,8 +71,14 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(mut texts) = MemberDialogTexts::new(workspace, open.action, cx.now) else { return };
     open.takes_answers_out &= texts.answer_choice.is_some();
     let request = open.plan(cx, workspace);
-    let cautions =
-        if let Ok(MemberRequest::Commit(plan)) = &request { plan.cautions() } else { &[] };
+    let cautions = match &request {
+        Ok(MemberRequest::Commit(plan)) => plan.cautions(),
+        Ok(MemberRequest::Erase(_, preview)) => {
+            texts.details.extend(preview.doubts.iter().map(|it| it.advice.headline.clone()));
+            preview.plan.cautions()
+        }
+        Ok(MemberRequest::Ticket(_)) | Err(_) => &[],
+    };
     let unsynced = open.sync_before_removal(cx);
     let may_lack_changes = unsynced.is_some() || cautions.contains(&Caution::ChangesMissing);
     let folder_warning = open.action.folder_warning(synced);
@@ -94,14 +104,17 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     });
     match (result, request) {
         (DialogResult::Open, _) => cx.drafts.member_dialog = Some(open),
-        (DialogResult::With(true), Ok(MemberRequest::Commit(plan))) => {
-            cx.commit_confirmed(plan);
+        (DialogResult::With(true), Ok(request)) => {
+            match request {
+                MemberRequest::Commit(plan) => cx.commit_confirmed(plan),
+                MemberRequest::Erase(case, _) => drop(cx.run(case)),
+                MemberRequest::Ticket(terms) => {
+                    invite::begin(cx, vec![WantedInvitation::for_device(workspace, terms)]);
+                }
+            }
             if let Some(sentence) = folder_warning {
                 cx.show_warning(tr!("people-step-left"), &sentence);
             }
-        }
-        (DialogResult::With(true), Ok(MemberRequest::Ticket(terms))) => {
-            invite::begin(cx, vec![WantedInvitation::for_device(workspace, terms)]);
         }
         (DialogResult::With(_) | DialogResult::Dismissed, _) => {}
     }
@@ -138,6 +151,10 @@ impl MemberDialog {
             }
             MemberAction::Remove(member) | MemberAction::TakeAnswersOut(member) => {
                 commit(&RemoveMember::WithAnswers(member))
+            }
+            MemberAction::Erase(member) => {
+                let case = ErasePerson(member);
+                Ok(MemberRequest::Erase(case, cx.preview(&case)?))
             }
             MemberAction::RevokeDevice(device) => commit(&RevokeDevice(device)),
             MemberAction::RenewInvitation(invite) => commit(&RenewInvitation(invite)),

@@ -2,17 +2,14 @@
 
 use egui::Ui;
 use muster_model::intent::PickQuotation;
-use muster_view::{
-    review::brief::quotable_answers,
-    text::{i18n::tr, labels},
-};
+use muster_view::text::{i18n::tr, labels};
 
 use super::{
     Drafts,
-    data::{AgreeCard, RecordedAgreement},
+    data::{AgreeCard, DiscussPage, RecordedAgreement},
 };
 use crate::{
-    discuss::grid::data::{GridAnswer, GridCard},
+    discuss::grid::data::GridAnswer,
     page::PageContext,
     theme::{self, icon},
     widgets::{
@@ -43,7 +40,7 @@ pub(super) fn draw_levels(
     });
     let without_level = answers.iter().filter(|it| it.level.is_none()).map(|it| {
         let name = if it.who.name.is_empty() { tr!("compare-somebody") } else { &it.who.name };
-        format!("{name}: {}", it.text)
+        format!("{name}: {} {}", it.text, it.words).trim_end().to_owned()
     });
     let without_level = without_level.collect::<Vec<_>>().join(" · ");
     let height = if without_level.is_empty() { height } else { height - theme::XL };
@@ -53,9 +50,9 @@ pub(super) fn draw_levels(
 }
 
 /// Draws the questions without levels, each with its answers.
-pub(super) fn draw_in_words(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, cards: &[GridCard]) {
+pub(super) fn draw_in_words(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) {
     layout::column(ui, theme::PAGE, |ui| {
-        for card in cards {
+        for card in &page.in_words {
             text::caption(ui, &card.dimension);
             text::heading(ui, &card.text);
             for answer in &card.answers {
@@ -63,27 +60,27 @@ pub(super) fn draw_in_words(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, cards
             }
             ui.add_space(theme::L);
         }
-        draw_quotations(ui, cx);
+        draw_quotations(ui, cx, page);
     });
 }
 
 /// Draws a tick for each answer that the report can quote.
-fn draw_quotations(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+fn draw_quotations(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) {
     let Some((review, framework)) = cx.review().zip(cx.framework()) else { return };
-    let questions = quotable_answers(framework, review);
-    if questions.is_empty() || !super::checks::may_judge(cx, review) {
+    if page.quotable.is_empty() || !super::checks::may_judge(cx, review) {
         return;
     }
     text::heading(ui, tr!("agree-quote"));
     text::muted(ui, tr!("agree-quote-about"));
-    for (question, texts) in questions {
+    for (question, texts) in &page.quotable {
+        text::caption(ui, framework.node(question).map_or("", |it| framework.short_title(it)));
         for (text, was_quoted) in texts {
-            if let Some(is_quoted) = field::tick(ui, &tr!("words-quoted", text = &text), was_quoted)
+            if let Some(is_quoted) = field::tick(ui, &tr!("words-quoted", text = text), *was_quoted)
             {
                 cx.commit(&PickQuotation {
                     review: review.id,
-                    question: question.id.clone(),
-                    text,
+                    question: question.clone(),
+                    text: text.clone(),
                     is_quoted,
                 });
             }

@@ -32,7 +32,11 @@ use crate::{
     page::{PageContext, ShownReview, day_field, evidence, memo::PageMemo},
     task::Task,
     theme::{self, icon},
-    widgets::{Button, card, field, layout, picker, table, text},
+    widgets::{
+        Button, card,
+        dialog::{self, DialogResult},
+        field, layout, picker, table, text,
+    },
 };
 
 /// Width of the column with the button of a suggestion.
@@ -43,6 +47,8 @@ const BUTTON_WIDTH: f32 = 110.0;
 pub struct ChecksDraft {
     /// Whether Discuss switches to this tab when it is drawn next.
     pub(super) is_requested: bool,
+    /// Whether the form is shown as a dialog, above another page.
+    is_dialog: bool,
     /// The open form of each review. It stays until its check is on disk, or the user cancels.
     forms: BTreeMap<ReviewId, CheckForm>,
     saving: Option<(ReviewId, Task<Committed>)>,
@@ -121,6 +127,44 @@ pub(super) fn begin(cx: &mut PageContext<'_, Drafts>, review: &Review, question:
         forms.insert(review.id, form);
     }
     cx.drafts.page.tab = super::DiscussTab::Checks;
+}
+
+/// Opens the form for `question` as a dialog.
+pub fn open_dialog(cx: &mut PageContext<'_, Drafts>, question: &NodeId) {
+    let Some(review) = cx.review() else { return };
+    let tab = cx.drafts.page.tab;
+    begin(cx, review, question);
+    cx.drafts.page.tab = tab;
+    cx.drafts.page.checks.is_dialog = true;
+}
+
+/// Draws the dialog until its check is on disk, or the user cancels.
+pub fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+    if !std::mem::take(&mut cx.drafts.page.checks.is_dialog) {
+        return;
+    }
+    let Some(shown) = cx.shown() else { return };
+    let (review, title) = (shown.review.id, tr!("notes-check"));
+    let Some(mut form) = cx.drafts.page.checks.forms.remove(&review) else { return };
+    let plan = form.plan(cx, shown);
+    let result = dialog::show(ui, title, 760.0, |ui| {
+        dialog::head(ui, title, tr!("notes-check-is-shared"));
+        dialog::scrolled(ui, |ui| draw_fields(ui, cx, shown, &mut form));
+        dialog::confirm(
+            ui,
+            Button::primary(tr!("agree-check-save"))
+                .why_not(plan.as_ref().err().map(String::as_str)),
+        )
+    });
+    match (result, plan) {
+        (DialogResult::Open, _) => {}
+        (DialogResult::With(true), Ok(plan)) if !plan.is_empty() => {
+            cx.drafts.page.checks.saving = Some((review, cx.commit_task(plan)));
+        }
+        (DialogResult::With(_) | DialogResult::Dismissed, _) => return,
+    }
+    cx.drafts.page.checks.forms.insert(review, form);
+    cx.drafts.page.checks.is_dialog = true;
 }
 
 /// Draws the tab.

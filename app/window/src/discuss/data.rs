@@ -3,6 +3,8 @@
 mod card;
 mod form;
 
+use std::collections::BTreeMap;
+
 use muster_model::{
     disagreement::Disagreement,
     framework::Framework,
@@ -10,8 +12,11 @@ use muster_model::{
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_view::{
-    review::discussion::{self, AgreementState, agreement_state},
-    text::{i18n::tr, labels},
+    review::{
+        brief::quotable_answers,
+        discussion::{self, AgreementState, agreement_state},
+    },
+    text::{i18n::tr, labels, promise},
 };
 
 use crate::{
@@ -31,6 +36,8 @@ pub struct DiscussPage {
     pub undecided: usize,
     /// The answered questions that have no levels.
     pub in_words: Vec<GridCard>,
+    /// The texts that the report can quote, by question, each with whether it does.
+    pub quotable: Vec<(NodeId, BTreeMap<String, bool>)>,
     /// Whether there are teams to compare.
     pub has_teams: bool,
 }
@@ -54,8 +61,12 @@ impl DiscussPage {
             Some(GridCard { text: framework.localized(&it.text).to_owned(), ..card })
         });
         let teams = review.inputs.as_deref().map(|it| groups::group_choices(it, names));
+        let remark = review_note(workspace, review).map_or_else(influence, str::to_owned);
+        let unread = promise::describe_unread_notes(workspace, review).unwrap_or_default();
+        let quotable = quotable_answers(framework, review).into_iter();
         Self {
-            remark: review_note(workspace, review).map_or_else(influence, str::to_owned),
+            remark: format!("{unread} {remark}").trim().to_owned(),
+            quotable: quotable.map(|(question, texts)| (question.id.clone(), texts)).collect(),
             undecided: undecided_count(review),
             in_words: cards.filter(|it| !it.answers.is_empty()).collect(),
             has_teams: teams.is_some_and(|it| !it.is_empty()),

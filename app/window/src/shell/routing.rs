@@ -69,6 +69,7 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
         cx.drafts.plan.page.leave();
         plan::draw_form_above(screen, ui, &mut cx.for_plan());
     }
+    discuss::checks::draw_dialog(ui, &mut cx.for_discuss());
     bundles::ui(ui, &mut cx.for_setup());
     join_file::ui(ui, &mut cx.for_setup());
     ask::ui(ui, &mut cx.for_collect());
@@ -151,6 +152,9 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::TestDay(question) => cx.drafts.answer.ask_day(question),
         Route::DevicesOf(member) => cx.drafts.collect.person.unfold(member),
         Route::Checks => discuss::show_checks(&mut cx.for_discuss()),
+        Route::RecordCheck(question) => {
+            discuss::checks::open_dialog(&mut cx.for_discuss(), &question);
+        }
         Route::NewAction(origin) => plan::begin_action(&mut cx.for_plan(), origin),
         Route::EditAction(action) => plan::open_action(&mut cx.for_plan(), action),
         Route::Rename(workspace, target, name) => {

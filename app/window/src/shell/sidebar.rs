@@ -96,19 +96,17 @@ fn draw_item(
 ) {
     let command = WindowCommand::Go(screen);
     let badge = cx.workspace().zip(cx.review()).and_then(|(it, review)| badge(screen, it, review));
-    let is_interview = cx.state.screen == Screen::Answer && cx.drafts.answer.is_interview();
     let item = sidebar_item::SidebarItem {
         icon: command.label().icon,
         label,
         badge: &badge.unwrap_or_default(),
         keys: &command.label().shortcut(),
-        is_selected: screen == if is_interview { Screen::Collect } else { cx.state.screen },
+        is_selected: screen == cx.state.screen,
         why_not: command.why_not(cx.state, cx.node_state),
         narrow: width == SidebarWidth::Narrow,
     };
     if sidebar_item::show(ui, &item).clicked() {
-        if screen == Screen::Answer && (is_interview || cx.state.screen == Screen::Discuss) {
-            cx.drafts.answer.show_answers_of(None);
+        if screen == Screen::Answer && cx.state.screen == Screen::Discuss {
             cx.push_effect(Effect::ShowQuestion(None));
         }
         cx.effects.push(Effect::Run(command));

@@ -9,6 +9,7 @@ use muster_model::{
     ids::{ActionId, AssessmentId, MemberId, NodeId, ReviewId, WorkspaceId},
     plan::{ActionEntry, ActionField, ActionPlan},
     setting::{ReviewSettings, Setting},
+    words::WordsEdit,
     workspace::{BoardView, Workspace},
 };
 use muster_view::text::i18n::tr;
@@ -166,8 +167,7 @@ impl UndoHistory {
                 answers_subject(workspace, &written_answers(edit)?),
             ),
             Edit::Agree { review, agreed } => {
-                let board = &workspace.reviews.get(review)?.board;
-                let old = current_agreements(board, agreed);
+                let old = current_agreements(&workspace.reviews.get(review)?.board, agreed);
                 (Edit::Agree { review: *review, agreed: old }, UndoSubject::Agreed(agreed.len()))
             }
             Edit::Assign { .. } => (reverse_edit(edit)?, UndoSubject::Assignment),
@@ -267,6 +267,14 @@ impl UndoHistory {
 
     /// Records that a change was sent to the node to be saved.
     pub fn note_sent(&mut self, workspace: WorkspaceId, edits: &[Edit]) {
+        // Earlier steps hold the erased words, and would write them again.
+        if edits
+            .iter()
+            .any(|it| matches!(it, Edit::Words(WordsEdit::Withdraw { .. } | WordsEdit::Erase(_))))
+        {
+            self.undo_steps.retain(|it| it.workspace != workspace);
+            self.redo_steps.retain(|it| it.workspace != workspace);
+        }
         self.pending_edits.push_back(PendingEdit { workspace, edits: edits.to_vec() });
     }
 

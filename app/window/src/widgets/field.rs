@@ -29,14 +29,23 @@ pub fn secret(ui: &mut Ui, label: &str, hint: &str, value: &mut String) -> Respo
 
 /// A field of several lines.
 pub fn area(ui: &mut Ui, label: &str, hint: &str, rows: usize, value: &mut String) -> Response {
-    labelled(ui, label, |ui| {
-        let edit = TextEdit::multiline(value).hint_text(text::hint(ui, hint)).char_limit(MAX_CHARS);
-        let response = add_wide(ui, label, edit.desired_rows(rows));
-        if value.len() >= MAX_CHARS && value.chars().count() >= MAX_CHARS {
-            feedback::warning_card(ui, tr!("widgets-field-full"), tr!("widgets-field-full-remedy"));
-        }
-        focus::track_typing(response, value)
-    })
+    labelled(ui, label, |ui| bare_area(ui, label, hint, rows, value))
+}
+
+/// An [`area`] whose `label` the caller draws and links to it.
+pub fn bare_area(
+    ui: &mut Ui,
+    label: &str,
+    hint: &str,
+    rows: usize,
+    value: &mut String,
+) -> Response {
+    let edit = TextEdit::multiline(value).hint_text(text::hint(ui, hint)).char_limit(MAX_CHARS);
+    let response = add_wide(ui, label, edit.desired_rows(rows));
+    if value.len() >= MAX_CHARS && value.chars().count() >= MAX_CHARS {
+        feedback::warning_card(ui, tr!("widgets-field-full"), tr!("widgets-field-full-remedy"));
+    }
+    focus::track_typing(response, value)
 }
 
 /// A field of several lines for a list or pasted text. Enter submits the form instead of beginning a line.

@@ -90,6 +90,15 @@ fn draw_level(ui: &mut Ui, level: &LevelOption<'_>, on: ToggleState) -> Response
     response.on_hover_cursor(egui::CursorIcon::PointingHand)
 }
 
+/// The number of a level on a grey square, beside a text. Screen readers say `name`.
+pub fn badge(ui: &mut Ui, number: &str, name: &str) {
+    let colors = theme::colors(ui);
+    let (rect, response) = ui.allocate_exact_size(Vec2::splat(26.0), Sense::hover());
+    ui.painter().rect_filled(rect, paint::corner(), colors.well);
+    paint::centred(ui.painter(), rect.center(), number, theme::strong_font(14.0), colors.ink);
+    response.widget_info(|| WidgetInfo::labeled(Role::Label, true, name));
+}
+
 /// State of a [`button`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LevelMark {

@@ -6,9 +6,8 @@ use muster_model::{
     advice::{QuestionStanding, find_standing},
     answer::AnswerValue,
     framework::{Barrier, BenchmarkFigure, Framework, Node, OpenAnswerKind},
-    ids::NodeId,
     scoring::{Exact, QuestionValue, ReviewOutcome},
-    workspace::Review,
+    workspace::{Review, visible::is_from_interview},
 };
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -113,30 +112,48 @@ pub(super) fn featured_answers(source: &BriefSource<'_>) -> Vec<FeaturedAnswers>
         let title = framework.short_title(question).to_owned();
         FeaturedAnswers { title, figure: figure.unwrap_or_default(), quotations }
     };
-    let questions = framework.pack().featured.iter().filter_map(|it| framework.node(it));
+    let questions = featured_first(framework).filter(|it| {
+        framework.pack().featured.contains(&it.id)
+            || !source.now.review.settings.quotations(&it.id).is_empty()
+    });
     let asked = questions.filter(|it| framework.is_asked(it, &inputs.baselines));
     asked.map(describe).filter(|it| !it.figure.is_empty() || !it.quotations.is_empty()).collect()
 }
 
-/// Returns the featured questions with their answers in words, and for each answer whether the report quotes it.
+/// Returns the featured questions, and then all others.
+fn featured_first(framework: &Framework) -> impl Iterator<Item = &Node> {
+    let featured = &framework.pack().featured;
+    let others = framework.questions().into_iter().filter(|it| !featured.contains(&it.id));
+    featured.iter().filter_map(|it| framework.node(it)).chain(others)
+}
+
+/// Returns the texts that the report can quote, by question, and for each whether it does. They are the answers to featured
+/// questions, the words of interviews, and notes without an answer.
 pub fn quotable_answers<'a>(
     framework: &'a Framework,
     review: &Review,
 ) -> Vec<(&'a Node, BTreeMap<String, bool>)> {
     let Ok(review) = review.shareable() else { return Vec::new() };
-    let list = |id: &NodeId| {
-        let mut texts = BTreeMap::new();
-        for (_, answer) in review.answers_with_words(id) {
+    let list = |question: &'a Node| {
+        let (id, mut texts) = (&question.id, BTreeMap::new());
+        for lane in review.scored_lanes() {
+            texts.extend(lane.notes.get(id).map(|it| (it.clone(), false)));
+            let Some(state) = lane.counted.get(id) else { continue };
+            let Some(answer) = &state.now.answer else { continue };
+            if is_from_interview(&state.now) {
+                texts.insert(answer.note.clone(), false);
+            }
             if let AnswerValue::Text(text) = &answer.value
-                && !text.is_empty()
+                && (is_from_interview(&state.now) || framework.pack().featured.contains(id))
             {
                 texts.insert(text.clone(), false);
             }
         }
+        texts.remove("");
         texts.extend(review.settings.quotations(id).iter().map(|it| (it.clone(), true)));
-        (!texts.is_empty()).then_some((framework.node(id)?, texts))
+        (!texts.is_empty()).then_some((question, texts))
     };
-    framework.pack().featured.iter().filter_map(list).collect()
+    featured_first(framework).filter_map(list).collect()
 }
 
 /// Returns the median of the answers to an open question that takes a number, with its unit.

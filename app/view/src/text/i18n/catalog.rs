@@ -61,6 +61,7 @@ const AREAS: &[MessageArea] = &[
     area!("invite"),
     area!("join"),
     area!("new-review"),
+    area!("notes"),
     area!("overview"),
     area!("page"),
     area!("people"),

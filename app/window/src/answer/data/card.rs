@@ -7,7 +7,7 @@ use muster_model::{
     ids::{NodeId, OptionId},
 };
 use muster_view::{
-    review::brief,
+    review::{brief, interview::EarlierRating},
     text::{i18n::tr, labels},
 };
 
@@ -31,6 +31,10 @@ pub struct AnswerCard {
     pub kind: QuestionKind,
     /// The respondent's answer.
     pub answer: Option<Answer>,
+    /// The saved note, if the question has no saved answer; may be empty.
+    pub note: String,
+    /// Whether the answer has a note that isn't only for facilitators, such as a comment from a mail.
+    pub has_shared_note: bool,
     /// Position of the chosen level.
     pub chosen: Option<usize>,
     /// Reason why “not applicable” isn't allowed, if so.
@@ -71,11 +75,6 @@ impl QuestionKind {
         matches!(self, Self::Levels(levels) if levels.iter().any(|it| !it.sentence.is_empty()))
     }
 
-    /// Returns `key` if it is a shortcut on this question; else an empty text.
-    pub fn shortcut(&self, key: &'static str) -> &'static str {
-        if self.takes_typed_answer() { "" } else { key }
-    }
-
     /// Returns the position of the level that a digit chooses.
     pub fn level_of_digit(&self, digit: usize) -> Option<usize> {
         match self {
@@ -110,7 +109,7 @@ pub struct AnswerLevel {
     pub label: String,
     /// Meaning of the level for this question; may be empty.
     pub sentence: String,
-    /// “last time” if the respondent chose this level in the previous review; else empty.
+    /// “last time” if the respondent chose this level in the previous review, or the tag of an earlier rating; else empty.
     pub note: &'static str,
 }
 
@@ -157,12 +156,21 @@ impl AnswerCard {
                 context.framework,
                 node,
             )
+            // An interview shows it beside the question.
+            .filter(|_| context.guest.is_none())
             .into_iter()
             .chain(brief::describe_done_actions(context.workspace, context.review, question))
             .collect(),
             guidance: context.framework.localized(&node.guidance).to_owned(),
             kind,
             answer: answer.cloned(),
+            note: context.note(question).to_owned(),
+            has_shared_note: context.lane().and_then(|it| it.answers.get(question)).is_some_and(
+                |it| {
+                    !it.now.is_confidential
+                        && it.now.answer.as_ref().is_some_and(|it| !it.note.is_empty())
+                },
+            ),
             chosen,
             na_why_not: denied.then_some(tr!("answer-no-na")),
             previous: previous.map(|it| {
@@ -214,6 +222,8 @@ fn question_kind(
             Some(OpenAnswerKind::Number) => QuestionKind::Number,
         };
     };
+    let rating =
+        context.guest.and_then(|_| EarlierRating::new(context.review, context.framework, node));
     let levels = scale.numbered_levels().map(|(number, level)| {
         let id = &level.id;
         let anchor = node.anchors.get(id).map_or("", |it| context.framework.localized(it));
@@ -223,7 +233,11 @@ fn question_kind(
             key: number.to_string(),
             label: labels::option_label(context.framework, node, id).to_owned(),
             sentence: anchor.to_owned(),
-            note: if was_chosen { tr!("answer-last-time") } else { "" },
+            note: match &rating {
+                Some(it) if it.number == Some(number) => it.tag,
+                Some(_) | None if was_chosen => tr!("answer-last-time"),
+                Some(_) | None => "",
+            },
         }
     });
     QuestionKind::Levels(levels.collect())

@@ -55,7 +55,7 @@ pub struct AnswerFields {
 /// Reason why the input can't be saved yet.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FieldProblem {
-    /// Note or evidence without an answer.
+    /// Evidence without an answer, or a note whose answer was emptied.
     NoAnswer,
     /// “Not applicable” without a reason.
     NoReason,
@@ -90,6 +90,20 @@ impl AnswerFields {
         Self { based_on: Some(Box::new(saved.clone())), ..saved }
     }
 
+    /// Fills the fields of a question that has no answer, but may have a note.
+    pub fn without_answer(note: &str) -> Self {
+        let saved = Self { note: note.to_owned(), ..Self::default() };
+        Self { based_on: Some(Box::new(saved.clone())), ..saved }
+    }
+
+    /// Merges the typed note with the `stored` one of a question without an answer. Returns the text to save.
+    pub fn settle_note(&mut self, stored: &str) -> String {
+        let base = self.based_on.get_or_insert_default();
+        self.note = merge(&self.note, &base.note, stored);
+        self.note.trim().clone_into(&mut base.note);
+        base.note.clone()
+    }
+
     fn from_answer(answer: &Answer) -> Self {
         let reason = match &answer.value {
             AnswerValue::NotApplicable { reason } => Some(reason.clone()),
@@ -122,16 +136,7 @@ impl AnswerFields {
     /// the stored text. If both sides changed a text, both versions are kept.
     fn merged_with(&self, stored: Option<&Answer>) -> Self {
         let Some(base) = &self.based_on else { return self.clone() };
-        let stored = stored.map(Self::from_answer).unwrap_or_default();
-        let merge = |typed: &str, base: &str, stored: &str| {
-            if typed == base {
-                stored.to_owned()
-            } else if stored == base || stored.trim() == typed.trim() || stored.is_empty() {
-                typed.to_owned()
-            } else {
-                format!("{stored}\n{typed}")
-            }
-        };
+        let stored = stored.map_or_else(|| Self::without_answer(&base.note), Self::from_answer);
         Self {
             note: merge(&self.note, &base.note, &stored.note),
             evidence: merge(&self.evidence, &base.evidence, &stored.evidence),
@@ -236,6 +241,9 @@ impl AnswerFields {
         }
         let text = self.text.trim();
         let saved = stored.map(|it| it.value.clone());
+        if saved.is_none() && text.is_empty() && self.evidence.trim().is_empty() {
+            return Ok(None);
+        }
         match kind {
             QuestionKind::Levels(_) => saved.ok_or(FieldProblem::NoAnswer).map(Some),
             QuestionKind::Text | QuestionKind::Percent | QuestionKind::Number
@@ -270,6 +278,17 @@ impl AnswerFields {
                 }
             }
         }
+    }
+}
+
+/// Merges a `typed` and a `stored` text that both began as `base`.
+fn merge(typed: &str, base: &str, stored: &str) -> String {
+    if typed == base {
+        stored.to_owned()
+    } else if stored == base || stored.trim() == typed.trim() || stored.is_empty() {
+        typed.to_owned()
+    } else {
+        format!("{stored}\n{typed}")
     }
 }
 
@@ -312,6 +331,8 @@ mod tests {
             since_last_time: Vec::new(),
             kind: QuestionKind::Levels(Vec::new()),
             answer: stored.cloned(),
+            note: String::new(),
+            has_shared_note: false,
             chosen: None,
             na_why_not: None,
             previous: None,
@@ -336,10 +357,12 @@ mod tests {
     }
 
     #[test]
-    fn a_note_without_a_level_is_not_saved() {
+    fn a_note_needs_no_level_but_evidence_does() {
         let fields = AnswerFields { note: "Because".to_owned(), ..AnswerFields::default() };
         let levels = QuestionKind::Levels(Vec::new());
-        assert_eq!(fields.apply(&levels, None, today()), Err(FieldProblem::NoAnswer));
+        assert_eq!(fields.apply(&levels, None, today()), Ok(None));
+        let proven = AnswerFields { evidence: "Rota".to_owned(), ..fields.clone() };
+        assert_eq!(proven.apply(&levels, None, today()), Err(FieldProblem::NoAnswer));
         let stored = Answer::new(AnswerValue::DontKnow);
         let answer = fields.apply(&levels, Some(&stored), today()).unwrap().unwrap();
         assert_eq!((answer.value, answer.note.as_str()), (AnswerValue::DontKnow, "Because"));

@@ -112,24 +112,25 @@ pub(super) fn member_menu(synced: &SyncedWorkspace, member: &Member) -> Vec<Offe
     if !sync.has_automatic_way() && !is_me && member.own_devices().next().is_some() {
         menu.push(Offer::new(tr!("collect-save-file"), CollectAction::SaveFileFor(id)));
     }
-    if workspace.may(Permission::Rename(RenameTarget::Member(id))).is_ok() {
+    if !member.is_erased && workspace.may(Permission::Rename(RenameTarget::Member(id))).is_ok() {
         menu.push(Offer::new(tr!("correct-member"), CollectAction::Rename(id)));
     }
     let is_present = member.removed.is_none();
     if is_present {
         let label = if member.guest { tr!("collect-unfold-guest") } else { tr!("collect-unfold") };
         menu.push(Offer::new(label, CollectAction::Unfold(id)));
-    } else if member.guest && workspace.may(Permission::AddGuest).is_ok() {
+    } else if !member.is_erased && member.guest && workspace.may(Permission::AddGuest).is_ok() {
         menu.push(Offer::new(tr!("collect-add-again"), CollectAction::AddAgain(id)));
     }
     for (action, applies) in [
         (MemberAction::ChangeRole(id), is_present && !member.guest),
-        (MemberAction::InviteBack(id), !is_me),
+        (MemberAction::InviteBack(id), !is_me && !member.is_erased),
         (MemberAction::Remove(id), is_present),
         (
             MemberAction::TakeAnswersOut(id),
             !is_present && !workspace.reviews_to_exclude_from(id).is_empty(),
         ),
+        (MemberAction::Erase(id), !is_me && !member.is_erased),
     ] {
         if applies && !workspace.is_alone() {
             menu.push(Offer::for_member(workspace, action));

@@ -6,7 +6,7 @@ use muster_guests::intake::request::questions_for;
 use muster_model::{
     answer::AnswerRoute,
     ids::{InviteId, MemberId, NodeId},
-    intent::ClearAnswers,
+    intent::{ClearAnswers, ShareNotes},
     progress::Progress,
     rights::Permission,
     workspace::{Invite, Member, OwnAnswersAccess, amendments::LateRemedy},
@@ -346,6 +346,20 @@ fn member_menu(context: &CollectContext<'_>, member: &Member) -> Vec<Offer> {
     let mut menu = Vec::new();
     if member.guest && context.may(Permission::Answer(review.id, Some(id))) {
         menu.push(Offer::new(tr!("collect-record"), CollectAction::Answer(Some(id))));
+    } else if workspace.may_record_for(id)
+        && review.admits(member)
+        && review.lanes.contains_key(&id)
+    {
+        menu.push(Offer::new(tr!("notes-read"), CollectAction::Answer(Some(id))));
+    }
+    if !review.is_secret()
+        && !review.note_readers.contains(&id)
+        && context.may(Permission::ShareNotes(review.id, id))
+    {
+        menu.push(Offer::new(
+            tr!("notes-share"),
+            CollectAction::ShareNotes(ShareNotes { review: review.id, reader: id }),
+        ));
     }
     let clear = ClearAnswers { review: review.id, guest: (!is_me).then_some(id) };
     if clear.questions(workspace).is_ok_and(|it| !it.is_empty()) {

@@ -25,6 +25,8 @@ pub enum MemberAction {
     Remove(MemberId),
     /// Takes the answers of a removed member out of the reviews that can still change.
     TakeAnswersOut(MemberId),
+    /// Erases a member's words, and removes the member unless that has happened.
+    Erase(MemberId),
     /// Revokes a device.
     RevokeDevice(DeviceId),
     /// Invites a member who lost their devices, under the same identity.
@@ -57,6 +59,7 @@ impl MemberAction {
             Self::Remove(member) if Some(member) == workspace.me => tr!("people-deed-leave"),
             Self::Remove(_) => tr!("people-deed-remove"),
             Self::TakeAnswersOut(_) => tr!("people-deed-exclude-only"),
+            Self::Erase(_) => tr!("notes-erase"),
             Self::RevokeDevice(_) => tr!("people-deed-revoke"),
             Self::InviteBack(member) if workspace.is_guest(member) => tr!("people-deed-take-over"),
             Self::InviteBack(_) => tr!("people-deed-back"),
@@ -70,6 +73,7 @@ impl MemberAction {
             Self::ChangeRole(member) => Permission::SetRole(member),
             Self::Remove(member) => Permission::RemoveMember(member),
             Self::TakeAnswersOut(member) => Permission::ExcludeAnswers(member),
+            Self::Erase(member) => Permission::Erase(member),
             Self::RevokeDevice(device) => Permission::RevokeDevice(device),
             Self::InviteBack(member) => Permission::InviteDevice(member),
             Self::RenewInvitation(_) => Permission::RenewInvitation,
@@ -81,7 +85,9 @@ impl MemberAction {
         let workspace = &synced.workspace;
         let removed = match (self, self.removed_author(synced)?) {
             (Self::RevokeDevice(device), _) => labels::device_name(workspace, Some(device)),
-            (Self::Remove(member), RemovedAuthor::Member(name)) if !workspace.is_guest(member) => {
+            (Self::Remove(member) | Self::Erase(member), RemovedAuthor::Member(name))
+                if !workspace.is_guest(member) =>
+            {
                 name.to_owned()
             }
             (_, _) => return None,
@@ -92,7 +98,7 @@ impl MemberAction {
     /// Returns the author whose changes the action cuts off, if it removes a member or a device.
     pub fn removed_author(self, synced: &SyncedWorkspace) -> Option<RemovedAuthor<'_>> {
         match self {
-            Self::Remove(member) => {
+            Self::Remove(member) | Self::Erase(member) => {
                 let member =
                     synced.workspace.members.get(&member).filter(|it| it.removed.is_none())?;
                 let is_me = synced.workspace.me == Some(member.id);
@@ -126,6 +132,14 @@ impl MemberDialogTexts {
                 let title =
                     tr!("people-exclude-title", name = labels::member_name(workspace, member));
                 Self::plain(title, tr!("caution-excluded-means"), action.label(workspace))
+            }
+            MemberAction::Erase(member) => {
+                let name = &workspace.members.get(&member).filter(|it| !it.is_erased)?.name;
+                Self::plain(
+                    tr!("notes-erase-title", name = name),
+                    tr!("notes-erase-means"),
+                    tr!("notes-erase-button"),
+                )
             }
             MemberAction::RevokeDevice(device) => {
                 let (member, card) = workspace.device_of_member(device)?;

@@ -457,7 +457,7 @@ impl GridCard {
     }
 }
 
-/// Returns the answer that counts in `lane`.
+/// Returns the answer that counts in `lane`, or else its note without an answer.
 fn compare_answer(
     source: GridSource<'_>,
     node: &Node,
@@ -466,15 +466,25 @@ fn compare_answer(
     names: NameDisplay,
 ) -> Option<GridAnswer> {
     let GridSource { workspace, framework, .. } = source;
-    let answer = lane.counted.get(&node.id)?.now.answer.as_ref()?;
+    let Some(answer) = lane.counted.get(&node.id).and_then(|it| it.now.answer.as_ref()) else {
+        let written = lane.notes.get(&node.id)?.clone();
+        let (text, words) = (tr!("words-no-answer").to_owned(), quote_on_one_line(&written)?);
+        return Some(GridAnswer {
+            who,
+            text,
+            basis: tr!("notes-note").to_owned(),
+            level: None,
+            words,
+            note: written,
+            late: false,
+        });
+    };
     let level = chosen_option(answer).and_then(|it| labels::level_at(framework, node, it));
     let mut basis = Vec::from_iter(describe_recording(workspace, answer, names));
     basis.push(labels::describe_basis(answer.basis, &answer.evidence));
     let evidence = || answer.evidence.iter().map(file_status::describe_evidence);
     basis.extend(evidence());
-    let plain =
-        rich_text::plain_text(&answer.note).split_whitespace().collect::<Vec<_>>().join(" ");
-    let comment = (!plain.is_empty()).then(|| tr!("words-quoted", text = &plain));
+    let comment = quote_on_one_line(&answer.note);
     let changed_by =
         answer.recording.filter(|_| names == NameDisplay::Shown).and_then(|it| it.changed_by);
     let change =
@@ -488,6 +498,11 @@ fn compare_answer(
         note: answer.note.clone(),
         late: lane.late.contains(&node.id),
     })
+}
+
+fn quote_on_one_line(note: &str) -> Option<String> {
+    let plain = rich_text::plain_text(note).split_whitespace().collect::<Vec<_>>().join(" ");
+    (!plain.is_empty()).then(|| tr!("words-quoted", text = &plain))
 }
 
 /// Returns the people at each level as text: `Mara at 1; Jonas and Li at 3`. `dots` are people with the position of

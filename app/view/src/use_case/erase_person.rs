@@ -1,0 +1,69 @@
+//! The use case that erases a person's words, and reports the places that it hasn't reached.
+
+use std::future;
+
+use muster_model::{
+    ids::{EnvelopeId, MemberId},
+    intent::EraseMember,
+};
+use muster_sync::node::NodeHandle;
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::{CaseContext, CaseError, Doubt, Outcome, Preview, UseCase};
+use crate::text::{folder, i18n::tr, labels, unfinished};
+
+/// Erases a member.
+#[derive(Debug, Clone, Copy)]
+pub struct ErasePerson(pub MemberId);
+
+/// A member whose words were erased.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct PersonErased {
+    erased: MemberId,
+    /// The name that is shown from now on.
+    name: String,
+}
+
+impl UseCase for ErasePerson {
+    type Done = ();
+    type Facts = PersonErased;
+
+    fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
+        let plan = context.plan(&EraseMember(self.0))?;
+        let limits = folder::describe_destruction_limits(&context.synced()?.sync);
+        Ok(Preview { plan, doubts: Vec::from_iter(limits.map(|it| Doubt::note(it, ""))) })
+    }
+
+    fn run(&self, _node: &NodeHandle) -> impl Future<Output = Result<(), CaseError>> {
+        future::ready(Ok(()))
+    }
+
+    fn without_work(&self) -> Option<()> {
+        Some(())
+    }
+
+    /// The outcome has warnings only if words are left on this device or in one of its folders.
+    fn outcome(
+        &self,
+        context: CaseContext<'_>,
+        _done: (),
+        _saved: &[EnvelopeId],
+    ) -> Result<Outcome<PersonErased>, CaseError> {
+        let synced = context.synced()?;
+        let name = labels::member_name(&synced.workspace, self.0);
+        let mut warnings = unfinished::left_on_device(context.node_state, synced.workspace.id);
+        let headline = if warnings.is_empty() {
+            tr!("notes-erased", name = &name)
+        } else {
+            tr!("notes-erased-partly").to_owned()
+        };
+        warnings.extend(unfinished::left_in_folders(&synced.sync));
+        let mut outcome =
+            Outcome { warnings, ..Outcome::new(PersonErased { erased: self.0, name }, headline) };
+        if !synced.workspace.is_only_on_this_device() {
+            outcome.details.push(tr!("notes-erased-others").to_owned());
+        }
+        Ok(outcome)
+    }
+}

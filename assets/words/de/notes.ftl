@@ -1,0 +1,60 @@
+# Interviews; notes and their readers; erasing a note or a person.
+
+notes-note = Notiz
+notes-private = Liest nur die Moderation
+notes-shared = Nicht nur für die Moderation
+notes-no-answer = Notiz, aber keine Antwort
+notes-saved = Hier gespeichert, ohne Antwort
+notes-count-saved = { $n } von { $of } · gespeichert
+notes-count-unsaved = { $n } von { $of } · noch nicht gespeichert
+notes-close = Schließen
+notes-doesnt-know = Weiß es nicht
+notes-doesnt-apply = Nicht anwendbar
+notes-take-back = Antwort zurücknehmen
+notes-key-level = { $first } bis { $last } wählt den Reifegrad
+notes-key-next = { $keys } geht weiter
+notes-more = Nachweise und mehr
+notes-last-decision = Letzte Entscheidung
+notes-last-check = Letzte Prüfung
+notes-tag-decided = entschieden
+notes-tag-checked = zuletzt geprüft
+notes-decision-stands = { $review } · gilt bis zur nächsten Entscheidung
+notes-others = Was andere sagten
+notes-show = Anzeigen
+notes-hide = Ausblenden
+notes-others-none = Noch liegen keine anderen Antworten vor.
+notes-others-answer-first = Verborgen, bis Sie Ihre eigenen Antworten gesendet haben.
+notes-others-sealed = Auf diesem Gerät sind noch nicht alle Antworten lesbar.
+notes-check = Prüfung erfassen
+notes-check-means = Sie geht Antworten vor.
+notes-checked = Eine Prüfung ist erfasst. Sie geht Antworten vor.
+notes-check-is-shared = Eine Prüfung können alle Mitglieder lesen, und sie steht im Bericht.
+notes-withdraw = Text und Nachweise löschen…
+notes-people =
+    { $n ->
+        [one] { $n } Person
+       *[other] { $n } Personen
+    }
+notes-text-missing = in Worten beantwortet (nicht angezeigt)
+notes-unread = Kommentare und Nachweise sind den Teilnehmenden vorbehalten.
+notes-not-exported = Notizen, Begründungen und offene Antworten aus Interviews sind nicht enthalten.
+notes-read = Antworten und Notizen lesen
+notes-withdraws = Alle Fassungen von Text und Nachweisen dieser Antwort werden endgültig gelöscht
+notes-withdraws-means = Andere Geräte folgen beim Abgleich. Reifegrad und Freigaben bleiben, ebenso Zitate und exportierte Dateien.
+notes-share = Kommentare lesen lassen…
+notes-shares = { $name } kann dann die Kommentare und Nachweise in „{ $review }“ lesen, mit Namen
+notes-shares-means = Das lässt sich nicht zurücknehmen. Notizen aus Interviews bleiben bei der Moderation.
+notes-erase = Diese Person löschen…
+notes-erase-title = { $name } löschen?
+notes-erase-means = Muster zeigt statt des Namens „Ehemaliges Mitglied“, und Freigaben bleiben gültig.
+notes-erase-button = Endgültig löschen
+notes-erases = Notizen, Kommentare, Begründungen, offene Antworten, Dateien und Mailadresse von { $name } werden endgültig gelöscht
+notes-erases-remains = Es bleiben: Reifegrade und Zahlen; der Name im Verlauf; was die Moderation geschrieben oder zitiert hat, etwa Feststellungen und die Funktion; mit Muster 0.1.0 geschriebene Texte, die nur verborgen werden; Kopien auf entfernten Geräten und in nicht verbundenen Sicherungen; exportierte Dateien.
+notes-erased = Auf diesem Gerät gelöscht. Die Person heißt jetzt „{ $name }“
+notes-erased-partly = Die Texte der Person sind noch nicht vollständig gelöscht
+notes-erased-others = Andere Geräte löschen ihre Kopien beim Abgleich
+notes-former = Ehemaliges Mitglied
+notes-refusal-guest = Gäste nutzen Muster nicht und können daher keine Kommentare lesen
+notes-rights-withdraw = Texte von Gästen löschen nur Moderation und Leitung
+notes-rights-share = nur Moderation und Leitung können andere die Kommentare lesen lassen
+notes-rights-erase = nur die Leitung kann eine Person löschen, und nicht sich selbst

@@ -1,0 +1,130 @@
+//! Interview notes reach no file unless they are picked as quotes, and a signed report doesn't depend on people's words.
+
+use std::fs;
+
+use super::{
+    archive_files,
+    deliverables::{assert_has, assert_lacks, export},
+};
+use crate::devices::{Device, read_files, start_review};
+
+/// Runs a command whose arguments have no spaces.
+fn run(device: &Device, line: &str) -> String {
+    device.ok(&line.split(' ').collect::<Vec<_>>())
+}
+
+/// Returns the texts of the page and the report in every format. PDF is made from the same document as these.
+fn deliverables(device: &Device) -> String {
+    let reports = ["md", "html", "docx", "xlsx", "pptx"].map(|it| export(device, it, &[]));
+    reports.concat() + &export(device, "md", &["--summary"])
+}
+
+#[test]
+fn no_file_has_the_words_of_an_interview_unless_they_are_quoted() {
+    let (folder, ana) = start_review("five-dimensions");
+    for line in [
+        "members add Sue --dimensions all",
+        "answer L1 1 --for Sue --note zebra-note --evidence zebra-proof",
+        "answer L2 --for Sue --note zebra-alone",
+        "answer L3 --for Sue --na zebra-reason",
+        "answer L10 --for Sue --text zebra-text",
+        "answer L4 --for Sue --note zebra-before-mail",
+        "answer L4 1 --for Sue --via mail",
+        "answer L5 1 --for Sue --note zebra-overtaken",
+        "answer L5 2 --for Sue --via mail",
+        "answer L6 1 --for Sue --note okapi",
+        "answer L7 1 --for Sue --via mail --note walnut",
+        "review end-collecting --yes",
+        "findings plan 1",
+    ] {
+        run(&ana, line);
+    }
+    assert_has(&run(&ana, "answer L2 --for Sue"), &["Note: zebra-alone"]);
+    assert_lacks(&ana.record(), &["okapi"]);
+    let listed = run(&ana, "findings quote");
+    let number = listed.lines().position(|it| it.contains("okapi")).unwrap() + 1;
+    run(&ana, &format!("findings quote {number}"));
+    let reports = deliverables(&ana);
+    assert_has(&reports, &["okapi"]);
+    assert_lacks(&reports, &["zebra", "walnut"]);
+    for extension in ["md", "html", "docx", "xlsx", "csv", "json"] {
+        let record = export(&ana, extension, &["--record"]);
+        assert_has(&record, &["walnut"]);
+        assert_lacks(&record, &["zebra"]);
+    }
+
+    let out = folder.path().join("out");
+    fs::create_dir(&out).unwrap();
+    let write = |line: &str, name: &str| {
+        ana.ok(&line.split(' ').chain(out.join(name).to_str()).collect::<Vec<_>>())
+    };
+    for name in ["sue.csv", "sue.xlsx", "sue.json"] {
+        write("answers export --for Sue", name);
+    }
+    let sheet = fs::read_to_string(out.join("sue.csv")).unwrap();
+    fs::write(out.join("sue.csv"), sheet.replace("ownership,level1", "ownership,level2")).unwrap();
+    assert_has(&write("answers import --for Sue", "sue.csv"), &["1 changed"]);
+    assert_has(&run(&ana, "answer L1 --for Sue"), &["zebra-note", "zebra-proof"]);
+    assert_lacks(&ana.record(), &["zebra"]);
+    write("action export", "plan.csv");
+    run(&ana, "review finish --yes");
+    run(&ana, "review open Second --open");
+    write("ask Sue --page", "page.html");
+    write("ask Sue --sheets", "");
+    for (_, bytes) in read_files(&out) {
+        let text = if bytes.starts_with(b"PK") {
+            archive_files(&bytes).into_values().collect()
+        } else {
+            String::from_utf8(bytes).unwrap()
+        };
+        assert_lacks(&text, &["zebra"]);
+    }
+    assert_lacks(&run(&ana, "ask Sue --text"), &["zebra"]);
+    run(&ana, "answers confirm leadership --for Sue --via mail");
+    assert_lacks(&ana.record(), &["zebra"]);
+}
+
+#[test]
+fn a_signed_report_is_the_same_with_and_without_peoples_words() {
+    let (folder, ana) = start_review("iso-27001-2022");
+    for line in [
+        "members add Sue --dimensions all",
+        "members add Tom --dimensions none",
+        "answer A.7.1 2 --note walnut --evidence almond",
+        "answer A.7.1 1 --for Sue --note zebra --evidence zebra",
+        "answer A.7.1 --for Tom --note zebra",
+        "answer A.7.2 --na quince",
+        "answer A.7.3 --na hazel",
+        "review end-collecting --yes",
+        "agree A.7.2 --na quince --kind agreed",
+        "review finish --yes",
+    ] {
+        run(&ana, line);
+    }
+    let signed = ana.report();
+    let eve = Device::new(folder.path().join("eve"));
+    let [request, reply] =
+        ["eve.request", "eve.muster-bundle"].map(|it| folder.path().join(it).display().to_string());
+    eve.ok(&["join", &ana.invite(&["--role", "observer"]), "--me", "Eve", "--out", &request]);
+    ana.ok(&["members", "accept", &request]);
+    eve.ok(&["bundle", "import", &reply]);
+    assert_eq!(eve.report(), signed);
+    let record = eve.record();
+    assert_eq!(record.matches("only for those who took part").count(), 1, "{record}");
+    assert_lacks(&record, &["walnut", "almond", "hazel", "zebra", "“”"]);
+
+    run(&ana, "review share-notes Eve --yes");
+    eve.ok(&["bundle", "import", &ana.export_bundle("shared")]);
+    assert_has(&eve.record(), &["walnut", "almond", "hazel"]);
+    assert_lacks(&run(&eve, "disagreement --all"), &["zebra", "took part"]);
+
+    for question in ["A.7.1", "A.7.2", "A.7.3"] {
+        run(&ana, &format!("answer {question} --erase-note --yes"));
+    }
+    assert_lacks(&ana.record(), &["walnut", "almond", "hazel"]);
+    assert_eq!(ana.report(), signed);
+    run(&ana, "members erase Sue --yes");
+    let german = export(&ana, "md", &["--record", "--language", "de"]);
+    assert_has(&german, &["Ehemaliges Mitglied"]);
+    assert_lacks(&german, &["Sue", "Former participant"]);
+}
