@@ -270,7 +270,7 @@ fn blind_review_with_guest() -> (tempfile::TempDir, Device) {
     ana.ok(&["review", "remove", "--yes"]);
     ana.ok(&["review", "open", "Blind", "--blind"]);
     ana.ok(&["members", "add", "Gus", "--dimensions", "staffing"]);
-    ana.ok(&["answer", QUESTION, "1", "--for", "Gus", "--note", BENS_NOTE]);
+    ana.ok(&["answer", QUESTION, "1", "--for", "Gus", "--via", "mail", "--note", BENS_NOTE]);
     ana.ok(&["submit", "--for", "Gus"]);
     ana.ok(&["invite", "--offline"]);
     (folder, ana)
