@@ -31,7 +31,7 @@ fn an_owner_sees_who_has_to_update_and_upgrades_after_a_warning() {
     open_workspace_on(&mut window, Screen::Collect);
     assert!(shows_text(&window, &outdated));
     press(&mut window, "Upgrade…");
-    let is_written = || node.requested().iter().any(|it| it.contains("[Upgrade]"));
+    let is_written = || node.requested().iter().any(|it| it.contains("edit: Upgrade"));
     assert!(shows_text(&window, "all members need this version") && !is_written());
     press(&mut window, "Go on anyway");
     assert!(is_written(), "{:?}", node.requested());

@@ -215,5 +215,20 @@ fn scoring_version_1_gives_the_same_figures_for_every_shipped_framework() {
         writeln!(out, "{digest:.16} {}: {}", framework.pack().id, describe_outcome(&outcome))
             .unwrap();
     }
-    expect![""].assert_eq(&out);
+    expect![[r"
+        2ae3f03f7c48aaae five-dimensions: strategic, 529/180; 1 × early-stage, 4 × strategic
+        93b9312645c40662 security-engineering: level1, 1; 5 × level1, 1 × level2
+        f39454e88196894c it-security: defined, 169/60; 5 × defined, 1 × developing
+        35b9091da639307e nist-csf-2.0: risk-informed, 511/216; 3 × repeatable, 3 × risk-informed
+        701172330683d48d cmmc-2-l1: not-met, 1; 6 × open
+        31027d2091e61ec7 cmmc-2-l2: not-met, -166; 14 × open
+        12514bbbcba659d9 c2m2-2: -; 9 × mil0, 1 × mil1
+        fbf51a576e9a73d0 iso-27001-2022: complete, 1600/93; 4 × complete
+        cf7d16cb19457db0 nis2: -, 1000/21
+        893b2622a956dd51 owasp-samm-2: -, 149/120
+        df9d2928cfdd50c3 cisa-secure-by-design: begun, 225/7; 2 × half, 1 × mostly-open, 4 × quarter
+        648a50bb98fdc308 cncf-cloud-native: begun, 1275/44; 4 × mostly-open
+        6d9230f96957f111 cmm-staged: level-1; 20 × open
+    "]]
+    .assert_eq(&out);
 }
