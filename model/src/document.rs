@@ -6,6 +6,7 @@
 
 mod board;
 mod edit;
+mod export;
 mod lane;
 mod shared_document;
 
@@ -17,6 +18,7 @@ use crate::{
 pub use self::{
     board::{Board, BoardEdit, SettingsPage},
     edit::{DocumentEdit, EditError, InvalidEdit},
+    export::{ExportedValue, export_document},
     lane::Lane,
     shared_document::{DocumentKind, SharedDocument},
 };

@@ -12,6 +12,7 @@ use crate::{
     },
     judgement::{JudgementKey, JudgementValue},
     plan::ActionEntry,
+    revision::Revision,
     setting::{Setting, TargetLevel},
     time::{Date, Timestamp},
 };
@@ -43,6 +44,12 @@ pub enum Edit {
         review: Option<ReviewId>,
         /// Settings, each at most once.
         settings: Vec<Setting>,
+    },
+    /// Changes the summary or findings as one change.
+    Revise {
+        review: ReviewId,
+        /// Each part at most once.
+        revisions: Vec<Revision>,
     },
     /// Adds or changes actions of the plan as one change. A new action needs a title.
     Plan {

@@ -71,9 +71,11 @@ pub mod names;
 pub mod plan;
 pub mod progress;
 pub mod refusal;
+pub mod revision;
 pub mod rights;
 pub mod signing;
 pub mod site_card;
+pub mod splice;
 pub mod workspace;
 pub mod xray;
 

@@ -49,7 +49,6 @@ use muster_model::{
         fold::{ControlState, JoinClaim},
         op::{ControlBody, ControlBodyError, ControlEntry, Role},
     },
-    document::SharedDocument,
     ids::{DeviceId, EnvelopeId, KeyId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
     workspace::{
         GuestHistory, QuestionHistory, Workspace,
@@ -542,11 +541,6 @@ impl Replica {
         out.extend((waiting > 0).then_some(Warning::EnvelopesWait(waiting)));
         out.extend((missing > 0).then_some(Warning::MissingContent(missing)));
         out
-    }
-
-    /// Returns a lane or board as a plain Automerge file; `None` if this device can read nothing there.
-    pub fn export_document(&self, stream: StreamId) -> Option<Vec<u8>> {
-        self.state.views.document(stream).map(SharedDocument::save)
     }
 
     /// Returns every answer that was ever given to a question, `of` one member or of all.

@@ -208,9 +208,17 @@ fn concurrent_changes_of_the_judgement_merge_and_lose_no_words() {
     let titles = finding_titles(&ana);
     assert_eq!((titles.len(), &titles), (7, &finding_titles(&phone)));
     let merged = ana.json(&["findings"]);
-    let texts = format!("{} {}", merged["summary"]["text"], merged["conflicts"]);
+    let texts = merged["summary"]["text"].to_string();
     assert!(texts.contains("From the laptop") && texts.contains("From the phone"), "{texts}");
-    ana.ok(&["findings", "summary", merged["summary"]["text"].as_str().unwrap()]);
+    assert_eq!(merged["conflicts"], serde_json::json!([]));
+
+    ana.ok(&["--offline", "findings", "change", "1", "--severity", "low", "--next", "Ask Ben."]);
+    phone.ok(&["--offline", "findings", "change", "1", "--severity", "medium", "--place", "3"]);
+    ana.sync_with(&phone);
+    let merged = ana.json(&["findings"]);
+    assert_eq!(merged["findings"][2]["next_step"], "Ask Ben.");
+    assert_eq!(merged["conflicts"].as_array().unwrap().len(), 1);
+    ana.ok(&["findings", "change", "3", "--severity", "low"]);
     assert_eq!(ana.json(&["findings"])["conflicts"], serde_json::json!([]));
 }
 

@@ -48,6 +48,7 @@ mod room;
 mod safety;
 mod secrecy;
 mod settings;
+mod shared_texts;
 mod shell;
 mod sign_off;
 mod sites;

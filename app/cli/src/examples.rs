@@ -468,17 +468,10 @@ const EXAMPLES: &CommandExamples = &[
     (
         "export",
         &[
+            ("Open the review with Automerge tools", "muster export --automerge review.automerge"),
             (
-                "Open your answers with Automerge tools",
-                "muster export --automerge answers.automerge",
-            ),
-            (
-                "Export Ben's answers in an earlier review",
-                "muster export --automerge ben.automerge --respondent Ben --review \"2026 H1\"",
-            ),
-            (
-                "Export agreed answers, comments and the plan",
-                "muster export --automerge board.automerge --board",
+                "Export an earlier review",
+                "muster export --automerge h1.automerge --review \"2026 H1\"",
             ),
         ],
     ),

@@ -5,6 +5,7 @@ use muster_model::{
     ids::{Name, NodeId},
     intent::{ChangeFindings, FindingChange, HideJudgement, Intent, PickQuotation, WriteJudgement},
     judgement::{FindingStatus, JudgementKey, Severity},
+    revision::{ShownTexts, TextField},
     rights::Permission,
 };
 use muster_sync::node::randomness::new_action_id;
@@ -182,6 +183,7 @@ impl FindingOptions {
                 SeverityArgument::Low => Severity::Low,
             }),
             position: self.place.map(|it| it.get() - 1),
+            shown: ShownTexts::new(),
         })
     }
 }
@@ -207,7 +209,7 @@ impl FindingsCommand {
                     return commit(session, &context, &hide, out).await;
                 };
                 let texts = vec![(JudgementKey::Strength(id), text)];
-                return commit(session, &context, &WriteJudgement { review, texts }, out).await;
+                return commit(session, &context, &write_texts(&context, texts), out).await;
             }
             Some(FindingsChange::Quote { number, remove }) => {
                 if let Some(number) = number {
@@ -225,7 +227,7 @@ impl FindingsCommand {
                 ];
                 let texts =
                     parts.into_iter().filter_map(|(key, text)| Some((key, text?))).collect();
-                return commit(session, &context, &WriteJudgement { review, texts }, out).await;
+                return commit(session, &context, &write_texts(&context, texts), out).await;
             }
             Some(FindingsChange::Plan { finding, title, fields }) => {
                 // Planning refuses too, but the search below would tell whether a hidden finding exists.
@@ -238,7 +240,9 @@ impl FindingsCommand {
                 (new_finding_id(&context, &change)?, Some(change))
             }
             Some(FindingsChange::Change { finding, title, fields }) => {
-                (find_finding(&context, &finding)?.id, Some(fields.into_change(&context, title)?))
+                let finding = find_finding(&context, &finding)?;
+                let shown = finding.texts();
+                (finding.id, Some(FindingChange { shown, ..fields.into_change(&context, title)? }))
             }
             Some(FindingsChange::Remove { finding }) => {
                 (find_finding(&context, &finding)?.id, None)
@@ -246,6 +250,11 @@ impl FindingsCommand {
         };
         commit(session, &context, &ChangeFindings { review, id, change }, out).await
     }
+}
+
+fn write_texts(context: &ReviewContext, texts: Vec<(JudgementKey, String)>) -> WriteJudgement {
+    let summary = current_brief(context).map(|it| (TextField::Summary, it.summary.text));
+    WriteJudgement { review: context.review.id, texts, shown: summary.into_iter().collect() }
 }
 
 /// Saves a change, and prints the summary and the findings as they are then.
@@ -365,7 +374,7 @@ pub(super) async fn set_job_title(
     let context = session.context()?;
     let member = find::member(context.workspace(), who)?;
     let texts = vec![(JudgementKey::JobTitle(member.id), title.clone())];
-    let intent = WriteJudgement { review: context.review.id, texts };
+    let intent = WriteJudgement { review: context.review.id, texts, shown: ShownTexts::new() };
     session.commit(context.workspace(), &intent, UserConsent::Missing).await?;
     out.line(match title.trim() {
         "" => format!("{} has no job title in reports any more", member.name),

@@ -630,7 +630,7 @@ impl DataCommand {
             Self::Network(command) => command.run(session, out).await,
             Self::Log(command) => command.run(session, out),
             Self::Bundle(command) => command.run(session, out).await,
-            Self::Export(command) => command.run(session, out).await,
+            Self::Export(command) => command.run(session, out),
             Self::History(command) => command.run(session, out).await,
             Self::Verify(command) => command.run(session, out).await,
         }

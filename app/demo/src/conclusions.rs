@@ -12,6 +12,7 @@ use muster_model::{
     },
     judgement::{CheckMethod, JudgementKey, Severity},
     plan::{ActionAssignee, ActionEntry, ActionState, Grade},
+    revision::ShownTexts,
     setting::{Setting, TargetLevel},
     time::Date,
 };
@@ -256,7 +257,9 @@ async fn write_judgement(
             person.post.to_owned(),
         ));
     }
-    facilitator.commit(workspace, WriteJudgement { review, texts }).await?;
+    facilitator
+        .commit(workspace, WriteJudgement { review, texts, shown: ShownTexts::new() })
+        .await?;
     let id = find_node("staffing.on-call")?;
     let change = FindingChange {
         questions: Some(vec![id.clone()]),

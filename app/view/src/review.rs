@@ -10,6 +10,7 @@ pub mod crosswalk_reading;
 pub mod defaults;
 pub mod discussion;
 pub mod exercise;
+pub mod export;
 mod mapping_memory;
 pub mod navigation;
 pub mod participation;

@@ -5,6 +5,7 @@
 //! reads the board as of the *heads* (latest edits) that its closing names.
 
 mod entry;
+mod fields;
 mod plan;
 
 use std::{
@@ -118,6 +119,9 @@ impl Board<'_> {
     ///
     /// The status “dropped” is excluded: only facilitators and owners may drop an action.
     pub fn only_comments_or_reports_status(edit: &DocumentEdit) -> bool {
+        if !edit.texts.is_empty() {
+            return false;
+        }
         edit.entries.iter().all(|(key, text)| match BoardKey::parse(key) {
             Some(BoardKey::Comment(..) | BoardKey::ActionComment(..)) => true,
             Some(BoardKey::Action(_, field)) => {
@@ -129,6 +133,7 @@ impl Board<'_> {
                 BoardKey::Agreed(..)
                 | BoardKey::Setting(..)
                 | BoardKey::Requests(..)
+                | BoardKey::Field(..)
                 | BoardKey::Retrospect(_),
             )
             | None => false,
@@ -143,6 +148,7 @@ impl Board<'_> {
             | BoardKey::Action(..)
             | BoardKey::ActionComment(..)
             | BoardKey::Requests(..)
+            | BoardKey::Field(..)
             | BoardKey::Retrospect(_) => None,
         };
         edit.written_keys().filter_map(question).collect()
@@ -171,7 +177,8 @@ impl Board<'_> {
         member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
     ) -> BoardView {
         let mut page = BoardView::default();
-        let current = self.entries(None);
+        // Summary and findings are only needed for the late decisions of a closed review.
+        let current = self.assembled_entries(heads.and(Some(review)), None);
         let earlier = heads.map(|it| self.entries(Some(it)));
         for (key, values) in earlier.as_ref().unwrap_or(&current) {
             if let BoardKey::Agreed(of, question) = key
@@ -248,10 +255,10 @@ impl Board<'_> {
     }
 
     /// Returns the settings as of `heads`, or the current ones for `None`. A value that this version can't read is left
-    /// out.
-    pub fn settings(self, heads: Option<&[EditId]>) -> SettingsPage {
+    /// out, and so are the summaries and findings that reviews other than `review` store field by field.
+    pub fn settings(self, review: Option<ReviewId>, heads: Option<&[EditId]>) -> SettingsPage {
         let mut page = SettingsPage::new();
-        for (key, values) in self.entries(heads) {
+        for (key, values) in self.assembled_entries(review, heads) {
             let BoardKey::Setting(review, about) = key else { continue };
             let read =
                 |it: AuthoredValue<String>| Some(it.with_value(read_setting(&about, &it.value)?));
@@ -346,6 +353,7 @@ fn later_decisions(
             | BoardKey::Setting(..)
             | BoardKey::Action(..)
             | BoardKey::Requests(..)
+            | BoardKey::Field(..)
             | BoardKey::Retrospect(_) => None,
         };
         let new = values.iter().filter(|it| !known.contains(&it.edit));

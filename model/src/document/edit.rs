@@ -7,13 +7,16 @@
 //! An edit puts texts under keys; each such pair is an *entry*. Entries are numbered consecutively, like Automerge's
 //! operations. If an edit has `start` 5 and two entries, these are 5 and 6, and an edit with it as only parent has
 //! `start` 7.
+//!
+//! An edit of a board may also splice texts. Each inserted or deleted character has a number too, after the entries.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
 use crate::{
     ids::{DeviceId, EditId, NodeId, StreamId},
+    splice::Splice,
     time::Timestamp,
 };
 
@@ -27,6 +30,10 @@ const MAX_KEY: usize = 1024;
 pub(super) const MAX_PARENTS: usize = 256;
 /// Highest allowed `start` of an edit. Automerge numbers operations with 32 bits.
 const MAX_START: u32 = 1 << 30;
+/// Most texts that an edit splices.
+const MAX_TEXTS: usize = 8;
+/// Most operations that create and splice the texts of an edit.
+const MAX_TEXT_OPERATIONS: usize = 40_000;
 
 /// An edit of a lane or board: texts to put under keys.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -37,12 +44,85 @@ pub struct DocumentEdit {
     pub author: DeviceId,
     /// The latest edits that the author had seen; sorted, and each once.
     pub parents: Vec<EditId>,
-    /// Logical clock: the number of the first entry, which is one more than the highest number in the parents.
+    /// Logical clock: the number of the first entry, which is one more than the highest number in the parents and
+    /// in the wordings of new texts.
     pub start: u32,
     /// The moment that the author claimed.
     pub at: Timestamp,
     /// Keys and their texts, sorted by key. A slice, because most edits have one entry and a map would waste memory.
     pub entries: Box<[(String, String)]>,
+    pub(super) texts: Box<[TextEdit]>,
+}
+
+/// Id of a text among those of its key: a hash of its salt and first wording, in hexadecimal.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(super) struct TextId(pub(super) String);
+
+/// Splices of one text. A list of these follows the [`EditContent`], unless it is empty.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct TextEdit {
+    /// The key that the text belongs to. The edit has to write it, so that all splices of a text are ancestors of the
+    /// key's current values.
+    pub(super) key: String,
+    pub(super) base: TextBase,
+    /// In ascending order, and apart from each other.
+    pub(super) splices: Vec<Splice>,
+}
+
+/// The text in which splices count.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum TextBase {
+    /// A first wording. All edits with the same key, salt and wording change one text.
+    New { salt: [u8; 32], wording: String },
+    /// A text as of the edit's parents.
+    Existing(TextId),
+}
+
+impl TextBase {
+    pub(super) fn id(&self) -> TextId {
+        match self {
+            Self::New { salt, wording } => {
+                let mut hasher = blake3::Hasher::new_derive_key("muster text v1");
+                TextId(hasher.update(salt).update(wording.as_bytes()).finalize().to_string())
+            }
+            Self::Existing(id) => id.clone(),
+        }
+    }
+
+    /// Returns the number of operations that create the text: one for itself, and one for each character.
+    fn operations(&self) -> usize {
+        match self {
+            Self::New { wording, .. } => wording.chars().count() + 1,
+            Self::Existing(_) => 0,
+        }
+    }
+}
+
+/// Returns the number of operations that create and splice `texts`.
+pub(super) fn count_operations(texts: &[TextEdit]) -> usize {
+    let spliced = texts
+        .iter()
+        .flat_map(|it| &it.splices)
+        .flat_map(|it| [it.delete, it.insert.chars().count()]);
+    spliced.chain(texts.iter().map(|it| it.base.operations())).fold(0, usize::saturating_add)
+}
+
+/// Returns the lowest `start` of an edit with `texts`: it follows the operations that create them.
+pub(super) fn lowest_start(texts: &[TextEdit]) -> u32 {
+    let created = texts.iter().map(|it| it.base.operations()).max().unwrap_or(0);
+    u32::try_from(created + 1).unwrap_or(u32::MAX)
+}
+
+fn are_texts_valid(texts: &[TextEdit], content: &EditContent) -> bool {
+    let has_valid_splices = |text: &TextEdit| {
+        text.splices.is_sorted_by(|one, next| one.end() < next.at)
+            && text.splices.iter().all(|it| it.delete > 0 || !it.insert.is_empty())
+    };
+    (1..=MAX_TEXTS).contains(&texts.len())
+        && count_operations(texts) <= MAX_TEXT_OPERATIONS
+        && texts.iter().all(has_valid_splices)
+        && texts.iter().all(|it| content.entries.contains_key(&it.key))
+        && texts.iter().map(|it| &it.key).collect::<BTreeSet<_>>().len() == texts.len()
 }
 
 /// An edit as it travels in an envelope. Author and stream are in the header of the envelope.
@@ -61,7 +141,8 @@ pub enum EditError {
     Missing(EditId),
     /// The bytes aren't an edit, or are larger than an edit may be.
     Unreadable,
-    /// It writes a key that such a document doesn't have, or one that belongs to another edit.
+    /// It writes a key that such a document doesn't have, or one that belongs to another edit; or it splices a
+    /// text or a range that its parents don't have.
     Misplaced,
     /// Its `start` isn't one more than the highest number in its parents.
     Misnumbered,
@@ -96,14 +177,19 @@ impl DocumentEdit {
         }
         let read = postcard::take_from_bytes::<EditContent>(bytes);
         let (content, rest) = read.map_err(|_err| EditError::Unreadable)?;
-        if !rest.is_empty() || !content.is_valid() {
+        let texts = match postcard::take_from_bytes::<Vec<TextEdit>>(rest) {
+            Ok((texts, [])) if are_texts_valid(&texts, &content) => texts.into(),
+            Err(_) if rest.is_empty() => Box::default(),
+            Ok(_) | Err(_) => return Err(EditError::Unreadable),
+        };
+        if !content.is_valid() {
             return Err(EditError::Unreadable);
         }
         let id = content.edit_id(stream, author, bytes);
         let EditContent { mut parents, start, at, entries } = content;
         parents.shrink_to_fit();
         let entries = entries.into_iter().collect();
-        Ok(Self { id, author, parents, start, at, entries })
+        Ok(Self { id, author, parents, start, at, entries, texts })
     }
 }
 
@@ -115,6 +201,17 @@ impl EditContent {
         }
         let bytes = postcard::to_stdvec(self).unwrap_or_default();
         let fits = self.is_valid() && !bytes.is_empty() && bytes.len() <= MAX_BYTES;
+        if fits { Ok(bytes) } else { Err(InvalidEdit::TooLarge) }
+    }
+
+    /// Returns the edit, followed by `texts` if there are any.
+    pub(super) fn encode_with(&self, texts: &[TextEdit]) -> Result<Vec<u8>, InvalidEdit> {
+        let mut bytes = self.encode()?;
+        if texts.is_empty() {
+            return Ok(bytes);
+        }
+        bytes.extend(postcard::to_stdvec(texts).map_err(|_err| InvalidEdit::TooLarge)?);
+        let fits = are_texts_valid(texts, self) && bytes.len() <= MAX_BYTES;
         if fits { Ok(bytes) } else { Err(InvalidEdit::TooLarge) }
     }
 

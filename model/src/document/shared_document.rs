@@ -13,8 +13,10 @@
 //! Changes in Automerge's own format are never read from other devices. A hostile one of 77 bytes keeps the parser busy
 //! for hours, and one of 79 bytes aborts the process.
 
+mod texts;
+
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     panic::{AssertUnwindSafe, catch_unwind},
 };
 
@@ -26,7 +28,7 @@ use automerge::{
 
 use super::{
     AuthoredValue, Board, DocumentEdit, EditError, InvalidEdit, PastValue,
-    edit::{EditContent, MAX_PARENTS},
+    edit::{EditContent, MAX_PARENTS, TextBase, TextEdit, count_operations, lowest_start},
 };
 use crate::{
     ids::{DeviceId, EditId, NodeId},
@@ -38,9 +40,11 @@ use crate::{
 /// Edits beyond the limit are refused in the order of arrival. Devices can therefore refuse different ones, until they
 /// rebuild the document from the log.
 pub(super) const MAX_EDITS_OF_DEVICE: usize = 10_000;
-/// An edit with several parents counts as this many edits towards [`MAX_EDITS_OF_DEVICE`], because Automerge may have
-/// to read the whole document to apply it.
+/// An edit with several parents or with splices counts as this many edits towards [`MAX_EDITS_OF_DEVICE`], because
+/// Automerge may have to read the whole document to apply it.
 pub(super) const MERGE_WEIGHT: usize = 5;
+/// This many operations on texts count as one more edit, which bounds the characters of one device.
+const TEXT_OPERATIONS_PER_EDIT: usize = 100;
 
 /// Everything under a key, the value that counts first. Several values were written concurrently.
 pub(super) type ConcurrentValues = Vec<AuthoredValue<String>>;
@@ -59,7 +63,7 @@ pub enum DocumentKind {
 pub struct SharedDocument {
     kind: DocumentKind,
     automerge: Automerge,
-    /// Number of edits by device, with merges counted by their weight.
+    /// Number of edits by device, with merges and splices counted by their weight.
     edits_of_device: BTreeMap<DeviceId, usize>,
 }
 
@@ -70,6 +74,8 @@ struct EditBatch {
     changes: Vec<Change>,
     /// The edits that the changes stand for, sorted.
     edits: Vec<EditId>,
+    /// Those of the changes that create texts.
+    created: BTreeSet<AutomergeHash>,
     /// Runs by their last edit.
     runs: BTreeMap<EditId, EditRun>,
 }
@@ -147,15 +153,26 @@ impl SharedDocument {
     pub(super) fn prepare_edit(
         &self,
         at: Timestamp,
+        parents: Vec<EditId>,
+        entries: BTreeMap<String, String>,
+    ) -> Result<Vec<u8>, InvalidEdit> {
+        self.prepare_text_edit(at, parents, entries, &[])
+    }
+
+    /// Writes an edit that also splices `texts`.
+    pub(super) fn prepare_text_edit(
+        &self,
+        at: Timestamp,
         mut parents: Vec<EditId>,
         entries: BTreeMap<String, String>,
+        texts: &[TextEdit],
     ) -> Result<Vec<u8>, InvalidEdit> {
         parents.sort_unstable();
         parents.dedup();
         // If there are too many parents, the latest are kept. They sort last.
         parents.drain(..parents.len().saturating_sub(MAX_PARENTS));
-        let start = self.next_start(&parents);
-        EditContent { parents, start, at, entries }.encode()
+        let start = self.next_start(&parents).max(lowest_start(texts));
+        EditContent { parents, start, at, entries }.encode_with(texts)
     }
 
     /// Applies `edits`, in any order, and returns those that were not applied. An edit that is here already changes
@@ -212,37 +229,38 @@ impl SharedDocument {
         if self.change_of(&edit.id).is_some() {
             return Ok(());
         }
-        if !edit.written_keys().all(|key| self.kind.allows_key(key, edit.start)) {
+        if !self.kind.allows_edit(edit) {
             return Err(EditError::Misplaced);
         }
-        let weight = if edit.parents.len() > 1 { MERGE_WEIGHT } else { 1 };
+        let weight = weight_of(edit);
         let written = self.edits_of_device.get(&edit.author).copied().unwrap_or_default();
         let written = written.saturating_add(weight);
         if written > MAX_EDITS_OF_DEVICE {
             return Err(EditError::TooMany);
         }
+        // An existing text is read from the document, so the parents have to be applied first.
+        let reads_text = edit.texts.iter().any(|it| matches!(it.base, TextBase::Existing(_)));
         let continued = match edit.parents.as_slice() {
-            [parent] => batch.runs.remove(parent),
+            [parent] if !reads_text => batch.runs.remove(parent),
             _ => None,
         };
         let mut run = match continued {
             Some(run) => run,
             None => self.begin_run(batch, &edit.parents)?,
         };
+        run.next = run.next.max(lowest_start(&edit.texts).into());
         if u64::from(edit.start) != run.next {
             return Err(EditError::Misnumbered);
         }
-        let mut operations = Vec::with_capacity(edit.entries.len());
-        for (key, text) in edit.entries.as_ref() {
-            operations.push(Op {
-                action: OpType::Put(ScalarValue::Str(text.as_str().into())),
-                obj: ObjectId::Root,
-                key: Key::Map(key.as_str().into()),
-                pred: self.overwritten_operations(&run, key)?.into(),
-                insert: false,
-            });
-            run.written.insert(key.clone(), OpId(run.next, actor_id(&edit.id)));
-            run.next = run.next.saturating_add(1);
+        let operations = self.compose_operations(&mut run, edit)?;
+        let mut deps = run.last.map_or_else(|| run.base.clone(), |last| vec![last]);
+        for change in edit.texts.iter().filter_map(texts::creating_change) {
+            let hash = change.hash();
+            deps.push(hash);
+            if self.automerge.get_change_meta_by_hash(&hash).is_none() && batch.created.insert(hash)
+            {
+                batch.changes.push(change);
+            }
         }
         let change = Change::from(ExpandedChange {
             operations,
@@ -251,8 +269,9 @@ impl SharedDocument {
             seq: 1,
             start_op: u64::from(edit.start).try_into().map_err(|_err| EditError::Misnumbered)?,
             time: i64::try_from(edit.at.0).unwrap_or(i64::MAX),
-            message: None,
-            deps: run.last.map_or_else(|| run.base.clone(), |last| vec![last]),
+            // `load` reads the weight from here.
+            message: (weight > 1).then(|| weight.to_string()),
+            deps,
             extra_bytes: author_field(edit.author),
             author: None,
         });
@@ -262,6 +281,33 @@ impl SharedDocument {
         batch.runs.insert(edit.id, run);
         self.edits_of_device.insert(edit.author, written);
         Ok(())
+    }
+
+    /// Returns the operations of `edit`, which is the next one of `run`.
+    fn compose_operations(
+        &self,
+        run: &mut EditRun,
+        edit: &DocumentEdit,
+    ) -> Result<Vec<Op>, EditError> {
+        let mut operations = Vec::with_capacity(edit.entries.len());
+        for (key, text) in edit.entries.as_ref() {
+            operations.push(Op {
+                action: OpType::Put(ScalarValue::Str(text.as_str().into())),
+                obj: ObjectId::Root,
+                key: Key::Map(key.as_str().into()),
+                pred: self.overwritten_operations(run, key)?.into(),
+                insert: false,
+            });
+            run.written.insert(key.clone(), OpId(run.next, actor_id(&edit.id)));
+            run.next = run.next.saturating_add(1);
+        }
+        for text in &edit.texts {
+            let spliced =
+                self.splice_operations(text, &run.base, &OpId(run.next, actor_id(&edit.id)))?;
+            run.next = run.next.saturating_add(spliced.len() as u64);
+            operations.extend(spliced);
+        }
+        Ok(operations)
     }
 
     /// Begins a run that follows `parents`.
@@ -297,11 +343,7 @@ impl SharedDocument {
         }
         let values = self.automerge.get_all_at(ROOT, key, &run.base);
         let values = values.map_err(|_err| EditError::Inapplicable)?;
-        let operation = |(_, id)| match id {
-            ObjId::Id(counter, actor, _) => Some(OpId(counter, actor)),
-            ObjId::Root => None,
-        };
-        Ok(values.into_iter().filter_map(operation).collect())
+        Ok(values.into_iter().filter_map(|(_, id)| operation_id(id)).collect())
     }
 
     /// Converts the edits `at` to Automerge heads, skipping those that aren't here. `None` gives the current heads.
@@ -318,6 +360,9 @@ impl SharedDocument {
         let heads = self.changes_at(at);
         let mut entries = BTreeMap::new();
         for item in self.automerge.map_range_at(ROOT, .., &heads) {
+            if item.key.starts_with(texts::KEY_PREFIX) {
+                continue;
+            }
             let values = if let ValueRef::Scalar(ScalarValueRef::Str(text)) = &item.value
                 && !item.conflict
             {
@@ -379,19 +424,53 @@ impl SharedDocument {
         found.into_values().collect()
     }
 
-    /// Returns the document as a file that any Automerge tool can read.
+    /// Restores the output of [`Self::save`]; `None` if it is damaged. The bytes must never come from another device.
+    pub fn load(kind: DocumentKind, bytes: &[u8]) -> Option<Self> {
+        let automerge = Automerge::load(bytes).ok()?;
+        let mut edits_of_device = BTreeMap::new();
+        for change in automerge.get_changes_meta(&[]) {
+            let Some(author) = change.author else { continue };
+            let device = DeviceId::from_bytes(author.as_bytes().try_into().ok()?);
+            let weight: usize = change.message.map_or(Ok(1), |it| it.parse()).ok()?;
+            *edits_of_device.entry(device).or_default() += weight;
+        }
+        Some(Self { kind, automerge, edits_of_device })
+    }
+
+    /// Returns the document in Automerge's format.
     pub fn save(&self) -> Vec<u8> {
         self.automerge.save()
     }
 }
 
 impl DocumentKind {
+    fn allows_edit(self, edit: &DocumentEdit) -> bool {
+        let is_allowed =
+            |key: &str| !key.starts_with(texts::KEY_PREFIX) && self.allows_key(key, edit.start);
+        (self == Self::Board || edit.texts.is_empty()) && edit.written_keys().all(is_allowed)
+    }
+
     /// Returns whether an edit that begins with number `start` may write an entry under `key`.
     fn allows_key(self, key: &str, start: u32) -> bool {
         match self {
             Self::Lane => NodeId::is_valid(key),
             Self::Board => Board::allows_key(key, start),
         }
+    }
+}
+
+/// Returns the number of edits that `edit` counts as, towards [`MAX_EDITS_OF_DEVICE`].
+fn weight_of(edit: &DocumentEdit) -> usize {
+    if edit.parents.len() <= 1 && edit.texts.is_empty() {
+        return 1;
+    }
+    MERGE_WEIGHT + count_operations(&edit.texts) / TEXT_OPERATIONS_PER_EDIT
+}
+
+fn operation_id(id: ObjId) -> Option<OpId> {
+    match id {
+        ObjId::Id(counter, actor, _) => Some(OpId(counter, actor)),
+        ObjId::Root => None,
     }
 }
 

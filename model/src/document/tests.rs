@@ -4,6 +4,7 @@ mod board;
 mod hostile;
 mod lane;
 mod laws;
+mod texts;
 
 use std::collections::BTreeMap;
 

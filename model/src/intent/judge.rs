@@ -2,13 +2,16 @@
 
 use super::{ChangeSettings, EditPlan, Intent, IntentContext};
 use crate::{
+    edit::Edit,
     findings::{ReviewFinding, has_something_to_say, place_by_severity},
     ids::{Name, NodeId, ReviewId},
     judgement::{Finding, FindingStatus, JudgementKey, JudgementValue, Severity, result_mark},
     plan::MAX_TITLE,
     refusal::{LimitedText, Refusal},
+    revision::{Revision, ShownTexts, TextField},
     rights::Permission,
     setting::{Setting, SettingKey},
+    splice::merge_texts,
     workspace::{Review, ReviewState, Workspace},
 };
 
@@ -32,29 +35,98 @@ pub struct WriteJudgement {
     pub review: ReviewId,
     /// Parts other than findings, each at most once.
     pub texts: Vec<(JudgementKey, String)>,
+    /// The summary that the user began with. Changes that others have made to it since are kept.
+    pub shown: ShownTexts,
 }
 
 impl Intent for WriteJudgement {
     fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
         let review = judged_review(context.workspace, self.review)?;
-        let mut settings = Vec::new();
+        let (mut settings, mut revisions) = (Vec::new(), Vec::new());
         for (key, text) in &self.texts {
-            let text = text.trim().to_owned();
-            let value = if text.is_empty() {
-                None
-            } else if *key == JudgementKey::Summary {
-                context.workspace.may(Permission::WriteFindings(review.id))?;
-                LimitedText::Summary.check_length(&text, MAX_JUDGEMENT_TEXT)?;
-                let about = review.result.as_deref().map(result_mark).unwrap_or_default();
-                Some(JudgementValue::Summary { text, about })
-            } else {
-                Some(JudgementValue::Text(one_line(&text)?))
-            };
+            if *key == JudgementKey::Summary {
+                revisions.push(self.revise_summary(context.workspace, review, text)?);
+                continue;
+            }
+            let line = one_line(text)?;
+            let value = (!line.is_empty()).then_some(JudgementValue::Text(line));
             settings.push(Setting::Judgement { key: key.clone(), value });
         }
         let named: Vec<JudgementKey> = self.texts.iter().map(|it| it.0.clone()).collect();
-        plan_changed(context, review, settings, &named)
+        Ok(plan_revisions(context, review, revisions)?
+            .then(plan_changed(context, review, settings, &named)?))
     }
+}
+
+impl WriteJudgement {
+    fn revise_summary(
+        &self,
+        workspace: &Workspace,
+        review: &Review,
+        typed: &str,
+    ) -> Result<Revision, Refusal> {
+        let key = JudgementKey::Summary;
+        let stored = review.settings.judged_text(&key).unwrap_or_default();
+        let text = rebase_text(self.shown.get(&TextField::Summary), typed, stored);
+        let about = review.result.as_deref().map(result_mark).unwrap_or_default();
+        let origin = JudgementValue::Summary { text: String::new(), about: about.clone() };
+        let after = if text.is_empty() {
+            None
+        } else {
+            workspace.may(Permission::WriteFindings(review.id))?;
+            LimitedText::Summary.check_length(&text, MAX_JUDGEMENT_TEXT)?;
+            Some(JudgementValue::Summary { text, about })
+        };
+        Ok(Revision { shown: self.shown.clone(), ..new_revision(review, key, origin, after) })
+    }
+}
+
+/// Returns `typed`, trimmed, with the changes by which `stored` differs from the text that the user began with.
+fn rebase_text(shown: Option<&String>, typed: &str, stored: &str) -> String {
+    match shown {
+        Some(shown) if !stored.is_empty() => {
+            merge_texts(shown, typed.trim(), stored).trim().to_owned()
+        }
+        Some(_) | None => typed.trim().to_owned(),
+    }
+}
+
+fn new_revision(
+    review: &Review,
+    key: JudgementKey,
+    origin: JudgementValue,
+    after: Option<JudgementValue>,
+) -> Revision {
+    Revision {
+        before: review.settings.judged(&key).cloned(),
+        settles_conflict: has_conflict(review, &key),
+        key,
+        after,
+        origin,
+        shown: ShownTexts::new(),
+        is_incidental: false,
+    }
+}
+
+fn has_conflict(review: &Review, key: &JudgementKey) -> bool {
+    review.settings.judgement.get(key).is_some_and(|it| !it.conflicting_values.is_empty())
+}
+
+/// Plans those of `revisions` that change a value or settle a conflict.
+fn plan_revisions(
+    context: &IntentContext<'_>,
+    review: &Review,
+    mut revisions: Vec<Revision>,
+) -> Result<EditPlan, Refusal> {
+    revisions.retain(|it| it.settles_conflict || it.before != it.after);
+    if revisions.is_empty() {
+        return Ok(EditPlan::default());
+    }
+    let framework = context.workspace.planning_framework(review.assessment)?;
+    for it in &revisions {
+        framework.check_setting(&it.to_setting(), Some(review.id))?;
+    }
+    Ok(EditPlan::new(context, vec![Edit::Revise { review: review.id, revisions }]))
 }
 
 /// Changes the list of findings. The first change stores Muster's suggestions, so that their order stays.
@@ -91,6 +163,8 @@ pub struct FindingChange {
     pub severity: Option<Severity>,
     /// New place in the list, from 0. A higher one means the end.
     pub position: Option<usize>,
+    /// The texts that the user began with. Changes that others have made to them since are kept.
+    pub shown: ShownTexts,
 }
 
 impl FindingChange {
@@ -99,18 +173,19 @@ impl FindingChange {
             finding.questions.clone_from(questions);
         }
         if let Some(title) = &self.title {
-            finding.title = one_line(title)?;
+            finding.title =
+                one_line(&rebase_text(self.shown.get(&TextField::Title), title, &finding.title))?;
         }
         let texts = [
-            (&self.observation, &mut finding.observation),
-            (&self.next_step, &mut finding.next_step),
-            (&self.consequence, &mut finding.consequence),
-            (&self.response, &mut finding.response),
+            (TextField::Observation, &self.observation, &mut finding.observation),
+            (TextField::NextStep, &self.next_step, &mut finding.next_step),
+            (TextField::Consequence, &self.consequence, &mut finding.consequence),
+            (TextField::Response, &self.response, &mut finding.response),
         ];
-        for (new, text) in texts {
+        for (field, new, text) in texts {
             if let Some(new) = new {
-                LimitedText::Finding.check_length(new.trim(), MAX_JUDGEMENT_TEXT)?;
-                new.trim().clone_into(text);
+                *text = rebase_text(self.shown.get(&field), new, text);
+                LimitedText::Finding.check_length(text, MAX_JUDGEMENT_TEXT)?;
             }
         }
         finding.severity = self.severity.or(finding.severity);
@@ -129,12 +204,13 @@ impl Intent for ChangeFindings {
         let framework = context.workspace.planning_framework(review.assessment)?;
         let ranked = review.standings_for_findings(framework);
         let mut findings = review.findings_among(&ranked);
+        // All facilitators give the unchanged list the same positions, so these don't compete with a move.
+        assign_positions(&mut findings, None);
+        let listed = findings.clone();
         let index = findings.iter().position(|it| it.id == self.id);
         let old = index.map(|it| findings.remove(it));
         let is_earlier = old.as_ref().is_some_and(|it| it.since.is_some());
-        let setting =
-            |id, value| Setting::Judgement { key: JudgementKey::Finding(id), value: Some(value) };
-        let mut settings = Vec::new();
+        let mut values = Vec::new();
         if let Some(change) = &self.change {
             let mut changed = old.map(|it| it.content).unwrap_or_default();
             change.apply_to(&mut changed)?;
@@ -156,7 +232,7 @@ impl Intent for ChangeFindings {
                         && is_untouched_suggestion(context.workspace, review, it)
                 })
             {
-                settings.push(setting(findings.remove(at).id, JudgementValue::Removed));
+                values.push((findings.remove(at).id, JudgementValue::Removed));
             }
             let place = change
                 .position
@@ -166,26 +242,47 @@ impl Intent for ChangeFindings {
         } else if is_earlier {
             return Err(Refusal::EarlierFinding);
         } else {
-            settings.push(setting(self.id.clone(), JudgementValue::Removed));
+            values.push((self.id.clone(), JudgementValue::Removed));
         }
-        // Positions change only where the order needs it. A new one would replace what another facilitator writes into
-        // that finding at the same time.
-        let mut next = 0;
-        for mut it in findings {
-            if it.state.is_open() {
-                if it.content.position < next {
-                    it.content.position =
-                        next.saturating_add(if it.id == self.id && index.is_none() {
-                            0
-                        } else {
-                            POSITION_GAP
-                        });
-                }
-                next = it.content.position.saturating_add(1);
-            }
-            settings.push(setting(it.id, JudgementValue::Finding(it.content)));
+        assign_positions(&mut findings, index.is_none().then_some(&self.id));
+        values.extend(findings.into_iter().map(|it| (it.id, JudgementValue::Finding(it.content))));
+        let revisions =
+            values.into_iter().map(|(id, value)| self.revise(review, &listed, id, value));
+        plan_revisions(context, review, revisions.collect())
+    }
+}
+
+impl ChangeFindings {
+    /// Returns the revision that gives the finding `id` its `value`. `listed` are the findings before the change.
+    fn revise(
+        &self,
+        review: &Review,
+        listed: &[ReviewFinding],
+        id: Name,
+        value: JudgementValue,
+    ) -> Revision {
+        let origin = listed.iter().find(|it| it.id == id).map(|it| it.content.clone());
+        let origin = JudgementValue::Finding(origin.unwrap_or_default());
+        let is_named = id == self.id;
+        let revision = new_revision(review, JudgementKey::Finding(id), origin, Some(value));
+        if is_named {
+            let shown = self.change.as_ref().map(|it| it.shown.clone());
+            Revision { shown: shown.unwrap_or_default(), ..revision }
+        } else {
+            Revision { is_incidental: true, settles_conflict: false, ..revision }
         }
-        plan_changed(context, review, settings, &[JudgementKey::Finding(self.id.clone())])
+    }
+}
+
+/// Makes the positions of the open findings ascend, changing as few as it can. The `added` one takes no extra room.
+fn assign_positions(findings: &mut [ReviewFinding], added: Option<&Name>) {
+    let mut next = 0_usize;
+    for it in findings.iter_mut().filter(|it| it.state.is_open()) {
+        if it.content.position < next {
+            let gap = if added == Some(&it.id) { 0 } else { POSITION_GAP };
+            it.content.position = next.saturating_add(gap);
+        }
+        next = it.content.position.saturating_add(1);
     }
 }
 
@@ -282,11 +379,12 @@ fn plan_changed(
     mut settings: Vec<Setting>,
     named: &[JudgementKey],
 ) -> Result<EditPlan, Refusal> {
-    let has_conflict = |key: &&JudgementKey| {
-        review.settings.judgement.get(key).is_some_and(|it| !it.conflicting_values.is_empty())
-    };
-    let to_settle: Vec<SettingKey> =
-        named.iter().filter(has_conflict).cloned().map(SettingKey::Judgement).collect();
+    let to_settle: Vec<SettingKey> = named
+        .iter()
+        .filter(|it| has_conflict(review, it))
+        .cloned()
+        .map(SettingKey::Judgement)
+        .collect();
     settings.retain(|it| {
         to_settle.contains(&it.key()) || review.settings.restoring_setting(&it.key()) != *it
     });

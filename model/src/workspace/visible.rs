@@ -14,7 +14,7 @@ use crate::{
     answer::{Answer, AnswerState, AnswerValue, AnswerVersion},
     derived::DerivedValue,
     evidence::{Evidence, FileRef},
-    ids::{EditId, FileId, MemberId, NodeId, ReviewId, StreamId},
+    ids::{EditId, FileId, NodeId, ReviewId},
     rights::Visibility,
     scoring,
 };
@@ -213,16 +213,6 @@ impl Workspace {
             None if review.sealed || !self.shows_result(review) => Err(Seal::UntilReveal),
             None => Ok(Reading::Early),
         }
-    }
-
-    /// Returns the document with the answers of `author`, to write it into a file.
-    ///
-    /// # Errors
-    ///
-    /// Fails for another person's answers while they are secret.
-    pub fn lane_to_export(&self, review: &Review, author: MemberId) -> Result<StreamId, Seal> {
-        let lane = StreamId::lane(review.id, author);
-        self.may_pass_on(review, author).then_some(lane).ok_or(Seal::UntilReveal)
     }
 
     /// Returns whether the number of answers in `lane` is shown. A count gives away no answer, so every member who may

@@ -8,7 +8,7 @@ use std::{future, pin::Pin, sync::Arc, time::Duration};
 
 use muster_model::{
     edit::{Edit, GuestEdit},
-    ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
+    ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
     intent::{EditPlan, PlannedInvitation},
     workspace::{GuestHistory, QuestionHistory, Workspace, decisions::PastAgreement},
 };
@@ -364,18 +364,6 @@ impl NodeHandle {
         file: FileId,
     ) -> Result<OpenedFile, CommandError> {
         self.run_in(workspace, move |open| open.open_file(file)).await
-    }
-
-    /// Returns a lane or board as a plain Automerge file; `None` if this device can read nothing there.
-    pub async fn export_document(
-        &self,
-        workspace: WorkspaceId,
-        stream: StreamId,
-    ) -> Result<Option<Vec<u8>>, CommandError> {
-        self.run_in(workspace, move |open| {
-            Ok(open.replica.read_fully(|it| it.export_document(stream))?)
-        })
-        .await
     }
 
     /// Signs an exported file with this device's key, so that outsiders can verify its author.

@@ -5,11 +5,12 @@ use std::collections::BTreeSet;
 use muster_model::{
     answer::Answer,
     control::op::Role,
-    document::{Board, BoardEdit, DocumentKind, SharedDocument},
+    document::{Board, BoardEdit, DocumentKind, InvalidEdit, SharedDocument},
     edit::Agreement,
     ids::{ActionId, AssessmentId, NodeId, ReviewId, StreamId},
     plan::{self, ActionAssignee, ActionEntry, ActionState, PlanError},
     refusal::Refusal,
+    revision::Revision,
     rights::Permission,
     setting::Setting,
     time::Timestamp,
@@ -19,7 +20,7 @@ use muster_model::{
 use super::{
     Replica,
     unsent::EditTarget,
-    write::{WriteResult, refuse_edit},
+    write::{WriteError, WriteResult, refuse_edit},
 };
 
 impl Replica {
@@ -80,6 +81,43 @@ impl Replica {
         settings: &[Setting],
         now: Timestamp,
     ) -> WriteResult {
+        self.check_settings(assessment, review, settings)?;
+        let edits: Vec<BoardEdit> =
+            settings.iter().map(|it| BoardEdit::Set { review, setting: it.clone() }).collect();
+        self.write_board(assessment, &edits, now)
+    }
+
+    /// Writes changes of the summary and of findings in one edit; none if they are on the board already.
+    pub(super) fn write_revisions(
+        &mut self,
+        review: ReviewId,
+        revisions: &[Revision],
+        now: Timestamp,
+    ) -> WriteResult {
+        let assessment = self.control().review(review).ok_or(Refusal::NoReview)?.assessment;
+        let settings: Vec<Setting> = revisions.iter().map(Revision::to_setting).collect();
+        self.check_settings(assessment, Some(review), &settings)?;
+        let empty = SharedDocument::new(DocumentKind::Board);
+        let board = self.state.views.board(assessment).unwrap_or(Board(&empty));
+        let payload =
+            match board.prepare_revisions(self.identity.device_id(), now, review, revisions) {
+                Err(InvalidEdit::Empty) => return Ok(Vec::new()),
+                prepared => prepared.map_err(Refusal::from)?,
+            };
+        let target = EditTarget {
+            review: None,
+            stream: StreamId::board(assessment),
+            key: self.current_key()?,
+        };
+        Ok(vec![self.write_document_edit(target, payload, now)?])
+    }
+
+    fn check_settings(
+        &mut self,
+        assessment: AssessmentId,
+        review: Option<ReviewId>,
+        settings: &[Setting],
+    ) -> Result<(), WriteError> {
         let control = self.control();
         if self.my_role() < Some(Role::Facilitator) {
             return refuse_edit(Refusal::RoleTooLow(Permission::SetTargets(review)));
@@ -101,9 +139,7 @@ impl Replica {
         for setting in settings {
             framework.check_setting(setting, review).map_err(Refusal::from)?;
         }
-        let edits: Vec<BoardEdit> =
-            settings.iter().map(|it| BoardEdit::Set { review, setting: it.clone() }).collect();
-        self.write_board(assessment, &edits, now)
+        Ok(())
     }
 
     /// Writes entries of the action plan in one edit. An entry sets one field of one action.

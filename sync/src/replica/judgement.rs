@@ -22,6 +22,7 @@ const MAX_SETTINGS: usize = 4;
 pub(super) fn judged_review(edit: &Edit) -> Option<ReviewId> {
     let (Edit::Agree { review, .. }
     | Edit::Set { review: Some(review), .. }
+    | Edit::Revise { review, .. }
     | Edit::AcceptLate { review, .. }
     | Edit::SignOff { review, .. }
     | Edit::Finish { review, .. }

@@ -89,6 +89,7 @@ fn is_document_edit(edit: &Edit) -> bool {
             | Edit::Comment { .. }
             | Edit::CommentAction { .. }
             | Edit::Set { .. }
+            | Edit::Revise { .. }
             | Edit::Plan { .. }
     )
 }
@@ -172,6 +173,7 @@ impl Replica {
             Edit::Set { assessment, review, settings } => {
                 self.write_settings(assessment, review, &settings, now)
             }
+            Edit::Revise { review, revisions } => self.write_revisions(review, &revisions, now),
             Edit::Plan { assessment, entries } => self.write_plan(assessment, &entries, now),
             Edit::SetTeam { member, team } => self.write_one(Op::SetTeam { member, team }, now),
             Edit::Accept(device) => self.admit_waiting(device, now),

@@ -36,5 +36,5 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let mut board = SharedDocument::new(DocumentKind::Board);
     board.apply_edits(edits.values());
     let _plan = Board(&board).plan(&|_| None);
-    let _settings = Board(&board).settings(None);
+    let _settings = Board(&board).settings(None, None);
 });

@@ -1,18 +1,20 @@
 //! The editor for the summary or one finding, which takes the place of its text on Result.
 //!
 //! **Invariant:** typed text stays until it is on disk or the user cancels, also while another page, review or workspace
-//! is shown, and between sessions.
+//! is shown, and between sessions. Changes that others save meanwhile are merged into it.
 
 use std::{collections::BTreeMap, iter::once};
 
-use egui::Ui;
+use egui::{Response, Ui};
 use muster_model::{
     findings::FindingState,
     ids::{Name, NodeId, ReviewId},
     intent::{ChangeFindings, EditPlan, FindingChange, HideJudgement, WriteJudgement},
     judgement::{FindingStatus, JudgementKey, JudgementValue, Severity},
+    revision::{ShownTexts, TextField},
     rights::Permission,
-    workspace::{ReviewState, Workspace},
+    splice::{merge_texts, move_cursor},
+    workspace::{Review, ReviewState, Workspace},
 };
 use muster_sync::node::{command::Committed, randomness::new_action_id};
 use muster_view::{
@@ -43,7 +45,7 @@ pub struct Editor {
     /// Id of the finding; `None` for the summary.
     finding: Option<Name>,
     typed: Fields,
-    /// The fields when the editor was opened. Only changed ones are saved, so the others keep Muster's wording.
+    /// The fields without the user's input. Only changed ones are saved, so the others keep Muster's wording.
     initial: Fields,
 }
 
@@ -62,6 +64,35 @@ struct Fields {
     /// The wording of each strength, beside the summary.
     #[serde(default)]
     strengths: BTreeMap<NodeId, String>,
+}
+
+impl Fields {
+    fn of_finding(it: &BriefFinding) -> Self {
+        let status = Some(match it.state {
+            FindingState::New | FindingState::StillOpen => FindingStatus::Open,
+            FindingState::Resolved => FindingStatus::Resolved,
+            FindingState::RiskAccepted => FindingStatus::RiskAccepted,
+        });
+        Self {
+            texts: [it.title.clone(), it.observation.clone(), it.next_step.clone()],
+            further_texts: [it.consequence.clone(), it.response.clone()],
+            status,
+            severity: Some(it.severity),
+            ..Self::default()
+        }
+    }
+
+    fn text_mut(&mut self, field: TextField) -> &mut String {
+        let ([first, observation, next_step], [consequence, response]) =
+            (&mut self.texts, &mut self.further_texts);
+        match field {
+            TextField::Summary | TextField::Title => first,
+            TextField::Observation => observation,
+            TextField::NextStep => next_step,
+            TextField::Consequence => consequence,
+            TextField::Response => response,
+        }
+    }
 }
 
 impl Editors {
@@ -103,6 +134,46 @@ impl Editor {
         self.typed != self.initial
     }
 
+    /// Returns the texts without the user's input.
+    fn shown_texts(&self) -> ShownTexts {
+        let fields: &[TextField] =
+            if self.finding.is_some() { &TextField::OF_FINDING } else { &[TextField::Summary] };
+        let texts = self.initial.texts.iter().chain(&self.initial.further_texts);
+        fields.iter().copied().zip(texts.cloned()).collect()
+    }
+
+    /// Merges the changes that have arrived into the input. `widgets` are the text fields that were just drawn.
+    fn merge_arrived(&mut self, review: &Review, brief: &Brief, widgets: &[(TextField, Response)]) {
+        let mut now = Fields::default();
+        if let Some(id) = &self.finding {
+            let Some(finding) = brief.findings.iter().find(|it| it.id == *id) else { return };
+            now = Fields::of_finding(finding);
+        } else {
+            now.text_mut(TextField::Summary).clone_from(&brief.summary.text);
+        }
+        if self.typed.severity == self.initial.severity {
+            self.typed.severity = now.severity;
+        }
+        if self.typed.status == self.initial.status {
+            self.typed.status = now.status;
+        }
+        (self.initial.severity, self.initial.status) = (now.severity, now.status);
+        let key = self.finding.clone().map_or(JudgementKey::Summary, JudgementKey::Finding);
+        for (field, widget) in widgets {
+            let [typed, initial, now] =
+                [&mut self.typed, &mut self.initial, &mut now].map(|it| it.text_mut(*field));
+            // A new suggestion doesn't change a text that the user has made their own.
+            let is_written =
+                || review.settings.judged(&key).is_some_and(|it| field.read(it) == *now);
+            if now != initial && (typed == initial || is_written()) {
+                let merged = merge_texts(initial, typed, now);
+                field::follow_replaced_text(widget, |it| move_cursor(typed, &merged, it));
+                *typed = merged;
+                initial.clone_from(now);
+            }
+        }
+    }
+
     fn plan(
         &self,
         cx: &PageContext<'_, Drafts>,
@@ -126,7 +197,8 @@ impl Editor {
                 .filter(|it| self.initial.strengths.get(it.0) != Some(it.1));
             let reworded =
                 reworded.map(|(id, text)| (JudgementKey::Strength(id.clone()), text.clone()));
-            return cx.plan(&WriteJudgement { review, texts: texts.chain(reworded).collect() });
+            let texts = texts.chain(reworded).collect();
+            return cx.plan(&WriteJudgement { review, texts, shown: self.shown_texts() });
         };
         let [title, observation, next_step] = texts;
         let mut further = self
@@ -145,6 +217,7 @@ impl Editor {
             next_step,
             severity: self.typed.severity.filter(|it| Some(*it) != self.initial.severity),
             position: None,
+            shown: self.shown_texts(),
         };
         cx.plan(&ChangeFindings { review, id: id.clone(), change: Some(change) })
     }
@@ -192,16 +265,7 @@ pub(super) fn open_finding(
     shown: ShownReview<'_>,
     it: &BriefFinding,
 ) {
-    let texts = [it.title.clone(), it.observation.clone(), it.next_step.clone()];
-    let status = Some(match it.state {
-        FindingState::New | FindingState::StillOpen => FindingStatus::Open,
-        FindingState::Resolved => FindingStatus::Resolved,
-        FindingState::RiskAccepted => FindingStatus::RiskAccepted,
-    });
-    let further_texts = [it.consequence.clone(), it.response.clone()];
-    let fields =
-        Fields { texts, further_texts, status, severity: Some(it.severity), ..Fields::default() };
-    open(ui, cx, shown.review.id, Some(it.id.clone()), fields);
+    open(ui, cx, shown.review.id, Some(it.id.clone()), Fields::of_finding(it));
 }
 
 pub(super) fn open_new_finding(ui: &Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
@@ -243,16 +307,16 @@ pub(super) fn draw_if_open(
         }
         let is_opening = form::begin_anywhere(ui, ("editor", review, finding));
         let place = finding.and_then(|id| brief.findings.iter().position(|it| it.id == *id));
-        match (finding, place) {
-            (None, _) => {
-                draw_summary_fields(ui, &mut editor.typed);
-                draw_strengths(ui, cx, shown, &mut editor, brief);
-            }
-            (Some(_), Some(_)) => draw_finding_fields(ui, &mut editor.typed),
-            (Some(_), None) => {
-                draw_finding_fields(ui, &mut editor.typed);
-                draw_question_choice(ui, &mut editor.typed, brief);
-            }
+        let draw_fields = if finding.is_some() { draw_finding_fields } else { draw_summary_fields };
+        let widgets = draw_fields(ui, &mut editor.typed);
+        if finding.is_none() {
+            draw_strengths(ui, cx, shown, &mut editor, brief);
+        } else if place.is_none() {
+            draw_question_choice(ui, &mut editor.typed, brief);
+        }
+        // While the input is being saved, the change that arrives is the user's own.
+        if !is_saving {
+            editor.merge_arrived(shown.review, brief, &widgets);
         }
         let stays_open = ui.horizontal_wrapped(|ui| {
             let stays_open = draw_save_and_cancel(ui, cx, review, &editor, brief);
@@ -281,9 +345,9 @@ pub(super) fn draw_if_open(
     true
 }
 
-fn draw_summary_fields(ui: &mut Ui, fields: &mut Fields) {
+fn draw_summary_fields(ui: &mut Ui, fields: &mut Fields) -> Vec<(TextField, Response)> {
     let [summary, author, mark] = &mut fields.texts;
-    field::area(
+    let summary = field::area(
         ui,
         tr!("report-section-summary"),
         tr!("results-findings-summary-hint"),
@@ -294,6 +358,7 @@ fn draw_summary_fields(ui: &mut Ui, fields: &mut Fields) {
         field::field(left, tr!("brief-prepared-by"), tr!("results-findings-author-hint"), author);
         field::field(right, tr!("brief-marking"), tr!("results-findings-mark-hint"), mark);
     });
+    vec![(TextField::Summary, summary)]
 }
 
 /// Draws a field for each strength, and buttons that hide it or bring the hidden ones back.
@@ -330,19 +395,21 @@ fn draw_strengths(
     });
     let texts: Vec<_> = hidden.map(|it| (it.0.clone(), String::new())).collect();
     if !texts.is_empty() && Button::link(tr!("results-show-hidden")).ui(ui).clicked() {
-        cx.commit(&WriteJudgement { review, texts });
+        cx.commit(&WriteJudgement { review, texts, shown: ShownTexts::new() });
     }
 }
 
-fn draw_finding_fields(ui: &mut Ui, fields: &mut Fields) {
+fn draw_finding_fields(ui: &mut Ui, fields: &mut Fields) -> Vec<(TextField, Response)> {
     let [title, observation, next_step] = &mut fields.texts;
-    field::field(ui, tr!("brief-finding"), tr!("results-findings-title-hint"), title);
-    field::area(ui, tr!("brief-observed"), "", 2, observation);
-    field::area(ui, tr!("brief-next-step"), "", 2, next_step);
+    let title = field::field(ui, tr!("brief-finding"), tr!("results-findings-title-hint"), title);
+    let observation = field::area(ui, tr!("brief-observed"), "", 2, observation);
+    let next_step = field::area(ui, tr!("brief-next-step"), "", 2, next_step);
     let [consequence, response] = &mut fields.further_texts;
-    ui.columns_const(|[left, right]| {
-        field::area(left, tr!("results-findings-consequence"), "", 1, consequence);
-        field::area(right, tr!("results-findings-response"), "", 1, response);
+    let [consequence, response] = ui.columns_const(|[left, right]| {
+        [
+            field::area(left, tr!("results-findings-consequence"), "", 1, consequence),
+            field::area(right, tr!("results-findings-response"), "", 1, response),
+        ]
     });
     if fields.status.is_some() {
         let states = [
@@ -359,6 +426,10 @@ fn draw_finding_fields(ui: &mut Ui, fields: &mut Fields) {
         &mut fields.severity,
         all.map(|it| (Some(it), labels::severity(it))),
     );
+    TextField::OF_FINDING
+        .into_iter()
+        .zip([title, observation, next_step, consequence, response])
+        .collect()
 }
 
 /// Draws the choice of the question behind a new finding, from which Muster fills in the empty fields.

@@ -8,6 +8,7 @@ use muster_model::{
     edit::{Agreement, Edit, GuestEdit},
     ids::{ActionId, AssessmentId, MemberId, NodeId, ReviewId, WorkspaceId},
     plan::{ActionEntry, ActionField, ActionPlan},
+    revision::Revision,
     setting::{ReviewSettings, Setting},
     workspace::{BoardView, Workspace},
 };
@@ -165,8 +166,7 @@ impl UndoHistory {
                 answers_subject(workspace, &written_answers(edit)?),
             ),
             Edit::Agree { review, agreed } => {
-                let board = &workspace.reviews.get(review)?.board;
-                let old = current_agreements(board, agreed);
+                let old = current_agreements(&workspace.reviews.get(review)?.board, agreed);
                 (Edit::Agree { review: *review, agreed: old }, UndoSubject::Agreed(agreed.len()))
             }
             Edit::Assign { .. } => (reverse_edit(edit)?, UndoSubject::Assignment),
@@ -179,6 +179,7 @@ impl UndoHistory {
                 let (settings, subject) = undo_settings(current, settings);
                 (Edit::Set { assessment: *assessment, review: *review, settings }, subject)
             }
+            Edit::Revise { review, revisions } => undo_revisions(*review, revisions),
             Edit::Plan { assessment, entries } => {
                 let (entries, subject) = undo_plan(workspace.plans.get(assessment), entries);
                 (Edit::Plan { assessment: *assessment, entries }, subject)
@@ -445,6 +446,12 @@ fn undo_settings(
         settings.iter().map(|it| current.restoring_setting(&it.key())).collect();
     let subject = settings_subject(&restored);
     (restored, subject)
+}
+
+fn undo_revisions(review: ReviewId, revisions: &[Revision]) -> (Edit, UndoSubject) {
+    let settings: Vec<Setting> = revisions.iter().map(Revision::to_setting).collect();
+    let revisions = revisions.iter().map(Revision::inverse).collect();
+    (Edit::Revise { review, revisions }, settings_subject(&settings))
 }
 
 /// Returns the entries that undo `entries`, and the subject of the change. They restore the current value of each

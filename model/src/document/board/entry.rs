@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use super::BoardEdit;
 use crate::{
     ids::{ActionId, KeyId, NodeId, ReviewId},
+    judgement::JudgementKey,
     plan::{ActionEntry, ActionField, ActionState},
     setting::{Setting, SettingKey},
 };
@@ -23,6 +24,8 @@ pub(super) enum BoardKey {
     /// Requests to guests, with the key that seals them. Like a comment, the entry can't be overwritten.
     Requests(KeyId, CommentId),
     Retrospect(ReviewId),
+    /// A field of the summary or of a finding, by name.
+    Field(ReviewId, JudgementKey, String),
 }
 
 /// Id of a comment, derived from the edit that writes it, so that no later edit can overwrite the comment.
@@ -88,7 +91,11 @@ impl BoardKey {
             Self::Comment(_, _, id) | Self::ActionComment(_, id) | Self::Requests(_, id) => {
                 Some(id)
             }
-            Self::Agreed(..) | Self::Setting(..) | Self::Action(..) | Self::Retrospect(_) => None,
+            Self::Agreed(..)
+            | Self::Setting(..)
+            | Self::Action(..)
+            | Self::Field(..)
+            | Self::Retrospect(_) => None,
         }
     }
 }
@@ -130,6 +137,6 @@ pub(super) fn from_json<T: DeserializeOwned>(text: &str) -> Option<T> {
     serde_json::from_str(text).ok()
 }
 
-fn to_json(value: &impl Serialize) -> String {
+pub(super) fn to_json(value: &impl Serialize) -> String {
     serde_json::to_string(value).unwrap_or_default()
 }

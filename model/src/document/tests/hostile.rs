@@ -4,9 +4,10 @@
 
 use super::*;
 use crate::document::{
-    edit::EditContent,
+    edit::{EditContent, TextBase, TextEdit, TextId, lowest_start},
     shared_document::{MAX_EDITS_OF_DEVICE, MERGE_WEIGHT},
 };
+use crate::splice::Splice;
 
 /// Number of edits tried on one lane.
 const EDITS_PER_LANE: usize = 200;
@@ -146,4 +147,136 @@ fn a_device_can_not_slow_a_document_down_with_merges() {
     let refused = lane.apply_edits(&edits);
     assert!(refused.values().any(|it| *it == EditError::TooMany));
     answer(&mut lane, B, "gov", "one");
+}
+
+/// Changes honest splices into ones that no honest device writes. `known` are texts of earlier edits.
+fn corrupt_texts(random: &mut RandomNumbers, texts: &mut Vec<TextEdit>, known: &[TextBase]) {
+    let mut number = || [0, 1, random.roll(60), 39_000, 1 << 31, usize::MAX][random.roll(6)];
+    let splice = Splice { at: number(), delete: number(), insert: "🦀\0".repeat(random.roll(3)) };
+    let Some(text) = texts.last_mut() else { return };
+    match random.roll(8) {
+        0 => text.splices.push(splice),
+        1 => text.base = TextBase::Existing(TextId(odd_text(random))),
+        2 => text.base = TextBase::Existing(known[random.roll(known.len())].id()),
+        3 => text.base = known[random.roll(known.len())].clone(),
+        4 => texts.extend(texts.clone()),
+        5 => text.splices = vec![Splice { at: 0, delete: 0, insert: "x".repeat(40_001) }],
+        _ => text.splices = vec![splice],
+    }
+}
+
+/// Returns a hostile edit of a finding. `applied` are the edits of `board`, sorted.
+fn hostile_splice(
+    random: &mut RandomNumbers,
+    board: &SharedDocument,
+    applied: &[EditId],
+    bases: &mut Vec<TextBase>,
+) -> Vec<u8> {
+    let honest = texts::revision(board, |it| it.observation = format!("Tür {} is open.", random.0));
+    let bytes = Board(board).prepare_revisions(A, Timestamp(1), texts::REVIEW, &[honest]).unwrap();
+    let (mut edit, mut texts): (EditContent, Vec<TextEdit>) = postcard::from_bytes(&bytes).unwrap();
+    bases.push(texts[0].base.clone());
+    for _ in 0..=random.roll(2) {
+        match random.roll(8) {
+            0..=2 => corrupt_edit(random, &mut edit, applied),
+            3 => drop(
+                edit.entries.insert(format!("muster-text/{}", texts[0].base.id().0), String::new()),
+            ),
+            4 => drop(edit.entries.pop_first()),
+            _ => corrupt_texts(random, &mut texts, bases),
+        }
+    }
+    if random.roll(8) > 0 {
+        edit.start = board.next_start(&edit.parents).max(lowest_start(&texts));
+    }
+    let mut bytes = postcard::to_stdvec(&(edit, texts)).unwrap();
+    if random.roll(8) == 0 {
+        let at = random.roll(bytes.len());
+        bytes[at] = random.byte();
+    }
+    bytes
+}
+
+#[test]
+fn hostile_splices_have_the_same_effect_on_every_device_and_invalid_ones_none() {
+    let edit_count = std::env::var("MUSTER_HOSTILE").ok().and_then(|it| it.parse().ok());
+    let mut random = RandomNumbers(0x9e37_79b9_7f4a_7c15);
+    let changes = |it: &SharedDocument| automerge::Automerge::load(&it.save()).unwrap().get_heads();
+    for _ in 0..edit_count.unwrap_or(8_000_usize).div_ceil(2_000) {
+        let (mut board, mut edits, mut applied, mut bases) =
+            (new_board(), Vec::new(), Vec::new(), Vec::new());
+        for _ in 0..80 {
+            let bytes = hostile_splice(&mut random, &board, &applied, &mut bases);
+            let Ok(edit) = DocumentEdit::decode(STREAM, A, &bytes) else { continue };
+            let before = board.clone();
+            if let Some(why) = board.apply_edits([&edit]).remove(&edit.id) {
+                assert_ne!(why, EditError::Inapplicable, "Automerge itself never fails");
+                assert!(board.save() == before.save(), "{why:?}, and yet it changes something");
+            } else {
+                applied.push(edit.id);
+                applied.sort();
+            }
+            edits.push(edit);
+        }
+        assert!((1..edits.len()).contains(&applied.len()), "some are applied, and some refused");
+        let (mut at_once, mut backwards) = (new_board(), new_board());
+        at_once.apply_edits(&edits);
+        let mut waiting = Vec::new();
+        for edit in edits.iter().rev() {
+            waiting.push(edit);
+            let refused = backwards.apply_edits(waiting.iter().copied());
+            waiting.retain(|it| matches!(refused.get(&it.id), Some(EditError::Missing(_))));
+        }
+        for other in [at_once, backwards] {
+            assert_eq!(changes(&other), changes(&board));
+            assert_eq!(texts::finding(&other), texts::finding(&board));
+        }
+        texts::write(
+            texts::revision(&board, |it| it.observation = "Repaired.".into()),
+            &mut board,
+            B,
+        );
+        assert_eq!(texts::finding(&board).observation, "Repaired.");
+    }
+}
+
+/// Returns an edit that begins a text of `length` characters, beside an entry under `key`.
+fn edit_with_text(key: &str, length: usize, at: Timestamp) -> DocumentEdit {
+    let base = TextBase::New { salt: [0; 32], wording: "x".repeat(length) };
+    let (entries, texts) = (
+        [(key.to_owned(), "null".to_owned())].into(),
+        [TextEdit { key: key.to_owned(), base, splices: Vec::new() }],
+    );
+    decode(A, &new_board().prepare_text_edit(at, Vec::new(), entries, &texts).unwrap())
+}
+
+#[test]
+fn neither_an_answer_nor_a_comment_can_carry_splices() {
+    let answer = edit_with_text("gov", 1, Timestamp(1));
+    assert_eq!(new_lane().apply_edits([&answer])[&answer.id], EditError::Misplaced);
+    let comment = edit_with_text(
+        &format!(
+            r#"{{"comment":[{},"gov",{{"start":3,"number":0}}]}}"#,
+            serde_json::json!(texts::REVIEW)
+        ),
+        1,
+        Timestamp(1),
+    );
+    assert!(!Board::only_comments_or_reports_status(&comment));
+    assert!(Board::only_comments_or_reports_status(&DocumentEdit {
+        texts: Box::default(),
+        ..comment
+    }));
+}
+
+#[test]
+fn the_characters_of_a_device_are_limited_also_in_a_restored_document() {
+    let edits: Vec<_> = (0..101).map(|it| edit_with_text("gov", 9_500, Timestamp(it))).collect();
+    let mut board = new_board();
+    assert_eq!(board.apply_edits(&edits[..99]), BTreeMap::new());
+    let mut restored = SharedDocument::load(DocumentKind::Board, &board.save()).unwrap();
+    assert_eq!(
+        restored.apply_edits(&edits).into_values().collect::<Vec<_>>(),
+        [EditError::TooMany]
+    );
 }

@@ -159,7 +159,7 @@ proptest! {
         let bytes = EditContent { parents: Vec::new(), start: 1, at: Timestamp(1), entries }.encode().unwrap();
         board.apply_edits([&decode(A, &bytes)]);
         let review = crate::ids::ReviewId::from_bytes([0; 16]);
-        drop((Board(&board).plan(&|_| None), Board(&board).settings(None), Board(&board).review_page(review, None, &|_| None)));
+        drop((Board(&board).plan(&|_| None), Board(&board).settings(Some(review), None), Board(&board).review_page(review, None, &|_| None)));
         // An honest author goes on from there.
         let comment = BoardEdit::Comment { review, question: question("gov"), text: "go on".into() };
         let later = decode(B, &Board(&board).prepare_edit(B, Timestamp(2), &[comment]).unwrap());

@@ -109,7 +109,7 @@ impl ReviewSource<'_> {
         let Some(board) = self.documents.board(assessment) else {
             return ReviewSettings::default();
         };
-        let page = board.settings(heads);
+        let page = board.settings(review, heads);
         if page.is_empty() {
             return ReviewSettings::default();
         }

@@ -10,6 +10,7 @@ use muster_model::{
     ids::{Name, NodeId, OptionId},
     judgement::{JudgementKey, JudgementValue, Severity},
     plan::{Action, ActionEntry, ActionOrigin, AddressedFinding, Grade, MAX_TITLE},
+    revision::{ShownTexts, TextField},
     scoring::{QuestionValue, explanation::ValueNote},
 };
 use schemars::JsonSchema;
@@ -57,6 +58,13 @@ pub struct BriefFinding {
 }
 
 impl BriefFinding {
+    /// Returns the texts with which an edit of the finding begins.
+    pub fn texts(&self) -> ShownTexts {
+        let texts =
+            [&self.title, &self.observation, &self.next_step, &self.consequence, &self.response];
+        TextField::OF_FINDING.into_iter().zip(texts.map(String::clone)).collect()
+    }
+
     /// Returns the fields of an action that addresses the finding.
     pub fn action_entries(&self) -> Vec<ActionEntry> {
         let mut entries = step_entries(&self.title, &self.next_step, self.severity);
