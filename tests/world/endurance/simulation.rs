@@ -20,7 +20,7 @@ fn every_plan_converges_without_losing_data() {
     let summary = run_seeds(first..first + seed_count, devices, steps);
     println!(
         "{seed_count} seeds, {steps} steps, {} devices, {} of them removed, {} assessments destroyed: {} messages, {} bytes, {} envelopes, \
- {} of them forged, {} disk errors, {} answers found again, {} of them by guests, {} edits sealed later; at most {} MiB of memory",
+ {} of them forged, {} disk errors, {} answers found again, {} of them by guests, {} edits sealed later, {} texts merged; at most {} MiB of memory",
         summary.devices,
         summary.removed,
         summary.destroyed,
@@ -32,6 +32,7 @@ fn every_plan_converges_without_losing_data() {
         summary.answers,
         summary.guest_answers,
         summary.sealed_later,
+        summary.merged_texts,
         peak_mib().unwrap_or(0),
     );
     // With fewer seeds, attacks and disk errors may be missing by chance.
@@ -41,6 +42,7 @@ fn every_plan_converges_without_losing_data() {
     assert!(is_common(summary.answers), "no answers were checked");
     assert!(is_common(summary.sealed_later), "no edits waited");
     assert!(seed_count < 20 || summary.guest_answers > 0, "no answers of guests were checked");
+    assert!(seed_count < 20 || steps < 200 || summary.merged_texts > 0, "no texts were merged");
     // With few devices, other tests in the same process need more memory than this one.
     let max_mib = BASE_MIB + MIB_PER_DEVICE * setting("MUSTER_DEVICES", 5);
     let fits = devices < 100 || peak_mib().is_none_or(|it| it <= max_mib);

@@ -17,6 +17,7 @@ mod network;
 mod pack;
 mod scenario;
 mod shrink;
+mod texts;
 mod unsent;
 
 use std::{
@@ -70,6 +71,8 @@ pub struct RunSummary {
     pub guest_answers: usize,
     /// Edits that waited before they were put into an envelope.
     pub sealed_later: usize,
+    /// Texts that were seen to result from concurrent edits.
+    pub merged_texts: usize,
     /// Hash of all delivered messages and of the final views.
     pub trace: [u8; 32],
 }
@@ -87,6 +90,7 @@ impl RunSummary {
         self.answers += other.answers;
         self.guest_answers += other.guest_answers;
         self.sealed_later += other.sealed_later;
+        self.merged_texts += other.merged_texts;
         self.trace.iter_mut().zip(other.trace).for_each(|(it, other)| *it ^= other);
     }
 }
@@ -150,6 +154,7 @@ fn report_failure(scenario: &Scenario, error: &str) {
 
 /// State of a running simulation.
 struct Simulation {
+    texts: texts::WrittenTexts,
     world: World,
     /// Names of the devices. Events refer to them by their position.
     names: Vec<String>,
@@ -263,6 +268,7 @@ impl Simulation {
             ever_facilitators: BTreeSet::new(),
             attackers: BTreeSet::new(),
             asked_to_sign: BTreeSet::new(),
+            texts: texts::WrittenTexts::default(),
             roles: BTreeMap::new(),
             has_removals: false,
             revealed: false,

@@ -73,6 +73,7 @@ impl Simulation {
             self.check_sealed(&name, &snapshot)?;
             self.check_marked_reads_nothing(&name, &snapshot)?;
             self.check_signed(&name, &snapshot)?;
+            self.check_texts(&name, &snapshot)?;
         }
         Ok(())
     }
@@ -198,6 +199,7 @@ impl Simulation {
             devices: self.names.len(),
             answers,
             guest_answers,
+            merged_texts: self.texts.merged,
             sealed_later: self.sealed_later,
             trace: *self.trace.finalize().as_bytes(),
         })

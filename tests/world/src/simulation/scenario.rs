@@ -106,6 +106,8 @@ pub enum SimulationEvent {
     Sign { who: usize },
     /// Plans an action, if allowed.
     Plan { who: usize, seed: u64 },
+    /// Edits the summary or a finding, if allowed. Mostly a facilitator's device acts in place of `who`.
+    EditText { who: usize, seed: u64 },
     /// Destroys the assessment, if allowed. Its review must be closed.
     Destroy { who: usize },
     /// Envelopes are passed on without their content, as after a destruction.
@@ -159,7 +161,7 @@ fn random_event(rng: &mut SeededRng, devices: usize, review_end: ReviewEnd) -> S
     let other = (who % devices).max(1);
     let (question, level, seed) = (rng.below(12), rng.below(5), rng.next_number());
     // The ranges decide how often each event occurs.
-    match rng.below(144) {
+    match rng.below(160) {
         0..=29 => SimulationEvent::Answer { who, question, level },
         30..=32 => SimulationEvent::Withdraw { who, question },
         33 | 34 => SimulationEvent::Comment { who, question },
@@ -209,7 +211,8 @@ fn random_event(rng: &mut SeededRng, devices: usize, review_end: ReviewEnd) -> S
         118 | 119 => SimulationEvent::Destroy { who: if rng.once_in(2) { 0 } else { who } },
         120 | 121 => SimulationEvent::StripContent { from: who, to, seed },
         113..=117 => SimulationEvent::Plan { who: if rng.once_in(2) { 0 } else { who }, seed },
-        n @ 124.. => random_identity_event(n - 124, who, question, seed),
+        144.. => SimulationEvent::EditText { who, seed },
+        n @ 124..=143 => random_identity_event(n - 124, who, question, seed),
         _ => {
             let attack = *rng.one_of(&Attack::ALL).unwrap_or(&Attack::Close);
             SimulationEvent::Attack { who, to, attack, seed }
