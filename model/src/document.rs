@@ -6,6 +6,7 @@
 
 mod board;
 mod edit;
+mod export;
 mod known;
 mod lane;
 mod shared_document;
@@ -18,6 +19,7 @@ use crate::{
 pub use self::{
     board::{Board, BoardEdit, SettingsPage},
     edit::{DocumentEdit, EditError, InvalidEdit},
+    export::{ExportedValue, export_document},
     lane::Lane,
     shared_document::{DocumentKind, SharedDocument},
 };

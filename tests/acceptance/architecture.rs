@@ -154,7 +154,10 @@ const RULES: &[Rule] = &[
     Rule {
         scope: &["sync/src/engine", "sync/src/wire", "sync/src/replica", "sync/src/envelope"],
         names: &["tokio", "Instant", "std::net", "fs"],
-        allowed_in: &["sync/src/engine/session/tests"],
+        allowed_in: &[
+            "sync/src/engine/session/tests",
+            "sync/src/replica/tests/stored_documents.rs",
+        ],
     },
     // In the window, only the bridge and its tasks use the node's async runtime.
     Rule { scope: &["app/window/src"], names: &["tokio"], allowed_in: &["app/window/src/bridge"] },

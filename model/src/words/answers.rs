@@ -87,11 +87,9 @@ impl AnswerWords {
                 continue;
             }
             // Adding to the notes of an interview must not give them new readers.
-            let repeated = current.iter().find(|it| {
-                is_confidential(it)
-                    && !it.content.text.is_empty()
-                    && text.contains(&it.content.text)
-            });
+            let repeated = current
+                .iter()
+                .find(|it| is_confidential(it) && repeats(answer, &text, &it.content));
             let stream = repeated.map_or(stream, |it| it.content.stream);
             texts.push(TextContent {
                 number: current.first().map_or(0, |it| it.content.number.saturating_add(1)),
@@ -259,6 +257,15 @@ fn field_text(answer: &Answer, field: AnswerField) -> Option<String> {
             serde_json::to_string(&pieces).ok()
         }
     }
+}
+
+/// Returns whether `text`, a field of `answer`, keeps a sentence or a piece of evidence of its `earlier` version.
+fn repeats(answer: &Answer, text: &str, earlier: &TextContent) -> bool {
+    if matches!(earlier.subject, Subject::Answer(_, AnswerField::Evidence)) {
+        return earlier.evidence().iter().any(|it| answer.evidence.contains(it));
+    }
+    let mut sentences = earlier.text.split(['\n', '.', '!', '?']).map(str::trim);
+    sentences.any(|it| !it.is_empty() && text.contains(it))
 }
 
 fn is_confidential(text: &Text) -> bool {

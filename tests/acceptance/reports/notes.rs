@@ -6,7 +6,10 @@ use super::{
     archive_files,
     deliverables::{assert_has, assert_lacks, export},
 };
-use crate::devices::{Device, read_files, start_review};
+use crate::{
+    devices::{Device, read_files, start_review},
+    export::export_review,
+};
 
 /// Runs a command whose arguments have no spaces.
 fn run(device: &Device, line: &str) -> String {
@@ -52,6 +55,10 @@ fn no_file_has_the_words_of_an_interview_unless_they_are_quoted() {
         assert_has(&record, &["walnut"]);
         assert_lacks(&record, &["zebra"]);
     }
+
+    let document = export_review(&ana).to_string();
+    assert_has(&document, &["walnut"]);
+    assert_lacks(&document, &["zebra"]);
 
     let out = folder.path().join("out");
     fs::create_dir(&out).unwrap();

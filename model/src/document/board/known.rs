@@ -5,8 +5,12 @@ use super::{
     entry::{
         BoardKey, StoredComment, from_json, read_action_entry, read_setting, read_status_report,
     },
+    fields::{is_known_base, is_known_field},
 };
-use crate::{compare::retrospect::Retrospect, document::known::is_fully_read, edit::Agreement};
+use crate::{
+    compare::retrospect::Retrospect, document::known::is_fully_read, edit::Agreement,
+    setting::SettingKey,
+};
 
 impl Board<'_> {
     /// Returns whether this version reads `key` and all of its `text`.
@@ -15,6 +19,12 @@ impl Board<'_> {
             Some(BoardKey::Agreed(..)) => is_fully_read(text, from_json::<Option<Agreement>>(text)),
             Some(BoardKey::Comment(..) | BoardKey::ActionComment(..)) => {
                 is_fully_read(text, from_json::<StoredComment>(text))
+            }
+            Some(BoardKey::Field(_, part, name)) => is_known_field(&part, &name, text),
+            Some(BoardKey::Setting(Some(_), SettingKey::Judgement(part)))
+                if is_known_base(&part, text) =>
+            {
+                true
             }
             Some(BoardKey::Setting(_, about)) => is_fully_read(text, read_setting(&about, text)),
             Some(BoardKey::Action(_, field)) => read_action_entry(&field, text).is_some_and(|it| {

@@ -224,6 +224,23 @@ fn notes_of_an_interview_need_no_level_and_stay_with_facilitators() {
 }
 
 #[test]
+fn a_later_reply_gives_no_part_of_an_interview_new_readers() {
+    let Team { mut ana, mut cleo, review, .. } = Team::new(Secrecy::Open);
+    let add = GuestEdit::Add { name: "Sue".to_owned(), dimensions: Vec::new() };
+    ana.commit_edit(Edit::Guest(add), NOW).unwrap();
+    let guest = ana.snapshot().members.values().find(|it| it.guest).unwrap().id;
+    for (route, added) in [(AnswerRoute::Interview, "first"), (AnswerRoute::Mail, "second")] {
+        let evidence = ["said:shown", added].map(|it| Evidence::of_text(it, "record", None)).into();
+        let given = Answer { evidence, ..answer(1, &format!("said:told. {added}")) };
+        let answers = vec![(question(0), Some(given))];
+        let reply = GuestEdit::Answer { guest, review, answers, route, date: NOW.date() };
+        ana.commit_edit(Edit::Guest(reply), NOW).unwrap();
+    }
+    sync(&mut ana, &mut cleo);
+    assert_eq!([&mut ana, &mut cleo].map(decryptable), ["shown told", ""]);
+}
+
+#[test]
 fn a_note_and_a_level_merge_and_two_notes_conflict() {
     let Team { mut ben, review, .. } = Team::new(Secrecy::Strict);
     write(&mut ben, review, answer(1, "first"));

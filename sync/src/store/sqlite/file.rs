@@ -20,7 +20,9 @@ use super::SqliteStore;
 use crate::store::{EnvelopeStore as _, StoreError, folder};
 
 /// `user_version` of the files.
-const FORMAT: i64 = 5;
+const FORMAT: i64 = 6;
+/// The format of version 0.1.0. It has the same tables, but that version would take newer records for damage.
+const FIRST_FORMAT: i64 = 5;
 /// `application_id`: “MSTR”.
 const APPLICATION: i64 = 0x4d53_5452;
 /// Time to wait for another writing process.
@@ -120,11 +122,14 @@ pub(super) fn open_log(path: &Path) -> Result<Connection, StoreError> {
     // Reports a missing or unreadable file as an I/O error. SQLite's own error would be taken for `NotWritable`.
     File::open(path)?;
     let db = connect_file(path, OpenFlags::SQLITE_OPEN_READ_WRITE)?;
-    check_format(path, &db)?;
+    let format = check_format(path, &db)?;
     if db.is_readonly(MAIN_DB)? {
         return Err(StoreError::NotWritable);
     }
     set_pragmas(&db)?;
+    if format != FORMAT {
+        db.pragma_update(None, "user_version", FORMAT)?;
+    }
     Ok(db)
 }
 
@@ -141,7 +146,7 @@ pub(super) fn open_read_only(path: &Path) -> Result<Connection, StoreError> {
             check_format(path, &db)?;
             Ok(db)
         }
-        checked => checked.map(|()| db),
+        checked => checked.map(|_| db),
     }
 }
 
@@ -216,7 +221,8 @@ fn set_pragmas(db: &Connection) -> Result<(), StoreError> {
     Ok(())
 }
 
-fn check_format(path: &Path, db: &Connection) -> Result<(), StoreError> {
+/// Returns the format of a log that this version reads.
+fn check_format(path: &Path, db: &Connection) -> Result<i64, StoreError> {
     if fs::metadata(path)?.len() == 0 {
         return Err(StoreError::Damaged { what: "the file is empty".to_owned() });
     }
@@ -224,7 +230,7 @@ fn check_format(path: &Path, db: &Connection) -> Result<(), StoreError> {
     let application = number("application_id")?;
     match number("user_version")? {
         _ if application != APPLICATION => Err(StoreError::NotALog),
-        FORMAT => Ok(()),
+        found @ FIRST_FORMAT..=FORMAT => Ok(found),
         found if found > 0 => Err(StoreError::OtherFormat { found }),
         found => Err(StoreError::Damaged { what: format!("there is no format {found}") }),
     }

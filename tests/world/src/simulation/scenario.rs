@@ -108,6 +108,8 @@ pub enum SimulationEvent {
     Sign { who: usize },
     /// Plans an action, if allowed.
     Plan { who: usize, seed: u64 },
+    /// Edits the summary or a finding, if allowed. Mostly a facilitator's device acts in place of `who`.
+    EditText { who: usize, seed: u64 },
     /// Destroys the assessment, if allowed. Its review must be closed.
     Destroy { who: usize },
     /// Envelopes are passed on without their content, as after a destruction.
@@ -160,15 +162,14 @@ fn random_event(rng: &mut SeededRng, devices: usize, review_end: ReviewEnd) -> S
     let (who, to) = (rng.below(devices + LATER_DEVICES), rng.below(devices + LATER_DEVICES));
     let other = (who % devices).max(1);
     let (question, level, seed) = (rng.below(12), rng.below(5), rng.next_number());
+    let often_ana = if rng.once_in(2) { 0 } else { who };
     // The ranges decide how often each event occurs.
-    match rng.below(144) {
-        0..=5 => {
-            SimulationEvent::Words { who: if rng.once_in(3) { 0 } else { who }, question, seed }
-        }
+    match rng.below(160) {
+        0..=5 => SimulationEvent::Words { who: often_ana, question, seed },
         6..=29 => SimulationEvent::Answer { who, question, level },
         30..=32 => SimulationEvent::Withdraw { who, question },
         33 | 34 => SimulationEvent::Comment { who, question },
-        35 => SimulationEvent::Agree { who: if rng.once_in(2) { 0 } else { who }, question, level },
+        35 => SimulationEvent::Agree { who: often_ana, question, level },
         36..=39 => SimulationEvent::Submit { who },
         40 if review_end == ReviewEnd::Allowed => SimulationEvent::Reveal { who: 0 },
         40 | 41 => SimulationEvent::Reveal { who: other },
@@ -205,16 +206,13 @@ fn random_event(rng: &mut SeededRng, devices: usize, review_end: ReviewEnd) -> S
             let fault = *rng.one_of(&Fault::ALL).unwrap_or(&Fault::NotDone);
             SimulationEvent::Fail { who, calls: seed % 12, fault }
         }
-        109 | 110 => SimulationEvent::AskToSign {
-            who: if rng.once_in(2) { 0 } else { who },
-            person: to,
-            seed,
-        },
-        111 | 112 => SimulationEvent::Sign { who: if rng.once_in(2) { 0 } else { who } },
-        118 | 119 => SimulationEvent::Destroy { who: if rng.once_in(2) { 0 } else { who } },
+        109 | 110 => SimulationEvent::AskToSign { who: often_ana, person: to, seed },
+        111 | 112 => SimulationEvent::Sign { who: often_ana },
+        118 | 119 => SimulationEvent::Destroy { who: often_ana },
         120 | 121 => SimulationEvent::StripContent { from: who, to, seed },
-        113..=117 => SimulationEvent::Plan { who: if rng.once_in(2) { 0 } else { who }, seed },
-        n @ 124.. => random_identity_event(n - 124, who, question, seed),
+        113..=117 => SimulationEvent::Plan { who: often_ana, seed },
+        144.. => SimulationEvent::EditText { who, seed },
+        n @ 124..=143 => random_identity_event(n - 124, who, question, seed),
         _ => {
             let attack = *rng.one_of(&Attack::ALL).unwrap_or(&Attack::Close);
             SimulationEvent::Attack { who, to, attack, seed }
