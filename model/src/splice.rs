@@ -1,8 +1,9 @@
 //! Splices: the differences between two versions of a text, counted in Unicode scalars.
 //!
 //! Only the author of a change compares texts; other devices get the splices. These aren't the shortest possible, which
-//! would interleave the letters of two people who rewrite one sentence. A sentence that is mostly kept changes by whole
-//! words, and any other is replaced. Each word includes the space after it, so “3” and “4” never merge to “34”.
+//! would interleave the letters of two people who rewrite one sentence. A saved change replaces whole sentences, so a merge
+//! has only sentences that somebody wrote. In an open editor, where the user sees the result, a sentence that is mostly kept
+//! changes by whole words. Each word includes the space after it, so “3” and “4” never merge to “34”.
 
 use std::iter::zip;
 
@@ -25,6 +26,13 @@ impl Splice {
     }
 }
 
+/// The smallest part of a text that is replaced.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Unit {
+    Word,
+    Sentence,
+}
+
 /// Returns `text` with a space after its last word, like after all others.
 pub(crate) fn padded(text: &str) -> String {
     if text.is_empty() { String::new() } else { format!("{text} ") }
@@ -32,8 +40,13 @@ pub(crate) fn padded(text: &str) -> String {
 
 /// Returns the splices that turn `old` into `new`, in ascending order and apart from each other.
 pub(crate) fn find_splices(old: &str, new: &str) -> Vec<Splice> {
+    join_splices(compare_sentences(old, new, Unit::Sentence))
+}
+
+/// Joins those of the ascending `splices` that touch each other.
+fn join_splices(splices: Vec<Splice>) -> Vec<Splice> {
     let mut joined: Vec<Splice> = Vec::new();
-    for splice in compare_sentences(old, new) {
+    for splice in splices {
         match joined.last_mut() {
             Some(last) if last.end() == splice.at => {
                 last.delete += splice.delete;
@@ -46,7 +59,7 @@ pub(crate) fn find_splices(old: &str, new: &str) -> Vec<Splice> {
 }
 
 /// Returns a splice for each sentence that is changed, added or deleted.
-fn compare_sentences(old: &str, new: &str) -> Vec<Splice> {
+fn compare_sentences(old: &str, new: &str, unit: Unit) -> Vec<Splice> {
     let [old_text, new_text] = [old, new].map(|it| it.chars().collect::<Vec<_>>());
     let (mut old, mut new) = (split_sentences(&old_text), split_sentences(&new_text));
     if old.len().saturating_mul(new.len()) > MAX_PAIRS {
@@ -56,6 +69,9 @@ fn compare_sentences(old: &str, new: &str) -> Vec<Splice> {
     let mut at = 0;
     for (old, new) in pair_sentences(&old, &new) {
         let (head, tail) = common_ends(old, new);
+        let is_only_continued = old.iter().skip(head).all(|it| it.is_whitespace());
+        let (head, tail) =
+            if unit == Unit::Word || is_only_continued { (head, tail) } else { (0, 0) };
         if old != new {
             let insert = new.iter().take(new.len() - tail).skip(head).collect();
             splices.push(Splice { at: at + head, delete: old.len() - head - tail, insert });
@@ -139,7 +155,8 @@ pub fn merge_texts(base: &str, mine: &str, theirs: &str) -> String {
         return mine.to_owned();
     }
     let base = padded(base);
-    let [mut mine, mut splices] = [mine, theirs].map(|it| compare_sentences(&base, &padded(it)));
+    let [mut mine, mut splices] =
+        [mine, theirs].map(|it| compare_sentences(&base, &padded(it), Unit::Word));
     mine.retain(|it| !splices.contains(it));
     // In one place, `mine` comes last: it may be a sentence that is still being typed.
     splices.extend(mine);
@@ -164,7 +181,8 @@ fn apply_splices(text: &str, splices: &[Splice]) -> String {
 /// character, or goes to the beginning of the text that replaced it.
 pub fn move_cursor(old: &str, new: &str, cursor: usize) -> usize {
     let mut moved = cursor;
-    for splice in find_splices(&padded(old), &padded(new)).iter().filter(|it| it.at < cursor) {
+    let splices = join_splices(compare_sentences(&padded(old), &padded(new), Unit::Word));
+    for splice in splices.iter().filter(|it| it.at < cursor) {
         if splice.end() <= cursor {
             moved = moved + splice.insert.chars().count() - splice.delete;
         } else {
@@ -195,6 +213,18 @@ mod tests {
             prop_assert_eq!(&apply_splices(&old, &splices), &new);
             prop_assert_eq!(&merge_texts(&old, &old, &new), &new);
             prop_assert_eq!(&merge_texts(&old, &new, &new), &new);
+        }
+
+        #[test]
+        fn saved_changes_merge_to_sentences_that_somebody_wrote(
+            texts in prop::array::uniform3("((Doors|Gates) are (not )?(locked|open)\\. ){0,3}"),
+        ) {
+            let [base, mine, theirs] = &texts;
+            let mut splices = [find_splices(base, mine), find_splices(base, theirs)].concat();
+            splices.sort();
+            for sentence in apply_splices(base, &splices).split_inclusive(". ") {
+                prop_assert!(texts.concat().split_inclusive(". ").any(|it| it == sentence), "{}", sentence);
+            }
         }
 
         #[test]

@@ -182,7 +182,7 @@ impl Text {
         let Ok((content, [])) = postcard::take_from_bytes::<TextContent>(payload) else {
             return None;
         };
-        let mut hasher = blake3::Hasher::new_derive_key("muster text v1");
+        let mut hasher = blake3::Hasher::new_derive_key("muster words text v1");
         let id = EditId::from_bytes(
             *hasher.update(author.as_bytes()).update(payload).finalize().as_bytes(),
         );

@@ -160,6 +160,11 @@ impl Workspace {
             .count()
     }
 
+    /// Returns whether the words and the name of `member` were erased.
+    pub fn is_erased(&self, member: MemberId) -> bool {
+        self.members.get(&member).is_some_and(|it| it.is_erased)
+    }
+
     /// Returns whether `member` never had a device of their own.
     pub fn is_guest(&self, member: MemberId) -> bool {
         self.members.get(&member).is_some_and(|it| it.guest)

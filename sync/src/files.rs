@@ -120,6 +120,8 @@ pub struct WorkspaceFiles {
     damaged: BTreeSet<FileId>,
     /// Files whose download was refused because it would exceed a quota. They aren't requested again in this run.
     over_quota: BTreeSet<FileId>,
+    /// Files of erased words. They are kept only while something else refers to them.
+    erased: BTreeSet<FileId>,
     references: FileReferences,
     exchange: FileExchange,
     /// Local events that haven't been passed to `exchange` yet.
@@ -140,6 +142,7 @@ impl WorkspaceFiles {
             file_store,
             damaged,
             over_quota: BTreeSet::new(),
+            erased: BTreeSet::new(),
             references: FileReferences::default(),
             exchange: FileExchange::default(),
             inputs: VecDeque::new(),
@@ -238,6 +241,16 @@ impl WorkspaceFiles {
         Ok(())
     }
 
+    /// Sets the files of erased words. Returns whether one of them is here and has to be deleted.
+    pub fn set_erased(&mut self, erased: BTreeSet<FileId>) -> bool {
+        self.erased = erased;
+        self.local_files.keys().any(|it| self.is_erased(it))
+    }
+
+    fn is_erased(&self, id: &FileId) -> bool {
+        self.erased.contains(id) && !self.references.references().contains_key(id)
+    }
+
     /// Decrypts a local file. A damaged one is requested again.
     pub fn read_file(&mut self, id: FileId, key: &ContentKey) -> Result<Vec<u8>, FileError> {
         let content = self.file_store.piece_hashes(id).and_then(|piece_hashes| {
@@ -259,7 +272,7 @@ impl WorkspaceFiles {
     /// Imports a file from a bundle. Returns whether it was new.
     pub fn import_file(&mut self, bytes: &[u8]) -> Result<bool, FileError> {
         let (id, piece_hashes, sealed) = parse_stored_file(bytes)?;
-        if self.local_files.contains_key(&id) {
+        if self.local_files.contains_key(&id) || self.is_erased(&id) {
             return Ok(false);
         }
         if !self.has_room(id, piece_hashes.file_size()) {

@@ -48,3 +48,18 @@ fn the_text_of_an_error_reaches_the_terminal_but_not_the_log() {
     assert_eq!(log.matches("a command failed code=1").count(), 2, "{log}");
     assert!(!log.contains("Okafor"), "{log}");
 }
+
+#[test]
+fn a_damaged_document_is_rebuilt_and_logged() {
+    let (_temp_dir, ana) = start_review(FRAMEWORK);
+    ana.ok(&["answer", "S1", "2"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    let result = ana.json(&["result"]);
+    for entry in fs::read_dir(ana.log().with_file_name("documents")).unwrap() {
+        fs::write(entry.unwrap().path(), "damaged").unwrap();
+    }
+    fs::remove_file(ana.log().with_file_name("shown")).unwrap();
+    assert_eq!(ana.json(&["result"]), result);
+    let log = fs::read_to_string(ana.dir.join("diagnostics.log")).unwrap();
+    assert!(log.contains("a stored document is damaged"), "{log}");
+}

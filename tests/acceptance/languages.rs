@@ -78,8 +78,8 @@ const NOT_YET_TRANSLATED: &[&str] = &[];
 /// Beginning of the keys that only the translations have: the English is the `Display` text of an error.
 const WITHOUT_ENGLISH: &str = "errors-";
 
-/// File whose string literals are SVG markup, not texts for users.
-const MARKUP: &str = "view/src/charts/svg.rs";
+/// Files whose string literals belong to a file format, and are no texts for users.
+const MARKUP: [&str; 2] = ["view/src/charts/svg.rs", "view/src/review/export.rs"];
 
 /// Calls whose arguments users never see: ids, logs, search patterns, messages for developers. `#` is an attribute.
 const INVISIBLE: &[&str] = &[
@@ -272,7 +272,7 @@ fn the_window_shows_only_texts_from_tr() {
         let is_in = |it: &&str| {
             name.strip_prefix(*it).is_some_and(|it| it.is_empty() || it.starts_with('/'))
         };
-        if !TRANSLATED.iter().any(is_in) || name == MARKUP {
+        if !TRANSLATED.iter().any(is_in) || MARKUP.iter().any(|it| name == *it) {
             continue;
         }
         for it in source.texts() {

@@ -227,6 +227,23 @@ fn a_reply_that_is_imported_again_changes_nothing() {
 }
 
 #[test]
+fn a_reply_keeps_no_erased_words_and_brings_none_back() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = review_with_guests(temp_dir.path());
+    let (code, mail) = (code_of(&ana, "Ben Adler"), temp_dir.path().join("reply.eml"));
+    fs::write(&mail, mail_of_today(&code, 1, "S2: 1, walnut\r\nS3: 2 or 3 hazel")).unwrap();
+    let import = || ana.json_undecided(&["answers", "import", mail.to_str().unwrap()]);
+    assert_eq!(import()["changed"], 1);
+    ana.ok(&["answer", "S2", "--for", "Ben", "--erase-note", "--yes"]);
+    assert_eq!(import()["changed"], 0);
+
+    let open_lines = ana.log().with_file_name("draft");
+    assert!(open_lines.exists());
+    ana.ok(&["members", "erase", "Ben", "--yes"]);
+    assert!(!open_lines.exists());
+}
+
+#[test]
 fn a_mail_restores_the_answers_that_a_phone_replaced() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());

@@ -184,7 +184,7 @@ fn a_copied_folder_brings_back_answers_that_never_left_it_or_says_that_they_are_
     let keyless = Device::new(ana.dir.with_file_name("two"));
     let restore = ["--offline", "restore", source[0]];
     let output = keyless.run_with_input(&code, &restore);
-    assert!(output.code == 0 && output.err.contains("up to 1 of the last changes"), "{output:?}");
+    assert!(output.code == 0 && output.err.contains("up to 2 of the last changes"), "{output:?}");
     fs::rename(&aside, &key).unwrap();
     assert_eq!(keyless.run_with_input(&code, &restore).code, 0);
     assert_guests_speak(&keyless, &["Dora"]);

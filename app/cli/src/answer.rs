@@ -84,7 +84,7 @@ pub(super) struct AnswerCommand {
     /// Repeat the answer of the previous review
     #[arg(long)]
     confirm: bool,
-    /// Note that explains the answer; it needs no level. Only facilitators read the notes of an interview
+    /// Note that explains the answer; it needs no level. Only facilitators and owners read the notes of an interview
     #[arg(long)]
     note: Option<String>,
     /// Erase every version of the note, text and evidence on all devices, even in a finished review. The level stays

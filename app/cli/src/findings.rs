@@ -284,7 +284,8 @@ fn current_brief(context: &ReviewContext) -> Result<Brief, Failure> {
 
 /// Returns the answers that the report can quote: question, text, and whether it is quoted.
 fn quotable(context: &ReviewContext) -> Vec<(NodeId, String, bool)> {
-    let questions = quotable_answers(&context.framework, &context.review).into_iter();
+    let questions =
+        quotable_answers(context.workspace(), &context.framework, &context.review).into_iter();
     questions
         .flat_map(|(node, texts)| texts.into_iter().map(|it| (node.id.clone(), it.0, it.1)))
         .collect()

@@ -433,7 +433,10 @@ pub(super) fn describe_request(workspace: &Workspace, request: &JoinRequest) -> 
     let role = members::describe_request(workspace, request);
     let name = workspace.requester_name(request);
     let words = ticket::verification_words(workspace.id, &request.card.device);
-    format!("{name} asks to be let in {role}. Their device shows: {words}")
+    let warning = members::describe_readable_notes(workspace, request)
+        .map(|it| format!("{it} "))
+        .unwrap_or_default();
+    format!("{name} asks to be let in {role}. {warning}Their device shows: {words}")
 }
 
 /// Returns a warning for each name that several members have, and for names that look alike.

@@ -32,6 +32,7 @@ use muster_model::{
     answer::AnswerRoute,
     ids::{MemberId, ReviewId},
     time::{Date, Timestamp},
+    workspace::Workspace,
 };
 use serde::{Deserialize, Serialize};
 
@@ -97,6 +98,13 @@ pub struct ResponseContext {
 }
 
 impl ReceivedResponse {
+    /// Returns whether it is from an erased person, or can only be from such people. It must not be kept then.
+    pub fn is_from_erased(&self, workspace: &Workspace) -> bool {
+        let senders =
+            self.respondent.as_ref().map_or(&self.context.candidates[..], std::slice::from_ref);
+        !senders.is_empty() && senders.iter().all(|it| workspace.is_erased(*it))
+    }
+
     /// Gives the response to the member whom the user named.
     pub fn assign_to(&mut self, member: MemberId) {
         (self.respondent, self.is_foreign) = (Some(member), false);

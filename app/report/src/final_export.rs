@@ -48,6 +48,9 @@ pub enum FinalExportError {
     },
     /// The framework is missing, and answers can't be read without it.
     NoFramework,
+    /// A review needs a newer Muster.
+    #[error("{}", .0.headline)]
+    Newer(Advice),
     /// A report can't be made.
     #[error(transparent)]
     Report(#[from] ReportError),
@@ -86,6 +89,7 @@ impl FinalExportError {
                 tr!("advice-final-export-missing", names = names.join(", ")),
                 tr!("advice-final-export-missing-remedy"),
             ),
+            Self::Newer(advice) => advice.clone(),
             Self::Report(err) => err.advice(),
         }
     }
@@ -115,6 +119,12 @@ impl FinalExport<'_> {
         let reviews = self.reviews();
         let assessment = self.workspace.assessments.get(&self.assessment);
         let framework = assessment.and_then(|it| self.workspace.frameworks.get(&it.framework));
+        if let Some(advice) = reviews
+            .iter()
+            .find_map(|it| muster_view::text::versions::describe_newer_review(self.workspace, it))
+        {
+            return Err(FinalExportError::Newer(advice));
+        }
         let framework = framework.ok_or(FinalExportError::NoFramework)?;
         let evidence =
             evidence_files(&Visible::for_others(self.workspace.clone()), self.assessment);

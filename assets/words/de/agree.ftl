@@ -108,4 +108,4 @@ agree-check-seen = Was Sie gesehen haben
 agree-check-seen-hint = Steht mit Ihrem Namen im vollständigen Bericht
 agree-check-day = Tag der Prüfung
 agree-quote = Im Bericht zitieren
-agree-quote-about = Der Bericht zitiert nur, was Sie ankreuzen, und zwar ohne Namen. Lassen Sie weg, was die Person verraten würde.
+agree-quote-about = Der Bericht zitiert nur, was Sie ankreuzen, und zwar ohne Namen. Lassen Sie weg, was die Person verraten würde: Ein Zitat lässt sich nicht löschen.

@@ -39,7 +39,7 @@ ask-promise-interview =
     Meine Notizen lesen nur Moderation und Leitung, auch künftige. Ihre Reifegrade werden alle Mitglieder in Muster mit Ihrem
     Namen sehen.
 ask-promise-reports =
-    Berichte sagen nicht, wer was geantwortet hat, können Sie aber ohne Namen zitieren. In einer kleinen Gruppe lässt es sich
+    Berichte können nennen, wer teilgenommen hat, aber nicht, wer was geantwortet hat. Sie können Ihre Worte ohne Namen zitieren. In einer kleinen Gruppe lässt es sich
     vielleicht trotzdem erraten.
 ask-promise-tell = Sagen Sie { $name } vorab: „{ $promise }“
 ask-thanks = Danke, dass Sie sich die Zeit nehmen

@@ -1,6 +1,7 @@
 # Data and devices of other versions of Muster.
 
 versions-needs-upgrade = die Leitung muss diese Organisation umstellen, bevor diese Version von Muster sie ändern kann
+versions-newcomer-reads-notes = Ein neues Mitglied kann die Notizen lesen, die mit Muster 0.1.0 geschrieben wurden, auch die aus Interviews.
 versions-needs-newer = dafür ist ein neueres Muster nötig
 versions-notice-upgrade = Diese Organisation stammt aus einem älteren Muster. Sie ist hier schreibgeschützt, bis Sie sie umstellen.
 versions-notice-wait = Diese Organisation stammt aus einem älteren Muster. Sie ist hier schreibgeschützt, bis die Leitung Muster aktualisiert und sie umstellt.

@@ -108,4 +108,4 @@ agree-check-seen = What you saw
 agree-check-seen-hint = The full report prints this with your name
 agree-check-day = Day of the check
 agree-quote = Quote in the report
-agree-quote-about = The report quotes only what you tick, without a name. Leave out words that give their author away.
+agree-quote-about = The report quotes only what you tick, without a name. Leave out words that give their author away: a quote can't be erased.

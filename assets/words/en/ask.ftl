@@ -35,10 +35,10 @@ ask-promise-comments =
     Only those who take part, those who run reviews or manage the organisation (now or later), and readers they name can read
     and export what you write.
 ask-promise-interview =
-    Only those who run reviews or manage the organisation, now or later, can read my notes. All its members in Muster will see
+    Only those who run these reviews in Muster, now or later, can read my notes. All other members there will see
     your levels with your name.
 ask-promise-reports =
-    Reports don’t say who answered what, but may quote you without your name. In a small group, readers may still guess.
+    Reports may name who took part, but not who answered what. They may quote you without your name. In a small group, readers may still guess.
 ask-promise-tell = Tell { $name } first: “{ $promise }”
 ask-thanks = Thank you for taking the time,
 ask-reference = Reference for your reply:

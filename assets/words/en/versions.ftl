@@ -1,6 +1,7 @@
 # Data and devices of other versions of Muster.
 
 versions-needs-upgrade = an owner has to upgrade this organisation before this version of Muster can change it
+versions-newcomer-reads-notes = A new member can read the notes that were written with Muster 0.1.0, also those of interviews.
 versions-needs-newer = this needs a newer Muster
 versions-notice-upgrade = This organisation is from an older Muster. It is read-only here until you upgrade it.
 versions-notice-wait = This organisation is from an older Muster. It is read-only here until an owner updates Muster and upgrades it.

@@ -239,7 +239,10 @@ pub fn compact_answers(
 ) -> BTreeMap<NodeId, AnswerState> {
     let mut distinct: BTreeSet<Arc<Answer>> = BTreeSet::new();
     let mut answers: Vec<(NodeId, AnswerState)> = answers.into_iter().collect();
-    for answer in answers.iter_mut().filter_map(|(_, state)| state.now.answer.as_mut()) {
+    // Answers with words are rarely equal, but their levels are.
+    for answer in
+        answers.iter_mut().filter_map(|(_, it)| it.now.level.as_mut().or(it.now.answer.as_mut()))
+    {
         match distinct.get(answer) {
             Some(equal) => *answer = Arc::clone(equal),
             None => drop(distinct.insert(Arc::clone(answer))),

@@ -97,6 +97,8 @@ pub enum Caution {
     // Members, devices and invitations.
     /// The member becomes an owner, and can then remove every other member.
     NewOwner(MemberId),
+    /// The new role lets this member read the notes of earlier interviews.
+    ReadsInterviews(MemberId),
     /// The user gives up ownership, and can't take it back.
     StepDown,
     /// Another owner loses the role, so the recovery code is replaced.

@@ -36,13 +36,19 @@ impl Intent for SetRole {
         if member.guest && role > Role::Respondent {
             return Err(Refusal::GuestRole);
         }
-        let cautions = if role == Role::Owner {
+        let mut cautions = if role == Role::Owner {
             vec![Caution::NewOwner(member.id)]
         } else {
             workspace.keep_owner_without(|it, _| it.id == member.id)?;
             let steps_down = (workspace.me == Some(member.id)).then_some(Caution::StepDown);
             steps_down.into_iter().chain(owner_cautions(workspace, member)).collect()
         };
+        if member.role < Role::Facilitator
+            && role >= Role::Facilitator
+            && workspace.has_interview_notes()
+        {
+            cautions.push(Caution::ReadsInterviews(member.id));
+        }
         let edit = Edit::SetRole { member: member.id, role };
         Ok(EditPlan::new(context, vec![edit]).with_cautions(cautions))
     }

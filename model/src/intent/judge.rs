@@ -74,11 +74,16 @@ impl WriteJudgement {
             None
         } else {
             workspace.may(Permission::WriteFindings(review.id))?;
-            LimitedText::Summary.check_length(&text, MAX_JUDGEMENT_TEXT)?;
+            LimitedText::Summary.check_length(&text, max_length(stored))?;
             Some(JudgementValue::Summary { text, about })
         };
         Ok(Revision { shown: self.shown.clone(), ..new_revision(review, key, origin, after) })
     }
+}
+
+/// Returns the limit for a text that replaces `stored`. A merge can exceed the usual one, and must remain correctable.
+fn max_length(stored: &str) -> usize {
+    MAX_JUDGEMENT_TEXT.max(stored.chars().count())
 }
 
 /// Returns `typed`, trimmed, with the changes by which `stored` differs from the text that the user began with.
@@ -184,8 +189,9 @@ impl FindingChange {
         ];
         for (field, new, text) in texts {
             if let Some(new) = new {
+                let limit = max_length(text);
                 *text = rebase_text(self.shown.get(&field), new, text);
-                LimitedText::Finding.check_length(text, MAX_JUDGEMENT_TEXT)?;
+                LimitedText::Finding.check_length(text, limit)?;
             }
         }
         finding.severity = self.severity.or(finding.severity);

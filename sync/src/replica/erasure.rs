@@ -30,8 +30,8 @@ const WIPE_PENDING: &str = "destroyed-untidy";
 /// Name of a local value that is `[1]` while files may be left that only destroyed content referred to.
 const FILES_PENDING: &str = "destroyed-files";
 
-/// Name of a local value that lists the files which erased words referred to, until they are deleted.
-const WORD_FILES_PENDING: &str = "erased-files";
+/// Name of a local value that lists the files which erased words referred to. An old bundle may bring them again.
+const ERASED_FILES: &str = "erased-files";
 
 /// Tracks which envelopes of lanes and boards still have their content, and which streams are destroyed.
 #[derive(Debug, Default)]
@@ -168,7 +168,7 @@ impl Replica {
         let mut done = self.store.replace_envelopes(&bare);
         done = done.and_then(|()| self.store.remove_unsent(&unsent));
         done = done.and_then(|()| self.store.set_local_value(WIPE_PENDING, &[1]));
-        done = done.and_then(|()| self.store.set_local_value(WORD_FILES_PENDING, &files));
+        done = done.and_then(|()| self.store.set_local_value(ERASED_FILES, &files));
         let has_documents =
             !unsent.is_empty() || bare.iter().any(|it| it.header().kind != EnvelopeKind::Words);
         if has_documents && !self.control().destroyed.is_empty() {
@@ -223,11 +223,11 @@ impl Replica {
         Ok(self.store.read_local_value(FILES_PENDING)?.is_some_and(|it| it == [1]))
     }
 
-    /// Returns the attached files of erased words that haven't been deleted yet.
+    /// Returns the attached files of erased words.
     pub fn files_of_erased_words(&mut self) -> Result<BTreeSet<FileId>, StoreError> {
         Ok(self
             .store
-            .read_local_value(WORD_FILES_PENDING)?
+            .read_local_value(ERASED_FILES)?
             .and_then(|it| decode_exact(&it))
             .unwrap_or_default())
     }
@@ -243,7 +243,6 @@ impl Replica {
 
     /// Notes that the attached files of erased content have been deleted.
     pub fn note_files_deleted(&mut self) -> Result<(), StoreError> {
-        self.store.set_local_value(WORD_FILES_PENDING, &[0])?;
         self.store.set_local_value(FILES_PENDING, &[0])
     }
 }

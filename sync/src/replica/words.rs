@@ -1,6 +1,6 @@
 //! Writing answers as levels and [words](muster_model::words), and withdrawing or erasing words.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::{
     answer::{Answer, AnswerRoute, AnswerValue},
@@ -164,6 +164,7 @@ impl Replica {
         let (framework, views) = (self.framework_of(review)?, &self.state.views);
         let (lane, words) = (views.lane(review, me), views.answer_words(review, me));
         let is_guest = self.identity.guest_invite().is_some();
+        let is_pinned = self.control().review(review).is_some_and(|it| it.is_pinned());
         let mut split = SplitAnswers::default();
         for AnswerChange { question, answer, note } in changes {
             let stored = lane.and_then(|it| it.answer(&question));
@@ -195,7 +196,9 @@ impl Replica {
                     texts.as_slice(),
                     [TextContent { subject: Subject::Answer(_, AnswerField::Note), .. }]
                 ) && stored.as_ref().is_none_or(|it| it.conflicting_values.is_empty());
-            if level.as_ref() == stored_level && (is_note || changes_only_note) {
+            // A respondent's note that is changed after the reveal makes a late answer, like a changed level.
+            let is_late = is_pinned && !is_interview && stored_level.is_some();
+            if level.as_ref() == stored_level && (is_note || changes_only_note) && !is_late {
                 let level = stored.as_ref().map(|it| it.now.change);
                 split.notes.extend(texts.into_iter().map(|it| TextContent { level, ..it }));
             } else {
@@ -232,10 +235,6 @@ impl Replica {
     ) -> WriteResult {
         let (control, views) = (self.control(), &self.state.views);
         let is_guest = control.members.get(&member).is_some_and(|it| it.guest);
-        let mut streams = vec![WordsScope::Confidential(review).of(member)];
-        if is_guest || self.me() == Some(member) {
-            streams.push(WordsScope::Answers(review).of(member));
-        }
         let levels =
             views.lane(review, member).map(|it| it.history(question, None)).unwrap_or_default();
         if levels
@@ -245,15 +244,37 @@ impl Replica {
         {
             return refuse_edit(Refusal::WordsInLevel);
         }
-        let texts = views.received_texts().filter(|(_, it)| {
-            streams.contains(&it.stream)
-                && matches!(&it.subject, Subject::Answer(of, _) if of == question)
-        });
-        let envelopes: Vec<_> = texts.map(|(envelope, _)| envelope).collect();
-        if envelopes.is_empty() {
+        let mut texts = Vec::new();
+        for (envelope, text) in views.received_texts() {
+            let of_review = match text.stream.scope {
+                WordsScope::Confidential(it) => it,
+                WordsScope::Answers(it) if is_guest || self.me() == Some(member) => it,
+                WordsScope::Answers(_) | WordsScope::Discussion(_) | WordsScope::Plan(_) => {
+                    continue;
+                }
+            };
+            if text.stream.member == member
+                && matches!(&text.subject, Subject::Answer(of, _) if of == question)
+            {
+                texts.push((of_review, envelope, text.text.as_str()));
+            }
+        }
+        // An answer that is confirmed in the next review takes its words along.
+        let wordings: BTreeSet<&str> =
+            texts.iter().filter(|it| it.0 == review).map(|it| it.2).collect();
+        let mut withdrawn: BTreeMap<ReviewId, Vec<_>> = BTreeMap::new();
+        for (of_review, envelope, text) in texts {
+            if of_review == review || !text.is_empty() && wordings.contains(text) {
+                withdrawn.entry(of_review).or_default().push(envelope);
+            }
+        }
+        if withdrawn.is_empty() {
             return refuse_edit(Refusal::NothingToWithdraw);
         }
-        self.write_one(ControlOp::WithdrawWords { review, member, envelopes }, now)
+        let write = |(review, envelopes)| {
+            self.write_op(ControlOp::WithdrawWords { review, member, envelopes }, now)
+        };
+        withdrawn.into_iter().map(write).collect()
     }
 
     fn erase_member(&mut self, member: MemberId, now: Timestamp) -> WriteResult {
@@ -266,6 +287,9 @@ impl Replica {
         let mut ids = Vec::new();
         if self.control().members.get(&member).is_some_and(|it| it.removed.is_none()) {
             ids = self.remove_member(member, now)?;
+        }
+        for op in self.state.views.withdrawals_of_misfiled_notes(member) {
+            ids.push(self.write_op(op, now)?);
         }
         ids.push(self.write_op(ControlOp::Erase { member }, now)?);
         Ok(ids)

@@ -11,6 +11,7 @@ use muster_model::{
     intent::PlannedInvitation,
     time::Timestamp,
     version::Version,
+    words::WordsEdit,
     workspace::{LaneAccess, LaneView, Workspace, warning::Warning},
 };
 use muster_sync::{
@@ -95,9 +96,13 @@ async fn a_removed_member_is_refused_and_cannot_read_later_records() {
     let scene = AttackScene::new(Secrecy::Open).await;
     let mut mallory = scene.mallory().await;
     let ana_address = scene.ana.address().await;
+    let mallory_id = member(&scene.ana.snapshot(), "Mallory");
+    scene
+        .ana
+        .edit(Edit::Words(WordsEdit::Share { review: scene.review, reader: mallory_id }))
+        .await;
     scene.ana.answer(scene.review, "before Mallory went").await;
     mallory.sync(&ana_address).await;
-    let mallory_id = member(&scene.ana.snapshot(), "Mallory");
     scene.ana.edit(Edit::Remove(mallory_id)).await;
     scene.ana.answer(scene.review, "after Mallory went").await;
     scene.ben.sync_with(&scene.ana).await;

@@ -215,7 +215,9 @@ fn second_interview(locale: Locale, unfold: &str) -> String {
 #[test]
 fn an_interview_shows_last_times_decision_and_other_answers_without_names() {
     let shown = second_interview(Locale::English, "Show: What others said");
-    for text in ["The plan reaches IT only.", "decided earlier", "Only facilitators read this"] {
+    for text in
+        ["The plan reaches IT only.", "decided earlier", "Only facilitators and owners read this"]
+    {
         assert!(shown.contains(text), "{text}: {shown}");
     }
 }

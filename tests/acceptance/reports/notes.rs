@@ -7,7 +7,7 @@ use super::{
     deliverables::{assert_has, assert_lacks, export},
 };
 use crate::{
-    devices::{Device, read_files, start_review},
+    devices::{Device, Team, read_files, start_review},
     export::export_review,
 };
 
@@ -47,18 +47,14 @@ fn no_file_has_the_words_of_an_interview_unless_they_are_quoted() {
     let listed = run(&ana, "findings quote");
     let number = listed.lines().position(|it| it.contains("okapi")).unwrap() + 1;
     run(&ana, &format!("findings quote {number}"));
-    let reports = deliverables(&ana);
-    assert_has(&reports, &["okapi"]);
-    assert_lacks(&reports, &["zebra", "walnut"]);
-    for extension in ["md", "html", "docx", "xlsx", "csv", "json"] {
-        let record = export(&ana, extension, &["--record"]);
+    assert_has(&ana.report(), &["okapi"]);
+    assert_lacks(&deliverables(&ana), &["zebra", "walnut"]);
+    let records =
+        ["md", "html", "docx", "xlsx", "csv", "json"].map(|it| export(&ana, it, &["--record"]));
+    for record in records.into_iter().chain([export_review(&ana).to_string()]) {
         assert_has(&record, &["walnut"]);
         assert_lacks(&record, &["zebra"]);
     }
-
-    let document = export_review(&ana).to_string();
-    assert_has(&document, &["walnut"]);
-    assert_lacks(&document, &["zebra"]);
 
     let out = folder.path().join("out");
     fs::create_dir(&out).unwrap();
@@ -134,4 +130,64 @@ fn a_signed_report_is_the_same_with_and_without_peoples_words() {
     let german = export(&ana, "md", &["--record", "--language", "de"]);
     assert_has(&german, &["Ehemaliges Mitglied"]);
     assert_lacks(&german, &["Sue", "Former participant"]);
+}
+
+#[test]
+fn an_erased_note_and_its_file_return_neither_from_the_next_review_nor_from_an_old_bundle() {
+    let (folder, ana) = start_review("five-dimensions");
+    let file = folder.path().join("almond.txt");
+    fs::write(&file, "almond").unwrap();
+    run(&ana, "answer L1 2 --note walnut");
+    ana.ok(&["evidence", "add", "L1", file.to_str().unwrap()]);
+    for line in [
+        "answer L2 2 --note hazel",
+        "review finish --yes",
+        "review open Second --open",
+        "answers confirm all",
+    ] {
+        run(&ana, line);
+    }
+    let bundle = ana.export_bundle("before");
+    let count_files = || read_files(&ana.log().with_file_name("files")).len();
+    assert_eq!(count_files(), 1);
+    run(&ana, "answer L1 --erase-note --yes");
+    ana.ok(&["bundle", "import", &bundle]);
+    assert_eq!(count_files(), 0);
+    run(&ana, "review remove Second --yes");
+    assert_has(&ana.record(), &["hazel"]);
+    assert_lacks(&ana.record(), &["walnut", "almond"]);
+}
+
+#[test]
+fn an_erasure_reaches_a_misfiled_note_and_names_the_quotes_that_stay() {
+    let (_folder, ana) = start_review("five-dimensions");
+    for line in [
+        "members add Sue --dimensions all",
+        "members add Tom --dimensions all",
+        "answer L1 1 --for Tom --note the-zebra-hides-incidents",
+        "answer L1 3 --for Tom --note walnut",
+        "answer L1 1 --for Sue --note the-zebra-hides-incidents-often",
+        "answer L2 1 --for Sue --note okapi",
+        "review end-collecting --yes",
+        "findings quote 3",
+        "review finish --yes",
+    ] {
+        run(&ana, line);
+    }
+    let asked = ana.run(&["members", "erase", "Sue"]).err;
+    assert_has(&asked, &["okapi"]);
+    assert_lacks(&asked, &["zebra", "0.1.0"]);
+    run(&ana, "members erase Sue --yes");
+    let history = run(&ana, "history --question L1");
+    assert_has(&history, &["walnut"]);
+    assert_lacks(&history, &["zebra"]);
+}
+
+#[test]
+fn an_owner_is_warned_before_somebody_else_can_read_interview_notes() {
+    let team = Team::new(&[]);
+    run(&team.ana, "members add Sue --dimensions all");
+    run(&team.ana, "answer L1 --for Sue --note zebra");
+    let asked = team.ana.run(&["members", "role", "Ben", "facilitator"]);
+    assert!(asked.code == 3 && asked.err.contains("notes of all interviews"), "{asked:?}");
 }

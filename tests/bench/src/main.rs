@@ -33,15 +33,12 @@ fn main() {
             let read_all = print_muster(one_review);
             let ratio = read_all / print_stacks(one_review);
             println!(
-                "\nReading everything from the log takes {ratio:.1} times as long as Automerge alone."
+                "\nA start from the stored documents takes {ratio:.1} times as long as Automerge alone."
             );
             print_muster(Size { reviews: 10, ..one_review });
         }
         // Each of these runs in a process of its own.
         ["start", data_dir] => println!("{}", muster::measure_start(data_dir.as_ref())),
-        ["eager", data_dir] => {
-            println!("{}", muster::measure_without_lazy_lanes(data_dir.as_ref()))
-        }
         ["alone", data_dir] => println!("{}", muster::measure_alone(data_dir.as_ref())),
         ["pair", data_dir] => println!("{}", muster::measure_pair(data_dir.as_ref())),
         // Creates a data directory, for use with the window.
@@ -73,16 +70,22 @@ fn make_workspace(size: Size) -> TestWorkspace {
     workspace
 }
 
-/// Prints what a user notices in a workspace of this size. Returns the milliseconds in which its log is read.
+/// Prints what a user notices in a workspace of this size. Returns the milliseconds of a start from its stored documents.
 fn print_muster(size: Size) -> f64 {
     let workspace = make_workspace(size);
     let folder = tempfile::tempdir().unwrap();
     let path = |run: usize| folder.path().join(run.to_string()).to_str().unwrap().to_owned();
     let start = |run| run_in_child_process::<StartMeasurement>(&["start", &path(run)]);
-    // The first start has only the log. The next one also has the snapshot that the program keeps beside it.
+    // The first start has only the log. The second also has the stored documents, and the third the snapshot.
     let cold_starts: Vec<StartMeasurement> = (0..START_RUNS)
         .map(|run| {
             workspace.install(Path::new(&path(run)));
+            start(run)
+        })
+        .collect();
+    let stored_starts: Vec<StartMeasurement> = (0..START_RUNS)
+        .map(|run| {
+            workspace.remove_snapshot(Path::new(&path(run)));
             start(run)
         })
         .collect();
@@ -96,23 +99,20 @@ fn print_muster(size: Size) -> f64 {
     print_row("start to the result, ms", of_starts(&cached_starts, |it| it.shown));
     print_row("start until an answer can be saved, ms", of_starts(&cached_starts, |it| it.open));
     print_row(
-        "start without the snapshot: log to result, ms",
+        "start from the log alone, ms",
         of_starts(&cold_starts, |it| it.shown),
     );
     print_row("memory with the result shown, MB", of_starts(&cached_starts, |it| it.memory_shown));
     print_row("memory with the log read, MB", of_starts(&cached_starts, |it| it.memory_open));
     print_row(
-        "memory after a start without the snapshot, MB",
+        "memory after a start from the log alone, MB",
         of_starts(&cold_starts, |it| it.memory_open),
     );
     print_row(
-        "start without the snapshot, processor time, ms",
+        "start from the log alone, processor time, ms",
         of_starts(&cold_starts, |it| it.shown_cpu),
     );
-    let eager: Vec<StartMeasurement> =
-        (0..PAIR_RUNS).map(|run| run_in_child_process(&["eager", &path(run)])).collect();
-    print_row("start without the snapshot and lazy lanes, ms", of_starts(&eager, |it| it.shown));
-    print_row("memory without lazy lanes, MB", of_starts(&eager, |it| it.memory_open));
+    print_row("start from the stored documents, ms", of_starts(&stored_starts, |it| it.shown));
     let alone: Vec<AloneMeasurement> =
         (PAIR_RUNS..START_RUNS).map(|run| run_in_child_process(&["alone", &path(run)])).collect();
     let of_alone = |value: fn(&AloneMeasurement) -> f64| alone.iter().map(value).collect();
@@ -126,6 +126,7 @@ fn print_muster(size: Size) -> f64 {
     print_row("an answer until it is on disk, p99, ms", of_pairs(|it| it.saved.p99));
     print_row("an answer until a peer shows it, median, ms", of_pairs(|it| it.seen.median));
     print_row("an answer until a peer shows it, p95, ms", of_pairs(|it| it.seen.p95));
+    print_row("a new member has the questions, ms", of_pairs(|it| it.first_question));
     print_row("a new member joins and sees the result, ms", of_pairs(|it| it.joined));
     print_row("memory of both devices after the joining, MB", of_pairs(|it| it.memory_joined));
     print_row("reconnecting with nothing new, ms", of_pairs(|it| it.reconnected));
@@ -137,7 +138,7 @@ fn print_muster(size: Size) -> f64 {
         second.bytes, second.messages
     );
     println!("| log | {:.1} MB |", megabytes(workspace.log_bytes()));
-    of_starts(&cold_starts, |it| it.shown).percentile(50)
+    of_starts(&stored_starts, |it| it.shown).percentile(50)
 }
 
 /// Prints how long other storage libraries take to load and read the same answers. Returns the milliseconds of

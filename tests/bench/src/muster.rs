@@ -18,7 +18,6 @@ use muster_sync::node::{
     command::{NetworkMode, NodeOptions},
     state::NodeState,
 };
-use muster_sync::{identity::Identity, replica::Replica, store::SqliteStore};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -77,6 +76,8 @@ measurement!(AloneMeasurement);
 /// Work with another device on this machine. Times in milliseconds.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct PairMeasurement {
+    /// From the ticket until the new member has the questions of the current review.
+    pub first_question: f64,
     /// From the ticket until the new member sees the same result.
     pub joined: f64,
     /// Megabytes of the process with both devices at that moment.
@@ -164,27 +165,6 @@ pub fn measure_start(data_dir: &Path) -> StartMeasurement {
     })
 }
 
-/// Starts on a data directory and reads the log with every lane kept in memory, which the program doesn't do.
-pub fn measure_without_lazy_lanes(data_dir: &Path) -> StartMeasurement {
-    let started_at = Instant::now();
-    let folder = std::fs::read_dir(data_dir.join("workspaces")).unwrap().next().unwrap().unwrap();
-    let id = folder.file_name().to_str().unwrap().parse().unwrap();
-    let identity = Identity::load(&folder.path().join("key")).unwrap();
-    let store = SqliteStore::open_existing(&folder.path().join("log.sqlite")).unwrap();
-    let mut replica = Replica::open(id, identity, Box::new(store)).unwrap();
-    let workspace = replica.snapshot();
-    current_review(&workspace);
-    let (time, memory) = (milliseconds(started_at.elapsed()), memory_mb());
-    let shown_cpu = milliseconds(cpu_time());
-    StartMeasurement {
-        shown: time,
-        shown_cpu,
-        memory_shown: memory,
-        open: time,
-        memory_open: memory,
-    }
-}
-
 /// Starts on a data directory and answers at once, then again and again, with no other device connected.
 pub fn measure_alone(data_dir: &Path) -> AloneMeasurement {
     let survey = Survey::new();
@@ -223,7 +203,7 @@ pub fn measure_pair(data_dir: &Path) -> PairMeasurement {
         let review = current_review(&workspace).id;
         let pair = Pair { founder, member, workspace: workspace.id, review };
         drop(workspace);
-        let joined = pair.join().await;
+        let [first_question, joined] = pair.join().await;
         let memory_joined = memory_mb();
         let survey = Survey::new();
         let (mut saved, mut seen) = (Vec::new(), Vec::new());
@@ -242,6 +222,7 @@ pub fn measure_pair(data_dir: &Path) -> PairMeasurement {
             durations.into_iter().map(milliseconds).collect()
         };
         PairMeasurement {
+            first_question: milliseconds(first_question),
             joined: milliseconds(joined),
             memory_joined,
             saved: sample(saved).into(),
@@ -260,8 +241,8 @@ struct Pair {
 }
 
 impl Pair {
-    /// Lets the member join and waits until both devices show the same result.
-    async fn join(&self) -> Duration {
+    /// Lets the member join. Returns the times until it has the questions, and until both devices show the same result.
+    async fn join(&self) -> [Duration; 2] {
         let Self { founder, member, workspace, review } = self;
         let ticket = PlannedInvitation {
             role: Role::Respondent,
@@ -279,13 +260,19 @@ impl Pair {
         let shown = current_workspace(founder).unwrap();
         let fingerprint = &shown.reviews[review].fingerprint;
         let mut state = member.watch_state();
+        let has_questions = |it: &Arc<NodeState>| {
+            let shown = it.workspaces.get(workspace).map(|it| &it.workspace);
+            shown.and_then(|it| it.framework_of(it.reviews.get(review)?)).is_some()
+        };
+        drop(state.wait_for(has_questions).await.unwrap());
+        let first_question = started_at.elapsed();
         let is_same = |it: &Arc<NodeState>| {
             let shown = it.workspaces.get(workspace);
             let review = shown.and_then(|it| it.workspace.reviews.get(review));
             review.is_some_and(|it| it.fingerprint == *fingerprint && !it.sealed)
         };
         drop(state.wait_for(is_same).await.unwrap());
-        started_at.elapsed()
+        [first_question, started_at.elapsed()]
     }
 
     /// Gives one answer; returns how long it took until it was on disk, and until the other device had the new result.

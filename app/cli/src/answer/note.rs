@@ -61,10 +61,10 @@ pub(super) async fn erase_words(
         "{}: text and evidence are erased on this device.",
         labels::short_name(question)
     ))?;
-    unfinished::left_in_folders(&session.synced_workspace()?.sync)
-        .iter()
-        .try_for_each(|it| out.note(it))?;
-    out.json(json::NoteSaved { question: &question.id, note: "" })
+    let left = unfinished::left_in_folders(&session.synced_workspace()?.sync);
+    left.iter().try_for_each(|it| out.note(it))?;
+    out.json(json::NoteSaved { question: &question.id, note: "" })?;
+    if left.is_empty() { Ok(()) } else { Err(Failure::Unfinished) }
 }
 
 /// Lets the member `who` read the notes of the review.

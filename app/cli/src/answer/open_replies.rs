@@ -17,9 +17,22 @@ pub(super) async fn read(
     session: &CliSession,
     workspace: &Workspace,
 ) -> Result<Vec<ReceivedResponse>, Failure> {
+    drop_erased(session, workspace).await?;
     let mut kept = open_replies::read(&session.node().read_draft(workspace.id).await?);
     kept.retain(|it| workspace.reviews.contains_key(&it.review));
     Ok(kept)
+}
+
+/// Deletes the kept replies of erased people.
+pub(crate) async fn drop_erased(
+    session: &CliSession,
+    workspace: &Workspace,
+) -> Result<(), Failure> {
+    let kept = open_replies::read(&session.node().read_draft(workspace.id).await?);
+    if kept.iter().any(|it| it.is_from_erased(workspace)) {
+        update(session, workspace, |kept| kept.retain(|it| !it.is_from_erased(workspace))).await?;
+    }
+    Ok(())
 }
 
 /// Changes the kept replies.

@@ -29,7 +29,7 @@ use crate::{
 pub(crate) struct DestroyCommand {
     #[command(flatten)]
     assessment: AssessmentArgument,
-    /// Folder to which records and evidence are written first; it is created if necessary
+    /// Folder to which records and evidence are written first, without interview notes; it is created if necessary
     #[arg(long, value_name = "FOLDER")]
     export: Option<PathBuf>,
     /// Destroy without writing anything

@@ -201,6 +201,8 @@ pub(super) async fn erase_member(
         note_folder_access(&before, &member.name, out)?;
     }
     let (is_complete, recovery) = (outcome.warnings.is_empty(), print_new_code(new_code, out)?);
+    crate::answer::open_replies::drop_erased(session, &session.synced_workspace()?.workspace)
+        .await?;
     out.json(json::MemberErased { outcome, recovery })?;
     if is_complete { Ok(()) } else { Err(Failure::Unfinished) }
 }

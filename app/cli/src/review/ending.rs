@@ -38,7 +38,7 @@ pub(super) async fn reveal_review(
         ))?;
     } else {
         out.line(format!(
-            "Collecting has ended in {title}: everybody sees everything from now on"
+            "Collecting has ended in {title}: everybody sees all levels from now on"
         ))?;
     }
     crate::check::note_new_checks(session, &context, out)?;

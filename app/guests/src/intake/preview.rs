@@ -11,7 +11,7 @@ use muster_model::{
     intent::{GuestSource, ImportReplies, RecordAnswers, check_answer},
     progress::Progress,
     time::Date,
-    workspace::{GuestHistory, ReviewState, Workspace},
+    workspace::{GuestHistory, ReviewState, Workspace, visible::lacks_words},
 };
 use muster_sync::node::command::{AttachedFile, AttachedTo};
 use muster_view::text::explain::describe_answer_error;
@@ -602,8 +602,17 @@ impl RecordedAnswers<'_> {
                 it.route == response.route && (!response.is_dated || it.date == response.on)
             })
         });
-        recorded
-            .any(|it| apply_entry(entry, Some(it)).is_ok_and(|after| after.as_ref() == Some(it)))
+        // The same reply must not bring back words that were erased since.
+        let differs_by_erasure = |recorded: &Answer, after: &Answer| {
+            recorded.recording.is_some_and(|it| it.sent == Some(response.at))
+                && recorded.note.is_empty()
+                && (recorded.value == after.value || lacks_words(&recorded.value))
+                && self.workspace.erasure_count() > 0
+        };
+        recorded.any(|it| {
+            let after = apply_entry(entry, Some(it)).ok().flatten();
+            after.is_some_and(|after| after == *it || differs_by_erasure(it, &after))
+        })
     }
 
     /// Returns the reason why a response can't be imported, if there is one.

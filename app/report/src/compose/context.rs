@@ -18,7 +18,10 @@ pub(super) fn compose_context(facts: &ReportFacts) -> Vec<Block> {
     for it in &brief.featured {
         out.push(Block::Heading(it.title.clone()));
         out.extend((!it.figure.is_empty()).then(|| Block::Text(it.figure.clone())));
-        out.extend((!it.quotations.is_empty()).then(|| Block::List(it.quotations.clone())));
+        if !it.quotations.is_empty() {
+            out.push(Block::Text(tr!("brief-quotes-are-ours").to_owned()));
+            out.push(Block::List(it.quotations.clone()));
+        }
     }
     if !brief.peers.is_empty() {
         let header = columns(&[

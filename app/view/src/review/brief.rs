@@ -223,7 +223,7 @@ impl Brief {
             peers,
             peer_sources,
             gaps: findings::describe_gaps(&source, &review.ranked_questions(framework)),
-            conflicts: describe_conflicts(&source),
+            conflicts: labels::judgement_conflicts(source.now.review),
             findings,
         })
     }
@@ -286,27 +286,4 @@ fn summary(
             }
         }
     }
-}
-
-fn describe_conflicts(source: &BriefSource<'_>) -> Vec<String> {
-    let mut sentences = Vec::new();
-    for (key, setting) in source
-        .now
-        .review
-        .settings
-        .judgement
-        .iter()
-        .filter(|it| matches!(it.0, JudgementKey::Summary | JudgementKey::Finding(_)))
-    {
-        let counted = labels::describe_judgement(setting.now.value.as_ref());
-        for other in &setting.conflicting_values {
-            let text = labels::describe_judgement(other.value.as_ref());
-            // Versions that differ only in their place in the list lose no words.
-            if text != counted && !text.is_empty() {
-                let part = labels::judgement_part(key);
-                sentences.push(tr!("brief-conflict", part = part, text = text));
-            }
-        }
-    }
-    sentences
 }

@@ -59,6 +59,22 @@ impl EarlierRating {
     }
 }
 
+/// Returns the note on `guest` and `question` from the previous review, with or without a level.
+pub fn earlier_note(
+    workspace: &Workspace,
+    review: &Review,
+    guest: MemberId,
+    question: &Node,
+) -> Option<String> {
+    let note = match workspace.previous_answer(review, guest, &question.id) {
+        Some(previous) => previous.answer.note,
+        None => {
+            workspace.review_before(review)?.lanes.get(&guest)?.notes.get(&question.id)?.clone()
+        }
+    };
+    (!note.is_empty()).then_some(note)
+}
+
 /// The other people who gave one answer, without their names.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OtherAnswers {

@@ -138,6 +138,10 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         }
 
         // Members, devices and invitations.
+        Caution::ReadsInterviews(member) => Advice::new(
+            tr!("notes-reads-interviews", name = labels::member_name(workspace, *member)),
+            tr!("notes-reads-interviews-means"),
+        ),
         Caution::NewOwner(member) => members::new_owner(workspace, *member),
         Caution::StepDown => Advice::new(tr!("caution-step-down"), tr!("caution-step-down-means")),
         Caution::NewRecoveryCode => {

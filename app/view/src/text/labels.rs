@@ -12,7 +12,7 @@ use muster_model::{
     edit::{Agreement, Decision},
     framework::{Framework, Node, Scale, settings::AvailableTarget},
     ids::{DeviceId, MemberId, NodeId, OptionId, ReviewId, RungId},
-    judgement::{JudgementKey, JudgementValue, Severity},
+    judgement::{FindingStatus, JudgementKey, JudgementValue, Severity},
     names::is_same_name,
     plan::{
         ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, AddressedFinding,
@@ -76,7 +76,30 @@ pub fn unlisted_conflicts(workspace: &Workspace) -> Vec<String> {
             questions = questions.collect::<Vec<_>>().join(", ")
         ))
     });
-    hidden.chain(fixed).collect()
+    let running = workspace.reviews.values().filter(|it| it.state != ReviewState::Closed);
+    hidden.chain(fixed).chain(running.flat_map(|it| judgement_conflicts(it))).collect()
+}
+
+/// Names the versions of the summary and of findings that were written concurrently and don't count.
+pub fn judgement_conflicts(review: &Review) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for (key, setting) in review
+        .settings
+        .judgement
+        .iter()
+        .filter(|it| matches!(it.0, JudgementKey::Summary | JudgementKey::Finding(_)))
+    {
+        let counted = describe_judgement(setting.now.value.as_ref());
+        for other in &setting.conflicting_values {
+            let text = describe_judgement(other.value.as_ref());
+            // Versions that differ only in their place in the list lose no words.
+            if text != counted && !text.is_empty() {
+                let part = judgement_part(key);
+                sentences.push(tr!("brief-conflict", part = part, text = text));
+            }
+        }
+    }
+    sentences
 }
 
 /// Returns name and colour of `member`.
@@ -523,7 +546,12 @@ pub fn describe_judgement(value: Option<&JudgementValue>) -> String {
             let it = it.to_finding().unwrap_or_default();
             let texts =
                 [it.title.as_str(), &it.observation, &it.consequence, &it.next_step, &it.response];
-            let parts = it.severity.map(severity).into_iter().chain(texts);
+            let status = match it.status {
+                Some(FindingStatus::Resolved) => tr!("brief-state-resolved"),
+                Some(FindingStatus::RiskAccepted) => tr!("brief-state-accepted"),
+                Some(FindingStatus::Open) | None => "",
+            };
+            let parts = it.severity.map(severity).into_iter().chain([status]).chain(texts);
             parts.filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" · ")
         }
         Some(JudgementValue::Source { file, .. }) => file.clone(),

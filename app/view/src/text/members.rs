@@ -64,6 +64,21 @@ pub fn describe_online(transport: Option<Transport>) -> String {
     }
 }
 
+/// Warns of the interview notes that a new member can read once `request` is accepted; `None` if there are none.
+pub fn describe_readable_notes(workspace: &Workspace, request: &JoinRequest) -> Option<String> {
+    let invite = workspace.invites.get(&request.invite).filter(|it| it.member.is_none())?;
+    if invite.role >= Role::Facilitator && workspace.has_interview_notes() {
+        return Some(format!(
+            "{}.",
+            tr!("notes-reads-interviews", name = workspace.requester_name(request))
+        ));
+    }
+    workspace
+        .compatibility
+        .has_legacy_notes
+        .then(|| tr!("versions-newcomer-reads-notes").to_owned())
+}
+
 /// Describes the invitation behind a request to join: `as a respondent, invited by Ana`.
 pub fn describe_request(workspace: &Workspace, request: &JoinRequest) -> String {
     let invite = workspace.invites.get(&request.invite);

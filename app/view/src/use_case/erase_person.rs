@@ -3,8 +3,10 @@
 use std::future;
 
 use muster_model::{
+    answer::AnswerValue,
     ids::{EnvelopeId, MemberId},
     intent::EraseMember,
+    workspace::Workspace,
 };
 use muster_sync::node::NodeHandle;
 use schemars::JsonSchema;
@@ -32,7 +34,11 @@ impl UseCase for ErasePerson {
     fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
         let plan = context.plan(&EraseMember(self.0))?;
         let limits = folder::describe_destruction_limits(&context.synced()?.sync);
-        Ok(Preview { plan, doubts: Vec::from_iter(limits.map(|it| Doubt::note(it, ""))) })
+        let workspace = &context.synced()?.workspace;
+        let legacy =
+            workspace.compatibility.has_legacy_notes.then(|| tr!("notes-erases-legacy").to_owned());
+        let notes = [describe_quotes(workspace, self.0), legacy, limits].into_iter().flatten();
+        Ok(Preview { plan, doubts: notes.map(|it| Doubt::note(it, "")).collect() })
     }
 
     fn run(&self, _node: &NodeHandle) -> impl Future<Output = Result<(), CaseError>> {
@@ -66,4 +72,23 @@ impl UseCase for ErasePerson {
         }
         Ok(outcome)
     }
+}
+
+/// Lists the words of `member` that reports quote; `None` if there are none.
+fn describe_quotes(workspace: &Workspace, member: MemberId) -> Option<String> {
+    let mut quotes = Vec::new();
+    for review in workspace.reviews.values() {
+        let Some(lane) = review.lanes.get(&member) else { continue };
+        let mut texts: Vec<_> = lane.notes.iter().collect();
+        for (question, state) in lane.counted.iter() {
+            let Some(answer) = &state.now.answer else { continue };
+            texts.push((question, &answer.note));
+            if let AnswerValue::Text(text) = &answer.value {
+                texts.push((question, text));
+            }
+        }
+        texts.retain(|(question, text)| review.settings.quotations(question).contains(text));
+        quotes.extend(texts.into_iter().map(|(_, it)| tr!("words-quoted", text = it)));
+    }
+    (!quotes.is_empty()).then(|| tr!("notes-erases-quotes", quotes = quotes.join(", ")))
 }

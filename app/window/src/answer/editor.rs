@@ -130,7 +130,8 @@ fn draw_erase_button(
     question: &CurrentQuestion<'_>,
 ) {
     let CurrentQuestion { place, card, .. } = *question;
-    if card.answer.is_none() && card.note.is_empty() {
+    // A note that was deleted in an interview still has its earlier versions.
+    if card.answer.is_none() && card.note.is_empty() && place.guest.is_none() {
         return;
     }
     let intent =

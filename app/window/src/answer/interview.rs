@@ -5,7 +5,7 @@
 use egui::{Context, Event, Key, Ui, UiBuilder};
 use muster_model::{framework::Node, rights::Permission};
 use muster_view::{
-    review::interview::{EarlierRating, OtherAnswers},
+    review::interview::{EarlierRating, OtherAnswers, earlier_note},
     text::i18n::tr,
 };
 
@@ -160,6 +160,13 @@ fn draw_aside(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &Cur
             text::body(ui, &rating.reason);
             text::small(ui, &rating.origin);
         });
+    }
+    if let Some(note) =
+        question.place.guest.and_then(|it| earlier_note(shown.workspace, shown.review, it, node))
+    {
+        ui.add_space(theme::S);
+        text::strong(ui, tr!("notes-last-note"));
+        text::body(ui, &note);
     }
     draw_others(ui, cx, shown, node);
     ui.add_space(theme::XS);

@@ -90,6 +90,7 @@ impl App {
         for (id, draft) in &mut self.saved_drafts {
             let synced = self.node_state.workspaces.get(id);
             let (Some(synced), SavedDraft::Stored(stored, _)) = (synced, draft) else { continue };
+            self.drafts.intake.replies.drop_erased(&synced.workspace);
             let current = self.drafts.unsaved(&synced.workspace);
             if current != *stored {
                 self.bridge.store_draft(*id, current.bytes());

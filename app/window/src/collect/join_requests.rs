@@ -40,6 +40,7 @@ fn draw_request(
         text::muted(ui, &request.description);
     });
     text::code(ui, &request.words);
+    text::optional(ui, text::body, &request.readable_notes);
     ui.horizontal(|ui| {
         let accept = tr!("people-accept-whom", name = &request.name);
         let button = Button::secondary(tr!("people-accept")).icon(icon::CHECK).name(&accept);

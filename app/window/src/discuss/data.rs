@@ -63,7 +63,7 @@ impl DiscussPage {
         let teams = review.inputs.as_deref().map(|it| groups::group_choices(it, names));
         let remark = review_note(workspace, review).map_or_else(influence, str::to_owned);
         let unread = promise::describe_unread_notes(workspace, review).unwrap_or_default();
-        let quotable = quotable_answers(framework, review).into_iter();
+        let quotable = quotable_answers(workspace, framework, review).into_iter();
         Self {
             remark: format!("{unread} {remark}").trim().to_owned(),
             quotable: quotable.map(|(question, texts)| (question.id.clone(), texts)).collect(),

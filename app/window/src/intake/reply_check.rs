@@ -74,6 +74,15 @@ impl ReplyDraft {
         responses.filter(|it| workspace.reviews.contains_key(&it.review)).cloned().collect()
     }
 
+    /// Forgets the replies of erased people.
+    pub(crate) fn drop_erased(&mut self, workspace: &Workspace) {
+        let count = self.replies.len();
+        self.replies.retain(|it| !it.response.is_from_erased(workspace));
+        if self.replies.len() < count {
+            self.preview = None;
+        }
+    }
+
     /// Adds replies that were kept in an earlier session.
     pub(crate) fn restore(&mut self, mut responses: Vec<Arc<ReceivedResponse>>) {
         responses.retain(|it| !self.replies.iter().any(|kept| kept.response.is_same_reply(it)));

@@ -2,7 +2,10 @@
 
 use muster_model::{ids::DeviceId, rights::Permission, workspace::Workspace};
 use muster_sync::ticket;
-use muster_view::text::{members::describe_request, refusal};
+use muster_view::text::{
+    members::{describe_readable_notes, describe_request},
+    refusal,
+};
 
 /// A join request.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -13,6 +16,8 @@ pub struct JoinRequestRow {
     pub name: String,
     /// Requested role, and the way the request arrived.
     pub description: String,
+    /// Warning of the notes that the person could then read; may be empty.
+    pub readable_notes: String,
     /// Verification words to compare with the person.
     pub words: String,
     /// Reason why the user can't decide, if so.
@@ -25,6 +30,7 @@ pub fn join_requests(workspace: &Workspace) -> Vec<JoinRequestRow> {
         device: it.card.device,
         name: workspace.requester_name(it).to_owned(),
         description: describe_request(workspace, it),
+        readable_notes: describe_readable_notes(workspace, it).unwrap_or_default(),
         words: ticket::verification_words(workspace.id, &it.card.device),
         why_not: workspace
             .may(Permission::DecideRequest(it.card.device))

@@ -63,7 +63,9 @@ impl PageDrafts {
             review: self.setup.new_review.unsaved(workspace.id),
         };
         let exists = |review: &ReviewId| workspace.reviews.contains_key(review);
-        unsaved.answers.retain(|(place, _)| exists(&place.review));
+        unsaved.answers.retain(|(place, _)| {
+            exists(&place.review) && !place.guest.is_some_and(|it| workspace.is_erased(it))
+        });
         unsaved.agreements.retain(|(review, _, _)| exists(review));
         unsaved.comments.retain(|(review, _, _)| exists(review));
         unsaved

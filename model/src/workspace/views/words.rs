@@ -7,14 +7,20 @@ use std::{
 
 use super::{WorkspaceViews, authority::WriteAuthority};
 use crate::{
-    control::fold::ControlState,
+    control::{fold::ControlState, op::ControlOp},
     edit::{Agreement, SharedDecision},
     ids::{AssessmentId, DeviceId, EnvelopeId, KeyId, MemberId, NodeId, ReviewId},
     plan::{ActionComment, ActionPlan},
     time::Timestamp,
-    words::{AnswerWords, Subject, Text, TextContent, Texts, WordsScope, WordsStream, versions_of},
+    words::{
+        AnswerField, AnswerWords, Subject, Text, TextContent, Texts, WordsScope, WordsStream,
+        versions_of,
+    },
     workspace::{Review, conflict::ConflictContent},
 };
+
+/// Fewest bytes from which the same wording under two names is taken for one note.
+const MIN_MISFILED: usize = 16;
 
 #[derive(Debug, Default)]
 pub(super) struct WordStore {
@@ -249,6 +255,44 @@ impl WorkspaceViews {
     /// Returns every decrypted text with its envelope, whether it counts or not.
     pub fn received_texts(&self) -> impl Iterator<Item = (EnvelopeId, &TextContent)> {
         self.words.received.values().flatten().map(|(envelope, it)| (*envelope, &it.text.content))
+    }
+
+    /// Returns the operations that erase notes of `member` which were first recorded for another guest, and then replaced.
+    ///
+    /// All replaced versions of such a note go, so that none becomes current again.
+    pub fn withdrawals_of_misfiled_notes(&self, member: MemberId) -> Vec<ControlOp> {
+        let mut notes: BTreeMap<_, Vec<(EnvelopeId, &Text)>> = BTreeMap::new();
+        for (envelope, it) in self.words.received.values().flatten() {
+            let TextContent { stream, subject, .. } = &it.text.content;
+            if let WordsScope::Answers(review) | WordsScope::Confidential(review) = stream.scope
+                && let Subject::Answer(question, AnswerField::Note) = subject
+            {
+                notes
+                    .entry((stream.member, review, question))
+                    .or_default()
+                    .push((*envelope, &it.text));
+            }
+        }
+        let own =
+            notes.iter().filter(|(key, _)| key.0 == member).flat_map(|(_, versions)| versions);
+        let own: BTreeSet<&str> = own.map(|(_, it)| it.content.text.as_str()).collect();
+        let contains = |whole: &str, part: &str| part.len() >= MIN_MISFILED && whole.contains(part);
+        let is_misfiled =
+            |text: &str| own.iter().any(|it| contains(it, text) || contains(text, it));
+        let mut withdrawals = Vec::new();
+        for ((other, review, _), mut versions) in notes {
+            let replaced: BTreeSet<_> =
+                versions.iter().flat_map(|(_, it)| it.content.replaces.clone()).collect();
+            versions.retain(|(_, it)| replaced.contains(&it.id));
+            if other != member
+                && self.control().members.get(&other).is_some_and(|it| it.guest)
+                && versions.iter().any(|(_, it)| is_misfiled(&it.content.text))
+            {
+                let envelopes = versions.into_iter().map(|(envelope, _)| envelope).collect();
+                withdrawals.push(ControlOp::WithdrawWords { review, member: other, envelopes });
+            }
+        }
+        withdrawals
     }
 
     /// Returns the keys of the words that count and that the user may read.

@@ -88,6 +88,14 @@ fn redact(state: &mut AnswerState) {
 }
 
 impl Workspace {
+    /// Returns whether any review has words that were taken down in an interview.
+    pub fn has_interview_notes(&self) -> bool {
+        self.reviews.values().flat_map(|it| it.lanes.values()).any(|lane| {
+            lane.answers.values().any(|it| it.now.is_confidential)
+                || self.is_guest(lane.member) && !lane.notes.is_empty()
+        })
+    }
+
     /// Takes the words of all interviews out of the lanes. Results stay as they are.
     #[must_use]
     pub fn without_interview_notes(mut self) -> Self {

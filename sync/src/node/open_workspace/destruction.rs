@@ -16,10 +16,12 @@ impl OpenWorkspace {
         if !self.is_unfinished(StepKind::WipeLog) {
             self.wipe_log();
         }
+        let has_erased_files =
+            self.replica.files_of_erased_words().map(|it| self.files.set_erased(it));
         if !self.is_unfinished(StepKind::DeleteDestroyedFiles)
             && (self.has_pending_copies()
                 || self.replica.has_unreferenced_files().unwrap_or(true)
-                || !self.replica.files_of_erased_words().is_ok_and(|it| it.is_empty()))
+                || has_erased_files.unwrap_or(true))
         {
             self.delete_destroyed_files();
         }

@@ -7,7 +7,7 @@ use muster_model::{
     answer::AnswerValue,
     framework::{Barrier, BenchmarkFigure, Framework, Node, OpenAnswerKind},
     scoring::{Exact, QuestionValue, ReviewOutcome},
-    workspace::{Review, visible::is_from_interview},
+    workspace::{Review, Workspace, visible::is_from_interview},
 };
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -128,8 +128,9 @@ fn featured_first(framework: &Framework) -> impl Iterator<Item = &Node> {
 }
 
 /// Returns the texts that the report can quote, by question, and for each whether it does. They are the answers to featured
-/// questions, the words of interviews, and notes without an answer.
+/// questions, and the words of interviews.
 pub fn quotable_answers<'a>(
+    workspace: &Workspace,
     framework: &'a Framework,
     review: &Review,
 ) -> Vec<(&'a Node, BTreeMap<String, bool>)> {
@@ -137,7 +138,9 @@ pub fn quotable_answers<'a>(
     let list = |question: &'a Node| {
         let (id, mut texts) = (&question.id, BTreeMap::new());
         for lane in review.scored_lanes() {
-            texts.extend(lane.notes.get(id).map(|it| (it.clone(), false)));
+            if workspace.is_guest(lane.member) {
+                texts.extend(lane.notes.get(id).map(|it| (it.clone(), false)));
+            }
             let Some(state) = lane.counted.get(id) else { continue };
             let Some(answer) = &state.now.answer else { continue };
             if is_from_interview(&state.now) {
