@@ -100,7 +100,7 @@ fn invalid_input_is_refused_with_an_explanation() {
         (&["invite", "--uses", "0"], "can be used from 1 to 1000 times"),
         (&["review", "due", "3/4/2027"], "write a day like 2027-01-15"),
         (&["--bind", "127.0.0.1", "sync"], "No other device is in this organisation yet"),
-        (&["verify", pdf.to_str().unwrap()], "Only JSON reports can be checked"),
+        (&["verify", pdf.to_str().unwrap()], "has no signature that Muster can read"),
     ];
     for (args, explanation) in cases {
         check_refused(&ana, args, explanation);

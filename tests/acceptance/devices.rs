@@ -232,6 +232,11 @@ impl Device {
         self.ok(&["report", "--format", "md", "--out", "-"])
     }
 
+    /// Returns the code with which readers check this device's reports.
+    pub(crate) fn issuer_code(&self) -> String {
+        self.json(&["verify", "--my-code"])["issuer_code"].as_str().unwrap().to_owned()
+    }
+
     /// Returns a new ticket.
     pub(crate) fn invite(&self, args: &[&str]) -> String {
         self.run_online(&[&["invite"], args].concat()).trim().to_owned()

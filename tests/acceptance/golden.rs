@@ -163,7 +163,10 @@ fn the_ticket_is_read_and_its_request_is_admitted() {
 #[test]
 fn the_signed_report_verifies_without_a_workspace() {
     let golden = Golden::copy();
-    let checked = offline(&golden.new_device(), &["verify", &golden.path("report.json")]);
+    // `verify.py` computes this code.
+    let code = "86454-48318-36438-85850-18443-73630";
+    let checked =
+        offline(&golden.new_device(), &["verify", &golden.path("report.json"), "--from", code]);
     assert_eq!(checked["fingerprint"], golden.text("fingerprint.txt"));
     assert!(checked["author"].is_string(), "{checked}");
     assert_eq!(checked["sign_off"][0]["name"], "Ana");

@@ -7,6 +7,8 @@ mod edit_texts;
 #[cfg(test)]
 mod files;
 #[cfg(test)]
+mod forgery;
+#[cfg(test)]
 mod notes;
 mod slides;
 
@@ -28,9 +30,7 @@ use muster_model::{
 };
 use muster_report::{
     EmptySections, FinishedReport, ReportFormat, ReportOptions, ReportSection, ReportSource,
-    signed_json::{self, ReportCheckError},
 };
-use muster_sync::identity::SignedStatement;
 use muster_view::text::{i18n::Locale, workspace_language::translate_workspace};
 use muster_world::World;
 
@@ -543,49 +543,4 @@ fn a_selected_section_explains_why_it_is_empty() {
             assert_eq!(parts, Some(1), "{} in a {secrecy:?} review", section.id());
         }
     }
-}
-
-#[test]
-fn an_altered_signed_report_is_refused_and_the_change_is_located() {
-    let mut sample = full_review();
-    let report = sample.report_by(FOUNDER, ReportFormat::Json);
-    let device = sample.snapshot(FOUNDER).device;
-    let signer = sample.world.device(FOUNDER).replica.identity().signer().clone();
-    let statement = signed_json::bytes_to_sign(&report.bytes, device).unwrap();
-    let signature = SignedStatement::sign(&signer, &statement);
-    let signed_report = signed_json::with_signature(&report.bytes, &signature).unwrap();
-    let check = signed_json::check_report(&signed_report).unwrap();
-    assert_eq!(check.signed, Some((device, FOUNDER.to_owned())));
-    assert_eq!(signed_json::check_report(&report.bytes).unwrap().signed, None);
-
-    let text = String::from_utf8(signed_report.clone()).unwrap();
-    let altered = text.replace("quince-marmalade", "quince-marmelade");
-    let err = signed_json::check_report(altered.as_bytes()).unwrap_err();
-    assert_eq!(err.to_string(), "this report was changed: the question staffing.capacity");
-    // Corrected digests don't help without the key.
-    let with_new_digests = with_valid_digests(&altered);
-    assert_eq!(
-        signed_json::check_report(with_new_digests.as_bytes()),
-        Err(ReportCheckError::Signature)
-    );
-    for at in (0..signed_report.len()).step_by(211) {
-        let mut flipped = signed_report.clone();
-        flipped[at] ^= 1;
-        assert!(signed_json::check_report(&flipped).is_err(), "a change of byte {at} isn't found");
-    }
-}
-
-/// Returns a report with digests that match its body, and with its old signature.
-fn with_valid_digests(text: &str) -> String {
-    let mut file: serde_json::Value = serde_json::from_str(text).unwrap();
-    let mut digests = file["digests"].clone();
-    let questions = file["body"]["questions"].as_array().unwrap();
-    for (index, question) in questions.iter().enumerate() {
-        let text = serde_json::to_string(question).unwrap();
-        let digest =
-            blake3::Hash::from(blake3::derive_key("muster report part v1", text.as_bytes()));
-        digests[format!("questions/{index:05}")] = digest.to_hex().to_string().into();
-    }
-    file["digests"] = digests;
-    serde_json::to_string(&file).unwrap()
 }

@@ -49,7 +49,8 @@ fn a_finished_assessment_is_exported_and_deleted_on_every_device() {
     written.sort();
     let is_report = |it: &&std::path::PathBuf| it.extension().is_some_and(|it| it == "json");
     let report = written.iter().find(is_report).unwrap();
-    let checked = team.ana.json(&["verify", report.to_str().unwrap()]);
+    let checked =
+        team.ana.json(&["verify", report.to_str().unwrap(), "--from", &team.ana.issuer_code()]);
     assert_eq!(checked["fingerprint"], result["fingerprint"], "{checked}");
     // The names of the two reports begin with the number of the review. The third file is Ben's evidence.
     let is_of_review =

@@ -112,7 +112,8 @@ fn a_report_is_a_draft_until_all_have_signed_and_can_be_verified_without_a_works
 
     let (file, path) = report("r.json");
     let other_device = Device::new(ana.dir.join("nowhere"));
-    let checked = other_device.json(&["verify", &path]);
+    let code = ana.issuer_code();
+    let checked = other_device.json(&["verify", &path, "--from", &code]);
     let names: Vec<&str> = checked["sign_off"]
         .as_array()
         .unwrap()
@@ -128,14 +129,14 @@ fn a_report_is_a_draft_until_all_have_signed_and_can_be_verified_without_a_works
         let mut altered = bytes.clone();
         altered[position] ^= 1;
         std::fs::write(&file, &altered).unwrap();
-        let output = other_device.run(&["verify", &path]);
+        let output = other_device.run(&["verify", &path, "--from", &code]);
         assert_eq!(output.code, 1, "byte {position}: {output:?}");
     }
     // The message names the part that was changed.
     let mut altered = bytes.clone();
     altered[note_position] ^= 1;
     std::fs::write(&file, &altered).unwrap();
-    let output = other_device.run(&["verify", &path]);
+    let output = other_device.run(&["verify", &path, "--from", &code]);
     assert!(output.err.contains("sign_off"), "{output:?}");
 }
 

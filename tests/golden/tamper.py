@@ -3,12 +3,11 @@
 usage: tamper.py FOLDER
 """
 
-import re
 import sys
 from pathlib import Path
 
-from nacl.signing import SigningKey
-from verify import D, H, KDF, Invalid, read_bundle, read_log, verify_bundle, verify_chains, verify_record, verify_report
+from verify import D, H, Invalid, issuer_code, read_bundle, read_log, read_signing_key
+from verify import verify_bundle, verify_chains, verify_record, verify_report
 
 
 def expect_refusal(case, reason, verify, *arguments):
@@ -32,9 +31,7 @@ def framed(signed):
 
 golden = Path(sys.argv[1])
 workspace, records = read_log(golden)
-[key_file] = golden.glob("data/workspaces/*/key")
-seed = bytes.fromhex(re.search(r"^seed (\w+)", key_file.read_text(), re.MULTILINE)[1])
-founder = SigningKey(KDF(seed, "muster device v1", "sign"))
+founder = read_signing_key(golden)
 
 # The founder's third envelope, with others before and after it.
 target = records.pop(2)
@@ -56,5 +53,7 @@ workspace, records, listed = read_bundle(golden)
 records.remove(max(records, key=lambda it: verify_record(workspace, it).seq))
 expect_refusal("a chain without its end", "receipt", verify_bundle, workspace, records, listed)
 
-report = (golden / "report.json").read_bytes().replace(b"named in writing", b"named in passing")
-expect_refusal("a changed report", "was changed", verify_report, report)
+report = (golden / "report.json").read_bytes()
+changed = report.replace(b"named in writing", b"named in passing")
+expect_refusal("a changed report", "was changed", verify_report, changed, issuer_code(bytes(founder.verify_key)))
+expect_refusal("another code", "another issuer", verify_report, report, issuer_code(bytes(32)))

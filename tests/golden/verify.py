@@ -6,6 +6,7 @@ usage: verify.py FOLDER     The libraries are in requirements.txt.
 import base64
 import io
 import json
+import re
 import sqlite3
 import sys
 from collections import namedtuple
@@ -17,7 +18,7 @@ from blake3 import blake3
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.kdf.hkdf import HKDF
 from nacl.exceptions import BadSignatureError
-from nacl.signing import VerifyKey
+from nacl.signing import SigningKey, VerifyKey
 
 
 class Invalid(Exception):
@@ -153,7 +154,12 @@ def verify_bundle(workspace, records, listed):
 # 13. Fingerprints and reports
 
 
-def verify_report(data):
+def issuer_code(device):
+    digest = D("muster issuer v1", device)
+    return "-".join(f"{int.from_bytes(digest[at : at + 5], 'big') % 100_000:05}" for at in range(0, 30, 5))
+
+
+def verify_report(data, code):
     """Returns the fingerprint that the report's sign-offs cover."""
 
     def canonical(value):
@@ -169,6 +175,8 @@ def verify_report(data):
     report = json.loads(data)
     require(canonical(report) == data, "the report isn't canonical")
     body, signature = report.pop("body"), report.pop("signature")
+    require(issuer_code(bytes.fromhex(report["author"])) == code, "the report is from another issuer")
+    require(not any("/" in key for key in body), "a key of the report hides a question")
     parts = {f"questions/{n:05}": it for n, it in enumerate(body.pop("questions"))} | body
     digests = {name: D("muster report part v1", canonical(it)).hex() for name, it in parts.items()}
     require(digests == report["digests"], "a part of the report was changed")
@@ -193,6 +201,12 @@ def read_log(golden):
     return bytes.fromhex(folder.name), [record for [record] in log.execute("SELECT record FROM envelope")]
 
 
+def read_signing_key(golden):
+    [key_file] = golden.glob("data/workspaces/*/key")
+    seed = bytes.fromhex(re.search(r"^seed (\w+)", key_file.read_text(), re.MULTILINE)[1])
+    return SigningKey(KDF(seed, "muster device v1", "sign"))
+
+
 def read_bundle(golden):
     identity = age_identity(recovery_seed((golden / "recovery-code.txt").read_text("utf-8")))
     return open_bundle((golden / "ben.muster-bundle").read_bytes(), identity)
@@ -202,9 +216,10 @@ def main(golden):
     found = {"log": verify_chains(*read_log(golden)), "bundle": verify_bundle(*read_bundle(golden))}
     for name, envelopes in found.items():
         print(f"{name}: {len(envelopes)} envelopes in {len({it.author for it in envelopes.values()})} chains")
-    fingerprint = verify_report((golden / "report.json").read_bytes())
+    code = issuer_code(bytes(read_signing_key(golden).verify_key))
+    fingerprint = verify_report((golden / "report.json").read_bytes(), code)
     require(fingerprint == (golden / "fingerprint.txt").read_text().strip(), "the fingerprint differs")
-    print(f"report: signed, fingerprint {fingerprint}")
+    print(f"report: issuer {code}, fingerprint {fingerprint}")
 
 
 if __name__ == "__main__":

@@ -198,6 +198,7 @@ fn the_details_list_the_verification_words_of_every_device() {
     for words in all {
         assert!(shows_text(&window, &words), "{words}");
     }
+    assert_eq!(window.query_all_by_label_contains("Your issuer code is").count(), 1);
 }
 
 /// Opens the details of the member called `name`.

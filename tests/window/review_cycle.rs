@@ -14,7 +14,7 @@ use muster_model::{
     signing::SignOffProgress,
     workspace::{Review, ReviewState, Workspace},
 };
-use muster_report::signed_json;
+use muster_report::{IssuerCode, signed_file};
 use muster_sync::node::command::NetworkMode;
 use muster_view::text::screen::Screen;
 use muster_window::{app::App, files};
@@ -308,8 +308,10 @@ fn check_stored_result(team: &Team, first_reports: &Path, second_reports: &Path)
         let mut paths = fs::read_dir(folder).unwrap().map(|it| it.unwrap().path());
         fs::read_to_string(paths.find(|it| is_wanted(it)).unwrap()).unwrap()
     };
-    let json = signed_json::check_report(read_report(first_reports, "json").as_bytes()).unwrap();
-    assert_eq!(json.signed, Some((mara.device, "Mara".to_owned())));
+    for extension in ["json", "html"] {
+        let file = read_report(first_reports, extension);
+        signed_file::check_report(file.as_bytes(), Some(IssuerCode::of(mara.device))).unwrap();
+    }
     let markdown_report = |folder: &Path| read_report(folder, "md");
     let actions = mara.plans.values().flat_map(|it| it.actions.values());
     let action_title: String = actions.flat_map(|it| it.title.chars().take(20)).collect();

@@ -485,7 +485,16 @@ const EXAMPLES: &CommandExamples = &[
         ],
     ),
     ("history", &[("See all answers ever given to a question", "muster history --question S2")]),
-    ("verify", &[("Check a signed report", "muster verify review.json")]),
+    (
+        "verify",
+        &[
+            (
+                "Check a report",
+                "muster verify board.pdf --from 40172-88315-02946-71508-36620-95431",
+            ),
+            ("Show the code that your readers need", "muster verify --my-code"),
+        ],
+    ),
 ];
 
 /// Adds the examples to the help of each command.

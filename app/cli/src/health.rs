@@ -7,6 +7,7 @@ mod relay;
 use std::{path::Path, sync::Arc};
 
 use muster_model::workspace::Workspace;
+use muster_report::IssuerCode;
 use muster_report::template;
 use muster_sync::{
     files::FileStatus,
@@ -29,14 +30,23 @@ use super::{
     GlobalOptions, NetworkNeed, failure::Failure, files, json, out::CliOutput, session::CliSession,
 };
 
-/// Check every signature again and rebuild every view; or check a signed report, which needs no other data
+/// Check that a report is genuine; or check all data of the organisation
 ///
-/// The command reads the whole log again. It needs no network.
+/// With FILE and --from, the command checks that the issuer's device saved exactly this file. It needs no other data. Get the
+/// code from the person who saved the report, by phone or in person: a forger would send their own code with the file.
+///
+/// Without FILE, it reads the whole log again, checks every signature and rebuilds every view. It needs no network.
 #[derive(Debug, clap::Args)]
 pub(super) struct VerifyCommand {
-    /// A record in JSON, as `muster report --record` writes it
+    /// A report in PDF, HTML or JSON, as Muster saved it
     #[arg(value_name = "FILE")]
     pub(super) file: Option<std::path::PathBuf>,
+    /// Issuer code of the person who saved FILE
+    #[arg(long, value_name = "CODE", requires = "file")]
+    pub(super) from: Option<IssuerCode>,
+    /// Show your issuer code for this device and organisation
+    #[arg(long, conflicts_with_all = ["file", "from"])]
+    pub(super) my_code: bool,
 }
 
 impl VerifyCommand {
@@ -46,6 +56,11 @@ impl VerifyCommand {
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
         let synced = session.synced_workspace()?;
+        if self.my_code {
+            let code = IssuerCode::of(synced.workspace.device);
+            code.instructions().iter().try_for_each(|it| out.line(it))?;
+            return out.json(json::OwnIssuerCode { issuer_code: code.to_string() });
+        }
         let workspace = synced.workspace.id;
         let found = session.node().verify(workspace).await?;
         let problems = explain::describe_problems(&found);

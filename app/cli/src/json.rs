@@ -183,6 +183,7 @@ outputs! {
     TargetsSaved<'_>: "target";
     TargetList<'_>: "target", "target list";
     Verification<'_>: "verify";
-    RecordVerified<'_>: "verify";
+    OwnIssuerCode: "verify";
+    ReportVerified<'_>: "verify";
     Xray<'_>: "xray";
 }

@@ -503,8 +503,12 @@ async fn dispatch_command(
         CliCommand::Data(DataCommand::Framework(command)) if command.needs_no_workspace() => {
             command.run(None, out)?;
         }
-        CliCommand::Data(DataCommand::Verify(health::VerifyCommand { file: Some(file) })) => {
-            report::verify_report(&file, out)?;
+        CliCommand::Data(DataCommand::Verify(health::VerifyCommand {
+            file: Some(file),
+            from,
+            ..
+        })) => {
+            report::verify_report(&file, from, out)?;
         }
         CliCommand::Data(command) => run_data_command(command, globals, out).await?,
     }

@@ -8,10 +8,9 @@ use std::{
 
 use clap::ValueEnum;
 use muster_report::{
-    EmptySections, ReportExtent, ReportFormat, ReportOptions, ReportSection, logo::Logo,
-    share::ShareReport, template,
+    EmptySections, IssuerCode, ReportExtent, ReportFormat, ReportOptions, ReportSection,
+    logo::Logo, share::ShareReport, signed_file, template,
 };
-use muster_view::text::labels;
 
 use super::{
     UserConsent, failure::Failure, files, json, language::LanguageOption, out::CliOutput,
@@ -52,9 +51,11 @@ impl ReportFormatArgument {
 /// name the author, the signers and the owners of actions, and the report lists the participants.
 ///
 /// The record (--record) is for members. It has every answer, note and comment with its author's name. Only the record can
-/// be written as CSV or signed JSON. Its answers in Excel and CSV can be imported again with `muster answers import`.
+/// be written as CSV or JSON. Its answers in Excel and CSV can be imported again with `muster answers import`.
 ///
-/// The same review with the same options gives the same file, byte for byte. Until every requested signature is there,
+/// This device signs PDF, HTML and JSON files, so that readers can check them with `muster verify`.
+///
+/// On one device, the same review and options give the same file, byte for byte. Until every requested signature is there,
 /// each page is marked as a draft. Until collecting ends in a blind review, there is no result, and the record has only your own
 /// answers. Sections can be chosen for PDF, HTML, Word, Markdown and Excel.
 #[derive(Debug, clap::Args)]
@@ -198,55 +199,38 @@ fn read_logo(path: &Path) -> Result<Logo, Failure> {
     })
 }
 
-/// Checks a report that another member sent.
-pub(super) fn verify_report(path: &Path, out: &mut CliOutput) -> Result<(), Failure> {
-    let bytes = files::read_file(path, muster_report::signed_json::MAX_BYTES)?;
-    let found = muster_report::signed_json::check_report(&bytes).map_err(|err| {
-        let headline = labels::capitalize(&err.to_string());
-        Failure::failed(headline, err.remedy())
-    })?;
-    out.line(format!("{}, evidence judged as of {}", found.title, found.as_of))?;
-    let questions = labels::count(found.questions, "question", "questions");
-    out.line(format!("{questions}, each as it was written"))?;
-    if !found.fingerprint.is_empty() {
-        out.line(format!("Fingerprint: {}", found.fingerprint))?;
-    }
-    match &found.signed {
-        Some((device, name)) if name.is_empty() => {
-            out.line(format!("Signed by device {}", device.short()))?;
-        }
-        Some((device, name)) => {
-            out.line(format!(
-                "Signed by device {}, which the report calls {name}'s",
-                device.short()
-            ))?;
-        }
-        None => out.line("Not signed: anyone who changed it could have hidden the change.")?,
-    }
-    for it in &found.sign_off {
-        let what = if it.is_current { "this result" } else { "an earlier state of it" };
-        let device = it.device.short();
-        out.line(format!("Signed by {} (device {device}): {what}, {}", it.name, it.fingerprint))?;
-    }
-    let sign_off: Vec<_> = found
-        .sign_off
-        .iter()
-        .map(|it| json::RecordSignature {
-            name: &it.name,
-            device: it.device,
-            fingerprint: &it.fingerprint,
-            is_current: it.is_current,
-            note: &it.note,
-        })
-        .collect();
-    let author = found.signed.as_ref().map(|it| it.0.to_string());
-    out.json(json::RecordVerified {
+/// Checks a saved report against the issuer code that the reader gave.
+pub(super) fn verify_report(
+    path: &Path,
+    issuer: Option<IssuerCode>,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let bytes = files::read_file(path, signed_file::MAX_BYTES)?;
+    let found =
+        signed_file::check_report(&bytes, issuer).map_err(|err| Failure::Failed(err.advice()))?;
+    let verdict = found.verdict();
+    verdict.iter().try_for_each(|it| out.line(it))?;
+    out.json(json::ReportVerified {
         ok: true,
-        title: &found.title,
-        as_of: &found.as_of,
-        fingerprint: &found.fingerprint,
-        questions: found.questions,
-        author,
-        sign_off,
+        author: found.issuer,
+        verdict: &verdict,
+        record: found.record.as_ref().map(record_json),
     })
+}
+
+fn record_json(record: &signed_file::CheckedRecord) -> json::RecordDetails<'_> {
+    let sign_off = record.sign_off.iter().map(|it| json::RecordSignature {
+        name: &it.name,
+        device: it.device,
+        fingerprint: &it.fingerprint,
+        is_current: it.is_current,
+        note: &it.note,
+    });
+    json::RecordDetails {
+        title: &record.title,
+        as_of: &record.as_of,
+        fingerprint: &record.fingerprint,
+        questions: record.questions,
+        sign_off: sign_off.collect(),
+    }
 }

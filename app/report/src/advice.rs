@@ -5,7 +5,7 @@ use muster_view::text::{
     i18n::tr,
 };
 
-use super::{ReportError, ReportFormat, signed_json::ReportCheckError};
+use super::{ReportError, ReportFormat, signed_file::ReportCheckError};
 
 impl ReportError {
     /// Explains the error. Nothing was written.
@@ -46,15 +46,23 @@ impl ReportError {
 }
 
 impl ReportCheckError {
-    /// Returns the remedy for a report that failed its verification.
-    pub fn remedy(&self) -> &'static str {
+    /// Explains why the file isn't accepted.
+    pub fn advice(&self) -> Advice {
+        let ask_again = tr!("report-check-ask-again");
         match self {
-            Self::NotJson { .. } | Self::NotAReport => {
-                tr!("advice-report-check-json")
+            Self::Unsigned => {
+                Advice::new(tr!("report-check-unsigned"), tr!("report-check-unsigned-remedy"))
             }
-            Self::Newer(_) => tr!("advice-report-check-update"),
-            Self::Changed { .. } | Self::NotCanonical(_) | Self::Signature => {
-                tr!("advice-report-check-ask-again")
+            Self::Newer => Advice::new(tr!("report-check-newer"), tr!("report-check-newer-remedy")),
+            Self::NoCode => {
+                Advice::new(tr!("report-check-no-code"), tr!("report-check-no-code-remedy"))
+            }
+            Self::OtherIssuer => {
+                Advice::new(tr!("report-check-other"), tr!("report-check-other-remedy"))
+            }
+            Self::Changed => Advice::new(tr!("report-check-changed"), ask_again),
+            Self::ChangedParts(parts) => {
+                Advice::new(tr!("report-check-changed-parts", parts = parts.join(", ")), ask_again)
             }
         }
     }

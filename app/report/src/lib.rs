@@ -5,8 +5,8 @@
 //! for PDF, HTML, Word and Markdown, and a deck of slides. CSV and JSON are forms of the record. `SENTENCES.md` lists
 //! the printed sentences with their tests.
 //!
-//! **Invariant:** the same review and options give the same bytes. No file contains answers that a blind review still
-//! hides.
+//! **Invariant:** the same review and options give the same bytes, apart from the issuer's signature. No file contains
+//! answers that a blind review still hides.
 
 pub mod actions;
 mod advice;
@@ -20,6 +20,7 @@ pub mod exercise;
 mod facts;
 pub mod final_export;
 mod html;
+mod issuer_code;
 mod json;
 pub mod logo;
 mod markdown;
@@ -28,7 +29,8 @@ mod page_codes;
 mod pdf;
 mod record;
 pub mod share;
-pub mod signed_json;
+pub mod signed_file;
+mod signed_json;
 mod slides;
 pub mod template;
 mod workbook;
@@ -44,6 +46,7 @@ pub use self::actions::calendar::CalendarReminder;
 pub use self::{
     counts::ReportCounts,
     document::Document,
+    issuer_code::{IssuerCode, MalformedCode},
     options::{EmptySections, ReportExtent, ReportFormat, ReportOptions, ReportSection},
     record::{FORMAT, VERSION},
 };
@@ -179,10 +182,10 @@ pub async fn make_signed_report(
     }
     let Workspace { id, device, .. } = *source.workspace;
     let to_sign =
-        signed_json::bytes_to_sign(&report.bytes, device).ok_or(ReportError::NotSigned)?;
+        signed_file::bytes_to_sign(&report.bytes, format, device).ok_or(ReportError::NotSigned)?;
     let statement = node.sign(id, to_sign).await.map_err(ReportError::SigningRefused)?;
-    match signed_json::with_signature(&report.bytes, &statement) {
-        Some(bytes) if signed_json::check_report(&bytes).is_ok() => {
+    match signed_file::with_signature(&report.bytes, format, &statement) {
+        Some(bytes) if signed_file::check_report(&bytes, Some(IssuerCode::of(device))).is_ok() => {
             Ok(FinishedReport { bytes, ..report })
         }
         Some(_) | None => Err(ReportError::NotSigned),

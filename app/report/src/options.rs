@@ -298,9 +298,9 @@ impl ReportFormat {
         }
     }
 
-    /// Returns whether a file in this format gets the signature of the device.
+    /// Returns whether a file in this format gets the signature of the device. The other formats are made to be edited.
     pub fn is_signed(self) -> bool {
-        self == Self::Json
+        matches!(self, Self::Pdf | Self::Html | Self::Json)
     }
 
     /// Returns whether `extent` can be written in it. CSV and JSON are forms of the record.

@@ -19,8 +19,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::{
-    FinishedReport, ReportError, ReportExtent, ReportFormat, ReportOptions, ReportSource,
-    make_signed_report, template,
+    FinishedReport, IssuerCode, ReportError, ReportExtent, ReportFormat, ReportOptions,
+    ReportSource, make_signed_report, template,
 };
 
 /// Makes a file about a review.
@@ -51,6 +51,8 @@ pub struct ReportSaved {
     parts: Option<usize>,
     questions: Option<usize>,
     answers: Option<usize>,
+    /// The code with which readers check the file, if its format is signed.
+    issuer_code: Option<String>,
     #[serde(skip)]
     pub content: Vec<u8>,
 }
@@ -116,6 +118,7 @@ impl UseCase for ShareReport {
         _saved: &[EnvelopeId],
     ) -> Result<Outcome<ReportSaved>, CaseError> {
         let (FinishedReport { bytes, counts, chart_error }, has_template) = done;
+        let issuer = self.format.is_signed().then(|| IssuerCode::of(self.workspace.device));
         let facts = ReportSaved {
             record: self.options.extent == ReportExtent::Record,
             file: self.file.as_ref().map(|it| it.display().to_string()).unwrap_or_default(),
@@ -124,11 +127,16 @@ impl UseCase for ShareReport {
             parts: counts.parts,
             questions: counts.questions,
             answers: counts.answers,
+            issuer_code: issuer.map(|it| it.to_string()),
             content: bytes,
         };
         let mut details = vec![tr!("report-whole", counts = counts.to_string())];
         if has_template {
             details.push(tr!("report-own-template").to_owned());
+        }
+        match issuer {
+            Some(code) => details.extend(code.instructions()),
+            None => details.push(tr!("report-no-issuer").to_owned()),
         }
         Ok(Outcome {
             headline: tr!("report-saved", path = &facts.file),

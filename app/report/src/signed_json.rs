@@ -1,25 +1,24 @@
-//! Signatures of JSON reports, and their verification without a workspace.
+//! Signatures of the record in JSON.
 //!
 //! **Invariant:** an accepted file equals, byte for byte, the file that Muster writes for its content.
 
 use muster_model::{
-    ids::DeviceId,
+    ids::{DeviceId, NodeId},
     signing::{self, SignatureClaim},
 };
 use muster_sync::identity::SignedStatement;
 use serde_json::{Map, Value};
 
 use super::{
+    IssuerCode, ReportFormat,
     json::{canonical_json, part_digests},
     record::{FORMAT, VERSION},
+    signed_file::{GenuineReport, ReportCheckError, check_statement, decode_signature},
 };
 
-/// Maximum size of a file that is checked, in bytes.
-pub const MAX_BYTES: u64 = 512 << 20;
-
-/// A valid report, with the data that a reader compares.
+/// Details of a genuine record, as its issuer states them.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct CheckedReport {
+pub struct CheckedRecord {
     /// Title from the file, with workspace, assessment and review.
     pub title: String,
     /// Date of the result.
@@ -28,8 +27,6 @@ pub struct CheckedReport {
     pub fingerprint: String,
     /// Number of questions.
     pub questions: usize,
-    /// Device that signed it, and the name of its owner according to the file; `None` if it isn't signed.
-    pub signed: Option<(DeviceId, String)>,
     /// Sign-offs of the review.
     pub sign_off: Vec<CheckedApproval>,
 }
@@ -43,51 +40,20 @@ pub struct CheckedApproval {
     pub device: DeviceId,
     /// Fingerprint of the signed result.
     pub fingerprint: String,
-    /// Whether the signature covers the result in the file.
+    /// Whether the signed fingerprint is the one that the file states. The figures aren't compared.
     pub is_current: bool,
     /// Note of the member.
     pub note: String,
 }
 
-/// A file that isn't a valid report.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum ReportCheckError {
-    /// The file can't be parsed.
-    #[error("this is no JSON: line {line}, column {column}")]
-    NotJson {
-        /// Line, from 1.
-        line: usize,
-        /// Column, from 1.
-        column: usize,
-    },
-    /// The file is another kind of JSON.
-    #[error("this is no report that can be checked")]
-    NotAReport,
-    /// A newer version made it.
-    #[error("this report was made by a newer version of Muster (version {0})")]
-    Newer(u64),
-    /// A part of the file doesn't match its digest.
-    #[error("this report was changed: {}", places.join(", "))]
-    Changed {
-        /// Readable names of the changed parts.
-        places: Vec<String>,
-    },
-    /// The content is unchanged, but the bytes differ from the canonical form.
-    #[error("this report was changed: byte {0} is not as Muster writes it")]
-    NotCanonical(usize),
-    /// The signature doesn't match the content.
-    #[error("this report was changed: its signature does not fit its content")]
-    Signature,
-}
-
 /// Returns the part of a report that `author` has to sign; `None` if `bytes` aren't a JSON object.
-pub fn bytes_to_sign(bytes: &[u8], author: DeviceId) -> Option<Vec<u8>> {
+pub(super) fn bytes_to_sign(bytes: &[u8], author: DeviceId) -> Option<Vec<u8>> {
     let file: Value = serde_json::from_slice(bytes).ok()?;
     Some(signed_part(file.as_object()?, &author.to_string()).into_bytes())
 }
 
 /// Returns the report in `bytes` with a signature.
-pub fn with_signature(bytes: &[u8], statement: &SignedStatement) -> Option<Vec<u8>> {
+pub(super) fn with_signature(bytes: &[u8], statement: &SignedStatement) -> Option<Vec<u8>> {
     let mut file: Value = serde_json::from_slice(bytes).ok()?;
     let object = file.as_object_mut()?;
     let signature = data_encoding::HEXLOWER.encode(&statement.signature);
@@ -96,34 +62,33 @@ pub fn with_signature(bytes: &[u8], statement: &SignedStatement) -> Option<Vec<u
     Some(canonical_json(&file).into_bytes())
 }
 
-/// Checks the digests, the form and the signatures of a report.
-pub fn check_report(bytes: &[u8]) -> Result<CheckedReport, ReportCheckError> {
-    if bytes.trim_ascii_start().first() != Some(&b'{') {
-        return Err(ReportCheckError::NotAReport);
+/// Checks the issuer, the digests, the form and the sign-offs of a record.
+pub(super) fn check_record(
+    bytes: &[u8],
+    expected: Option<IssuerCode>,
+) -> Result<GenuineReport, ReportCheckError> {
+    let file: Value = serde_json::from_slice(bytes).or(Err(ReportCheckError::Unsigned))?;
+    let object = file.as_object().ok_or(ReportCheckError::Unsigned)?;
+    let text = |key: &str| object.get(key).and_then(Value::as_str).unwrap_or_default();
+    if text("format") != FORMAT {
+        return Err(ReportCheckError::Unsigned);
     }
-    let file: Value = serde_json::from_slice(bytes)
-        .map_err(|err| ReportCheckError::NotJson { line: err.line(), column: err.column() })?;
-    let object = file.as_object().ok_or(ReportCheckError::NotAReport)?;
-    if object.get("format").and_then(Value::as_str) != Some(FORMAT) {
-        return Err(ReportCheckError::NotAReport);
+    if object.get("version").and_then(Value::as_u64) > Some(VERSION.into()) {
+        return Err(ReportCheckError::Newer);
     }
-    let version =
-        object.get("version").and_then(Value::as_u64).ok_or(ReportCheckError::NotAReport)?;
-    if version > u64::from(VERSION) {
-        return Err(ReportCheckError::Newer(version));
+    let signed = decode_signature(text("author").as_bytes(), text("signature").as_bytes())
+        .ok_or(ReportCheckError::Unsigned)?;
+    check_statement(&signed, signed_part(object, text("author")).as_bytes(), expected)?;
+    let body = object.get("body").ok_or(ReportCheckError::Changed)?;
+    check_parts(body, object.get("digests"))?;
+    let known = ["author", "body", "digests", "format", "signature", "version"];
+    if object.keys().any(|it| !known.contains(&it.as_str()))
+        || canonical_json(&file).as_bytes() != bytes
+    {
+        return Err(ReportCheckError::Changed);
     }
-    let body = object.get("body").ok_or(ReportCheckError::NotAReport)?;
-    let places = changed_parts(body, object.get("digests"));
-    if !places.is_empty() {
-        return Err(ReportCheckError::Changed { places });
-    }
-    let canonical = canonical_json(&file);
-    if let Some(at) = first_difference(bytes, canonical.as_bytes()) {
-        return Err(ReportCheckError::NotCanonical(at));
-    }
-    let author = check_signature(object)?;
-    let sign_off = check_approvals(body)?;
-    Ok(checked_report(body, author, sign_off))
+    let record = checked_record(body, check_approvals(body)?);
+    Ok(GenuineReport { issuer: signed.author, format: ReportFormat::Json, record: Some(record) })
 }
 
 /// Checks each sign-off of the review.
@@ -133,11 +98,7 @@ fn check_approvals(body: &Value) -> Result<Vec<CheckedApproval>, ReportCheckErro
     let mut out = Vec::new();
     for person in people.into_iter().flatten().filter(has_proof) {
         let name = person.get("name").and_then(Value::as_str).unwrap_or_default();
-        let approval = check_approval(body, person, name);
-        out.push(approval.ok_or_else(|| {
-            let places = vec![format!("the signature of {name}")];
-            ReportCheckError::Changed { places }
-        })?);
+        out.push(check_approval(body, person, name).ok_or(ReportCheckError::Changed)?);
     }
     Ok(out)
 }
@@ -200,76 +161,44 @@ fn signed_part(file: &Map<String, Value>, author: &str) -> String {
     canonical_json(&Value::Object(part))
 }
 
-/// Checks the signature of the file, and returns the device that signed it; `None` if the file isn't signed.
-fn check_signature(file: &Map<String, Value>) -> Result<Option<DeviceId>, ReportCheckError> {
-    let known = ["author", "body", "digests", "format", "signature", "version"];
-    if file.keys().any(|it| !known.contains(&it.as_str())) {
-        return Err(ReportCheckError::Signature);
+/// Checks that `body` has exactly the parts whose digests were signed.
+fn check_parts(body: &Value, digests: Option<&Value>) -> Result<(), ReportCheckError> {
+    let (Some(keys), Some(signed)) = (body.as_object(), digests.and_then(Value::as_object)) else {
+        return Err(ReportCheckError::Changed);
+    };
+    // A key such as `questions/00007` would replace the digest of that question, and an empty list has no digest.
+    if keys.keys().any(|it| it.contains('/')) || !keys.contains_key("questions") {
+        return Err(ReportCheckError::Changed);
     }
-    match (file.get("author"), file.get("signature")) {
-        (Some(Value::Null), Some(Value::Null)) => Ok(None),
-        (Some(Value::String(author)), Some(Value::String(signature))) => {
-            let id: Option<DeviceId> = author.parse().ok();
-            let bytes = data_encoding::HEXLOWER.decode(signature.as_bytes()).ok();
-            let signature: Option<[u8; 64]> = bytes.and_then(|it| it.try_into().ok());
-            let (Some(author_id), Some(signature)) = (id, signature) else {
-                return Err(ReportCheckError::Signature);
-            };
-            let statement = SignedStatement { author: author_id, signature };
-            let is_valid = statement.is_valid_for(signed_part(file, author).as_bytes());
-            if is_valid { Ok(Some(author_id)) } else { Err(ReportCheckError::Signature) }
-        }
-        _ => Err(ReportCheckError::Signature),
-    }
-}
-
-/// Returns readable names of the parts of `body` that don't match their digests.
-fn changed_parts(body: &Value, stated: Option<&Value>) -> Vec<String> {
     let found = part_digests(body);
-    let empty = Map::new();
-    let stated = stated.and_then(Value::as_object).unwrap_or(&empty);
-    let changed = found.iter().filter(|(place, digest)| {
-        stated.get(*place).and_then(Value::as_str) != Some(digest.as_str())
-    });
-    let mut out: Vec<String> = changed.map(|(place, _)| part_name(body, place)).collect();
-    let missing = stated.keys().filter(|it| !found.contains_key(*it));
-    out.extend(missing.map(|it| format!("{it} is missing")));
-    out
-}
-
-/// Returns a readable name for a place in the body, such as the title of a question.
-fn part_name(body: &Value, place: &str) -> String {
-    let question = place.strip_prefix("questions/").and_then(|it| it.parse::<usize>().ok());
-    let id = question.and_then(|nth| body.get("questions")?.get(nth)?.get("id")?.as_str());
-    match id {
-        Some(id) => format!("the question {id}"),
-        None => format!("the part “{place}”"),
+    let changed: Vec<String> = signed
+        .iter()
+        .filter(|(place, digest)| found.get(*place).map(String::as_str) != digest.as_str())
+        .map(|(place, _)| {
+            question_at(body, place).map_or_else(|| place.clone(), |it| it.to_string())
+        })
+        .collect();
+    if !changed.is_empty() {
+        return Err(ReportCheckError::ChangedParts(changed));
     }
+    if found.len() == signed.len() { Ok(()) } else { Err(ReportCheckError::Changed) }
 }
 
-/// Returns the first position at which the two differ, counted from 1.
-fn first_difference(a: &[u8], b: &[u8]) -> Option<usize> {
-    if a == b {
-        return None;
-    }
-    let same = a.iter().zip(b).take_while(|(a, b)| a == b).count();
-    Some(same + 1)
+/// Returns the question at a place in the body. Its id is parsed, so that a forger can't put sentences into an error.
+fn question_at(body: &Value, place: &str) -> Option<NodeId> {
+    let index: usize = place.strip_prefix("questions/")?.parse().ok()?;
+    body.get("questions")?.get(index)?.get("id")?.as_str()?.parse().ok()
 }
 
-fn checked_report(
-    body: &Value,
-    author: Option<DeviceId>,
-    sign_off: Vec<CheckedApproval>,
-) -> CheckedReport {
+fn checked_record(body: &Value, sign_off: Vec<CheckedApproval>) -> CheckedRecord {
     let text = |place: &str| body.pointer(place).and_then(Value::as_str).unwrap_or_default();
     let titles = [text("/workspace"), text("/assessment/title"), text("/review/title")];
     let titles: Vec<&str> = titles.into_iter().filter(|it| !it.is_empty()).collect();
-    CheckedReport {
+    CheckedRecord {
         title: titles.join(" · "),
         as_of: text("/review/as_of").to_owned(),
         fingerprint: text("/review/fingerprint").to_owned(),
         questions: body.get("questions").and_then(Value::as_array).map_or(0, Vec::len),
-        signed: author.map(|it| (it, device_owner(body, it))),
         sign_off,
     }
 }

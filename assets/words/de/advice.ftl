@@ -5,10 +5,6 @@ advice-report-pdf-program = Falls MUSTER_PDF gesetzt ist, korrigieren oder entfe
 advice-report-other = Wählen Sie ein anderes Format und melden Sie den Fehler
 advice-report-no-sections = Wählen Sie für einen Teilbericht PDF, HTML, Word, Markdown oder Excel, oder exportieren Sie den ganzen Bericht
 advice-report-template = Korrigieren Sie die Präsentation, oder verwenden Sie stattdessen das Design von Muster
-advice-report-check-json = Nur JSON-Berichte lassen sich prüfen. Sie zeigen, wer was geantwortet hat; bitten Sie daher ein Mitglied um die Prüfung
-advice-report-check-update = Aktualisieren Sie Muster und prüfen Sie erneut
-advice-report-check-ask-again =
-    Fordern Sie die Datei neu an und vergleichen Sie den Fingerabdruck mit dem Absender
 
 advice-no-workspace-remedy = Treten Sie mit einer Einladung bei. Eine eigene Sicherung stellen Sie mit dem Wiederherstellungscode wieder her: `muster restore PATH`
 advice-unopened = Die Daten dieser Organisation lassen sich nicht öffnen: { $why }

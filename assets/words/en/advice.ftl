@@ -5,9 +5,6 @@ advice-report-pdf-program = If MUSTER_PDF is set, correct or unset it. Otherwise
 advice-report-other = Choose another format, and report this problem
 advice-report-no-sections = Choose PDF, HTML, Word, Markdown or Excel for a partial report, or export the whole report
 advice-report-template = Correct the presentation, or go without it to use Muster's own design
-advice-report-check-json = Only JSON reports can be checked. They say who answered what, so ask a member to run the check
-advice-report-check-update = Update Muster, then check it again
-advice-report-check-ask-again = Ask the author to send the file again, and compare the fingerprint with them
 
 advice-no-workspace-remedy = Join it with an invitation. If this is your backup, restore it with the recovery code: `muster restore PATH`
 advice-unopened = This organisation's data can't be opened: { $why }

@@ -96,7 +96,7 @@ pub(crate) struct Diagnosis<'a> {
     pub findings: &'a [HealthFinding],
 }
 
-/// A signature under the result in a record.
+/// A signature in a record. The name, and that it is for the record's figures, are the issuer's word.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct RecordSignature<'a> {
@@ -108,16 +108,33 @@ pub(crate) struct RecordSignature<'a> {
     pub note: &'a str,
 }
 
-/// A record that is unchanged.
+/// The code with which readers check the reports of this device.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct RecordVerified<'a> {
+pub(crate) struct OwnIssuerCode {
+    pub issuer_code: String,
+}
+
+/// A report that is unchanged since the device with the given issuer code saved it.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ReportVerified<'a> {
     pub ok: bool,
+    /// Device that signed the file.
+    pub author: DeviceId,
+    /// Sentences that say what the check covers, and what it doesn't.
+    pub verdict: &'a [String],
+    #[serde(flatten)]
+    pub record: Option<RecordDetails<'a>>,
+}
+
+/// Details of a record in JSON.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct RecordDetails<'a> {
     pub title: &'a str,
     pub as_of: &'a str,
     pub fingerprint: &'a str,
     pub questions: usize,
-    /// Device that signed the file.
-    pub author: Option<String>,
     pub sign_off: Vec<RecordSignature<'a>>,
 }

@@ -164,6 +164,13 @@ fn draw_device(
         text::small(ui, &tr!("people-words", words = &device.words))
             .on_hover_text(tr!("people-words-about"));
     });
+    if let Some(issuer) = device.issuer {
+        let [code, purpose] = issuer.instructions();
+        ui.add_space(-theme::M);
+        draw_line(ui, "", |ui| {
+            text::small(ui, &code).on_hover_text(purpose);
+        });
+    }
 }
 
 /// A value that is edited in place.

@@ -9,6 +9,7 @@ use muster_model::{
     time::Timestamp,
     workspace::{Member, Workspace},
 };
+use muster_report::IssuerCode;
 use muster_sync::{
     node::state::{PeerDevice, SyncState, SyncedWorkspace},
     ticket,
@@ -52,6 +53,8 @@ pub struct DeviceRow {
     pub status: String,
     /// Verification words, with which two members can check that they mean the same device.
     pub words: String,
+    /// The code for readers of its reports, if it is this device.
+    pub issuer: Option<IssuerCode>,
     /// The button that revokes the device.
     pub revoke: Offer,
 }
@@ -160,6 +163,7 @@ fn device_row(
         name: card.name.clone(),
         status: presence,
         words: ticket::verification_words(workspace.id, &card.device),
+        issuer: (card.device == workspace.device).then(|| IssuerCode::of(card.device)),
         revoke: Offer::for_member(workspace, MemberAction::RevokeDevice(card.device)),
     }
 }
