@@ -226,8 +226,9 @@ fn pipes_and_links_in_a_folder_are_not_read() {
 fn an_import_that_fails_at_its_last_reply_changes_nothing() {
     let review = GuestReview::new();
     review.write("replies/1.csv", "question,level\nS1,2\n");
-    // Each list of evidence is valid, but together they exceed the size of one change.
-    let evidence = (0..6_000).map(|it| it.to_string()).collect::<Vec<_>>().join("\n");
+    // The kind of evidence is stored with the level. Each is valid, but together they exceed the size of one change.
+    let piece = json!({ "link": "https://example.org", "kind": "x".repeat(31_000) });
+    let evidence = format!("muster-evidence/1 {piece}").replace('"', "\"\"");
     let rows: Vec<String> = (1..=9).map(|it| format!("L{it},3,\"{evidence}\"")).collect();
     let last =
         review.write("replies/2.csv", &format!("question,level,evidence\n{}\n", rows.join("\n")));

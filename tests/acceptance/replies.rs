@@ -239,7 +239,7 @@ fn a_reply_keeps_no_erased_words_and_brings_none_back() {
 
     let open_lines = ana.log().with_file_name("draft");
     assert!(open_lines.exists());
-    ana.ok(&["members", "erase", "Ben", "--yes"]);
+    ana.ok(&["members", "erase", "Ben Adler", "--yes"]);
     assert!(!open_lines.exists());
 }
 

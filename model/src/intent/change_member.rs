@@ -43,10 +43,7 @@ impl Intent for SetRole {
             let steps_down = (workspace.me == Some(member.id)).then_some(Caution::StepDown);
             steps_down.into_iter().chain(owner_cautions(workspace, member)).collect()
         };
-        if member.role < Role::Facilitator
-            && role >= Role::Facilitator
-            && workspace.has_interview_notes()
-        {
+        if member.role < Role::Facilitator && workspace.has_interview_notes_for(role) {
             cautions.push(Caution::ReadsInterviews(member.id));
         }
         let edit = Edit::SetRole { member: member.id, role };

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_model::{
     answer::{Answer, AnswerRoute, AnswerValue},
     control::{
-        fold::RejectReason,
+        fold::{RejectReason, ReviewRecord},
         op::{ControlOp, Role},
     },
     document::{DocumentEdit, DocumentKind, InvalidEdit, Lane, SharedDocument},
@@ -164,7 +164,7 @@ impl Replica {
         let (framework, views) = (self.framework_of(review)?, &self.state.views);
         let (lane, words) = (views.lane(review, me), views.answer_words(review, me));
         let is_guest = self.identity.guest_invite().is_some();
-        let is_pinned = self.control().review(review).is_some_and(|it| it.is_pinned());
+        let is_pinned = self.control().review(review).is_some_and(ReviewRecord::is_pinned);
         let mut split = SplitAnswers::default();
         for AnswerChange { question, answer, note } in changes {
             let stored = lane.and_then(|it| it.answer(&question));

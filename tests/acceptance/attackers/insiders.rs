@@ -184,6 +184,8 @@ async fn answers_changed_after_the_reveal_are_late_and_do_not_count() {
     mallory.sync(&ana_address).await;
     ana.edit(Edit::Reveal(*review)).await;
     mallory.sync(&ana_address).await;
+    let reader = member(&ana.snapshot(), "Ben");
+    ana.edit(Edit::Words(WordsEdit::Share { review: *review, reader })).await;
     let before = ana.snapshot().reviews[review].fingerprint.clone();
     // The later answer claims an earlier time.
     let edit = answer_edit(&mut mallory, *review, "what I wish I had said");

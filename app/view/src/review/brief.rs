@@ -42,7 +42,7 @@ pub use self::{
     scores::{ScoreRow, ScoreTable},
     statement::{Essentials, Statement, Trend, to_lines},
 };
-use crate::text::{i18n::tr, labels};
+use crate::text::labels;
 
 /// Longest text that counts as a short title, in characters. Imported frameworks may have only whole sentences.
 const MAX_SUBJECT: usize = 50;

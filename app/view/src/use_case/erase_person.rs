@@ -37,7 +37,9 @@ impl UseCase for ErasePerson {
         let workspace = &context.synced()?.workspace;
         let legacy =
             workspace.compatibility.has_legacy_notes.then(|| tr!("notes-erases-legacy").to_owned());
-        let notes = [describe_quotes(workspace, self.0), legacy, limits].into_iter().flatten();
+        let notes = [describe_quotes(workspace, self.0), legacy, limits.map(str::to_owned)]
+            .into_iter()
+            .flatten();
         Ok(Preview { plan, doubts: notes.map(|it| Doubt::note(it, "")).collect() })
     }
 

@@ -4,6 +4,7 @@ use std::{iter, sync::Arc};
 
 use crate::{
     answer::{Answer, AnswerRoute, AnswerState, AnswerValue, AnswerVersion},
+    control::op::Role,
     evidence::{Evidence, EvidenceContent},
     workspace::{LaneView, Workspace},
 };
@@ -88,12 +89,13 @@ fn redact(state: &mut AnswerState) {
 }
 
 impl Workspace {
-    /// Returns whether any review has words that were taken down in an interview.
-    pub fn has_interview_notes(&self) -> bool {
-        self.reviews.values().flat_map(|it| it.lanes.values()).any(|lane| {
-            lane.answers.values().any(|it| it.now.is_confidential)
-                || self.is_guest(lane.member) && !lane.notes.is_empty()
-        })
+    /// Returns whether any review has words that were taken down in an interview, and that `role` reads.
+    pub fn has_interview_notes_for(&self, role: Role) -> bool {
+        role >= Role::Facilitator
+            && self.reviews.values().flat_map(|it| it.lanes.values()).any(|lane| {
+                lane.answers.values().any(|it| it.now.is_confidential)
+                    || self.is_guest(lane.member) && !lane.notes.is_empty()
+            })
     }
 
     /// Takes the words of all interviews out of the lanes. Results stay as they are.

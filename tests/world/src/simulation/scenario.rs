@@ -158,7 +158,6 @@ enum ReviewEnd {
 
 /// Returns a random event. Device 0 is Ana's, who owns the workspace; for operations that few members may do, she is chosen
 /// more often.
-#[expect(clippy::too_many_lines, reason = "one arm for each event")]
 fn random_event(rng: &mut SeededRng, devices: usize, review_end: ReviewEnd) -> SimulationEvent {
     let (who, to) = (rng.below(devices + LATER_DEVICES), rng.below(devices + LATER_DEVICES));
     let other = (who % devices).max(1);
