@@ -160,13 +160,15 @@ impl NetworkEndpoint {
         Ok(net)
     }
 
-    /// Returns the addresses at which others can reach this device now.
+    /// Returns the addresses at which others can reach this device now, the most promising first.
     pub fn address(&self) -> DeviceAddress {
         let bound = self.endpoint.bound_sockets();
         let current = self.endpoint.addr();
         let mut sockets: Vec<SocketAddr> = match self.policy.mode {
             NetworkMode::Lan | NetworkMode::Relay | NetworkMode::Public => {
-                current.ip_addrs().copied().filter(network_policy::is_for_others).collect()
+                network_policy::rank_sockets(
+                    current.ip_addrs().copied().filter(network_policy::is_for_others),
+                )
             }
             NetworkMode::Loopback | NetworkMode::Off => bound.clone(),
         };

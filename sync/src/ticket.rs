@@ -70,7 +70,7 @@ impl Ticket {
     /// Most hosts that a ticket carries.
     pub const MAX_HOSTS: usize = 4;
     /// Most socket addresses that a ticket carries for one host.
-    pub const MAX_SOCKETS: usize = 6;
+    pub const MAX_SOCKETS: usize = 12;
     /// Longest text that is looked at, in bytes.
     pub const MAX_TEXT: usize = 64 * 1024;
 

@@ -261,9 +261,45 @@ pub(super) fn is_for_others(socket: &SocketAddr) -> bool {
     !ip.is_loopback() && !ip.is_unspecified() && !is_local_only
 }
 
+/// Orders this device's sockets so that a list which is cut off keeps those that are likely to work.
+///
+/// A computer has the first address in each network that it runs for containers or virtual machines, so those come last.
+/// Ranges of addresses take turns, so that many of one range don't crowd out another.
+pub(super) fn rank_sockets(sockets: impl Iterator<Item = SocketAddr>) -> Vec<SocketAddr> {
+    let (mut kinds, mut ranked) = (Vec::new(), Vec::new());
+    for socket in sockets {
+        let (is_gateway, range) = match socket.ip() {
+            IpAddr::V4(ip) => (ip.octets()[3] == 1, u16::from(ip.octets()[0])),
+            IpAddr::V6(ip) => (ip.segments().ends_with(&[0, 1]), ip.segments()[0]),
+        };
+        let turn = kinds.iter().filter(|it| **it == (is_gateway, range)).count();
+        kinds.push((is_gateway, range));
+        ranked.push((is_gateway, turn, socket));
+    }
+    ranked.sort_unstable();
+    ranked.into_iter().map(|(.., socket)| socket).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn no_number_of_container_bridges_crowds_out_the_office_or_the_vpn() {
+        let socket = |ip: &str| SocketAddr::new(ip.parse().unwrap(), 50_000);
+        for vpn in ["10.200.0.6", "100.64.3.1", "172.31.4.9", "192.168.250.1", "fd7a::5"] {
+            for bridges in 0..15 {
+                let working = [socket(vpn), socket("192.168.178.20")];
+                let all = (0..bridges)
+                    .flat_map(|it| [format!("172.{}.0.1", 17 + it), format!("10.89.{it}.1")]);
+                let all: BTreeSet<_> = all.map(|it| socket(&it)).chain(working).collect();
+                let mut ranked = rank_sockets(all.iter().copied());
+                assert_eq!(ranked.len(), all.len());
+                ranked.truncate(4);
+                assert!(working.iter().all(|it| ranked.contains(it)), "{vpn}: {ranked:?}");
+            }
+        }
+    }
 
     #[test]
     fn lan_mode_dials_only_addresses_on_the_local_network() {
