@@ -8,6 +8,7 @@
 //!   <device:16>/f-<hash:16>.muster   one attached file
 //!   <device:16>/h-<hash:16>.muster   a receipt
 //!   <device:16>/n-<hash:16>.muster   the reason why a request to join was refused
+//!   <device:16>/m-<hash:16>.muster   the notice that the device has moved to another folder
 //!   requests/<hash:16>.muster        a request to join
 //! ```
 //!
@@ -27,6 +28,7 @@
 //! of its records. A missing or damaged file never changes the replica.
 
 mod joining;
+mod notices;
 mod reading;
 mod writing;
 
@@ -42,10 +44,12 @@ use muster_model::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+pub(crate) use self::notices::pack_move_notice;
 pub use self::{
     joining::{
         FolderCopy, JoinNews, find_admission, is_for_newcomers, read_with_code, request_path,
     },
+    notices::FolderNotice,
     reading::{FolderIntake, RequestOutcome, first_batch, is_muster_file},
     writing::{FolderAction, NewFile, Urgency},
 };
@@ -150,6 +154,16 @@ pub struct SkippedFile {
 }
 
 impl SkippedFile {
+    /// Returns whether it may hold changes of `device`: it is that device's subfolder, or a file of Muster in it.
+    pub fn is_from(&self, device: DeviceId) -> bool {
+        let subfolder = match self.path.split_once('/') {
+            Some(_) if !self.path.contains(".muster") => return false,
+            Some((subfolder, _)) => subfolder,
+            None => &self.path,
+        };
+        subfolder.eq_ignore_ascii_case(&subfolder_name(device))
+    }
+
     /// Returns whether waiting won't help: the file can never be read, or hasn't changed for a day.
     pub fn is_overdue(&self, now: Timestamp) -> bool {
         use FileFlaw::{Foreign, Newer, NotAFile, TooLarge};
@@ -212,6 +226,14 @@ pub struct FolderSync {
     own_envelopes: u64,
     /// Time at which this device last wrote a file.
     written: Option<Timestamp>,
+    /// Paths of receipts and move notices that don't count: they were copied from another folder, or dismissed.
+    disregarded: BTreeSet<String>,
+    /// Whether this device hasn't written a receipt since the user added the folder.
+    owes_receipt: bool,
+    /// Whether another version of Muster has used the folder, and this one hasn't listed it yet.
+    had_unknown_files: bool,
+    /// Time at which content of a backup was found deleted.
+    emptied: Option<Timestamp>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -235,6 +257,8 @@ enum FileContent {
     Request(PendingRequest),
     /// The reason why this device may not join.
     Refusal(DeviceId),
+    /// This device has moved to the folder with this name.
+    Moved(DeviceId, String),
 }
 
 /// Table of contents of a bundle.
@@ -294,7 +318,16 @@ impl FolderSync {
             current_revision: None,
             own_envelopes: 0,
             written: None,
+            disregarded: BTreeSet::new(),
+            owes_receipt: false,
+            had_unknown_files: false,
+            emptied: None,
         }
+    }
+
+    /// Begins with a folder that another version of Muster has written on this device.
+    pub fn after_update(kind: FolderKind) -> Self {
+        Self { had_unknown_files: true, ..Self::new(kind) }
     }
 
     pub fn kind(&self) -> FolderKind {
@@ -333,9 +366,15 @@ impl FolderSync {
         self.bundles().any(|it| it.attachments.contains(id))
     }
 
-    /// Returns the devices that have a receipt in the folder, and so use it as a shared one.
+    /// Returns the devices that use the folder as a shared one: they have written a receipt to it, and haven't moved.
     pub fn writers(&self) -> BTreeSet<DeviceId> {
-        self.bundles().filter_map(|it| Some(it.receipt?.0)).collect()
+        let moved: BTreeSet<DeviceId> = self.moves().map(|(device, _)| device).collect();
+        let authors = self.regarded_files().filter_map(|it| Some(it.bundle()?.receipt?.0));
+        authors.filter(|it| !moved.contains(it)).collect()
+    }
+
+    fn regarded_files(&self) -> impl Iterator<Item = &KnownFile> {
+        self.files.iter().filter(|(path, _)| !self.disregarded.contains(*path)).map(|it| it.1)
     }
 
     /// Returns the files that are skipped now, ordered by path.

@@ -2,6 +2,7 @@
 //! carry changes between a folder and the network.
 
 mod distributed_team;
+mod moving;
 
 use std::{
     fs,
@@ -164,6 +165,8 @@ fn bad_files_are_skipped_and_named_and_nothing_is_lost() {
         assert!(text.contains(name) && findings.contains(name), "{name}: {text}{findings}");
     }
     assert!(!knows_note(ana, "two vacancies"));
+
+    assert!(ana.ok(&["review", "status"]).contains("Files from Ben in the shared folder"));
 
     // The rest of the cut files arrives. The others stay, and block neither direction.
     for (path, bytes) in added.iter().zip(&complete) {

@@ -52,6 +52,7 @@ pub(super) fn shared_folder() -> FolderStatus {
         path: SHARED.into(),
         kind: FolderKind::Shared,
         problem: None,
+        notice: None,
         is_current: true,
         checked: Some(Timestamp(NOW.0 - 60_000)),
         written: Some(Timestamp(NOW.0 - 3_600_000)),

@@ -52,6 +52,7 @@ mod settings;
 mod shared_texts;
 mod shell;
 mod sign_off;
+mod silence;
 mod sites;
 mod slow_display;
 mod sorting;

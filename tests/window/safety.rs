@@ -210,6 +210,7 @@ fn the_status_line_says_backed_up_only_of_a_current_folder() {
                 path: "/media/stick".into(),
                 kind: FolderKind::Backup,
                 problem,
+                notice: None,
                 is_current,
                 checked: None,
                 written: None,

@@ -4,6 +4,7 @@ use std::path::Path;
 
 use muster_model::workspace::{Review, Workspace};
 use muster_sync::node::{
+    clock,
     command::NetworkMode,
     delivery::DeliveryStage,
     state::{NodeState, SyncedWorkspace},
@@ -12,6 +13,7 @@ use muster_view::file_kind::FileKind;
 use muster_view::text::{
     delivery::{self, DeliveryNote, ResultPart},
     labels,
+    silence::Silence,
 };
 
 use super::{files::quote_for_shell, json};
@@ -50,7 +52,7 @@ fn describe_result(synced: &SyncedWorkspace, review: &Review) -> Option<String> 
 }
 
 fn describe_submission(synced: &SyncedWorkspace, review: &Review) -> Option<String> {
-    let note = delivery::describe_delivery(synced, review)?;
+    let note = delivery::describe_delivery(synced, review, clock::now())?;
     let stage = synced.sync.deliveries.get(&review.id)?.stage;
     if stage == DeliveryStage::InBundle {
         return Some(note.to_line());
@@ -60,6 +62,17 @@ fn describe_submission(synced: &SyncedWorkspace, review: &Review) -> Option<Stri
         text.push_str(" `muster sync` tries the network.");
     }
     Some(text)
+}
+
+/// Names the members from whom nothing has come for days, and those whose files can't be read.
+pub(super) fn describe_silence(synced: &SyncedWorkspace, review: &Review) -> Vec<String> {
+    let silence = silence_now(synced);
+    let found = [silence.describe_silent(review), silence.describe_unreadable(review)];
+    found.into_iter().flatten().map(|it| format!("{}. {}", it.headline, it.remedy)).collect()
+}
+
+pub(super) fn silence_now(synced: &SyncedWorkspace) -> Silence<'_> {
+    Silence { workspace: &synced.workspace, sync: &synced.sync, now: clock::now() }
 }
 
 /// Describes all submissions of the user and results to be sent, each with the title of its review.
@@ -116,5 +129,10 @@ pub(super) fn to_json(synced: &SyncedWorkspace, review: &Review) -> Option<json:
         | DeliveryStage::InFolder => json::DeliveryState::Sent,
         DeliveryStage::Delivered => json::DeliveryState::Delivered,
     };
-    Some(json::AnswerDelivery { state, facilitator: delivery.facilitator })
+    let silence = silence_now(synced);
+    Some(json::AnswerDelivery {
+        state,
+        overdue: silence.uncollected_since(review).is_some(),
+        facilitator: delivery.facilitator,
+    })
 }

@@ -53,6 +53,13 @@ const EXAMPLES: &CommandExamples = &[
             ("Keep a backup on a stick", "muster folder add /media/stick --backup"),
         ],
     ),
+    (
+        "folder move",
+        &[(
+            "Take your team to another service",
+            "muster folder move Dropbox/Security OneDrive/Security",
+        )],
+    ),
     ("folder remove", &[("Stop using a folder", "muster folder remove OneDrive/Security")]),
     (
         "invite",

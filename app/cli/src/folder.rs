@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use clap::Subcommand;
 use muster_model::{rights::Permission, workspace::Workspace};
 use muster_sync::{
-    folder::{FolderKind, FolderProblem},
+    folder::{FolderError, FolderKind, FolderProblem},
     node::{
         clock,
         state::{FolderStatus, NodeState, PendingJoin, SyncedWorkspace},
@@ -19,6 +19,7 @@ use muster_view::{
 
 use super::{
     UserConsent,
+    delivery::silence_now,
     failure::Failure,
     files::quote_for_shell,
     json,
@@ -38,6 +39,15 @@ pub(super) enum FolderCommand {
         /// Use it as a backup of this device, and not to exchange changes
         #[arg(long)]
         backup: bool,
+    },
+    /// Use another folder in the place of one, and write everything to it
+    ///
+    /// The files in the old folder stay. A facilitator or owner leaves a signed notice in it, which tells the others.
+    Move {
+        /// The folder that is used now, as `muster folder list` shows it
+        old: PathBuf,
+        /// The new folder, which has to exist. It may be empty, or a copy of the old one
+        new: PathBuf,
     },
     /// List the folders with their state, and the files in them that were skipped
     List,
@@ -59,6 +69,7 @@ impl FolderCommand {
                 let kind = if backup { FolderKind::Backup } else { FolderKind::Shared };
                 add_folder(session, &path, kind, out).await
             }
+            Self::Move { old, new } => move_folder(session, old, new, out).await,
             Self::List => list_folders(session, out).await,
             Self::Remove { path } => remove_folder(session, &path, out).await,
         }
@@ -77,7 +88,7 @@ async fn add_folder(
     out.describe(&outcome)?;
     let synced = session.synced_workspace()?;
     match kind {
-        _ if kind != outcome.facts.kind => {}
+        _ if kind != outcome.facts.kind || !outcome.facts.replaced.is_empty() => {}
         FolderKind::Shared => {
             out.note(
                 "Share this folder with your team. Members add it with `muster folder add PATH`; newcomers need an \
@@ -96,6 +107,24 @@ async fn add_folder(
     out.json(json::FolderAddedToList { outcome, folders: folders_json(&synced) })
 }
 
+async fn move_folder(
+    session: &CliSession,
+    old: PathBuf,
+    new: PathBuf,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let before = session.synced_workspace()?;
+    let Some(status) = before.sync.folders.iter().find(|it| is_same_place(&it.path, &old)) else {
+        return Err(Failure::Failed(folder::on_error(&FolderError::NotAdded(old))));
+    };
+    let replaces = Some(status.path.clone());
+    let case = AddFolder { workspace: before.workspace.id, path: new, kind: status.kind, replaces };
+    let outcome = session.run(&case, UserConsent::Missing).await?;
+    out.describe(&outcome)?;
+    let synced = session.synced_workspace()?;
+    out.json(json::FolderAddedToList { outcome, folders: folders_json(&synced) })
+}
+
 async fn list_folders(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
     session.node().exchange_folders(session.synced_workspace()?.workspace.id).await?;
     let synced = session.synced_workspace()?;
@@ -103,7 +132,8 @@ async fn list_folders(session: &CliSession, out: &mut CliOutput) -> Result<(), F
         out.line("This organisation uses no folder. `muster folder add PATH` adds one.")?;
     }
     for status in &synced.sync.folders {
-        out.line(describe_status(&synced.workspace, status))?;
+        out.line(describe_status(&synced, status))?;
+        print_notice(&synced.workspace, status, out)?;
         if let Some(problem) = &status.problem {
             out.line(format!("  {}", folder::on_problem(&status.path, problem).remedy))?;
         }
@@ -127,17 +157,23 @@ async fn remove_folder(
         out.line(format!("Your request to join through {place} is withdrawn"))?;
     } else {
         let synced = session.synced_workspace()?;
-        session.node().remove_folder(synced.workspace.id, path.to_owned()).await?;
+        let is_announced =
+            session.node().leave_folder(synced.workspace.id, path.to_owned(), None).await?;
         out.line(format!(
             "“{}” no longer uses {place}. The files in it stay",
             synced.workspace.name
         ))?;
+        if is_announced {
+            out.line(
+                "A notice there names your other shared folder, so that colleagues can follow.",
+            )?;
+        }
     }
     out.json(json::FolderRemoved { removed: place.to_string() })
 }
 
 /// Describes a folder in one line: its problem, or its place and state.
-pub(super) fn describe_status(workspace: &Workspace, status: &FolderStatus) -> String {
+pub(super) fn describe_status(synced: &SyncedWorkspace, status: &FolderStatus) -> String {
     if let Some(problem) = &status.problem {
         return folder::on_problem(&status.path, problem).headline;
     }
@@ -145,31 +181,60 @@ pub(super) fn describe_status(workspace: &Workspace, status: &FolderStatus) -> S
         FolderKind::Shared => "Shared folder",
         FolderKind::Backup => "Backup folder",
     };
-    let state = folder::describe_state(workspace, status, local_time::format_minute);
+    let state = folder::describe_state(silence_now(synced), status, local_time::format_minute);
     format!("{kind} {} · {state}", status.path.display())
 }
 
 /// Prints a line for each folder, and for each skipped file that waiting won't help.
 pub(super) fn print_statuses(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Failure> {
-    synced.sync.folders.iter().try_for_each(|it| print_status(&synced.workspace, it, out))
+    for status in &synced.sync.folders {
+        print_status(synced, status, out)?;
+        print_notice(&synced.workspace, status, out)?;
+    }
+    Ok(())
 }
 
 /// Like [`print_statuses`], for a command that reports on backups by itself.
 pub(super) fn print_shared(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Failure> {
     let mut shared = synced.sync.folders.iter().filter(|it| it.kind == FolderKind::Shared);
-    shared.try_for_each(|it| print_status(&synced.workspace, it, out))
+    shared.try_for_each(|it| print_status(synced, it, out))
 }
 
 fn print_status(
-    workspace: &Workspace,
+    synced: &SyncedWorkspace,
     status: &FolderStatus,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    out.line(describe_status(workspace, status))?;
+    out.line(describe_status(synced, status))?;
     for file in status.skipped.iter().filter(|it| it.is_overdue(clock::now())) {
         out.line(format!("  {}", folder::describe_skipped(file)))?;
     }
     Ok(())
+}
+
+/// Explains the notice of a folder, with the commands that end it.
+pub(super) fn explain_notice(workspace: &Workspace, status: &FolderStatus) -> Option<Advice> {
+    let Advice { headline, remedy } = folder::on_notice(workspace, status)?;
+    let path = quote_for_shell(&status.path);
+    let keep = match status.kind {
+        FolderKind::Shared => String::new(),
+        FolderKind::Backup => format!(", and `muster folder add {path} --backup` keeps this one"),
+    };
+    let remedy =
+        format!("{} `muster folder move {path} NEW` does that{keep}.", end_sentence(&remedy));
+    Some(Advice::new(headline, remedy))
+}
+
+fn notice_line(workspace: &Workspace, status: &FolderStatus) -> Option<String> {
+    explain_notice(workspace, status).map(|it| format!("{}. {}", it.headline, it.remedy))
+}
+
+fn print_notice(
+    workspace: &Workspace,
+    status: &FolderStatus,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    notice_line(workspace, status).map_or(Ok(()), |it| out.line(format!("  {it}")))
 }
 
 pub(super) fn folders_json(synced: &SyncedWorkspace) -> Vec<json::ListedFolder<'_>> {
@@ -187,6 +252,7 @@ fn status_json(status: &FolderStatus) -> json::ListedFolder<'_> {
         path: status.path.display().to_string(),
         kind: status.kind,
         problem,
+        notice: status.notice.as_ref(),
         is_current: status.is_current,
         checked: status.checked,
         written: status.written,
@@ -195,9 +261,13 @@ fn status_json(status: &FolderStatus) -> json::ListedFolder<'_> {
     }
 }
 
-/// Returns a line for each folder that failed at the end of a command. A backup that lacks nothing may be unplugged.
+/// Returns a line for each folder that failed or has a notice at the end of a command.
+/// A backup that lacks nothing may be unplugged.
 pub(super) fn warn_of_failures(node_state: &NodeState) -> Vec<String> {
     let usable = node_state.workspaces.values().filter(|it| it.removal_reporter().is_none());
+    let notices = usable.clone().flat_map(|synced| {
+        synced.sync.folders.iter().filter_map(|it| notice_line(&synced.workspace, it))
+    });
     let warnings = usable.flat_map(|it| &it.sync.folders).filter_map(|status| {
         let problem =
             status.problem.as_ref().map(|it| folder::on_problem(&status.path, it).headline);
@@ -214,7 +284,7 @@ pub(super) fn warn_of_failures(node_state: &NodeState) -> Vec<String> {
             }
         }
     });
-    warnings.collect()
+    warnings.chain(notices).collect()
 }
 
 /// Explains what a request to join waits for, with the command that helps.

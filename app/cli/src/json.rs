@@ -104,7 +104,7 @@ outputs! {
         "findings change", "findings remove";
     FindingPlanned<'_>: "findings plan";
     QuotableList: "findings quote";
-    FolderAddedToList<'_>: "folder add";
+    FolderAddedToList<'_>: "folder add", "folder move";
     FolderList<'_>: "folder list", "serve";
     FolderRemoved: "folder remove";
     FrameworkChecked<'_>: "framework check", "framework import";

@@ -146,6 +146,13 @@ pub(super) fn describe_event(event: &NodeEvent, node_state: &NodeState) -> Strin
                 muster_view::text::unfinished::step_notice(step)
             )
         }
+        NodeEvent::CopyOnline { workspace } => {
+            format!(
+                "{}: {}",
+                workspace_name(workspace),
+                muster_view::text::i18n::tr!("state-copy-online-means")
+            )
+        }
         NodeEvent::DraftNotStored { workspace } => {
             format!("{}: a draft could not be stored", workspace_name(workspace))
         }

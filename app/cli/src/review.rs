@@ -371,6 +371,7 @@ fn print_status(
         people.push(lane_json(context, lane));
     }
     out.table(&rows)?;
+    delivery::describe_silence(&context.synced, review).iter().try_for_each(|it| out.line(it))?;
     if let Some(line) = versions::describe_outdated(&context.synced) {
         out.line(line)?;
     }
@@ -462,6 +463,8 @@ fn lane_row(context: &ReviewContext, lane: &LaneView) -> Vec<String> {
 fn lane_json<'a>(context: &ReviewContext, lane: &'a LaneView) -> json::RespondentStatus<'a> {
     let (answered, assigned) = answer_progress(context, lane);
     let answered = context.workspace().shows_progress(&context.review, lane).then_some(answered);
+    let (silence, member) =
+        (delivery::silence_now(&context.synced), context.workspace().members.get(&lane.member));
     json::RespondentStatus {
         member: lane.member,
         name: labels::lane_name(context.workspace(), &context.review, lane.member),
@@ -469,6 +472,7 @@ fn lane_json<'a>(context: &ReviewContext, lane: &'a LaneView) -> json::Responden
         assigned,
         answered,
         submitted: lane.submitted.as_ref().map(|(at, _)| *at),
+        silent_since: member.and_then(|it| silence.member_silent_since(&context.review, it)),
         late: &lane.late,
         alarm: lane.alarm.map(describe_alarm),
     }

@@ -30,6 +30,7 @@ pub mod rich_text;
 pub mod safety;
 pub mod screen;
 pub mod sign_off;
+pub mod silence;
 pub mod unfinished;
 pub mod versions;
 pub mod workspace_language;

@@ -443,6 +443,10 @@ impl App {
                     self.state.toasts.show_in(workspace, ToastKind::Warning, &text, now);
                 }
             }
+            NodeEvent::CopyOnline { workspace } => {
+                let text = Advice::new(tr!("state-copy-online"), tr!("state-copy-online-means"));
+                self.state.toasts.show_in(workspace, ToastKind::Warning, &text, now);
+            }
             NodeEvent::DraftNotStored { workspace } => {
                 let text =
                     Advice::new(tr!("shell-draft-not-stored"), tr!("shell-not-stored-remedy"));

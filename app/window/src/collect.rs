@@ -26,7 +26,7 @@ use muster_sync::{
 };
 use muster_view::{
     review::navigation::UserPart,
-    text::{i18n::tr, screen::Screen, versions},
+    text::{i18n::tr, screen::Screen, silence::Silence, versions},
 };
 
 use crate::{
@@ -145,10 +145,17 @@ pub fn ui(
         if let Some(sentences) = versions::describe_outdated(synced) {
             feedback::warning_card(ui, &sentences, "");
         }
+        let silence = Silence { workspace: &synced.workspace, sync: &synced.sync, now };
+        if let Some(advice) = silence.describe_unreadable(review) {
+            feedback::warning_card(ui, &advice.headline, &advice.remedy);
+        }
         answer_check::draw_alarms(ui, &page.answer_check);
         draw_waiting_replies(ui, cx);
         people_table::ui(ui, cx, &page, &mut chosen);
         ui.add_space(theme::S);
+        if let Some(advice) = silence.describe_silent(review) {
+            text::muted(ui, &format!("{}. {}", advice.headline, advice.remedy));
+        }
         for sentence in &page.remarks {
             text::muted(ui, sentence);
         }

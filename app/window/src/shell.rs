@@ -136,7 +136,7 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         panel.show(ui, |ui| feedback::banner(ui, &text, None));
     } else if let Some(notice) = synced.and_then(|it| VersionNotice::new(&it.workspace)) {
         panel.show(ui, |ui| versions::draw_banner(ui, cx, notice));
-    } else if let Some(folder) = synced.and_then(|it| folders::broken_shared_folder(it))
+    } else if let Some(folder) = synced.and_then(|it| folders::folder_to_warn_of(it))
         // Sync and backup shows the problem in its list of folders.
         && cx.state.screen != Screen::Exchange
     {

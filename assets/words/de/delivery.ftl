@@ -46,3 +46,13 @@ delivery-confirm-means = Senden Sie zur Bestätigung eine kleine Datei zurück.
 delivery-gap = Diesem Gerät fehlen noch Änderungen, die { $name } hat
 delivery-gap-means = Das Bündel ließ sie aus. { $name } eine kleine Datei senden, damit die Antwort den Rest enthält, oder um ein Bündel mit allem bitten.
 delivery-up-to-date = { $n } von { $of } auf dem Stand, doch die eigenen Antworten öffnen nur eigene Geräte
+
+delivery-send-moved = Sie liegen in einem geteilten Ordner, der ersetzt wurde. Wählen Sie den neuen Ordner oder senden Sie eine Datei.
+delivery-uncollected = { $name } hat die Antworten nicht abgeholt
+delivery-uncollected-means = Seit { $day } fehlt eine Bestätigung. Prüfen Sie Ihr Synchronisierungsprogramm oder senden Sie eine Datei.
+delivery-silent = Nichts von { $names } gehört seit { $day }
+delivery-silent-row = Seit { $days } Tagen nichts gehört
+delivery-silent-folder = Falls schon geantwortet wurde: Prüfen Sie, ob beide Seiten denselben Ordner synchronisieren, oder bitten Sie um eine Datei.
+delivery-silent-file = Falls schon geantwortet wurde, bitten Sie um eine Datei.
+delivery-unreadable = Dateien von { $names } im geteilten Ordner lassen sich nicht lesen
+delivery-unreadable-remedy = Hier können Antworten fehlen. Die Liste der Ordner nennt den Grund; bleibt es dabei, bitten Sie um eine Datei.

@@ -119,3 +119,13 @@ state-busy = Zu viel auf einmal
 state-busy-remedy = Versuchen Sie es gleich noch einmal; nichts wurde geändert
 state-example-not-made = Das Beispiel wurde nicht angelegt
 state-start-again = Starten Sie Muster neu
+
+state-folder-moved = geteilter Ordner verlegt
+state-backup-emptied = Sicherung war unvollständig
+state-uncollected = Antworten nicht abgeholt
+state-silent = { $n ->
+    [one] nichts von { $n } Person
+   *[other] nichts von { $n } Personen
+}
+state-copy-online = Gerätekopie ist online
+state-copy-online-means = Ein anderer Computer ist mit einer Kopie der Daten dieses Geräts online, und beide unterbrechen einander. Beenden Sie Muster auf einem davon. Gehört die Kopie nicht Ihnen, lassen Sie dieses Gerät von der Leitung sperren.

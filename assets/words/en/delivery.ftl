@@ -46,3 +46,13 @@ delivery-confirm-means = Send a small file back to confirm it.
 delivery-gap = This device still lacks changes that { $name } has
 delivery-gap-means = The bundle left them out. Send { $name } a small file, so that the reply holds the rest, or ask for a bundle with everything.
 delivery-up-to-date = { $n } of { $of } up to date, but only you can open your answers
+
+delivery-send-moved = They are in a shared folder that has been replaced. Choose the new folder, or send a file.
+delivery-uncollected = { $name } hasn't picked up your answers
+delivery-uncollected-means = No confirmation has come since { $day }. Check your sync program, or send a file.
+delivery-silent = Nothing heard from { $names } since { $day }
+delivery-silent-row = Nothing heard for { $days } days
+delivery-silent-folder = If they have answered, check that the same folder syncs on both sides, or ask for a file.
+delivery-silent-file = If they have answered, ask for a file.
+delivery-unreadable = Files from { $names } in the shared folder can't be read
+delivery-unreadable-remedy = Answers may be missing here. The list of folders gives the reason; if it lasts, ask for a file.

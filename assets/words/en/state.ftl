@@ -119,3 +119,13 @@ state-busy = Muster is busy
 state-busy-remedy = Try again in a moment; nothing was changed
 state-example-not-made = The example was not created
 state-start-again = Start Muster again
+
+state-folder-moved = shared folder has moved
+state-backup-emptied = backup had lost files
+state-uncollected = answers not picked up
+state-silent = { $n ->
+    [one] no news from { $n } person
+   *[other] no news from { $n } people
+}
+state-copy-online = A copy is online too
+state-copy-online-means = Another computer is online with a copy of this device's data, and the two interrupt each other. Quit Muster on one of them. If the copy isn't yours, ask an owner to revoke this device.

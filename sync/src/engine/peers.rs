@@ -3,6 +3,9 @@
 //! Normally up to six random devices are dialled, plus up to ten on the local network (*nearby*). After each failure
 //! the wait before the next attempt doubles. A one-off exchange (`muster sync`) dials all known devices instead.
 //!
+//! A peer keeps one link to each device, so a computer and its copy *displace* each other. Both notice that, and each
+//! takes the link back as soon as it has something to send.
+//!
 //! A device is identified by its iroh endpoint key. A *link* is an open connection. The caller numbers the links,
 //! reports their state, and passes only members' devices: this module doesn't control access.
 
@@ -28,6 +31,9 @@ const STABLE_AFTER: Duration = Duration::from_secs(30);
 /// simultaneously.
 const SIMULTANEOUS: Duration = Duration::from_secs(10);
 
+/// Time for which a displacement is remembered. A copy that is still online dials again well within it.
+const DISPLACEMENT_MEMORY: Duration = Duration::from_mins(3);
+
 /// A device, by its endpoint key.
 pub type EndpointKey = [u8; 32];
 /// Id of a link, assigned by the caller.
@@ -51,6 +57,10 @@ pub enum PeerInput {
     DialFailed(EndpointKey),
     /// A link broke or was closed.
     Disconnected { endpoint: EndpointKey, link: PeerLinkId },
+    /// The device closed its only link, which worked, because it has a newer one with this device's key.
+    Displaced(EndpointKey),
+    /// This device has new changes.
+    Changed,
     /// The device no longer belongs to a member.
     MemberRemoved(EndpointKey),
     /// Time passed. Once a second is enough.
@@ -83,6 +93,8 @@ pub struct PeerTable {
     me: EndpointKey,
     known: BTreeMap<EndpointKey, KnownPeer>,
     rng: SeededRng,
+    /// Number of recent displacements at each device, and the time of the last one.
+    displacements: BTreeMap<EndpointKey, (u32, Duration)>,
     /// Position of each device in the order in which all are dialled, during a one-off exchange; otherwise `None`.
     dial_order: Option<BTreeMap<EndpointKey, u64>>,
 }
@@ -122,7 +134,13 @@ enum PeerState {
 impl PeerTable {
     /// Creates an empty table. `seed` determines which of many devices to dial, and the exact waiting times.
     pub fn new(me: EndpointKey, seed: u64) -> Self {
-        Self { me, known: BTreeMap::new(), rng: SeededRng::new(seed), dial_order: None }
+        Self {
+            me,
+            known: BTreeMap::new(),
+            rng: SeededRng::new(seed),
+            displacements: BTreeMap::new(),
+            dial_order: None,
+        }
     }
 
     /// Processes an input and returns the resulting actions.
@@ -145,6 +163,10 @@ impl PeerTable {
             PeerInput::DialNow(endpoint) => self.dial_requested(now, endpoint, &mut out),
             PeerInput::NetworkChanged => self.reset_backoffs(now),
             PeerInput::Connected { endpoint, link, by } => {
+                // The newer link may be this one, which was still on its way.
+                if by == DialledBy::Them {
+                    self.displacements.remove(&endpoint);
+                }
                 out.extend(self.add_link(now, endpoint, link, by));
             }
             PeerInput::DialFailed(endpoint) => {
@@ -161,11 +183,28 @@ impl PeerTable {
                     out.push(PeerAction::Disconnect(link, DisconnectReason::Removed));
                 }
                 self.known.remove(&endpoint);
+                self.displacements.remove(&endpoint);
             }
-            PeerInput::Tick => {}
+            PeerInput::Displaced(endpoint) => {
+                let (count, last) = self.displacements.entry(endpoint).or_default();
+                (*count, *last) = (count.saturating_add(1), now);
+            }
+            PeerInput::Changed => {
+                for endpoint in self.displacements.keys().copied().collect::<Vec<_>>() {
+                    self.note_sighting(now, endpoint);
+                }
+            }
+            PeerInput::Tick => {
+                self.displacements.retain(|_, it| now.saturating_sub(it.1) < DISPLACEMENT_MEMORY);
+            }
         }
         self.dial_due(now, &mut out);
         out
+    }
+
+    /// Returns whether another computer uses this device's key: a peer has repeatedly preferred a link that isn't here.
+    pub fn is_copy_online(&self) -> bool {
+        self.displacements.values().any(|(count, _)| *count > 1)
     }
 
     /// Returns the known devices, whether they are connected or not.

@@ -8,7 +8,7 @@ use muster_model::{
 
 use super::{
     Attachments, BundleIndex, DAY_MS, FileContent, FileFlaw, FolderKind, FolderListing, FolderSync,
-    KnownFile, MAX_FILE, PendingRequest, ReadFiles, has_passed, joining,
+    KnownFile, MAX_FILE, PendingRequest, ReadFiles, has_passed, joining, notices,
 };
 use crate::{
     bundle::{self, BundleError, OpenedBundle, RequestFile},
@@ -95,7 +95,7 @@ impl FolderSync {
                         || index.claim_missing_attachment(attachments)
                         || !index.envelopes.is_subset(&here)
                 }
-                FileContent::Request(_) | FileContent::Refusal(_) => false,
+                FileContent::Request(_) | FileContent::Refusal(_) | FileContent::Moved(..) => false,
             };
             if is_wanted {
                 wanted.push((file.stamp.map_or(0, |it| it.length), path.clone()));
@@ -262,6 +262,9 @@ fn open_file(replica: &Replica, bytes: &[u8]) -> Result<OpenedFile, FileFlaw> {
         let (device, _reason) = joining::parse_refusal(bytes).ok_or(FileFlaw::Damaged)?;
         return Ok(OpenedFile::Other(FileContent::Refusal(device)));
     }
+    if let Some(bundle) = bytes.strip_prefix(notices::MOVE_MAGIC) {
+        return notices::open_move_notice(replica, bundle).map(OpenedFile::Other);
+    }
     if RequestFile::is_request(bytes) {
         let file = RequestFile::parse(bytes).map_err(|err| flaw_of(&err))?;
         if file.workspace != replica.workspace() {
@@ -281,7 +284,7 @@ fn open_file(replica: &Replica, bytes: &[u8]) -> Result<OpenedFile, FileFlaw> {
     }
 }
 
-fn flaw_of(err: &BundleError) -> FileFlaw {
+pub(super) fn flaw_of(err: &BundleError) -> FileFlaw {
     if matches!(err, BundleError::Newer { .. }) {
         FileFlaw::Newer
     } else if *err == BundleError::NotForUs {

@@ -70,7 +70,7 @@ impl std::fmt::Debug for NewFile {
 
 impl NewFile {
     /// Names a file of `device` by the letter of its `kind` and by the hash of `bytes`.
-    fn new(device: DeviceId, kind: char, bytes: Vec<u8>, content: FileContent) -> Self {
+    pub(super) fn new(device: DeviceId, kind: char, bytes: Vec<u8>, content: FileContent) -> Self {
         let hash = hex_prefix(blake3::hash(&bytes).as_bytes(), 8);
         Self { path: format!("{}/{kind}-{hash}.muster", subfolder_name(device)), bytes, content }
     }
@@ -232,6 +232,7 @@ impl FolderSync {
             checked: Some(now),
             content: file.content,
         };
+        self.owes_receipt &= known.bundle().is_none_or(|it| it.receipt.is_none());
         self.files.insert(file.path, known);
         self.written = Some(now);
     }
@@ -351,7 +352,8 @@ impl FolderSync {
         let receipt = replica.receipt(&attachments.here, now);
         let same = Some((receipt.device, receipt.content_hash()));
         let mut present = self.files.values().filter(|it| writer.counts(it));
-        (!present.any(|it| it.bundle().is_some_and(|it| it.receipt == same))).then_some(receipt)
+        let is_present = present.any(|it| it.bundle().is_some_and(|it| it.receipt == same));
+        (self.owes_receipt || !is_present).then_some(receipt)
     }
 
     /// Returns a file for each refused request that no member has replied to.
@@ -396,6 +398,8 @@ impl FolderSync {
             FileContent::Refusal(device) => {
                 writer.owns(path) && !is_asking(*device) && has_passed(DAY_MS, file.since, now)
             }
+            // This device uses the folder, so its notice is outdated or was copied here.
+            FileContent::Moved(device, _) => *device == writer.device,
             FileContent::Unread | FileContent::Skipped(..) | FileContent::Request(_) => false,
         });
         obsolete.map(|(path, _)| path.clone())

@@ -20,6 +20,7 @@ use n0_future::{FuturesUnordered, StreamExt as _};
 use tokio::sync::oneshot;
 
 use crate::{
+    bundle::BundleCover,
     folder::{
         self, FileFlaw, FileStamp, FolderListing, FolderProblem, MAX_FILE, README, README_TEXT,
         ROOT_PREFIX, ReadFiles,
@@ -85,9 +86,20 @@ impl FolderIo {
     ) -> Result<PathBuf, FolderProblem> {
         let located = self.run(path, LISTING_LIMIT, move |path| {
             fs::read_dir(path)?;
-            Ok(normalize(path, workspace))
+            let path = normalize(path, workspace);
+            let outer = path.parent().filter(|it| find_root(it, workspace) == path);
+            Ok(outer.unwrap_or(&path).to_owned())
         });
         read_result(located.await)
+    }
+
+    /// Returns the folder with the files of `workspace` for the `chosen` one. It needn't exist.
+    pub(super) async fn find_root(
+        &mut self,
+        chosen: PathBuf,
+        workspace: WorkspaceId,
+    ) -> Result<PathBuf, FolderProblem> {
+        read_result(self.run(chosen, LISTING_LIMIT, move |it| Ok(find_root(it, workspace))).await)
     }
 
     /// Returns whether `path` lies in the folder `outer`, also by way of a link.
@@ -114,7 +126,7 @@ impl FolderIo {
     /// Creates the workspace's folder `root` with its explanation, unless they exist.
     pub(super) async fn create_root(&mut self, root: PathBuf) -> Result<(), FolderProblem> {
         let created = self.run(root, WRITE_LIMIT, |root| {
-            fs::create_dir(root).or_else(ignore_existing)?;
+            create_folder(root)?;
             create_file(&root.join(README), README_TEXT.as_bytes())
                 .map(drop)
                 .or_else(ignore_existing)
@@ -162,7 +174,7 @@ impl FolderIo {
         let path = root.join(path);
         let subfolder = path.parent().unwrap_or(root).to_owned();
         let written = self.run(subfolder, WRITE_LIMIT, move |subfolder| {
-            fs::create_dir(subfolder).or_else(ignore_existing)?;
+            create_folder(subfolder)?;
             if !fs::symlink_metadata(subfolder)?.is_dir() {
                 return Err(ErrorKind::NotADirectory.into());
             }
@@ -195,6 +207,72 @@ pub(super) fn normalize(path: &Path, workspace: WorkspaceId) -> PathBuf {
     }
     normal
 }
+
+/// Returns the subfolder of `chosen` that is named after `workspace`. If there is none, a sync program or a user may
+/// have renamed it: then it is `chosen` itself or a subfolder such as `muster-… (1)`, whichever holds the files.
+fn find_root(chosen: &Path, workspace: WorkspaceId) -> PathBuf {
+    let name = folder::root_name(workspace);
+    let usual = chosen.join(&name);
+    if usual.exists() {
+        return usual;
+    }
+    let mut candidates = subfolders(chosen);
+    candidates.retain(|it| file_name(it).starts_with(&name));
+    candidates.push(chosen.to_owned());
+    candidates.into_iter().find(|it| holds_workspace(it, workspace)).unwrap_or(usual)
+}
+
+/// Returns whether a device's subfolder in `root` has a bundle of `workspace`.
+fn holds_workspace(root: &Path, workspace: WorkspaceId) -> bool {
+    let is_device = |name: &str| name.len() == 16 && name.bytes().all(|it| it.is_ascii_hexdigit());
+    let devices = subfolders(root).into_iter().filter(|it| is_device(&file_name(it)));
+    let files = devices.filter_map(|it| fs::read_dir(it).ok()).flatten().flatten();
+    let mut heads = files.filter_map(|it| read_file(&it.path(), |_| false).ok());
+    heads.any(|head| BundleCover::parse_cover(&head).is_ok_and(|it| it.0.workspace == workspace))
+}
+
+/// Returns the folders in `path` in the order of their names; none if it can't be listed.
+fn subfolders(path: &Path) -> Vec<PathBuf> {
+    let entries = list_entries(path).unwrap_or_default().into_iter();
+    let mut paths: Vec<_> = entries.filter(|it| it.1.is_dir()).map(|it| path.join(it.0)).collect();
+    paths.sort();
+    paths
+}
+
+/// Creates the folder at `path`, unless it exists.
+fn create_folder(path: &Path) -> io::Result<()> {
+    fs::create_dir(path).map(|()| inherit_access(path)).or_else(ignore_existing)
+}
+
+/// Gives other accounts the access to the new entry at `path` that they have to the folder around it, whatever the
+/// umask. A file only becomes readable.
+#[cfg(unix)]
+fn inherit_access(path: &Path) {
+    use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _, fchown};
+    let inherit = || -> io::Result<()> {
+        let (entry, outer) = (File::open(path)?, fs::metadata(path.parent().unwrap_or(path))?);
+        let (own, named) = (entry.metadata()?, fs::symlink_metadata(path)?);
+        // Another account may have put a link in its place.
+        if (own.dev(), own.ino()) != (named.dev(), named.ino()) {
+            return Err(ErrorKind::InvalidData.into());
+        }
+        let has_group = own.gid() == outer.gid() || fchown(&entry, None, Some(outer.gid())).is_ok();
+        let accounts = if has_group { 0o3077 } else { 0o1007 };
+        let added = outer.mode() & accounts & if own.is_dir() { 0o3077 } else { 0o044 };
+        if own.mode() & added == added {
+            return Ok(());
+        }
+        entry.set_permissions(fs::Permissions::from_mode(own.mode() | added))
+    };
+    // Sticks and many file shares have no such permissions.
+    if let Err(err) = inherit() {
+        tracing::debug!(%err, "an entry of a folder keeps its permissions");
+    }
+}
+
+/// Does nothing: on Windows, new entries inherit access by themselves.
+#[cfg(not(unix))]
+fn inherit_access(_path: &Path) {}
 
 /// Returns the last part of `path` in lower case.
 fn file_name(path: &Path) -> String {
@@ -310,6 +388,7 @@ fn create_file(path: &Path, bytes: &[u8]) -> io::Result<FileStamp> {
         fs::remove_file(path)?;
         return Err(err);
     }
+    inherit_access(path);
     // The subfolder may be new too.
     path.ancestors().take(2).try_for_each(|it| sync_folder(it).or_else(ignore_unsupported))?;
     stamp_of(&fs::symlink_metadata(path)?).ok_or_else(|| ErrorKind::InvalidData.into())
@@ -343,6 +422,22 @@ mod tests {
         let written = FolderIo::default().write(&root, "device/r-1.muster", vec![1]).await;
         assert_eq!(written, Err(FolderProblem::Missing));
         assert!(!root.exists());
+    }
+
+    #[cfg(unix)]
+    #[tokio::test]
+    async fn all_accounts_that_may_write_to_the_chosen_folder_may_write_inside_it() {
+        use std::os::unix::fs::PermissionsExt as _;
+        for mode in [0o2775, 0o770, 0o1777] {
+            let (chosen, mut io) = (tempfile::tempdir().unwrap(), FolderIo::default());
+            fs::set_permissions(chosen.path(), fs::Permissions::from_mode(mode)).unwrap();
+            let root = chosen.path().join("muster-00000000");
+            io.create_root(root.clone()).await.unwrap();
+            io.write(&root, "requests/1.muster", vec![1]).await.unwrap();
+            let mode_of = |path| fs::metadata(root.join(path)).unwrap().permissions().mode();
+            assert_eq!(["", "requests"].map(|it| mode_of(it) & mode), [mode_of("..") & mode; 2]);
+            assert_eq!(mode_of("requests/1.muster") & 0o151, 0o040);
+        }
     }
 
     #[cfg(unix)]

@@ -15,6 +15,7 @@ use tokio::sync::{Mutex, watch};
 use super::{
     NodeHandle,
     actor::FolderRequest,
+    clock,
     command::{CommandError, FolderSummary, JoinProgress, RestoreRequest},
     folder_io::{self, FolderIo},
     open_workspace::{FolderChange, OpenWorkspace},
@@ -110,10 +111,6 @@ struct Turn<'a> {
 }
 
 impl Turn<'_> {
-    fn root(&self) -> PathBuf {
-        self.path.join(folder::root_name(self.workspace))
-    }
-
     /// Runs `step` in the node's task, with the workspace and the path of the folder.
     async fn step<T: Send + 'static>(
         &self,
@@ -128,11 +125,7 @@ impl Turn<'_> {
         mut self,
         urgency: Urgency,
     ) -> Result<(FolderSummary, Option<FolderProblem>), CommandError> {
-        let done = match self.read().await {
-            Ok(()) => self.write(urgency).await,
-            failed => failed,
-        };
-        let problem = match done {
+        let problem = match self.exchange(urgency).await {
             Ok(()) => None,
             Err(TurnError::Folder(problem)) => Some(problem),
             Err(TurnError::Command(err)) => return Err(err),
@@ -142,13 +135,21 @@ impl Turn<'_> {
         Ok((summary, problem))
     }
 
-    async fn read(&mut self) -> Result<(), TurnError> {
-        let root = self.root();
-        let listing = Arc::new(self.io.list(root.clone()).await?);
+    async fn exchange(&mut self, urgency: Urgency) -> Result<(), TurnError> {
+        let root = self.io.find_root(self.path.clone(), self.workspace).await?;
+        self.read(&root).await?;
+        self.write(&root, urgency).await
+    }
+
+    async fn read(&mut self, root: &Path) -> Result<(), TurnError> {
+        let listed_at = clock::now();
+        let listing = Arc::new(self.io.list(root.to_owned()).await?);
+        let listed = Arc::clone(&listing);
+        self.step(move |open, path| open.note_folder_losses(path, &listed, listed_at)).await?;
         for _ in 0..MAX_STEPS {
             let listing = Arc::clone(&listing);
             let paths = self.step(move |open, path| open.files_to_read(path, &listing)).await?;
-            let files = self.io.read(&root, paths, folder::is_muster_file).await;
+            let files = self.io.read(root, paths, folder::is_muster_file).await;
             let (received, has_more) =
                 self.step(|open, path| open.take_in_files(path, files)).await?;
             self.summary.received = self.summary.received.saturating_add(received);
@@ -160,14 +161,14 @@ impl Turn<'_> {
         Ok(())
     }
 
-    async fn write(&mut self, urgency: Urgency) -> Result<(), TurnError> {
+    async fn write(&mut self, root: &Path, urgency: Urgency) -> Result<(), TurnError> {
         for _ in 0..MAX_STEPS {
             let actions = self.step(move |open, path| open.plan_folder(path, urgency)).await?;
             if actions.is_empty() {
                 break;
             }
             let mut changes = Vec::new();
-            let performed = self.perform(actions, &mut changes).await;
+            let performed = self.perform(root, actions, &mut changes).await;
             self.step(|open, path| open.note_folder_changes(path, changes)).await?;
             performed?;
         }
@@ -177,20 +178,20 @@ impl Turn<'_> {
     /// Performs `actions` until one fails, and adds those that succeeded to `changes`.
     async fn perform(
         &mut self,
+        root: &Path,
         actions: Vec<FolderAction>,
         changes: &mut Vec<FolderChange>,
     ) -> Result<(), FolderProblem> {
-        let root = self.root();
         for action in actions {
             changes.push(match action {
                 FolderAction::Write(mut file) => {
                     let bytes = std::mem::take(&mut file.bytes);
-                    let stamp = self.io.write(&root, &file.path, bytes).await?;
+                    let stamp = self.io.write(root, &file.path, bytes).await?;
                     self.summary.sent = self.summary.sent.saturating_add(file.envelope_count());
                     FolderChange::Written(file.into(), stamp)
                 }
                 FolderAction::Delete(path) => {
-                    self.io.delete(&root, &path).await?;
+                    self.io.delete(root, &path).await?;
                     FolderChange::Deleted(path)
                 }
             });
@@ -215,7 +216,7 @@ fn readable_files(listing: &FolderListing) -> Vec<(u64, String)> {
 /// answer, and when it is stopped.
 impl NodeHandle {
     /// Uses the existing folder at `path` for `workspace`, and exchanges with it once. For a folder that is in use, it
-    /// changes the kind, unless colleagues share it, and
+    /// changes the kind, unless colleagues share it, ends its [notice](crate::folder::FolderNotice), and
     /// writes again what was deleted or damaged. A new folder that can't be written isn't added.
     ///
     /// # Errors
@@ -230,26 +231,33 @@ impl NodeHandle {
         let io = &mut *self.folder_turns.io.lock().await;
         let known = self.run_in(workspace, OpenWorkspace::folder_paths).await?;
         let path = self.locate_folder(io, workspace, path).await?;
-        io.create_root(path.join(folder::root_name(workspace))).await.map_err(unusable(&path))?;
+        let root = io.find_root(path.clone(), workspace).await.map_err(unusable(&path))?;
+        io.create_root(root.clone()).await.map_err(unusable(&path))?;
+        let is_new = !known.contains(&path);
         let summary = FolderSummary::default();
         let turn = Turn { handle: self, io, workspace, path: path.clone(), summary };
         turn.step(move |open, path| {
             // Colleagues rely on this device's receipts, and a shared folder restores the workspace too.
             let kind = if open.is_used_by_others(path) { FolderKind::Shared } else { kind };
             open.set_folder(path, Some(kind))?;
+            if is_new {
+                open.begin_folder(path)?;
+            } else {
+                open.dismiss_folder_notice(path)?;
+            }
             open.check_all_files(path)
         })
         .await?;
         let (summary, problem) = turn.run(Urgency::Now).await?;
         let Some(problem) = problem else { return Ok(summary) };
-        let err = unusable(&path)(problem);
-        if !known.contains(&path) {
+        let err = unusable(&root)(problem);
+        if is_new {
             self.run_in(workspace, move |open| open.set_folder(&path, None)).await?;
         }
         Err(err)
     }
 
-    /// Stops using the folder at `path`, which needn't exist any more. Its files stay.
+    /// Stops using the folder at `path`, which needn't exist any more. Its files stay. See also [`Self::leave_folder`].
     ///
     /// # Errors
     ///
@@ -259,9 +267,45 @@ impl NodeHandle {
         workspace: WorkspaceId,
         path: PathBuf,
     ) -> Result<(), CommandError> {
-        let _no_turn = self.folder_turns.io.lock().await;
-        let path = folder_io::normalize(&path, workspace);
-        self.run_in(workspace, move |open| open.set_folder(&path, None)).await
+        self.leave_folder(workspace, path, None).await.map(drop)
+    }
+
+    /// Removes the folder at `path`. If it is shared and the user is a facilitator, it first gets a notice that names
+    /// `successor`, or else the shared folder that was added last. Returns whether that notice was written.
+    ///
+    /// # Errors
+    ///
+    /// [`FolderError::NotAdded`] if the workspace doesn't use the folder.
+    pub async fn leave_folder(
+        &self,
+        workspace: WorkspaceId,
+        path: PathBuf,
+        successor: Option<PathBuf>,
+    ) -> Result<bool, CommandError> {
+        let io = &mut *self.folder_turns.io.lock().await;
+        let (path, summary) = (folder_io::normalize(&path, workspace), FolderSummary::default());
+        let turn = Turn { handle: self, io, workspace, path: path.clone(), summary };
+        let notice = turn.step(move |open, path| open.pack_move_notice(path, successor.as_deref()));
+        let mut is_announced = false;
+        if let Some(file) = notice.await? {
+            // The last turn collects answers, and delivers the key that opens the notice.
+            turn.run(Urgency::Now).await?;
+            if let Ok(root) = io.find_root(path.clone(), workspace).await {
+                is_announced = io.write(&root, &file.path, file.bytes).await.is_ok();
+            }
+        }
+        self.run_in(workspace, move |open| open.set_folder(&path, None)).await?;
+        Ok(is_announced)
+    }
+
+    /// Returns the folders whose place the one at `path` takes: missing ones whose files it has, and those from which a
+    /// facilitator has moved to it.
+    pub async fn superseded_folders(
+        &self,
+        workspace: WorkspaceId,
+        path: PathBuf,
+    ) -> Result<Vec<PathBuf>, CommandError> {
+        self.run_in(workspace, move |open| Ok(open.superseded_folders(&path))).await
     }
 
     /// Looks for answers to requests to join, and reads the folders of all open workspaces.
@@ -315,10 +359,11 @@ impl NodeHandle {
     ) -> Result<JoinProgress, CommandError> {
         let (io, workspace) = (&mut *self.folder_turns.io.lock().await, ticket.workspace);
         let path = self.locate_folder(io, workspace, path).await?;
-        match io.list(path.join(folder::root_name(workspace))).await {
+        let root = io.find_root(path.clone(), workspace).await.map_err(unusable(&path))?;
+        match io.list(root.clone()).await {
             Ok(_) => {}
             Err(FolderProblem::Missing) => return Err(FolderError::NotThisWorkspace(path).into()),
-            Err(problem) => return Err(unusable(&path)(problem)),
+            Err(problem) => return Err(unusable(&root)(problem)),
         }
         let request = self.run(move |it| it.prepare_folder_request(&ticket, &name, &device, path));
         let request = request.await?;
@@ -329,7 +374,7 @@ impl NodeHandle {
         let pending = state.pending_joins.iter().filter(|it| it.workspace == workspace);
         let pending = pending.max_by_key(|it| it.asked).ok_or(CommandError::NoWorkspace)?;
         if let Some(problem) = pending.problem.clone() {
-            let err = unusable(&request.folder)(problem);
+            let err = unusable(&root)(problem);
             self.run(move |it| it.forget_folder_request(&request)).await?;
             return Err(err);
         }
@@ -471,8 +516,8 @@ impl NodeHandle {
         io: &mut FolderIo,
         request: &FolderRequest,
     ) -> Result<bool, CommandError> {
-        let root = request.folder.join(folder::root_name(request.workspace));
         let read = async {
+            let root = io.find_root(request.folder.clone(), request.workspace).await?;
             let (listing, path) =
                 (io.list(root.clone()).await?, folder::request_path(&request.bytes));
             let length = listing.get(&path).map(|it| it.and_then(|it| it.length.try_into().ok()));
@@ -500,8 +545,11 @@ impl NodeHandle {
     ) -> Result<(), CommandError> {
         let requests = self.run(|it| Ok(it.folder_requests())).await?;
         for request in requests.into_iter().filter(|it| it.workspace == workspace) {
-            let root = request.folder.join(folder::root_name(workspace));
-            if let Err(problem) = io.delete(&root, &folder::request_path(&request.bytes)).await {
+            let deleted = async {
+                let root = io.find_root(request.folder.clone(), workspace).await?;
+                io.delete(&root, &folder::request_path(&request.bytes)).await
+            };
+            if let Err(problem) = deleted.await {
                 tracing::info!(?problem, "a request to join stays in its folder");
             }
             self.run(move |it| it.forget_folder_request(&request)).await?;

@@ -306,6 +306,7 @@ impl OpenWorkspace {
         if let Err(CommandError::Store(err)) = &written {
             self.stop_writing(err);
         }
+        self.handle_peer_input(PeerInput::Changed);
         written
     }
 
@@ -435,6 +436,7 @@ impl OpenWorkspace {
         self.read_exchanges();
         self.read_precautions();
         self.files.refresh();
+        self.handle_peer_input(PeerInput::Changed);
         if let Err(err) = self.read_shared_values() {
             self.warn_of(&err);
         }
@@ -501,6 +503,7 @@ impl OpenWorkspace {
             read_only: self.read_only.clone(),
             repair_notice: self.repair_notice.clone(),
             network_problem: health.problem.or_else(|| self.network_problem.clone()),
+            is_copy_online: self.network.as_ref().is_some_and(|it| it.peers.is_copy_online()),
             exchanges: Arc::clone(&self.exchanges),
         };
         SyncedWorkspace { workspace: self.visible(), sync }
@@ -551,6 +554,7 @@ impl OpenWorkspace {
         // The override and the network problem of this run don't apply to the next.
         synced.sync.mode = self.settings.mode;
         synced.sync.network_problem = None;
+        synced.sync.is_copy_online = false;
         Some(PendingSnapshot { synced, key: self.replica.identity().local_key(), end })
     }
 

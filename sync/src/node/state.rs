@@ -21,7 +21,7 @@ use super::{
 };
 use crate::{
     files::FileStatus,
-    folder::{FolderKind, FolderProblem, SkippedFile},
+    folder::{FolderKind, FolderNotice, FolderProblem, SkippedFile},
     identity::KeyProtection,
     wire::DisconnectReason,
 };
@@ -166,6 +166,8 @@ pub struct SyncState {
     pub repair_notice: Option<String>,
     /// Description of the current problem with the network, if there is one.
     pub network_problem: Option<String>,
+    /// Whether another computer has been online with this device's key in the last minutes.
+    pub is_copy_online: bool,
     /// Exchanges of the last thirty days, the latest first; at most 500.
     pub exchanges: Arc<Vec<ExchangeRecord>>,
 }
@@ -196,6 +198,7 @@ pub struct FolderStatus {
     pub kind: FolderKind,
     /// Reason why the last attempt to read or write it failed.
     pub problem: Option<FolderProblem>,
+    pub notice: Option<FolderNotice>,
     /// Whether it held, when it was last read, all that this device has to put there now. A stick that is unplugged
     /// stays current until the next change.
     pub is_current: bool,
@@ -284,6 +287,8 @@ pub enum NodeEvent {
     },
     /// The relay was connected, or there is a new reason why it isn't.
     Relay { workspace: WorkspaceId, status: RelayStatus },
+    /// [`SyncState::is_copy_online`] became true.
+    CopyOnline { workspace: WorkspaceId },
     /// A step was added to [`NodeState::unfinished`].
     StepFailed(UnfinishedStep),
     /// Text that is typed and not saved yet could not be stored as a draft.

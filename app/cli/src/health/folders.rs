@@ -7,7 +7,10 @@ use muster_sync::{
 use muster_view::text::{advice::Advice, folder};
 
 use super::{HealthFinding, bad_finding, good_finding};
-use crate::folder::{describe_status, explain_pending};
+use crate::{
+    delivery::silence_now,
+    folder::{describe_status, explain_notice, explain_pending},
+};
 
 pub(super) fn check_folders(node_state: &NodeState) -> Vec<HealthFinding> {
     let mut findings = Vec::new();
@@ -16,12 +19,19 @@ pub(super) fn check_folders(node_state: &NodeState) -> Vec<HealthFinding> {
         for status in &synced.sync.folders {
             // Backups have findings of their own.
             if status.kind == FolderKind::Shared {
-                let text = format!("“{}”: {}", workspace.name, describe_status(workspace, status));
+                let text = format!("“{}”: {}", workspace.name, describe_status(synced, status));
                 findings.push(match &status.problem {
                     Some(problem) => bad_finding("folder", text)
                         .with_remedy(folder::on_problem(&status.path, problem).remedy),
+                    None if silence_now(synced).folder_silent_since(status).is_some() => {
+                        good_finding("folder", text)
+                            .with_remedy("If they have used Muster since, check your sync program")
+                    }
                     None => good_finding("folder", text),
                 });
+            }
+            if let Some(Advice { headline, remedy }) = explain_notice(workspace, status) {
+                findings.push(bad_finding("folder", headline).with_remedy(remedy));
             }
             findings.extend(status.skipped.iter().map(|file| {
                 let remedy = if file.is_overdue(clock::now()) {

@@ -7,7 +7,7 @@ use muster_model::{
     time::Timestamp,
 };
 use muster_sync::{
-    folder::{FolderKind, SkippedFile},
+    folder::{FolderKind, FolderNotice, SkippedFile},
     node::{command::NetworkMode, exchanges::Transport},
     relay::RelayUrl,
     replica::BundleSummary,
@@ -79,6 +79,7 @@ pub(crate) struct ListedFolder<'a> {
     pub path: String,
     pub kind: FolderKind,
     pub problem: Option<FolderFault>,
+    pub notice: Option<&'a FolderNotice>,
     pub is_current: bool,
     pub checked: Option<Timestamp>,
     pub written: Option<Timestamp>,

@@ -63,6 +63,8 @@ pub(crate) enum DeliveryState {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct AnswerDelivery {
     pub state: DeliveryState,
+    /// Whether they have waited in a shared folder for three days without a confirmation.
+    pub overdue: bool,
     pub facilitator: MemberId,
 }
 
@@ -103,6 +105,8 @@ pub(crate) struct RespondentStatus<'a> {
     /// Null if it isn't visible here.
     pub answered: Option<usize>,
     pub submitted: Option<Timestamp>,
+    /// Time since which a facilitator has waited without any news of them; null for less than three days.
+    pub silent_since: Option<Timestamp>,
     /// Questions that were answered too late to count.
     pub late: &'a BTreeSet<NodeId>,
     pub alarm: Option<&'static str>,

@@ -4,6 +4,7 @@
 use muster_model::{
     control::op::Secrecy,
     ids::MemberId,
+    time::Timestamp,
     workspace::{Member, Review, ReviewState, Workspace},
 };
 use muster_sync::{
@@ -15,7 +16,12 @@ use muster_sync::{
     replica::{BundleSummary, ReplyReason},
 };
 
-use super::{i18n::tr, labels};
+use super::{
+    folder,
+    i18n::tr,
+    labels,
+    silence::{Silence, format_day_of},
+};
 
 /// Description of where answers or changes are, with the file that would take them further.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -53,7 +59,11 @@ impl OfferedFile {
 
 /// Describes how far the user's submission in `review` has come. `None` if there is none that still has to travel, or
 /// if the user is a facilitator.
-pub fn describe_delivery(synced: &SyncedWorkspace, review: &Review) -> Option<DeliveryNote> {
+pub fn describe_delivery(
+    synced: &SyncedWorkspace,
+    review: &Review,
+    now: Timestamp,
+) -> Option<DeliveryNote> {
     let workspace = &synced.workspace;
     let Delivery { facilitator, stage } = *synced.sync.deliveries.get(&review.id)?;
     if workspace.me == Some(facilitator) {
@@ -62,11 +72,24 @@ pub fn describe_delivery(synced: &SyncedWorkspace, review: &Review) -> Option<De
     let name = &labels::member_name(workspace, facilitator);
     let offered = OfferedFile::new(workspace, facilitator);
     let send = |sentence| (tr!("delivery-send", name = name), sentence, Some(offered.clone()));
+    if let Some(since) = (Silence { workspace, sync: &synced.sync, now }).uncollected_since(review)
+    {
+        return Some(DeliveryNote {
+            headline: tr!("delivery-uncollected", name = name),
+            sentence: tr!("delivery-uncollected-means", day = format_day_of(since)),
+            file: Some(offered),
+        });
+    }
     let (headline, sentence, file) = match stage {
         DeliveryStage::Saved if synced.sync.mode == NetworkMode::Off => {
             send(tr!("delivery-send-file").to_owned())
         }
         DeliveryStage::Saved => send(tr!("delivery-send-network", name = name)),
+        DeliveryStage::InUnusedFolder | DeliveryStage::WithColleague(_)
+            if folder::has_moved(&synced.sync) =>
+        {
+            send(tr!("delivery-send-moved").to_owned())
+        }
         DeliveryStage::InUnusedFolder => send(tr!("delivery-send-folder", name = name)),
         DeliveryStage::WithColleague(colleague) => {
             let colleague = labels::member_name(workspace, colleague);

@@ -7,11 +7,16 @@ use muster_model::{
     workspace::{Member, Workspace},
 };
 use muster_sync::{
-    folder::{FileFlaw, FolderError, FolderKind, FolderProblem, SkippedFile},
+    folder::{FileFlaw, FolderError, FolderKind, FolderNotice, FolderProblem, SkippedFile},
     node::state::{FolderStatus, PendingJoin, SyncState},
 };
 
-use super::{advice::Advice, i18n::tr, labels};
+use super::{
+    advice::Advice,
+    i18n::tr,
+    labels,
+    silence::{Silence, format_day_of},
+};
 
 /// Returns the last part of `path`, by which colleagues know a folder.
 pub fn name(path: &Path) -> String {
@@ -26,11 +31,18 @@ pub fn shared_folder(sync: &SyncState) -> Option<&FolderStatus> {
 /// Says whether a folder without a problem is up to date, and who else uses it. `format_time` formats the time of the
 /// last write.
 pub fn describe_state(
-    workspace: &Workspace,
+    silence: Silence<'_>,
     status: &FolderStatus,
     format_time: impl Fn(Timestamp) -> String,
 ) -> String {
-    let state = if status.is_current { tr!("folder-current") } else { tr!("folder-behind") };
+    let (workspace, silent_since) = (silence.workspace, silence.folder_silent_since(status));
+    let state = if !status.is_current {
+        tr!("folder-behind")
+    } else if silent_since.is_some() || status.notice.is_some() {
+        tr!("folder-has-changes")
+    } else {
+        tr!("folder-current")
+    };
     let mut parts = vec![state.to_owned()];
     parts.extend(status.written.map(|it| tr!("folder-written", when = format_time(it))));
     if status.kind == FolderKind::Shared {
@@ -41,8 +53,43 @@ pub fn describe_state(
         } else {
             tr!("folder-used-by", names = labels::join_names(&names))
         });
+        parts.extend(silent_since.map(|it| tr!("folder-silent", day = format_day_of(it))));
     }
     parts.join(" · ")
+}
+
+/// Returns whether a facilitator has left one of the user's shared folders for another one.
+pub fn has_moved(sync: &SyncState) -> bool {
+    sync.folders.iter().any(|it| matches!(it.notice, Some(FolderNotice::Moved { .. })))
+}
+
+/// Explains the notice of a folder, if it has one.
+pub fn on_notice(workspace: &Workspace, status: &FolderStatus) -> Option<Advice> {
+    Some(match status.notice.as_ref()? {
+        FolderNotice::Moved { by, to } => {
+            let mut members = workspace.members.values();
+            let mover = members.find(|member| member.own_devices().any(|it| it.device == *by))?;
+            let old = name(&status.path);
+            let headline = if old == *to {
+                tr!("folder-moved-same-name", name = &mover.name, old = old)
+            } else {
+                tr!("folder-moved", name = &mover.name, old = old, new = to)
+            };
+            Advice::new(headline, tr!("folder-moved-remedy"))
+        }
+        FolderNotice::Emptied { found } => Advice::new(
+            tr!(
+                "folder-emptied",
+                path = status.path.display().to_string(),
+                day = format_day_of(*found)
+            ),
+            if status.is_current {
+                tr!("folder-emptied-rewritten")
+            } else {
+                tr!("folder-emptied-remedy")
+            },
+        ),
+    })
 }
 
 fn uses_folder(member: &Member, status: &FolderStatus) -> bool {
@@ -58,7 +105,7 @@ pub fn describe_missing_users(workspace: &Workspace, status: &FolderStatus) -> O
         .filter(|it| !uses_folder(it, status))
         .map(|it| it.name.as_str())
         .collect();
-    (status.kind == FolderKind::Shared && !names.is_empty()).then(|| {
+    (status.kind == FolderKind::Shared && status.notice.is_none() && !names.is_empty()).then(|| {
         let message = tr!(
             "folder-how-to-add",
             workspace = &workspace.name,

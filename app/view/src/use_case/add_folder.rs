@@ -1,6 +1,9 @@
-//! Adding a shared folder or a backup.
+//! Adding or moving a shared folder or a backup.
 
-use std::path::{Path, PathBuf};
+use std::{
+    collections::BTreeSet,
+    path::{Path, PathBuf},
+};
 
 use muster_model::ids::{EnvelopeId, WorkspaceId};
 use muster_sync::{
@@ -8,6 +11,7 @@ use muster_sync::{
     node::{
         NodeHandle,
         command::{CommandError, FolderSummary},
+        delivery::is_facilitator,
         state::FolderStatus,
     },
 };
@@ -15,7 +19,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{CaseContext, CaseError, Outcome, UseCase};
-use crate::text::{advice, folder, i18n::tr};
+use crate::text::{advice, folder, i18n::tr, members::why_unusable};
 
 /// Begins to use a folder.
 #[derive(Debug)]
@@ -23,7 +27,7 @@ pub struct AddFolder {
     pub workspace: WorkspaceId,
     pub path: PathBuf,
     pub kind: FolderKind,
-    /// A missing folder that is no longer used once this one works.
+    /// A folder that is no longer used once this one works. One that has evidently moved here needn't be named.
     pub replaces: Option<PathBuf>,
 }
 
@@ -38,6 +42,8 @@ pub struct FolderAdded {
     pub received: usize,
     /// Number of changes that were written to it.
     pub sent: usize,
+    /// Folders that are no longer used, because this one takes their place.
+    pub replaced: Vec<String>,
 }
 
 /// The node's part in adding a folder.
@@ -45,6 +51,8 @@ pub struct FolderAdded {
 pub struct FolderSetup {
     summary: FolderSummary,
     status: Option<FolderStatus>,
+    /// The folders that it replaces, each with whether a notice was left in it.
+    replaced: Vec<(PathBuf, bool)>,
     /// Reason why the replaced folder is still listed.
     not_removed: Option<CommandError>,
 }
@@ -55,16 +63,24 @@ impl UseCase for AddFolder {
 
     async fn run(&self, node: &NodeHandle) -> Result<Self::Done, CaseError> {
         let summary = node.add_folder(self.workspace, self.path.clone(), self.kind).await?;
-        let not_removed = match &self.replaces {
-            Some(old) if !is_same_place(old, &self.path) => {
-                node.remove_folder(self.workspace, old.clone()).await.err()
-            }
-            Some(_) | None => None,
-        };
         let synced = node.watch_state().borrow().workspaces.get(&self.workspace).cloned();
         let mut folders = synced.iter().flat_map(|it| &it.sync.folders);
-        let status = folders.find(|it| is_same_place(&it.path, &self.path)).cloned();
-        Ok(FolderSetup { summary, status, not_removed })
+        let status = folders.rfind(|it| is_same_place(&it.path, &self.path)).cloned();
+        let new = status.as_ref().map_or(&self.path, |it| &it.path).clone();
+        let mut superseded =
+            BTreeSet::from_iter(node.superseded_folders(self.workspace, new.clone()).await?);
+        // A backup isn't given up for a folder that stays a shared one.
+        if status.as_ref().is_some_and(|it| it.kind == self.kind) {
+            superseded.extend(self.replaces.clone().filter(|it| *it != new));
+        }
+        let mut setup = FolderSetup { summary, status, ..FolderSetup::default() };
+        for old in superseded {
+            match node.leave_folder(self.workspace, old.clone(), Some(new.clone())).await {
+                Ok(is_announced) => setup.replaced.push((old, is_announced)),
+                Err(err) => setup.not_removed = Some(err),
+            }
+        }
+        Ok(setup)
     }
 
     fn outcome(
@@ -82,7 +98,27 @@ impl UseCase for AddFolder {
             FolderKind::Shared => tr!("folder-added-shared", name = name, path = &added),
             FolderKind::Backup => tr!("folder-added-backup", name = name, path = &added),
         };
-        let mut outcome = Outcome::new(FolderAdded { added, kind, received, sent }, headline);
+        let replaced = done.replaced.iter().map(|(it, _)| it.display().to_string()).collect();
+        let mut outcome =
+            Outcome::new(FolderAdded { added, kind, received, sent, replaced }, headline);
+        for (old, is_announced) in &done.replaced {
+            let path = old.display().to_string();
+            outcome.details.push(if *is_announced {
+                tr!("folder-replaced-notice", path = path)
+            } else if kind == FolderKind::Shared
+                && synced.workspace.own_member().is_some_and(is_facilitator)
+            {
+                tr!("folder-replaced-no-notice", path = path)
+            } else {
+                tr!("folder-replaced", path = path)
+            });
+        }
+        let mut invites = synced.workspace.invites.values();
+        if done.replaced.iter().any(|(_, is_announced)| *is_announced)
+            && invites.any(|it| why_unusable(it, context.now).is_none())
+        {
+            outcome.warnings.push(tr!("folder-replaced-invitations").to_owned());
+        }
         let missing = status.and_then(|it| folder::describe_missing_users(&synced.workspace, it));
         outcome.details.extend(missing.map(|[sentence, _]| sentence));
         if kind != self.kind {

@@ -182,7 +182,7 @@ fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
 fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
     let (note, is_open) =
-        (delivery::describe_delivery(synced, review), review.state == ReviewState::Open);
+        (delivery::describe_delivery(synced, review, cx.now), review.state == ReviewState::Open);
     match &note {
         Some(note) => draw_message(ui, &note.headline, &note.sentence),
         None if is_open => {

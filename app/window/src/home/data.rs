@@ -128,7 +128,8 @@ impl WorkspaceCard {
             review: review.map_or_else(|| tr!("home-no-review").to_owned(), |it| it.title.clone()),
             status: workspace_status(synced, review.map(AsRef::as_ref)),
             own_progress: review.and_then(|it| own_progress(workspace, it)),
-            delivery: review.and_then(|it| Some(delivery::describe_delivery(synced, it)?.headline)),
+            delivery: review
+                .and_then(|it| Some(delivery::describe_delivery(synced, it, now)?.headline)),
             people: members_by_seniority(workspace),
             sync_status: sync_status::status_line(workspace, &synced.sync, 0, now),
             changed: tr!("home-changed", ago = sync_status::format_ago(changed_at, now)),

@@ -1,5 +1,5 @@
-//! Folders of a workspace: their section on Sync and backup, choosing one on any page, and the warning about a shared
-//! folder that doesn't work.
+//! Folders of a workspace: their section on Sync and backup, choosing one on any page, and the warning about a folder
+//! that doesn't work, has moved or was emptied.
 
 use std::path::PathBuf;
 
@@ -13,7 +13,7 @@ use muster_sync::{
     },
 };
 use muster_view::{
-    text::{advice::Advice, folder, i18n::tr},
+    text::{advice::Advice, folder, i18n::tr, silence::Silence},
     use_case::{
         Outcome,
         add_folder::{AddFolder, FolderAdded},
@@ -53,7 +53,7 @@ pub struct FoldersDraft {
 #[derive(Debug)]
 struct NewFolder {
     kind: FolderKind,
-    /// A missing folder that this one takes the place of.
+    /// A folder that this one takes the place of.
     replaces: Option<PathBuf>,
     step: AddStep,
 }
@@ -166,18 +166,29 @@ fn describe_problem(status: &FolderStatus) -> Option<Advice> {
     Some(folder::on_problem(&status.path, status.problem.as_ref()?))
 }
 
-/// Returns a shared folder that has stopped working. A slow one usually recovers by itself, and isn't returned.
-pub fn broken_shared_folder(synced: &SyncedWorkspace) -> Option<&FolderStatus> {
+/// Returns a shared folder that has stopped working, or else a folder with a notice. A slow one usually recovers by
+/// itself, and isn't returned.
+pub fn folder_to_warn_of(synced: &SyncedWorkspace) -> Option<&FolderStatus> {
     let is_broken = |it: &&FolderStatus| {
         it.kind == FolderKind::Shared
             && it.problem.as_ref().is_some_and(|it| *it != FolderProblem::TooSlow)
     };
-    synced.sync.folders.iter().find(is_broken)
+    let mut folders = synced.sync.folders.iter();
+    folders
+        .clone()
+        .find(is_broken)
+        .or_else(|| folders.find(|it| it.problem.is_none() && it.notice.is_some()))
+}
+
+/// Explains the problem of a folder, or else its notice.
+fn describe_warning(cx: &PageContext<'_, Drafts>, status: &FolderStatus) -> Option<Advice> {
+    describe_problem(status)
+        .or_else(|| folder::on_notice(&cx.synced_workspace()?.workspace, status))
 }
 
 /// Draws the problem of a folder across the top of the window, with the button that fixes it.
 pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, status: &FolderStatus) {
-    let Some(Advice { headline, remedy }) = describe_problem(status) else { return };
+    let Some(Advice { headline, remedy }) = describe_warning(cx, status) else { return };
     let fix = fix_label(cx, status);
     if feedback::alert(ui, &format!("{headline}. {remedy}"), fix) {
         fix_problem(ui.ctx(), cx, status);
@@ -186,7 +197,7 @@ pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, status: &Folde
 
 /// Draws the problem of a folder, if it has one, with the button that fixes it.
 fn draw_problem(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, status: &FolderStatus) {
-    let Some(Advice { headline, remedy }) = describe_problem(status) else { return };
+    let Some(Advice { headline, remedy }) = describe_warning(cx, status) else { return };
     if feedback::error_card(ui, &headline, &remedy, fix_label(cx, status)) {
         fix_problem(ui.ctx(), cx, status);
     }
@@ -196,6 +207,8 @@ fn draw_problem(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, status: &FolderSt
 fn fix_label(cx: &PageContext<'_, Drafts>, status: &FolderStatus) -> Option<&'static str> {
     if why_not(cx).is_some() {
         None
+    } else if status.problem.is_none() {
+        Some(tr!("folder-choose-new"))
     } else if status.problem == Some(FolderProblem::Missing) {
         Some(tr!("people-folder-locate"))
     } else {
@@ -204,7 +217,7 @@ fn fix_label(cx: &PageContext<'_, Drafts>, status: &FolderStatus) -> Option<&'st
 }
 
 fn fix_problem(ctx: &Context, cx: &mut PageContext<'_, Drafts>, status: &FolderStatus) {
-    if status.problem == Some(FolderProblem::Missing) {
+    if matches!(status.problem, None | Some(FolderProblem::Missing)) {
         choose(ctx, cx, status.kind, Some(status.path.clone()));
     } else {
         exchange_now(cx);
@@ -220,7 +233,7 @@ pub fn why_not(cx: &PageContext<'_, Drafts>) -> Option<String> {
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(synced) = cx.synced_workspace() else { return };
     for status in &synced.sync.folders {
-        card(ui, |ui| draw_folder(ui, cx, &synced.workspace, status));
+        card(ui, |ui| draw_folder(ui, cx, synced, status));
     }
     let add = Button::secondary(tr!("people-folder-add-shared")).icon(icon::FOLDER_PLUS);
     if add.why_not(why_not(cx).as_deref()).ui(ui).clicked() {
@@ -237,9 +250,10 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 fn draw_folder(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
-    workspace: &Workspace,
+    synced: &SyncedWorkspace,
     status: &FolderStatus,
 ) {
+    let SyncedWorkspace { workspace, sync } = synced;
     let name = folder::name(&status.path);
     let controls = |ui: &mut Ui| {
         let label = tr!("people-folder-remove-name", name = &name);
@@ -262,11 +276,11 @@ fn draw_folder(
         text::strong(ui, &name);
     });
     text::small(ui, &status.path.display().to_string());
-    if status.problem.is_some() {
-        draw_problem(ui, cx, status);
-    } else {
+    draw_problem(ui, cx, status);
+    if status.problem.is_none() {
+        let silence = Silence { workspace, sync, now: cx.now };
         let format_time = |at| sync_status::format_ago(at, cx.now);
-        text::body(ui, &folder::describe_state(workspace, status, format_time));
+        text::body(ui, &folder::describe_state(silence, status, format_time));
         if let Some([sentence, message]) = folder::describe_missing_users(workspace, status) {
             ui.horizontal_wrapped(|ui| {
                 text::muted(ui, &sentence);
@@ -275,8 +289,31 @@ fn draw_folder(
                 }
             });
         }
+        draw_move_link(ui, cx, workspace, status);
     }
     draw_skipped_files(ui, status);
+}
+
+/// Draws the link that moves a folder. A notice has its own button for that, so the link then keeps the folder.
+fn draw_move_link(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    workspace: &Workspace,
+    status: &FolderStatus,
+) {
+    let label = if status.notice.is_some() { tr!("folder-keep") } else { tr!("folder-move") };
+    let name = format!("{label}: {}", folder::name(&status.path));
+    if !Button::link(label).name(&name).why_not(why_not(cx).as_deref()).ui(ui).clicked() {
+        return;
+    }
+    let (workspace, path, kind) = (workspace.id, status.path.clone(), status.kind);
+    if status.notice.is_some() {
+        let task = cx.run(AddFolder { workspace, path: path.clone(), kind, replaces: None });
+        let step = AddStep::Adding(path, task);
+        cx.drafts.folders.new_folder = Some(NewFolder { kind, replaces: None, step });
+    } else {
+        choose(ui.ctx(), cx, kind, Some(path));
+    }
 }
 
 fn draw_skipped_files(ui: &mut Ui, status: &FolderStatus) {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::{ids::MemberId, time::Timestamp, workspace::Workspace};
+use muster_sync::folder::FolderNotice;
 use muster_sync::node::{
     command::{NetworkMode, RelayStatus},
     state::{FolderStatus, PeerDevice, SyncState},
@@ -12,6 +13,7 @@ use muster_view::text::{
     delivery, folder,
     i18n::{self, tr},
     screen::Screen,
+    silence::{Silence, format_day_of},
 };
 
 /// Rank of a statement in the status. The sidebar shows only the one that comes first.
@@ -78,8 +80,18 @@ pub fn statements(
         None => settled(tr!("state-saved")),
     }];
     let shared = folder::shared_folder(sync);
-    parts.extend(shared.map(|it| describe_folder(it, now)));
+    let silence = Silence { workspace, sync, now };
+    let doubts = describe_doubts(silence);
+    // “Up to date” and “has everything” would reassure the user about news that may not be arriving.
+    let has_doubts = !doubts.is_empty();
+    let folder_entry = shared.map(|it| describe_folder(it, silence));
+    parts.extend(folder_entry.filter(|it| !has_doubts || it.urgency != Urgency::Settled));
+    parts.extend(doubts);
+    if sync.folders.iter().any(|it| matches!(it.notice, Some(FolderNotice::Emptied { .. }))) {
+        parts.push(StatusEntry::new(Urgency::Risk, tr!("state-backup-emptied")));
+    }
     let others = other_people(workspace, sync);
+    let up_to_date = if has_doubts { None } else { describe_up_to_date(workspace, &others) };
     if others.is_empty() {
         let devices =
             if sync.peers.is_empty() { tr!("state-nobody-else") } else { tr!("state-own-devices") };
@@ -88,7 +100,7 @@ pub fn statements(
     }
     if shared.is_some_and(|it| it.problem.is_none()) {
         // The folder carries the changes, whether other devices are connected or not.
-        parts.extend(describe_up_to_date(workspace, &others).as_deref().map(settled));
+        parts.extend(up_to_date.as_deref().map(settled));
         return parts;
     }
     if sync.mode == NetworkMode::Off {
@@ -96,7 +108,7 @@ pub fn statements(
     } else if others.values().all(|it| !it.online) {
         parts.push(settled(tr!("state-nobody-connected")));
     }
-    parts.extend(describe_up_to_date(workspace, &others).as_deref().map(settled));
+    parts.extend(up_to_date.as_deref().map(settled));
     if sync.only_here > 0 {
         let text = if sync.has_automatic_way() {
             tr!("state-go-out-later", n = sync.only_here)
@@ -131,17 +143,36 @@ pub fn why_unreachable(sync: &SyncState) -> Option<&'static str> {
     }
 }
 
+/// Returns the signs that changes don't reach colleagues, or don't come from them.
+fn describe_doubts(silence: Silence<'_>) -> Vec<StatusEntry> {
+    let mut entries = Vec::new();
+    if folder::has_moved(silence.sync) {
+        entries.push(StatusEntry::new(Urgency::Failure, tr!("state-folder-moved")));
+    }
+    let reviews = silence.workspace.reviews.values();
+    if reviews.clone().any(|it| silence.uncollected_since(it).is_some()) {
+        entries.push(StatusEntry::new(Urgency::Risk, tr!("state-uncollected")));
+    }
+    let silent: BTreeMap<_, _> = reviews.flat_map(|it| silence.silent_members(it)).collect();
+    if !silent.is_empty() {
+        entries.push(StatusEntry::new(Urgency::Pending, tr!("state-silent", n = silent.len())));
+    }
+    entries
+}
+
 /// Says whether the shared folder works and has the changes of this device.
-fn describe_folder(status: &FolderStatus, now: Timestamp) -> StatusEntry {
+fn describe_folder(status: &FolderStatus, silence: Silence<'_>) -> StatusEntry {
     if status.problem.is_some() {
         return StatusEntry::new(Urgency::Failure, tr!("state-folder-problem"));
     }
-    let (urgency, state) = if status.is_current {
-        (Urgency::Settled, tr!("state-folder-current"))
+    let (urgency, state) = if !status.is_current {
+        (Urgency::Pending, tr!("state-folder-behind").to_owned())
+    } else if let Some(since) = silence.folder_silent_since(status) {
+        (Urgency::Settled, tr!("folder-silent", day = format_day_of(since)))
     } else {
-        (Urgency::Pending, tr!("state-folder-behind"))
+        (Urgency::Settled, tr!("state-folder-current").to_owned())
     };
-    match status.skipped.iter().filter(|it| it.is_overdue(now)).count() {
+    match status.skipped.iter().filter(|it| it.is_overdue(silence.now)).count() {
         0 => StatusEntry::new(urgency, state),
         n => StatusEntry::new(Urgency::Risk, tr!("state-folder-skipped", state = state, n = n)),
     }

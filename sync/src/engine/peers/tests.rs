@@ -254,7 +254,7 @@ proptest! {
                         | PeerInput::DialNow(it)
                         | PeerInput::DialFailed(it)
                         | PeerInput::Disconnected { endpoint: it, .. } => it == endpoint,
-                        PeerInput::Connected { .. } | PeerInput::MemberRemoved(_) | PeerInput::Tick | PeerInput::NetworkChanged => false,
+                        PeerInput::Connected { .. } | PeerInput::MemberRemoved(_) | PeerInput::Displaced(_) | PeerInput::Changed | PeerInput::Tick | PeerInput::NetworkChanged => false,
                     };
                     prop_assert!(endpoint != ANN);
                     prop_assert!(is_about_endpoint || waiting.contains(&endpoint));
@@ -266,4 +266,32 @@ proptest! {
             prop_assert!(peers.count_links(DialledBy::Them) <= MAX_INCOMING);
         }
     }
+}
+
+/// Returns a table whose link to Bob was displaced once a second, five times. `by` is the side that dialled.
+fn displaced_table(by: DialledBy) -> PeerTable {
+    let mut peers = PeerTable::new(ANN, 1);
+    for link in 0..5 {
+        let lost = PeerInput::Disconnected { endpoint: BOB, link };
+        for input in [connected(BOB, link, by), PeerInput::Displaced(BOB), lost] {
+            peers.handle(ms(link * 1_000), input);
+        }
+    }
+    peers
+}
+
+#[test]
+fn a_copy_is_reported_while_it_is_online_and_does_not_delay_changes() {
+    let mut peers = displaced_table(DialledBy::Us);
+    assert_eq!(peers.handle(ms(6_000), PeerInput::Tick), []);
+    assert!(peers.is_copy_online());
+    peers.handle(ms(6_000), PeerInput::Changed);
+    assert_eq!(peers.handle(ms(7_000), PeerInput::Tick), [PeerAction::Dial(BOB)]);
+    peers.handle(ms(4_000) + DISPLACEMENT_MEMORY, PeerInput::Tick);
+    assert!(!peers.is_copy_online());
+}
+
+#[test]
+fn a_peer_that_dials_again_is_not_taken_for_a_copy() {
+    assert!(!displaced_table(DialledBy::Them).is_copy_online());
 }

@@ -101,6 +101,9 @@ impl OpenWorkspace {
             }
             NetworkEvent::Frame(link, bytes) => self.handle_frame(link, &bytes),
             NetworkEvent::Disconnected(link, reason) => {
+                if reason == Some(DisconnectReason::Replaced) {
+                    self.note_displacement(link);
+                }
                 self.remove_connection(link, &ConnectionEnd::Theirs(reason));
             }
             NetworkEvent::AddressChanged => self.address_changed(),
@@ -237,6 +240,14 @@ impl OpenWorkspace {
         self.has_changed = true;
     }
 
+    /// Records that the peer has replaced a link. If this side knew of a newer one, it would have removed this one.
+    fn note_displacement(&mut self, link_id: LinkId) {
+        // A new link is also refused while the peer still has one from before this device was restarted.
+        if let Some(link) = self.links.get(&link_id).filter(|it| it.has_finished_round) {
+            self.handle_peer_input(PeerInput::Displaced(link.endpoint));
+        }
+    }
+
     /// Records that the peer at `endpoint` closed a connection, and warns of a new refusal.
     fn note_hang_up(&mut self, endpoint: [u8; 32], reason: &DisconnectReason) {
         if !reason.is_ordinary() {
@@ -301,7 +312,14 @@ impl OpenWorkspace {
     /// Passes an input to the peer table and performs its actions.
     pub(in crate::node) fn handle_peer_input(&mut self, input: PeerInput) {
         let Some(network) = &mut self.network else { return };
+        let was_copy_online = network.peers.is_copy_online();
         let actions = network.peers.handle(self.context.now(), input);
+        if network.peers.is_copy_online() != was_copy_online {
+            self.has_changed = true;
+            if !was_copy_online {
+                self.context.send_event(NodeEvent::CopyOnline { workspace: self.id() });
+            }
+        }
         self.perform_peer_actions(actions);
     }
 

@@ -15,8 +15,8 @@ use super::OpenWorkspace;
 use crate::{
     files::WorkspaceFiles,
     folder::{
-        Attachments, FileStamp, FolderAction, FolderError, FolderKind, FolderListing,
-        FolderProblem, FolderSync, NewFile, ReadFiles, RequestOutcome, Urgency,
+        self, Attachments, FileStamp, FolderAction, FolderError, FolderKind, FolderListing,
+        FolderNotice, FolderProblem, FolderSync, NewFile, ReadFiles, RequestOutcome, Urgency,
     },
     node::{
         clock,
@@ -52,6 +52,12 @@ pub(super) struct Folder {
     checked: Option<Timestamp>,
 }
 
+impl Folder {
+    fn is_missing(&self) -> bool {
+        self.problem == Some(FolderProblem::Missing)
+    }
+}
+
 /// A change of a folder that was made.
 #[derive(Debug)]
 pub(in crate::node) enum FolderChange {
@@ -78,6 +84,11 @@ fn attachments(files: &WorkspaceFiles) -> Attachments<'_> {
     }
 }
 
+/// Returns the last part of `path`, by which colleagues know a folder.
+fn folder_name(path: &Path) -> String {
+    path.file_name().unwrap_or(path.as_os_str()).to_string_lossy().into_owned()
+}
+
 fn find<'a>(folders: &'a mut [Folder], path: &Path) -> Result<&'a mut Folder, CommandError> {
     let found = folders.iter_mut().find(|it| it.path == path);
     Ok(found.ok_or_else(|| FolderError::NotAdded(path.to_owned()))?)
@@ -102,7 +113,9 @@ impl OpenWorkspace {
             let (problem, checked) =
                 known.as_ref().map(|it| (it.problem.clone(), it.checked)).unzip();
             let unchanged = known.filter(|it| it.stored == stored).map(|it| it.sync);
-            let sync = unchanged.or_else(|| decode_folder(&bytes?));
+            let decode =
+                |it: Vec<u8>| decode_folder(&it).unwrap_or_else(|| FolderSync::after_update(kind));
+            let sync = unchanged.or_else(|| bytes.map(decode));
             let sync = sync.filter(|it| it.kind() == kind).unwrap_or_else(|| FolderSync::new(kind));
             let (problem, checked) = (problem.flatten(), checked.flatten());
             folders.push(Folder { path, sync, stored, problem, checked });
@@ -159,8 +172,66 @@ impl OpenWorkspace {
     /// Returns the name by which an invitation refers to the first shared folder.
     pub(super) fn shared_folder_name(&self) -> Option<String> {
         let shared = self.folders.iter().find(|it| it.sync.kind() == FolderKind::Shared)?;
-        let name = shared.path.file_name().unwrap_or(shared.path.as_os_str());
-        Some(name.to_string_lossy().into_owned())
+        Some(folder_name(&shared.path))
+    }
+
+    /// Prepares the folder at `path`, which the user has just added.
+    pub(in crate::node) fn begin_folder(&mut self, path: &Path) -> Result<(), CommandError> {
+        let mut sync = find(&mut self.folders, path)?.sync.clone();
+        // A folder that is missing may only have been renamed, and then still has its users.
+        let others = self.folders.iter().filter(|it| it.path != path && !it.is_missing());
+        sync.begin_beside(others.map(|it| &it.sync));
+        find(&mut self.folders, path)?.sync = sync;
+        Ok(())
+    }
+
+    pub(in crate::node) fn dismiss_folder_notice(
+        &mut self,
+        path: &Path,
+    ) -> Result<(), CommandError> {
+        find(&mut self.folders, path).map(|it| it.sync.dismiss_notice())
+    }
+
+    /// Returns the folders whose place the one at `path` takes: missing ones whose files it has, and those from which a
+    /// facilitator has moved to it.
+    pub(in crate::node) fn superseded_folders(&self, path: &Path) -> Vec<PathBuf> {
+        let Some(new) = self.folders.iter().find(|it| it.path == path) else { return Vec::new() };
+        let is_superseded = |old: &&Folder| match old.sync.notice(&self.replica) {
+            Some(FolderNotice::Moved { by, .. }) if new.sync.writers().contains(&by) => true,
+            Some(_) | None => old.is_missing() && new.sync.shares_files_with(&old.sync),
+        };
+        let others =
+            self.folders.iter().filter(|it| it.path != path && it.sync.kind() == new.sync.kind());
+        others.filter(is_superseded).map(|it| it.path.clone()).collect()
+    }
+
+    /// Returns the notice to leave in the shared folder at `path`. It names `successor`, or else the shared folder that
+    /// was added last. `None` if there is no such folder, or the user is no facilitator.
+    pub(in crate::node) fn pack_move_notice(
+        &mut self,
+        path: &Path,
+        successor: Option<&Path>,
+    ) -> Result<Option<NewFile>, CommandError> {
+        let shared = self.folders.iter().filter(|it| it.sync.kind() == FolderKind::Shared);
+        let (old, others): (Vec<_>, Vec<_>) =
+            shared.map(|it| &*it.path).partition(|it| *it == path);
+        match successor.or(others.last().copied()) {
+            Some(new) if !old.is_empty() => {
+                folder::pack_move_notice(&mut self.replica, &folder_name(new), clock::now())
+            }
+            Some(_) | None => Ok(None),
+        }
+    }
+
+    pub(in crate::node) fn note_folder_losses(
+        &mut self,
+        path: &Path,
+        listing: &FolderListing,
+        listed_at: Timestamp,
+    ) -> Result<(), CommandError> {
+        let sync = &mut find(&mut self.folders, path)?.sync;
+        sync.note_losses(listing, &attachments(&self.files), listed_at);
+        Ok(())
     }
 
     pub(in crate::node) fn files_to_read(
@@ -327,6 +398,7 @@ impl OpenWorkspace {
                     path: path.clone(),
                     kind: sync.kind(),
                     problem: problem.clone(),
+                    notice: sync.notice(&self.replica),
                     is_current: sync.is_current(&self.replica, self.files.local_files().len()),
                     checked: *checked,
                     written: sync.written(),

@@ -14,11 +14,12 @@ use super::{
     open_review, sync,
 };
 use crate::{
+    bundle::BundleContent,
     folder::{
-        Attachments, FileFlaw, FileStamp, FolderAction, FolderKind, FolderListing, FolderSync,
-        Urgency, subfolder_name,
+        Attachments, FileFlaw, FileStamp, FolderAction, FolderKind, FolderListing, FolderNotice,
+        FolderSync, Urgency, pack_move_notice, subfolder_name,
     },
-    identity::Identity,
+    identity::{Identity, SignedStatement},
     replica::Replica,
 };
 
@@ -48,6 +49,7 @@ impl Client {
         let none = Attachments::default();
         let listing: FolderListing =
             files.iter().map(|(path, it)| (path.clone(), Some(stamp(it)))).collect();
+        folder.note_losses(&listing, &none, now);
         let paths = folder.files_to_read(&listing, replica, &none, now);
         let read = paths.into_iter().map(|it| (it.clone(), Ok(files[&it].clone())));
         folder.take_in(replica, read.collect()).unwrap();
@@ -198,4 +200,67 @@ fn two_holders_of_one_ticket_make_a_new_key_due() {
     let snapshot = ana.snapshot();
     assert_eq!(snapshot.members.len(), 4);
     assert_eq!(snapshot.warnings.len(), 1, "the owner is told: {:?}", snapshot.warnings);
+}
+
+#[test]
+fn only_a_facilitators_signature_makes_a_move_notice() {
+    let (mut ana, mut ben, mut files, _) = team();
+    let [anas, bens] = [&ana, &ben].map(|it| it.replica.identity().device_id());
+    assert!(pack_move_notice(&mut ben.replica, "Mine", NOW).unwrap().is_none());
+    // Ben makes notices by hand, in his own name and in Ana's.
+    let signed =
+        [b"muster folder moved v1".as_slice(), ben.replica.workspace().as_bytes(), b"Mine"]
+            .concat();
+    let signature = SignedStatement::sign(ben.replica.identity().signer(), &signed).signature;
+    for (path, author) in [("own", bens), ("forged", anas)] {
+        let records = [[author.as_bytes().as_slice(), &signature, b"Mine"].concat()];
+        let content = BundleContent { records: &records, ..BundleContent::default() };
+        let bundle = ben.replica.pack_for_key(content, NOW).unwrap();
+        files.insert(path.to_owned(), [b"MUSTERMOVED\x01".as_slice(), &bundle].concat());
+    }
+    for client in [&mut ana, &mut ben] {
+        client.visit(&mut files);
+        assert_eq!(client.folder.notice(&client.replica), None);
+        assert!(client.folder.skipped_files().iter().map(|it| &it.path).eq(["forged"]));
+    }
+
+    let notice = pack_move_notice(&mut ana.replica, "New\n", NOW).unwrap().unwrap();
+    files.insert(notice.path, notice.bytes);
+    ben.visit(&mut files);
+    let moved = FolderNotice::Moved { by: anas, to: "New".to_owned() };
+    assert_eq!(
+        (ben.folder.notice(&ben.replica), ben.folder.writers()),
+        (Some(moved), [bens].into())
+    );
+    ana.visit(&mut files);
+    ben.visit(&mut files);
+    assert_eq!(ben.folder.notice(&ben.replica), None, "Ana uses the folder again");
+}
+
+#[test]
+fn a_backup_is_reported_exactly_if_deleted_files_have_to_be_written_again() {
+    let (mut ana, mut complete) = (Client::new(new_workspace(), FolderKind::Backup), Files::new());
+    ana.visit(&mut complete);
+    let me = member_id(&mut ana.replica);
+    let review = open_review(&mut ana.replica, Secrecy::Open, &[me]);
+    for level in 0..2 {
+        answer_all(&mut ana.replica, review, level);
+        ana.visit(&mut complete);
+    }
+    let known = ana.folder.clone();
+    let mut check = |folder: FolderSync, mut files: Files| {
+        ana.folder = folder;
+        let has_written = ana.turn(&mut files, Urgency::Now, DAY) > 0;
+        ana.turn(&mut files, Urgency::Now, 2 * DAY);
+        assert_eq!(ana.folder.notice(&ana.replica).is_some(), has_written);
+        has_written
+    };
+    for deleted in 0..1_u32 << complete.len() {
+        let kept = complete.clone().into_iter().enumerate().filter(|it| deleted >> it.0 & 1 == 0);
+        check(known.clone(), kept.map(|it| it.1).collect());
+    }
+    let renamed = complete.iter().map(|(path, it)| (path.to_uppercase(), it.clone()));
+    assert!(!check(known, renamed.collect()));
+    assert!(!check(FolderSync::after_update(FolderKind::Backup), complete));
+    assert!(check(FolderSync::after_update(FolderKind::Backup), Files::new()));
 }

@@ -11,7 +11,7 @@ use muster_model::{
     rights::Permission,
     workspace::{Invite, Member, OwnAnswersAccess, amendments::LateRemedy},
 };
-use muster_view::text::{i18n::tr, labels};
+use muster_view::text::{i18n::tr, labels, silence::Silence};
 
 use super::{CollectContext, roster};
 use crate::{
@@ -245,6 +245,13 @@ fn with_count(state: &str, Progress { answered, total }: Progress) -> String {
     }
 }
 
+fn describe_silence(context: &CollectContext<'_>, member: &Member) -> Option<String> {
+    let CollectContext { workspace, review, synced, now, .. } = *context;
+    let since =
+        Silence { workspace, sync: &synced.sync, now }.member_silent_since(review, member)?;
+    Some(tr!("delivery-silent-row", days = now.0.saturating_sub(since.0) / 86_400_000))
+}
+
 fn member_state(
     context: &CollectContext<'_>,
     member: &Member,
@@ -290,6 +297,8 @@ fn member_state(
         (RowStage::Waiting, tr!("overview-unassigned-counts", n = n))
     } else if progress.total == 0 {
         (RowStage::Unassigned, tr!("collect-no-questions").to_owned())
+    } else if let Some(text) = describe_silence(context, member) {
+        (RowStage::Waiting, if progress.answered > 0 { counted(&text) } else { text })
     } else if !is_known {
         (RowStage::Waiting, tr!("collect-not-delivered").to_owned())
     } else if !context.is_collecting() {

@@ -97,6 +97,11 @@ pub fn findings(synced: &SyncedWorkspace, safety: Option<WorkspaceSafety<'_>>) -
     for (urgency, text, detail) in [
         (Urgency::Failure, tr!("people-status-damage"), sync.repair_notice.clone()),
         (Urgency::Failure, tr!("people-status-network-problem"), sync.network_problem.clone()),
+        (
+            Urgency::Failure,
+            tr!("state-copy-online"),
+            sync.is_copy_online.then(|| tr!("state-copy-online-means").to_owned()),
+        ),
         (Urgency::Failure, tr!("shell-no-relay"), network_mode::describe_missing_relay(sync)),
         (
             Urgency::Pending,

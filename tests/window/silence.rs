@@ -1,0 +1,134 @@
+//! Status from the age of receipts, and the notices of folders.
+
+use std::sync::Arc;
+
+use egui_kittest::Harness;
+use muster_model::{
+    control::op::{Role, Secrecy},
+    time::Timestamp,
+    workspace::ReviewState,
+};
+use muster_sync::{
+    folder::{FileFlaw, FolderKind, FolderNotice, SkippedFile, subfolder_name},
+    node::{
+        delivery::{Delivery, DeliveryStage},
+        state::SyncState,
+    },
+};
+use muster_view::text::screen::Screen;
+use muster_window::app::App;
+
+use super::{
+    fake_node::{self, FakeNode, NOW, set_own_role},
+    folders::{choose_path, shared_folder},
+    go_to, open, open_workspace_on, press_anywhere, shows, shows_text,
+    test_review::{JONAS, MARA, TestReview, person},
+    wait_until,
+};
+
+fn hours_ago(hours: u64) -> Timestamp {
+    Timestamp(NOW.0 - hours * 3_600_000)
+}
+
+/// Returns a review of a long-standing team that was opened `hours` ago.
+fn opened(hours: u64) -> TestReview {
+    let mut test = TestReview::begin(Secrecy::Blind, ReviewState::Open);
+    test.review.opened = hours_ago(hours);
+    test.workspace.members.values_mut().for_each(|it| it.joined = hours_ago(9_000));
+    test
+}
+
+/// Opens Collect with a shared folder. The others were heard of just now, unless `change` says otherwise.
+fn open_collect(
+    test: TestReview,
+    change: impl FnOnce(&mut SyncState),
+) -> (Harness<'static, App>, FakeNode) {
+    let mut node_state = test.node_state();
+    let sync = &mut Arc::make_mut(node_state.workspaces.values_mut().next().unwrap()).sync;
+    sync.folders = vec![shared_folder()];
+    for peer in sync.peers.values_mut() {
+        (peer.online, peer.last_seen) = (false, Some(NOW));
+    }
+    change(sync);
+    let (mut window, fake_node) = open(node_state);
+    open_workspace_on(&mut window, Screen::Collect);
+    (window, fake_node)
+}
+
+#[test]
+fn a_person_is_silent_three_days_after_both_the_question_and_their_last_receipt() {
+    for asked in [71, 72, 900] {
+        for heard in [Some(71), Some(72), None] {
+            let (mut window, _) = open_collect(opened(asked), |sync| {
+                sync.peers.get_mut(&fake_node::device_id(1, 1)).unwrap().last_seen =
+                    heard.map(hours_ago);
+            });
+            let is_silent = asked != 71 && heard != Some(71);
+            for text in ["Nothing heard for ", "Nothing heard from Jonas Weber since"] {
+                assert_eq!(shows_text(&window, text), is_silent, "{text}: {asked} {heard:?}");
+            }
+            go_to(&mut window, Screen::Exchange);
+            assert_eq!(shows_text(&window, "Jonas Weber has everything"), !is_silent);
+        }
+    }
+}
+
+#[test]
+fn answers_that_wait_in_the_folder_for_three_days_call_for_a_file() {
+    for (hours, stage, is_overdue) in [
+        (71, DeliveryStage::InFolder, false),
+        (72, DeliveryStage::InFolder, true),
+        (72, DeliveryStage::Delivered, false),
+    ] {
+        let mut test = opened(900);
+        set_own_role(&mut test.workspace, Role::Respondent);
+        let (review, [me, facilitator]) =
+            (test.review.id, [MARA, JONAS].map(|it| person(&test.workspace, it)));
+        test.review.lanes.get_mut(&me).unwrap().submitted = Some((hours_ago(hours), Vec::new()));
+        let (mut window, _) = open_collect(test, |sync| {
+            sync.deliveries.insert(review, Delivery { facilitator, stage });
+        });
+        go_to(&mut window, Screen::Exchange);
+        assert_eq!(shows(&window, "Saved here · answers not picked up"), is_overdue);
+        go_to(&mut window, Screen::Answer);
+        for text in ["Jonas Weber hasn't picked up", "Save file for Jonas"] {
+            assert_eq!(shows_text(&window, text), is_overdue, "{text}: {hours} {stage:?}");
+        }
+    }
+}
+
+#[test]
+fn collect_names_whose_files_can_not_be_read() {
+    for (name, is_named) in [("/r-1.muster", true), ("", true), ("/menu.pdf", false)] {
+        let path = subfolder_name(fake_node::device_id(1, 1)) + name;
+        let file = SkippedFile { path, flaw: FileFlaw::Unreadable, since: NOW };
+        let (window, _) = open_collect(opened(1), |sync| sync.folders[0].skipped.push(file));
+        assert_eq!(shows_text(&window, "Files from Jonas Weber in"), is_named, "{name}");
+    }
+}
+
+#[test]
+fn a_move_is_announced_above_the_page_and_followed_with_one_choice() {
+    let notice = FolderNotice::Moved { by: fake_node::device_id(1, 1), to: "Cloud".to_owned() };
+    let (mut window, fake_node) = open_collect(opened(1), |it| it.folders[0].notice = Some(notice));
+    assert!(shows_text(&window, "Jonas Weber has moved from the shared folder"));
+    let new = tempfile::tempdir().unwrap();
+    choose_path(&mut window, "Choose the new folder", "Folder path", new.path());
+    wait_until(&mut window, |it| shows_text(it, "Setting up the folder"));
+    assert!(fake_node.requested()[0].contains("kind: Shared, replaces: Some("));
+}
+
+#[test]
+fn an_emptied_backup_is_announced_and_can_be_kept() {
+    let (mut window, fake_node) = open_collect(opened(1), |sync| {
+        sync.folders[0].kind = FolderKind::Backup;
+        sync.folders[0].notice = Some(FolderNotice::Emptied { found: NOW });
+    });
+    assert!(
+        shows_text(&window, "were found deleted")
+            && shows(&window, "Status: Backup had lost files")
+    );
+    go_to(&mut window, Screen::Exchange);
+    press_anywhere(&mut window, "Keep this folder");
+    assert!(fake_node.requested()[0].contains("kind: Backup, replaces: None"));
+}
