@@ -227,9 +227,13 @@ fn an_import_that_fails_at_its_last_reply_changes_nothing() {
     let review = GuestReview::new();
     review.write("replies/1.csv", "question,level\nS1,2\n");
     // The kind of evidence is stored with the level. Each is valid, but together they exceed the size of one change.
-    let piece = json!({ "link": "https://example.org", "kind": "x".repeat(31_000) });
-    let evidence = format!("muster-evidence/1 {piece}").replace('"', "\"\"");
-    let rows: Vec<String> = (1..=9).map(|it| format!("L{it},3,\"{evidence}\"")).collect();
+    let piece = |it| {
+        format!("muster-evidence/1 {}", json!({ "link": format!("{it}"), "kind": "x".repeat(100) }))
+    };
+    let evidence = (0..64).map(piece).collect::<Vec<_>>().join("|").replace('"', "\"\"");
+    let questions =
+        (1..=9).flat_map(|it| ["L", "S", "P", "T"].map(|letter| format!("{letter}{it}")));
+    let rows: Vec<String> = questions.map(|it| format!("{it},3,\"{evidence}\"")).collect();
     let last =
         review.write("replies/2.csv", &format!("question,level,evidence\n{}\n", rows.join("\n")));
     let folder = last.parent().unwrap().to_str().unwrap();
