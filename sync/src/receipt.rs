@@ -42,8 +42,7 @@ impl Holdings {
         let files = files.into_iter().map(|it| short_id(it.as_bytes())).collect();
         let mut holdings = Self { files, ..Self::default() };
         for (prefix, number, digest) in all_buckets(index) {
-            let ids: Vec<ShortId> =
-                index.ids_in(prefix, number).map(|(id, _)| short_id(id.as_bytes())).collect();
+            let ids = index.ids_in(prefix, number).map(|(id, _)| short_id(id.as_bytes()));
             if u32::try_from(ids.len()).is_ok_and(|it| it >= BUCKET_SIZE) {
                 holdings.buckets.insert((prefix, number, digest));
             } else {
@@ -99,7 +98,7 @@ impl Holdings {
         let ids = index.all_ids().flat_map(|(id, _)| [id, placeholder_id(&id)]);
         let here: BTreeSet<ShortId> = ids.map(|it| short_id(it.as_bytes())).collect();
         let is_unfilled = |prefix, number| {
-            u32::try_from(index.ids_in(prefix, number).count()).is_ok_and(|it| it < BUCKET_SIZE)
+            u32::try_from(index.ids_in(prefix, number).len()).is_ok_and(|it| it < BUCKET_SIZE)
         };
         !self.envelopes.is_subset(&here) || self.buckets.iter().any(|it| is_unfilled(it.0, it.1))
     }

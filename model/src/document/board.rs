@@ -256,16 +256,19 @@ impl Board<'_> {
     }
 
     /// Returns the settings as of `heads`, or the current ones for `None`. A value that this version can't read is left
-    /// out, and so are the summaries and findings that reviews other than `review` store field by field.
+    /// out, and so are those of other reviews that `review` can't inherit.
     pub fn settings(self, review: Option<ReviewId>, heads: Option<&[EditId]>) -> SettingsPage {
         let mut page = SettingsPage::new();
         for (key, values) in self.assembled_entries(review, heads) {
-            let BoardKey::Setting(review, about) = key else { continue };
+            let BoardKey::Setting(of, about) = key else { continue };
+            if of != review && !about.is_inherited() {
+                continue;
+            }
             let read =
                 |it: AuthoredValue<String>| Some(it.with_value(read_setting(&about, &it.value)?));
             let values: Vec<AuthoredValue<Setting>> = values.into_iter().filter_map(read).collect();
             if !values.is_empty() {
-                page.insert((review, about), values);
+                page.insert((of, about), values);
             }
         }
         page

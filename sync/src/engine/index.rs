@@ -213,9 +213,9 @@ impl EnvelopeIndex {
         &self,
         prefix: DevicePrefix,
         bucket: u32,
-    ) -> impl Iterator<Item = (EnvelopeId, bool)> {
+    ) -> impl ExactSizeIterator<Item = (EnvelopeId, bool)> {
         let bucket = self.groups.get(&prefix).and_then(|group| group.buckets.get(&bucket));
-        bucket.into_iter().flat_map(IndexBucket::ids)
+        bucket.map(|it| it.ids.iter()).unwrap_or_default().map(|((_, id), control)| (*id, *control))
     }
 
     /// Returns the ids in a group, ordered by sequence number.

@@ -98,10 +98,7 @@ fn print_muster(size: Size) -> f64 {
     };
     print_row("start to the result, ms", of_starts(&cached_starts, |it| it.shown));
     print_row("start until an answer can be saved, ms", of_starts(&cached_starts, |it| it.open));
-    print_row(
-        "start from the log alone, ms",
-        of_starts(&cold_starts, |it| it.shown),
-    );
+    print_row("start from the log alone, ms", of_starts(&cold_starts, |it| it.shown));
     print_row("memory with the result shown, MB", of_starts(&cached_starts, |it| it.memory_shown));
     print_row("memory with the log read, MB", of_starts(&cached_starts, |it| it.memory_open));
     print_row(
@@ -126,7 +123,6 @@ fn print_muster(size: Size) -> f64 {
     print_row("an answer until it is on disk, p99, ms", of_pairs(|it| it.saved.p99));
     print_row("an answer until a peer shows it, median, ms", of_pairs(|it| it.seen.median));
     print_row("an answer until a peer shows it, p95, ms", of_pairs(|it| it.seen.p95));
-    print_row("a new member has the questions, ms", of_pairs(|it| it.first_question));
     print_row("a new member joins and sees the result, ms", of_pairs(|it| it.joined));
     print_row("memory of both devices after the joining, MB", of_pairs(|it| it.memory_joined));
     print_row("reconnecting with nothing new, ms", of_pairs(|it| it.reconnected));

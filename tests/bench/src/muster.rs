@@ -76,8 +76,6 @@ measurement!(AloneMeasurement);
 /// Work with another device on this machine. Times in milliseconds.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct PairMeasurement {
-    /// From the ticket until the new member has the questions of the current review.
-    pub first_question: f64,
     /// From the ticket until the new member sees the same result.
     pub joined: f64,
     /// Megabytes of the process with both devices at that moment.
@@ -203,7 +201,7 @@ pub fn measure_pair(data_dir: &Path) -> PairMeasurement {
         let review = current_review(&workspace).id;
         let pair = Pair { founder, member, workspace: workspace.id, review };
         drop(workspace);
-        let [first_question, joined] = pair.join().await;
+        let joined = pair.join().await;
         let memory_joined = memory_mb();
         let survey = Survey::new();
         let (mut saved, mut seen) = (Vec::new(), Vec::new());
@@ -222,7 +220,6 @@ pub fn measure_pair(data_dir: &Path) -> PairMeasurement {
             durations.into_iter().map(milliseconds).collect()
         };
         PairMeasurement {
-            first_question: milliseconds(first_question),
             joined: milliseconds(joined),
             memory_joined,
             saved: sample(saved).into(),
@@ -241,8 +238,8 @@ struct Pair {
 }
 
 impl Pair {
-    /// Lets the member join. Returns the times until it has the questions, and until both devices show the same result.
-    async fn join(&self) -> [Duration; 2] {
+    /// Lets the member join and waits until both devices show the same result.
+    async fn join(&self) -> Duration {
         let Self { founder, member, workspace, review } = self;
         let ticket = PlannedInvitation {
             role: Role::Respondent,
@@ -260,19 +257,13 @@ impl Pair {
         let shown = current_workspace(founder).unwrap();
         let fingerprint = &shown.reviews[review].fingerprint;
         let mut state = member.watch_state();
-        let has_questions = |it: &Arc<NodeState>| {
-            let shown = it.workspaces.get(workspace).map(|it| &it.workspace);
-            shown.and_then(|it| it.framework_of(it.reviews.get(review)?)).is_some()
-        };
-        drop(state.wait_for(has_questions).await.unwrap());
-        let first_question = started_at.elapsed();
         let is_same = |it: &Arc<NodeState>| {
             let shown = it.workspaces.get(workspace);
             let review = shown.and_then(|it| it.workspace.reviews.get(review));
             review.is_some_and(|it| it.fingerprint == *fingerprint && !it.sealed)
         };
         drop(state.wait_for(is_same).await.unwrap());
-        [first_question, started_at.elapsed()]
+        started_at.elapsed()
     }
 
     /// Gives one answer; returns how long it took until it was on disk, and until the other device had the new result.

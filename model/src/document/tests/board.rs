@@ -166,7 +166,7 @@ fn every_setting_is_read_as_it_was_written() {
         for review in [None, Some(REVIEW)] {
             let edit = BoardEdit::Set { review, setting: setting.clone() };
             write(&mut board, A, std::slice::from_ref(&edit));
-            let found = &Board(&board).settings(None, None)[&(review, setting.key())];
+            let found = &Board(&board).settings(review, None)[&(review, setting.key())];
             assert_eq!(found.iter().map(|it| &it.value).collect::<Vec<_>>(), [&setting]);
             assert_eq!(
                 Board(&board).prepare_edit(A, Timestamp(1), &[edit.clone(), edit]),

@@ -25,7 +25,8 @@ use crate::{
     edit::SharedDecision,
     framework::Framework,
     ids::{AssessmentId, DeviceId, EditId, FrameworkHash, MemberId, NodeId, ReviewId, StreamId},
-    scoring::{ScoredReview, ScoringInputs},
+    map_diff,
+    scoring::{QuestionAnswers, ScoredReview, ScoringInputs},
     setting::{ReviewSettings, Setting},
     time::Date,
     workspace::{
@@ -430,13 +431,9 @@ fn scoring_inputs(
     previous: Option<&Review>,
 ) -> ScoringInputs {
     let old_inputs = previous.and_then(|it| it.inputs.as_ref());
-    let mut answers = collect_answers(&review.lanes);
-    for (question, current) in &mut answers {
-        let same = old_inputs.and_then(|it| it.answers.get(question)).filter(|it| *it == current);
-        if let Some(same) = same {
-            *current = Arc::clone(same);
-        }
-    }
+    let answers = previous
+        .and_then(|it| update_answers(it, &review.lanes))
+        .unwrap_or_else(|| collect_answers(&review.lanes));
     let is_assigned_as_before = previous.is_some_and(|it| it.assignments == review.assignments);
     let assigned = old_inputs.filter(|_| is_assigned_as_before).map(|it| Arc::clone(&it.assigned));
     let find_assigned = || {
@@ -474,6 +471,36 @@ fn scoring_inputs(
         baselines: settings.baselines(),
         as_of: review.as_of,
     }
+}
+
+/// Returns the same as [`collect_answers`], but reads only the lanes that have changed since `previous`, and shares the
+/// answers to all other questions with it. `None` if `previous` wasn't scored.
+fn update_answers(
+    previous: &Review,
+    lanes: &BTreeMap<MemberId, LaneView>,
+) -> Option<BTreeMap<NodeId, Arc<QuestionAnswers>>> {
+    let mut answers = previous.inputs.as_ref()?.answers.clone();
+    let members: BTreeSet<&MemberId> = previous.lanes.keys().chain(lanes.keys()).collect();
+    let nothing = Arc::default();
+    for member in members {
+        let [old, new] = [&previous.lanes, lanes].map(|it| {
+            it.get(member)
+                .filter(|it| it.access != LaneAccess::Sealed)
+                .map_or(&nothing, |it| &it.counted)
+        });
+        if Arc::ptr_eq(old, new) {
+            continue;
+        }
+        for question in map_diff::differing_keys(old, new, |old, new| old != new) {
+            let of_question = Arc::make_mut(answers.entry(question.clone()).or_default());
+            match new.get(question).and_then(|it| it.now.scored()) {
+                Some(answer) => of_question.insert(*member, Arc::clone(answer)),
+                None => of_question.remove(member),
+            };
+        }
+    }
+    answers.retain(|_, it| !it.is_empty());
+    Some(answers)
 }
 
 /// Returns the decisions on the board that count in a review.
