@@ -78,6 +78,8 @@ pub(super) struct SyncProgress {
     pub(super) now: Duration,
     /// Whether nothing is left to exchange with the connected devices.
     pub(super) idle: bool,
+    /// Whether a connected device lacks an attached file. It requests only those that it can open.
+    pub(super) peer_lacks_file: bool,
     /// Whether any device is connected.
     pub(super) is_connected: bool,
     /// Whether a further device is likely to connect soon. After the first device, only those are waited for.
@@ -242,7 +244,10 @@ impl IdleWait {
         // If a device was reached but no round has finished yet, the connection may be slow: wait up to `MAX_SILENCE`.
         let round_wait_done =
             self.round_finished || self.reached.is_empty() || silence >= MAX_SILENCE;
-        let is_quiet = silence >= idle_period(progress.round_trip);
+        // A peer that got new answers may take a while until it requests each of their files.
+        let expects_request = progress.peer_lacks_file && self.summary.sent > 0;
+        let is_quiet =
+            silence >= if expects_request { MAX_SILENCE } else { idle_period(progress.round_trip) };
         progress.idle && is_quiet && search_done && round_wait_done && self.interrupted.is_empty()
     }
 }

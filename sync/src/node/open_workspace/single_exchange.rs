@@ -53,6 +53,8 @@ impl OpenWorkspace {
         let min_search_time = match self.mode {
             NetworkMode::Relay | NetworkMode::Public => SEARCH_RELAY,
             NetworkMode::Lan => SEARCH_LAN,
+            // A named device gets time for a second attempt: the first can fail if both sides dial at once.
+            NetworkMode::Loopback if !self.requested_devices.is_empty() => SEARCH_LAN,
             NetworkMode::Off | NetworkMode::Loopback => SEARCH_LOCAL,
         };
         let actions = network.peers.begin_dialling_all(now, &order);
@@ -99,6 +101,7 @@ impl OpenWorkspace {
         self.pending_replies.send_due(SyncProgress {
             now,
             idle: self.files.is_idle() && self.links.values().all(PeerLink::is_idle),
+            peer_lacks_file: self.peer_lacks_file(),
             is_connected: !self.links.is_empty(),
             expects_connection: self.expects_connection(now),
             has_pending_dials: peers.is_some_and(|it| it.has_pending_dial(now, Duration::MAX)),
@@ -113,6 +116,11 @@ impl OpenWorkspace {
             }
         }
         self.pending_replies.time_until_idle(now, self.round_trip())
+    }
+
+    /// Returns whether a connected device lacks an attached file that is here.
+    fn peer_lacks_file(&self) -> bool {
+        self.files.local_files().keys().any(|it| self.files.holders(*it).count() < self.links.len())
     }
 
     /// Returns whether a further device is likely to connect soon.

@@ -30,6 +30,7 @@ fn reply_time(reached: &[u8], checks: &[(u64, bool)]) -> Option<u64> {
             is_admitted: true,
             workspace,
             round_trip: ms(0),
+            peer_lacks_file: false,
         });
         receiver.try_recv().is_ok()
     });
@@ -135,6 +136,7 @@ fn an_incomplete_sync_does_not_count_as_done() {
             is_admitted: true,
             workspace,
             round_trip: ms(0),
+            peer_lacks_file: false,
         });
         match receiver.try_recv() {
             Ok(Ok(it)) => Some(it.idle),
@@ -164,6 +166,7 @@ fn transfers_just_before_a_wait_are_counted() {
             is_admitted: true,
             workspace,
             round_trip: ms(0),
+            peer_lacks_file: false,
         });
         match receiver.try_recv() {
             Ok(Ok(it)) => (it.received, it.sent),
@@ -191,6 +194,7 @@ fn joining_a_large_workspace_may_take_long_while_envelopes_arrive() {
                 is_admitted: true,
                 workspace: WorkspaceId::from_bytes([7; 32]),
                 round_trip: ms(0),
+                peer_lacks_file: false,
             });
             receiver.try_recv().ok().map(|reply| (now, reply.is_err()))
         });
@@ -216,10 +220,38 @@ fn joining_goes_on_when_one_connection_replaces_another() {
             is_admitted: true,
             workspace: WorkspaceId::from_bytes([7; 32]),
             round_trip: ms(0),
+            peer_lacks_file: false,
         });
         receiver.try_recv().is_ok()
     };
     assert!(!is_joined(false, true), "only the admission has arrived");
     assert!(!is_joined(true, false));
     assert!(is_joined(true, true));
+}
+
+#[test]
+fn a_peer_gets_time_to_request_the_files_of_new_answers() {
+    for (sent, peer_lacks_file, end) in [(1, true, 5_000), (0, true, 500), (1, false, 500)] {
+        let mut replies = PendingReplies::default();
+        let (reply_sender, mut receiver) = oneshot::channel();
+        replies.wait_for_idle(reply_sender, ms(0), ms(60_000), ms(0));
+        replies.note_device(ms(10), DeviceId::from_bytes([1; 32]));
+        replies.note_transfer(ms(15), 0, sent);
+        replies.note_round_end(ms(20));
+        let ended = [500, 5_000].into_iter().find(|now| {
+            replies.send_due(SyncProgress {
+                now: ms(*now),
+                idle: true,
+                is_connected: true,
+                expects_connection: false,
+                has_pending_dials: false,
+                is_admitted: true,
+                workspace: WorkspaceId::from_bytes([7; 32]),
+                round_trip: ms(0),
+                peer_lacks_file,
+            });
+            receiver.try_recv().is_ok()
+        });
+        assert_eq!(ended, Some(end));
+    }
 }
