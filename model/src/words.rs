@@ -202,7 +202,7 @@ pub(crate) fn versions_of<'a>(texts: &'a [Arc<Text>], subject: &Subject) -> &'a 
     texts.get(start..end).unwrap_or_default()
 }
 
-/// Keeps those of `versions` that no other replaces. Several were written concurrently.
+/// Keeps those of the sorted `versions` that no other replaces. Several were written concurrently.
 fn current_versions(mut versions: Vec<&Text>) -> Vec<&Text> {
     let replaced: BTreeSet<&EditId> = versions.iter().flat_map(|it| &it.content.replaces).collect();
     let restart = versions
@@ -210,8 +210,16 @@ fn current_versions(mut versions: Vec<&Text>) -> Vec<&Text> {
         .copied()
         .filter(|it| it.content.replaces_sealed)
         .max_by_key(|it| it.content.at);
+    // Clocks may be wrong, so a text that builds on the restart follows it at any time.
+    let mut following = BTreeSet::from_iter(restart.map(|it| it.id));
+    for text in &versions {
+        if text.content.replaces.iter().any(|it| following.contains(it)) {
+            following.insert(text.id);
+        }
+    }
     let precedes_restart = |text: &Text| {
-        restart.is_some_and(|it| it.author != text.author && text.content.at < it.content.at)
+        !following.contains(&text.id)
+            && restart.is_some_and(|it| it.author != text.author && text.content.at < it.content.at)
     };
     versions.retain(|it| !replaced.contains(&it.id) && !precedes_restart(it));
     versions

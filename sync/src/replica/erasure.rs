@@ -218,6 +218,16 @@ impl Replica {
         self.state.erasures.missing_payloads()
     }
 
+    /// Returns the envelopes that lack their content because the history orders that.
+    pub fn erased_envelopes(&self) -> impl Iterator<Item = EnvelopeId> {
+        self.state
+            .erasures
+            .bare
+            .keys()
+            .copied()
+            .filter(|it| !self.state.erasures.awaits_content(it))
+    }
+
     /// Returns whether content was erased whose attached files haven't been deleted yet.
     pub fn has_unreferenced_files(&mut self) -> Result<bool, StoreError> {
         Ok(self.store.read_local_value(FILES_PENDING)?.is_some_and(|it| it == [1]))

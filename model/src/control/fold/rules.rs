@@ -212,7 +212,7 @@ impl PendingOperation<'_> {
             }
             ControlOp::ShareWords { review, reader } => self.share_words(author?, *review, *reader),
             ControlOp::WithdrawWords { review, member, envelopes } => {
-                self.withdraw_words(author?, *review, *member, envelopes)
+                self.withdraw_words(author, *review, *member, envelopes)
             }
             ControlOp::Erase { member } => self.erase_member(author?, *member),
             ControlOp::ChangeKey { key } => self.change_key(author?, *key),

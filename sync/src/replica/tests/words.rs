@@ -283,6 +283,21 @@ fn withdrawn_words_are_erased_in_every_version_and_the_signature_holds() {
 }
 
 #[test]
+fn a_withdrawal_holds_if_its_author_was_removed_meanwhile() {
+    let mut team = Team::answered(Secrecy::Blind);
+    let (review, member) = (team.review, member_id(&mut team.ben));
+    team.ana.commit_edit(Edit::Remove(member), NOW).unwrap();
+    team.ben
+        .commit_edit(
+            Edit::Words(WordsEdit::Withdraw { review, member, question: question(0) }),
+            NOW,
+        )
+        .unwrap();
+    send_records(&mut team.ben, &mut team.ana);
+    assert_eq!(decryptable(&mut team.ana), "reason");
+}
+
+#[test]
 fn an_erased_member_leaves_levels_and_signatures_but_no_words() {
     let mut team = Team::answered(Secrecy::Blind);
     team.finish();

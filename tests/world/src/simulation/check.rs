@@ -8,7 +8,7 @@ use muster_model::{
     control::op::{Role, Secrecy},
     edit::{Agreement, Edit},
     ids::{DeviceId, MemberId},
-    workspace::{LaneAccess, Review, ReviewState, Workspace},
+    workspace::{LaneAccess, Review, ReviewState, Workspace, warning::Warning},
 };
 
 use super::{RunSummary, Simulation, words::reads_notes};
@@ -30,6 +30,8 @@ pub(super) fn difference(a: &Workspace, b: &Workspace) -> Option<String> {
         let mut it = it.clone();
         it.warnings.sort_by_cached_key(|it| format!("{it:?}"));
         it.warnings.dedup();
+        // Refused records are remembered beside the log, so a start from the records alone doesn't count them.
+        it.warnings.retain(|it| !matches!(it, Warning::Unreadable(it) if it.by.is_none()));
         it
     };
     let (a, b) = (with_sorted_warnings(a), with_sorted_warnings(b));
@@ -155,6 +157,7 @@ impl Simulation {
 
     /// Reconnects all devices and checks that they have and show the same.
     pub(super) fn finish(mut self) -> Result<RunSummary, String> {
+        self.note_erased_envelopes();
         self.deliver_all()?;
         self.check_traffic()?;
         self.repair()?;
@@ -348,7 +351,7 @@ impl Simulation {
             if replica.index().root_digest() != expected {
                 return Err(format!("{name} has other envelopes than ana"));
             }
-            if let Some(lost) = self.saved_by.keys().find(|it| !replica.index().contains(it)) {
+            if let Some(lost) = self.saved_by.keys().find(|it| !self.keeps(&name, it)) {
                 return Err(format!("{name} lacks {lost}, which was reported as saved"));
             }
         }

@@ -25,6 +25,7 @@ use crate::{
 impl Simulation {
     #[expect(clippy::too_many_lines, reason = "one line for each event")]
     pub(super) fn apply_event(&mut self, event: &SimulationEvent) -> Result<(), String> {
+        self.note_erased_envelopes();
         if let SimulationEvent::Answer { who, .. } | SimulationEvent::Withdraw { who, .. } = *event
         {
             self.lane_writers.extend(self.person_of_device.get(&self.name(who)).cloned());
@@ -388,8 +389,7 @@ impl Simulation {
             Err(err) => return Err(describe_error(&err)),
         };
         self.import_bundle(&receiver, &opened.records)?;
-        let receiver_replica = &self.world.device(&receiver).replica;
-        if !sent.iter().all(|it| receiver_replica.index().knows(it)) {
+        if !sent.iter().all(|it| self.keeps(&receiver, it)) {
             return Err(format!(
                 "{receiver} lacks something that {sender}'s bundle should contain"
             ));

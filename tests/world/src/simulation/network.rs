@@ -223,9 +223,8 @@ impl Simulation {
         self.failures += 1;
         self.network.disconnect_device(device % self.names.len());
         self.world.reopen(&name);
-        let index = self.world.device(&name).replica.index();
         let mut own = self.saved_by.iter().filter(|(_, author)| author.as_ref() == Some(&name));
-        match own.find(|(id, _)| !index.contains(id)) {
+        match own.find(|(id, _)| !self.keeps(&name, id)) {
             Some((id, _)) => Err(format!("{name} lost {id} with a failing disk ({err})")),
             None => self.resume(device),
         }

@@ -9,11 +9,12 @@ use muster_model::{
     answer::AnswerState,
     control::op::{Role, Secrecy},
     edit::Edit,
-    ids::{KeyId, MemberId, NodeId},
+    ids::{EnvelopeId, KeyId, MemberId, NodeId},
     words::{Text, TextContent, WordsEdit, WordsScope},
     workspace::{Review, Workspace},
 };
 use muster_sync::{
+    engine::index::placeholder_id,
     envelope::{EnvelopeKind, SealedEnvelope, VerifiedEnvelope},
     keys::{ContentKey, KeysPayload, keys_stream_key},
 };
@@ -24,6 +25,8 @@ use crate::rng::SeededRng;
 /// The attempts to share, withdraw and erase words. One may have been stored although the disk reported an error.
 #[derive(Default)]
 pub(super) struct WordOrders {
+    /// Envelopes that a device has erased.
+    obeyed: BTreeSet<EnvelopeId>,
     named_readers: BTreeSet<MemberId>,
     /// Authors and questions.
     pub(super) withdrawn: BTreeSet<(String, NodeId)>,
@@ -75,6 +78,21 @@ impl Simulation {
         self.destroyed
             || !self.word_orders.withdrawn.is_empty()
             || !self.word_orders.erased.is_empty()
+    }
+
+    /// Returns whether the device `name` has the envelope `id`. It may lack the content only if some device erased that on
+    /// an order, which may since have become void or been lost.
+    pub(super) fn keeps(&self, name: &str, id: &EnvelopeId) -> bool {
+        self.world.devices.get(name).map(|it| it.replica.index()).is_some_and(|index| {
+            index.knows(id)
+                || self.word_orders.obeyed.contains(id) && index.knows(&placeholder_id(id))
+        })
+    }
+
+    /// Notes the envelopes that devices have erased on an order.
+    pub(super) fn note_erased_envelopes(&mut self) {
+        let erased = self.world.devices.values().flat_map(|it| it.replica.erased_envelopes());
+        self.word_orders.obeyed.extend(erased);
     }
 
     /// Checks that no device can decrypt words that its member was never meant to read, and that erased words are gone

@@ -23,14 +23,15 @@ impl PendingOperation<'_> {
     /// Members withdraw their own words. Facilitators withdraw notes of interviews, and all words of guests.
     pub(super) fn withdraw_words(
         &mut self,
-        author: OperationAuthor,
+        author: Result<OperationAuthor, RejectReason>,
         review: ReviewId,
         member: MemberId,
         envelopes: &[EnvelopeId],
     ) -> Result<(), RejectReason> {
-        let is_own = author.member == member;
+        // People take back their own words also if they were removed meanwhile: their device has erased them already.
+        let is_own = self.control.member_id_of(&self.entry.author) == Some(member);
         if !is_own {
-            author.require_facilitator()?;
+            author?.require_facilitator()?;
         }
         self.review_record(review)?;
         let is_guest = self.control.members.get(&member).ok_or(RejectReason::NoSuchMember)?.guest;
