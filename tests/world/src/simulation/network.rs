@@ -328,6 +328,7 @@ impl Simulation {
         device: usize,
         except: Option<DevicePair>,
     ) -> Result<(), String> {
+        self.note_erased_envelopes();
         let name = self.name(device);
         let received: Vec<EnvelopeId> = self.world.device(&name).replica.drain_new_envelopes();
         match self.world.try_write_due_operations(&name) {
