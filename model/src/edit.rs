@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 pub use crate::judgement::Decision;
 use crate::{
     answer::{Answer, AnswerRoute, AnswerValue},
-    control::op::{RenameTarget, Role, Secrecy},
+    control::op::{RenameTarget, Role, Secrecy, WorkDecision},
     ids::{
-        ActionId, AssessmentId, DeviceId, EditId, InviteId, MemberId, Name, NodeId, OptionId,
-        ReviewId,
+        ActionId, AssessmentId, DeviceId, EditId, EnvelopeId, InviteId, MemberId, Name, NodeId,
+        OptionId, ReviewId,
     },
     judgement::{JudgementKey, JudgementValue},
     plan::ActionEntry,
@@ -208,6 +208,10 @@ pub enum Edit {
     RevokeDevice(DeviceId),
     /// Approves a device: a marked one as the user's own, or one that presented a replaced recovery code.
     ApproveDevice(DeviceId),
+    /// Accepts or declines the late work of a member.
+    DecideWork { member: MemberId, decision: WorkDecision },
+    /// Follows the side of a dispute that begins with this operation; `None` confirms the current side.
+    ChooseSide(Option<EnvelopeId>),
     /// Renews an invitation whose author was removed, so that it stays valid.
     RenewInvite(InviteId),
     /// Raises the workspace to the version of this program.

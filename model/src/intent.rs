@@ -10,6 +10,7 @@
 //! the time that a plan is written; the replica and the fold check each edit again.
 
 mod add_guest;
+mod after_removal;
 mod agree;
 mod assessment;
 mod caution;
@@ -41,6 +42,7 @@ mod tests;
 
 pub use self::{
     add_guest::{AddGuest, AddGuests},
+    after_removal::{ChooseSide, DecideWork},
     agree::{Agree, AgreeOnUnanimous, CommentOnQuestion, WithdrawAgreement},
     assessment::{CreateAssessment, DestroyAssessment, Migrate},
     caution::Caution,

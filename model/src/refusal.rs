@@ -82,6 +82,10 @@ pub enum Refusal {
     PackNotHere,
     /// The workspace has an older version, until an owner upgrades it.
     NeedsUpgrade,
+    /// Owners contradict each other, and the user hasn't chosen a side.
+    Undecided,
+    /// There is no such side of a dispute, or the user is no member on it.
+    NoSuchSide,
     /// The workspace, review or pack has a version that this program lacks.
     NeedsNewerMuster,
     BadPack {

@@ -19,6 +19,7 @@ mod planning;
 mod reviews;
 
 use crate::{
+    control::fold::DisputeState,
     control::{
         fold::ReviewRecord,
         op::{RenameTarget, Role, Secrecy},
@@ -94,6 +95,8 @@ pub enum Permission {
     RevokeInvitation(InviteId),
     /// Making a revoked invitation valid again.
     RenewInvitation,
+    /// Accepting or declining work that arrived after a removal or demotion.
+    DecideWork,
     /// Accepting or refusing the request of a device to join.
     DecideRequest(DeviceId),
     /// Approving a marked device, or one that presented a replaced recovery code.
@@ -154,6 +157,9 @@ impl Workspace {
     pub fn may(&self, permission: Permission) -> Result<(), Refusal> {
         let role = self.current_role()?;
         self.check_version_for(permission)?;
+        if self.dispute().is_some_and(|it| it.state == DisputeState::Undecided) {
+            return Err(Refusal::Undecided);
+        }
         let at_least = |needed: Role| {
             if role >= needed { Ok(()) } else { Err(Refusal::RoleTooLow(permission)) }
         };
@@ -217,9 +223,10 @@ impl Workspace {
             Permission::Invite(role) => self.may_invite(role),
             Permission::InviteDevice(member) => self.may_invite_device(member),
             Permission::RevokeInvitation(invite) => self.may_revoke_invitation(invite),
-            Permission::RenewInvitation | Permission::ReplaceRecoveryCode | Permission::Upgrade => {
-                at_least(Role::Owner)
-            }
+            Permission::DecideWork
+            | Permission::RenewInvitation
+            | Permission::ReplaceRecoveryCode
+            | Permission::Upgrade => at_least(Role::Owner),
             Permission::DecideRequest(device) => self.may_decide_request(device),
             Permission::ApproveDevice(device) => self.may_approve_device(device),
             Permission::RevokeDevice(device) => self.may_revoke_device(device),

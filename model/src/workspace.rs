@@ -1,6 +1,7 @@
 //! The immutable snapshot that users are shown: folded control history, lanes, boards and results.
 //!
-//! **Invariant:** a snapshot is a pure function of the envelopes a device can open, in any order.
+//! **Invariant:** a snapshot is a pure function of the envelopes a device can open, in any order. Only in a dispute
+//! between owners does it depend on the side that the device follows.
 //!
 //! Times “as claimed” come from the clock of the author's device, and aren't verified.
 

@@ -29,6 +29,7 @@ mod past_reviews;
 mod quota;
 mod recovery;
 mod removal;
+mod sides;
 mod sign_off;
 mod stored_documents;
 mod submission;
@@ -50,7 +51,7 @@ use std::{
 use muster_model::{
     control::{
         fold::{ControlState, JoinClaim},
-        op::{ControlBody, ControlBodyError, ControlEntry, Role},
+        op::{ControlBody, ControlBodyError, ControlEntry, ControlOp, Role},
     },
     ids::{DeviceId, EnvelopeId, KeyId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
     words::Text,
@@ -124,7 +125,7 @@ pub struct Replica {
     revision: u64,
     /// Envelopes that came in since they were last drained.
     new_envelopes: Vec<EnvelopeId>,
-    /// Extent of the history at the last `write_due_operations`. It can be confirmed if a removal arrives; see
+    /// Extent of the history at the last `write_due_operations`. It can be confirmed if a reveal arrives; see
     /// [`removal`].
     last_received: ReceivedState,
 }
@@ -237,6 +238,10 @@ impl Replica {
         };
         replica.read_log_in_two_passes()?;
         replica.refresh()?;
+        if let Err(err) = replica.commit_applied_heads() {
+            // A log that can't be written receives nothing either. Every write tries again.
+            tracing::info!(%err, "the applied history is noted later");
+        }
         replica.note_received_history();
         replica.wipe_erased()?;
         replica.new_envelopes.clear();
@@ -281,6 +286,7 @@ impl Replica {
 
     fn read_log(&mut self) -> Result<(), StoreError> {
         let key = self.identity.local_key();
+        self.read_applied_heads()?;
         // These are read first, so that an edit which another process seals meanwhile is found twice and not missed.
         let unsent = self.store.unsent_records()?;
         loop {
@@ -446,6 +452,13 @@ impl Replica {
         let DerivedState { keys, packs, pending_edits, views, .. } = &mut self.state;
         match kind {
             EnvelopeKind::Control => match ControlBody::decode(payload) {
+                // Members pass on the keys that the history names, so only a holder of a key may name it.
+                Ok(ControlBody {
+                    op: ControlOp::ChangeKey { key: named } | ControlOp::Upgrade { key: named, .. },
+                    ..
+                }) if named != key => {
+                    self.add_warning(envelope, EnvelopeFlaw::UnreadableOperation);
+                }
                 Ok(body) => {
                     keys.add_published(&body.op, key);
                     keys.add_announced(crypto, identity, author, &body.op);
@@ -625,6 +638,9 @@ impl Replica {
     ) -> Result<(), StoreError> {
         self.state = DerivedState::new(self.workspace, self.identity.device_id(), &self.crypto);
         self.state.keys.recovery.clone_from(&self.recovery);
+        if let Some(code) = &self.recovery {
+            self.state.views.side_with_code(code.device_id());
+        }
         let new_envelopes = std::mem::take(&mut self.new_envelopes);
         let read = read_log(self);
         // Envelopes of a transaction that was rolled back are gone.

@@ -1,5 +1,4 @@
-//! Removals, reveals and closings by devices that haven't synced: what an owner or facilitator had received still
-//! counts.
+//! Removals, reveals and closings by devices that haven't synced: nothing that they missed is lost.
 
 use serde_json::{Value, json};
 
@@ -41,7 +40,8 @@ fn submitted_answers_count_even_if_their_device_is_revoked_concurrently() {
     // The phone revokes the laptop, and doesn't know the answer.
     let lost = phone.laptop_id("Ben");
     phone.ok(&["--offline", "members", "revoke-device", &lost, "--yes"]);
-    send_bundle(&phone, ana);
+    assert!(send_bundle(&phone, ana).contains("muster members accept-work"));
+    ana.ok(&["--offline", "members", "accept-work", "Ben", "--yes"]);
     assert_eq!(counted_value(ana), json!("3"));
     // The finder of the laptop can't add anything.
     submit_answer(ben, "5");
@@ -151,8 +151,10 @@ fn a_review_survives_the_concurrent_removal_of_its_author() {
         ana.ok(&[&["--offline", "members"], change].concat());
         // Ana's change arrives first, then what Cleo had received from Ben.
         send_bundle(ana, cleo);
-        assert_eq!(autumn_result(cleo), expected, "{change:?}");
         send_bundle(cleo, ana);
+        ana.ok(&["--offline", "members", "accept-work", "Ben", "--yes"]);
+        send_bundle(ana, cleo);
+        assert_eq!(autumn_result(cleo), expected, "{change:?}");
         assert_eq!(autumn_result(ana), expected, "{change:?}");
         assert_eq!(ana.json(&["--offline", "verify"])["ok"], json!(true), "{change:?}");
     }

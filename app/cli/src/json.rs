@@ -130,8 +130,10 @@ outputs! {
     &InvitePreview: "join";
     ExchangeLog<'_>: "log";
     RequestAccepted<'_>: "members accept";
+    WorkDecided: "members accept-work";
     Outcome<GuestAdded>: "members add";
     DeviceApproved<'_>: "members approve";
+    DisputeShown: "members dispute";
     MemberErased: "members erase";
     MemberList<'_>: "members list";
     OwnershipRecovered: "members recover";

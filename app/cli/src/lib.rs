@@ -558,6 +558,7 @@ async fn run_in_session(
     // `send` says itself where the answers are.
     let deliveries_before =
         (!matches!(command, DataCommand::Submit(_))).then(|| session.initial_state());
+    let reminds = !matches!(command, DataCommand::Members(people::MembersCommand::Dispute { .. }));
     let last_step = next_step::LastStep::of(&command);
     let result = tokio::select! {
         result = command.run(session, out) => result,
@@ -567,6 +568,11 @@ async fn run_in_session(
         for sentence in session.new_late_changes(&state_before) {
             out.note(sentence)?;
         }
+    }
+    if reminds && let Ok(synced) = session.synced_workspace() {
+        people::after_removal::reminders(&synced.workspace)
+            .iter()
+            .try_for_each(|it| out.note(it))?;
     }
     if let Some(before) = deliveries_before {
         for line in delivery::describe_changes(&before, &session.node_state()) {

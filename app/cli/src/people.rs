@@ -2,9 +2,11 @@
 
 mod accept;
 mod access;
+pub(crate) mod after_removal;
 
 use clap::Subcommand;
 use muster_model::{
+    control::op::WorkDecision,
     edit::Contact,
     ids::NodeId,
     intent::{AddGuests, Assign, DecideRequest, RemoveMember, SetTeam},
@@ -162,6 +164,34 @@ pub(super) enum MembersCommand {
         #[arg(long)]
         yes: bool,
     },
+    /// Accept work that arrived after a removal or a change of role
+    ///
+    /// Answers, notes, decisions, guests and steps of reviews then count, except in reviews that are signed or finished.
+    /// Changes of rights, admissions and deletions never do.
+    AcceptWork {
+        /// The member who wrote or recorded it
+        who: String,
+        /// Decline it instead
+        #[arg(long)]
+        decline: bool,
+        /// Go on without asking
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Show changes by owners that contradict each other, or choose between them
+    ///
+    /// If owners remove each other, a device keeps to the removal that it had first. Only its user changes that.
+    Dispute {
+        /// Follow the change with this number in the list
+        #[arg(long, value_name = "NUMBER")]
+        follow: Option<usize>,
+        /// Leave the listed changes aside, and end the reminder
+        #[arg(long, conflicts_with = "follow")]
+        stay: bool,
+        /// Follow without asking
+        #[arg(long, requires = "follow")]
+        yes: bool,
+    },
     /// Become an owner with the recovery code
     ///
     /// This is for a device that is in the organisation. On a new device, use `muster restore`.
@@ -181,6 +211,8 @@ impl MembersCommand {
             | Self::RevokeDevice { .. } => true,
             Self::List
             | Self::Approve { .. }
+            | Self::AcceptWork { .. }
+            | Self::Dispute { .. }
             | Self::Recover { .. }
             | Self::Add { .. }
             | Self::RenewInvite { .. }
@@ -194,6 +226,7 @@ impl MembersCommand {
         }
     }
 
+    #[expect(clippy::too_many_lines, reason = "one arm for each command")]
     pub(super) async fn run(
         self,
         session: &CliSession,
@@ -247,6 +280,16 @@ impl MembersCommand {
             Self::RenewInvite { invite } => access::renew_invite(session, &invite, out).await,
             Self::Approve { device, yes } => {
                 access::approve_device(session, &device, yes.into(), out).await
+            }
+            Self::AcceptWork { who, decline, yes } => {
+                let decision = if decline { WorkDecision::Decline } else { WorkDecision::Accept };
+                after_removal::decide_work(session, &who, decision, yes.into(), out).await
+            }
+            Self::Dispute { follow, stay, yes } => {
+                if stay || follow.is_some() {
+                    after_removal::choose_side(session, follow, yes.into(), out).await?;
+                }
+                after_removal::show_dispute(session, out)
             }
             Self::Recover { code } => access::recover_ownership(session, &code, out).await,
         }
@@ -497,6 +540,7 @@ pub(super) struct AssignCommand {
 }
 
 impl AssignCommand {
+    #[expect(clippy::too_many_lines, reason = "one arm for each command")]
     pub(super) async fn run(
         self,
         session: &CliSession,

@@ -13,6 +13,7 @@ use muster_model::{
 #[expect(clippy::too_many_lines, reason = "one arm for each refusal")]
 pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
     Some(match refusal {
+        Refusal::Undecided | Refusal::NoSuchSide => "`muster members dispute` lists the sides",
         Refusal::NeedsUpgrade => "An owner runs `muster organisation upgrade`",
         Refusal::NeedsNewerMuster => "Update Muster on this device",
         Refusal::ReviewClosed => "`muster review open TITLE` opens the next one",

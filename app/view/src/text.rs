@@ -25,6 +25,7 @@ pub mod promise;
 pub mod recording;
 pub mod refusal;
 pub mod remarks;
+pub mod removals;
 pub mod result_json;
 pub mod rich_text;
 pub mod safety;

@@ -1,5 +1,6 @@
 //! Draws everything around a page: the sidebar, banners, the details panel, overlays and messages.
 
+mod after_removal;
 pub mod correct;
 pub mod details;
 pub mod drafts;
@@ -108,6 +109,7 @@ fn draw_within(ui: &mut Ui, id: Id, rect: Rect, content: impl FnOnce(&mut Ui)) {
 fn draw_page(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let colors = theme::colors(ui);
     let side = Frame::new().fill(colors.side);
+    after_removal::draw_banner(ui, cx);
     draw_banner(ui, cx);
     versions::draw_unreadable(ui, cx);
     if cx.state.details && cx.state.screen.needs_workspace() {

@@ -142,12 +142,9 @@ advice-sync-unfinished-remedy = Gleichen Sie erneut ab; empfangene Änderungen b
 advice-sync-interrupted = Die Verbindung brach ab, bevor alles ausgetauscht war: { $devices }
 advice-sync-interrupted-remedy = Prüfen Sie, ob Muster dort läuft, und gleichen Sie erneut ab; empfangene Änderungen bleiben erhalten
 advice-removal-unreached = Kein anderes Gerät war erreichbar
-advice-removal-unsynced-me =
-    { $reason }. Was Sie geschrieben haben und noch nicht hier oder bei der Leitung oder Moderation angekommen ist, zählt nicht
-advice-removal-unsynced-member =
-    { $reason }. Was { $name } geschrieben hat und noch nicht hier oder bei der Leitung oder Moderation angekommen ist, zählt nicht
-advice-removal-unsynced-device =
-    { $reason }. Was das Gerät geschrieben hat und noch nicht hier oder bei der Leitung oder Moderation angekommen ist, zählt nicht
+advice-removal-unsynced-me = { $reason }. Was Sie geschrieben haben und hier noch nicht angekommen ist, zählt nur, wenn die Leitung es annimmt
+advice-removal-unsynced-member = { $reason }. Was { $name } geschrieben hat und hier noch nicht angekommen ist, zählt nur, wenn die Leitung es annimmt
+advice-removal-unsynced-device = { $reason }. Was es geschrieben hat und hier noch nicht angekommen ist, zählt nur, wenn die Leitung es annimmt
 advice-disconnect-left = { $who }: nicht mehr verbunden
 advice-disconnect-left-remedy = Sie müssen nichts tun: Die Geräte verbinden sich automatisch wieder
 advice-disconnect-stranger = { $who }: dieses Gerät ist dort nicht als Mitglied bekannt

@@ -136,12 +136,9 @@ advice-sync-unfinished-remedy = Sync again; changes already received are kept
 advice-sync-interrupted = The connection was lost before the sync was complete: { $devices }
 advice-sync-interrupted-remedy = Make sure Muster is running there, then sync again; changes already received are kept
 advice-removal-unreached = No other device could be reached
-advice-removal-unsynced-me =
-    { $reason }. What you wrote and neither this device nor an owner or facilitator has received yet will not count
-advice-removal-unsynced-member =
-    { $reason }. What { $name } wrote and neither this device nor an owner or facilitator has received yet will not count
-advice-removal-unsynced-device =
-    { $reason }. What it wrote and neither this device nor an owner or facilitator has received yet will not count
+advice-removal-unsynced-me = { $reason }. What you wrote and this device hasn’t received yet will not count unless an owner accepts it
+advice-removal-unsynced-member = { $reason }. What { $name } wrote and this device hasn’t received yet will not count unless an owner accepts it
+advice-removal-unsynced-device = { $reason }. What it wrote and this device hasn’t received yet will not count unless an owner accepts it
 advice-disconnect-left = { $who } went offline
 advice-disconnect-left-remedy = No action needed: the devices reconnect automatically
 advice-disconnect-stranger = { $who } does not recognise this device as a member's

@@ -10,15 +10,17 @@
 //! rule:
 //!
 //! 1. `revocations`: read until the set of removals, revoked devices and role changes no longer changes.
-//! 2. `receipts`: read again to keep operations that other members had received before they knew of a revocation.
+//! 2. `receipts`: read again to keep late operations that an owner accepted, and submissions that a reveal missed.
 //! 3. `closing`: read again to drop operations that are concurrent with the closing of their review.
 //! 4. `closing`: read again to drop amendments that would change a signed or closed result.
 //!
 //! These steps are repeated only if a device presented a recovery code while another replaced it (see `recoveries`).
+//! If owners remove each other, `disputes` chooses the operations that a device folds.
 
 mod causal_index;
 mod closing;
 mod descriptions;
+mod disputes;
 mod early_openings;
 mod marks;
 mod order;
@@ -50,6 +52,8 @@ use crate::{
 };
 
 pub use self::closing::ReviewClosing;
+pub(crate) use self::disputes::Standpoint;
+pub use self::disputes::{Claim, Dispute, DisputeState};
 pub use self::marks::{DeviceMark, MarkReason};
 pub use self::recoveries::{RecoveryCode, RecoveryCodeStatus, WaitingRecovery};
 pub use self::rules::RejectReason;
@@ -200,7 +204,9 @@ fn settle_revocations(
 ) -> (ControlState, Revocations) {
     loop {
         let (control, effective_revocations) = read(&revocations);
-        match revocations.next_reading(effective_revocations) {
+        match revocations
+            .next_reading(effective_revocations, control.upgrades.iter().map(|it| it.op).collect())
+        {
             Some(next) => revocations = next,
             None => return (control, revocations),
         }
@@ -233,6 +239,7 @@ fn read_operations(
     let control_keys: BTreeSet<KeyId> = control.control_keys.iter().copied().collect();
     // A key that a rejected operation named is authorised after all if a valid one named it too.
     control.unauthorised_keys.retain(|it| !control_keys.contains(it));
+    control.find_confirmed_logs(context.past);
     control.update_needs_new_key(context.past);
     control.find_unreadable_answers();
     control.update_waiting_recoveries(context.past);
@@ -247,7 +254,11 @@ fn read_operation(
     entry: &ControlEntry,
 ) {
     let (id, what) = (entry.id, descriptions::describe_operation(control, entry));
-    let verdict = PendingOperation { control, effective_revocations, context, id, entry }.apply();
+    let mut pending = PendingOperation { control, effective_revocations, context, id, entry };
+    let verdict = pending.apply();
+    if verdict.is_err_and(|it| !it.is_harmless()) && pending.is_late_work() {
+        control.late_operations.insert(id);
+    }
     let by = control.member_id_of(&entry.author);
     if let Some(key) = entry.named_key() {
         control.key_naming_ops.entry(key).or_default().insert(id);

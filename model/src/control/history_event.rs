@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::op::Role;
+use super::op::{Role, WorkDecision};
 use crate::time::Date;
 
 /// An operation as people read it. It may have been rejected; the history line says so.
@@ -45,6 +45,9 @@ pub enum EventKind {
     },
     /// Approved the device of this name as their own.
     ApprovedDevice(String),
+    /// The member whose late work it is, and whether it counts.
+    DecidedWork(String, WorkDecision),
+    ChoseSide,
     /// Records the answers of the guest of this name from then on.
     RecordsFor(String),
     /// Refused a device, by the name it gave.

@@ -472,12 +472,46 @@ pub enum ControlOp {
     WithdrawWords { review: ReviewId, member: MemberId, envelopes: Vec<EnvelopeId> },
     /// Erases all words of a removed member on every device, and hides their name.
     Erase { member: MemberId },
+    /// Accepts or declines envelopes that `device` wrote without knowing that it had lost the right to.
+    DecideWork { device: DeviceId, envelopes: Vec<EnvelopeId>, decision: WorkDecision },
+    /// Notes that the author knows these operations of other sides of a dispute, and doesn't follow them.
+    ChooseSide { against: Vec<EnvelopeId> },
     /// An operation that this version can't decode. It is never written, and has no effect.
     #[serde(skip)]
     Newer,
 }
 
+/// An owner's decision on late work. If owners disagree, the greater one holds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum WorkDecision {
+    Decline,
+    Accept,
+}
+
 impl ControlOp {
+    /// Returns whether it changes a role, or removes a member or device.
+    pub(crate) fn is_revocation(&self) -> bool {
+        matches!(self, Self::SetRole { .. } | Self::Remove { .. } | Self::Revoke { .. })
+    }
+
+    /// Returns the review, if this is an ordinary step between its opening and its closing.
+    pub(crate) fn worked_review(&self) -> Option<ReviewId> {
+        let (Self::Assign { review, .. }
+        | Self::LaneKey { review, .. }
+        | Self::Submit { review, .. }
+        | Self::Reveal { review, .. }
+        | Self::PublishKey { review, .. }
+        | Self::AcceptLate { review, .. }
+        | Self::SetDue { review, .. }
+        | Self::AskToSign { review, .. }
+        | Self::Sign { review, .. }
+        | Self::CloseReview { review, .. }) = self
+        else {
+            return None;
+        };
+        Some(*review)
+    }
+
     /// Returns the device that the operation brings in, if it takes effect.
     pub fn admitted_card(&self) -> Option<&DeviceCard> {
         if let Self::Genesis { card, .. } | Self::Admit { card, .. } | Self::Recover { card, .. } =

@@ -2,7 +2,7 @@
 
 use crate::{
     clock_check::ClockDoubt,
-    ids::{DeviceId, MemberId, NodeId, ReviewId},
+    ids::{DeviceId, EnvelopeId, MemberId, NodeId, ReviewId},
     time::Date,
     version::Unreadable,
     workspace::participation::AnswerCount,
@@ -103,8 +103,12 @@ pub enum Caution {
     StepDown,
     /// Another owner loses the role, so the recovery code is replaced.
     NewRecoveryCode,
-    /// This owner joined before the user. Of two owners who remove or demote each other concurrently, that one prevails.
-    SeniorOwner(MemberId),
+    /// The late work of this member comes from a removed device.
+    WorkOfRemovedDevice(MemberId),
+    /// The late work of this member won't be offered again.
+    DeclinesWork(MemberId),
+    /// This device will share everything with the side of a dispute that begins with this operation.
+    FollowsSide(EnvelopeId),
     /// The member, who may be the user, is removed with all devices.
     Removal(MemberId),
     /// The words of this member are erased for good, while other traces of them remain.

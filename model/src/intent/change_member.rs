@@ -41,7 +41,7 @@ impl Intent for SetRole {
         } else {
             workspace.keep_owner_without(|it, _| it.id == member.id)?;
             let steps_down = (workspace.me == Some(member.id)).then_some(Caution::StepDown);
-            steps_down.into_iter().chain(owner_cautions(workspace, member)).collect()
+            steps_down.into_iter().chain(owner_caution(workspace, member)).collect()
         };
         if member.role < Role::Facilitator && workspace.has_interview_notes_for(role) {
             cautions.push(Caution::ReadsInterviews(member.id));
@@ -121,7 +121,7 @@ impl Intent for RemoveMember {
         if is_present {
             let sealed = workspace.reviews.values().find(|it| has_sealed_answers(it, id));
             cautions.extend(sealed.map(|it| Caution::OnlyKeyHolder { member: id, review: it.id }));
-            cautions.extend(owner_cautions(workspace, member));
+            cautions.extend(owner_caution(workspace, member));
             cautions.extend(workspace.lacks_changes().then_some(Caution::ChangesMissing));
         }
         Ok(EditPlan::new(context, vec![edit]).with_cautions(cautions))
@@ -135,16 +135,10 @@ fn has_sealed_answers(review: &Review, member: MemberId) -> bool {
         && lane.is_some_and(|it| review.is_secret() || it.access == LaneAccess::Sealed)
 }
 
-/// Returns the consequences of taking the role from `member`, if they are another owner.
-fn owner_cautions(workspace: &Workspace, member: &Member) -> Vec<Caution> {
-    let me = workspace.own_member().filter(|me| me.id != member.id);
-    match me {
-        Some(me) if member.role == Role::Owner && member.seniority < me.seniority => {
-            vec![Caution::NewRecoveryCode, Caution::SeniorOwner(member.id)]
-        }
-        Some(_) if member.role == Role::Owner => vec![Caution::NewRecoveryCode],
-        Some(_) | None => Vec::new(),
-    }
+/// Returns the consequence of taking the role from `member`, if they are another owner.
+fn owner_caution(workspace: &Workspace, member: &Member) -> Option<Caution> {
+    let is_other_owner = member.role == Role::Owner && workspace.me != Some(member.id);
+    is_other_owner.then_some(Caution::NewRecoveryCode)
 }
 
 #[cfg(test)]
@@ -164,8 +158,7 @@ mod tests {
         assert_eq!(cautions(&it, 1, Role::Observer), [Caution::NewRecoveryCode]);
         assert_eq!(cautions(&it, 0, Role::Observer), [Caution::StepDown]);
         it.0.me = Some(member(1));
-        let senior = [Caution::NewRecoveryCode, Caution::SeniorOwner(member(0))];
-        assert_eq!(cautions(&it, 0, Role::Observer), senior);
+        assert_eq!(cautions(&it, 0, Role::Observer), [Caution::NewRecoveryCode]);
     }
 
     #[test]

@@ -15,6 +15,7 @@ mod documents;
 mod expired;
 mod fingerprint;
 mod lane;
+mod late_work;
 mod log_order;
 mod review;
 mod settings;
@@ -38,7 +39,7 @@ use self::{
 };
 use crate::{
     control::{
-        fold::{ControlState, JoinClaim, RejectReason, ReviewRecord, fold_history},
+        fold::{ControlState, JoinClaim, RejectReason, ReviewRecord, Standpoint, fold_history},
         op::{ControlEntry, CountedHeads, Secrecy},
     },
     document::{Board, DocumentEdit, EditError, Lane, SharedDocument},
@@ -54,6 +55,7 @@ use crate::{
 pub use self::{
     confirmation::ReceivedHistory,
     documents::{DocumentSource, DocumentSummary, RunTasks, Task},
+    late_work::LateEnvelope,
     log_order::LogLink,
 };
 
@@ -74,6 +76,7 @@ pub struct WorkspaceViews {
     ///
     /// The history is folded often, and signatures are slow to check.
     checked_proofs: BTreeMap<EnvelopeId, OnceLock<(InviteId, bool)>>,
+    standpoint: Standpoint,
     /// Folded on first use.
     control: OnceLock<ControlState>,
     /// The operation that [`Self::check_effect`] tried last, and the state with it. If that operation is added next,
@@ -161,6 +164,7 @@ impl WorkspaceViews {
             verify_claim,
             checked_proofs: BTreeMap::new(),
             entries: BTreeMap::new(),
+            standpoint: Standpoint::new(device),
             control: OnceLock::new(),
             next_state: None,
             is_up_to_date: false,
@@ -186,6 +190,7 @@ impl WorkspaceViews {
         if self.entries.contains_key(&id) {
             return;
         }
+        self.standpoint.add_operation(&entry);
         self.entries.insert(id, entry);
         self.checked_proofs.insert(id, OnceLock::new());
         let next_state = self.next_state.take().filter(|it| it.0 == id);
@@ -268,7 +273,25 @@ impl WorkspaceViews {
                 Some(_) | None => (self.verify_claim)(claim),
             }
         };
-        self.control.get_or_init(|| fold_history(self.workspace, &self.entries, &verify_claim))
+        self.control.get_or_init(|| {
+            self.standpoint
+                .fold_own_side(&self.entries, &|it| fold_history(self.workspace, it, &verify_claim))
+        })
+    }
+
+    /// Returns the heads that [`Self::set_applied_heads`] set.
+    pub fn applied_heads(&self) -> &BTreeSet<EnvelopeId> {
+        &self.standpoint.applied
+    }
+
+    /// Sets the part of the history that this device keeps to in a dispute. It counts from the next operation on.
+    pub fn set_applied_heads(&mut self, heads: BTreeSet<EnvelopeId>) {
+        self.standpoint.applied = heads;
+    }
+
+    /// Makes this device prefer the side of a dispute on which the recovery code with the public key `code` works.
+    pub fn side_with_code(&mut self, code: DeviceId) {
+        self.standpoint.keys.push(code);
     }
 
     /// Returns the framework called `hash`, if its pack is here.

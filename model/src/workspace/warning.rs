@@ -7,9 +7,12 @@ use serde::{Deserialize, Serialize};
 pub use self::envelope_flaw::{EnvelopeFlaw, PackFlaw};
 use super::ReviewAlarm;
 use crate::{
-    control::{fold::RejectReason, history_event::HistoryEvent},
+    control::{
+        fold::{Dispute, RejectReason},
+        history_event::HistoryEvent,
+    },
     document::EditError,
-    ids::{DeviceId, EnvelopeId, KeyId},
+    ids::{DeviceId, EnvelopeId, KeyId, MemberId},
     signing::SignedPart,
     version::Unreadable,
 };
@@ -17,6 +20,10 @@ use crate::{
 /// A warning. Members are given by name; `None` stands for an unknown person.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Warning {
+    /// Owners contradict each other.
+    Dispute(Dispute),
+    /// Work waits for an owner's decision.
+    LateWork(LateWork),
     /// An entry of the control history has no effect.
     NoEffect {
         /// The operation without effect.
@@ -94,7 +101,32 @@ pub enum Warning {
     Unreadable(Unreadable),
 }
 
+/// What one member wrote or recorded without knowing of a removal or demotion.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LateWork {
+    pub member: MemberId,
+    pub name: String,
+    /// Whether some of it comes from a removed device, which may be in other hands.
+    pub is_removed: bool,
+    /// Its operations, such as added guests. Answers, notes and decisions aren't listed.
+    pub steps: Vec<HistoryEvent>,
+}
+
 impl super::Workspace {
+    /// Returns the dispute between owners, if this device knows of one.
+    pub fn dispute(&self) -> Option<&Dispute> {
+        self.warnings
+            .iter()
+            .find_map(|it| if let Warning::Dispute(it) = it { Some(it) } else { None })
+    }
+
+    /// Returns the work that waits for an owner's decision.
+    pub fn late_work(&self) -> impl Iterator<Item = &LateWork> {
+        self.warnings
+            .iter()
+            .filter_map(|it| if let Warning::LateWork(it) = it { Some(it) } else { None })
+    }
+
     /// Returns whether changes are here whose predecessors haven't arrived.
     pub fn lacks_changes(&self) -> bool {
         let is_gap =

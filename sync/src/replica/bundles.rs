@@ -8,7 +8,7 @@ use muster_model::{
     workspace::{snapshot_diff::SnapshotDiff, warning::EnvelopeFlaw},
 };
 
-use super::Replica;
+use super::{Replica, sides::APPLIED_HEADS};
 use crate::{
     bundle::{
         self, BundleContent, BundleCover, BundleError, BundleKeys, BundleLock, OpenedBundle,
@@ -252,6 +252,9 @@ impl Replica {
             row = last.row;
             let envelopes = page.iter().filter_map(|it| it.verify(self.workspace, &key).ok());
             copy.append_envelopes(&envelopes.collect::<Vec<_>>())?;
+        }
+        if let Some(heads) = self.store.read_local_value(APPLIED_HEADS)? {
+            copy.set_local_value(APPLIED_HEADS, &heads)?;
         }
         self.unsent_records()?.iter().try_for_each(|it| copy.add_unsent(it))?;
         let (crypto, identity) = (Arc::clone(&self.crypto), self.identity.clone());

@@ -339,14 +339,14 @@ impl Replica {
     /// Writes the *due* operations: those that a device writes automatically, because other members need them. Returns
     /// whether anything was written.
     ///
-    /// These are confirmations for the logs of removed devices, copies of recovered keys, revocations of leftover
+    /// These are confirmations of missed submissions, copies of recovered keys, revocations of leftover
     /// stand-in devices, announcements of lane keys, renewed submissions, complaints, and keys of all kinds.
     pub fn write_due_operations(&mut self, now: Timestamp) -> Result<bool, WriteError> {
-        if !Version::CURRENT.supports(self.control().version()) {
+        self.commit_applied_heads()?;
+        if !Version::CURRENT.supports(self.control().version()) || self.control().is_undecided() {
             return Ok(false);
         }
-        // Confirmations come first: they can make an admission valid, and keys are sent only to validly admitted
-        // members.
+        self.seal_for_cut_off_stand_ins()?;
         let mut wrote = self.confirm_received_history(now)?;
         wrote |= self.keep_recovered_keys()?;
         wrote |= self.revoke_orphaned_stand_ins(now)?;

@@ -1,24 +1,19 @@
 //! Removal and revocation: new keys, and the ends of former members' logs.
 //!
 //! A removal names a *cutoff* for each removed device: the end of its log as the remover had received it. Later
-//! envelopes don't count, unless an owner, a facilitator or another device of the same member had received them before
-//! learning of the removal. Such a device writes one *confirmation* that says so.
-//!
-//! For example, Ana removes Ben while his last answers have only reached the facilitator Cleo. When Cleo learns of the
-//! removal, her device confirms those answers, and they count. The price is that the thief of a device can still add
-//! answers, reviews and members by syncing with a device like Cleo's, until the revocation reaches that device.
+//! envelopes are *late work*. They are kept, and count when an owner accepts them.
 //!
 //! A removal also replaces the *control key*, which seals the control history and the boards, so that the removed
 //! devices can't read what follows. [`key_distribution`](super::key_distribution) explains copies and links of keys.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use muster_model::{
-    control::op::{ControlBody, ControlOp, DeviceCard, LogCutoff, Role},
+    control::op::{ControlBody, ControlOp, DeviceCard, LogCutoff, Role, WorkDecision},
     ids::{DeviceId, EnvelopeId, KeyId, MemberId},
     refusal::Refusal,
     time::Timestamp,
-    workspace::views::ReceivedHistory,
+    workspace::views::{LateEnvelope, ReceivedHistory},
 };
 
 use super::{
@@ -33,7 +28,10 @@ use crate::{
     keys::{ContentKey, KEYS_STREAM, KeyRotationLink, KeysPayload, keys_stream_key},
 };
 
-/// Extent of the control history and the device logs at the last call of `write_due_operations`. When a removal
+/// Most envelopes that one decision on late work names.
+const MAX_DECIDED: usize = 2_000;
+
+/// Extent of the control history at the last call of `write_due_operations`. When a reveal or closing
 /// arrives, this is what the device had received before it knew, and so can confirm.
 #[derive(Default)]
 pub(super) struct ReceivedState {
@@ -156,44 +154,80 @@ impl Replica {
         LogCutoff { device, heads: self.state.device_logs.branch_ends(device) }
     }
 
-    /// Remembers how much of the history and of each member's log has arrived.
+    /// Remembers how much of the history has arrived.
     pub(super) fn note_received_history(&mut self) {
-        let key = self.current_key().ok();
-        let logs = &self.state.device_logs;
-        let history = self.state.views.received_history(|it| logs.branch_ends(it));
-        self.last_received = ReceivedState { history, key };
+        self.state.views.process_pending();
+        self.last_received = ReceivedState {
+            history: self.state.views.received_history(),
+            key: self.current_key().ok(),
+        };
     }
 
-    /// Writes a confirmation if a newly arrived operation cuts off envelopes that this device had received before.
-    /// Returns whether anything was written.
+    /// Writes a confirmation if a new reveal or closing missed submissions that this device had received before. Returns
+    /// whether anything was written.
     ///
-    /// Such an operation is a removal, demotion, reveal or closing whose author had seen less of a log than this
-    /// device. The confirmation gets the earlier heads as its parents, so it is concurrent with that operation.
+    /// The confirmation gets the earlier heads as its parents, so it is concurrent with that operation.
     pub(super) fn confirm_received_history(&mut self, now: Timestamp) -> Result<bool, WriteError> {
-        // Answers that were recorded for a guest were here before the guest's removal arrived.
-        for device in self.seal_for_cut_off_stand_ins()? {
-            let end = self.state.device_logs.log_head(device).id;
-            self.last_received.history.extend_log(device, end);
-        }
-        let mut confirmed = BTreeSet::new();
-        // A confirmation can make the admission of further devices valid again. Their logs then need confirming too.
-        loop {
-            let mut logs = self.state.views.logs_to_confirm(&self.last_received.history);
-            logs.retain(|it| !confirmed.contains(&it.device));
-            let Some(key) = self.last_received.key.filter(|_| !logs.is_empty()) else { break };
-            let devices = devices_of(&logs);
-            let (parents, op) =
-                (self.last_received.history.parents.clone(), ControlOp::ConfirmLogs { logs });
-            let written = self.in_transaction(|it| it.write_op_after(parents, key, op, now));
-            match written {
-                Ok(_) => confirmed.extend(devices),
-                // This device wasn't allowed to confirm anything yet when it received the logs.
-                Err(WriteError::Refused(_)) => break,
+        let devices = self.state.views.devices_to_confirm(&self.last_received.history);
+        let mut wrote = false;
+        if let Some(key) = self.last_received.key
+            && !devices.is_empty()
+        {
+            let logs =
+                devices.into_iter().map(|device| LogCutoff { device, heads: Vec::new() }).collect();
+            let parents = self.last_received.history.parents.clone();
+            match self.in_transaction(|it| {
+                it.write_op_after(parents, key, ControlOp::ConfirmLogs { logs }, now)
+            }) {
+                Ok(_) => wrote = true,
+                // This device wasn't allowed to confirm anything yet when it received the submissions.
+                Err(WriteError::Refused(_)) => {}
                 Err(err) => return Err(err),
             }
         }
         self.note_received_history();
-        Ok(!confirmed.is_empty())
+        Ok(wrote)
+    }
+
+    /// Accepts or declines the late work of `member`.
+    pub(super) fn decide_work(
+        &mut self,
+        member: MemberId,
+        decision: WorkDecision,
+        now: Timestamp,
+    ) -> WriteResult {
+        let final_reviews = self.state.views.final_reviews();
+        let (mut ids, mut previous) = (Vec::new(), None);
+        // An accepted review, guest or key brings more of the work to light.
+        loop {
+            self.state.views.process_pending();
+            let sealed =
+                self.state.sealed.values().flatten().filter(|it| it.header().kind.may_be_bare());
+            let sealed: Vec<_> = sealed
+                .map(|it| LateEnvelope {
+                    id: it.id(),
+                    author: it.header().author,
+                    stream: it.header().stream,
+                })
+                .collect();
+            let work = self.state.views.late_work(&final_reviews, &sealed).remove(&member);
+            if work == previous {
+                return Ok(ids);
+            }
+            let mut by_device: BTreeMap<DeviceId, Vec<EnvelopeId>> = BTreeMap::new();
+            for it in work.iter().flatten() {
+                by_device.entry(it.author).or_default().push(it.id);
+            }
+            for (device, all) in by_device {
+                for some in all.chunks(MAX_DECIDED) {
+                    ids.push(self.write_op(
+                        ControlOp::DecideWork { device, envelopes: some.to_vec(), decision },
+                        now,
+                    )?);
+                }
+            }
+            previous = work;
+        }
     }
 
     /// Returns whether a former member knows the current key, and this device may replace it.

@@ -16,7 +16,7 @@ use std::{collections::BTreeSet, sync::Arc};
 
 use muster_model::{
     control::op::Role,
-    ids::{DeviceId, EnvelopeId, KeyId, ReviewId, StreamId, WorkspaceId},
+    ids::{EnvelopeId, KeyId, ReviewId, StreamId, WorkspaceId},
     refusal::Refusal,
     time::Timestamp,
     words::TextContent,
@@ -112,7 +112,7 @@ impl Replica {
     /// Puts the unsent edits into envelopes, so that they can leave the device. Returns whether there were any. Those
     /// of other processes are noticed at a [refresh](Self::refresh).
     pub fn seal_unsent_edits(&mut self) -> Result<bool, WriteError> {
-        if self.unsent_edits() == 0 {
+        if self.unsent_edits() == 0 || self.control().is_undecided() {
             return Ok(false);
         }
         self.in_transaction(Self::write_unsent_edits).map(|()| true)
@@ -339,14 +339,13 @@ impl Replica {
         Ok(current.unwrap_or_else(|| ContentKey::from_bytes(edit.key)))
     }
 
-    /// Seals the unsent edits if some are by stand-in devices that may no longer answer, and returns these devices.
-    pub(super) fn seal_for_cut_off_stand_ins(&mut self) -> Result<BTreeSet<DeviceId>, WriteError> {
-        let of_guests = self.state.unsent.edits.iter().filter(|it| it.edit.guest_invite.is_some());
-        let mut authors: BTreeSet<DeviceId> = of_guests.map(|it| it.author).collect();
-        authors.retain(|it| self.control().role_of(it) < Some(Role::Respondent));
-        if !authors.is_empty() {
+    /// Seals the unsent edits if some are by stand-in devices that may no longer answer.
+    pub(super) fn seal_for_cut_off_stand_ins(&mut self) -> Result<(), WriteError> {
+        let mut of_guests =
+            self.state.unsent.edits.iter().filter(|it| it.edit.guest_invite.is_some());
+        if of_guests.any(|it| self.control().role_of(&it.author) < Some(Role::Respondent)) {
             self.seal_unsent_edits()?;
         }
-        Ok(authors)
+        Ok(())
     }
 }

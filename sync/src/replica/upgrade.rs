@@ -37,10 +37,14 @@ impl Replica {
         }
     }
 
-    /// Refuses to write to a workspace of another version. Upgrades an older one if no other device is affected.
+    /// Refuses to write to a workspace of another version, or with an undecided dispute.
+    /// Upgrades an older one if no other device is affected.
     pub(super) fn require_current_version(&mut self, now: Timestamp) -> Result<(), WriteError> {
         // A device outside the workspace gets a more helpful refusal from the write itself.
         let Some(role) = self.my_role() else { return Ok(()) };
+        if self.control().is_undecided() {
+            return refuse_edit(Refusal::Undecided);
+        }
         let Err(why) = self.control().version().check_writable() else { return Ok(()) };
         let devices = self.control().device_cards().filter(|(_, it)| it.recorder.is_none()).count();
         if role == Role::Owner && devices == 1 {
@@ -59,7 +63,11 @@ impl Replica {
         if edit.concluded_review().is_some_and(|it| self.state.views.needs_newer_program(it)) {
             return refuse_edit(Refusal::NeedsNewerMuster);
         }
-        if *edit == Edit::Upgrade { Ok(()) } else { self.require_current_version(now) }
+        if matches!(edit, Edit::Upgrade | Edit::ChooseSide(_)) {
+            Ok(())
+        } else {
+            self.require_current_version(now)
+        }
     }
 
     /// Remembers those of `records` that were refused for their newer format.

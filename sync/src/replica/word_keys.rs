@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_model::{
     control::op::{DeviceCard, Role, Secrecy, WrappedKey},
     ids::{DeviceId, EnvelopeId, KeyId, StreamId},
+    refusal::Refusal,
     words::{WordsScope, WordsStream},
 };
 
@@ -35,8 +36,8 @@ pub(super) struct WordKeys {
     links: BTreeMap<KeyId, BTreeSet<(KeyId, DeviceId)>>,
     /// The last key that a device made, by its [stream](StreamId::word_key).
     made: BTreeMap<(DeviceId, StreamId), KeyId>,
-    /// Numbers of operations and keys when no reader lacked a key.
-    counts_when_served: Option<[usize; 2]>,
+    /// Numbers of operations, keys and links when no reader lacked a key.
+    counts_when_served: Option<[usize; 3]>,
 }
 
 impl WordKeys {
@@ -128,7 +129,10 @@ impl Replica {
         }
         let key = ContentKey::from_bytes(self.crypto.random_bytes()?);
         let wraps = wrap_key_with_id(&*self.crypto, &key, readers);
-        self.write_word_keys(key_stream, &wraps, &[])?;
+        let control_key =
+            self.state.keys.keyring.get(&self.current_key()?).ok_or(Refusal::NoKey)?;
+        let link = KeyRotationLink::seal(control_key, &key, self.crypto.random_bytes()?);
+        self.write_word_keys(key_stream, &wraps, &[link])?;
         Ok(key)
     }
 
@@ -158,7 +162,8 @@ impl Replica {
             return Ok(false);
         }
         views.process_pending();
-        let counts = Some([views.operation_count(), views.word_keys().count()]);
+        let counts =
+            Some([views.operation_count(), views.word_keys().count(), self.state.keys.links.len()]);
         if self.state.word_keys.counts_when_served == counts {
             return Ok(false);
         }
@@ -185,7 +190,7 @@ impl Replica {
         let mut entitlements = BTreeMap::new();
         for (stream, key) in self.state.views.word_keys() {
             let readers = self.readers_to_serve(stream);
-            if readers.is_empty() {
+            if readers.is_empty() || !self.knows_removals_before(key) {
                 continue;
             }
             // Only the receiver can check a copy, so those of other members don't count.
@@ -210,6 +215,16 @@ impl Replica {
             delivery.receivers.push(it.card.clone());
         }
         deliveries.into_values().collect()
+    }
+
+    /// Returns whether this device's history names the control key under which `key` was made. If not, its author knew of
+    /// a removal that is missing or set aside here.
+    fn knows_removals_before(&self, key: KeyId) -> bool {
+        let keys = &self.state.keys;
+        let Some((secret, links)) = keys.keyring.get(&key).zip(keys.links.get(&key)) else {
+            return false;
+        };
+        links.iter().any(|it| self.control().names_key(&it.older) && it.open(secret).is_some())
     }
 
     /// Returns the readers of `stream` to which this device sends its keys.

@@ -140,6 +140,7 @@ impl Replica {
                 let why = std::io::Error::other("earlier answers could not be read");
                 return Err(StoreError::Io(why).into());
             }
+            self.write_applied_heads()?;
             self.store.commit()?;
             Ok(done)
         });
@@ -158,9 +159,12 @@ impl Replica {
 
     #[expect(clippy::too_many_lines, reason = "one arm for each edit")]
     pub(super) fn write_edit(&mut self, edit: Edit, now: Timestamp) -> WriteResult {
-        self.check_edit(&edit)?;
-        if !is_document_edit(&edit) {
-            self.write_unsent_edits()?;
+        // The choice of a side decides whether this device is a member's, and who may read its unsent edits.
+        if !matches!(edit, Edit::ChooseSide(_)) {
+            self.check_edit(&edit)?;
+            if !is_document_edit(&edit) {
+                self.write_unsent_edits()?;
+            }
         }
         match edit {
             Edit::Answer { review, answers } => {
@@ -222,6 +226,8 @@ impl Replica {
             Edit::RemoveWithAnswers(member) => self.remove_with_answers(member, now),
             Edit::RevokeDevice(device) => self.revoke_device(device, now),
             Edit::ApproveDevice(device) => self.approve_device(device, now),
+            Edit::DecideWork { member, decision } => self.decide_work(member, decision, now),
+            Edit::ChooseSide(claim) => self.choose_side(claim, now),
             Edit::Upgrade => self.write_upgrade(now),
             Edit::RenewInvite(invite) => self.write_one(Op::RenewInvite { invite }, now),
             Edit::AskToSign { review, add, remove } => {

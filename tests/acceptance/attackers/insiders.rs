@@ -246,7 +246,7 @@ async fn a_facilitator_can_neither_read_a_strict_review_early_nor_omit_or_replac
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn of_two_owners_who_remove_each_other_the_senior_stays_on_all_devices() {
+async fn of_two_owners_who_remove_each_other_a_colleague_chooses_one() {
     let scene = AttackScene::new(Secrecy::Open).await;
     let mut mallory = scene.mallory().await;
     let ana_address = scene.ana.address().await;
@@ -260,20 +260,19 @@ async fn of_two_owners_who_remove_each_other_the_senior_stays_on_all_devices() {
     scene.ana.edit(Edit::Remove(mallory_id)).await;
     let bytes = export_bundle(&mut mallory, &snapshot);
     assert!(import_bundle(&scene.ben, bytes).await > 0, "what Mallory wrote is kept");
-    for (from, to) in [(&scene.ana, &scene.ben), (&scene.ben, &scene.ana)] {
-        let ExportedFile { bytes, .. } =
-            from.node.export_bundle(snapshot.id, None, None).await.unwrap();
-        import_bundle(to, bytes).await;
-    }
+    let ExportedFile { bytes, .. } =
+        scene.ana.node.export_bundle(snapshot.id, None, None).await.unwrap();
+    import_bundle(&scene.ben, bytes).await;
+    let shown = scene.ben.snapshot();
+    assert!(shown.members[&ana_id].removed.is_some(), "the first removal stays until Ben decides");
+    scene.ben.edit(Edit::ChooseSide(Some(shown.dispute().unwrap().claims[0].op))).await;
+    scene.ben.sync_with(&scene.ana).await;
     for node in [&scene.ana, &scene.ben] {
         let snapshot = node.snapshot();
         assert!(snapshot.members[&ana_id].removed.is_none(), "Ana stays");
         assert!(snapshot.members[&mallory_id].removed.is_some(), "Mallory goes");
-        let rejected = snapshot.events.iter().filter(|it| it.reject_reason.is_some()).count();
-        assert!(rejected > 0, "the removal without effect is reported");
+        assert_eq!(snapshot.dispute().unwrap().claims.len(), 1, "the other removal is shown");
     }
-    // Ben's device had disconnected from Ana's while Mallory's removal of Ana seemed valid, so it connects again.
-    scene.ben.sync_with(&scene.ana).await;
     scene.check_unharmed().await;
 }
 

@@ -82,6 +82,8 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         | Edit::Remove(_)
         | Edit::RevokeDevice(_)
         | Edit::ApproveDevice(_)
+        | Edit::DecideWork { .. }
+        | Edit::ChooseSide(_)
         | Edit::Upgrade
         | Edit::RenewInvite(_) => Vec::new(),
     }

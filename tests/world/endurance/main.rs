@@ -7,4 +7,6 @@ mod folders;
 #[cfg(test)]
 mod many_devices;
 #[cfg(test)]
+mod removals;
+#[cfg(test)]
 mod simulation;

@@ -5,6 +5,7 @@ pub mod faults;
 pub mod folder_simulation;
 pub mod insider;
 mod parallel;
+pub mod removal_simulation;
 pub mod rng;
 pub mod simulation;
 mod world;

@@ -226,6 +226,24 @@ pub(crate) struct OwnershipRecovered {
     pub role: Role,
 }
 
+/// A decision on work that arrived after a removal or a change of role.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct WorkDecided {
+    pub member: MemberId,
+    pub accepted: bool,
+}
+
+/// Changes by owners that contradict others.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct DisputeShown {
+    /// Whether the user has to follow one before anything can be changed.
+    pub undecided: bool,
+    /// Descriptions of the changes that don't count on this device.
+    pub set_aside: Vec<String>,
+}
+
 /// A device that was approved.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]

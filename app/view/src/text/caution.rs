@@ -147,7 +147,9 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         Caution::NewRecoveryCode => {
             Advice::new(tr!("caution-new-code"), tr!("caution-new-code-means"))
         }
-        Caution::SeniorOwner(member) => members::senior_owner(workspace, *member),
+        Caution::WorkOfRemovedDevice(member) => super::removals::caution_accept(workspace, *member),
+        Caution::DeclinesWork(member) => super::removals::caution_decline(workspace, *member),
+        Caution::FollowsSide(op) => super::removals::caution_follow(workspace, *op),
         Caution::Removal(member) => members::removal(workspace, *member),
         Caution::AnswersStay { member, .. } => members::answers_stay(workspace, *member),
         Caution::AnswersExcluded(member) => members::answers_excluded(workspace, *member),

@@ -58,6 +58,8 @@ pub fn describe_refusal(it: &Refusal) -> String {
         }
         Refusal::NothingToSubmit => tr!("explain-refusal-nothing-to-submit"),
         Refusal::NothingToExclude => tr!("explain-refusal-nothing-to-exclude"),
+        Refusal::Undecided => tr!("removals-refusal-undecided"),
+        Refusal::NoSuchSide => tr!("removals-refusal-no-side"),
         Refusal::NeedsUpgrade => tr!("versions-needs-upgrade"),
         Refusal::NeedsNewerMuster => tr!("versions-needs-newer"),
         Refusal::PackNotHere => tr!("explain-refusal-pack-not-here"),
@@ -193,6 +195,7 @@ fn describe_role_needed(permission: Permission) -> &'static str {
         Permission::InviteDevice(_)
         | Permission::RenewInvitation
         | Permission::Upgrade
+        | Permission::DecideWork
         | Permission::ApproveDevice(_)
         | Permission::RevokeDevice(_)
         | Permission::SetRole(_)

@@ -220,6 +220,8 @@ impl UndoHistory {
             | Edit::Remove(_)
             | Edit::RevokeDevice(_)
             | Edit::ApproveDevice(_)
+            | Edit::DecideWork { .. }
+            | Edit::ChooseSide(_)
             | Edit::Upgrade
             | Edit::Finish { .. }
             | Edit::SignOff { .. } => return None,

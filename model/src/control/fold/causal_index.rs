@@ -31,11 +31,9 @@ impl CausalIndex {
     /// Indexes every operation whose ancestors are all here.
     pub(crate) fn new(entries: &BTreeMap<EnvelopeId, ControlEntry>) -> Self {
         let mut past = Self::default();
-        let (mut waiting, mut ready) = WaitingOperations::new(entries);
-        while let Some(id) = ready.pop() {
+        for id in WaitingOperations::causal_order(entries) {
             let Some(entry) = entries.get(&id) else { continue };
             past.add_operation(id, &entry.body.parents);
-            ready.extend(waiting.mark_as_read(id));
         }
         past
     }

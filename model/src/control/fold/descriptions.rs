@@ -83,6 +83,13 @@ impl EventDescriber<'_> {
                 EventKind::JoinedTeam(self.member_name(*member), single_line(team))
             }
             Op::Recover { card, owner, .. } => self.describe_recovery(card.device, *owner),
+            Op::DecideWork { device, decision, .. } => EventKind::DecidedWork(
+                self.control
+                    .member_id_of(device)
+                    .map_or_else(|| self.device_name(*device), |it| self.member_name(it)),
+                *decision,
+            ),
+            Op::ChooseSide { .. } => EventKind::ChoseSide,
             Op::ConfirmRecovery { .. } => EventKind::ConfirmedRecovery,
             Op::ApproveDevice { device } => EventKind::ApprovedDevice(self.device_name(*device)),
             Op::ReplaceRecovery { .. } => EventKind::ReplacedRecoveryCode,

@@ -41,6 +41,17 @@ impl WaitingOperations {
         (waiting, ready)
     }
 
+    /// Returns the operations whose ancestors are all in `entries`, each after its ancestors.
+    pub(super) fn causal_order(entries: &BTreeMap<EnvelopeId, ControlEntry>) -> Vec<EnvelopeId> {
+        let (mut waiting, mut ready) = Self::new(entries);
+        let mut order = Vec::new();
+        while let Some(id) = ready.pop() {
+            order.push(id);
+            ready.extend(waiting.mark_as_read(id));
+        }
+        order
+    }
+
     /// Makes the operation `id` wait for `other` as if that were one more parent. Does nothing if `id` has no parents.
     fn wait_for(&mut self, id: EnvelopeId, other: EnvelopeId) {
         if let Some(unread) = self.unread_parents.get_mut(&id) {

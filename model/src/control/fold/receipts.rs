@@ -1,28 +1,14 @@
-//! Receipts: proof that other members had received an operation before they learned that its author had lost rights.
-//! Such an operation counts despite the revocation.
+//! Receipts: operations that let others count although a revocation, reveal or closing hadn't seen them.
 //!
-//! A removal, a revoked device or a lower role is a *revocation*. It voids all operations of its target that the
-//! revoking member hadn't seen. Otherwise a former member could keep writing and backdate the operations. But the
-//! revoking member may simply not have synced. Example: Ben opens a review, and the facilitator Cleo works in it for
-//! weeks. Ana, offline all that time, removes Ben. The review must not vanish. The rule:
+//! A revocation voids all operations of its target that its author hadn't seen, because they could be backdated. Honest
+//! *late work* looks the same, so it counts only when an owner accepts it with [`ControlOp::DecideWork`]. The revocation
+//! is then read after the accepted operations. These never change rights or destroy anything.
 //!
-//! 1. Such an operation counts if an owner, a facilitator or another device of the same member had applied it before
-//!    learning of the revocation.
-//! 2. That device (Cleo's) then writes a *confirmation*, a [`ControlOp::ConfirmLogs`]. Its ancestors are all operations
-//!    that the device had applied before the revocation arrived.
-//! 3. The revocation is read after the confirmation, as if Ana had received the same operations as Cleo.
+//! In version 0.1.0, a facilitator's device that had applied such operations wrote a *confirmation* by itself: a
+//! [`ControlOp::ConfirmLogs`], whose ancestors count as if the revocation had seen them. That still holds for the
+//! confirmations that the upgrade has seen, except for a new recovery code and for taking rights from the revoking member.
 //!
-//! A former member still can't backdate anything: the confirming device must have received the operation before the
-//! revocation, and must itself be authorised without the help of any confirmation. Demoted members can't confirm their
-//! own operations. One gap remains: the thief of a device can send operations to Cleo until she learns of the
-//! revocation. They count, as they would if they had reached Ana.
-//!
-//! A confirmation never keeps a new recovery code, or an operation that takes rights from the revoking member. So a
-//! thief who steals Ana's laptop and reaches Cleo first can't shut out Ana, who revokes the laptop; seniority decides
-//! between the two revocations. Removals of other members are kept, so that no removed member comes back and receives
-//! keys.
-//!
-//! Reveals and closings use confirmations too. If Cleo confirms submissions that Ana hadn't received when she revealed
+//! Reveals and closings still use confirmations. If Cleo confirms submissions that Ana hadn't received when she revealed
 //! or closed the review, these submissions count as in time. There are two exceptions, which protect a signed result
 //! that lacks these submissions: a member other than Ana signed it, or it was both signed and closed.
 //!
@@ -61,7 +47,7 @@ impl LogConfirmation {
         let is_own = matches!(revocation.kind, RevocationKind::Role(it, _) if it == self.by);
         let is_target = |log: &LogCutoff| {
             let member = control.member_id_of(&log.device);
-            member.is_some_and(|it| revocation.applies_to(log.device, it))
+            member.is_some_and(|it| revocation.kind.applies_to(log.device, it))
         };
         !is_own && self.logs.iter().any(is_target)
     }
@@ -75,6 +61,8 @@ pub(super) struct Receipts {
     reveals_and_closings: Vec<(ReviewId, AuthoredOperation)>,
     /// For each revocation, reveal or closing: the confirmations that are read before it.
     confirmations: BTreeMap<EnvelopeId, BTreeSet<EnvelopeId>>,
+    /// Accepted late operations. Each is also in `confirmations`, but vouches only for itself.
+    accepted: BTreeSet<EnvelopeId>,
 }
 
 impl Receipts {
@@ -85,9 +73,21 @@ impl Receipts {
         revocations: &Revocations,
     ) -> Self {
         let mut receipts = Self::default();
+        let read: BTreeSet<EnvelopeId> = control.log.iter().map(|it| it.op).collect();
         for (id, revocation) in revocations.iter() {
             let about = control.confirmations.iter().filter(|it| it.is_about(control, revocation));
-            receipts.add_confirmations(past, id, about.map(|it| it.op).collect());
+            let early = about.map(|it| it.op).filter(|it| control.predates_upgrade(past, *it));
+            let targets = control.decided_work.keys().filter(|device| {
+                control
+                    .member_id_of(device)
+                    .is_some_and(|it| revocation.kind.applies_to(**device, it))
+            });
+            let accepted: Vec<EnvelopeId> = targets
+                .flat_map(|it| control.accepted_work(*it))
+                .filter(|it| read.contains(it))
+                .collect();
+            receipts.accepted.extend(&accepted);
+            receipts.add_confirmations(past, id, early.chain(accepted).collect());
         }
         for (review, ops) in &control.review_ops {
             let reveals_and_closings = ops.reveals.iter().chain(&ops.closings);
@@ -162,7 +162,18 @@ impl Receipts {
 
     /// Returns the confirmations that are read before the operation `id`.
     pub(super) fn confirmations_before(&self, id: EnvelopeId) -> impl Iterator<Item = EnvelopeId> {
-        self.confirmations.get(&id).into_iter().flatten().copied()
+        self.confirmations
+            .get(&id)
+            .into_iter()
+            .flatten()
+            .copied()
+            .filter(|it| !self.accepted.contains(it))
+    }
+
+    /// Returns whether an owner accepted `op`, so that it is read before `revocation`.
+    pub(super) fn is_accepted(&self, op: EnvelopeId, revocation: EnvelopeId) -> bool {
+        self.accepted.contains(&op)
+            && self.confirmations.get(&revocation).is_some_and(|it| it.contains(&op))
     }
 
     /// Returns whether `entry` counts although `revocation` removed its author.

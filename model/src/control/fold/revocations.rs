@@ -4,13 +4,13 @@
 //! its target, so it has to be known before the history is read. The history is therefore read repeatedly: each reading
 //! applies the revocations that had effect in the previous one, until nothing changes.
 //!
-//! If the owners Ana and Ben remove each other concurrently, and Ana joined first, only her removal of Ben takes
-//! effect. In general, a revocation is never voided by a concurrent one whose author is more junior.
+//! If two devices revoke each other concurrently, the more senior prevails. Where that would undo the revocation of an
+//! owner, only one of both reaches the fold (see `disputes`).
 
 use std::collections::BTreeMap;
 
 use crate::{
-    control::op::{ControlEntry, ControlOp, Role},
+    control::op::{ControlEntry, Role},
     ids::{DeviceId, EnvelopeId, MemberId},
 };
 
@@ -41,12 +41,12 @@ pub(super) struct Revocation {
     pub(super) rank: AuthorRank,
 }
 
-impl Revocation {
+impl RevocationKind {
     /// Returns whether it applies to `device` of `member`.
-    pub(super) fn applies_to(&self, device: DeviceId, member: MemberId) -> bool {
-        match self.kind {
-            RevocationKind::Role(target, _) | RevocationKind::Remove(target) => target == member,
-            RevocationKind::Revoke(target) => target == device,
+    pub(super) fn applies_to(self, device: DeviceId, member: MemberId) -> bool {
+        match self {
+            Self::Role(target, _) | Self::Remove(target) => target == member,
+            Self::Revoke(target) => target == device,
         }
     }
 }
@@ -54,6 +54,8 @@ impl Revocation {
 #[derive(Debug, Default)]
 pub(super) struct Revocations {
     applied: BTreeMap<EnvelopeId, Revocation>,
+    /// Upgrades that had effect in the previous reading.
+    pub(super) upgrades: Vec<EnvelopeId>,
     /// Readings left in which revocations may still be added.
     readings_left: usize,
 }
@@ -63,19 +65,18 @@ impl Revocations {
     ///
     /// Honest histories settle after at most one reading per revocation. The limit allows two more.
     pub(super) fn initial(entries: &BTreeMap<EnvelopeId, ControlEntry>) -> Self {
-        let is_revocation = |it: &&ControlEntry| {
-            matches!(
-                it.body.op,
-                ControlOp::SetRole { .. } | ControlOp::Remove { .. } | ControlOp::Revoke { .. }
-            )
-        };
-        let readings_left = entries.values().filter(is_revocation).count().saturating_add(2);
-        Self { applied: BTreeMap::new(), readings_left }
+        let readings_left =
+            entries.values().filter(|it| it.body.op.is_revocation()).count().saturating_add(2);
+        Self { readings_left, ..Self::default() }
     }
 
     /// Returns the same revocations with `readings_left` reset, to settle them again once receipts are known.
     pub(super) fn restart(&self, entries: &BTreeMap<EnvelopeId, ControlEntry>) -> Self {
-        Self { applied: self.applied.clone(), ..Self::initial(entries) }
+        Self {
+            applied: self.applied.clone(),
+            upgrades: self.upgrades.clone(),
+            ..Self::initial(entries)
+        }
     }
 
     /// Returns the revocations for the next reading, given those that had effect in this one; `None` if they are the
@@ -83,17 +84,21 @@ impl Revocations {
     ///
     /// Hostile revocations can switch each other on and off forever. Once `readings_left` is used up, revocations are
     /// therefore only dropped, never added, so that the loop ends.
-    pub(super) fn next_reading(&self, effective: BTreeMap<EnvelopeId, Revocation>) -> Option<Self> {
-        if effective == self.applied {
+    pub(super) fn next_reading(
+        &self,
+        effective: BTreeMap<EnvelopeId, Revocation>,
+        upgrades: Vec<EnvelopeId>,
+    ) -> Option<Self> {
+        if effective == self.applied && (effective.is_empty() || upgrades == self.upgrades) {
             return None;
         }
         let Some(readings_left) = self.readings_left.checked_sub(1) else {
             let mut applied = self.applied.clone();
             applied.retain(|id, _| effective.contains_key(id));
             let is_settled = applied.len() == self.applied.len();
-            return (!is_settled).then_some(Self { applied, readings_left: 0 });
+            return (!is_settled).then_some(Self { applied, upgrades, readings_left: 0 });
         };
-        Some(Self { applied: effective, readings_left })
+        Some(Self { applied: effective, upgrades, readings_left })
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = (EnvelopeId, &Revocation)> {

@@ -4,13 +4,13 @@
 //! before it produced, the ancestors of its own operation, and the findings of earlier readings in `FoldContext`.
 //!
 //! An operation *follows from* another one if its author had seen that one. A revocation also voids operations of its
-//! target that are concurrent with it (see `revocations`), unless other members had received them first (see
-//! `receipts`).
+//! target that are concurrent with it (see `revocations`), unless an owner accepts them (see `receipts`).
 
 mod amendments;
 mod corrections;
 mod fixed_names;
 mod joining;
+mod late_work;
 mod recovery;
 mod reviews;
 mod rights;
@@ -184,7 +184,8 @@ impl OperationAuthor {
 
 impl PendingOperation<'_> {
     /// Lets the operation take effect, or says why it has none and changes nothing.
-    pub(super) fn apply(mut self) -> Result<(), RejectReason> {
+    #[expect(clippy::too_many_lines, reason = "one arm for each operation")]
+    pub(super) fn apply(&mut self) -> Result<(), RejectReason> {
         let author = self.author();
         match &self.entry.body.op {
             ControlOp::Genesis { .. } => self.apply_genesis(),
@@ -237,6 +238,10 @@ impl PendingOperation<'_> {
             ControlOp::ApproveDevice { device } => {
                 author.and_then(|_| self.approve_device(*device))
             }
+            ControlOp::DecideWork { device, envelopes, decision } => {
+                self.decide_work(author?, *device, envelopes, *decision)
+            }
+            ControlOp::ChooseSide { against } => author.map(|_| self.refuse_claims(against)),
             ControlOp::ConfirmLogs { logs } => self.confirm_logs(author?, logs),
             ControlOp::SetRelay { url, token } => self.set_relay(author?, url, token.as_deref()),
             ControlOp::Upgrade { version, key } => self.upgrade(author?, *version, *key),
@@ -266,7 +271,7 @@ impl PendingOperation<'_> {
         let member = self.control.members.get(&member).ok_or(RejectReason::NotMember)?;
         let mut role = member.role;
         for (id, revocation) in self.context.revocations.iter() {
-            if !revocation.applies_to(device, member.id)
+            if !revocation.kind.applies_to(device, member.id)
                 || self.counts_as_before(id, revocation)
                 || self.withstands_revocation(id, revocation)
             {
@@ -313,8 +318,8 @@ impl PendingOperation<'_> {
         !self.follows_from(self.id, other) && !self.follows_from(other, self.id)
     }
 
-    /// Returns whether this operation counts as written before the revocation `id`: the revoking member had seen it, or
-    /// another member confirmed it.
+    /// Returns whether this operation counts as written before the revocation `id`: the revoking member had seen it, an
+    /// owner accepted it, or another member confirmed it.
     ///
     /// A confirmation doesn't help a new recovery code, or an operation that takes rights from the revoking member.
     /// Otherwise the thief of a device could shut out the owner who revokes that device.
@@ -325,6 +330,7 @@ impl PendingOperation<'_> {
         };
         let is_recovery_code = matches!(self.entry.body.op, ControlOp::ReplaceRecovery { .. });
         self.follows_from(id, self.id)
+            || (self.context.receipts.is_accepted(self.id, id) && self.is_work())
             || (!is_recovery_code && !self.takes_rights_from(revocation.rank) && is_confirmed())
     }
 
@@ -354,9 +360,20 @@ impl PendingOperation<'_> {
     }
 
     /// Returns whether this operation prevails over the revocation `id`. That is the case if this operation is a
-    /// concurrent revocation too, and its author is more senior.
+    /// concurrent revocation too, and its author is more senior. Since the upgrade, it must also revoke the author of `id`.
     fn withstands_revocation(&self, id: EnvelopeId, revocation: &Revocation) -> bool {
+        let predates_upgrade =
+            self.context.revocations.upgrades.iter().all(|it| self.follows_from(*it, self.id));
+        let is_mutual = if let ControlOp::Revoke { cutoff } = &self.entry.body.op {
+            self.control
+                .admissions
+                .get(&cutoff.device)
+                .is_some_and(|it| it.order == revocation.rank.device_order)
+        } else {
+            self.takes_rights_from(revocation.rank)
+        };
         self.takes_rights_away()
+            && (predates_upgrade || is_mutual)
             && self.is_concurrent_with(id)
             && self.author_rank().is_some_and(|own| (own, self.id) < (revocation.rank, id))
     }

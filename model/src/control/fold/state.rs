@@ -14,16 +14,18 @@ use crate::{
         fold::{
             causal_index::CausalIndex,
             closing::{ReviewClosing, ReviewOps},
+            disputes::Dispute,
             marks::DeviceMark,
             receipts::LogConfirmation,
             recoveries::{RecoveryCode, RecoveryConfirmation, WaitingRecovery},
+            revocations::RevocationKind,
             rules::RejectReason,
             upgrades::UpgradeRecord,
             words::WordsRecord,
         },
         op::{
             AuthoredOperation, ControlEntry, DeviceCard, LogCutoff, RenameTarget, ReviewDate, Role,
-            Secrecy, SignedState,
+            Secrecy, SignedState, WorkDecision,
         },
     },
     ids::{
@@ -50,6 +52,18 @@ pub struct ControlState {
     pub(super) recovery_confirmations: Vec<RecoveryConfirmation>,
     /// Operations that removed or demoted an owner.
     pub(super) ownership_losses: BTreeSet<EnvelopeId>,
+    /// Revocations of owners and of their devices (see `disputes`).
+    pub(super) ousters: BTreeMap<EnvelopeId, RevocationKind>,
+    /// Set if this device leaves operations out of the fold.
+    pub dispute: Option<Dispute>,
+    /// Claims that the user of a device has chosen against.
+    pub(super) refused_claims: BTreeSet<(DeviceId, EnvelopeId)>,
+    /// Void operations that an owner could accept (see `receipts`).
+    pub(crate) late_operations: BTreeSet<EnvelopeId>,
+    /// For each device: its late envelopes that an owner decided on, and whether they count.
+    pub(crate) decided_work: BTreeMap<DeviceId, BTreeMap<EnvelopeId, WorkDecision>>,
+    /// Logs that were confirmed before the upgrade.
+    pub(super) confirmed_logs: Vec<LogCutoff>,
     /// Everyone who ever joined, including guests and removed members.
     pub members: BTreeMap<MemberId, Member>,
     /// Current devices, with their members.
@@ -405,10 +419,20 @@ impl ControlState {
         streams
     }
 
-    /// Returns the last envelopes of `device` that other members had received before they knew of its removal. These
-    /// envelopes and all earlier ones count.
+    /// Returns the last envelopes of `device` that version 0.1.0 confirmed against its removal. These and
+    /// all earlier ones count.
     pub fn confirmed_heads(&self, device: DeviceId) -> Vec<EnvelopeId> {
-        LogCutoff::heads_of(self.confirmations.iter().flat_map(|it| &it.logs), device)
+        LogCutoff::heads_of(&self.confirmed_logs, device)
+    }
+
+    /// Returns the late envelopes of `device` that an owner accepted.
+    pub(crate) fn accepted_work(&self, device: DeviceId) -> impl Iterator<Item = EnvelopeId> {
+        self.decided_work
+            .get(&device)
+            .into_iter()
+            .flatten()
+            .filter(|(_, it)| **it == WorkDecision::Accept)
+            .map(|(id, _)| *id)
     }
 
     /// Returns the review called `id`, unless it was removed.

@@ -28,6 +28,17 @@ impl ControlState {
         seen.map(|it| it.version).fold(Version::FIRST, Version::join)
     }
 
+    /// Returns whether the rules of 0.1.0 apply to `op`: the upgrade has seen it, or there is none yet.
+    pub(super) fn predates_upgrade(&self, past: &CausalIndex, op: EnvelopeId) -> bool {
+        self.upgrades.iter().all(|it| past.includes(it.op, op))
+    }
+
+    /// Finds the confirmations that count against revocations.
+    pub(super) fn find_confirmed_logs(&mut self, past: &CausalIndex) {
+        let early = self.confirmations.iter().filter(|it| self.predates_upgrade(past, it.op));
+        self.confirmed_logs = early.flat_map(|it| &it.logs).cloned().collect();
+    }
+
     /// Returns whether notes may share the key of their levels. Sealed lanes can't be searched, and devices that aren't
     /// updated may still add notes, so every review of 0.1.0 counts until it is destroyed.
     pub fn has_legacy_notes(&self) -> bool {

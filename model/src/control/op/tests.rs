@@ -197,6 +197,25 @@ fn the_bytes_of_operations_on_words_stay_the_same() {
     .assert_eq(&encode_all(bodies_of(ops)));
 }
 
+#[test]
+fn the_bytes_of_decisions_after_a_removal_stay_the_same() {
+    let (device, envelopes) =
+        (DeviceId::from_bytes([0xde; 32]), vec![EnvelopeId::from_bytes([0x4d; 32])]);
+    let ops = vec![
+        ControlOp::DecideWork {
+            device,
+            envelopes: envelopes.clone(),
+            decision: WorkDecision::Accept,
+        },
+        ControlOp::ChooseSide { against: envelopes },
+    ];
+    expect![[r"
+        0120[0e*32]012720[de*32]0120[4d*32]01
+        0120[0e*32]01280120[4d*32]
+    "]]
+    .assert_eq(&encode_all(bodies_of(ops)));
+}
+
 fn correction_ops() -> Vec<ControlOp> {
     let (review, member) = (ReviewId::from_bytes([0x4e; 16]), MemberId::from_bytes([0x3e; 16]));
     vec![

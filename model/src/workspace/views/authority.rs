@@ -4,9 +4,8 @@
 //! a device or changes a role names a *cutoff*: the last envelope of that log that the author of the operation had
 //! received. Envelopes up to the cutoff are judged by the old rights, later ones by the new rights.
 //!
-//! Example: Ben wrote envelopes 1 to 5, and Ana removes him when she has 1 to 3. Then 4 and 5 are *expired*. If a
-//! facilitator *confirms* having received 4 before learning of the removal, 4 counts too (see
-//! `control/fold/receipts.rs`).
+//! Example: Ben wrote envelopes 1 to 5, and Ana removes him when she has 1 to 3. Then 4 and 5 are *expired*. They count
+//! when an owner accepts them (see `control/fold/receipts.rs`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -69,6 +68,8 @@ struct WriteRight {
     counted_logs: Vec<BTreeSet<EnvelopeId>>,
     /// Part of its log that others confirmed. It counts too.
     confirmed_log: BTreeSet<EnvelopeId>,
+    /// Late envelopes that an owner accepted. They count under the member's highest role.
+    accepted: BTreeSet<EnvelopeId>,
     first_role: Role,
     /// Each later role, with the envelopes that were written before the member got that role.
     later_roles: Vec<(Role, BTreeSet<EnvelopeId>)>,
@@ -91,6 +92,7 @@ impl WriteRight {
             member,
             counted_logs: cutoffs.map(|it| logs.log_until(device, it)).collect(),
             confirmed_log: logs.log_until(device, &control.confirmed_heads(device)),
+            accepted: control.accepted_work(device).collect(),
             first_role: roles.first,
             later_roles: later.collect(),
         })
@@ -98,6 +100,9 @@ impl WriteRight {
 
     /// Returns the role under which `envelope` was written: the latest role that the member got before writing it.
     fn role_at(&self, envelope: EnvelopeId) -> Role {
+        if self.accepted.contains(&envelope) {
+            return self.highest_role();
+        }
         let change = self.later_roles.iter().rfind(|(_, earlier)| !earlier.contains(&envelope));
         change.map_or(self.first_role, |(role, _)| *role)
     }
@@ -109,6 +114,7 @@ impl WriteRight {
 
     fn is_expired(&self, envelope: EnvelopeId) -> bool {
         !self.confirmed_log.contains(&envelope)
+            && !self.accepted.contains(&envelope)
             && !self.counted_logs.iter().all(|it| it.contains(&envelope))
     }
 }
@@ -185,6 +191,13 @@ impl WriteAuthority {
     /// Returns the role under which `device` wrote `envelope`.
     pub(super) fn role_at(&self, device: DeviceId, envelope: EnvelopeId) -> Option<Role> {
         self.devices.get(&device).map(|it| it.role_at(envelope))
+    }
+
+    /// Returns whether an owner's acceptance would give `envelope` more rights.
+    pub(super) fn has_lost_rights(&self, device: DeviceId, envelope: EnvelopeId) -> bool {
+        self.devices
+            .get(&device)
+            .is_some_and(|it| it.is_expired(envelope) || it.role_at(envelope) < it.highest_role())
     }
 
     pub(super) fn target(&self, stream: StreamId) -> Option<StreamTarget> {

@@ -117,9 +117,12 @@ impl WorkspaceViews {
     fn collect_warnings(&self, reviews: &BTreeMap<ReviewId, Arc<Review>>) -> Vec<Warning> {
         let control = self.control();
         let name = |it: MemberId| control.members.get(&it).map(|it| it.name.clone());
-        let mut out = device_warnings(control, self.device);
+        let (late_work, late_operations) = self.late_work_warnings();
+        let mut out = Vec::from_iter(control.dispute.clone().map(Warning::Dispute));
+        out.extend(late_work);
+        out.extend(device_warnings(control, self.device));
         out.extend(self.unreadable_warnings());
-        for line in &control.log {
+        for line in control.log.iter().filter(|it| !late_operations.contains(&it.op)) {
             if let Some(why) =
                 line.reject_reason.filter(|it| !it.is_harmless() && *it != RejectReason::Newer)
             {

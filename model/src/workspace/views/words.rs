@@ -5,7 +5,7 @@ use std::{
     sync::Arc,
 };
 
-use super::{WorkspaceViews, authority::WriteAuthority};
+use super::{LateEnvelope, WorkspaceViews, authority::WriteAuthority};
 use crate::{
     control::{fold::ControlState, op::ControlOp},
     edit::{Agreement, SharedDecision},
@@ -31,6 +31,8 @@ pub(super) struct WordStore {
     /// The keys of the texts in `shown`.
     keys: BTreeMap<WordsStream, BTreeSet<KeyId>>,
     pub(super) shown: ShownWords,
+    /// Texts whose authors lacked the right to write them.
+    pub(super) void: BTreeMap<WordsStream, Vec<LateEnvelope>>,
 }
 
 #[derive(Debug)]
@@ -78,11 +80,19 @@ impl WordStore {
                     .zip(authority.role_at(text.author, envelope));
                 author.is_some_and(|(member, role)| text.content.allows_author(member, role))
                     && !authority.is_cut_off(text.author, envelope)
-                    && !control.words.withdrawn.contains(&(envelope, id))
             };
-            let (mut texts, mut keys) = (Vec::new(), BTreeSet::new());
+            let (mut texts, mut keys, mut void) = (Vec::new(), BTreeSet::new(), Vec::new());
             for (envelope, it) in self.received.get(&stream).into_iter().flatten() {
-                if is_readable && counts(*envelope, &it.text) {
+                if control.words.withdrawn.contains(&(*envelope, id)) {
+                    continue;
+                }
+                if !counts(*envelope, &it.text) {
+                    void.extend(it.key.map(|_| LateEnvelope {
+                        id: *envelope,
+                        author: it.text.author,
+                        stream: id,
+                    }));
+                } else if is_readable {
                     texts.push(Arc::clone(&it.text));
                     keys.extend(it.key);
                 }
@@ -92,6 +102,7 @@ impl WordStore {
             });
             texts.dedup_by_key(|it| it.id);
             self.keys.insert(stream, keys);
+            self.void.insert(stream, void);
             if *self.shown.texts(stream) != texts {
                 self.shown.streams.insert(stream, Arc::new(texts));
             }

@@ -4,7 +4,7 @@ use super::*;
 use crate::{
     control::history_event::{EventKind, InviteDescription},
     control::op::Role,
-    ids::{EditId, MemberId},
+    ids::EditId,
 };
 
 fn samples() -> Vec<Warning> {

@@ -1,12 +1,12 @@
 //! Tests of removal, revocation and recovery: what former members can read, which of their envelopes count, and how
 //! they return.
 //!
-//! A removed device's envelopes count as far as the remover had received them. An owner or facilitator who had received
-//! more before learning of the removal *confirms* these, so that they count too.
+//! A removed device's envelopes count as far as the remover had received them. Later ones count when an owner
+//! accepts them.
 
 use muster_model::{
     answer::AnswerState,
-    control::op::{ControlOp, CountedHeads, WrappedKey},
+    control::op::{ControlOp, CountedHeads, WorkDecision, WrappedKey},
     edit::{Agreement, Decision},
     ids::{DeviceId, KeyId},
 };
@@ -269,7 +269,7 @@ fn late_envelopes_count_if_others_refer_to_them() {
 }
 
 #[test]
-fn answers_that_a_facilitator_had_received_count_although_the_remover_lacked_them() {
+fn answers_that_the_remover_lacked_count_when_an_owner_accepts_them() {
     let mut ana = new_workspace();
     let mut fay = join(&mut ana, "Fay", 2, JoinAs::NewMember);
     let mut ben = join(&mut ana, "Ben", 3, JoinAs::NewMember);
@@ -299,8 +299,10 @@ fn answers_that_a_facilitator_had_received_count_although_the_remover_lacked_the
         remover.commit_edit(removal, NOW).unwrap();
         sync(remover, &mut fay);
         sync(&mut ana, &mut fay);
-        assert_eq!([&ana, &fay].map(count_confirmed_devices), [1, 1]);
-        // What comes later doesn't count, and is not confirmed.
+        assert_eq!(answers(&mut ana, ben_id), 0);
+        assert_eq!(refusal(fay.commit_edit(accept(ben_id), NOW)), RejectReason::NotOwner.into());
+        ana.commit_edit(accept(ben_id), NOW).unwrap();
+        // What comes later doesn't count.
         answer_all(&mut ben, id, 3);
         send_records(&mut ben, &mut ana);
         sync(&mut ana, &mut fay);
@@ -332,6 +334,8 @@ fn a_review_with_its_decisions_outlasts_an_unsynced_change_of_role() {
     // Ana knows nothing of the review.
     set_role(&mut ana, fay_id, Role::Respondent);
     sync(&mut ana, &mut gil);
+    ana.commit_edit(accept(fay_id), NOW).unwrap();
+    sync(&mut ana, &mut gil);
     sync(&mut ana, &mut fay);
     for it in [&mut ana, &mut gil, &mut fay] {
         assert_eq!(agreed_reasons(it), ["as discussed"]);
@@ -341,7 +345,7 @@ fn a_review_with_its_decisions_outlasts_an_unsynced_change_of_role() {
 }
 
 #[test]
-fn envelopes_that_arrive_together_with_the_removal_are_not_confirmed() {
+fn envelopes_that_arrive_together_with_the_removal_do_not_count() {
     let mut ana = new_workspace();
     let mut fay = join(&mut ana, "Fay", 2, JoinAs::NewMember);
     let mut ben = join(&mut ana, "Ben", 3, JoinAs::NewMember);
@@ -361,14 +365,87 @@ fn envelopes_that_arrive_together_with_the_removal_are_not_confirmed() {
     sync(&mut ana, &mut fay);
     for it in [&mut ana, &mut fay] {
         assert_eq!(only_review(&it.snapshot()).lanes[&ben_id].answers, expected);
-        assert_eq!(count_confirmed_devices(it), 0);
     }
 }
 
-/// Returns the number of removed devices whose logs others confirmed.
-fn count_confirmed_devices(replica: &Replica) -> usize {
-    let control = replica.control();
-    control.former.keys().filter(|it| !control.confirmed_heads(**it).is_empty()).count()
+fn accept(member: MemberId) -> Edit {
+    Edit::DecideWork { member, decision: WorkDecision::Accept }
+}
+
+/// Returns the owners Ana and Ben, and the facilitator Fay, with an open review.
+fn two_owners() -> ([Replica; 3], ReviewId) {
+    let mut ana = new_workspace();
+    let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
+    let mut fay = join(&mut ana, "Fay", 3, JoinAs::NewMember);
+    set_role(&mut ana, member_id(&mut ben), Role::Owner);
+    set_role(&mut ana, member_id(&mut fay), Role::Facilitator);
+    let review = open_review(&mut ana, Secrecy::Open, &[]);
+    sync(&mut ana, &mut ben);
+    sync(&mut ana, &mut fay);
+    ([ana, ben, fay], review)
+}
+
+#[test]
+fn neither_an_acceptance_nor_a_confirmation_gives_rights_or_destroys() {
+    let ([mut ana, mut ben, mut fay], review) = two_owners();
+    ben.commit_edit(Edit::Remove(member_id(&mut ana)), NOW).unwrap();
+    let before = ben.snapshot();
+    let device = ana.identity().device_id();
+    drop(join(&mut ana, "Friend", 4, JoinAs::NewMember));
+    ana.commit_edit(Edit::CloseReview(review), NOW).unwrap();
+    ana.commit_edit(Edit::Destroy(only_review(&before).assessment), NOW).unwrap();
+    sync(&mut ana, &mut fay);
+    fay.commit_op(ControlOp::ConfirmLogs { logs: vec![fay.log_cutoff(device)] }, NOW).unwrap();
+    ana.commit_edit(Edit::Remove(member_id(&mut fay)), NOW).unwrap();
+    send_records(&mut ana, &mut ben);
+    send_records(&mut fay, &mut ben);
+    let envelopes =
+        ben.control().log.iter().filter(|it| it.reject_reason.is_some()).map(|it| it.op).collect();
+    ben.commit_op(ControlOp::DecideWork { device, envelopes, decision: WorkDecision::Accept }, NOW)
+        .unwrap();
+    let after = ben.snapshot();
+    assert_eq!(only_review(&after).state, muster_model::workspace::ReviewState::Closed);
+    assert_eq!((after.members, after.assessments), (before.members, before.assessments));
+}
+
+#[test]
+fn a_former_owner_can_not_get_the_new_key_by_naming_it() {
+    let ([mut ana, mut ben, mut fay], _) = two_owners();
+    ben.commit_edit(Edit::Remove(member_id(&mut ana)), NOW).unwrap();
+    ana.commit_edit(Edit::Remove(member_id(&mut ben)), NOW).unwrap();
+    let key = control_key(&ben);
+    ana.commit_op(ControlOp::ChangeKey { key }, NOW).unwrap();
+    sync(&mut ana, &mut fay);
+    sync(&mut ben, &mut fay);
+    sync(&mut ana, &mut fay);
+    assert_eq!([&ana, &fay].map(|it| it.state.keys.keyring.contains(&key)), [false, true]);
+}
+
+#[test]
+fn a_newcomer_and_a_restore_follow_the_side_that_knows_them() {
+    let ([mut ana, mut ben, mut fay], review) = two_owners();
+    let ben_id = member_id(&mut ben);
+    ben.commit_edit(Edit::Remove(member_id(&mut ana)), NOW).unwrap();
+    let code = RecoverySecret::parse(&ben.take_new_recovery_code().unwrap()).unwrap();
+    ana.commit_edit(Edit::Remove(ben_id), NOW).unwrap();
+    send_records(&mut ana, &mut ben);
+    let dag = join(&mut ben, "Dag", 4, JoinAs::NewMember);
+    let mut restored =
+        Replica::open(ben.workspace(), Identity::from_seed([9; 32]), copy(&mut ben).close())
+            .unwrap();
+    restored.set_local_value(crate::replica::sides::APPLIED_HEADS, &[]).unwrap();
+    restored.enter_recovery_code(&code).unwrap();
+    for it in [&dag, &restored] {
+        assert!(
+            it.control().is_owner(ben_id)
+                && it.control().dispute.is_some()
+                && !it.control().is_undecided()
+        );
+    }
+    // Fay is a member on both sides, and gets them together.
+    send_records(&mut ben, &mut fay);
+    assert!(!fay.write_due_operations(NOW).unwrap());
+    assert_eq!(refusal(fay.commit_edit(Edit::Reveal(review), NOW)), Refusal::Undecided);
 }
 
 /// Returns a copy of a replica with the same identity and log.

@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use muster_model::ids::WorkspaceId;
+use muster_model::ids::{MemberId, WorkspaceId};
 use muster_sync::{
     envelope::VerifiedEnvelope,
     identity::{Identity, RecoverySecret},
@@ -28,9 +28,8 @@ impl World {
     /// If that fails.
     pub fn restore_founder(&mut self, source: &str, name: &str) {
         let identity = self.new_identity();
-        let code = RecoverySecret::parse(&self.recovery_code).expect("the code is valid");
-        let founder = self.founder.clone();
-        let owner = self.snapshot(&founder).me.expect("the founder is a member");
+        let code = self.first_code();
+        let owner = MemberId::of_first_device(super::identity(1).device_id());
         self.add_copy(source, name, identity.clone());
         let now = self.clock_time(name);
         let replica = &mut self.device(name).replica;
@@ -42,6 +41,17 @@ impl World {
         self.write_due_operations(name);
         // The code isn't stored, so the next start is without it.
         self.reopen(name);
+    }
+
+    /// Returns the recovery code with which the workspace was founded.
+    pub(crate) fn first_code(&self) -> RecoverySecret {
+        RecoverySecret::parse(&self.recovery_code).expect("the code is valid")
+    }
+
+    /// Returns whether the first code is the current one on the device `name`.
+    pub(crate) fn accepts_first_code(&mut self, name: &str) -> bool {
+        let code = self.first_code().device_id();
+        !self.device(name).replica.is_code_replaced(code.as_bytes())
     }
 
     /// Returns keys that no device has yet.

@@ -12,11 +12,6 @@ pub(super) fn new_owner(workspace: &Workspace, member: MemberId) -> Advice {
     Advice::new(headline, tr!("caution-new-owner-means"))
 }
 
-pub(super) fn senior_owner(workspace: &Workspace, member: MemberId) -> Advice {
-    let name = plain_name(workspace, member);
-    Advice::new(tr!("caution-senior", name = &name), tr!("caution-senior-means", name = &name))
-}
-
 pub(super) fn removal(workspace: &Workspace, member: MemberId) -> Advice {
     let (name, title) = (plain_name(workspace, member), &workspace.name);
     if workspace.me == Some(member) {

@@ -3,6 +3,7 @@
 use muster_model::control::history_event::{
     EventKind as Kind, HistoryEvent, InviteDescription, NameSummary, RenamedItem,
 };
+use muster_model::control::op::WorkDecision;
 
 use crate::text::{i18n::tr, labels};
 
@@ -38,6 +39,13 @@ pub fn describe_event(it: &HistoryEvent) -> String {
             tr!("explain-admitted-device", by = by, name = member, device = device)
         }
         Kind::ApprovedDevice(device) => tr!("explain-approved-device", who = who, device = device),
+        Kind::DecidedWork(name, WorkDecision::Accept) => {
+            tr!("removals-accepted", who = who, name = name)
+        }
+        Kind::DecidedWork(name, WorkDecision::Decline) => {
+            tr!("removals-declined", who = who, name = name)
+        }
+        Kind::ChoseSide => tr!("removals-chose-side", who = who),
         Kind::ConfirmedRecovery => tr!("explain-confirmed-recovery", who = who),
         Kind::ConfirmedChanges(members) => describe_confirmation(who, members),
         Kind::Upgraded => tr!("versions-upgraded", who = who),
@@ -167,6 +175,8 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         | Kind::ReplacedRecoveryCode
         | Kind::AdmittedDevice { .. }
         | Kind::ApprovedDevice(_)
+        | Kind::DecidedWork(..)
+        | Kind::ChoseSide
         | Kind::ConfirmedRecovery
         | Kind::ConfirmedChanges(_)
         | Kind::Newer => String::new(),

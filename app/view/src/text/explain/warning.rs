@@ -25,7 +25,7 @@ use muster_sync::{
 };
 
 use super::{describe_event, describe_reject_reason, events::list_first_names};
-use crate::text::{i18n::tr, labels, remarks, versions};
+use crate::text::{i18n::tr, labels, remarks, removals, versions};
 
 /// Maximum number of questions named in one sentence.
 const MAX_LISTED: usize = 5;
@@ -117,6 +117,8 @@ pub fn describe_warning(it: &Warning) -> String {
             let why = describe_reject_reason(*why);
             tr!("explain-warning-no-effect", what = describe_event(what), why = why)
         }
+        Warning::Dispute(it) => removals::describe_dispute(it),
+        Warning::LateWork(it) => removals::describe_late_work(it),
         Warning::HistoryWaits(n) => tr!("explain-warning-history-waits", n = *n),
         Warning::ChangesExpired { changes, by, title } => {
             let (by, place) = (name_or_somebody(by.as_ref()), review_name(title.as_ref()));

@@ -217,7 +217,20 @@ impl PendingOperation<'_> {
     ) -> Result<(), RejectReason> {
         author.require_facilitator()?;
         // An old key never comes back: those who were removed may hold it.
-        if !self.control.control_keys.contains(&key) {
+        if self.control.control_keys.contains(&key) {
+            return Ok(());
+        }
+        // A key that was still sent to a former owner doesn't displace one that wasn't.
+        let is_behind = |current| {
+            self.control
+                .ousters
+                .keys()
+                .any(|it| self.follows_from(current, *it) && !self.follows_from(self.id, *it))
+        };
+        if !self.control.upgrades.is_empty() && self.control.key_change.is_some_and(is_behind) {
+            let last = self.control.control_keys.len().saturating_sub(1);
+            self.control.control_keys.insert(last, key);
+        } else {
             self.control.control_keys.push(key);
             self.control.key_change = Some(self.id);
         }
@@ -255,10 +268,35 @@ impl PendingOperation<'_> {
         let rank = self.author_rank().ok_or(RejectReason::NotMember)?;
         self.effective_revocations.insert(self.id, Revocation { kind, rank });
         if self.context.revocations.is_applied(self.id) {
+            let demoted = match kind {
+                RevocationKind::Role(_, Role::Owner) => None,
+                RevocationKind::Role(member, _) | RevocationKind::Remove(member) => Some(member),
+                RevocationKind::Revoke(device) => self.control.member_id_of(&device),
+            };
+            if demoted
+                .and_then(|it| self.control.role_histories.get(&it))
+                .is_some_and(|it| self.seen_role(it) == Role::Owner)
+            {
+                self.control.ousters.insert(self.id, kind);
+            }
             Ok(())
         } else {
             Err(RejectReason::Circular)
         }
+    }
+
+    /// Returns the last role in `history` that the author of this operation had seen.
+    fn seen_role(&self, history: &RoleHistory) -> Role {
+        history
+            .later
+            .iter()
+            .rfind(|it| self.follows_from(self.id, it.op))
+            .map_or(history.first, |it| it.role)
+    }
+
+    /// Notes that the user of the signing device has chosen against `claims` (see `disputes`).
+    pub(super) fn refuse_claims(&mut self, claims: &[EnvelopeId]) {
+        self.control.refused_claims.extend(claims.iter().map(|it| (self.entry.author, *it)));
     }
 
     /// Removes a device, and revokes every invitation made on it.

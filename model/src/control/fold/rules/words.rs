@@ -2,6 +2,7 @@
 
 use super::{OperationAuthor, PendingOperation, RejectReason};
 use crate::{
+    control::op::Role,
     ids::{EnvelopeId, MemberId, ReviewId},
     words::WordsScope,
 };
@@ -28,10 +29,15 @@ impl PendingOperation<'_> {
         member: MemberId,
         envelopes: &[EnvelopeId],
     ) -> Result<(), RejectReason> {
-        // People take back their own words also if they were removed meanwhile: their device has erased them already.
         let is_own = self.control.member_id_of(&self.entry.author) == Some(member);
-        if !is_own {
-            author?.require_facilitator()?;
+        // Respondents take back their words also if they were removed meanwhile. A former facilitator's may be part of a result.
+        if !is_own
+            || self.control.members.get(&member).is_some_and(|it| it.role >= Role::Facilitator)
+        {
+            let author = author?;
+            if !is_own {
+                author.require_facilitator()?;
+            }
         }
         self.review_record(review)?;
         let is_guest = self.control.members.get(&member).ok_or(RejectReason::NoSuchMember)?.guest;

@@ -122,7 +122,7 @@ fn fold_slowly(entries: &BTreeMap<EnvelopeId, ControlEntry>) -> ControlState {
             verify_claim: &verify_claim,
         };
         let (control, effective_revocations) = read_slowly(entries, &context);
-        if let Some(more) = revocations.next_reading(effective_revocations) {
+        if let Some(more) = revocations.next_reading(effective_revocations, Vec::new()) {
             revocations = more;
         } else if receipts == Receipts::default()
             && Receipts::find(&control, &past, &revocations) != receipts
@@ -164,7 +164,7 @@ fn read_slowly(
             break;
         };
         let what = descriptions::describe_operation(&control, entry);
-        let step = PendingOperation {
+        let mut step = PendingOperation {
             control: &mut control,
             effective_revocations: &mut effective_revocations,
             context,
@@ -172,6 +172,9 @@ fn read_slowly(
             entry,
         };
         let verdict = step.apply();
+        if verdict.is_err_and(|it| !it.is_harmless()) && step.is_late_work() {
+            control.late_operations.insert(entry.id);
+        }
         let by = control.member_id_of(&entry.author);
         control.log.push(HistoryLine {
             op: entry.id,
@@ -187,6 +190,7 @@ fn read_slowly(
         read.iter().flat_map(|it| entries[it].body.parents.clone()).collect();
     control.heads = read.difference(&followed).copied().collect();
     control.waiting_count = entries.len() - read.len();
+    control.find_confirmed_logs(context.past);
     control.update_needs_new_key(context.past);
     (control, effective_revocations)
 }

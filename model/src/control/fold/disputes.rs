@@ -1,0 +1,341 @@
+//! Disputes: histories in which owners take rights from each other.
+//!
+//! The history can't tell a late removal from a backdated one, so no ranking decides it safely. But a device knows what
+//! it applied first. It keeps that, and *sets aside* an operation, with its descendants, if the fold would otherwise
+//!
+//! - void an *ouster*: a revocation of an owner or an owner's device that had effect for its author, or
+//! - lose a signed review that the device has shown.
+//!
+//! What remains is a *side*. If several sides arrive together and the user is a member of more than one, the device
+//! stays where it was until the user chooses. Without a dispute, the order of arrival makes no difference.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::OnceLock,
+};
+
+use serde::{Deserialize, Serialize};
+
+use super::{
+    ControlState, RejectReason, causal_index::CausalIndex, order::WaitingOperations,
+    revocations::RevocationKind,
+};
+use crate::{
+    control::{
+        history_event::HistoryEvent,
+        op::{ControlEntry, ControlOp},
+    },
+    ids::{DeviceId, EnvelopeId},
+    version::Version,
+};
+
+type Entries = BTreeMap<EnvelopeId, ControlEntry>;
+type Operations = BTreeSet<EnvelopeId>;
+
+/// Operations that this device doesn't apply, because they contradict others.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Dispute {
+    pub state: DisputeState,
+    pub claims: Vec<Claim>,
+}
+
+/// Stage of a dispute on this device.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DisputeState {
+    /// The sides arrived together. Nothing is written until the user follows one.
+    Undecided,
+    /// The device keeps to its side, and the user hasn't confirmed that.
+    Kept,
+    /// The user has chosen against all claims.
+    Chosen,
+}
+
+/// The first operation of a side that this device doesn't follow.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Claim {
+    pub op: EnvelopeId,
+    pub what: HistoryEvent,
+    /// Whether this device is a member's on that side.
+    pub can_follow: bool,
+    /// Title of a signed review that its author didn't have.
+    pub lost_review: Option<String>,
+}
+
+/// What a device contributes to the choice of a side.
+#[derive(Debug, Default)]
+pub(crate) struct Standpoint {
+    /// Heads of the history that it has applied.
+    pub(crate) applied: Operations,
+    /// The device, and the recovery code if that was entered.
+    pub(crate) keys: Vec<DeviceId>,
+    /// For each revocation: whether it is an ouster. That takes a fold, and is only needed for void ones.
+    ousters: BTreeMap<EnvelopeId, OnceLock<Option<Ouster>>>,
+}
+
+/// An ouster in the state that its author had.
+#[derive(Debug, Clone)]
+struct Ouster {
+    kind: RevocationKind,
+    /// Devices that lose an owner's rights.
+    targets: BTreeSet<DeviceId>,
+    /// Devices that keep them.
+    owners: BTreeSet<DeviceId>,
+    version: Version,
+}
+
+impl Standpoint {
+    pub(crate) fn new(device: DeviceId) -> Self {
+        Self { keys: vec![device], ..Self::default() }
+    }
+
+    /// Must be called for each operation before it is folded.
+    pub(crate) fn add_operation(&mut self, entry: &ControlEntry) {
+        if entry.body.op.is_revocation() {
+            self.ousters.insert(entry.id, OnceLock::new());
+        }
+    }
+
+    /// Applies `fold` to those of `entries` that are on this device's side.
+    pub(crate) fn fold_own_side(
+        &self,
+        entries: &Entries,
+        fold: &dyn Fn(&Entries) -> ControlState,
+    ) -> ControlState {
+        let whole = fold(entries);
+        let is_at_stake =
+            |op: &ControlOp| op.is_revocation() || matches!(op, ControlOp::Sign { .. });
+        if !whole
+            .void_operations()
+            .any(|(id, _)| entries.get(&id).is_some_and(|it| is_at_stake(&it.body.op)))
+        {
+            return whole;
+        }
+        let trial = Trial::new(self, entries, fold);
+        if trial.is_consistent(&whole) { whole } else { trial.choose_side() }
+    }
+
+    fn belongs_to(&self, state: &ControlState) -> bool {
+        let code = state.recovery_card().map(|it| it.device);
+        self.keys.iter().any(|it| state.devices.contains_key(it) || code == Some(*it))
+    }
+}
+
+impl ControlState {
+    fn void_operations(&self) -> impl Iterator<Item = (EnvelopeId, RejectReason)> {
+        self.log.iter().filter_map(|it| Some((it.op, it.reject_reason?)))
+    }
+
+    /// Returns whether the user has to choose a side before anything is written.
+    pub fn is_undecided(&self) -> bool {
+        self.dispute.as_ref().is_some_and(|it| it.state == DisputeState::Undecided)
+    }
+}
+
+/// A consistent part of the history that no further operation fits into.
+struct Side {
+    kept: Operations,
+    /// The operations that were set aside, without their descendants.
+    claims: Vec<EnvelopeId>,
+    state: ControlState,
+}
+
+/// Folds parts of the history, and compares them with the part that was applied.
+struct Trial<'a> {
+    standpoint: &'a Standpoint,
+    entries: &'a Entries,
+    fold: &'a dyn Fn(&Entries) -> ControlState,
+    past: CausalIndex,
+    /// All operations whose ancestors are here, each after these.
+    order: Vec<EnvelopeId>,
+    applied: Operations,
+    applied_state: ControlState,
+}
+
+impl<'a> Trial<'a> {
+    fn new(
+        standpoint: &'a Standpoint,
+        entries: &'a Entries,
+        fold: &'a dyn Fn(&Entries) -> ControlState,
+    ) -> Self {
+        let (past, order) = (CausalIndex::new(entries), WaitingOperations::causal_order(entries));
+        let (applied, applied_state) = Default::default();
+        let mut trial = Self { standpoint, entries, fold, past, order, applied, applied_state };
+        trial.applied = standpoint.applied.iter().flat_map(|it| trial.seen_by(*it)).collect();
+        trial.applied_state = trial.fold_only(&trial.applied);
+        trial
+    }
+
+    fn seen_by(&self, op: EnvelopeId) -> Operations {
+        self.order.iter().copied().filter(|it| self.past.includes(op, *it)).collect()
+    }
+
+    fn fold_only<'b>(&self, ops: impl IntoIterator<Item = &'b EnvelopeId>) -> ControlState {
+        (self.fold)(
+            &ops.into_iter().filter_map(|it| Some((*it, self.entries.get(it)?.clone()))).collect(),
+        )
+    }
+
+    fn is_consistent(&self, state: &ControlState) -> bool {
+        self.lost_review(state).is_none()
+            && !state.void_operations().any(|(op, why)| self.is_undone(state, op, why))
+    }
+
+    /// Returns the title of a review that is signed in the applied history, and that `state` has never had.
+    fn lost_review(&self, state: &ControlState) -> Option<&String> {
+        let has = |id| {
+            state.reviews.contains_key(id)
+                || state.destroyed.values().any(|it| it.reviews.contains_key(id))
+        };
+        let mut reviews = self.applied_state.reviews.values();
+        reviews.find(|it| !it.signed.is_empty() && !has(&it.id)).map(|it| &it.title)
+    }
+
+    /// Returns whether the void `op` is an ouster whose work no other one does in `state`.
+    fn is_undone(&self, state: &ControlState, op: EnvelopeId, why: RejectReason) -> bool {
+        let Some(ouster) = self.ouster(op) else { return false };
+        let is_settled = if self.applied.contains(&op) {
+            !self.applied_state.ousters.contains_key(&op)
+        } else {
+            // Version 0.1.0 decided duels by seniority.
+            ouster.version == Version::FIRST && state.predates_upgrade(&self.past, op)
+        };
+        let replaces = |(other, kind): (&EnvelopeId, &RevocationKind)| {
+            let covers = |device: &DeviceId| {
+                state.member_id_of(device).is_some_and(|it| kind.applies_to(*device, it))
+                    && (matches!(ouster.kind, RevocationKind::Role(..))
+                        || state.former.contains_key(device))
+            };
+            let mut of_targets =
+                self.entries.values().filter(|it| ouster.targets.contains(&it.author));
+            let lets_more_count = of_targets
+                .any(|it| self.past.includes(*other, it.id) && !self.past.includes(op, it.id));
+            let is_by_owner =
+                self.entries.get(other).is_some_and(|it| ouster.owners.contains(&it.author));
+            !self.past.includes(op, *other)
+                && ouster.targets.iter().all(covers)
+                && is_by_owner
+                && (!lets_more_count || why == RejectReason::Overruled)
+        };
+        !is_settled && !state.ousters.iter().any(replaces)
+    }
+
+    fn ouster(&self, op: EnvelopeId) -> Option<Ouster> {
+        let find = || {
+            let state = self.fold_only(&self.seen_by(op));
+            let kind = *state.ousters.get(&op)?;
+            let removed =
+                state.former.iter().filter(|(_, it)| it.removal_op == op).map(|(device, _)| device);
+            let demoted =
+                state.devices.iter().filter(|(device, member)| kind.applies_to(**device, **member));
+            let owners = state.devices.iter().filter(|(_, member)| state.is_owner(**member));
+            Some(Ouster {
+                kind,
+                targets: demoted.map(|(device, _)| device).chain(removed).copied().collect(),
+                owners: owners.map(|(device, _)| *device).collect(),
+                version: state.version(),
+            })
+        };
+        self.standpoint.ousters.get(&op)?.get_or_init(find).clone()
+    }
+
+    /// Adds all operations to the consistent `kept` that leave it consistent.
+    fn extend(&self, mut kept: Operations) -> Side {
+        let mut rest: Vec<EnvelopeId> =
+            self.order.iter().copied().filter(|it| !kept.contains(it)).collect();
+        let mut claims = Vec::new();
+        loop {
+            let fold_with =
+                |count: usize| self.fold_only(kept.iter().chain(rest.iter().take(count)));
+            let state = fold_with(rest.len());
+            if rest.is_empty() || self.is_consistent(&state) {
+                kept.extend(rest);
+                return Side { kept, claims, state };
+            }
+            // Any kind of operation can void an ouster indirectly, so the culprit is found by bisection.
+            let (mut fitting, mut too_many) = (0, rest.len());
+            while too_many - fitting > 1 {
+                let middle = usize::midpoint(fitting, too_many);
+                if self.is_consistent(&fold_with(middle)) {
+                    fitting = middle;
+                } else {
+                    too_many = middle;
+                }
+            }
+            kept.extend(rest.drain(..fitting));
+            let claim = rest.remove(0);
+            rest.retain(|it| !self.past.includes(*it, claim));
+            claims.push(claim);
+        }
+    }
+
+    fn choose_side(&self) -> ControlState {
+        let first = self.extend(self.applied.clone());
+        // A claim that fits the applied history lost only to something that arrived with it.
+        let starts = first.claims.iter().map(|it| &self.applied | &self.seen_by(*it));
+        let others: Vec<Side> = starts
+            .filter(|it| self.is_consistent(&self.fold_only(it)))
+            .map(|it| self.extend(it))
+            .collect();
+        let mut sides: Vec<&Side> = others
+            .iter()
+            .chain([&first])
+            .filter(|it| self.standpoint.belongs_to(&it.state))
+            .collect();
+        sides.dedup_by(|a, b| a.kept == b.kept);
+        let (mut state, dispute) = if sides.len() > 1 {
+            self.await_choice(&sides)
+        } else {
+            self.follow(sides.pop().unwrap_or(&first))
+        };
+        state.waiting_count += self.entries.len() - self.order.len();
+        state.dispute = Some(dispute);
+        state
+    }
+
+    fn follow(&self, side: &Side) -> (ControlState, Dispute) {
+        let is_refused = |op: &EnvelopeId| {
+            self.standpoint.keys.iter().any(|it| side.state.refused_claims.contains(&(*it, *op)))
+        };
+        let state = if side.claims.iter().all(is_refused) {
+            DisputeState::Chosen
+        } else {
+            DisputeState::Kept
+        };
+        (
+            side.state.clone(),
+            Dispute { state, claims: self.describe(side.claims.iter().copied().collect()) },
+        )
+    }
+
+    fn await_choice(&self, sides: &[&Side]) -> (ControlState, Dispute) {
+        let state = if self.standpoint.belongs_to(&self.applied_state) {
+            self.applied_state.clone()
+        } else {
+            self.fold_only(
+                self.order.iter().filter(|op| sides.iter().all(|it| it.kept.contains(op))),
+            )
+        };
+        let claims = sides
+            .iter()
+            .flat_map(|it| &it.claims)
+            .filter(|op| sides.iter().any(|it| it.kept.contains(op)));
+        let mut claims = self.describe(claims.copied().collect());
+        for claim in &mut claims {
+            claim.can_follow = true;
+        }
+        (state, Dispute { state: DisputeState::Undecided, claims })
+    }
+
+    fn describe(&self, claims: Operations) -> Vec<Claim> {
+        let describe = |op: EnvelopeId| {
+            let state = self.fold_only(&self.seen_by(op));
+            Some(Claim {
+                op,
+                what: state.log.iter().rfind(|it| it.op == op)?.what.clone(),
+                can_follow: self.standpoint.belongs_to(&state),
+                lost_review: self.lost_review(&state).cloned(),
+            })
+        };
+        claims.into_iter().filter_map(describe).collect()
+    }
+}

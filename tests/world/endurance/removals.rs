@@ -1,0 +1,17 @@
+//! Runs of the stories in which an owner loses their rights. `MUSTER_SEEDS=N` sets their number, and `MUSTER_SEED=S` the
+//! first seed.
+
+use muster_world::removal_simulation::{Cases, run_story};
+
+use super::simulation::setting;
+
+#[test]
+#[expect(clippy::print_stdout, reason = "the summary shows how much was tested")]
+fn a_removal_stays_and_late_work_is_kept() {
+    let (first, count) = (setting("MUSTER_SEED", 1), setting("MUSTER_SEEDS", 8));
+    let mut cases = Cases::new();
+    (first..first + count).for_each(|it| run_story(it, &mut cases));
+    println!("{count} seeds: {cases:?}");
+    // With fewer seeds, the rare cases may be missing by chance.
+    assert!(count < 100 || cases.values().all(|it| *it > 0), "a case never occurred");
+}
