@@ -403,7 +403,11 @@ impl<'a> Story<'a> {
     /// Lets the users of all other devices follow the remover.
     fn reunite(&mut self) {
         let remover = self.remover.clone();
-        for name in self.honest.clone() {
+        let device = self.world.snapshot(&remover).device;
+        let mut steps = self.world.snapshot(&remover).events;
+        steps.retain(|it| it.device == device);
+        // If the chosen side is split too, there is a second question.
+        for name in [self.honest.clone(), self.honest.clone()].concat() {
             self.check(&name);
             let dispute = self.world.snapshot(&name).dispute().cloned();
             self.count(
@@ -421,7 +425,7 @@ impl<'a> Story<'a> {
             let claim = dispute
                 .claims
                 .iter()
-                .find(|claim| self.revocation.contains(&claim.op) && claim.can_follow);
+                .find(|claim| steps.iter().any(|it| it.op == claim.op) && claim.can_follow);
             assert!(
                 claim.is_some(),
                 "seed {}: {name} can't follow the remover: {dispute:?}",

@@ -41,8 +41,10 @@ pub fn describe_dispute(dispute: &Dispute) -> String {
 pub fn describe_claim(claim: &Claim) -> String {
     let what = describe_event(&claim.what);
     match &claim.lost_review {
-        Some(review) => tr!("removals-claim-lacks", what = what, review = review),
-        None => what,
+        Some(review) => {
+            tr!("removals-claim-lacks", what = what, device = &claim.device, review = review)
+        }
+        None => tr!("removals-claim", what = what, device = &claim.device),
     }
 }
 

@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     ControlState, RejectReason, causal_index::CausalIndex, order::WaitingOperations,
-    revocations::RevocationKind,
+    revocations::RevocationKind, rules::single_line,
 };
 use crate::{
     control::{
@@ -55,6 +55,8 @@ pub enum DisputeState {
 pub struct Claim {
     pub op: EnvelopeId,
     pub what: HistoryEvent,
+    /// Name of the device that wrote it. After a theft, both sides have the same author.
+    pub device: String,
     /// Whether this device is a member's on that side.
     pub can_follow: bool,
     /// Title of a signed review that its author didn't have.
@@ -329,9 +331,14 @@ impl<'a> Trial<'a> {
     fn describe(&self, claims: Operations) -> Vec<Claim> {
         let describe = |op: EnvelopeId| {
             let state = self.fold_only(&self.seen_by(op));
+            let line = state.log.iter().rfind(|it| it.op == op)?;
+            let card = state
+                .device_card(&line.device)
+                .or_else(|| Some(&state.former.get(&line.device)?.card));
             Some(Claim {
                 op,
-                what: state.log.iter().rfind(|it| it.op == op)?.what.clone(),
+                what: line.what.clone(),
+                device: single_line(card.map_or("", |it| &it.name)),
                 can_follow: self.standpoint.belongs_to(&state),
                 lost_review: self.lost_review(&state).cloned(),
             })
