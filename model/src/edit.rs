@@ -208,6 +208,12 @@ pub enum Edit {
     RevokeDevice(DeviceId),
     /// Approves a device: a marked one as the user's own, or one that presented a replaced recovery code.
     ApproveDevice(DeviceId),
+    /// Admits a waiting device as a further one of this member.
+    AcceptAs(DeviceId, MemberId),
+    /// Erases all words from interviews.
+    EraseInterviews,
+    /// Replaces the recovery code.
+    ReplaceRecoveryCode,
     /// Accepts or declines the late work of a member.
     DecideWork { member: MemberId, decision: WorkDecision },
     /// Follows the side of a dispute that begins with this operation; `None` confirms the current side.

@@ -35,6 +35,7 @@ mod run_exercise;
 mod set_due;
 mod sign_off;
 mod submit_answers;
+mod succession;
 mod upgrade;
 
 #[cfg(test)]
@@ -74,6 +75,7 @@ pub use self::{
     set_due::SetDue,
     sign_off::{AskToSign, SignOff},
     submit_answers::SubmitAnswers,
+    succession::{AcceptNewDevice, HandOver},
     upgrade::Upgrade,
 };
 use crate::{

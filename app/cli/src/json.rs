@@ -135,6 +135,7 @@ outputs! {
     DeviceApproved<'_>: "members approve";
     DisputeShown: "members dispute";
     MemberErased: "members erase";
+    Handover: "members hand-over";
     MemberList<'_>: "members list";
     OwnershipRecovered: "members recover";
     RequestRefused<'_>: "members refuse";

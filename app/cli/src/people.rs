@@ -3,6 +3,7 @@
 mod accept;
 mod access;
 pub(crate) mod after_removal;
+mod hand_over;
 
 use clap::Subcommand;
 use muster_model::{
@@ -192,6 +193,7 @@ pub(super) enum MembersCommand {
         #[arg(long, requires = "follow")]
         yes: bool,
     },
+    HandOver(hand_over::HandOverCommand),
     /// Become an owner with the recovery code
     ///
     /// This is for a device that is in the organisation. On a new device, use `muster restore`.
@@ -211,6 +213,7 @@ impl MembersCommand {
             | Self::RevokeDevice { .. } => true,
             Self::List
             | Self::Approve { .. }
+            | Self::HandOver(_)
             | Self::AcceptWork { .. }
             | Self::Dispute { .. }
             | Self::Recover { .. }
@@ -291,6 +294,7 @@ impl MembersCommand {
                 }
                 after_removal::show_dispute(session, out)
             }
+            Self::HandOver(command) => command.run(session, out).await,
             Self::Recover { code } => access::recover_ownership(session, &code, out).await,
         }
     }

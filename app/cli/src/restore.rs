@@ -1,6 +1,9 @@
 //! `muster restore`: brings a workspace to a new device with the recovery code.
 
-use std::path::{Path, PathBuf};
+use std::{
+    io::IsTerminal as _,
+    path::{Path, PathBuf},
+};
 
 use muster_model::workspace::{Member, Workspace};
 use muster_sync::{
@@ -37,9 +40,12 @@ pub(super) struct RestoreCommand {
     source: String,
     #[command(flatten)]
     code: CodeOption,
-    /// Your name; needed only if there are several owners
+    /// Your name. Muster asks for it; a script needs it only if there are several owners
     #[arg(long, value_name = "NAME")]
     me: Option<String>,
+    /// Become a new owner under your own name, because you succeed the person who gave you the code
+    #[arg(long, requires = "me", conflicts_with = "device")]
+    take_over: bool,
     /// Name of this device [default: the name of this computer]
     #[arg(long, value_name = "NAME")]
     device: Option<String>,
@@ -98,10 +104,20 @@ impl RestoreCommand {
         let code = self.code.read(out)?;
         self.ask_for_secrets(&mut source, out)?;
         let device = self.device.unwrap_or_else(device_name);
-        let request = RestoreRequest { source, code, owner: self.me, device };
+        let owner = match self.me {
+            None if std::io::stdin().is_terminal() => {
+                out.note("Your name:")?;
+                Some(files::read_stdin_line()?)
+            }
+            given => given,
+        };
+        let request = RestoreRequest { source, code, owner, takes_over: self.take_over, device };
         let outcome = match session.run(&Restore(request), UserConsent::Missing).await {
             Err(Failure::Command(err @ CommandError::Restore(RestoreError::WhichOwner(_)))) => {
-                return Err(Failure::decision(advice::on_command(&err).headline, "Add --me NAME"));
+                return Err(Failure::decision(
+                    advice::on_command(&err).headline,
+                    "Add --me NAME, and --take-over if you are none of them",
+                ));
             }
             restored => restored?,
         };

@@ -14,6 +14,7 @@ pub mod add_action;
 pub mod add_folder;
 pub mod add_people;
 pub mod erase_person;
+pub mod hand_over;
 pub mod import_table;
 pub mod join;
 pub mod restore;

@@ -152,6 +152,15 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
                 home::ask_to_remove(&mut cx.for_home(), workspace.id);
             }
         });
+    } else if cx.state.screen == Screen::Result
+        && cx.workspace().is_some_and(|it| it.needs_deputy())
+    {
+        panel.show(ui, |ui| {
+            if feedback::notice(ui, tr!("succession-deputy"), Some(tr!("succession-deputy-button")))
+            {
+                cx.go_to(Screen::Collect);
+            }
+        });
     }
 }
 

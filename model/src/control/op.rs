@@ -476,6 +476,8 @@ pub enum ControlOp {
     DecideWork { device: DeviceId, envelopes: Vec<EnvelopeId>, decision: WorkDecision },
     /// Notes that the author knows these operations of other sides of a dispute, and doesn't follow them.
     ChooseSide { against: Vec<EnvelopeId> },
+    /// Admits a waiting device as a further one of `member`, although its invitation was for a new person.
+    AdmitAs { device: DeviceId, member: MemberId },
     /// An operation that this version can't decode. It is never written, and has no effect.
     #[serde(skip)]
     Newer,

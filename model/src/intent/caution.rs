@@ -103,6 +103,14 @@ pub enum Caution {
     StepDown,
     /// Another owner loses the role, so the recovery code is replaced.
     NewRecoveryCode,
+    /// A handover replaces the recovery code.
+    CodeForSuccessor,
+    /// A handover erases the words of all interviews.
+    ErasesInterviews,
+    /// A handover keeps them, and the successor reads them.
+    PassesOnInterviews,
+    /// A waiting device would become a second member with the name of this one.
+    Namesake(MemberId),
     /// The late work of this member comes from a removed device.
     WorkOfRemovedDevice(MemberId),
     /// The late work of this member won't be offered again.

@@ -203,7 +203,11 @@ impl Intent for DecideRequest {
             Self::Refuse(device) => (device, Edit::Refuse(device)),
         };
         context.workspace.may(Permission::DecideRequest(device))?;
-        Ok(EditPlan::new(context, vec![edit]))
+        let namesake = context
+            .workspace
+            .namesake_of_requester(device)
+            .filter(|_| *self == Self::Accept(device));
+        Ok(EditPlan::new(context, vec![edit]).with_cautions(namesake.map(super::Caution::Namesake)))
     }
 }
 

@@ -145,6 +145,8 @@ pub struct RestoreRequest {
     pub code: RecoverySecret,
     /// Name of the owner whose device this becomes; needed only if there are several.
     pub owner: Option<String>,
+    /// Whether `owner` is a successor, who becomes a new member. The device then gets their name.
+    pub takes_over: bool,
     /// Name of this device.
     pub device: String,
 }

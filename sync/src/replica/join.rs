@@ -7,7 +7,7 @@ use muster_model::{
         op::{ControlOp, DeviceCard},
     },
     ids::{DeviceId, EnvelopeId, InviteId, MemberId, WorkspaceId},
-    names::checked_name,
+    names::{checked_name, is_same_name},
     refusal::{NamedItem, Refusal},
     time::Timestamp,
     workspace::Invite,
@@ -226,7 +226,14 @@ impl Replica {
             return Ok(JoinAnswer::Preview(self.invite_preview(&invite, &request.card, now)));
         }
         let genesis = self.genesis_record()?;
-        if self.admits_immediately(&invite, now) {
+        // A namesake may be that member on a new laptop, who would then count twice.
+        let is_namesake = invite.member.is_none()
+            && self
+                .control()
+                .members
+                .values()
+                .any(|it| it.removed.is_none() && is_same_name(&it.name, &request.name));
+        if self.admits_immediately(&invite, now) && !is_namesake {
             self.in_transaction(|it| it.admit_device(request, now))?;
             return Ok(JoinAnswer::Admitted { genesis });
         }
@@ -307,6 +314,17 @@ impl Replica {
             is_preview: false,
         };
         self.admit_device(&request, now)
+    }
+
+    /// Admits a waiting device as a further one of `member`.
+    pub(super) fn admit_waiting_as(
+        &mut self,
+        device: DeviceId,
+        member: MemberId,
+        now: Timestamp,
+    ) -> WriteResult {
+        let card = self.control().requests.get(&device).ok_or(Refusal::NotWaiting)?.card.clone();
+        Ok(vec![self.write_op(ControlOp::AdmitAs { device, member }, now)?, self.send_keys(&card)?])
     }
 
     /// Writes the admission, and every key of the control history for the new device.

@@ -48,7 +48,7 @@ pub enum RestoreError {
     Incomplete,
     /// The code belongs to another workspace, or is older or newer than the copy.
     WrongCode,
-    /// There are several owners, and none of them was named. Holds their names.
+    /// None of the owners was named. Holds their names.
     WhichOwner(Vec<String>),
     /// This device is in the workspace of this name already.
     AlreadyHere(String),
@@ -240,13 +240,21 @@ impl Replica {
         Ok(vec![id])
     }
 
+    /// Replaces the recovery code, and keeps the new one for [`Self::take_new_recovery_code`].
+    pub(super) fn write_code_to_show(&mut self, now: Timestamp) -> WriteResult {
+        let (code, id) = self.write_new_code(now)?;
+        self.renew_key(now)?;
+        self.new_recovery_code = Some(code);
+        Ok(vec![id])
+    }
+
     fn write_new_code(&mut self, now: Timestamp) -> Result<(String, EnvelopeId), WriteError> {
         let code = RecoverySecret::from_bytes(self.crypto.random_bytes()?);
         let id = self.write_op(ControlOp::ReplaceRecovery { recovery: code.card() }, now)?;
         Ok((code.to_text(), id))
     }
 
-    /// Returns the recovery code that the last successful edit made by removing or demoting an owner, to be shown once.
+    /// Returns the recovery code that the last successful edit made, to be shown once.
     pub fn take_new_recovery_code(&mut self) -> Option<String> {
         self.new_recovery_code.take()
     }

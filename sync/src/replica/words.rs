@@ -277,6 +277,23 @@ impl Replica {
         withdrawn.into_iter().map(write).collect()
     }
 
+    /// Withdraws all notes and evidence of interviews.
+    pub(super) fn erase_interviews(&mut self, now: Timestamp) -> WriteResult {
+        let mut found: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (envelope, text) in self.state.views.received_texts() {
+            if let (WordsScope::Confidential(review), Subject::Answer(..)) =
+                (text.stream.scope, &text.subject)
+                && self.control().reviews.contains_key(&review)
+            {
+                found.entry((review, text.stream.member)).or_default().push(envelope);
+            }
+        }
+        let write = |((review, member), envelopes)| {
+            self.write_op(ControlOp::WithdrawWords { review, member, envelopes }, now)
+        };
+        found.into_iter().map(write).collect()
+    }
+
     fn erase_member(&mut self, member: MemberId, now: Timestamp) -> WriteResult {
         if self.my_role() != Some(Role::Owner) {
             return refuse_edit(RejectReason::NotOwner);

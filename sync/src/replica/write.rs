@@ -228,6 +228,9 @@ impl Replica {
             Edit::ApproveDevice(device) => self.approve_device(device, now),
             Edit::DecideWork { member, decision } => self.decide_work(member, decision, now),
             Edit::ChooseSide(claim) => self.choose_side(claim, now),
+            Edit::AcceptAs(device, member) => self.admit_waiting_as(device, member, now),
+            Edit::EraseInterviews => self.erase_interviews(now),
+            Edit::ReplaceRecoveryCode => self.write_code_to_show(now),
             Edit::Upgrade => self.write_upgrade(now),
             Edit::RenewInvite(invite) => self.write_one(Op::RenewInvite { invite }, now),
             Edit::AskToSign { review, add, remove } => {

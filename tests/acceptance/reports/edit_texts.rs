@@ -82,6 +82,9 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         | Edit::Remove(_)
         | Edit::RevokeDevice(_)
         | Edit::ApproveDevice(_)
+        | Edit::AcceptAs(..)
+        | Edit::EraseInterviews
+        | Edit::ReplaceRecoveryCode
         | Edit::DecideWork { .. }
         | Edit::ChooseSide(_)
         | Edit::Upgrade

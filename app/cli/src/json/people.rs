@@ -6,7 +6,7 @@ use muster_model::{
     time::Timestamp,
 };
 use muster_view::use_case::join::JoinState;
-use muster_view::use_case::{Outcome, erase_person::PersonErased};
+use muster_view::use_case::{Outcome, erase_person::PersonErased, hand_over::HandedOver};
 use serde::Serialize;
 
 /// A new name of a member.
@@ -242,6 +242,15 @@ pub(crate) struct DisputeShown {
     pub undecided: bool,
     /// Descriptions of the changes that don't count on this device.
     pub set_aside: Vec<String>,
+}
+
+/// A handover, with the new recovery code.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct Handover {
+    #[serde(flatten)]
+    pub outcome: Outcome<HandedOver>,
+    pub recovery: Option<String>,
 }
 
 /// A device that was approved.

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use muster_model::{
     ids::{DeviceId, WorkspaceId},
-    intent::DecideRequest,
+    intent::{AcceptNewDevice, DecideRequest},
     names::is_same_name,
     workspace::{Member, Workspace},
 };
@@ -45,6 +45,9 @@ pub(in super::super) struct AcceptCommand {
     /// Accept a request that needs an owner's approval, after you compared the verification words
     #[arg(long)]
     yes: bool,
+    /// Admit the device as a new one of the member who has this name, after you compared the verification words
+    #[arg(long)]
+    same_person: bool,
 }
 
 impl AcceptCommand {
@@ -81,7 +84,17 @@ impl AcceptCommand {
         let (workspace, request) =
             (&synced.workspace, find::request(&synced.workspace, &self.who)?);
         let (device, name) = (request.card.device, workspace.requester_name(request));
-        session.commit(workspace, &DecideRequest::Accept(device), self.yes.into()).await?;
+        if self.same_person {
+            session.commit(workspace, &AcceptNewDevice(device), self.yes.into()).await?;
+        } else {
+            if !self.yes && workspace.namesake_of_requester(device).is_some() {
+                return Err(Failure::decision(
+                    describe_request(workspace, request),
+                    ask_about_namesake(name),
+                ));
+            }
+            session.commit(workspace, &DecideRequest::Accept(device), self.yes.into()).await?;
+        }
         out.line(format!("{name} is in"))?;
         let by_folder = match shared_folder(&synced.sync) {
             Some(_) => {
@@ -122,6 +135,19 @@ impl AcceptCommand {
             return Err(Failure::failed(format!("{name} is already in"), remedy));
         }
         files::check_can_write(path, self.force.into())?;
+        if self.same_person {
+            let asked = session
+                .node()
+                .answer_request_file(bytes.clone(), JoinDecision::AsTicketAllows)
+                .await?;
+            if asked.bytes.is_none()
+                && let Some(synced) = session.node_state().workspaces.get(&asked.workspace)
+            {
+                session
+                    .commit(&synced.workspace, &AcceptNewDevice(asked.device), self.yes.into())
+                    .await?;
+            }
+        }
         let decision = if self.yes { JoinDecision::Admit } else { JoinDecision::AsTicketAllows };
         let answer = session.node().answer_request_file(bytes, decision).await?;
         let JoinFile { workspace, device, name, bytes } = answer;
@@ -138,7 +164,10 @@ impl AcceptCommand {
             // The description ends with the words that the device has to show. The remedy refers to them.
             let request =
                 joined.and_then(|it| Some(describe_request(it, it.requests.get(&device)?)));
-            let remedy = "If it does, an owner runs this again with --yes";
+            let remedy = match joined.and_then(|it| it.namesake_of_requester(device)) {
+                Some(_) => ask_about_namesake(&name),
+                None => "If it does, an owner runs this again with --yes".to_owned(),
+            };
             return Err(Failure::decision(request.unwrap_or(name), remedy));
         };
         files::write_file(path, &bundle, self.force.into())?;
@@ -152,6 +181,13 @@ impl AcceptCommand {
             file: Some(file.to_string()),
         })
     }
+}
+
+fn ask_about_namesake(name: &str) -> String {
+    format!(
+        "{} Then add --same-person. For another person, add --yes",
+        tr!("succession-namesake", name = name)
+    )
 }
 
 /// Prints the verification words of the admitted device, and warnings about its member.

@@ -75,7 +75,7 @@ pub(super) async fn approve_device(
 }
 
 /// Prints and returns the `new_code`, if the edit replaced the recovery code.
-fn print_new_code(
+pub(super) fn print_new_code(
     new_code: Option<String>,
     out: &mut CliOutput,
 ) -> Result<Option<String>, Failure> {

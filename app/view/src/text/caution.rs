@@ -149,6 +149,12 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         }
         Caution::WorkOfRemovedDevice(member) => super::removals::caution_accept(workspace, *member),
         Caution::DeclinesWork(member) => super::removals::caution_decline(workspace, *member),
+        Caution::CodeForSuccessor => Advice::new(tr!("succession-new-code"), ""),
+        Caution::ErasesInterviews => {
+            Advice::new(tr!("succession-erases"), tr!("succession-erases-means"))
+        }
+        Caution::PassesOnInterviews => Advice::new(tr!("succession-passes"), ""),
+        Caution::Namesake(member) => members::namesake(workspace, *member),
         Caution::FollowsSide(op) => super::removals::caution_follow(workspace, *op),
         Caution::Removal(member) => members::removal(workspace, *member),
         Caution::AnswersStay { member, .. } => members::answers_stay(workspace, *member),

@@ -38,8 +38,16 @@ impl UseCase for Restore {
         _saved: &[EnvelopeId],
     ) -> Result<Outcome<RestoreSummary>, CaseError> {
         let synced = context.within(done).synced()?;
-        let (workspace, summary) = (&synced.workspace, RestoreSummary::new(synced));
-        let (details, mut warnings) = (summary.details(), summary.warnings());
+        let workspace = &synced.workspace;
+        let summary =
+            RestoreSummary { has_taken_over: self.0.takes_over, ..RestoreSummary::new(synced) };
+        let (mut details, mut warnings) = (summary.details(), summary.warnings());
+        if self.0.takes_over {
+            let others = workspace.members.values().filter(|it| {
+                it.role == Role::Owner && it.removed.is_none() && Some(it.id) != workspace.me
+            });
+            details.extend(others.map(|it| tr!("succession-still-owner", name = &it.name)));
+        }
         for review in workspace.reviews.values() {
             let title = tr!("words-quoted", text = &review.title);
             warnings
@@ -76,6 +84,8 @@ pub struct RestoreSummary {
     pub has_colleagues: bool,
     /// Whether changes are known to be missing. Revoking the earlier device would lose them for good.
     pub is_incomplete: bool,
+    #[serde(skip)]
+    pub has_taken_over: bool,
     /// Whether the folder holds files that the code doesn't open.
     #[serde(skip)]
     has_locked_files: bool,
@@ -103,6 +113,7 @@ impl RestoreSummary {
             reviews: workspace.reviews.len(),
             answers: answers.filter(|it| it.now.answer.is_some()).count(),
             files_here,
+            has_taken_over: false,
             files_missing: files.len().saturating_sub(files_here),
             latest_change: latest_change(workspace),
             has_colleagues: others.any(|it| it.own_devices().next().is_some()),

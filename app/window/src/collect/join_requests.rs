@@ -1,7 +1,7 @@
 //! Requests to join that wait for a decision, above the table of people.
 
 use egui::Ui;
-use muster_model::intent::DecideRequest;
+use muster_model::intent::{AcceptNewDevice, DecideRequest};
 use muster_view::text::i18n::tr;
 
 use super::Drafts;
@@ -41,7 +41,23 @@ fn draw_request(
     });
     text::code(ui, &request.words);
     text::optional(ui, text::body, &request.readable_notes);
+    let is_namesake =
+        cx.workspace().and_then(|it| it.namesake_of_requester(request.device)).is_some();
+    if is_namesake {
+        text::body(ui, &tr!("succession-namesake", name = &request.name));
+        text::small(ui, tr!("succession-namesake-means"));
+    }
     ui.horizontal(|ui| {
+        if is_namesake {
+            let intent = AcceptNewDevice(request.device);
+            if Button::secondary(tr!("succession-same-person"))
+                .why_not(why_not.or(cx.plan(&intent).err().as_deref()))
+                .ui(ui)
+                .clicked()
+            {
+                cx.commit(&intent);
+            }
+        }
         let accept = tr!("people-accept-whom", name = &request.name);
         let button = Button::secondary(tr!("people-accept")).icon(icon::CHECK).name(&accept);
         if button.why_not(why_not).ui(ui).clicked() {

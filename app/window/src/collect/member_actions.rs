@@ -7,8 +7,8 @@ use muster_model::{
     control::op::Role,
     ids::MemberId,
     intent::{
-        Caution, CreateTicket, EditPlan, Intent, Invitee, PlannedInvitation, RemoveMember,
-        RenewInvitation, RevokeDevice, SetRole,
+        Caution, CreateTicket, EditPlan, HandOver, Intent, Invitee, PlannedInvitation,
+        RemoveMember, RenewInvitation, RevokeDevice, SetRole,
     },
     workspace::Workspace,
 };
@@ -33,7 +33,7 @@ use crate::{
     widgets::{
         Button,
         dialog::{self, DialogResult},
-        feedback, layout, picker, text,
+        feedback, field, layout, picker, text,
     },
 };
 use data::{MemberAction, MemberDialogTexts};
@@ -48,6 +48,7 @@ pub struct MemberDialog {
     /// New role of the member.
     role: Option<Role>,
     takes_answers_out: bool,
+    keeps_notes: bool,
     shows_details: bool,
     /// The exchange that comes before a removal.
     exchange: Task<Option<SyncSummary>>,
@@ -57,6 +58,7 @@ pub struct MemberDialog {
 enum MemberRequest {
     Commit(EditPlan),
     Erase(ErasePerson, Preview),
+    HandOver(HandOver, EditPlan),
     Ticket(PlannedInvitation),
 }
 
@@ -72,7 +74,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     open.takes_answers_out &= texts.answer_choice.is_some();
     let request = open.plan(cx, workspace);
     let cautions = match &request {
-        Ok(MemberRequest::Commit(plan)) => plan.cautions(),
+        Ok(MemberRequest::Commit(plan) | MemberRequest::HandOver(_, plan)) => plan.cautions(),
         Ok(MemberRequest::Erase(_, preview)) => {
             texts.details.extend(preview.doubts.iter().map(|it| it.advice.headline.clone()));
             preview.plan.cautions()
@@ -108,6 +110,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             match request {
                 MemberRequest::Commit(plan) => cx.commit_confirmed(plan),
                 MemberRequest::Erase(case, _) => drop(cx.run(case)),
+                MemberRequest::HandOver(case, _) => drop(cx.run(case)),
                 MemberRequest::Ticket(terms) => {
                     invite::begin(cx, vec![WantedInvitation::for_device(workspace, terms)]);
                 }
@@ -127,6 +130,7 @@ impl MemberDialog {
             action,
             role: None,
             takes_answers_out: false,
+            keeps_notes: false,
             shows_details: false,
             exchange: Task::Idle,
         }
@@ -151,6 +155,10 @@ impl MemberDialog {
             }
             MemberAction::Remove(member) | MemberAction::TakeAnswersOut(member) => {
                 commit(&RemoveMember::WithAnswers(member))
+            }
+            MemberAction::HandOver(to) => {
+                let case = HandOver { to, keeps_notes: self.keeps_notes };
+                Ok(MemberRequest::HandOver(case, cx.plan(&case)?))
             }
             MemberAction::Erase(member) => {
                 let case = ErasePerson(member);
@@ -198,6 +206,12 @@ impl MemberDialog {
             if picker::option_card(ui, tr!("people-take-out"), excluded, self.takes_answers_out) {
                 self.takes_answers_out = true;
             }
+        }
+        if matches!(self.action, MemberAction::HandOver(_))
+            && cx.workspace().is_some_and(|it| it.has_interview_notes_for(Role::Owner))
+            && let Some(is_on) = field::tick(ui, tr!("succession-keep-notes"), self.keeps_notes)
+        {
+            self.keeps_notes = is_on;
         }
         if let MemberAction::ChangeRole(member) = self.action {
             for role in ROLES {

@@ -220,6 +220,9 @@ impl UndoHistory {
             | Edit::Remove(_)
             | Edit::RevokeDevice(_)
             | Edit::ApproveDevice(_)
+            | Edit::AcceptAs(..)
+            | Edit::EraseInterviews
+            | Edit::ReplaceRecoveryCode
             | Edit::DecideWork { .. }
             | Edit::ChooseSide(_)
             | Edit::Upgrade

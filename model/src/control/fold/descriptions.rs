@@ -82,6 +82,13 @@ impl EventDescriber<'_> {
             Op::SetTeam { member, team } => {
                 EventKind::JoinedTeam(self.member_name(*member), single_line(team))
             }
+            Op::Recover { card, owner, .. }
+                if *owner == MemberId::of_first_device(card.device)
+                    && !self.control.members.contains_key(owner) =>
+            {
+                EventKind::Recovered(Some(single_line(&card.name)))
+            }
+            Op::AdmitAs { device, member } => self.describe_returning(*device, *member),
             Op::Recover { card, owner, .. } => self.describe_recovery(card.device, *owner),
             Op::DecideWork { device, decision, .. } => EventKind::DecidedWork(
                 self.control
@@ -200,6 +207,15 @@ impl EventDescriber<'_> {
             }
             Some(_) => EventKind::Revoked(name, None),
             None => EventKind::RevokedUnknown,
+        }
+    }
+
+    fn describe_returning(&self, device: DeviceId, member: MemberId) -> EventKind {
+        let device = self.control.requests.get(&device).map_or("", |it| &it.card.name);
+        EventKind::AdmittedDevice {
+            by: self.author.map(|it| self.member_name(it)).unwrap_or_default(),
+            member: self.member_name(member),
+            device: single_line(device),
         }
     }
 

@@ -194,6 +194,7 @@ impl PendingOperation<'_> {
             ControlOp::RevokeInvite { invite } => self.revoke_invite(author?, *invite),
             ControlOp::Request { .. } => author.and_then(|_| self.apply_request()),
             ControlOp::Admit { .. } => self.apply_admission(author?),
+            ControlOp::AdmitAs { device, member } => self.admit_as(author?, *device, *member),
             ControlOp::Refuse { device } => self.apply_refusal(author?, *device),
             ControlOp::CreateAssessment { framework, title, scope } => {
                 self.create_assessment(author?, *framework, title, scope)
@@ -314,6 +315,11 @@ impl PendingOperation<'_> {
         self.context.past.includes(later, earlier)
     }
 
+    /// Returns whether the rules of 0.1.0 apply to this operation against revocations.
+    fn predates_upgrade(&self) -> bool {
+        self.context.revocations.upgrades.iter().all(|it| self.follows_from(*it, self.id))
+    }
+
     fn is_concurrent_with(&self, other: EnvelopeId) -> bool {
         !self.follows_from(self.id, other) && !self.follows_from(other, self.id)
     }
@@ -362,8 +368,6 @@ impl PendingOperation<'_> {
     /// Returns whether this operation prevails over the revocation `id`. That is the case if this operation is a
     /// concurrent revocation too, and its author is more senior. Since the upgrade, it must also revoke the author of `id`.
     fn withstands_revocation(&self, id: EnvelopeId, revocation: &Revocation) -> bool {
-        let predates_upgrade =
-            self.context.revocations.upgrades.iter().all(|it| self.follows_from(*it, self.id));
         let is_mutual = if let ControlOp::Revoke { cutoff } = &self.entry.body.op {
             self.control
                 .admissions
@@ -373,7 +377,7 @@ impl PendingOperation<'_> {
             self.takes_rights_from(revocation.rank)
         };
         self.takes_rights_away()
-            && (predates_upgrade || is_mutual)
+            && (self.predates_upgrade() || is_mutual)
             && self.is_concurrent_with(id)
             && self.author_rank().is_some_and(|own| (own, self.id) < (revocation.rank, id))
     }

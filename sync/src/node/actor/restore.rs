@@ -8,8 +8,9 @@ use std::path::Path;
 
 use muster_model::{
     control::op::{DeviceCard, Role},
-    ids::WorkspaceId,
-    refusal::Refusal,
+    ids::{MemberId, WorkspaceId},
+    names::checked_name,
+    refusal::{NamedItem, Refusal},
 };
 
 use super::{
@@ -213,7 +214,7 @@ impl NodeActor {
         let WorkspaceCopy { preview, genesis, records, files, locked_edits } = copy;
         let workspace = preview.workspace;
         let owner = if !self.is_member_of(workspace)? {
-            Some(preview.choose_owner(request.owner.as_deref())?)
+            Some(RestoredAs::choose(&preview, request)?)
         } else if self.open_workspace(workspace)?.workspace.my_role() == Some(Role::Owner) {
             None
         } else {
@@ -231,9 +232,10 @@ impl NodeActor {
         })?;
         if let Some(owner) = owner {
             let me = open.replica.identity();
+            let (owner, name) = owner.member_and_device_name(me, request);
             let devices =
                 open.replica.control().members.get(&owner).map(|it| it.devices.as_slice());
-            let card = me.device_card(&distinct_name(&request.device, devices.unwrap_or_default()));
+            let card = me.device_card(&distinct_name(&name, devices.unwrap_or_default()));
             let admission =
                 JoinRequest::with_code(workspace, &request.code, owner, card, me.signer());
             open.set_introduction(&admission)?;
@@ -296,13 +298,46 @@ impl NodeActor {
         if self.is_member_of(workspace)? {
             return Err(self.already_here(workspace));
         }
-        let owner = preview.choose_owner(restore.owner.as_deref())?;
+        let owner = RestoredAs::choose(preview, &restore)?;
         let ticket = Ticket { workspace, ..first.ticket };
         let identity = self.joining_identity(&ticket)?;
-        let card = identity.device_card(&restore.device);
+        let (owner, name) = owner.member_and_device_name(&identity, &restore);
+        let card = identity.device_card(&name);
         let request =
             JoinRequest::with_code(workspace, &restore.code, owner, card, identity.signer());
         Ok(JoinAttempt { ticket, mode, identity, request, restore: Some(restore) })
+    }
+}
+
+/// The person who restores.
+enum RestoredAs {
+    Owner(MemberId),
+    Successor(String),
+}
+
+impl RestoredAs {
+    fn choose(preview: &RestorePreview, request: &RestoreRequest) -> Result<Self, CommandError> {
+        let known = preview.choose_owner(request.owner.as_deref());
+        if !request.takes_over {
+            return Ok(Self::Owner(known?));
+        }
+        let name = checked_name(request.owner.as_deref().unwrap_or_default(), NamedItem::Member)?;
+        if known.is_ok() {
+            Err(Refusal::name_taken(NamedItem::Member, &name).into())
+        } else {
+            Ok(Self::Successor(name))
+        }
+    }
+
+    fn member_and_device_name(
+        self,
+        identity: &Identity,
+        request: &RestoreRequest,
+    ) -> (MemberId, String) {
+        match self {
+            Self::Owner(member) => (member, request.device.clone()),
+            Self::Successor(name) => (MemberId::of_first_device(identity.device_id()), name),
+        }
     }
 }
 

@@ -77,3 +77,10 @@ pub(super) fn unverified_device(workspace: &Workspace, device: DeviceId) -> Advi
         found.map(|it| (it.description, it.words, it.advice)).unwrap_or_default();
     Advice::new(about, tr!("caution-unverified-device", words = words, advice = advice))
 }
+
+pub(super) fn namesake(workspace: &Workspace, member: MemberId) -> Advice {
+    Advice::new(
+        tr!("succession-namesake", name = plain_name(workspace, member)),
+        tr!("succession-namesake-means"),
+    )
+}

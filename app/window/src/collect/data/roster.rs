@@ -130,6 +130,12 @@ pub(super) fn member_menu(synced: &SyncedWorkspace, member: &Member) -> Vec<Offe
             MemberAction::TakeAnswersOut(id),
             !is_present && !workspace.reviews_to_exclude_from(id).is_empty(),
         ),
+        (
+            MemberAction::HandOver((!is_me).then_some(id)),
+            is_present
+                && !member.guest
+                && workspace.may(MemberAction::HandOver(None).permission()).is_ok(),
+        ),
         (MemberAction::Erase(id), !is_me && !member.is_erased),
     ] {
         if applies && !workspace.is_alone() {

@@ -43,8 +43,9 @@ pub struct RestoreDraft {
     /// Passphrase of the bundle, or token of the relay in the address.
     secret: String,
     code: String,
-    /// Name of the user, if there are several owners.
+    /// Name of the user.
     owner: String,
+    takes_over: bool,
 }
 
 #[derive(Debug)]
@@ -85,8 +86,14 @@ impl RestoreDraft {
                 relay_token: self.secret.trim().parse().ok(),
             },
         };
-        let owner = Some(self.owner.trim().to_owned()).filter(|it| !it.is_empty());
-        Some(RestoreRequest { source, code: self.check().ok()?, owner, device })
+        let owner = Some(self.owner.trim().to_owned());
+        Some(RestoreRequest {
+            source,
+            code: self.check().ok()?,
+            owner,
+            takes_over: self.takes_over,
+            device,
+        })
     }
 }
 
@@ -117,6 +124,9 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             tr!("welcome-restore-owner-hint"),
             &mut draft.owner,
         );
+        if let Some(is_on) = field::tick(ui, tr!("succession-takes-over"), draft.takes_over) {
+            draft.takes_over = is_on;
+        }
         let problem = draft.check().err();
         if let Some(problem) = problem.as_ref().filter(|_| !draft.code.trim().is_empty()) {
             text::small(ui, problem);
@@ -153,7 +163,7 @@ pub(super) fn finish_restoring(cx: &mut PageContext<'_, Drafts>) {
         if let Some(me) = outcome.facts.member {
             cx.route(Route::DevicesOf(me));
         }
-        if !outcome.facts.is_incomplete {
+        if !outcome.facts.is_incomplete && !outcome.facts.has_taken_over {
             let next = if outcome.facts.has_colleagues {
                 tr!("welcome-restored-next")
             } else {

@@ -10,7 +10,10 @@
 //!
 //! Likewise, only an author with the right to invite may admit with an invitation that has expired.
 
-use super::{OperationAuthor, PendingOperation, RejectReason, single_line, single_line_or_empty};
+use super::{
+    OperationAuthor, PendingOperation, RejectReason, RevocationKind, single_line,
+    single_line_or_empty,
+};
 use crate::{
     control::{
         fold::{Claimant, JoinClaim, RecoveryCode, WorkspaceRelay},
@@ -49,7 +52,7 @@ impl PendingOperation<'_> {
     }
 
     /// Adds the member whose first device is `card`.
-    fn add_member(
+    pub(super) fn add_member(
         &mut self,
         card: &DeviceCard,
         name: &str,
@@ -186,41 +189,77 @@ impl PendingOperation<'_> {
         }
         self.check_claim(&claim)?;
         if let Some(member) = invite.member {
-            self.add_further_device(card, member, *id)?;
+            if author.role < Role::Owner
+                && author.member != member
+                && self.misses_promotion_of(member)
+            {
+                return Err(RejectReason::NotTheirInvite);
+            }
+            let (_, inviter) =
+                *self.control.invited_by.get(id).ok_or(RejectReason::NoSuchInvite)?;
+            self.add_further_device(card, member, inviter)?;
         } else {
             let member = self.add_member(card, name, invite.role)?;
             if invite.role >= Role::Respondent {
                 self.assign_in_open_reviews(member, &invite.dimensions);
             }
         }
+        self.use_invite(author, *id, card);
+        Ok(())
+    }
+
+    /// Admits a device that asked to join as a new person, as a further device of `member`.
+    pub(super) fn admit_as(
+        &mut self,
+        author: OperationAuthor,
+        device: DeviceId,
+        member: MemberId,
+    ) -> Result<(), RejectReason> {
+        author.require_owner()?;
+        let request = self
+            .control
+            .requests
+            .get(&device)
+            .filter(|it| it.card.recorder.is_none())
+            .cloned()
+            .ok_or(RejectReason::NotWaiting)?;
+        self.add_further_device(&request.card, member, self.entry.author)?;
+        self.use_invite(author, request.invite, &request.card);
+        Ok(())
+    }
+
+    /// Returns whether `member` concurrently became a facilitator or owner. A facilitator could otherwise gain that role,
+    /// with a backdated device for a former guest.
+    fn misses_promotion_of(&self, member: MemberId) -> bool {
+        !self.predates_upgrade() && self.context.revocations.iter().any(|(id, it)| matches!(it.kind, RevocationKind::Role(of, role) if of == member && role > Role::Respondent) && self.is_concurrent_with(id))
+    }
+
+    fn use_invite(&mut self, author: OperationAuthor, id: InviteId, card: &DeviceCard) {
         let admission = self.authored_by(author.member);
-        if let Some(invite) = self.control.invites.get_mut(id) {
+        if let Some(invite) = self.control.invites.get_mut(&id) {
             // The admission counts although the invitation was revoked or used up. Facilitators are warned.
             invite.exceeded |= invite.revoked || invite.uses_left == 0;
             invite.joined.push((card.device, admission));
             invite.uses_left = invite.uses_left.saturating_sub(1);
             if invite.uses_left == 0 {
-                self.control.requests.retain(|_, it| it.invite != *id);
+                self.control.requests.retain(|_, it| it.invite != id);
                 // The invitation only served to add a guest.
                 if card.recorder.is_some() {
-                    self.control.guest_invites.insert(*id);
+                    self.control.guest_invites.insert(id);
                 }
             }
         }
         self.control.requests.remove(&card.device);
-        Ok(())
     }
 
-    /// Adds a further device to `member`, which came with `invite`.
+    /// Adds a further device to `member`, for which the device `inviter` vouches.
     fn add_further_device(
         &mut self,
         card: &DeviceCard,
         member: MemberId,
-        invite: InviteId,
+        inviter: DeviceId,
     ) -> Result<(), RejectReason> {
         self.check_knows_of_removal(member)?;
-        let (_, inviter) =
-            *self.control.invited_by.get(&invite).ok_or(RejectReason::NoSuchInvite)?;
         let mark = self.control.mark_for(member, card, inviter, self.timestamp());
         let record = self.control.members.get_mut(&member).ok_or(RejectReason::NoSuchMember)?;
         record.devices.push(card.clone());

@@ -31,7 +31,8 @@ impl PendingOperation<'_> {
     }
 
     /// Admits a device that presents the recovery code, and makes its member an owner. A new device becomes one of
-    /// `owner`, and is marked. Each device can do this only once.
+    /// `owner`, and is marked. Each device can do this only once. If `owner` is the id that the device would give a new
+    /// member, it *takes over* as a new owner, who has the name on the card.
     ///
     /// The author needs no role, and needn't be a member. The valid code is the latest one that the author had seen. If
     /// it was replaced concurrently, the recovery waits for a confirmation (see `recoveries`).
@@ -61,7 +62,8 @@ impl PendingOperation<'_> {
             proof,
         })?;
         let known = self.control.devices.get(&card.device).copied();
-        if known.is_none() && !self.control.was_ever_owner(owner) {
+        let takes_over = known.is_none() && owner == MemberId::of_first_device(card.device);
+        if known.is_none() && !takes_over && !self.control.was_ever_owner(owner) {
             return Err(RejectReason::NoSuchMember);
         }
         let member = known.unwrap_or(owner);
@@ -71,7 +73,9 @@ impl PendingOperation<'_> {
             self.control.waiting_recoveries.insert(self.id, waiting);
             return Err(RejectReason::CodeReplaced);
         }
-        if known.is_none() {
+        if takes_over {
+            self.add_member(card, &card.name, Role::Owner)?;
+        } else if known.is_none() {
             self.add_restored_device(card, member, reason);
         }
         if let Some(admission) = self.control.admissions.get_mut(&card.device) {
