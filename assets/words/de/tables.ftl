@@ -64,3 +64,4 @@ tables-doubt-levels = Prüfen Sie die Stufen, die als Vorschlag markiert sind
 tables-doubt-rows = Prüfen Sie die Zeilen aus einer früheren Ausgabe oder mit anderem Thema: Sie werden ausgelassen
 tables-doubt-loss = Mehr als ein Zehntel der Zeilen wird ausgelassen
 tables-imported = { $title } (importiert)
+tables-only-answers = Nur die Antworten der Personen werden importiert. Vereinbarte Antworten und Prüfungen fehlen, daher kann das Ergebnis vom Original abweichen

@@ -64,3 +64,4 @@ tables-doubt-levels = Check the levels that are marked as proposed
 tables-doubt-rows = Check the rows from an earlier edition or with another subject: they are left out
 tables-doubt-loss = More than a tenth of the rows are left out
 tables-imported = { $title } (imported)
+tables-only-answers = Only people's answers are imported. Agreed answers and checks aren't, so the result may differ from the original

@@ -31,13 +31,22 @@ pub use self::{
     rows::{RowEdit, RowKey, RowPlace, SkipReason, TableAnswer, TableReading},
 };
 use crate::{
-    ImportError, SourceFile, sheet,
+    ImportError, SourceFile,
+    sheet::{
+        self,
+        export::{self, ExportedSheet},
+    },
     table::{self, SourceTable, TableRow},
 };
 
 /// The sheets of a file. Each has all its rows, also the first one.
 #[derive(Debug, Clone)]
-pub struct TableFile(Vec<SourceTable>);
+pub struct TableFile {
+    sheets: Vec<SourceTable>,
+    /// The sheet that Muster wrote, if there is exactly one.
+    export: Option<ExportedSheet>,
+    is_json: bool,
+}
 
 /// Rows that name questions, from one sheet or from several with the same headings.
 #[derive(Debug, Clone)]
@@ -71,21 +80,29 @@ pub struct TableMapping {
 }
 
 impl TableFile {
-    /// Reads a workbook or a CSV file.
+    /// Reads a workbook, a CSV file, or a record of Muster in JSON.
     pub fn read(file: &SourceFile<'_>) -> Result<Self, ImportError> {
-        let mut sheets = table::read_tables(file)?;
+        let record = export::record_to_csv(file.bytes);
+        let converted = record.as_deref().map(|bytes| SourceFile { path: "", bytes });
+        let mut sheets = table::read_tables(converted.as_ref().unwrap_or(file))?;
+        let mut exports = sheets.iter().filter(|it| !it.hidden).filter_map(ExportedSheet::new);
+        let export = exports.next().filter(|_| exports.next().is_none());
+        // The other sheets of a record show the same answers in other ways.
+        if let Some(own) = export.as_ref().filter(|it| it.names_respondents()) {
+            sheets.retain(|it| it.name == own.name());
+        }
         sheets.retain(|it| !it.header.is_empty());
         for sheet in &mut sheets {
             let cells = std::mem::take(&mut sheet.header);
             sheet.rows.insert(0, TableRow { line: sheet.header_line, cells });
         }
-        Ok(Self(sheets))
+        Ok(Self { sheets, export, is_json: record.is_some() })
     }
 
     /// Returns the tables that name questions of `framework`, the most likely one first.
     pub fn find_tables(&self, framework: &Framework) -> Vec<AnswerTable> {
         let index = IdIndex::new(framework);
-        let visible = self.0.iter().filter(|it| !it.hidden);
+        let visible = self.sheets.iter().filter(|it| !it.hidden);
         let mut tables: Vec<AnswerTable> = Vec::new();
         for found in visible.filter_map(|it| AnswerTable::find(it, framework, &index)) {
             let continued = tables.iter_mut().find(|it| it.is_continued_by(&found, &index));
@@ -104,7 +121,7 @@ impl TableFile {
 
     /// Returns the groups of questions that a sheet has a row for, such as the categories of the CSF.
     pub fn find_groups<'a>(&self, framework: &'a Framework) -> Vec<&'a Node> {
-        let visible = self.0.iter().filter(|it| !it.hidden);
+        let visible = self.sheets.iter().filter(|it| !it.hidden);
         let found = visible.map(|it| ids::find_groups(framework, &it.rows));
         found.max_by_key(Vec::len).unwrap_or_default()
     }
@@ -200,7 +217,7 @@ impl AnswerTable {
         let mapping = self.propose(framework);
         let level =
             mapping.columns.get(&ColumnPurpose::Level).and_then(|it| self.headings.get(*it));
-        let Some(level) = level else { return false };
+        let (Some(level), false) = (level, file.is_json) else { return false };
         let read = sheet::read_valid_rows(bytes, framework);
         let (Ok((_, problems)) | Err(problems)) = &read;
         if problems.iter().any(sheet::SheetProblem::is_about_respondents) {

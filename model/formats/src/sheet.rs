@@ -14,6 +14,7 @@
 mod answer_workbook;
 pub(super) mod cell;
 mod entry;
+pub(crate) mod export;
 mod header;
 mod questionnaire;
 mod row;

@@ -40,9 +40,12 @@ use crate::{
 /// If the file says that “No” is the expected answer to a question, “No” gets the highest level. A row with free text
 /// stays open until you settle it. Every row that is left out is named. A questionnaire with questions of its own needs
 /// `muster framework import` first.
+///
+/// Muster's own record (CSV, Excel or JSON) needs no mapping, but gives only people's answers. To keep decisions,
+/// findings and the plan too, use `muster organisation continue`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct ImportCommand {
-    /// Workbook or CSV file
+    /// Workbook, CSV file, or Muster's record in JSON
     file: PathBuf,
     /// Day on which the review took place
     #[arg(long, value_name = "DAY", value_parser = arguments::parse_day)]
@@ -229,7 +232,9 @@ pub(crate) fn print_mapping(import: &TableImport, out: &mut CliOutput) -> Result
             remark.to_owned(),
         ]);
     }
-    out.table(&rows)?;
+    if !import.reading.is_export {
+        out.table(&rows)?;
+    }
     import.omissions().iter().try_for_each(|it| out.line(it))?;
     for (reason, option) in
         [(SkipReason::EarlierId, "earlier-ids"), (SkipReason::OtherTitle, "other-titles")]

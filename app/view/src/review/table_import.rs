@@ -102,7 +102,7 @@ impl TableImport {
             // The user may still take such rows for the preferred framework.
             let fit = if is_unrelated { usize::from(position == 0) } else { table.questions + 1 };
             if fit > best.as_ref().map_or(0, |it| it.0) {
-                is_framework_guessed = position > 0 && fit <= CLEAR_FIT;
+                is_framework_guessed = position > 0 && fit <= CLEAR_FIT && !reading.is_export;
                 best = Some((fit, framework, tables));
             }
             if fit > CLEAR_FIT
@@ -324,6 +324,7 @@ impl TableImport {
             lines.push(tr!("tables-other-sheets", sheets = others.join(", ")));
         }
         lines.extend(self.unused_columns());
+        lines.extend(self.reading.is_export.then(|| tr!("tables-only-answers").to_owned()));
         lines
     }
 

@@ -31,7 +31,7 @@ impl TableFile {
         index: &IdIndex<'a>,
     ) -> BTreeMap<&'a NodeId, ExpectedAnswer> {
         let (mut expected, mut blank) = (BTreeMap::new(), Vec::new());
-        for sheet in &self.0 {
+        for sheet in &self.sheets {
             let mut cells = sheet.rows.iter().flat_map(TableRow::filled_cells);
             let found = cells.find(|(_, it)| names_expected_answer(it));
             let Some((column, heading)) = found else { continue };

@@ -202,7 +202,7 @@ impl<'a> LevelProposer<'a> {
     /// Finds `text` in a row that lists one answer for each level, followed by their rising weights.
     fn by_lookup(&self, scale: &Scale, text: &str) -> Option<usize> {
         let count = scale.levels().count().max(1);
-        let rows = self.file.0.iter().flat_map(|it| &it.rows);
+        let rows = self.file.sheets.iter().flat_map(|it| &it.rows);
         rows.flat_map(|it| it.cells.windows(count.saturating_mul(2))).find_map(|cells| {
             let (answers, weights) = cells.split_at_checked(count)?;
             let position = answers.iter().position(|it| it.trim() == text)?;

@@ -18,7 +18,7 @@ use super::{
     levels::{self, LevelProposer},
     scales::MainScale,
 };
-use crate::{cell_values::shorten_cell, list, table::TableRow};
+use crate::{cell_values::shorten_cell, list, sheet::export::ExportedAnswer, table::TableRow};
 
 /// Number of different titles from which they decide whether short ids name the framework's questions.
 const MANY_TITLES: usize = 3;
@@ -104,6 +104,8 @@ pub struct TableReading {
     pub has_rival_column: bool,
     /// Columns with text that isn't imported.
     pub unused_columns: Vec<usize>,
+    /// Whether the table was read as one of Muster's own exports, which needs no mapping.
+    pub is_export: bool,
 }
 
 impl TableReading {
@@ -201,6 +203,14 @@ impl AnswerTable {
         let applicability =
             headings.find(|it| columns::excluding_answer(it.1).is_some() && Some(&it.0) != level);
         let reader = RowReader { framework, mapping, title_column, applicability, rows };
+        if let Some(sheet) = &file.export
+            && self.sheets == [sheet.name()]
+            && self.is_as_proposed(framework, mapping)
+            && let Some(answers) = sheet.read(framework)
+            && outside.is_empty()
+        {
+            return reader.read_export(answers);
+        }
         let is_read = |it| [scope_column, applicability.map(|it| it.0)].contains(&Some(it));
         let heading = level.and_then(|it| self.headings.get(*it));
         let (values, scale) = reader.map_values(file, &main, heading.map_or("", String::as_str));
@@ -218,6 +228,13 @@ impl AnswerTable {
         }
         reader.read_rows(heading, &mut reading);
         reading
+    }
+
+    /// Returns whether the user has changed nothing in `mapping` but to leave the notes out.
+    fn is_as_proposed(&self, framework: &Framework, mapping: &TableMapping) -> bool {
+        let mut proposed = self.propose(framework).columns;
+        proposed.retain(|it, _| *it != ColumnPurpose::Note || mapping.columns.contains_key(it));
+        mapping.levels.is_empty() && mapping.columns == proposed
     }
 
     /// Returns the id of each row. If it is usual in this table that answers without an id follow a question, they are
@@ -475,6 +492,46 @@ impl<'a> RowReader<'a> {
             }
             reading.rows.insert(key, row);
         }
+    }
+
+    /// Reads one of Muster's own exports, given its `answers` by line.
+    fn read_export(&self, mut answers: BTreeMap<u64, Option<ExportedAnswer>>) -> TableReading {
+        let mut reading = TableReading { is_export: true, ..TableReading::default() };
+        for row in &self.rows {
+            let taken = match answers.remove(&row.place.line.into()) {
+                Some(Some(it)) => self.take_exported(row, it, &mut reading),
+                _ if row.question.is_none() => Err(SkipReason::UnknownId),
+                Some(None) => Err(SkipReason::Refused),
+                None => Err(SkipReason::Unanswered),
+            };
+            if let Err(reason) = taken {
+                reading.skipped.entry(reason).or_default().push(row.place.clone());
+            }
+        }
+        reading
+    }
+
+    fn take_exported(
+        &self,
+        row: &MatchedRow<'a>,
+        exported: ExportedAnswer,
+        reading: &mut TableReading,
+    ) -> Result<(), SkipReason> {
+        let ExportedAnswer { respondent, question, answer } = exported;
+        let has_notes = self.mapping.columns.contains_key(&ColumnPurpose::Note);
+        let mut shown = TableAnswer {
+            words: self.cell(row, ColumnPurpose::Level).to_owned(),
+            value: Some(answer.value.clone()),
+            note: if has_notes { answer.note.clone() } else { String::new() },
+            skipped: None,
+        };
+        let key = (respondent.clone(), question.clone());
+        let edited = self.apply_edit(&key, &mut shown);
+        reading.rows.insert(key, shown);
+        let Answer { value, note, .. } = edited?;
+        let taken = Answer { basis: answer.basis_for(&value), value, note, ..answer };
+        reading.content.answers.entry(respondent).or_default().insert(question, taken);
+        Ok(())
     }
 
     /// Leaves it to the user to settle a question, because another of its rows has no level and may hide a lower one.
