@@ -9,6 +9,7 @@ mod agreement_basis;
 pub mod amendments;
 mod closed_reviews;
 pub mod conflict;
+pub mod continuation;
 pub mod decisions;
 pub mod fixed_names;
 pub mod marked_devices;

@@ -10,6 +10,7 @@
 mod amendments;
 mod board;
 mod bundles;
+mod continuation;
 mod device_logs;
 mod erasure;
 mod folders;

@@ -30,6 +30,8 @@ mod command_output;
 #[cfg(test)]
 mod confidentiality;
 #[cfg(test)]
+mod continuation;
+#[cfg(test)]
 mod convergence;
 #[cfg(test)]
 mod corrections;

@@ -7,6 +7,7 @@
 
 #![cfg(test)]
 
+mod continuation;
 mod laws;
 mod ledger;
 mod series;

@@ -25,7 +25,7 @@ use muster_view::review::brief::Brief;
 use muster_world::{NOW, World, rng::SeededRng};
 
 use crate::{
-    laws,
+    continuation, laws,
     ledger::{Judged, Ledger, Round, SECRET, Said, Task},
     statements,
 };
@@ -120,6 +120,9 @@ impl Series {
             laws::signed_stays_as_signed(&workspace, round);
         }
         statements::check_plan_today(&workspace, rounds.last().unwrap(), &self.ledger);
+        if self.rng.once_in(2) {
+            continuation::check_copy(&mut self.world, self.now);
+        }
         kinds
     }
 

@@ -22,6 +22,13 @@ const EXAMPLES: &CommandExamples = &[
         )],
     ),
     (
+        "organisation continue",
+        &[(
+            "Go on after the only owner has left",
+            "muster organisation continue \"Harbour Security\" --recovery-out code.txt",
+        )],
+    ),
+    (
         "organisation rename",
         &[(
             "Correct the name of the organisation",

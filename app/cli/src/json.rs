@@ -21,8 +21,8 @@ use muster_guests::ask::RequestsWritten;
 use muster_report::{destroy::AssessmentDestroyed, share::ReportSaved};
 use muster_sync::node::command::InvitePreview;
 use muster_view::use_case::{
-    Outcome, add_people::GuestAdded, import_table::TableRead, join::JoinState,
-    restore::RestoreSummary,
+    Outcome, add_people::GuestAdded, continue_workspace::WorkspaceContinued,
+    import_table::TableRead, join::JoinState, restore::RestoreSummary,
 };
 use serde::Serialize;
 
@@ -155,6 +155,7 @@ outputs! {
     WorkspaceRemoved: "organisation remove";
     WorkspaceRenamed<'_>: "organisation rename";
     WorkspaceUpgraded: "organisation upgrade";
+    Outcome<WorkspaceContinued>: "organisation continue";
     WorkspaceDetails<'_>: "organisation show";
     Outcome<ReportSaved>: "report";
     Outcome<RestoreSummary>: "restore";

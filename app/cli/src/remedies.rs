@@ -18,6 +18,9 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
         Refusal::NeedsNewerMuster => "Update Muster on this device",
         Refusal::ReviewClosed => "`muster review open TITLE` opens the next one",
         // Assessments and reviews.
+        Refusal::RoleTooLow(Permission::OpenReview) => {
+            "If none is left and the recovery code is lost, `muster organisation continue NAME` copies the finished reviews to a new organisation"
+        }
         Refusal::RoleTooLow(Permission::SignOff(_)) => {
             "A facilitator asks with `muster sign --ask NAME`"
         }

@@ -509,6 +509,7 @@ fn list_reviews(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failur
             review.id.short(),
             match review.date {
                 Some(it) if it.imported => format!("imported, of {}", it.day),
+                Some(it) if review.origin().is_some() => format!("copied, of {}", it.day),
                 Some(it) => format!("{}, of {}", labels::review_state(review.state), it.day),
                 None => labels::review_state(review.state).to_owned(),
             },

@@ -14,8 +14,9 @@ use muster_sync::{
     },
 };
 use muster_system::{desktop, keychain};
-use muster_view::text::{
-    delivery, explain, i18n::tr, labels, network_mode, safety::check_code_file, versions,
+use muster_view::{
+    text::{delivery, explain, i18n::tr, labels, network_mode, safety::check_code_file, versions},
+    use_case::continue_workspace::ContinueWorkspace,
 };
 
 use super::{
@@ -43,6 +44,21 @@ pub(super) enum WorkspaceCommand {
         /// Write the recovery code to this file instead of the screen
         #[arg(long, value_name = "FILE")]
         recovery_out: Option<PathBuf>,
+    },
+    /// Continue in a new organisation that you own, with the finished reviews, the findings and the plan
+    ///
+    /// Any member can do this, for example if the only owner and the recovery code are gone. The copies name their origin
+    /// and its signers. Notes, comments and files stay in the old organisation, which doesn't change. The other people
+    /// become guests; `muster members reinvite` invites each of them with their earlier answers.
+    Continue {
+        /// Name of the new organisation
+        name: String,
+        /// Write the recovery code to this file instead of the screen
+        #[arg(long, value_name = "FILE")]
+        recovery_out: Option<PathBuf>,
+        /// Continue without asking
+        #[arg(long)]
+        yes: bool,
     },
     /// List the organisations on this device
     List,
@@ -150,6 +166,9 @@ impl WorkspaceCommand {
                 out.json(json::RecoveryCodeCreated { workspace, name, recovery })
             }
             Self::Upgrade { name, yes } => upgrade(session, name.as_deref(), yes.into(), out).await,
+            Self::Continue { name, recovery_out, yes } => {
+                continue_workspace(session, name, recovery_out.as_deref(), yes.into(), out).await
+            }
             Self::List => list_workspaces(session, out),
             Self::Show { name } => {
                 let synced = session.find_workspace(name.as_deref())?;
@@ -170,6 +189,29 @@ impl WorkspaceCommand {
             Self::Remove { name, yes } => remove_workspace(session, &name, yes.into(), out).await,
         }
     }
+}
+
+async fn continue_workspace(
+    session: &CliSession,
+    name: String,
+    code_file: Option<&Path>,
+    consent: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let from = session.find_workspace(None)?.workspace.id;
+    if let Some(path) = code_file {
+        files::check_can_write(path, Overwrite::Never)?;
+    }
+    let case = ContinueWorkspace { from, name, device: device_name(), keeps_code: false };
+    let mut outcome = session.run(&case, consent).await?;
+    out.describe(&outcome)?;
+    if let Some(text) = outcome.facts.recovery.take() {
+        let code = NewRecoveryCode { workspace: outcome.facts.workspace, text };
+        let (_, code) = request_code(session, async { Ok(code) }, code_file).await?;
+        outcome.facts.recovery = code.print(out)?;
+    }
+    out.note("Choose it with --organisation NAME. `muster members reinvite NAME` invites a guest with their earlier answers.")?;
+    out.json(outcome)
 }
 
 async fn upgrade(

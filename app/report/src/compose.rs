@@ -141,6 +141,8 @@ pub(super) fn draft_notice(facts: &ReportFacts) -> Option<String> {
     }
     Some(if sign_off.changed || !sign_off.people.is_empty() {
         tr!("reports-draft", why = lower_first(&sign_off.headline))
+    } else if let Some(name) = &facts.review.copied_from {
+        tr!("continue-mark", name = name)
     } else if facts.review.state == ReviewState::Closed {
         tr!("reports-draft-unsigned").to_owned()
     } else {

@@ -132,6 +132,12 @@ pub(super) struct ReviewFacts {
     pub(super) sealed: bool,
     /// Whether the answers come from a table of another tool.
     pub(super) imported: bool,
+    /// Name of the workspace from which the review was copied.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) copied_from: Option<String>,
+    /// Sentences about the original of a copy.
+    #[serde(skip)]
+    pub(super) origin: Option<String>,
     /// Sentences about titles that were changed after the review was signed or closed.
     #[serde(skip)]
     pub(super) changed_titles: Vec<String>,
@@ -187,12 +193,14 @@ fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFacts {
         hides_answers: workspace.reading(review).is_err(),
         sealed: review.sealed,
         imported: review.is_imported(),
+        copied_from: review.origin().map(|it| it.workspace.clone()),
+        origin: remarks::describe_origin(workspace, review),
         changed_titles: remarks::describe_changed_titles(workspace, review),
     }
 }
 
 fn secrecy_text(review: &Review) -> &'static str {
-    if review.is_imported() {
+    if review.is_imported() || review.origin().is_some() {
         return "";
     }
     match review.secrecy {

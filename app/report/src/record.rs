@@ -139,12 +139,12 @@ fn recorded_review(source: ReportSource<'_>, facts: &ReviewFacts) -> RecordedRev
         return RecordedReview {
             facts: facts.clone(),
             secrecy_text: String::new(),
-            remarks: facts.changed_titles.clone(),
+            remarks: facts.changed_titles.iter().chain(&facts.origin).cloned().collect(),
         };
     }
     let readers: Vec<&str> =
         workspace.early_readers(review).iter().map(|it| it.name.as_str()).collect();
-    let secrecy_text = if readers.is_empty() {
+    let secrecy_text = if readers.is_empty() || facts.origin.is_some() {
         facts.secrecy_text.clone()
     } else {
         tr!("reports-secrecy-blind-named", names = readers.join(", "))

@@ -162,6 +162,9 @@ pub fn review_note(workspace: &Workspace, review: &Review) -> Option<(&'static s
         workspace.sign_offs.get(&review.id).map_or(SignOffProgress::None, SignOff::progress);
     match progress {
         SignOffProgress::Signed => None,
+        SignOffProgress::None if review.origin().is_some() => {
+            Some((tr!("continue-is-copy"), tr!("continue-mark-means")))
+        }
         SignOffProgress::Changed => {
             Some((tr!("report-note-changed"), tr!("report-note-changed-means")))
         }

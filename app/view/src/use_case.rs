@@ -13,6 +13,7 @@
 pub mod add_action;
 pub mod add_folder;
 pub mod add_people;
+pub mod continue_workspace;
 pub mod erase_person;
 pub mod import_table;
 pub mod join;

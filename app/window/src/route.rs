@@ -34,6 +34,8 @@ pub enum Route {
     ClearAnswers(MemberId),
     /// Replaces the recovery code, and shows the new one.
     ReplaceRecoveryCode(WorkspaceId),
+    /// Opens the dialog that continues the workspace shown in a new one.
+    ContinueWorkspace,
     /// Asks for a shared folder, and adds it.
     ChooseSharedFolder,
     /// Asks for a request file, and answers it.

@@ -1,6 +1,7 @@
 //! Draws everything around a page: the sidebar, banners, the details panel, overlays and messages.
 
 mod after_removal;
+pub mod continuation;
 pub mod correct;
 pub mod details;
 pub mod drafts;

@@ -1,7 +1,7 @@
 //! The facilitator's judgement of a review: a summary, checks, findings, and what is carried over from last time.
 //!
 //! Each part is a [setting](crate::setting::Setting::Judgement), so it is merged, signed and frozen by the closing like
-//! the others. Scores depend only on checks and on decisions that are carried over.
+//! the others. Scores depend only on checks, on decisions that are carried over, and on the roles in a copy's origin.
 //!
 //! **Invariant:** fingerprints cover these types in a positional encoding. Released variants keep their place and fields.
 
@@ -46,6 +46,8 @@ pub enum JudgementKey {
     Quotations(NodeId),
     /// A part that is carried over from the previous review. The review's own entry for it takes precedence.
     Carried(CarriedKey),
+    /// The workspace from which the review was copied.
+    Origin,
 }
 
 impl JudgementKey {
@@ -53,6 +55,7 @@ impl JudgementKey {
     pub fn is_inherited(&self) -> bool {
         match self {
             Self::Source
+            | Self::Origin
             | Self::Summary
             | Self::Finding(_)
             | Self::Check(_)
@@ -88,6 +91,7 @@ pub enum JudgementValue {
     Check(Check),
     Quotations(Vec<String>),
     Carried(Box<Carried>),
+    Origin(Box<ReviewOrigin>),
 }
 
 impl JudgementValue {
@@ -108,6 +112,23 @@ impl JudgementValue {
         }
         if let Self::Finding(it) = self { Some(it.clone()) } else { None }
     }
+}
+
+/// The original of a review that was copied from another workspace, as stated by the member who copied it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct ReviewOrigin {
+    /// Name of that workspace.
+    pub workspace: String,
+    /// Fingerprint of the original, which its reports show.
+    pub fingerprint: String,
+    /// Its [`result_mark`].
+    pub result: String,
+    /// Members whose signatures held for that result, with the time of signing.
+    pub signers: Vec<(MemberId, Timestamp)>,
+    /// Name of each respondent's role, because some frameworks weigh answers by role.
+    pub roles: BTreeMap<MemberId, String>,
+    /// Author and time of each agreed answer.
+    pub decided: BTreeMap<NodeId, (Option<MemberId>, Timestamp)>,
 }
 
 /// A facilitator's own rating of a question. It outranks answers and decisions.

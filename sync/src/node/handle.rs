@@ -119,6 +119,24 @@ impl NodeHandle {
         .await
     }
 
+    /// Founds a workspace with copies of the finished reviews and the plans of `from`, which stays unchanged.
+    pub async fn continue_workspace(
+        &self,
+        from: WorkspaceId,
+        name: String,
+        device: String,
+    ) -> Result<NewRecoveryCode, CommandError> {
+        self.run_async(move |actor| {
+            Box::pin(async move { actor.continue_workspace(from, &name, &device).await })
+        })
+        .await
+    }
+
+    /// Keeps the code of a workspace that was just founded, like [`Self::create_workspace_keeping_code`].
+    pub async fn keep_new_code(&self, code: NewRecoveryCode) -> Result<WorkspaceId, CommandError> {
+        self.run_async(move |actor| Box::pin(actor.keep_new_code(code))).await
+    }
+
     /// Deletes a workspace from this device for good, also one that is damaged or locked.
     pub async fn remove_workspace(&self, workspace: WorkspaceId) -> Result<(), CommandError> {
         self.run_async(move |actor| Box::pin(actor.remove_workspace(workspace))).await

@@ -116,6 +116,18 @@ impl Replica {
         Ok(ids)
     }
 
+    /// Adds a new guest, even if another member has this name.
+    pub(super) fn add_distinct_guest(
+        &mut self,
+        name: &str,
+        now: Timestamp,
+    ) -> Result<MemberId, WriteError> {
+        let admission =
+            GuestAdmission { member: None, name: name.to_owned(), dimensions: Vec::new() };
+        let guest = self.admit_guest(admission, now, &mut Vec::new())?;
+        Ok(self.control().member_id_of(&guest.device_id()).ok_or(Refusal::NotAdmitted)?)
+    }
+
     /// Admits a new stand-in device and returns its identity. This device plays both sides of a normal join: it writes
     /// a single-use invitation and redeems it. Adds the written envelopes to `ids`.
     fn admit_guest(

@@ -16,7 +16,7 @@ use muster_model::{
 use super::{Replica, WriteError};
 
 /// Maximum number of settings in one edit. With the longest texts, more would exceed the size of an edit.
-const MAX_SETTINGS: usize = 4;
+pub(super) const MAX_SETTINGS: usize = 4;
 
 /// Returns the review whose judgement `edit` may change, so that later reviews need a new copy.
 pub(super) fn judged_review(edit: &Edit) -> Option<ReviewId> {

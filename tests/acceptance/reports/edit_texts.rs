@@ -194,7 +194,8 @@ fn setting_texts(setting: &Setting) -> Vec<String> {
             Some(
                 JudgementValue::Removed
                 | JudgementValue::LegacyFinding(_)
-                | JudgementValue::Carried(_),
+                | JudgementValue::Carried(_)
+                | JudgementValue::Origin(_),
             )
             | None => Vec::new(),
         },

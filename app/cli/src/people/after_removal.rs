@@ -81,5 +81,6 @@ pub(super) fn show_dispute(session: &CliSession, out: &mut CliOutput) -> Result<
     if dispute.state == DisputeState::Kept {
         out.note("`muster members dispute --stay` ends the reminder.")?;
     }
+    out.note("If you trust no side, `muster organisation continue NAME` copies the finished reviews to a new organisation.")?;
     out.json(json::DisputeShown { undecided: dispute.state == DisputeState::Undecided, set_aside })
 }

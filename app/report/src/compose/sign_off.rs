@@ -16,7 +16,8 @@ fn header() -> [(&'static str, u8, CellAlign); 3] {
 /// Composes the signatures of a deliverable.
 pub(super) fn compose_sign_off(facts: &ReportFacts) -> Vec<Block> {
     let sign_off = &facts.sign_off;
-    let mut out = Vec::new();
+    let mut out: Vec<Block> =
+        facts.review.origin.iter().map(|it| Block::Text(format!("{it}."))).collect();
     if !sign_off.people.is_empty() {
         let rows = sign_off
             .people

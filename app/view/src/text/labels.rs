@@ -531,7 +531,7 @@ pub fn judgement_part(key: &JudgementKey) -> &'static str {
         JudgementKey::PreparedBy => tr!("brief-part-author"),
         JudgementKey::Marking => tr!("brief-part-marking"),
         JudgementKey::JobTitle(_) => tr!("brief-part-job-title"),
-        JudgementKey::Source => tr!("tables-source"),
+        JudgementKey::Source | JudgementKey::Origin => tr!("tables-source"),
     }
 }
 
@@ -554,6 +554,7 @@ pub fn describe_judgement(value: Option<&JudgementValue>) -> String {
             let parts = it.severity.map(severity).into_iter().chain([status]).chain(texts);
             parts.filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" · ")
         }
+        Some(JudgementValue::Origin(it)) => it.workspace.clone(),
         Some(JudgementValue::Source { file, .. }) => file.clone(),
         Some(JudgementValue::Removed) | None => tr!("words-taken-back").to_owned(),
     }

@@ -12,13 +12,16 @@ use muster_model::{
     },
 };
 
-use crate::text::{i18n::tr, labels, marked_devices, sign_off::NameOfMember};
+use crate::text::{
+    i18n::tr, labels, marked_devices, sign_off::NameOfMember, silence::format_day_of,
+};
 
 /// Returns all remarks about `review`, with the members' names.
 pub fn review_remarks(workspace: &Workspace, review: &Review) -> Vec<String> {
     let mut remarks = describe_interventions(workspace, review, &|it| plain_name(workspace, it));
     remarks.extend(describe_changed_titles(workspace, review));
     remarks.extend(describe_lookalikes_in(workspace, review));
+    remarks.extend(describe_origin(workspace, review));
     remarks
 }
 
@@ -91,6 +94,32 @@ pub fn describe_lookalikes_in(workspace: &Workspace, review: &Review) -> Vec<Str
         .map(|(earlier, later)| describe_lookalike(earlier, later))
         .chain(passed_on)
         .collect()
+}
+
+/// Describes the original of a copied review and its signers, without the last full stop.
+pub fn describe_origin(workspace: &Workspace, review: &Review) -> Option<String> {
+    let (origin, entry) = (review.origin()?, review.origin_entry()?);
+    let signers = origin.signers.iter().map(|(by, at)| {
+        tr!("continue-signer", name = plain_name(workspace, *by), day = format_day_of(*at))
+    });
+    let mut sentences = vec![
+        tr!(
+            "continue-origin",
+            by = labels::author_name(workspace, entry.by),
+            name = &origin.workspace,
+            day = format_day_of(entry.at),
+            code = &origin.fingerprint
+        ),
+        if origin.signers.is_empty() {
+            tr!("continue-origin-unsigned").to_owned()
+        } else {
+            tr!("continue-origin-signed", signers = signers.collect::<Vec<_>>().join(", "))
+        },
+    ];
+    if review.differs_from_original() {
+        sentences.push(tr!("continue-differs", title = &review.title));
+    }
+    Some(sentences.join(". "))
 }
 
 /// Points out current members whose names look alike.

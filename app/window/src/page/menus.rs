@@ -51,6 +51,7 @@ pub fn draw_workspace_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
         if may_rename && picker::list_entry(ui, false, tr!("correct-workspace")).clicked() {
             cx.route(Route::Rename(workspace.id, RenameTarget::Workspace, workspace.name.clone()));
         }
+        draw_continuation(ui, cx);
         // The foot of the sidebar has these, if there is room for it.
         if !cx.state.has_sidebar(cx.node_state) || layout::has_little_height(ui) {
             draw_divider(ui);
@@ -87,12 +88,23 @@ pub fn draw_review_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
             if picker::list_entry(ui, false, tr!("tables-title")).clicked() {
                 cx.route(Route::ChooseEarlierReview);
             }
+        } else {
+            draw_continuation(ui, cx);
         }
         let may_correct = cx.why_not(Permission::Rename(RenameTarget::Review(shown.id))).is_none();
         if may_correct && picker::list_entry(ui, false, tr!("correct-review")).clicked() {
             cx.route(Route::EditReview);
         }
     });
+}
+
+/// Offers a new workspace, if there is a review to take along.
+fn draw_continuation<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>) {
+    if cx.workspace().is_some_and(|it| !it.continuation().reviews.is_empty())
+        && picker::list_entry(ui, false, tr!("continue-offer")).clicked()
+    {
+        cx.route(Route::ContinueWorkspace);
+    }
 }
 
 fn show_menu(button: &Response, entries: impl FnOnce(&mut Ui)) {

@@ -13,7 +13,7 @@ use muster_view::{
     text::{
         delivery::{self, DeliveryNote},
         i18n::tr,
-        sign_off,
+        remarks, sign_off,
     },
 };
 
@@ -93,6 +93,9 @@ fn draw_status(ui: &mut Ui, shown: ShownReview<'_>, page: &ResultPage) {
         }
         text::optional(ui, text::muted, &page.brief.lead());
     });
+    if let Some(origin) = remarks::describe_origin(shown.workspace, shown.review) {
+        text::small(ui, &format!("{origin}."));
+    }
     if let Some(notice) = &page.sealed_notice {
         ui.horizontal_wrapped(|ui| {
             status::chip(ui, icon::EYE_OFF, &notice.headline, colors.warn);

@@ -11,7 +11,7 @@ use muster_model::{
 use muster_view::text::{i18n::tr, removals, screen::Screen};
 
 use super::drafts::ShellContext;
-use crate::{theme, widgets::button::Button};
+use crate::{route::Route, theme, widgets::button::Button};
 
 /// Most height of a banner, in points. A longer one scrolls.
 const MAX_HEIGHT: f32 = 180.0;
@@ -69,6 +69,9 @@ fn draw_dispute(ui: &mut Ui, cx: &mut ShellContext<'_>, dispute: &Dispute) {
         && Button::secondary(tr!("removals-stay")).ui(ui).clicked()
     {
         cx.commit(&ChooseSide(None));
+    }
+    if Button::link(tr!("continue-offer")).ui(ui).clicked() {
+        cx.route(Route::ContinueWorkspace);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use muster_view::text::{i18n::tr, screen::Screen};
 
-use super::{correct, drafts::ShellContext, dropped_files, versions};
+use super::{continuation, correct, drafts::ShellContext, dropped_files, versions};
 use crate::{
     answer,
     bridge::requests::ReplaceRecoveryCode,
@@ -78,6 +78,7 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     invite::ui(ui, &mut cx.for_collect(), activity);
     correct::ui(ui, cx);
     earlier_review::ui(ui, &mut cx.for_intake());
+    continuation::ui(ui, cx);
     cautions::ui(ui, cx);
     if screen == Screen::Answer
         || reply_check::is_shown(&cx.for_intake())
@@ -165,6 +166,7 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::ReplaceRecoveryCode(workspace) => {
             cx.drafts.recovery_code = cx.call(ReplaceRecoveryCode { workspace });
         }
+        Route::ContinueWorkspace => continuation::open_dialog(cx),
         Route::ChooseSharedFolder => folders::choose_shared(ctx, &mut cx.for_setup()),
         Route::ChooseJoinRequest => join_file::choose_request(ctx, &mut cx.for_setup()),
         Route::ChooseBundle => bundles::choose_bundle(ctx, &mut cx.for_setup()),

@@ -371,6 +371,7 @@ fn build_review(
         inputs_hash: String::new(),
         fingerprint: String::new(),
     };
+    review.restore_deciders();
     review.board.add_carried_decisions(&counted);
     let scored = framework.map(|framework| {
         let old_review = previous.as_ref().map(|it| it.review.as_ref());
@@ -455,7 +456,8 @@ fn scoring_inputs(
         conflicts.filter(|(_, it)| it.is_level_conflict()).map(|(question, _)| question);
     let role = |it: &LaneView| {
         let (role, _) = role_and_team(source.control, record, it.member)?;
-        Some((it.member, role.name().to_owned()))
+        let original = review.origin().and_then(|origin| origin.roles.get(&it.member));
+        Some((it.member, original.map_or(role.name(), String::as_str).to_owned()))
     };
     let settings = &review.settings;
     ScoringInputs {

@@ -71,6 +71,24 @@ impl NodeActor {
         Ok(NewRecoveryCode { workspace, text: founding.recovery })
     }
 
+    pub(in crate::node) async fn continue_workspace(
+        &mut self,
+        from: WorkspaceId,
+        name: &str,
+        device: &str,
+    ) -> Result<NewRecoveryCode, CommandError> {
+        let old = self.open_workspace(from)?.replica.snapshot();
+        let me = old.own_member().ok_or(Refusal::NotAdmitted)?;
+        let code = self.create_workspace(name, &me.name, device).await?;
+        let open = self.open_workspace(code.workspace)?;
+        let copied = open.write(|it| it.continue_from(&old, clock::now()));
+        if copied.is_err() {
+            self.remove_workspace(code.workspace).await?;
+        }
+        copied?;
+        Ok(code)
+    }
+
     pub(in crate::node) fn apply_edits(
         &mut self,
         id: WorkspaceId,

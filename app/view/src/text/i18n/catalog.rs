@@ -43,6 +43,7 @@ const AREAS: &[MessageArea] = &[
     area!("command"),
     area!("compare"),
     area!("conflicts"),
+    area!("continue"),
     area!("correct"),
     area!("delivery"),
     area!("destroyed"),

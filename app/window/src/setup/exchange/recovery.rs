@@ -108,6 +108,10 @@ fn ask_for_code(
                 text::small(ui, advice::headlines::recovery_headline(err));
             }
         }
+        if Button::link(tr!("continue-no-code")).ui(ui).clicked() {
+            cx.route(Route::ContinueWorkspace);
+            return Some(false);
+        }
         dialog::confirm(ui, Button::primary(label).why_not(why_not))
     });
     if result == DialogResult::With(true)

@@ -1,0 +1,80 @@
+//! The dialog that continues the workspace shown in a new one.
+
+use egui::Ui;
+use muster_view::{
+    text::i18n::tr,
+    use_case::{
+        Outcome,
+        continue_workspace::{ContinueWorkspace, WorkspaceContinued},
+    },
+};
+
+use super::drafts::ShellContext;
+use crate::{
+    command::Effect,
+    task::Task,
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        feedback, field, text,
+    },
+};
+
+/// State of the dialog.
+#[derive(Debug, Default)]
+pub struct ContinuationDraft {
+    /// Name of the new workspace, while the dialog is open.
+    name: Option<String>,
+    copying: Task<Outcome<WorkspaceContinued>>,
+}
+
+/// Opens the dialog with a suggested name.
+pub(super) fn open_dialog(cx: &mut ShellContext<'_>) {
+    let name = cx.workspace().map(|it| tr!("continue-suggested-name", name = &it.name));
+    cx.drafts.continuation = ContinuationDraft { name, copying: Task::Idle };
+}
+
+/// Draws the dialog while it is open, and shows the new workspace once it exists.
+pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
+    let title = tr!("continue-title");
+    if cx.drafts.continuation.copying.poll().is_running() {
+        return dialog::progress(ui, title, tr!("continue-copying"));
+    }
+    let (Some(from), Some(mut name)) = (cx.state.workspace, cx.drafts.continuation.name.take())
+    else {
+        return;
+    };
+    if let Some(outcome) = cx.drafts.continuation.copying.take_value() {
+        cx.push_effect(Effect::Open(outcome.facts.workspace));
+        return cx.show_outcome(&outcome);
+    }
+    let device = cx.state.settings.device_name();
+    let case = |name: &str| ContinueWorkspace {
+        from,
+        name: name.to_owned(),
+        device: device.clone(),
+        keeps_code: true,
+    };
+    let result = dialog::show(ui, title, 560.0, |ui| {
+        dialog::head(ui, title, tr!("continue-about"));
+        field::field(ui, tr!("continue-name"), "", &mut name);
+        let preview = cx.preview(&case(&name));
+        dialog::scrolled(ui, |ui| match (cx.drafts.continuation.copying.error(), &preview) {
+            (Some(failure), _) => feedback::failure(ui, Some(failure)),
+            (None, Ok(it)) => feedback::warnings(ui, it.doubts.iter().map(|it| it.advice.clone())),
+            (None, Err(reason)) => {
+                text::small(ui, reason);
+            }
+        });
+        dialog::confirm(
+            ui,
+            Button::primary(tr!("continue-button")).why_not(preview.err().as_deref()),
+        )
+    });
+    if result == DialogResult::With(true) {
+        cx.drafts.continuation.copying = cx.run_quietly(case(&name));
+    }
+    if matches!(result, DialogResult::Open | DialogResult::With(true)) {
+        cx.drafts.continuation.name = Some(name);
+    }
+}

@@ -1,0 +1,34 @@
+# Continuing in a new organisation, and the reviews that were copied there.
+
+continue-title = In neuer Organisation fortsetzen
+continue-offer = In neuer Organisation fortsetzen…
+continue-no-code = Kein Code? In neuer Organisation fortsetzen…
+continue-about = Gibt es keine Leitung mehr oder keine, der Sie vertrauen, können Sie als Leitung einer neuen Organisation weiterarbeiten. Diese erhält Kopien der abgeschlossenen Durchgänge, der Feststellungen und des Plans.
+continue-name = Name der neuen Organisation
+continue-suggested-name = { $name } (Fortsetzung)
+continue-button = Anlegen und kopieren
+continue-copying = Die Durchgänge werden kopiert…
+continue-nothing = Es gibt keinen Durchgang und keine Maßnahme zum Kopieren
+continue-words-stay = Notizen, Kommentare, Freitextantworten, E-Mail-Adressen und angehängte Dateien werden nicht kopiert. Sie bleiben in „{ $name }“; dort ändert sich nichts
+continue-unfinished = „{ $title }“ wird nicht kopiert: Der Durchgang ist nicht abgeschlossen
+continue-secret = „{ $title }“ wird nicht kopiert: Die Antworten wurden nie allen gezeigt
+continue-incomplete = „{ $title }“ wird nicht kopiert: Dieses Gerät kann nicht alles davon lesen
+continue-lacks-changes = Einige Änderungen haben dieses Gerät nicht erreicht. Synchronisieren Sie möglichst zuerst
+continue-done = Sie leiten jetzt „{ $name }“
+continue-copied =
+    { $reviews ->
+        [one] 1 Durchgang
+       *[other] { $reviews } Durchgänge
+    } und { $actions ->
+        [one] 1 Maßnahme
+       *[other] { $actions } Maßnahmen
+    } wurden kopiert
+continue-guests = Die anderen Personen sind dort Gäste und haben erst Zugriff, wenn Sie sie einladen
+continue-differs = Das Ergebnis von „{ $title }“ weicht vom Original ab
+continue-origin = { $by } hat diesen Durchgang am { $day } aus „{ $name }“ kopiert. Das Original hat den Fingerabdruck { $code }
+continue-origin-signed = Es wurde von { $signers } freigegeben; Freigaben lassen sich nur am Original prüfen
+continue-origin-unsigned = Es hatte keine gültige Freigabe
+continue-signer = { $name } ({ $day })
+continue-mark = Nicht freigegebene Kopie aus „{ $name }“
+continue-mark-means = Gespeicherte Dateien weisen darauf hin, denn die Freigaben bleiben beim Original.
+continue-is-copy = Dieser Durchgang ist eine Kopie

@@ -1,0 +1,34 @@
+# Continuing in a new organisation, and the reviews that were copied there.
+
+continue-title = Continue in a new organisation
+continue-offer = Continue in a new organisation…
+continue-no-code = No code? Continue in a new organisation…
+continue-about = If no owner is left, or none that you trust, you can go on as the owner of a new organisation. It gets copies of the finished reviews, the findings and the plan.
+continue-name = Name of the new organisation
+continue-suggested-name = { $name } (continued)
+continue-button = Create and copy
+continue-copying = Copying the reviews…
+continue-nothing = There is no review or action that can be copied
+continue-words-stay = Notes, comments, written answers, mail addresses and attached files aren't copied. They stay in “{ $name }”, which doesn't change
+continue-unfinished = “{ $title }” isn't copied: it isn't finished
+continue-secret = “{ $title }” isn't copied: its answers were never shown to all
+continue-incomplete = “{ $title }” isn't copied: this device can't read all of it
+continue-lacks-changes = Some changes haven't reached this device. Sync first if you can
+continue-done = You are the owner of “{ $name }”
+continue-copied =
+    { $reviews ->
+        [one] 1 review
+       *[other] { $reviews } reviews
+    } and { $actions ->
+        [one] 1 action
+       *[other] { $actions } actions
+    } were copied
+continue-guests = The other people are guests there, and have no access until you invite them
+continue-differs = The result of “{ $title }” differs from that of its original
+continue-origin = { $by } copied this review from “{ $name }” on { $day }. The original has the fingerprint { $code }
+continue-origin-signed = It was signed by { $signers }; signatures can be checked only on the original
+continue-origin-unsigned = It had no valid signature
+continue-signer = { $name } ({ $day })
+continue-mark = Unsigned copy from “{ $name }”
+continue-mark-means = Saved files say so, because the signatures stay with the original.
+continue-is-copy = This review is a copy

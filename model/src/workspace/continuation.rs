@@ -1,0 +1,119 @@
+//! Continuing in a new workspace: the parts that are taken along, and the origin of a review that was.
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::{Assessment, Review, ReviewState, Workspace};
+use crate::{
+    judgement::{JudgementKey, JudgementValue, ReviewOrigin, result_mark},
+    setting::AuthoredSetting,
+};
+
+/// Reason why a review isn't taken along.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+pub enum LeftBehind {
+    /// It is neither finished nor signed as it stands.
+    Unfinished,
+    /// Its answers were never shown to all.
+    Secret,
+    /// This device can't compute its result.
+    Incomplete,
+}
+
+/// The parts of a workspace that a new one takes along.
+#[derive(Debug, Default)]
+pub struct Continuation<'a> {
+    /// The assessments of `reviews`, and the latest of each series. Each comes with its plan.
+    pub assessments: Vec<&'a Assessment>,
+    /// Reviews, oldest first.
+    pub reviews: Vec<&'a Review>,
+    pub left_behind: Vec<(&'a Review, LeftBehind)>,
+}
+
+impl Workspace {
+    /// Returns the parts that a new workspace takes along. It needs no role, because every member reads them.
+    pub fn continuation(&self) -> Continuation<'_> {
+        let mut all: Vec<&Review> = self.reviews.values().map(AsRef::as_ref).collect();
+        all.sort_by_key(|it| (it.as_of, it.ordinal));
+        let mut taken = Continuation::default();
+        for review in all {
+            if review.state != ReviewState::Closed && self.covering_signature(review).is_none() {
+                taken.left_behind.push((review, LeftBehind::Unfinished));
+            } else if review.hides_answers() {
+                taken.left_behind.push((review, LeftBehind::Secret));
+            } else if review.sealed || review.result.is_none() {
+                taken.left_behind.push((review, LeftBehind::Incomplete));
+            } else {
+                taken.reviews.push(review);
+            }
+        }
+        for it in self.assessments.values() {
+            let has_review = taken.reviews.iter().any(|review| review.assessment == it.id);
+            if self.frameworks.contains_key(&it.framework)
+                && (has_review || self.successor(it).is_none())
+            {
+                taken.assessments.push(it);
+            }
+        }
+        taken
+    }
+
+    /// Returns the origin for a copy of `review`, with this workspace's member ids. A copy passes its own origin on,
+    /// unless it was signed here.
+    pub fn origin_for_copy(&self, review: &Review) -> Option<ReviewOrigin> {
+        let signatures = self.sign_offs.get(&review.id).into_iter().flat_map(|it| &it.signatures);
+        let signatures = signatures.filter(|it| it.is_valid() && !it.outdated);
+        let decided = review.board.decided.iter().filter_map(|question| {
+            let (_, by, at) = review.board.agreed.get(question)?.first()?;
+            Some((question.clone(), (*by, *at)))
+        });
+        let own = ReviewOrigin {
+            workspace: self.name.clone(),
+            fingerprint: review.fingerprint.clone(),
+            result: result_mark(review.result.as_ref()?),
+            signers: signatures.map(|it| (it.by, it.at)).collect(),
+            roles: review.inputs.as_ref()?.roles.clone(),
+            decided: decided.collect(),
+        };
+        Some(match review.origin() {
+            Some(first) if own.signers.is_empty() => {
+                ReviewOrigin { roles: own.roles, decided: own.decided, ..first.clone() }
+            }
+            Some(_) | None => own,
+        })
+    }
+}
+
+impl Review {
+    /// Returns the entry that marks the review as a copy, with the member who made the copy.
+    pub fn origin_entry(&self) -> Option<&AuthoredSetting<JudgementValue>> {
+        self.date?;
+        Some(&self.settings.judgement.get(&JudgementKey::Origin)?.now)
+    }
+
+    /// Returns the origin of a review that was copied from another workspace.
+    pub fn origin(&self) -> Option<&ReviewOrigin> {
+        let JudgementValue::Origin(it) = self.origin_entry()?.value.as_ref()? else { return None };
+        Some(it)
+    }
+
+    /// Returns whether this is a copy whose tier or scores aren't those of its original.
+    pub fn differs_from_original(&self) -> bool {
+        let both = self.origin().zip(self.result.as_ref());
+        !self.is_partial() && both.is_some_and(|(origin, it)| origin.result != result_mark(it))
+    }
+
+    /// Gives the agreed answers that were written with a copy their original authors and times.
+    pub(super) fn restore_deciders(&mut self) {
+        let Some((origin, entry)) = self.origin().zip(self.origin_entry()) else { return };
+        let copied = (entry.by, entry.at);
+        for (question, original) in origin.decided.clone() {
+            for (_, by, at) in self.board.agreed.get_mut(&question).into_iter().flatten() {
+                if (*by, *at) == copied {
+                    (*by, *at) = original;
+                }
+            }
+        }
+    }
+}

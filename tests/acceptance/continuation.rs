@@ -1,0 +1,124 @@
+//! The ways into a new workspace: continuing in it, and importing Muster's own exports.
+
+use serde_json::{Value, json};
+
+use crate::devices::{Device, Team};
+
+const QUESTION: &str = "staffing.capacity";
+const NOTE: &str = "on sick leave in May";
+
+/// Returns a team whose review was signed by Ana and finished.
+fn finished_review() -> Team {
+    let team = Team::new(&["--strict"]);
+    let Team { ana, ben, cleo, .. } = &team;
+    cleo.ok(&["--offline", "answer", "staffing.skills", "--na", NOTE]);
+    cleo.ok(&["--offline", "answer", "staffing.roles", "--dont-know"]);
+    for (device, level) in [(ana, "4"), (ben, "2"), (cleo, "3")] {
+        device.ok(&[
+            "--offline",
+            "answer",
+            QUESTION,
+            level,
+            "--note",
+            NOTE,
+            "--basis",
+            "documented",
+        ]);
+        device.ok(&["--offline", "submit", "--yes"]);
+    }
+    ben.sync_with(ana);
+    cleo.sync_with(ana);
+    ana.ok(&["review", "reveal", "--yes"]);
+    for device in [ben, cleo, ben, cleo] {
+        device.sync_with(ana);
+    }
+    ana.ok(&[
+        "agree",
+        QUESTION,
+        "2",
+        "--kind",
+        "majority",
+        "--reason",
+        "Few",
+        "--dissent",
+        &format!("Cleo: {NOTE}"),
+    ]);
+    ana.ok(&["sign", "--yes"]);
+    ana.ok(&["review", "close", "--yes"]);
+    team
+}
+
+fn record(device: &Device) -> Value {
+    let text = device.ok(&["report", "--record", "--format", "json", "--out", "-"]);
+    serde_json::from_str::<Value>(&text).unwrap()["body"].take()
+}
+
+#[test]
+fn a_respondent_continues_without_the_owner_and_without_any_notes() {
+    let team = finished_review();
+    let Team { ana, ben, .. } = &team;
+    ben.sync_with(ana);
+    let original = record(ben);
+    assert!(original.to_string().contains(NOTE));
+    ana.ok(&["review", "open", "Secret", "--assign", "me=all", "--assign", "Cleo=all"]);
+    ana.ok(&["review", "close", "--yes"]);
+    ana.ok(&["review", "open", "Running"]);
+    ben.sync_with(ana);
+
+    assert!(ben.run(&["review", "open", "Next"]).err.contains("organisation continue"));
+    let asked = ben.run(&["organisation", "continue", "Second"]);
+    assert!(asked.code == 3 && asked.err.contains("“Running” isn't copied"), "{asked:?}");
+    let done = ben.json(&["organisation", "continue", "Second", "--yes"]);
+    let left = json!([{"title": "Secret", "reason": "secret"}, {"title": "Running", "reason": "unfinished"}]);
+    assert_eq!((&done["left_behind"], &done["warnings"]), (&left, &json!([])));
+    ben.ok(&["organisation", "remove", "Harbour", "--yes"]);
+
+    let copy = record(ben);
+    assert_eq!(
+        copy["result"]["dimensions"].as_array().unwrap(),
+        original["result"]["dimensions"].as_array().unwrap()
+    );
+    assert!(!copy.to_string().contains(NOTE));
+    let fingerprint = original["review"]["fingerprint"].as_str().unwrap();
+    for text in [ben.ok(&["result"]), ben.report(), ben.record()] {
+        assert!(
+            ["Ben copied", "signed by Ana", fingerprint].iter().all(|it| text.contains(it)),
+            "{text}"
+        );
+    }
+    let bundle = ben.export_bundle("second.muster-bundle");
+    let restored = ben.restore_beside("restored", done["recovery"].as_str().unwrap(), &[&bundle]);
+    assert_eq!(record(&restored)["review"]["fingerprint"], copy["review"]["fingerprint"]);
+    ben.ok(&["review", "open", "Next"]);
+}
+
+/// Returns each answer of the record with its question and author, but without its time and route.
+fn answers(device: &Device) -> Vec<String> {
+    let mut all = Vec::new();
+    for question in record(device)["questions"].as_array().unwrap() {
+        for it in question["answers"].as_array().unwrap() {
+            let parts = ["value", "note", "basis"].map(|part| &it["counted"][part]);
+            all.push(json!([question["id"], it["by"], parts]).to_string());
+        }
+    }
+    all.sort();
+    all
+}
+
+#[test]
+fn a_record_is_imported_without_a_mapping() {
+    let team = finished_review();
+    let expected = answers(&team.ana);
+    assert_eq!(expected.len(), 5);
+    for (format, language) in [("csv", "en"), ("xlsx", "de"), ("json", "en")] {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join(format!("record.{format}")).display().to_string();
+        team.ana.ok(&["report", "--record", "--language", language, "--out", &file]);
+        let nora = Device::new(folder.path().join("nora"));
+        nora.ok(&["organisation", "create", "Second", "--me", "Nora"]);
+        // `--yes` accepts the unanswered questions, but no guess.
+        let said = nora.ok(&["review", "import", &file, "--date", "2020-01-01", "--yes"]);
+        assert!(said.contains("Agreed answers and checks"), "{said}");
+        assert_eq!(answers(&nora), expected, "{format}");
+    }
+}

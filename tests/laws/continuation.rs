@@ -1,0 +1,68 @@
+//! A series that is continued in a new workspace keeps its results, findings, plan and trend.
+
+use std::sync::Arc;
+
+use muster_model::{
+    control::op::Secrecy,
+    edit::Edit,
+    ids::MemberId,
+    signing::outcome_digest,
+    time::Timestamp,
+    workspace::{Review, Workspace},
+};
+use muster_view::review::brief::Brief;
+use muster_world::World;
+
+use crate::{ledger::SECRET, series::FACILITATOR};
+
+/// Continues the workspace of `world`, opens the next review in both, and compares all their reviews.
+pub(crate) fn check_copy(world: &mut World, now: Timestamp) {
+    let old = world.snapshot(FACILITATOR);
+    let framework = Arc::clone(old.frameworks.values().next().unwrap());
+    let mut second = World::from_seed(u64::MAX, FACILITATOR, framework);
+    second.device(FACILITATOR).replica.continue_from(&old, now.plus_millis(1)).unwrap();
+    let [old, new] = [world, &mut second].map(|it| {
+        let open = Edit::OpenReview {
+            assessment: *it.snapshot(FACILITATOR).assessments.keys().next().unwrap(),
+            title: "Next".to_owned(),
+            secrecy: Secrecy::Open,
+            due: None,
+            assignments: Vec::new(),
+        };
+        it.device(FACILITATOR).replica.commit_edit(open, now.plus_millis(2)).unwrap();
+        it.snapshot(FACILITATOR)
+    });
+    for original in old.reviews.values() {
+        let copy = new.reviews.values().find(|it| it.title == original.title).unwrap();
+        for (one, other) in describe(&old, original, now).iter().zip(&describe(&new, copy, now)) {
+            assert_eq!(one, other, "{}", copy.title);
+        }
+        assert!(!format!("{:?}", copy.lanes).contains(SECRET));
+        let signers = copy.origin().map_or(0, |it| it.signers.len());
+        assert_eq!(signers, usize::from(old.covering_signature(original).is_some()));
+    }
+}
+
+/// Returns the parts of a review that a copy has to keep, without ids.
+fn describe(workspace: &Workspace, review: &Review, now: Timestamp) -> [String; 5] {
+    let name = |it: MemberId| &workspace.members[&it].name;
+    let trend = workspace
+        .current_retrospect(review, now.date())
+        .map(|it| (it.older, it.previous, it.causes));
+    let findings = Brief::new(workspace, review).map(|it| it.findings).into_iter().flatten();
+    let findings: Vec<_> =
+        findings.map(|it| (it.number, it.title, it.severity, it.state)).collect();
+    let decisions = review.board.agreed.iter().map(|(id, all)| {
+        let (agreed, by, at) = &all[0];
+        (id, &agreed.value, by.map(name), at, review.changed_since_agreement(id, agreed).len())
+    });
+    let actions = workspace.plans.values().flat_map(|it| it.actions.values());
+    let actions: Vec<_> = actions.map(|it| (&it.title, it.status, it.due, &it.finding)).collect();
+    [
+        format!("{:?}", outcome_digest(review.result.as_ref().unwrap())),
+        format!("{trend:?}"),
+        format!("{findings:?}"),
+        format!("{:?}", decisions.collect::<Vec<_>>()),
+        format!("{actions:?}"),
+    ]
+}
