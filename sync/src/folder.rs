@@ -5,6 +5,7 @@
 //! muster-<workspace:8>/readme.txt
 //!   <device:16>/r-<hash:16>.muster   records
 //!   <device:16>/k-<hash:16>.muster   the whole control history with its keys, which a new device can open
+//!   <device:16>/c-<day>-<count>-<hash:16>.muster   a dated copy of all records, only in a backup
 //!   <device:16>/f-<hash:16>.muster   one attached file
 //!   <device:16>/h-<hash:16>.muster   a receipt
 //!   <device:16>/n-<hash:16>.muster   the reason why a request to join was refused
@@ -12,7 +13,7 @@
 //!   requests/<hash:16>.muster        a request to join
 //! ```
 //!
-//! The first four kinds are [bundles](crate::bundle). Their names only help people: a reader judges by content.
+//! The first five kinds are [bundles](crate::bundle). Their names only help people: a reader judges by content.
 //!
 //! [`FolderSync`] holds the rules and does no I/O. Its caller takes *turns*, each with these steps:
 //!
@@ -27,6 +28,7 @@
 //! **Invariant:** a file is written once, in the writer's own subfolder. It is deleted only when other files hold all
 //! of its records. A missing or damaged file never changes the replica.
 
+mod backup;
 mod joining;
 mod notices;
 mod reading;
@@ -46,6 +48,7 @@ use serde::{Deserialize, Serialize};
 
 pub(crate) use self::notices::pack_move_notice;
 pub use self::{
+    backup::TrialRestore,
     joining::{
         FolderCopy, JoinNews, find_admission, is_for_newcomers, read_with_code, request_path,
     },
@@ -57,7 +60,7 @@ use crate::{
     engine::index::{RootDigest, placeholder_id},
     envelope::SealedEnvelope,
     receipt::{ShortId, short_id},
-    replica::{JoinRequest, Replica},
+    replica::{ErasedContent, JoinRequest, Replica},
 };
 
 /// Largest file that is read, in bytes. An attached file takes up to 25 MiB.
@@ -234,6 +237,8 @@ pub struct FolderSync {
     had_unknown_files: bool,
     /// Time at which content of a backup was found deleted.
     emptied: Option<Timestamp>,
+    /// Files of the last dated copy that the user's own recovery code opens.
+    restorable_copy: BTreeSet<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -288,7 +293,30 @@ struct PendingRequest {
     refusal: Option<String>,
 }
 
+/// Erased content, in the terms of a [`BundleIndex`].
+#[derive(Default)]
+struct Erased {
+    streams: BTreeSet<StreamId>,
+    withdrawn: BTreeSet<ShortId>,
+}
+
+impl Erased {
+    fn new(replica: &Replica, content: &ErasedContent) -> Self {
+        let withdrawn = replica.withdrawn_envelopes(content).map(|it| short_id(it.as_bytes()));
+        Self { streams: content.streams.clone(), withdrawn: withdrawn.collect() }
+    }
+
+    fn is_empty(&self) -> bool {
+        self.streams.is_empty() && self.withdrawn.is_empty()
+    }
+}
+
 impl BundleIndex {
+    fn holds_any_of(&self, content: &Erased) -> bool {
+        !self.streams.is_disjoint(&content.streams)
+            || !self.envelopes.is_disjoint(&content.withdrawn)
+    }
+
     /// Lists the envelope `id`, whose record is `envelope`.
     fn add_record(&mut self, id: EnvelopeId, envelope: &SealedEnvelope) {
         let header = envelope.header();
@@ -322,6 +350,7 @@ impl FolderSync {
             owes_receipt: false,
             had_unknown_files: false,
             emptied: None,
+            restorable_copy: BTreeSet::new(),
         }
     }
 

@@ -63,12 +63,14 @@ use muster_model::{
 };
 use rayon::prelude::*;
 
+pub(crate) use self::erasure::ErasedContent;
 pub use self::{
     bundles::{BundleRefusal, BundleSender, BundleSummary, ReplyReason},
+    erasure::PendingErasure,
     founding::{FoundingNames, WorkspaceFounding},
     ingest::IngestResult,
     join::{JoinAnswer, JoinRequest, UNKNOWN_INVITATION},
-    recovery::{RestoreError, RestorePreview},
+    recovery::{CodeAccess, RestoreError, RestorePreview},
     stored_documents::{DocumentStorage, ReadRows, SavedReviews},
     submission::SubmittedEnvelopes,
     unsent::Sealing,
@@ -626,7 +628,7 @@ impl Replica {
         self.state = DerivedState::new(self.workspace, self.identity.device_id(), &self.crypto);
         self.state.keys.recovery.clone_from(&self.recovery);
         let new_envelopes = std::mem::take(&mut self.new_envelopes);
-        let read = read_log(self);
+        let read = read_log(self).and_then(|()| self.read_erasure_decisions());
         // Envelopes of a transaction that was rolled back are gone.
         let is_here = |it: &EnvelopeId| self.state.index.knows(it);
         self.new_envelopes = new_envelopes.into_iter().filter(is_here).collect();

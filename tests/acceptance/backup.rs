@@ -16,7 +16,7 @@ use crate::{
 const ADVICE: &str = "has no backup yet. `muster folder add PATH --backup`";
 
 /// Makes a folder beside the data folder, adds it as the backup, and returns its path.
-fn add_backup(device: &Device) -> String {
+pub(crate) fn add_backup(device: &Device) -> String {
     let folder = device.dir.with_file_name("stick");
     fs::create_dir(&folder).unwrap();
     let path = folder.to_str().unwrap().to_owned();
@@ -148,12 +148,17 @@ fn a_restore_says_what_it_lacks_and_a_revocation_warns_of_it() {
 }
 
 #[test]
-fn a_damaged_backup_is_not_blamed_on_the_code_and_verify_repairs_it() {
+fn a_damaged_backup_is_not_blamed_on_the_code_and_verify_or_doctor_repairs_it() {
+    damage_and_repair("verify", "All is well");
+    damage_and_repair("doctor", "was incomplete; Muster has repaired the backup");
+}
+
+fn damage_and_repair(command: &str, expected: &str) {
     let (_folder, ana, code) = lone_consultant();
     record_guest(&ana, "Dora", 2);
     let backup = add_backup(&ana);
     // A failing stick changes neither the length nor the date of a file.
-    for path in files_named(&backup, "k-") {
+    for path in ["k-", "c-"].into_iter().flat_map(|it| files_named(&backup, it)) {
         let before = fs::metadata(&path).unwrap();
         fs::write(&path, vec![0; before.len().try_into().unwrap()]).unwrap();
         let file = fs::File::options().write(true).open(&path).unwrap();
@@ -161,8 +166,22 @@ fn a_damaged_backup_is_not_blamed_on_the_code_and_verify_repairs_it() {
     }
     let (_, failed) = restore(&ana, "new", &code, &backup);
     assert!(failed.code == 1 && failed.err.contains("incomplete or damaged"), "{failed:?}");
-    ana.ok(&["verify"]);
+    let repaired = ana.run(&[command]);
+    assert!(repaired.out.contains(expected), "{repaired:?}");
+    assert!(ana.ok(&["doctor"]).contains("found all changes and attached files"));
     assert_guests_speak(&ana.restore_beside("new", &code, &[&backup]), &["Dora"]);
+}
+
+#[test]
+fn a_strict_review_is_named_as_not_covered_until_its_answers_are_shown() {
+    let (_folder, ana, _code) = lone_consultant();
+    add_backup(&ana);
+    ana.ok(&["review", "close", "--yes"]);
+    ana.ok(&["review", "open", "Candid", "--strict"]);
+    ana.ok(&["answer", "S2", "2"]);
+    assert!(!is_backed_up(&ana) && ana.ok(&["doctor"]).contains("except for answers in “Candid”"));
+    ana.ok(&["review", "reveal", "--yes"]);
+    assert!(is_backed_up(&ana));
 }
 
 #[test]

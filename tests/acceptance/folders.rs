@@ -269,10 +269,40 @@ fn a_destroyed_assessment_does_not_come_back_from_the_folder() {
     let output = ana.run(&["assessment", "destroy", "--without-export", "--yes"]);
     assert!(output.code == 0 && output.err.contains("version history"), "{output:?}");
     assert!(!shared.files().iter().any(is_attachment), "the owner cleans up for an absent device");
+    ben.ok(&["erasure", "confirm", "--yes"]);
     for device in [&old_copy, &ben] {
         let output = device.run(&["result"]);
         assert!(output.code == 1 && output.err.contains("destroyed"), "{output:?}");
         assert_eq!(stored_files(device).len(), 0);
+    }
+}
+
+#[test]
+fn an_owner_cancels_a_destruction_from_his_backup_and_all_get_the_content_back() {
+    let shared = SharedWorkspace::new();
+    let (ana, ben) = (&shared.ana, shared.admit("Ben"));
+    ana.ok(&["members", "role", "Ben", "owner", "--yes"]);
+    attach(ana, "minutes.pdf", &vec![7; 30_000]);
+    ana.ok(&["review", "finish", "--yes"]);
+    let (stick, result) = (crate::backup::add_backup(&ben), ana.json(&["result"]));
+    assert!(ben.ok(&["workspace", "show"]).contains("needs the current recovery code"));
+    assert_eq!(ben.run_with_input(&shared.recovery_code, &["members", "recover"]).code, 0);
+    assert!(ben.ok(&["workspace", "show"]).contains("is backed up in"));
+
+    ana.ok(&["assessment", "destroy", "--without-export", "--yes"]);
+    let told = ben.run(&["result"]);
+    assert!(
+        told.code == 1 && told.err.contains("your backup keeps one until you agree"),
+        "{told:?}"
+    );
+    assert!(!ben.json(&["erasure", "list"])["erasures"][0]["erased_at"].is_null());
+    let laptop = ben.restore_beside("new", &shared.recovery_code, &[&stick, "--me", "Ben"]);
+    laptop.json(&["erasure", "cancel", "--yes"]);
+    laptop.ok(&["folder", "add", &shared.folder]);
+    for device in [&laptop, ana, &ben] {
+        assert_eq!(device.json(&["result"])["fingerprint"], result["fingerprint"]);
+        assert_eq!(stored_files(device).len(), 1);
+        device.ok(&["verify"]);
     }
 }
 

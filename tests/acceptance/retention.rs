@@ -58,9 +58,10 @@ fn a_finished_assessment_is_exported_and_deleted_on_every_device() {
     let minutes = written.iter().find(|it| !is_of_review(it)).unwrap();
     assert_eq!(fs::read(minutes).unwrap(), vec![7; 30_000]);
 
-    // Each device that receives the order deletes the answers, and reports the deletion.
+    // Each device deletes the answers once its user confirms the order, and reports the deletion.
     team.ben.sync_with(&team.ana);
     team.cleo.sync_with(&team.ben);
+    confirm_on_other_devices(&team);
     for device in [&team.ana, &team.ben, &team.cleo] {
         let listed = device.json(&["assessment", "list"]);
         assert_eq!(listed["assessments"], json!([]));
@@ -104,6 +105,13 @@ fn mail_drafts_with_earlier_answers_are_destroyed_on_every_device() {
         assert!(!has_answer(&device.dir));
         assert!(!device.log().with_file_name("requests").exists());
     }
+}
+
+fn confirm_on_other_devices(team: &Team) {
+    assert_eq!(team.ben.run(&["erasure", "cancel", "--yes"]).code, 1, "he is no owner");
+    assert_eq!((team.ben.run(&["erasure", "confirm"]).code, stored_files(&team.ben).len()), (3, 1));
+    team.ben.ok(&["erasure", "confirm", "--yes"]);
+    team.cleo.ok(&["erasure", "confirm", "--yes"]);
 }
 
 /// Checks that nothing is deleted if the export fails.

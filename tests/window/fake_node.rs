@@ -450,6 +450,7 @@ pub(super) fn open_review(
 /// online, the third was seen an hour ago, and further ones were never connected.
 pub(super) fn sync_state(workspace: &Workspace, mode: NetworkMode) -> SyncState {
     let mut sync = SyncState { mode, only_here: 2, ..SyncState::default() };
+    sync.safety.key = muster_sync::identity::KeyProtection::Keychain;
     for member in workspace.members.values().filter(|it| Some(it.id) != workspace.me) {
         let is_second = member.seniority == 1;
         let peer = PeerDevice {

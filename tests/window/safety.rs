@@ -6,14 +6,21 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
-use muster_model::{control::op::Secrecy, edit::Edit, workspace::ReviewState};
+use muster_model::{
+    control::{fold::ErasureTarget, op::Secrecy},
+    edit::Edit,
+    ids::{EnvelopeId, MemberId},
+    workspace::ReviewState,
+};
 use muster_sync::{
+    bundle::Passphrase,
     folder::{FolderKind, FolderProblem},
-    identity::{KeyProtection, RecoverySecret},
+    identity::{Identity, KeyProtection, RecoverySecret},
     node::{
         command::NetworkMode,
         state::{FolderStatus, NodeState, SafetyStep, SyncState, UnopenedWorkspace},
     },
+    replica::{CodeAccess, PendingErasure},
 };
 use muster_system::data_location::DataFolderKind;
 use muster_view::text::screen::Screen;
@@ -40,7 +47,9 @@ fn lone_user(state: ReviewState, change: impl FnOnce(&mut SyncState)) -> NodeSta
     let mut workspace = fake_node::workspace(1, "Harbour", &["Mara"]);
     fake_node::open_review(&mut workspace, "2026 H2", Secrecy::Blind, state);
     let mut node_state = fake_node::node_state(vec![(workspace, NetworkMode::Off)]);
-    change(&mut Arc::make_mut(node_state.workspaces.values_mut().next().unwrap()).sync);
+    let sync = &mut Arc::make_mut(node_state.workspaces.values_mut().next().unwrap()).sync;
+    sync.safety.key = KeyProtection::Plain;
+    change(sync);
     node_state
 }
 
@@ -89,6 +98,7 @@ fn a_postponed_code_is_offered_again_and_erased_once_it_is_confirmed() {
     window.state_mut().state_mut().location.cloud_search.home = Some(home.path().to_owned());
     wait_for(&mut window, "Status: Only on this device");
     assert!(!shows(&window, TITLE), "no job has ended yet");
+    assert!(shows(&window, "Status: Key not protected"));
     press(&mut window, "Status: Only on this device");
     assert!(shows(&window, "Write down the recovery code"));
     press(&mut window, "Backup and key…");
@@ -108,7 +118,7 @@ fn a_postponed_code_is_offered_again_and_erased_once_it_is_confirmed() {
     press_anywhere(&mut window, "Start backup");
     wait_until(&mut window, |it| !shows(it, TITLE));
     wait_for(&mut window, "Status: Backed up");
-    assert!(shows(&window, "No passphrase"));
+    assert!(shows(&window, "Status: Key not protected"));
     let workspace = window.state().state().workspace.unwrap();
     assert!(!muster_sync::node::workspace_folder(&data_dir, workspace).join("recovery").exists());
     assert_eq!(fs::read_dir(&cloud).unwrap().count(), 1);
@@ -240,4 +250,65 @@ fn a_locked_keychain_is_named_and_can_be_tried_again() {
     assert!(!shows(&window, "Unlock"), "the user knows no passphrase");
     press(&mut window, "Try again");
     assert_eq!(fake_node.requested(), ["UnlockFromKeychain"]);
+}
+
+#[test]
+fn the_recovery_code_replaces_a_lost_keychain_in_one_dialog() {
+    let data_dir = tempfile::tempdir().unwrap();
+    let code = postpone_first_dialog(data_dir.path());
+    let folder = fs::read_dir(data_dir.path().join("workspaces")).unwrap().next().unwrap();
+    let (key, lost) =
+        (folder.unwrap().path().join("key"), Passphrase::new("four kettles on a hill"));
+    Identity::load(&key).unwrap().set_keychain_passphrase(&key, &lost).unwrap();
+
+    let mut window = open_offline(data_dir.path());
+    wait_for(&mut window, "Enter the recovery code");
+    press(&mut window, "Enter the recovery code");
+    type_into(&mut window, "Recovery code", &code);
+    press(&mut window, "Restore");
+    wait_until(&mut window, |it| it.state().node_state().unopened.is_empty());
+    let workspace = &window.state().node_state().workspaces.values().next().unwrap().workspace;
+    assert_eq!(
+        (workspace.own_member().unwrap().name.as_str(), workspace.reviews.len()),
+        ("Mara", 1)
+    );
+}
+
+#[test]
+fn an_owner_is_offered_to_enter_a_code_that_was_made_elsewhere() {
+    let (mut window, fake_node) = open(lone_user(ReviewState::Open, |sync| {
+        sync.safety.code_access = CodeAccess::NotEntered;
+        sync.folders
+            .push(FolderStatus { kind: FolderKind::Backup, ..super::folders::shared_folder() });
+    }));
+    press(&mut window, "Status: Backup needs the recovery code");
+    press_anywhere(&mut window, "Enter the current recovery code");
+    type_into(&mut window, "Recovery code", &RecoverySecret::from_bytes([7; 16]).to_text());
+    press(&mut window, "Check the code");
+    assert!(fake_node.requested().pop().unwrap().starts_with("Recover"));
+}
+
+#[test]
+fn the_delay_of_an_erasure_begins_when_the_user_is_there_and_they_can_decide() {
+    for (button, choice) in [("Erase my copy now", "Confirm"), ("Bring it back for all", "Cancel")]
+    {
+        let (mut window, fake_node) = open(lone_user(ReviewState::Open, |sync| {
+            sync.pending_erasures.push(PendingErasure {
+                orders: vec![EnvelopeId::from_bytes([7; 32])],
+                by: None,
+                target: ErasureTarget::RecordedWords(MemberId::from_bytes([7; 16])),
+                is_on_device: true,
+                is_in_backup: true,
+                erased_at: None,
+                may_cancel: true,
+            });
+        }));
+        assert!(shows_text(&window, "This device keeps a hidden copy until"));
+        assert_eq!(fake_node.requested(), NO_REQUESTS);
+        press(&mut window, "Decide…");
+        press(&mut window, button);
+        let requested = fake_node.requested().join(" ");
+        assert_eq!(requested.matches("NoteErasuresSeen").count(), 1, "{requested}");
+        assert!(requested.contains(&format!("choice: {choice}")), "{requested}");
+    }
 }

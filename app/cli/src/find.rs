@@ -89,7 +89,8 @@ fn only_workspace(node_state: &NodeState) -> Result<Arc<SyncedWorkspace>, Failur
     match (all.as_slice(), locked.as_slice()) {
         ([], _) => Err(match node_state.unopened.first() {
             Some(unopened) if unopened.needs_keychain => {
-                Failure::Failed(muster_view::text::advice::on_identity(&IdentityError::InKeychain))
+                let advice = muster_view::text::advice::on_identity(&IdentityError::InKeychain);
+                Failure::failed(advice.headline, super::safety::keychain_remedy())
             }
             Some(unopened) if unopened.locked.is_some() => {
                 let advice = muster_view::text::advice::on_identity(&IdentityError::Locked);

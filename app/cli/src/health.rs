@@ -215,8 +215,10 @@ impl DoctorCommand {
                 Ok(session) => {
                     // The node may show a cached snapshot. This reads the log on disk.
                     let refreshed = session.node().refresh().await;
+                    let trials = folders::try_restores(&session).await;
                     findings.extend(check_workspaces(&session));
                     findings.extend(check_safety(&session));
+                    findings.extend(trials);
                     findings.extend(check_template(&session));
                     findings.extend(relay::check_relays(&session.node_state()).await);
                     findings.extend(session.removal_warning().map(|it| {
@@ -339,11 +341,16 @@ fn check_safety(session: &CliSession) -> Vec<HealthFinding> {
             let text = it.describe(&synced.workspace.name);
             let finding = match it {
                 SafetyFinding::InCloud(_) => continue,
+
                 SafetyFinding::PlainKey => good_finding("key", text),
-                SafetyFinding::BackupFailed(..) => bad_finding("backup", text),
+                SafetyFinding::BackupFailed(..) | SafetyFinding::BackupNeedsCode(_) => {
+                    bad_finding("backup", text)
+                }
                 SafetyFinding::CodeNotWrittenDown
                 | SafetyFinding::OnlyHere
                 | SafetyFinding::BackupBehind(_)
+                | SafetyFinding::BackupPartial(..)
+                | SafetyFinding::BackupForOwner(_)
                 | SafetyFinding::BackedUp(_) => good_finding("backup", text),
             };
             findings.push(finding.with_remedy(super::safety::remedy(&it, safety)));
@@ -421,7 +428,7 @@ fn check_workspaces(session: &CliSession) -> Vec<HealthFinding> {
         let text = format!("{}: {}", unopened.path.display(), unopened.sentence);
         let locked = unopened.locked.is_some();
         findings.push(if unopened.needs_keychain {
-            bad_finding("locked", text).with_remedy(tr!("safety-keychain-locked-remedy"))
+            bad_finding("locked", text).with_remedy(super::safety::keychain_remedy())
         } else if locked {
             good_finding("locked", text)
                 .with_remedy("Give its passphrase with `--unlock -` or `--passphrase-file FILE`")

@@ -42,7 +42,10 @@ const GROUPS: [(&str, &[&str]); 7] = [
     ("Discuss", &["disagreement", "agree", "check", "comment", "conflicts"]),
     ("Result", &["result", "findings", "xray", "sign", "report", "compare", "sites"]),
     ("Plan", &["gaps", "target", "action", "exercise"]),
-    ("Exchange and backup", &["folder", "sync", "serve", "network", "bundle", "restore", "export"]),
+    (
+        "Exchange and backup",
+        &["folder", "sync", "serve", "network", "bundle", "restore", "erasure", "export"],
+    ),
     ("Checks and help", &["history", "verify", "doctor", "demo", "guide", "man", "completions"]),
 ];
 

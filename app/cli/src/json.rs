@@ -22,7 +22,7 @@ use muster_report::{destroy::AssessmentDestroyed, share::ReportSaved};
 use muster_sync::node::command::InvitePreview;
 use muster_view::use_case::{
     Outcome, add_people::GuestAdded, import_table::TableRead, join::JoinState,
-    restore::RestoreSummary,
+    restore::RestoreSummary, settle_erasure::ErasureSettled,
 };
 use serde::Serialize;
 
@@ -156,6 +156,8 @@ outputs! {
     WorkspaceDetails<'_>: "organisation show";
     Outcome<ReportSaved>: "report";
     Outcome<RestoreSummary>: "restore";
+    ErasureList: "erasure list";
+    Outcome<ErasureSettled>: "erasure confirm", "erasure cancel";
     ResultJson<'_>: "result";
     ReadingJson<'_>: "result";
     LateAccepted<'_>: "review accept-late";

@@ -18,6 +18,7 @@ mod conflicts;
 mod correct;
 mod delivery;
 mod demo;
+mod erasure;
 mod evidence;
 mod examples;
 mod exercise;
@@ -276,6 +277,12 @@ enum DataCommand {
     Invite(invitation::InviteCommand),
     Join(invitation::JoinCommand),
     Restore(restore::RestoreCommand),
+    /// Confirm or cancel what another device destroyed or erased
+    ///
+    /// Such content is hidden at once. This device erases it 14 days after it has told you, and your backup only when you
+    /// confirm. Words that members take back themselves are erased at once.
+    #[command(subcommand)]
+    Erasure(erasure::ErasureCommand),
     /// List members and join requests; change roles, remove people, approve and revoke devices
     #[command(subcommand)]
     Members(people::MembersCommand),
@@ -558,6 +565,7 @@ async fn run_in_session(
     // `send` says itself where the answers are.
     let deliveries_before =
         (!matches!(command, DataCommand::Submit(_))).then(|| session.initial_state());
+    let is_about_erasures = matches!(command, DataCommand::Erasure(_));
     let last_step = next_step::LastStep::of(&command);
     let result = tokio::select! {
         result = command.run(session, out) => result,
@@ -576,6 +584,9 @@ async fn run_in_session(
     // The log is read only when a command changes data, so damage may have been found and repaired since.
     for notice in session.repair_notices().iter().filter(|it| !initial_repairs.contains(it)) {
         out.note(notice)?;
+    }
+    if !is_about_erasures {
+        erasure::print_notices(session, out).await?;
     }
     result?;
     safety::take_due_steps(session, out).await?;
@@ -600,6 +611,7 @@ impl DataCommand {
     async fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
         match self {
             Self::Workspace(command) => command.run(session, out).await,
+            Self::Erasure(command) => command.run(session, out).await,
             Self::Folder(command) => command.run(session, out).await,
             Self::Invite(command) => command.run(session, out).await,
             Self::Join(command) => command.run(session, out).await,

@@ -28,13 +28,15 @@ const MAX_CODE_FILE: u64 = 4 << 10;
 /// folder, or a colleague's device while Muster runs there. This device becomes an owner's, and goes on using a backup
 /// or shared folder.
 ///
+/// Without a path it opens an organisation on this device whose key the keychain has lost.
+///
 /// Muster asks for the code, and for the passphrase of a bundle that has one. It reads them from standard input, a line
 /// each, so that they don't stay in the history of the shell.
 #[derive(Debug, clap::Args)]
 pub(super) struct RestoreCommand {
     /// Backup or shared folder, bundle, copy of a data folder, or the address that `muster address` prints on a colleague's device
     #[arg(value_name = "PATH|ADDRESS")]
-    source: String,
+    source: Option<String>,
     #[command(flatten)]
     code: CodeOption,
     /// Your name; needed only if there are several owners
@@ -86,7 +88,7 @@ fn ask_for_secret(prompt: &str, out: &mut CliOutput) -> Result<String, Failure> 
 impl RestoreCommand {
     /// Returns whether the command connects to another device.
     pub(super) fn needs_network(&self) -> bool {
-        !Path::new(&self.source).exists()
+        self.source.as_ref().is_some_and(|it| !Path::new(it).exists())
     }
 
     pub(super) async fn run(
@@ -94,7 +96,10 @@ impl RestoreCommand {
         session: &CliSession,
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
-        let mut source = self.find_source()?;
+        let mut source = match &self.source {
+            Some(named) => Self::find_source(named)?,
+            None => find_locked(session, out)?,
+        };
         let code = self.code.read(out)?;
         self.ask_for_secrets(&mut source, out)?;
         let device = self.device.unwrap_or_else(device_name);
@@ -117,20 +122,20 @@ impl RestoreCommand {
     }
 
     /// Reads the bundle or parses the address. This comes first, so that no code is typed in vain.
-    fn find_source(&self) -> Result<RestoreSource, Failure> {
-        let path = Path::new(&self.source);
+    fn find_source(named: &str) -> Result<RestoreSource, Failure> {
+        let path = Path::new(named);
         if path.is_dir() {
             return Ok(RestoreSource::DataFolder(path.to_owned()));
         }
         if path.exists() {
             return Ok(RestoreSource::Bundle { bytes: read_bundle(path)?, passphrase: None });
         }
-        match self.source.parse() {
+        match named.parse() {
             Ok(address) => Ok(RestoreSource::Device { address, relay_token: None }),
-            Err(err) if self.source.contains('@') => Err(Failure::Usage(advice::on_address(&err))),
+            Err(err) if named.contains('@') => Err(Failure::Usage(advice::on_address(&err))),
             Err(_no_address) => {
                 let remedy = "Name a backup or shared folder, a bundle, or the address of a colleague's device";
-                Err(Failure::failed(tr!("files-no-file", path = &self.source), remedy))
+                Err(Failure::failed(tr!("files-no-file", path = named), remedy))
             }
         }
     }
@@ -158,6 +163,26 @@ impl RestoreCommand {
         }
         Ok(())
     }
+}
+
+/// Returns the folder of the only workspace that the keychain doesn't open, and says what restoring it means.
+fn find_locked(session: &CliSession, out: &mut CliOutput) -> Result<RestoreSource, Failure> {
+    let node_state = session.node_state();
+    let locked: Vec<_> = node_state.unopened.iter().filter(|it| it.needs_keychain).collect();
+    let remedy = match locked.as_slice() {
+        [only] => {
+            out.note(tr!("safety-keychain-enter-about"))?;
+            return Ok(RestoreSource::DataFolder(only.path.clone()));
+        }
+        [] => "Name a backup or shared folder, a bundle, or the address of a colleague's device"
+            .to_owned(),
+        several => {
+            let paths: Vec<String> =
+                several.iter().map(|it| it.path.display().to_string()).collect();
+            format!("Name the folder of one locked organisation: {}", paths.join(", "))
+        }
+    };
+    Err(Failure::usage("The place to restore from is missing", remedy))
 }
 
 /// Advises the user to revoke their earlier devices if they are lost.

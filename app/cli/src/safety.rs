@@ -7,7 +7,10 @@ use muster_sync::{
     node::state::{SafetyStep, SyncedWorkspace},
 };
 use muster_system::{data_location::DataLocation, keychain};
-use muster_view::text::safety::{SafetyFinding, WorkspaceSafety, describe_keychain_failure};
+use muster_view::text::{
+    i18n::tr,
+    safety::{SafetyFinding, WorkspaceSafety, describe_keychain_failure},
+};
 
 use super::{
     failure::Failure,
@@ -19,19 +22,30 @@ use super::{
 const ADD_BACKUP: &str = "`muster folder add PATH --backup` keeps an encrypted copy in a cloud folder or on another \
                           disk; keep the recovery code apart from it";
 const GET_CODE: &str = "The window offers it at the lower left, or `muster organisation new-recovery-code` prints a new one";
+const ENTER_CODE: &str = "Ask the owner who made it, and check it with `muster members recover`";
 const SET_PASSPHRASE: &str = "Set a passphrase with `muster organisation protect --passphrase -`";
 const PROTECT_KEY: &str =
     "Protect it with `muster organisation protect --keychain`, or with `--passphrase -`";
+
+/// Returns the remedy for a workspace that the keychain doesn't open.
+pub(super) fn keychain_remedy() -> String {
+    format!("{}. `muster restore` asks for the code", tr!("safety-keychain-locked-remedy"))
+}
 
 /// Returns the next step for a finding; empty if none is needed.
 pub(super) fn remedy(finding: &SafetyFinding, safety: WorkspaceSafety<'_>) -> &'static str {
     match finding {
         SafetyFinding::CodeNotWrittenDown => GET_CODE,
+        SafetyFinding::BackupNeedsCode(_) => ENTER_CODE,
+        SafetyFinding::BackupPartial(..) => {
+            "If this device is lost before then, they have to be given again"
+        }
         SafetyFinding::OnlyHere => ADD_BACKUP,
         SafetyFinding::PlainKey if safety.needs_passphrase() => SET_PASSPHRASE,
         SafetyFinding::PlainKey => PROTECT_KEY,
         SafetyFinding::BackupFailed(..)
         | SafetyFinding::BackupBehind(_)
+        | SafetyFinding::BackupForOwner(_)
         | SafetyFinding::BackedUp(_)
         | SafetyFinding::InCloud(_) => finding.outside_remedy().unwrap_or_default(),
     }

@@ -17,6 +17,7 @@ pub mod erase_person;
 pub mod import_table;
 pub mod join;
 pub mod restore;
+pub mod settle_erasure;
 
 use std::{
     fmt::Debug,

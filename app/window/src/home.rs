@@ -151,6 +151,15 @@ fn draw_keychain_workspace(
     if feedback::error_card(ui, headline, remedy, Some(tr!("safety-keychain-retry"))) {
         cx.send(UnlockFromKeychain);
     }
+    ui.horizontal_wrapped(|ui| {
+        if Button::secondary(tr!("safety-keychain-enter")).icon(icon::KEY_ROUND).ui(ui).clicked() {
+            cx.route(Route::RestoreLocked(path.to_owned()));
+        }
+        if Button::ghost(tr!("home-remove-dialog")).ui(ui).clicked() {
+            cx.drafts.removing =
+                cx.node_state.unopened.iter().find(|it| it.path == path).and_then(|it| it.locked);
+        }
+    });
     text::small(ui, &tr!("safety-keychain-folder", path = path.display().to_string()));
 }
 

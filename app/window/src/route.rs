@@ -34,6 +34,8 @@ pub enum Route {
     ClearAnswers(MemberId),
     /// Replaces the recovery code, and shows the new one.
     ReplaceRecoveryCode(WorkspaceId),
+    /// Asks for the recovery code of the workspace in this folder, which the keychain doesn't open.
+    RestoreLocked(PathBuf),
     /// Asks for a shared folder, and adds it.
     ChooseSharedFolder,
     /// Asks for a request file, and answers it.

@@ -4,6 +4,7 @@ pub mod correct;
 pub mod details;
 pub mod drafts;
 pub mod dropped_files;
+pub mod erasures;
 mod guide;
 mod network;
 mod overlays;
@@ -110,6 +111,7 @@ fn draw_page(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     let side = Frame::new().fill(colors.side);
     draw_banner(ui, cx);
     versions::draw_unreadable(ui, cx);
+    erasures::ui(ui, cx);
     if cx.state.details && cx.state.screen.needs_workspace() {
         Panel::right("details")
             .default_size(300.0)

@@ -7,7 +7,7 @@ safety-label-failed = Sicherung fehlgeschlagen
 safety-label-behind = Sicherung steht aus
 safety-label-backed-up = Gesichert
 safety-label-cloud = Datenordner in { $service }
-safety-label-plain-key = Keine Passphrase
+safety-label-plain-key = Schlüssel ungeschützt
 
 safety-code = Der Wiederherstellungscode von „{ $name }“ ist noch nicht notiert; ohne ihn lässt sich keine Sicherung öffnen
 safety-only-here = „{ $name }“ ist nur auf diesem Gerät
@@ -24,11 +24,9 @@ safety-plain-key = Der Schlüssel von „{ $name }“ ist eine ungeschützte Dat
 safety-code-in-folder = Der Wiederherstellungscode darf nicht in { $path } liegen, zusammen mit den Daten, die er öffnet
 safety-code-in-folder-remedy = Bewahren Sie ihn auf Papier, in einem Passwortmanager oder auf einem anderen Datenträger auf
 safety-no-keychain = Der Schlüssel bleibt ungeschützt, weil der Schlüsselbund dieses Computers gesperrt ist oder fehlt
-safety-no-keychain-remedy = Wählen Sie links unten „Keine Passphrase“, um es erneut zu versuchen oder eine Passphrase zu setzen
+safety-no-keychain-remedy = Wählen Sie links unten „Schlüssel ungeschützt“, um es erneut zu versuchen oder eine Passphrase zu setzen
 safety-keychain-locked = Der Schlüssel dieser Organisation liegt im Schlüsselbund; dieser ist gesperrt oder hat ihn nicht mehr
-safety-keychain-locked-remedy =
-    Entsperren Sie den Schlüsselbund und versuchen Sie es erneut. Ist er verloren, verschieben Sie den Ordner der Organisation
-    aus dem Datenordner. Stellen Sie die Daten dann daraus mit dem Wiederherstellungscode wieder her oder bitten Sie um eine neue Einladung
+safety-keychain-locked-remedy = Entsperren Sie den Schlüsselbund und versuchen Sie es erneut. Ist er verloren, gibt die Leitung den Wiederherstellungscode ein; andere Mitglieder entfernen die Organisation hier und bitten um eine neue Einladung
 safety-keychain-title = Organisation mit Schlüssel im Schlüsselbund
 safety-keychain-folder = Ordner: { $path }
 safety-keychain-retry = Erneut versuchen
@@ -73,3 +71,15 @@ safety-left-drafts = Alte E-Mail-Entwürfe befinden sich noch unverschlüsselt a
 safety-left-new-keys = Schlüssel für andere Mitglieder wurden nicht gespeichert; eine Änderung des Zugriffs ist daher unvollständig
 safety-left-delete = Das Löschen ist bei { $path } fehlgeschlagen: { $why }. Schließen Sie Programme, die darauf zugreifen, und prüfen Sie die Berechtigungen. Muster versucht es erneut
 safety-left-write = { $path } kann nicht geschrieben werden: { $why }. Schließen Sie Programme, die darauf zugreifen, und prüfen Sie den freien Speicherplatz. Muster versucht es erneut
+
+safety-label-code-needed = Sicherung braucht den Code
+safety-label-partly = Sicherung unvollständig
+safety-label-for-owner = Kopie für die Leitung
+safety-code-needed = Die Sicherung von „{ $name }“ in { $path } braucht den aktuellen Wiederherstellungscode; er wurde auf einem anderen Gerät erzeugt und hier noch nicht eingegeben
+safety-code-check = Aktuellen Wiederherstellungscode eingeben
+safety-code-check-about = Fragen Sie die Person, die ihn erzeugt hat, und bewahren Sie eine eigene Abschrift auf. Muster prüft den Code und speichert ihn nicht.
+safety-code-check-button = Code prüfen
+safety-partly = Die Sicherung in { $path } stellt „{ $name }“ wieder her, bis auf Antworten in { $reviews }: Der Wiederherstellungscode öffnet sie erst, wenn sie allen gezeigt werden
+safety-for-owner = Die Kopie von „{ $name }“ in { $path } lässt sich nur mit dem Wiederherstellungscode der Leitung wiederherstellen
+safety-keychain-enter = Wiederherstellungscode eingeben
+safety-keychain-enter-about = Dieses Gerät erhält einen neuen Schlüssel und behält seine Daten, außer Ihren noch nicht gezeigten Antworten in einem strengen Durchgang. Wählen Sie danach Ordner und Netzwerk erneut.

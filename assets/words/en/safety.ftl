@@ -7,7 +7,7 @@ safety-label-failed = Backup failed
 safety-label-behind = Backup pending
 safety-label-backed-up = Backed up
 safety-label-cloud = Data folder in { $service }
-safety-label-plain-key = No passphrase
+safety-label-plain-key = Key not protected
 
 safety-code = The recovery code of “{ $name }” isn't written down yet; no backup opens without it
 safety-only-here = “{ $name }” is on this device only
@@ -24,11 +24,9 @@ safety-plain-key = The key of “{ $name }” is a plain file: a thief with this
 safety-code-in-folder = The recovery code must not be kept in { $path }, together with the data that it opens
 safety-code-in-folder-remedy = Keep it on paper, in a password manager or on another disk
 safety-no-keychain = The key stays a plain file, because this computer's keychain is locked or missing
-safety-no-keychain-remedy = Choose “No passphrase” at the lower left to try again or to set a passphrase
+safety-no-keychain-remedy = Choose “Key not protected” at the lower left to try again or to set a passphrase
 safety-keychain-locked = The key of this organisation is in the keychain, which is locked or no longer has it
-safety-keychain-locked-remedy =
-    Unlock the keychain and try again. If it is lost, move the organisation's folder out of the data folder; then restore
-    from it with the recovery code, or ask for a new invitation
+safety-keychain-locked-remedy = Unlock the keychain and try again. If it is lost, an owner enters the recovery code; other members remove the organisation here and ask for a new invitation
 safety-keychain-title = Organisation with its key in the keychain
 safety-keychain-folder = Folder: { $path }
 safety-keychain-retry = Try again
@@ -74,3 +72,16 @@ safety-left-drafts = Old mail drafts are still on this device, unencrypted
 safety-left-new-keys = Keys for other members haven't been saved, so a change of access is incomplete
 safety-left-delete = Deletion failed at { $path }: { $why }. Close programs that use it and check its permissions. Muster will try again
 safety-left-write = { $path } can't be written: { $why }. Close programs that use it and check the free disk space. Muster will try again
+
+# Limits of a backup, and a lost keychain.
+safety-label-code-needed = Backup needs the recovery code
+safety-label-partly = Backup incomplete
+safety-label-for-owner = Copy for an owner
+safety-code-needed = The backup of “{ $name }” in { $path } needs the current recovery code, which was made on another device and hasn't been entered here
+safety-code-check = Enter the current recovery code
+safety-code-check-about = Ask the owner who made it, and keep your own copy. Muster checks the code and doesn't store it.
+safety-code-check-button = Check the code
+safety-partly = The backup in { $path } brings back “{ $name }” except for answers in { $reviews }, which the recovery code can't open until they are shown to all
+safety-for-owner = The copy of “{ $name }” in { $path } can be restored only with an owner's recovery code
+safety-keychain-enter = Enter the recovery code
+safety-keychain-enter-about = This device gets a new key and keeps its data, except your answers in a strict review that aren't shown to all yet. Choose your folders and network again afterwards.

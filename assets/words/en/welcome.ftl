@@ -51,6 +51,7 @@ welcome-restored-missing =
 welcome-restored-missing-sync = Sync with a colleague, or restore another backup too
 welcome-restored-missing-alone = If you have another backup, restore it too
 welcome-restored-code = The same recovery code keeps working
+welcome-restored-damaged = Some files of this copy can't be read, so the latest changes may be missing
 welcome-restored-incomplete = Some changes are missing, because files of this copy are damaged or haven't arrived yet
 welcome-restored-incomplete-next = Don't revoke your earlier device before they are here, or they won't count
 welcome-restored-locked = The newest changes are missing: this recovery code doesn't open them, so it has probably been replaced

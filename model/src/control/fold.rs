@@ -20,6 +20,7 @@ mod causal_index;
 mod closing;
 mod descriptions;
 mod early_openings;
+mod erasures;
 mod marks;
 mod order;
 mod receipts;
@@ -50,6 +51,7 @@ use crate::{
 };
 
 pub use self::closing::ReviewClosing;
+pub use self::erasures::{ErasureOrder, ErasureTarget};
 pub use self::marks::{DeviceMark, MarkReason};
 pub use self::recoveries::{RecoveryCode, RecoveryCodeStatus, WaitingRecovery};
 pub use self::rules::RejectReason;

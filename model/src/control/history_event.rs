@@ -120,6 +120,8 @@ pub enum EventKind {
     ConfirmedChanges(NameSummary),
     /// Destroyed the content of an assessment.
     Destroyed(Option<String>),
+    /// Took back an order to destroy or erase.
+    CancelledErasure,
     /// Let a member read the notes of a review.
     SharedWords(String, Option<String>),
     /// Withdrew words in a review.

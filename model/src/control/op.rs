@@ -472,6 +472,8 @@ pub enum ControlOp {
     WithdrawWords { review: ReviewId, member: MemberId, envelopes: Vec<EnvelopeId> },
     /// Erases all words of a removed member on every device, and hides their name.
     Erase { member: MemberId },
+    /// Takes back a [`Self::Destroy`], [`Self::Erase`] or [`Self::WithdrawWords`].
+    CancelErasure { order: EnvelopeId },
     /// An operation that this version can't decode. It is never written, and has no effect.
     #[serde(skip)]
     Newer,

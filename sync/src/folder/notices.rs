@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     Attachments, FileContent, FileFlaw, FolderKind, FolderListing, FolderSync, NewFile,
-    reading::flaw_of,
+    backup::is_copy, reading::flaw_of,
 };
 use crate::{
     bundle::BundleContent, identity::SignedStatement, node::command::CommandError, replica::Replica,
@@ -147,14 +147,16 @@ impl FolderSync {
         for (path, file) in &self.files {
             let Some(index) = file.bundle() else { continue };
             if listing.contains_key(path) || file.since >= listed_at {
-                envelopes.extend(index.envelopes.iter().copied());
+                // Dated copies and other files don't stand in for each other.
+                let is_dated = is_copy(path);
+                envelopes.extend(index.envelopes.iter().map(|it| (is_dated, *it)));
                 files.extend(index.attachments.iter().copied());
             } else if file.retired.is_none() {
-                gone.push(index);
+                gone.push((is_copy(path), index));
             }
         }
-        let has_lost = gone.iter().any(|index| {
-            !index.envelopes.is_subset(&envelopes)
+        let has_lost = gone.iter().any(|(is_dated, index)| {
+            index.envelopes.iter().any(|it| !envelopes.contains(&(*is_dated, *it)))
                 || index.attachments.difference(&files).any(|it| attachments.here.contains(it))
         });
         if has_lost || had_unknown_files {

@@ -79,6 +79,9 @@ impl FolderSync {
         }
         let ids = replica.index().all_ids().flat_map(|(id, _)| [id, placeholder_id(&id)]);
         let here: BTreeSet<ShortId> = ids.map(|it| short_id(it.as_bytes())).collect();
+        // After an erasure was cancelled, a backup may be the last place that has the content.
+        let awaited: BTreeSet<ShortId> =
+            replica.missing_payloads().map(|it| short_id(it.as_bytes())).collect();
         let mut wanted = Vec::new();
         for (path, file) in &mut self.files {
             let is_wanted = match &mut file.content {
@@ -94,6 +97,7 @@ impl FolderSync {
                     file.checked.is_none_or(is_old)
                         || index.claim_missing_attachment(attachments)
                         || !index.envelopes.is_subset(&here)
+                        || !index.envelopes.is_disjoint(&awaited)
                 }
                 FileContent::Request(_) | FileContent::Refusal(_) | FileContent::Moved(..) => false,
             };
@@ -311,8 +315,11 @@ fn accept_all<'a>(
     let is_control =
         |record: &[u8]| SealedEnvelope::parse(record).is_ok_and(|it| it.header().kind.is_control());
     // In the order of its author's log, an envelope needn't wait in memory for its predecessor.
+    // A complete record comes before its bare form, which then adds nothing.
     ordered.sort_by_cached_key(|(_, record)| {
-        SealedEnvelope::parse(record).ok().map(|it| (it.header().author, it.header().seq))
+        SealedEnvelope::parse(record)
+            .ok()
+            .map(|it| (it.header().author, it.header().seq, it.is_bare()))
     });
     let (control, content): (Vec<_>, Vec<_>) =
         ordered.into_iter().partition(|(_, record)| is_control(record));

@@ -7,13 +7,13 @@ use std::collections::BTreeSet;
 
 use muster_model::{
     control::op::Role,
-    ids::{DeviceId, EnvelopeId, FileId, MemberId, StreamId},
+    ids::{DeviceId, EnvelopeId, FileId, MemberId},
     time::Timestamp,
 };
 
 use super::{
-    Attachments, BundleIndex, DAY_MS, FileContent, FileFlaw, FileStamp, FolderKind, FolderSync,
-    KnownFile, has_passed, hex_prefix, joining, subfolder_name,
+    Attachments, BundleIndex, DAY_MS, Erased, FileContent, FileFlaw, FileStamp, FolderKind,
+    FolderSync, KnownFile, backup, has_passed, hex_prefix, joining, subfolder_name,
 };
 use crate::{
     bundle::BundleContent,
@@ -69,14 +69,22 @@ impl std::fmt::Debug for NewFile {
 }
 
 impl NewFile {
-    /// Names a file of `device` by the letter of its `kind` and by the hash of `bytes`.
-    pub(super) fn new(device: DeviceId, kind: char, bytes: Vec<u8>, content: FileContent) -> Self {
+    /// Names a file of `device` by its `kind` and by the hash of `bytes`.
+    pub(super) fn new(
+        device: DeviceId,
+        kind: impl std::fmt::Display,
+        bytes: Vec<u8>,
+        content: FileContent,
+    ) -> Self {
         let hash = hex_prefix(blake3::hash(&bytes).as_bytes(), 8);
         Self { path: format!("{}/{kind}-{hash}.muster", subfolder_name(device)), bytes, content }
     }
 
-    /// Returns the number of envelopes in it.
+    /// Returns the number of envelopes that it brings to the folder. A dated copy brings none.
     pub fn envelope_count(&self) -> usize {
+        if backup::is_copy(&self.path) {
+            return 0;
+        }
         if let FileContent::Bundle(index) = &self.content { index.envelopes.len() } else { 0 }
     }
 }
@@ -112,20 +120,20 @@ struct Difference {
 }
 
 /// The envelopes in some files of the folder.
-struct Coverage(BTreeSet<ShortId>);
+pub(super) struct Coverage(pub(super) BTreeSet<ShortId>);
 
 impl Coverage {
-    fn of<'a>(files: impl Iterator<Item = &'a KnownFile>) -> Self {
+    pub(super) fn of<'a>(files: impl Iterator<Item = &'a KnownFile>) -> Self {
         let bundles = files.filter_map(KnownFile::bundle);
         Self(bundles.flat_map(|it| &it.envelopes).copied().collect())
     }
 
-    fn lists(&self, id: &EnvelopeId) -> bool {
+    pub(super) fn lists(&self, id: &EnvelopeId) -> bool {
         self.0.contains(&short_id(id.as_bytes()))
     }
 
     /// Returns whether the files hold as much of the envelope as `replica` does.
-    fn covers(&self, replica: &Replica, id: &EnvelopeId) -> bool {
+    pub(super) fn covers(&self, replica: &Replica, id: &EnvelopeId) -> bool {
         self.lists(id) || !replica.has_payload(id) && self.lists(&placeholder_id(id))
     }
 }
@@ -138,20 +146,45 @@ struct Writer {
     role: Option<Role>,
     /// Whether it can seal files so that later members open them.
     has_key: bool,
-    destroyed: BTreeSet<StreamId>,
-    withdrawn: BTreeSet<ShortId>,
+    /// Subfolders from which it deletes erased content; `None` for all.
+    cleaned: Option<BTreeSet<String>>,
+    erased: Erased,
+    /// Erased content that stays in this backup until the user agrees. Empty if there is none in it.
+    kept: Erased,
 }
 
 impl Writer {
-    fn of(replica: &Replica) -> Self {
+    fn of(replica: &Replica, folder: &FolderSync) -> Self {
         let (device, control) = (replica.identity().device_id(), replica.control());
+        let cleaned = match folder.kind {
+            // An owner cleans up for all devices, because some may never return.
+            FolderKind::Shared if control.role_of(&device) == Some(Role::Owner) => None,
+            FolderKind::Shared => Some(BTreeSet::new()),
+            // A colleague may have chosen the same place for a backup of their own.
+            FolderKind::Backup => {
+                let own = control
+                    .devices
+                    .iter()
+                    .filter(|(_, it)| control.devices.get(&device) == Some(it));
+                Some(
+                    own.map(|(it, _)| it)
+                        .chain(control.former.keys())
+                        .copied()
+                        .map(subfolder_name)
+                        .collect(),
+                )
+            }
+        };
+        let unconfirmed = replica.unconfirmed_content();
+        let is_waiting = folder.backs_up_any_of(replica, &unconfirmed);
         Self {
             device,
             subfolder: subfolder_name(device),
             role: control.role_of(&device),
             has_key: replica.uncompromised_key().is_some(),
-            destroyed: control.destroyed_streams(),
-            withdrawn: replica.withdrawn_envelopes().map(|it| short_id(it.as_bytes())).collect(),
+            cleaned,
+            erased: Erased::new(replica, replica.erased_content()),
+            kept: if is_waiting { Erased::new(replica, &unconfirmed) } else { Erased::default() },
         }
     }
 
@@ -160,11 +193,16 @@ impl Writer {
         path.split_once('/').is_some_and(|(it, _)| it.eq_ignore_ascii_case(&self.subfolder))
     }
 
-    /// Returns whether this device deletes the file at `path` if it holds destroyed content. An owner does that for
-    /// all devices, because some may never return.
+    /// Returns whether this device deletes the file at `path` if it holds destroyed content.
     fn erases(&self, path: &str) -> bool {
-        !(self.destroyed.is_empty() && self.withdrawn.is_empty())
-            && (self.owns(path) || self.role == Some(Role::Owner))
+        let subfolder = || path.split('/').next().unwrap_or_default().to_lowercase();
+        !self.erased.is_empty()
+            && (self.owns(path) || self.cleaned.as_ref().is_none_or(|it| it.contains(&subfolder())))
+    }
+
+    /// Returns whether a file stays until the user agrees to an erasure. Any attached file may belong to that content.
+    fn keeps(&self, index: &BundleIndex) -> bool {
+        !self.kept.is_empty() && (index.holds_any_of(&self.kept) || !index.attachments.is_empty())
     }
 
     /// Returns whether the file must go at once, because it holds answers or attached files that were destroyed.
@@ -173,8 +211,7 @@ impl Writer {
             !attachments.here.contains(id) && !attachments.referenced.contains_key(id)
         };
         self.erases(path)
-            && (!index.streams.is_disjoint(&self.destroyed)
-                || !index.envelopes.is_disjoint(&self.withdrawn)
+            && (index.holds_any_of(&self.erased)
                 || index.was_referenced && index.attachments.iter().all(is_gone))
     }
 
@@ -194,15 +231,26 @@ impl FolderSync {
         urgency: Urgency,
         now: Timestamp,
     ) -> Result<Vec<FolderAction>, CommandError> {
-        let writer = Writer::of(replica);
+        let writer = Writer::of(replica, self);
+        self.note_restorable_copy(replica)?;
         self.retire_files(&writer, attachments, now);
         let difference = self.compare(replica, &writer, attachments, now);
         self.own_envelopes = replica.own_envelopes().saturating_sub(difference.own_missing);
-        let is_current = difference.due.is_empty() && !replica.has_unsent_changes();
+        let is_complete = difference.due.is_empty() && !replica.has_unsent_changes();
+        let copy = if is_complete && writer.role.is_some() {
+            self.due_copy(replica, now)?
+        } else {
+            Vec::new()
+        };
+        if !copy.is_empty() {
+            self.current_at = None;
+            return Ok(copy.into_iter().map(FolderAction::Write).collect());
+        }
+
         self.current_at =
-            is_current.then(|| (replica.index().root_digest(), attachments.here.len()));
+            is_complete.then(|| (replica.index().root_digest(), attachments.here.len()));
         let mut files = self.due_refusals(&writer);
-        if is_current && self.due_receipt(replica, &writer, attachments, now).is_none() {
+        if is_complete && self.due_receipt(replica, &writer, attachments, now).is_none() {
             (self.pending_since, self.current_revision) = (None, Some(replica.control_revision()));
         } else if urgency == Urgency::Now || self.is_time_to_write(replica, &difference.due, now) {
             // If the files don't fit into one plan or can't be written, the next plan doesn't wait either.
@@ -258,18 +306,26 @@ impl FolderSync {
         let is_small = |path: &str, file: &KnownFile| {
             let length = file.stamp.and_then(|it| usize::try_from(it.length).ok());
             writer.owns(path)
+                && !backup::is_copy(path)
                 && file.retired.is_none()
-                && file.bundle().is_some_and(|it| it.attachments.is_empty())
+                && file.bundle().is_some_and(|it| it.attachments.is_empty() && !writer.keeps(it))
                 && length.is_some_and(|it| it < MAX_RECORD_BYTES / 2)
         };
         let small_count = self.files.iter().filter(|(path, file)| is_small(path, file)).count();
+        let surplus = self.surplus_copies(writer.device);
         for (path, file) in &mut self.files {
             let is_merged = small_count > MAX_SMALL_FILES && is_small(path, file);
             let FileContent::Bundle(index) = &mut file.content else { continue };
             index.was_referenced |=
                 index.attachments.iter().any(|it| attachments.referenced.contains_key(it));
             let is_outdated = writer.owns(path) && index.key.is_none() && writer.has_key;
-            if is_merged || is_outdated || writer.must_erase(path, index, attachments) {
+            if writer.keeps(index) {
+                file.retired = None;
+            } else if is_merged
+                || surplus.contains(path)
+                || is_outdated
+                || writer.must_erase(path, index, attachments)
+            {
                 file.retired.get_or_insert(now);
             }
         }
@@ -286,14 +342,16 @@ impl FolderSync {
         attachments: &Attachments<'_>,
         now: Timestamp,
     ) -> Difference {
-        let present = || self.files.iter().filter(|(_, file)| writer.counts(file));
+        let present = || {
+            self.files.iter().filter(|(path, file)| writer.counts(file) && !backup::is_copy(path))
+        };
         let anywhere = Coverage::of(present().map(|(_, file)| file));
         let own_files =
             Coverage::of(present().filter(|(path, _)| writer.owns(path)).map(|it| it.1));
         let retired = Coverage::of(self.files.values().filter(|it| it.retired.is_some()));
         let colleagues = self.colleagues(replica, writer);
         let own: BTreeSet<_> = replica.own_authors().iter().map(DevicePrefix::of_device).collect();
-        let mut difference = Difference::default();
+        let (mut difference, mut brings_back) = (Difference::default(), false);
         for (author, id, is_control) in replica.index().all_entries() {
             let is_own = own.contains(&author);
             if (if is_own { &own_files } else { &anywhere }).covers(replica, &id) {
@@ -301,8 +359,11 @@ impl FolderSync {
             }
             let was_here = retired.lists(&id) || retired.lists(&placeholder_id(&id));
             difference.own_missing += u64::from(is_own && !was_here);
-            let is_expected =
-                colleagues.iter().any(|(it, _)| DevicePrefix::of_device(it) == author);
+            // If the folder has it bare, its erasure was cancelled, and its author may no longer have it.
+            let was_erased = anywhere.lists(&placeholder_id(&id));
+            brings_back |= was_erased;
+            let is_expected = !was_erased
+                && colleagues.iter().any(|(it, _)| DevicePrefix::of_device(it) == author);
             if is_own || was_here || writer.role.is_some() && !is_expected {
                 difference.due.envelopes.push((id, is_control));
             } else if writer.role.is_some() {
@@ -316,7 +377,7 @@ impl FolderSync {
                 continue;
             }
             let is_own = replica.control().member_id_of(&writer.device) == Some(*member);
-            if !is_own && colleagues.iter().any(|(_, it)| it == member) {
+            if !is_own && !brings_back && colleagues.iter().any(|(_, it)| it == member) {
                 difference.expected.attachments.push(*id);
             } else {
                 difference.due.attachments.push(*id);
@@ -389,7 +450,9 @@ impl FolderSync {
         };
         let obsolete = self.files.iter().filter(move |(path, file)| match &file.content {
             FileContent::Bundle(index) => file.retired.is_some_and(|since| {
-                writer.must_erase(path, index, attachments) || has_passed(RETENTION_MS, since, now)
+                backup::is_copy(path)
+                    || writer.must_erase(path, index, attachments)
+                    || has_passed(RETENTION_MS, since, now)
             }),
             // A part of a cut file can still be decrypted, so it must not outlast a destruction.
             FileContent::Skipped(FileFlaw::Damaged | FileFlaw::Empty, _) => {
@@ -407,16 +470,16 @@ impl FolderSync {
 }
 
 /// A record with the id of its envelope.
-type Record = (EnvelopeId, SealedEnvelope);
+pub(super) type Record = (EnvelopeId, SealedEnvelope);
 
 /// Reads the records of the entries `ids` of the index.
-fn read_records(
+pub(super) fn read_records(
     replica: &mut Replica,
     ids: impl IntoIterator<Item = EnvelopeId>,
 ) -> Result<Vec<Record>, CommandError> {
     let mut records = Vec::new();
     for id in ids {
-        let (found, _looked_up) = replica.read_records(&[id], usize::MAX)?;
+        let (found, _looked_up) = replica.read_records_to_send(&[id], usize::MAX)?;
         let id = if replica.index().contains(&id) { id } else { placeholder_id(&id) };
         records.extend(found.iter().filter_map(|it| Some((id, SealedEnvelope::parse(it).ok()?))));
     }
@@ -443,27 +506,35 @@ fn pack_envelopes(
         history = read_records(replica, control)?;
     }
     let mut files = Vec::new();
-    let mut rest = records.as_slice();
-    while !rest.is_empty() {
-        let mut length = 0_usize;
-        let fitting = rest.iter().take_while(|(_, it)| {
-            length = length.saturating_add(it.record().len());
-            length <= MAX_RECORD_BYTES
-        });
-        let (first, later) = rest.split_at(fitting.count().max(1));
-        files.push(pack_records(replica, 'r', first, now)?);
-        rest = later;
+    for part in split_records(&records, MAX_RECORD_BYTES) {
+        files.push(pack_records(replica, "r", part, now)?);
     }
     if !history.is_empty() {
-        files.push(pack_records(replica, 'k', &history, now)?);
+        files.push(pack_records(replica, "k", &history, now)?);
     }
     Ok(files)
 }
 
-/// Packs `records` into one file of `kind`. Devices that have no control key yet can open the kind `k`.
-fn pack_records(
+/// Splits `records` into parts of at most `max_bytes`, with at least one record each.
+pub(super) fn split_records(mut records: &[Record], max_bytes: usize) -> Vec<&[Record]> {
+    let mut parts = Vec::new();
+    while !records.is_empty() {
+        let mut length = 0_usize;
+        let fitting = records.iter().take_while(|(_, it)| {
+            length = length.saturating_add(it.record().len());
+            length <= max_bytes
+        });
+        let (first, later) = records.split_at(fitting.count().max(1));
+        parts.push(first);
+        records = later;
+    }
+    parts
+}
+
+/// Packs `records` into one file of `kind`. Devices that have no control key yet can open all kinds but `r`.
+pub(super) fn pack_records(
     replica: &mut Replica,
-    kind: char,
+    kind: &str,
     records: &[Record],
     now: Timestamp,
 ) -> Result<NewFile, CommandError> {
@@ -473,7 +544,7 @@ fn pack_records(
     }
     let records: Vec<Vec<u8>> = records.iter().map(|(_, it)| it.record().to_vec()).collect();
     let content = BundleContent { records: &records, ..BundleContent::default() };
-    let pack = if kind == 'k' { Replica::pack_for_devices } else { Replica::pack_for_key };
+    let pack = if kind == "r" { Replica::pack_for_key } else { Replica::pack_for_devices };
     let bytes = pack(replica, content, now)?;
     Ok(NewFile::new(replica.identity().device_id(), kind, bytes, FileContent::Bundle(index)))
 }

@@ -331,14 +331,44 @@ impl NodeHandle {
         if !self.workspaces_with_folders().contains(&workspace) {
             return Ok(());
         }
-        let io = &mut *self.folder_turns.io.lock().await;
         for path in self.run_in(workspace, OpenWorkspace::folder_paths).await? {
-            let turn =
-                Turn { handle: self, io, workspace, path, summary: FolderSummary::default() };
-            turn.step(OpenWorkspace::check_all_files).await?;
-            turn.run(Urgency::Now).await?;
+            self.check_folder(workspace, path).await?;
         }
         Ok(())
+    }
+
+    /// Reads every file in the folder at `path` again, and replaces those that are damaged.
+    pub async fn check_folder(
+        &self,
+        workspace: WorkspaceId,
+        path: PathBuf,
+    ) -> Result<(), CommandError> {
+        let io = &mut *self.folder_turns.io.lock().await;
+        let turn = Turn { handle: self, io, workspace, path, summary: FolderSummary::default() };
+        turn.step(OpenWorkspace::check_all_files).await?;
+        turn.run(Urgency::Now).await.map(drop)
+    }
+
+    /// Restores the backup at `path` into memory with this device's key, and returns whether everything came back.
+    ///
+    /// # Errors
+    ///
+    /// [`FolderError::Unusable`] if the folder can't be listed.
+    pub async fn try_restore(
+        &self,
+        workspace: WorkspaceId,
+        path: PathBuf,
+    ) -> Result<bool, CommandError> {
+        let io = &mut *self.folder_turns.io.lock().await;
+        let mut trial = self.run_in(workspace, |open| open.begin_trial_restore()).await?;
+        let root = io.find_root(path.clone(), workspace).await.map_err(unusable(&path))?;
+        let mut unread = readable_files(&io.list(root.clone()).await.map_err(unusable(&path))?);
+        while !unread.is_empty() {
+            let batch = folder::first_batch(unread.clone());
+            unread.retain(|(_, it)| !batch.contains(it));
+            trial.take_in(io.read(&root, batch, folder::is_muster_file).await)?;
+        }
+        Ok(trial.is_complete())
     }
 
     /// Leaves a request to join in the shared folder at `path`, with a name for the person and one for this device.

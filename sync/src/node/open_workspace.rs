@@ -220,6 +220,7 @@ impl OpenWorkspace {
         open.read_precautions();
         open.files.update_references(&open.workspace);
         open.continue_destruction();
+        open.erase_overdue();
         open.synced = Arc::new(open.current_state());
         tracing::info!(
             read_only = open.read_only.is_some(),
@@ -269,6 +270,7 @@ impl OpenWorkspace {
     }
 
     pub(super) fn retry_unfinished_steps(&mut self) {
+        self.erase_overdue();
         // Keys are distributed whenever changes are processed.
         self.has_changed |= self.is_unfinished(StepKind::DistributeKeys);
         if self.is_unfinished(StepKind::WipeLog) {
@@ -499,7 +501,8 @@ impl OpenWorkspace {
             files: Arc::new(self.file_availability()),
             peers,
             folders,
-            safety: self.precautions.to_state(),
+            safety: self.precautions.to_state(&self.replica),
+            pending_erasures: self.pending_erasures(),
             read_only: self.read_only.clone(),
             repair_notice: self.repair_notice.clone(),
             network_problem: health.problem.or_else(|| self.network_problem.clone()),

@@ -117,6 +117,25 @@ fn repair_log(dir: &WorkspaceDir) -> Result<String, CommandError> {
     ))
 }
 
+/// Opens the workspace in `dir`, whose key file the keychain no longer opens, with the new keys in `identity`.
+///
+/// All envelopes and attached files stay. The old log and key file are put aside, and local settings begin again. The
+/// key file changes last, so that an interrupted call can be repeated.
+pub(super) fn replace_locked_key(
+    dir: &WorkspaceDir,
+    identity: Identity,
+) -> Result<OpenedReplica, CommandError> {
+    let unusable = |source| CommandError::DataDir { path: dir.folder().to_owned(), source };
+    let verify = |record: &Vec<u8>| SealedEnvelope::parse(record)?.verify(dir.workspace());
+    let records = dir.read_all_logs().map_err(unusable)?.records;
+    let valid: Vec<VerifiedEnvelope> = records.iter().filter_map(|it| verify(it).ok()).collect();
+    let old_key = std::fs::read(dir.key_path()).map_err(unusable)?;
+    folder::write_durably(&dir.locked_key_path(), &old_key).map_err(unusable)?;
+    SqliteStore::replace_with(&dir.log_path(), &valid, &store::SalvagedLog::default())?;
+    identity.set_passphrase(&dir.key_path(), None)?;
+    open_workspace(dir, identity, None)
+}
+
 /// Creates the folder of a new or joined workspace, with its first records. The folder is prepared under another name
 /// and then renamed, so it is never incomplete.
 pub(super) fn create_workspace(

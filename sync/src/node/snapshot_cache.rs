@@ -163,6 +163,10 @@ impl CachedWorkspace {
         }
         let workspace = Visible::for_user(Arc::new(Workspace::from_bytes(&workspace)?));
         let mut sync: SyncState = serde_json::from_slice(&sync).ok()?;
+        // Erasing needs the log.
+        if sync.pending_erasures.iter().any(|it| it.is_due(super::clock::now())) {
+            return None;
+        }
         // The same rule as in `NetworkSettings::mode_for_run`: an explicit "off" can't be overridden.
         if !sync.is_mode_chosen || sync.mode != NetworkMode::Off {
             sync.mode = mode.unwrap_or(sync.mode);

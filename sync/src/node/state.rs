@@ -23,6 +23,7 @@ use crate::{
     files::FileStatus,
     folder::{FolderKind, FolderNotice, FolderProblem, SkippedFile},
     identity::KeyProtection,
+    replica::{CodeAccess, PendingErasure},
     wire::DisconnectReason,
 };
 
@@ -158,6 +159,8 @@ pub struct SyncState {
     pub only_here: usize,
     /// Protection of this device's key, and progress of the steps that keep the workspace safe.
     pub safety: SafetyState,
+    /// Orders of other devices to erase content that this device or its backups still have.
+    pub pending_erasures: Vec<PendingErasure>,
     /// Whereabouts of the user's submissions in open reviews, and of late ones that can still be accepted.
     pub deliveries: BTreeMap<ReviewId, Delivery>,
     /// Reason why the workspace is read-only, if so.
@@ -219,6 +222,9 @@ pub struct SafetyState {
     pub key: KeyProtection,
     /// Whether the current recovery code is stored here, because the user hasn't written it down yet.
     pub keeps_recovery_code: bool,
+    pub code_access: CodeAccess,
+    /// Reviews with answers that the recovery code doesn't open, so that no backup brings them back.
+    pub closed_to_code: BTreeSet<ReviewId>,
     /// Steps that were taken on this device, whatever their outcome.
     pub steps_taken: BTreeSet<SafetyStep>,
 }

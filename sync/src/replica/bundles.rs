@@ -199,7 +199,7 @@ impl Replica {
     ) -> Result<Vec<Vec<u8>>, CommandError> {
         let unstored = self.seal_for_export()?;
         let ids = known.unwrap_or(&Holdings::default()).missing_envelopes(&self.state.index);
-        let (mut records, _looked_up) = self.read_records(&ids, usize::MAX)?;
+        let (mut records, _looked_up) = self.read_records_to_send(&ids, usize::MAX)?;
         records.extend(unstored);
         let size = records.iter().chain(files).fold(0_u64, |size, it| {
             size.saturating_add(u64::try_from(it.len()).unwrap_or(u64::MAX))

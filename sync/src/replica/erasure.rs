@@ -4,7 +4,8 @@
 //! by a *bare* one without content. It still proves its place in its author's log, so that later envelopes can be read
 //! and replicas can compare what they have.
 //!
-//! The same happens to words that were withdrawn, and to all words of an erased member.
+//! The same happens to words that were withdrawn, and to all words of an erased member. The order of another device
+//! only hides its content at first; [`delay`] says when it becomes *due*.
 //!
 //! Removal from disk has two steps: *erasing* replaces the records, and *wiping* rewrites the database file, so that no
 //! remains of the old records are left in it.
@@ -13,10 +14,14 @@
 //! Otherwise it *awaits its content*: this device keeps requesting the complete envelope. So a peer can't hide an
 //! answer by passing it on without its content.
 
+mod delay;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::ids::{EnvelopeId, FileId, StreamId};
 
+use self::delay::Decision;
+pub use self::delay::PendingErasure;
 use super::{DerivedState, PAGE, Replica};
 use crate::{
     encoding::decode_exact,
@@ -33,17 +38,43 @@ const FILES_PENDING: &str = "destroyed-files";
 /// Name of a local value that lists the files which erased words referred to. An old bundle may bring them again.
 const ERASED_FILES: &str = "erased-files";
 
+/// Content that one or more orders erase.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct ErasedContent {
+    pub(crate) streams: BTreeSet<StreamId>,
+    /// Single envelopes of words, each with a stream. One counts only if it is in that stream.
+    withdrawn: BTreeSet<(EnvelopeId, StreamId)>,
+}
+
+impl ErasedContent {
+    fn add(&mut self, other: &Self) {
+        self.streams.extend(&other.streams);
+        self.withdrawn.extend(&other.withdrawn);
+    }
+
+    fn covers(&self, envelope: EnvelopeId, stream: StreamId) -> bool {
+        self.streams.contains(&stream) || self.withdrawn.contains(&(envelope, stream))
+    }
+}
+
 /// Tracks which envelopes of lanes and boards still have their content, and which streams are destroyed.
 #[derive(Debug, Default)]
 pub(super) struct ErasureIndex {
-    destroyed_streams: BTreeSet<StreamId>,
-    withdrawn: BTreeSet<(EnvelopeId, StreamId)>,
-    /// Envelopes of words that are stored with their content.
-    complete_words: BTreeSet<(EnvelopeId, StreamId)>,
-    /// Number of operations from which `destroyed_streams` and `withdrawn` were computed.
+    /// Content of all orders. It is hidden, and leaves this device only bare.
+    ordered: ErasedContent,
+    /// The part of `ordered` that this device erases from its own disk.
+    due: ErasedContent,
+    /// Orders to which the user hasn't agreed, each with the content that no agreed order covers.
+    unconfirmed: BTreeMap<EnvelopeId, ErasedContent>,
+    /// The stored decisions, as they were last read.
+    decisions: BTreeMap<EnvelopeId, Decision>,
+
+    /// Number of operations from which `ordered`, `due` and `unconfirmed` were computed.
     operations: usize,
     /// Streams with an envelope that is stored with its content.
     pub(super) with_payload: BTreeSet<StreamId>,
+    /// Envelopes that are here with their content and could lose it, with their streams.
+    complete: BTreeMap<EnvelopeId, StreamId>,
     /// Envelopes that are here without their content.
     bare: BTreeMap<EnvelopeId, (StreamId, IndexEntry)>,
     /// Set if the replica's derived state is wrong and must be rebuilt: a bare envelope got its content, or a
@@ -60,16 +91,27 @@ impl ErasureIndex {
 
     /// Returns whether the history orders the erasure of `envelope`, which is in `stream`.
     fn covers(&self, envelope: EnvelopeId, stream: StreamId) -> bool {
-        self.destroyed_streams.contains(&stream) || self.withdrawn.contains(&(envelope, stream))
+        self.ordered.covers(envelope, stream)
+    }
+
+    /// Returns whether this device must not store the content of `envelope`.
+    pub(super) fn is_due(&self, envelope: &VerifiedEnvelope) -> bool {
+        let header = envelope.header();
+        header.kind.may_be_bare() && self.due.covers(envelope.id(), header.stream)
     }
 
     pub(super) fn is_destroyed(&self, stream: &StreamId) -> bool {
-        self.destroyed_streams.contains(stream)
+        self.due.streams.contains(stream)
     }
 
     /// Returns whether the envelope lacks content that wasn't destroyed.
     pub(super) fn awaits_content(&self, id: &EnvelopeId) -> bool {
         self.bare.get(id).is_some_and(|(stream, _)| !self.covers(*id, *stream))
+    }
+
+    /// Returns whether the envelope still has content that an order covers.
+    pub(super) fn is_hidden(&self, id: &EnvelopeId) -> bool {
+        self.complete.get(id).is_some_and(|stream| self.covers(*id, *stream))
     }
 
     /// Returns whether the envelope is here without its content.
@@ -88,9 +130,7 @@ impl ErasureIndex {
         if !header.kind.may_be_bare() {
             return;
         }
-        if header.kind == EnvelopeKind::Words {
-            self.complete_words.insert((envelope.id(), header.stream));
-        }
+        self.complete.insert(envelope.id(), header.stream);
         self.with_payload.insert(header.stream);
         // If it was here as a bare envelope, the state is rebuilt, so that its payload is applied too.
         self.needs_rebuild |= self.bare.remove(&envelope.id()).is_some();
@@ -112,14 +152,11 @@ impl Replica {
         {
             return;
         }
-        let (destroyed_streams, withdrawn) =
-            (views.control().destroyed_streams(), &views.control().words.withdrawn);
-        // A stream is no longer destroyed if the operation that destroyed it became void. Its bare envelopes then await
-        // their content again.
-        erasures.needs_rebuild |= !erasures.destroyed_streams.is_subset(&destroyed_streams)
-            || !erasures.withdrawn.is_subset(withdrawn);
-        erasures.withdrawn.clone_from(withdrawn);
-        erasures.destroyed_streams = destroyed_streams;
+        let before = std::mem::take(&mut erasures.ordered);
+        erasures.sort_orders(views.control());
+        // After an order became void or was cancelled, its bare envelopes await their content again.
+        erasures.needs_rebuild |= !before.streams.is_subset(&erasures.ordered.streams)
+            || !before.withdrawn.is_subset(&erasures.ordered.withdrawn);
         for (stream, entry) in erasures.bare.values() {
             if erasures.covers(entry.id, *stream) && index.insert(*entry) {
                 self.new_envelopes.push(entry.id);
@@ -133,11 +170,8 @@ impl Replica {
         if std::mem::take(&mut self.state.erasures.needs_rebuild) {
             self.rebuild_state()?;
         }
-        let ErasureIndex { destroyed_streams, with_payload, withdrawn, complete_words, .. } =
-            &self.state.erasures;
-        let has_content =
-            |it: &StreamId| with_payload.contains(it) || self.state.unsent.has_stream(*it);
-        if !destroyed_streams.iter().any(has_content) && withdrawn.is_disjoint(complete_words) {
+        self.read_erasure_decisions()?;
+        if !self.stores_any_of(&self.state.erasures.due) {
             return Ok(());
         }
         // If this fails, the streams stay in `with_payload`, and the next call tries again.
@@ -146,13 +180,26 @@ impl Replica {
         self.wipe_erased()
     }
 
+    /// Returns whether the log has any of `content`.
+    fn stores_any_of(&self, content: &ErasedContent) -> bool {
+        let DerivedState { erasures, unsent, .. } = &self.state;
+        content
+            .streams
+            .iter()
+            .any(|it| erasures.with_payload.contains(it) || unsent.has_stream(*it))
+            || content
+                .withdrawn
+                .iter()
+                .any(|(id, stream)| erasures.complete.get(id) == Some(stream))
+    }
+
     /// Searches the log for envelopes with destroyed content, and replaces them by bare ones. Deletes unsent edits
     /// with such content.
     fn erase_payloads(&mut self) -> Result<(), StoreError> {
         let mut files = self.files_of_erased_words()?;
         let (key, erasures) = (self.identity.local_key(), &self.state.erasures);
         let texts = self.state.views.received_texts();
-        let erased = texts.filter(|(envelope, it)| erasures.covers(*envelope, it.stream.id()));
+        let erased = texts.filter(|(envelope, it)| erasures.due.covers(*envelope, it.stream.id()));
         files.extend(erased.flat_map(|(_, it)| it.files()));
         let files = postcard::to_stdvec(&files).unwrap_or_default();
         let unsent = self.state.unsent.ids_in(|it| erasures.is_destroyed(it));
@@ -160,7 +207,7 @@ impl Replica {
         let mut page = self.store.records_after(0, PAGE)?;
         while let Some(last) = page.last() {
             let envelopes = page.iter().filter_map(|it| it.verify(self.workspace, &key).ok());
-            let destroyed = envelopes.filter(|it| erasures.is_erased(it) && !it.is_bare());
+            let destroyed = envelopes.filter(|it| erasures.is_due(it) && !it.is_bare());
             bare.extend(destroyed.map(|it| it.without_payload()));
             page = self.store.records_after(last.row, PAGE)?;
         }
@@ -230,7 +277,11 @@ impl Replica {
 
     /// Returns whether content was erased whose attached files haven't been deleted yet.
     pub fn has_unreferenced_files(&mut self) -> Result<bool, StoreError> {
-        Ok(self.store.read_local_value(FILES_PENDING)?.is_some_and(|it| it == [1]))
+        // No answer refers to the files of hidden content either, and those have to stay.
+        let hides_content =
+            self.state.erasures.unconfirmed.values().any(|it| self.stores_any_of(it));
+        Ok(!hides_content
+            && self.store.read_local_value(FILES_PENDING)?.is_some_and(|it| it == [1]))
     }
 
     /// Returns the attached files of erased words.
@@ -242,13 +293,21 @@ impl Replica {
             .unwrap_or_default())
     }
 
-    /// Returns the envelopes that are bare here because they were withdrawn.
-    pub(crate) fn withdrawn_envelopes(&self) -> impl Iterator<Item = EnvelopeId> {
-        let ErasureIndex { withdrawn, bare, .. } = &self.state.erasures;
-        withdrawn
-            .iter()
-            .filter(|(id, stream)| bare.get(id).is_some_and(|(it, _)| it == stream))
-            .map(|(id, _)| *id)
+    /// Returns the content of all orders to destroy or erase.
+    pub(crate) fn erased_content(&self) -> &ErasedContent {
+        &self.state.erasures.ordered
+    }
+
+    /// Returns the single envelopes that `content` withdraws, as far as they are here.
+    pub(crate) fn withdrawn_envelopes(
+        &self,
+        content: &ErasedContent,
+    ) -> impl Iterator<Item = EnvelopeId> {
+        let ErasureIndex { complete, bare, .. } = &self.state.erasures;
+        let known = content.withdrawn.iter().filter(|(id, stream)| {
+            complete.get(id) == Some(stream) || bare.get(id).is_some_and(|(it, _)| it == stream)
+        });
+        known.map(|(id, _)| *id)
     }
 
     /// Notes that the attached files of erased content have been deleted.

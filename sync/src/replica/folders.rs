@@ -23,9 +23,11 @@ impl Replica {
         self.state.stand_ins.keys().copied().chain([self.identity.device_id()]).collect()
     }
 
-    /// Returns whether the envelope is here with its payload.
+    /// Returns whether the envelope is here with a payload that may be passed on.
     pub(crate) fn has_payload(&self, id: &EnvelopeId) -> bool {
-        self.state.index.contains(id) && !self.state.erasures.is_bare(id)
+        self.state.index.contains(id)
+            && !self.state.erasures.is_bare(id)
+            && !self.state.erasures.is_hidden(id)
     }
 
     /// Returns a number that changes when an operation or a key arrives, so that a file may open which didn't before.

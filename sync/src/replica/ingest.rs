@@ -40,8 +40,8 @@ impl Replica {
                 if erasures.awaits_content(&id) && !envelope.is_bare() {
                     replacements.push(envelope.clone());
                 }
-                // Content that is already destroyed never reaches the disk.
-                to_store.push(if erasures.is_erased(&envelope) {
+                // Content that is due for erasure never reaches the disk.
+                to_store.push(if erasures.is_due(&envelope) {
                     envelope.without_payload()
                 } else {
                     envelope

@@ -7,12 +7,14 @@
 //! **Invariant:** a former owner's code opens nothing that is written after their removal or demotion. The code is
 //! replaced first, and that makes a new control key due.
 
+use std::collections::BTreeSet;
+
 use muster_model::{
     control::{
-        fold::{MarkReason, RecoveryCodeStatus},
+        fold::{LaneRecord, MarkReason, RecoveryCodeStatus},
         op::ControlOp,
     },
-    ids::{DeviceId, EnvelopeId, KeyId, MemberId, WorkspaceId},
+    ids::{DeviceId, EnvelopeId, KeyId, MemberId, ReviewId, WorkspaceId},
     names::is_same_name,
     refusal::Refusal,
     time::Timestamp,
@@ -28,7 +30,7 @@ use super::{
 use crate::{
     envelope::VerifiedEnvelope,
     identity::RecoverySecret,
-    keys::KeysPayload,
+    keys::{ContentKey, KeysPayload},
     node::command::CommandError,
     store::{EnvelopeStore as _, SqliteStore, StoreError},
     ticket,
@@ -37,7 +39,24 @@ use crate::{
 /// Most copies of keys in one envelope. Each takes up to 550 bytes.
 const KEYS_PER_ENVELOPE: usize = 200;
 
+/// Name of a local value with the public key of the recovery code that the user last entered.
+const ENTERED_CODE: &str = "entered-code";
+/// Name of a local value with the public key of a recovery code that this device made, and showed to no user.
+const DISCARDED_CODE: &str = "discarded-code";
+
 const NO_PROOF: &str = "the proof that you hold the recovery code does not hold";
+
+/// The user's access to the current recovery code, and so to their backups.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum CodeAccess {
+    /// It was made or entered on this device.
+    #[default]
+    Known,
+    /// The user is an owner, but it was made elsewhere.
+    NotEntered,
+    /// The user is no owner.
+    OwnersOnly,
+}
 
 /// Reason why nothing was restored.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -138,8 +157,44 @@ impl Replica {
     /// Opens everything that is sealed for `code`, also what arrives later in this run. The next due operations keep
     /// these keys for this device.
     pub fn enter_recovery_code(&mut self, code: &RecoverySecret) -> Result<(), StoreError> {
+        self.store.set_local_value(ENTERED_CODE, code.device_id().as_bytes())?;
         self.recovery = Some(code.identity());
         self.rebuild_state()
+    }
+
+    /// Returns whether the user is known to have the current recovery code.
+    pub fn code_access(&mut self) -> Result<CodeAccess, StoreError> {
+        let entered = self.store.read_local_value(ENTERED_CODE)?;
+        let discarded = self.store.read_local_value(DISCARDED_CODE)?;
+        let control = self.control();
+        let is_owner = self.me().is_some_and(|it| control.is_owner(it));
+        let (Some(code), true) = (control.recovery_codes.last(), is_owner) else {
+            return Ok(CodeAccess::OwnersOnly);
+        };
+        let key = Some(code.card.device.as_bytes().to_vec());
+        let is_made_here =
+            control.log.iter().any(|it| it.op == code.op && it.device == self.identity.device_id());
+        Ok(if entered == key || is_made_here && discarded != key {
+            CodeAccess::Known
+        } else {
+            CodeAccess::NotEntered
+        })
+    }
+
+    /// Returns the reviews with answers that this device opens and the recovery code doesn't, such as the user's own in a
+    /// strict review.
+    pub fn reviews_closed_to_code(&self) -> BTreeSet<ReviewId> {
+        let control = self.control();
+        let Some(code) = control.recovery_card() else { return BTreeSet::new() };
+        let is_closed = |lane: &LaneRecord| {
+            let mut keys = lane.keys.iter().filter_map(|it| self.state.keys.keyring.get(it));
+            keys.any(|key: &ContentKey| {
+                !lane.published_keys.contains(key.as_bytes())
+                    && !lane.wraps.contains_key(&(key.id(), code.device))
+            })
+        };
+        let reviews = control.reviews.values().filter(|it| it.removed.is_none());
+        reviews.filter(|it| it.lanes.values().any(|lane| is_closed(lane))).map(|it| it.id).collect()
     }
 
     /// Admits the device of `request`, which has the recovery code, as one of `owner`. It may be this device.
@@ -236,6 +291,8 @@ impl Replica {
         let (code, id) = self.write_new_code(now)?;
         if self.me() != Some(member) {
             self.new_recovery_code = Some(code);
+        } else if let Some(key) = self.control().recovery_card().map(|it| it.device) {
+            self.store.set_local_value(DISCARDED_CODE, key.as_bytes())?;
         }
         Ok(vec![id])
     }

@@ -272,7 +272,7 @@ impl Replica {
             return refuse_edit(Refusal::NothingToWithdraw);
         }
         let write = |(review, envelopes)| {
-            self.write_op(ControlOp::WithdrawWords { review, member, envelopes }, now)
+            self.write_erasure_order(ControlOp::WithdrawWords { review, member, envelopes }, now)
         };
         withdrawn.into_iter().map(write).collect()
     }
@@ -289,9 +289,9 @@ impl Replica {
             ids = self.remove_member(member, now)?;
         }
         for op in self.state.views.withdrawals_of_misfiled_notes(member) {
-            ids.push(self.write_op(op, now)?);
+            ids.push(self.write_erasure_order(op, now)?);
         }
-        ids.push(self.write_op(ControlOp::Erase { member }, now)?);
+        ids.push(self.write_erasure_order(ControlOp::Erase { member }, now)?);
         Ok(ids)
     }
 }

@@ -212,7 +212,9 @@ impl Replica {
             Edit::Reveal(review) => self.write_reveal(review, now),
             Edit::AcceptLate { review, member } => self.accept_late(review, member, now),
             Edit::CloseReview(review) => self.close_review(review, now),
-            Edit::Destroy(assessment) => self.write_one(Op::Destroy { assessment }, now),
+            Edit::Destroy(assessment) => {
+                Ok(vec![self.write_erasure_order(Op::Destroy { assessment }, now)?])
+            }
             Edit::Rename { of, to } => self.correct_name(of, &to, now),
             Edit::SetDue { review, due } => self.write_one(Op::SetDue { review, due }, now),
             Edit::RemoveReview(review) => self.write_one(Op::RemoveReview { review }, now),

@@ -3,12 +3,14 @@
 //! Devices take turns with the real [`FolderSync`], one at a time. The folder delays, reorders, cuts, renames,
 //! duplicates, deletes and rolls back files. Meanwhile people join through it, answer, attach files, are removed by
 //! either of two owners, and lose their knowledge of the folder; devices are killed while they write, are cloned, or
-//! meet on a network. In some runs the assessment is destroyed.
+//! meet on a network. In some runs the assessment is destroyed. Both owners keep a backup, which is restored whenever it counts as
+//! backed up.
 //!
 //! A seed determines the events and the records. The encryption of the files is random.
 
 #![expect(clippy::expect_used, clippy::panic, reason = "a broken simulation is a failed test")]
 
+mod backup;
 mod check;
 mod cloud;
 
@@ -124,6 +126,7 @@ struct Team {
     rng: SeededRng,
     clients: BTreeMap<String, Client>,
     newcomers: BTreeMap<String, Newcomer>,
+    backups: BTreeMap<String, backup::Backup>,
     review: ReviewId,
     /// Time by which all clocks were advanced.
     elapsed_ms: u64,
@@ -147,6 +150,7 @@ impl Team {
         let secrecy = rng.one_of(&[Secrecy::Blind, Secrecy::Strict, Secrecy::Open]).copied();
         let review = world.open_review(secrecy.unwrap_or(Secrecy::Blind));
         let mut team = Self {
+            backups: backup::Backup::of_owners(seed, world.recovery_code()),
             world,
             cloud: Cloud::default(),
             rng,
@@ -200,6 +204,7 @@ impl Team {
             100..=103 => self.edit("ana", Edit::Reveal(self.review)),
             _ => self.destroy(),
         }
+        self.use_backup(owner);
     }
 
     fn wait(&mut self, duration_ms: u64) {

@@ -18,11 +18,11 @@ use crate::{
 /// Destroy the answers, decisions and plan of a finished assessment, on every device
 ///
 /// Only an owner can do this, once each review of the assessment is finished. First the readable record of each review, a
-/// signed JSON report, and all evidence files on this device are written to a folder. Then every device that receives
-/// the order wipes answers, agreed answers, comments, targets, actions and evidence from its disk. The history keeps
-/// who did what and when, and who signed which result.
+/// signed JSON report, and all evidence files on this device are written to a folder. Then this device wipes answers,
+/// agreed answers, comments, targets, actions and evidence from its disk. Other devices hide them, and erase them after 14
+/// days unless an owner cancels there (`muster erasure`). The history keeps who did what and when, and who signed which result.
 ///
-/// This can't be undone. Muster cleans the folders that it uses, but not the bin and version history of their provider.
+/// You can't undo this here. Muster cleans the folders that it uses, but not the bin and version history of their provider.
 /// Other copies, such as bundles and exported files, are not destroyed.
 #[derive(Debug, clap::Args)]
 #[command(group(ArgGroup::new("before").args(["export", "without_export"]).required(true)))]

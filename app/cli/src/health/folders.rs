@@ -1,15 +1,25 @@
 //! Checks of shared folders and backups, and of requests to join that wait in one.
 
+use std::path::Path;
+
+use muster_model::ids::WorkspaceId;
 use muster_sync::{
-    folder::FolderKind,
-    node::{clock, state::NodeState},
+    folder::{FileFlaw, FolderKind},
+    node::{NodeHandle, clock, command::CommandError, state::NodeState},
 };
-use muster_view::text::{advice::Advice, folder};
+use muster_view::{
+    text::{
+        advice::{self, Advice},
+        folder,
+    },
+    use_case::settle_erasure::describe_order,
+};
 
 use super::{HealthFinding, bad_finding, good_finding};
 use crate::{
     delivery::silence_now,
     folder::{describe_status, explain_notice, explain_pending},
+    session::CliSession,
 };
 
 pub(super) fn check_folders(node_state: &NodeState) -> Vec<HealthFinding> {
@@ -34,13 +44,22 @@ pub(super) fn check_folders(node_state: &NodeState) -> Vec<HealthFinding> {
                 findings.push(bad_finding("folder", headline).with_remedy(remedy));
             }
             findings.extend(status.skipped.iter().map(|file| {
-                let remedy = if file.is_overdue(clock::now()) {
+                let remedy = if status.kind == FolderKind::Backup && file.flaw == FileFlaw::Damaged { "Its disk may be failing: add a backup on another one" } else if file.is_overdue(clock::now()) {
                     "Muster works without it. If changes are missing, ask their author to run `muster sync`"
                 } else {
                     "It may still be on its way, so Muster tries again"
                 };
                 good_finding("folder", folder::describe_skipped(file)).with_remedy(remedy)
             }));
+        }
+        for pending in &synced.sync.pending_erasures {
+            let text = format!(
+                "“{}”: {} You still have a copy",
+                workspace.name,
+                describe_order(workspace, pending)
+            );
+            findings
+                .push(good_finding("erasure", text).with_remedy("`muster erasure list` says more"));
         }
         if let Some(text) = folder::unconfirmed_key(workspace, &synced.sync) {
             findings.push(good_finding("folder", text).with_remedy("Ask them to open Muster"));
@@ -57,4 +76,41 @@ pub(super) fn check_folders(node_state: &NodeState) -> Vec<HealthFinding> {
         findings.push(finding.with_remedy(remedy));
     }
     findings
+}
+
+/// Tries a restore from each backup that can be used. The others have findings of their own.
+pub(super) async fn try_restores(session: &CliSession) -> Vec<HealthFinding> {
+    let mut findings = Vec::new();
+    for (id, synced) in &session.node_state().workspaces {
+        let finished = crate::safety::finish_backup(session, std::sync::Arc::clone(synced)).await;
+        let backups = finished.sync.folders.iter().filter(|it| it.kind == FolderKind::Backup);
+        for backup in backups.filter(|it| it.problem.is_none() && finished.workspace.me.is_some()) {
+            let tried = try_restore(session.node(), *id, &backup.path).await;
+            findings.push(tried.unwrap_or_else(|err| {
+                let Advice { headline, remedy } = advice::on_command(&err);
+                bad_finding("backup", headline).with_remedy(remedy)
+            }));
+        }
+    }
+    findings
+}
+
+/// Tries a restore from the backup at `path`, and writes its damaged files again.
+async fn try_restore(
+    node: &NodeHandle,
+    workspace: WorkspaceId,
+    path: &Path,
+) -> Result<HealthFinding, CommandError> {
+    let trial = format!("a trial restore from {} with this device's key", path.display());
+    let was_complete = node.try_restore(workspace, path.to_owned()).await?;
+    node.check_folder(workspace, path.to_owned()).await?;
+    Ok(if was_complete {
+        good_finding("backup", format!("{trial} found all changes and attached files"))
+    } else if node.try_restore(workspace, path.to_owned()).await? {
+        bad_finding("backup", format!("{trial} was incomplete; Muster has repaired the backup"))
+            .with_remedy("Its disk may be failing: add a backup on another one")
+    } else {
+        bad_finding("backup", format!("{trial} is incomplete"))
+            .with_remedy("Add a backup on another disk: `muster folder add PATH --backup`")
+    })
 }

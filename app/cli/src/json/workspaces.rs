@@ -3,6 +3,7 @@
 use muster_model::{
     control::op::Role,
     ids::{AssessmentId, MemberId, ReviewId, WorkspaceId},
+    time::Timestamp,
 };
 use muster_sync::{identity::KeyProtection, node::command::NetworkMode};
 use serde::Serialize;
@@ -114,4 +115,23 @@ pub(crate) struct WorkspaceDetails<'a> {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct WorkspaceRemoved {
     pub removed: WorkspaceId,
+}
+
+/// The erasures that wait on this device.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ErasureList {
+    pub erasures: Vec<WaitingErasure>,
+}
+
+/// Another device's order to erase content that is still here.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct WaitingErasure {
+    pub description: String,
+    pub by: Option<MemberId>,
+    pub on_device: bool,
+    pub in_backup: bool,
+    /// Time at which this device erases its copy.
+    pub erased_at: Option<Timestamp>,
 }

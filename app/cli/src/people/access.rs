@@ -50,9 +50,12 @@ pub(super) async fn recover_ownership(
     }
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
-    workspace.may(Permission::UseRecoveryCode)?;
+    muster_view::text::safety::may_enter_code(&synced)?;
     session.node().recover(workspace.id, code.read(out)?).await?;
-    out.line(format!("You are an owner of “{}” on this device", workspace.name))?;
+    out.line(format!(
+        "The code is the current one. You are an owner of “{}” on this device",
+        workspace.name
+    ))?;
     out.json(json::OwnershipRecovered {
         workspace: workspace.id,
         member: workspace.me,

@@ -27,6 +27,7 @@ pub fn is_news(event: &HistoryLine) -> bool {
                 | EventKind::AskedToSign { .. }
                 | EventKind::Signed(_)
                 | EventKind::Destroyed(_)
+                | EventKind::CancelledErasure
                 | EventKind::ChangedRole(..)
                 | EventKind::Left
                 | EventKind::Removed(_)

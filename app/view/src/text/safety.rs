@@ -4,6 +4,7 @@
 use std::path::{Path, PathBuf};
 
 use muster_model::{
+    refusal::Refusal,
     rights::Permission,
     workspace::{ReviewState, Workspace},
 };
@@ -11,6 +12,7 @@ use muster_sync::{
     folder::{FolderKind, FolderProblem},
     identity::KeyProtection,
     node::state::{FolderStatus, SafetyStep, SyncedWorkspace},
+    replica::CodeAccess,
 };
 use muster_system::{
     data_location::{DataFolderKind, DataLocation},
@@ -36,7 +38,13 @@ pub enum SafetyFinding {
     BackupFailed(PathBuf, FolderProblem),
     /// The backup folder lacks the latest changes.
     BackupBehind(PathBuf),
-    /// The backup folder holds everything.
+    /// The backup folder needs a recovery code that the user may not have.
+    BackupNeedsCode(PathBuf),
+    /// The recovery code doesn't open some answers of the reviews with these titles.
+    BackupPartial(PathBuf, Vec<String>),
+    /// The user is no owner, and so has no code for the backup folder.
+    BackupForOwner(PathBuf),
+    /// The backup folder holds everything, and the user's recovery code brings it back.
     BackedUp(PathBuf),
     /// The data folder is synchronised by the cloud service with this name.
     InCloud(&'static str),
@@ -45,18 +53,31 @@ pub enum SafetyFinding {
 }
 
 impl SafetyFinding {
-    fn of_backup(folder: &FolderStatus) -> Self {
-        let path = folder.path.clone();
-        match &folder.problem {
-            Some(problem) => Self::BackupFailed(path, problem.clone()),
-            None if folder.is_current => Self::BackedUp(path),
-            None => Self::BackupBehind(path),
-        }
+    /// Judges a backup folder. `None` if it lacks only a code that is written down, which is a finding of its own.
+    pub(crate) fn of_backup(synced: &SyncedWorkspace, folder: &FolderStatus) -> Option<Self> {
+        let (path, safety) = (folder.path.clone(), &synced.sync.safety);
+        let closed = safety.closed_to_code.iter().filter_map(|it| synced.workspace.reviews.get(it));
+        let titles: Vec<String> = closed.map(|it| it.title.clone()).collect();
+        Some(match (&folder.problem, safety.code_access) {
+            (Some(problem), _) => Self::BackupFailed(path, problem.clone()),
+            (None, CodeAccess::NotEntered) => Self::BackupNeedsCode(path),
+            (None, _) if !folder.is_current => Self::BackupBehind(path),
+            (None, CodeAccess::OwnersOnly) => Self::BackupForOwner(path),
+            (None, CodeAccess::Known) if safety.keeps_recovery_code => return None,
+            (None, CodeAccess::Known) if titles.is_empty() => Self::BackedUp(path),
+            (None, CodeAccess::Known) => Self::BackupPartial(path, titles),
+        })
     }
 
     /// Returns whether the user should act.
     pub fn is_warning(&self) -> bool {
-        !matches!(self, Self::BackedUp(_) | Self::BackupBehind(_))
+        !matches!(
+            self,
+            Self::BackedUp(_)
+                | Self::BackupBehind(_)
+                | Self::BackupPartial(..)
+                | Self::BackupForOwner(_)
+        )
     }
 
     /// Returns two or three words for a status line.
@@ -67,6 +88,9 @@ impl SafetyFinding {
             Self::BackupFailed(_, FolderProblem::Missing) => tr!("safety-label-missing").to_owned(),
             Self::BackupFailed(..) => tr!("safety-label-failed").to_owned(),
             Self::BackupBehind(_) => tr!("safety-label-behind").to_owned(),
+            Self::BackupNeedsCode(_) => tr!("safety-label-code-needed").to_owned(),
+            Self::BackupPartial(..) => tr!("safety-label-partly").to_owned(),
+            Self::BackupForOwner(_) => tr!("safety-label-for-owner").to_owned(),
             Self::BackedUp(_) => tr!("safety-label-backed-up").to_owned(),
             Self::InCloud(service) => tr!("safety-label-cloud", service = *service),
             Self::PlainKey => tr!("safety-label-plain-key").to_owned(),
@@ -90,6 +114,15 @@ impl SafetyFinding {
                 FolderProblem::Unreadable(why) | FolderProblem::Unwritable(why),
             ) => tr!("safety-failed", name = name, path = text(path), why = why),
             Self::BackupBehind(path) => tr!("safety-behind", name = name, path = text(path)),
+            Self::BackupNeedsCode(path) => {
+                tr!("safety-code-needed", name = name, path = text(path))
+            }
+            Self::BackupPartial(path, titles) => {
+                let quoted: Vec<String> =
+                    titles.iter().map(|it| tr!("words-quoted", text = it)).collect();
+                tr!("safety-partly", name = name, path = text(path), reviews = quoted.join(", "))
+            }
+            Self::BackupForOwner(path) => tr!("safety-for-owner", name = name, path = text(path)),
             Self::BackedUp(path) => tr!("safety-backed-up", name = name, path = text(path)),
             Self::InCloud(service) => tr!("safety-cloud", service = *service),
             Self::PlainKey => tr!("safety-plain-key", name = name),
@@ -105,8 +138,22 @@ impl SafetyFinding {
             | Self::OnlyHere
             | Self::BackupBehind(_)
             | Self::BackedUp(_)
+            | Self::BackupNeedsCode(_)
+            | Self::BackupPartial(..)
+            | Self::BackupForOwner(_)
             | Self::PlainKey => None,
         }
+    }
+}
+
+/// Checks that entering the recovery code is of use: it makes the user an owner, opens changes, or shows that they can
+/// restore their backups.
+pub fn may_enter_code(synced: &SyncedWorkspace) -> Result<(), Refusal> {
+    match synced.workspace.may(Permission::UseRecoveryCode) {
+        Err(Refusal::OwnerAlready) if synced.sync.safety.code_access == CodeAccess::NotEntered => {
+            Ok(())
+        }
+        other => other,
     }
 }
 
@@ -136,8 +183,9 @@ impl WorkspaceSafety<'_> {
         let is_only_here =
             workspace.is_only_on_this_device() && !self.has_backup_folder() && !is_in_shared_folder;
         let backups = sync.folders.iter().filter(|it| it.kind == FolderKind::Backup);
-        let (failed, working): (Vec<_>, Vec<_>) =
-            backups.map(SafetyFinding::of_backup).partition(SafetyFinding::is_warning);
+        let (failed, working): (Vec<_>, Vec<_>) = backups
+            .filter_map(|it| SafetyFinding::of_backup(self.synced, it))
+            .partition(SafetyFinding::is_warning);
         let mut findings = Vec::from_iter(is_only_here.then_some(SafetyFinding::OnlyHere));
         findings.extend(failed);
         findings

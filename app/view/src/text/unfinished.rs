@@ -37,8 +37,14 @@ pub fn left_on_device(node_state: &NodeState, workspace: WorkspaceId) -> Vec<Str
     left.map(step_notice).collect()
 }
 
-/// Names the folders that keep destroyed or erased content, because they can't be used now.
+/// Names the folders that keep destroyed or erased content, because they can't be used now or wait for a decision.
 pub fn left_in_folders(sync: &SyncState) -> Vec<String> {
     let unreachable = sync.folders.iter().filter(|it| it.problem.is_some());
-    unreachable.map(|it| tr!("destroyed-in-folder", path = it.path.display().to_string())).collect()
+    let mut left: Vec<String> = unreachable
+        .map(|it| tr!("destroyed-in-folder", path = it.path.display().to_string()))
+        .collect();
+    if sync.pending_erasures.iter().any(|it| it.is_in_backup) {
+        left.push(tr!("destroyed-in-waiting-backup").to_owned());
+    }
+    left
 }

@@ -19,7 +19,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{CaseContext, CaseError, Outcome, UseCase};
-use crate::text::{advice, folder, i18n::tr, members::why_unusable};
+use crate::text::{advice, folder, i18n::tr, members::why_unusable, safety::SafetyFinding};
 
 /// Begins to use a folder.
 #[derive(Debug)]
@@ -112,6 +112,13 @@ impl UseCase for AddFolder {
             } else {
                 tr!("folder-replaced", path = path)
             });
+        }
+        let backup = status.filter(|it| it.kind == FolderKind::Backup);
+        if let Some(
+            limit @ (SafetyFinding::BackupNeedsCode(_) | SafetyFinding::BackupPartial(..)),
+        ) = backup.and_then(|it| SafetyFinding::of_backup(synced, it))
+        {
+            outcome.details.push(limit.describe(name));
         }
         let mut invites = synced.workspace.invites.values();
         if done.replaced.iter().any(|(_, is_announced)| *is_announced)

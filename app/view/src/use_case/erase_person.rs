@@ -70,7 +70,7 @@ impl UseCase for ErasePerson {
         let mut outcome =
             Outcome { warnings, ..Outcome::new(PersonErased { erased: self.0, name }, headline) };
         if !synced.workspace.is_only_on_this_device() {
-            outcome.details.push(tr!("notes-erased-others").to_owned());
+            outcome.details.push(tr!("destroyed-others").to_owned());
         }
         Ok(outcome)
     }

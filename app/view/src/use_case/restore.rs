@@ -74,11 +74,14 @@ pub struct RestoreSummary {
     /// Whether another member has a device to sync with.
     #[serde(skip)]
     pub has_colleagues: bool,
-    /// Whether changes are known to be missing. Revoking the earlier device would lose them for good.
+    /// Whether changes may be missing. Revoking the earlier device would lose them for good.
     pub is_incomplete: bool,
     /// Whether the folder holds files that the code doesn't open.
     #[serde(skip)]
     has_locked_files: bool,
+    /// Whether records refer to others that are missing. Otherwise a dated copy may have replaced the damaged files.
+    #[serde(skip)]
+    has_gaps: bool,
 }
 
 impl RestoreSummary {
@@ -98,6 +101,7 @@ impl RestoreSummary {
             member: workspace.me,
             role: workspace.own_member().map(|it| it.role),
             is_incomplete: workspace.lacks_changes() || flaws().next().is_some(),
+            has_gaps: workspace.lacks_changes(),
             has_locked_files: flaws().any(|it| it == FileFlaw::NoKey),
             people: workspace.members.values().filter(|it| it.removed.is_none()).count(),
             reviews: workspace.reviews.len(),
@@ -141,7 +145,12 @@ impl RestoreSummary {
             sentences.push(tr!("welcome-restored-locked").to_owned());
             sentences.push(tr!("welcome-restored-locked-next").to_owned());
         } else if self.is_incomplete {
-            sentences.push(tr!("welcome-restored-incomplete").to_owned());
+            let loss = if self.has_gaps {
+                tr!("welcome-restored-incomplete")
+            } else {
+                tr!("welcome-restored-damaged")
+            };
+            sentences.push(loss.to_owned());
             sentences.push(tr!("welcome-restored-incomplete-next").to_owned());
         }
         sentences

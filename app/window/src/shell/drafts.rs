@@ -5,7 +5,7 @@ use std::mem::swap;
 use muster_sync::node::command::{NewRecoveryCode, SyncSummary, VerifyReport};
 use muster_view::text::guide::Guide;
 
-use super::{correct, details};
+use super::{correct, details, erasures};
 use crate::{
     answer,
     collect::{self, room},
@@ -35,6 +35,7 @@ pub struct PageDrafts {
     pub recovery_file: recovery_code::CodeCopies,
     /// Corrections of names, due dates and reviews.
     pub correct: correct::CorrectionDialog,
+    pub erasures: erasures::ErasureDraft,
     /// The exchange over the network that Sync now began.
     pub exchange: Task<SyncSummary>,
     /// The check that Verify began.

@@ -167,6 +167,7 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         }
         Route::ChooseSharedFolder => folders::choose_shared(ctx, &mut cx.for_setup()),
         Route::ChooseJoinRequest => join_file::choose_request(ctx, &mut cx.for_setup()),
+        Route::RestoreLocked(path) => restore::open_for_locked(&mut cx.for_setup(), path),
         Route::ChooseBundle => bundles::choose_bundle(ctx, &mut cx.for_setup()),
         Route::SaveBundleFor(recipient) => bundles::save_for(&mut cx.for_setup(), recipient),
         Route::ChooseEarlierReview => earlier_review::choose_file(ctx, &mut cx.for_intake()),

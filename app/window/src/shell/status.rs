@@ -1,14 +1,15 @@
 //! The status line at the foot of the sidebar: the most urgent statement about saving, delivery and backup.
 
 use egui::Ui;
-use muster_view::text::{labels, screen::Screen};
+use muster_view::text::{labels, safety::SafetyFinding, screen::Screen};
 
 use super::{drafts::ShellContext, sidebar::SidebarWidth};
 use crate::{
     command::{Effect, WindowCommand},
     page::rights::shown_safety,
-    setup::exchange,
+    setup::{exchange, safety},
     state::sync_status::{self, StatusEntry, Urgency},
+    theme::icon,
     widgets::sidebar_item::{self, StatusItem},
 };
 
@@ -21,6 +22,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
     entries.extend(
         cx.drafts.setup.folders.progress().map(|it| StatusEntry::new(Urgency::Working, it)),
     );
+    let key_label = SafetyFinding::PlainKey.label();
+    entries.retain(|it| it.text != key_label);
     let Some(entry) = entries.iter().min_by_key(|it| it.urgency) else { return };
     let command = WindowCommand::Go(Screen::Exchange);
     let item = StatusItem {
@@ -31,5 +34,21 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
     };
     if sidebar_item::status(ui, &item).clicked() {
         cx.push_effect(Effect::Run(command));
+    }
+}
+
+/// Draws a line of its own while there is something to lose and the key is unprotected. It opens the dialog that
+/// protects the key.
+pub(super) fn draw_key_warning(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
+    let finding = SafetyFinding::PlainKey;
+    let Some(shown) = shown_safety(cx).filter(|it| it.status().contains(&finding)) else { return };
+    let item = StatusItem {
+        icon: icon::TRIANGLE_ALERT,
+        label: &finding.label(),
+        hint: &finding.describe(&shown.synced.workspace.name),
+        narrow: width == SidebarWidth::Narrow,
+    };
+    if sidebar_item::status(ui, &item).clicked() {
+        safety::open(ui.ctx(), &mut cx.for_setup());
     }
 }

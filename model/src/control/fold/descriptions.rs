@@ -87,6 +87,7 @@ impl EventDescriber<'_> {
             Op::ApproveDevice { device } => EventKind::ApprovedDevice(self.device_name(*device)),
             Op::ReplaceRecovery { .. } => EventKind::ReplacedRecoveryCode,
             Op::ConfirmLogs { logs } => self.describe_confirmation(logs),
+            Op::CancelErasure { .. } => EventKind::CancelledErasure,
             Op::Destroy { assessment } => EventKind::Destroyed(self.assessment_title(*assessment)),
             Op::Rename { of, to } => self.describe_rename(*of, to),
             Op::Assign { review, member, add, remove } => {

@@ -71,6 +71,8 @@ pub enum RejectReason {
     NoSuchAssessment,
     /// The content of the assessment was destroyed.
     Destroyed,
+    /// Only their author can bring back withdrawn words.
+    NotAuthor,
     /// The assessment can't be destroyed, because one of its reviews isn't closed.
     StillOpen,
     NoSuchReview,
@@ -227,6 +229,7 @@ impl PendingOperation<'_> {
                 self.apply_sign_requests(author?, *review, add, remove)
             }
             ControlOp::Sign { .. } => self.apply_signature(author?),
+            ControlOp::CancelErasure { order } => self.cancel_erasure(author?, *order),
             ControlOp::Destroy { assessment } => self.apply_destruction(author?, *assessment),
             ControlOp::Rename { of, to } => self.apply_rename(author?, *of, to),
             ControlOp::SetDue { review, due } => self.set_due(author?, *review, *due),

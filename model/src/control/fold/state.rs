@@ -28,7 +28,6 @@ use crate::{
     },
     ids::{
         AssessmentId, DeviceId, EditId, EnvelopeId, InviteId, KeyId, MemberId, NodeId, ReviewId,
-        StreamId,
     },
     time::{Date, Timestamp},
     version::Version,
@@ -70,6 +69,8 @@ pub struct ControlState {
     pub reviews: BTreeMap<ReviewId, Arc<ReviewRecord>>,
     /// Assessments whose content is destroyed, with their reviews. They aren't in `assessments` and `reviews`.
     pub destroyed: BTreeMap<AssessmentId, Arc<DestroyedAssessment>>,
+    /// Orders to destroy or erase, by operation.
+    pub erasure_orders: BTreeMap<EnvelopeId, super::ErasureOrder>,
     pub words: WordsRecord,
     /// Control keys, which seal the control history and the boards; the current one last.
     pub control_keys: Vec<KeyId>,
@@ -391,18 +392,6 @@ impl ControlState {
         let effective = heads().filter(|it| it.reject_reason.is_none());
         let rejected = heads().filter(|it| it.reject_reason.is_some());
         effective.chain(rejected).map(|it| it.op).take(Self::MAX_PARENTS).collect()
-    }
-
-    /// Returns every stream whose content is to be destroyed.
-    pub fn destroyed_streams(&self) -> BTreeSet<StreamId> {
-        let mut streams = self.erased_word_streams();
-        for (assessment, destroyed) in &self.destroyed {
-            streams.insert(StreamId::board(*assessment));
-            for review in destroyed.reviews.keys() {
-                streams.extend(self.members.keys().map(|it| StreamId::lane(*review, *it)));
-            }
-        }
-        streams
     }
 
     /// Returns the last envelopes of `device` that other members had received before they knew of its removal. These

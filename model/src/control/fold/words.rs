@@ -88,20 +88,6 @@ impl ControlState {
         u64::try_from(changes).unwrap_or(u64::MAX)
     }
 
-    /// Returns the streams of words of erased members and of destroyed assessments.
-    pub(super) fn erased_word_streams(&self) -> BTreeSet<StreamId> {
-        let mut streams = BTreeSet::new();
-        for scope in scopes(self.assessments.keys(), self.reviews.keys()) {
-            streams.extend(self.words.erased.iter().map(|it| scope.of(*it).id()));
-        }
-        for scope in
-            scopes(self.destroyed.keys(), self.destroyed.values().flat_map(|it| it.reviews.keys()))
-        {
-            streams.extend(self.members.keys().map(|it| scope.of(*it).id()));
-        }
-        streams
-    }
-
     /// Replaces the names of erased members everywhere but in the log.
     pub(super) fn hide_erased_names(&mut self) {
         for (id, number) in self.words.erased.iter().zip(1_u32..) {
@@ -128,7 +114,7 @@ impl ControlState {
     }
 }
 
-fn scopes<'a>(
+pub(super) fn scopes<'a>(
     assessments: impl Iterator<Item = &'a AssessmentId>,
     reviews: impl Iterator<Item = &'a ReviewId>,
 ) -> impl Iterator<Item = WordsScope> {

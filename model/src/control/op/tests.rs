@@ -188,11 +188,13 @@ fn the_bytes_of_operations_on_words_stay_the_same() {
         ControlOp::ShareWords { review, reader: member },
         ControlOp::WithdrawWords { review, member, envelopes },
         ControlOp::Erase { member },
+        ControlOp::CancelErasure { order: EnvelopeId::from_bytes([0x4d; 32]) },
     ];
     expect![[r"
         0120[0e*32]012410[4e*16]10[3e*16]
         0120[0e*32]012510[4e*16]10[3e*16]0120[4d*32]
         0120[0e*32]012610[3e*16]
+        0120[0e*32]012720[4d*32]
     "]]
     .assert_eq(&encode_all(bodies_of(ops)));
 }

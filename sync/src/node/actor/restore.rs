@@ -2,7 +2,8 @@
 //! a member's device.
 //!
 //! A copy is checked before anything is written. If a restore is interrupted later, repeating it completes it. On an
-//! owner's device that has the workspace, a restore merges the copy.
+//! owner's device that has the workspace, a restore merges the copy. If the keychain no longer opens the workspace, the
+//! device gets a new key.
 
 use std::path::Path;
 
@@ -29,6 +30,8 @@ use crate::{
             CommandError, DeviceAddress, NetworkMode, Relay, RelayToken, RestoreRequest,
             RestoreSource,
         },
+        open_workspace::OpenWorkspace,
+        opening,
         pending_replies::{ReplySender, send_reply},
         randomness,
         workspace_dir::WorkspaceDir,
@@ -205,6 +208,22 @@ impl NodeActor {
         RestoreError::AlreadyHere(name.unwrap_or_default()).into()
     }
 
+    fn replace_locked_key(
+        &mut self,
+        workspace: WorkspaceId,
+        identity: Identity,
+        code: &RecoverySecret,
+    ) -> Result<(), CommandError> {
+        let dir = WorkspaceDir::new(self.data_dir(), workspace);
+        // An old copy may open with a code that has been replaced since.
+        WorkspaceCopy::of_folder(dir.folder(), code)?;
+        let opened = opening::replace_locked_key(&dir, identity)?;
+        self.open_workspaces
+            .insert(workspace, OpenWorkspace::new(dir, opened, self.context.clone())?);
+        self.failed_to_open.retain(|it| it.locked != Some(workspace));
+        Ok(())
+    }
+
     fn restore_copy(
         &mut self,
         copy: WorkspaceCopy,
@@ -219,11 +238,12 @@ impl NodeActor {
         } else {
             return Err(self.already_here(workspace));
         };
-        self.create_workspace_if_new(
-            workspace,
-            Identity::from_seed(randomness::random_bytes()?),
-            genesis,
-        )?;
+        let identity = Identity::from_seed(randomness::random_bytes()?);
+        if self.failed_to_open.iter().any(|it| it.needs_keychain && it.locked == Some(workspace)) {
+            self.replace_locked_key(workspace, identity, &request.code)?;
+        } else {
+            self.create_workspace_if_new(workspace, identity, genesis)?;
+        }
         let open = self.open_workspace(workspace)?;
         open.write(|it| {
             it.enter_recovery_code(&request.code)?;

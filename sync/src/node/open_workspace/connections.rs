@@ -396,7 +396,7 @@ impl OpenWorkspace {
                 self.send_message(link_id, &message);
             }
             SessionAction::ReadRecords { ids, budget } => {
-                match self.replica.read_records(&ids, budget) {
+                match self.replica.read_records_to_send(&ids, budget) {
                     Ok((records, looked_up)) => {
                         return Some(SessionInput::RecordsRead { records, looked_up });
                     }

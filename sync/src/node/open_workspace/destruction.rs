@@ -1,7 +1,9 @@
 //! Removal of destroyed content from the disk. Each failure is published as an unfinished step.
 
+use muster_model::ids::EnvelopeId;
+
 use super::OpenWorkspace;
-use crate::node::{command::CommandError, local_values, unfinished::StepKind};
+use crate::node::{clock, command::CommandError, local_values, unfinished::StepKind};
 
 /// Name of a local value that is `true` while files beside the log could not be deleted.
 const COPIES_PENDING: &str = "destroyed-copies";
@@ -25,6 +27,26 @@ impl OpenWorkspace {
         {
             self.delete_destroyed_files();
         }
+    }
+
+    /// Erases the content whose delay is over.
+    pub(super) fn erase_overdue(&mut self) {
+        let now = clock::now();
+        if self.pending_erasures().iter().any(|it| it.is_due(now)) {
+            match self.write(|it| it.erase_overdue(now)) {
+                Ok(()) => self.delete_destroyed_files(),
+                Err(err) => self.warn_of(&err),
+            }
+        }
+    }
+
+    pub(in crate::node) fn confirm_erasures(
+        &mut self,
+        orders: &[EnvelopeId],
+    ) -> Result<(), CommandError> {
+        self.write(|it| it.confirm_erasures(orders))?;
+        self.delete_destroyed_files();
+        Ok(())
     }
 
     pub(super) fn wipe_log(&mut self) {
@@ -61,6 +83,8 @@ impl OpenWorkspace {
             (self.replica.has_unreferenced_files()?, self.replica.files_of_erased_words()?);
         if is_all || !erased.is_empty() {
             self.files.delete_unreferenced(|it| is_all || erased.contains(it))?;
+        }
+        if is_all {
             self.replica.note_files_deleted()?;
         }
         Ok(())

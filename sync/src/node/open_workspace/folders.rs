@@ -16,7 +16,8 @@ use crate::{
     files::WorkspaceFiles,
     folder::{
         self, Attachments, FileStamp, FolderAction, FolderError, FolderKind, FolderListing,
-        FolderNotice, FolderProblem, FolderSync, NewFile, ReadFiles, RequestOutcome, Urgency,
+        FolderNotice, FolderProblem, FolderSync, NewFile, ReadFiles, RequestOutcome, TrialRestore,
+        Urgency,
     },
     node::{
         clock,
@@ -26,7 +27,7 @@ use crate::{
         state::{FolderStatus, NodeEvent},
     },
     receipt::Receipt,
-    replica::BundleSummary,
+    replica::{BundleSummary, PendingErasure},
     wire::DisconnectReason,
 };
 
@@ -386,6 +387,15 @@ impl OpenWorkspace {
         !control.needs_new_key
             && (!control.has_replaced_key()
                 || [by_receipt, by_connection].contains(&control.current_key()))
+    }
+
+    pub(super) fn pending_erasures(&self) -> Vec<PendingErasure> {
+        let folders: Vec<&FolderSync> = self.folders.iter().map(|it| &it.sync).collect();
+        self.replica.pending_erasures(&folders)
+    }
+
+    pub(in crate::node) fn begin_trial_restore(&self) -> Result<TrialRestore, CommandError> {
+        Ok(TrialRestore::begin(&self.replica, &attachments(&self.files))?)
     }
 
     pub(super) fn folder_statuses(&self) -> Vec<FolderStatus> {

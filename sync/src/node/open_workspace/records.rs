@@ -47,7 +47,7 @@ impl OpenWorkspace {
             self.update_workspace();
         }
         if was_changed {
-            self.erase_replaced_code();
+            self.check_recovery_code();
             let state = self.current_state();
             if !state.is_same(&self.synced) {
                 self.synced = Arc::new(state);

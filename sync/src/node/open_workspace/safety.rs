@@ -16,6 +16,7 @@ use crate::{
         local_values,
         state::{SafetyState, SafetyStep},
     },
+    replica::{CodeAccess, Replica},
     store::folder,
 };
 
@@ -30,14 +31,21 @@ pub(super) struct Precautions {
     key: KeyProtection,
     /// Public key of the stored recovery code.
     kept_code: Option<DeviceId>,
+    code_access: CodeAccess,
     steps_taken: BTreeSet<SafetyStep>,
 }
 
 impl Precautions {
-    pub(super) fn to_state(&self) -> SafetyState {
+    pub(super) fn to_state(&self, replica: &Replica) -> SafetyState {
         let (keeps_recovery_code, steps_taken) =
             (self.kept_code.is_some(), self.steps_taken.clone());
-        SafetyState { key: self.key, keeps_recovery_code, steps_taken }
+        SafetyState {
+            key: self.key,
+            keeps_recovery_code,
+            code_access: self.code_access,
+            closed_to_code: replica.reviews_closed_to_code(),
+            steps_taken,
+        }
     }
 }
 
@@ -47,9 +55,10 @@ impl OpenWorkspace {
         self.precautions = Precautions {
             key: KeyProtection::of_file(&self.dir.key_path()).unwrap_or(self.precautions.key),
             kept_code: self.kept_recovery_code().map(|it| it.device_id()),
+            code_access: self.precautions.code_access,
             steps_taken: local_values::read_value(&mut self.replica, STEPS).unwrap_or_default(),
         };
-        self.erase_replaced_code();
+        self.check_recovery_code();
     }
 
     /// Stores that `step` was taken. The write to the log also makes other processes read the precautions again.
@@ -88,8 +97,10 @@ impl OpenWorkspace {
         self.note_safety_step(SafetyStep::Dialog)
     }
 
-    /// Erases the stored code if an owner has replaced it: the user must not write down a code that no longer works.
-    pub(super) fn erase_replaced_code(&mut self) {
+    /// Finds out whether the user has the current code, and erases a stored one that an owner has replaced: the user must
+    /// not write down a code that no longer works.
+    pub(super) fn check_recovery_code(&mut self) {
+        self.precautions.code_access = self.replica.code_access().unwrap_or(CodeAccess::NotEntered);
         let replaced =
             self.precautions.kept_code.take_if(|it| self.replica.is_code_replaced(it.as_bytes()));
         if replaced.is_some()

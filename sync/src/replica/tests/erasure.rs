@@ -22,7 +22,7 @@ fn revealed_review() -> (Replica, Replica, ReviewId) {
 }
 
 /// Ana and Ben answered in a review that is closed.
-fn closed_assessment() -> (Replica, Replica, AssessmentId) {
+pub(super) fn closed_assessment() -> (Replica, Replica, AssessmentId) {
     let (mut ana, mut ben, id) = revealed_review();
     let question = framework::shipped_frameworks().first().unwrap().questions()[0].id.clone();
     ana.commit_edit(Edit::Comment { review: id, question, text: "hush".to_owned() }, NOW).unwrap();
@@ -37,7 +37,7 @@ fn count_missing_contents(replica: &mut Replica) -> usize {
 }
 
 /// Returns the number of lane and board records that still have their content.
-fn content_count(replica: &mut Replica) -> usize {
+pub(super) fn content_count(replica: &mut Replica) -> usize {
     let is_lane_or_board =
         |it: &Vec<u8>| SealedEnvelope::parse(it).unwrap().header().kind.may_be_bare();
     all_records(replica).iter().filter(|it| is_lane_or_board(it) && it.len() != BARE_RECORD).count()
@@ -58,6 +58,12 @@ fn destroyed_content_is_erased_on_every_device_and_the_history_remains() {
     assert_eq!((content_count(&mut ana), count_missing_contents(&mut ana)), (0, kept));
     sync(&mut ana, &mut ben);
     sync(&mut ana, &mut cleo);
+    for it in [&mut ben, &mut cleo] {
+        let hidden = it.snapshot();
+        assert_eq!(content_count(it), kept);
+        confirm_erasures(it);
+        assert_eq!(it.snapshot(), hidden);
+    }
     for it in [&mut ana, &mut ben, &mut cleo] {
         assert_eq!(content_count(it), 0);
         let shown = it.snapshot();
@@ -81,7 +87,7 @@ fn destroyed_content_is_erased_on_every_device_and_the_history_remains() {
     assert!(ben.snapshot().reviews.contains_key(&id));
 }
 
-fn promote_to_owner<'a>(ana: &mut Replica, ben: &'a mut Replica) -> &'a mut Replica {
+pub(super) fn promote_to_owner<'a>(ana: &mut Replica, ben: &'a mut Replica) -> &'a mut Replica {
     let member = member_id(ben);
     ana.commit_edit(Edit::SetRole { member, role: Role::Owner }, NOW).unwrap();
     sync(ana, ben);
@@ -139,10 +145,12 @@ fn content_written_before_learning_of_its_destruction_is_erased_on_arrival() {
     ana.commit_edit(Edit::CloseReview(id), NOW).unwrap();
     ana.commit_edit(Edit::Destroy(assessment), NOW).unwrap();
     sync(&mut ana, &mut cleo);
+    confirm_erasures(&mut cleo);
     let late = all_records(&mut ben);
     cleo.accept_records(&late).unwrap();
     assert_eq!(content_count(&mut cleo), 0);
     sync(&mut ben, &mut ana);
+    confirm_erasures(&mut ben);
     assert_eq!(content_count(&mut ben) + content_count(&mut ana), 0);
     assert_eq!(snapshot_and_digest(&mut ana).1, snapshot_and_digest(&mut ben).1);
     let refused = refusal(ana.commit_edit(Edit::CloseReview(id), NOW));
@@ -244,6 +252,7 @@ fn content_destroyed_by_a_removed_member_is_restored_from_peers() {
     fay.commit_edit(Edit::Destroy(assessment), NOW).unwrap();
     sync(&mut fay, &mut ben);
     assert!(ben.snapshot().reviews.is_empty(), "as far as Ben knows, she may");
+    confirm_erasures(&mut ben);
     assert!(count_missing_contents(&mut ben) > 0);
     // Ben learns that she had been removed, and gets the content back from Ana.
     sync(&mut ana, &mut ben);

@@ -1,5 +1,7 @@
 //! Exchange through a folder in memory. The simulation in `tests/world` plays folders that misbehave.
 
+mod backups;
+
 use std::collections::BTreeMap;
 
 use muster_model::{
@@ -247,10 +249,12 @@ fn a_backup_is_reported_exactly_if_deleted_files_have_to_be_written_again() {
         answer_all(&mut ana.replica, review, level);
         ana.visit(&mut complete);
     }
+    // The next day brings a dated copy.
+    ana.turn(&mut complete, Urgency::Now, DAY);
     let known = ana.folder.clone();
     let mut check = |folder: FolderSync, mut files: Files| {
         ana.folder = folder;
-        let has_written = ana.turn(&mut files, Urgency::Now, DAY) > 0;
+        let has_written = ana.turn(&mut files, Urgency::Now, DAY + MINUTE) > 0;
         ana.turn(&mut files, Urgency::Now, 2 * DAY);
         assert_eq!(ana.folder.notice(&ana.replica).is_some(), has_written);
         has_written

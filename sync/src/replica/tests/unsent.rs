@@ -180,6 +180,8 @@ fn a_destruction_erases_unsent_edits_from_the_file() {
     let assessment = only_review(&ana.snapshot()).assessment;
     ana.commit_edits(vec![Edit::CloseReview(review), Edit::Destroy(assessment)], NOW).unwrap();
     send_records(&mut ana, &mut ben);
+    assert_eq!(ben.unsent_edits(), 1);
+    confirm_erasures(&mut ben);
     assert_eq!((ben.unsent_edits(), salvage_log(&log).unwrap().unsent.len()), (0, 0));
     assert_eq!(ben.adopt_unsent_edits(&unsent).unwrap(), 0);
 }

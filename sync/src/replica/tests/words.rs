@@ -298,6 +298,25 @@ fn a_withdrawal_holds_if_its_author_was_removed_meanwhile() {
 }
 
 #[test]
+fn only_its_author_cancels_a_withdrawal_from_a_stolen_device() {
+    let mut team = Team::answered(Secrecy::Blind);
+    let (review, member) = (team.review, member_id(&mut team.ben));
+    let mut stolen = join(&mut team.ben, "Ben", 5, JoinAs::OwnDevice);
+    sync(&mut team.ben, &mut stolen);
+    team.ben.commit_edit(Edit::RevokeDevice(stolen.identity().device_id()), NOW).unwrap();
+    let before = shown(&mut team.ben);
+    let withdraw = Edit::Words(WordsEdit::Withdraw { review, member, question: question(0) });
+    let orders = stolen.commit_edit(withdraw, NOW).unwrap();
+    send_records(&mut stolen, &mut team.ben);
+    team.sync();
+    assert_ne!(shown(&mut team.ben), before);
+    assert!(!team.ana.pending_erasures(&[])[0].may_cancel);
+    assert!(team.ana.cancel_erasures(&orders, NOW).is_err());
+    team.ben.cancel_erasures(&orders, NOW).unwrap();
+    assert_eq!(shown(&mut team.ben), before);
+}
+
+#[test]
 fn an_erased_member_leaves_levels_and_signatures_but_no_words() {
     let mut team = Team::answered(Secrecy::Blind);
     team.finish();
@@ -307,6 +326,8 @@ fn an_erased_member_leaves_levels_and_signatures_but_no_words() {
     team.ana.commit_edit(Edit::Words(WordsEdit::Erase(ben)), NOW).unwrap();
     // Ben's device still has everything, and sends it again.
     team.sync();
+    assert_eq!(shown(&mut team.cleo), "");
+    confirm_erasures(&mut team.cleo);
     for replica in [&mut team.ana, &mut team.cleo] {
         assert_eq!([shown(replica), decryptable(replica)], [""; 2]);
         assert_eq!(signed_fingerprint(replica), fingerprint);

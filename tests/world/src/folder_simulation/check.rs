@@ -16,6 +16,7 @@ impl Team {
         self.check_same(&members)?;
         self.check_requests_answered()?;
         self.check_destroyed()?;
+        self.world.confirm_erasures();
         self.check_erased_words()?;
         self.check_removed(&members)
     }

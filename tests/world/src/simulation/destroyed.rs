@@ -63,6 +63,7 @@ impl Simulation {
 
     /// Checks that nothing is left of a destroyed assessment. Returns whether one was destroyed.
     pub(super) fn check_destroyed(&mut self, removed: &BTreeSet<String>) -> Result<bool, String> {
+        self.world.confirm_erasures();
         let snapshot = self.world.snapshot("ana");
         let Some(assessment) = snapshot.destroyed.keys().next().copied() else { return Ok(false) };
         let lanes = snapshot.members.keys().map(|it| StreamId::lane(self.review, *it));

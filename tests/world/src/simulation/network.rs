@@ -297,7 +297,7 @@ impl Simulation {
                     }
                     SessionAction::ReadRecords { ids, budget } => {
                         let replica = &mut self.world.device(&name).replica;
-                        match replica.read_records(&ids, budget) {
+                        match replica.read_records_to_send(&ids, budget) {
                             Ok((records, looked_up)) => {
                                 inputs.push_back(SessionInput::RecordsRead { records, looked_up });
                             }

@@ -98,6 +98,8 @@ impl Simulation {
     /// Checks that no device can decrypt words that its member was never meant to read, and that erased words are gone
     /// from all remaining devices. Returns the number of erased texts.
     pub(super) fn check_words(&mut self) -> Result<usize, String> {
+        self.world.confirm_erasures();
+        self.note_erased_envelopes();
         let (snapshot, removed) = (self.world.snapshot("ana"), self.removed_devices());
         let gone =
             snapshot.members.values().filter(|it| it.is_erased || !snapshot.destroyed.is_empty());

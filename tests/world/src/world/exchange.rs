@@ -115,7 +115,7 @@ impl InMemoryConnection<'_> {
             }
             SessionAction::ReadRecords { ids, budget } => {
                 let (records, looked_up) = replica
-                    .read_records(&ids, budget)
+                    .read_records_to_send(&ids, budget)
                     .expect("a store in memory returns its records");
                 Some(SessionInput::RecordsRead { records, looked_up })
             }

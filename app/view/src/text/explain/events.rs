@@ -52,6 +52,7 @@ pub fn describe_event(it: &HistoryEvent) -> String {
                 role = labels::role_with_article(*role)
             )
         }
+        Kind::CancelledErasure => tr!("explain-cancelled-erasure", who = who),
         Kind::Erased => tr!("explain-erased", who = who),
         Kind::Left => tr!("explain-left", who = who),
         Kind::Removed(name) => tr!("explain-removed", who = who, name = name),
@@ -156,6 +157,7 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         | Kind::ChangedKey
         | Kind::ChangedRole(..)
         | Kind::Left
+        | Kind::CancelledErasure
         | Kind::Erased
         | Kind::Removed(_)
         | Kind::Revoked(..)

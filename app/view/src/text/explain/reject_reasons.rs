@@ -29,6 +29,7 @@ pub fn describe_reject_reason(it: RejectReason) -> &'static str {
         RejectReason::TooManyWaiting => tr!("explain-rejected-too-many-waiting"),
         RejectReason::NotWaiting => tr!("explain-rejected-not-waiting"),
         RejectReason::NoSuchAssessment => tr!("explain-rejected-no-such-assessment"),
+        RejectReason::NotAuthor => tr!("explain-rejected-not-author"),
         RejectReason::Destroyed => tr!("explain-rejected-destroyed"),
         RejectReason::StillOpen => tr!("explain-rejected-still-open"),
         RejectReason::NoSuchReview => tr!("explain-rejected-no-such-review"),

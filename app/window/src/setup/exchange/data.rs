@@ -128,10 +128,11 @@ pub fn findings(synced: &SyncedWorkspace, safety: Option<WorkspaceSafety<'_>>) -
             SafetyFinding::BackupFailed(..) => Urgency::Failure,
             SafetyFinding::CodeNotWrittenDown
             | SafetyFinding::OnlyHere
+            | SafetyFinding::BackupNeedsCode(_)
             | SafetyFinding::InCloud(_) => Urgency::Risk,
-            SafetyFinding::BackupBehind(_) => Urgency::Pending,
+            SafetyFinding::BackupBehind(_) | SafetyFinding::BackupPartial(..) => Urgency::Pending,
             SafetyFinding::BackedUp(_) => Urgency::Protected,
-            SafetyFinding::PlainKey => Urgency::Hint,
+            SafetyFinding::BackupForOwner(_) | SafetyFinding::PlainKey => Urgency::Hint,
         };
         let detail = finding.describe(&workspace.name);
         entries.push(StatusEntry { detail, ..StatusEntry::new(urgency, finding.label()) });

@@ -3,7 +3,7 @@
 use egui::Ui;
 use muster_model::{refusal::Refusal, rights::Permission, workspace::Workspace};
 use muster_sync::identity::RecoverySecret;
-use muster_view::text::{advice, i18n::tr};
+use muster_view::text::{advice, i18n::tr, safety::may_enter_code};
 
 use crate::{
     bridge::requests::Recover,
@@ -44,6 +44,17 @@ pub(super) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     if Button::secondary(label).icon(icon::KEY_ROUND).why_not(why_not.as_deref()).ui(ui).clicked() {
         cx.drafts.exchange.recovery = Some(dialog);
     }
+    let check = Button::secondary(tr!("safety-code-check")).icon(icon::KEY_ROUND);
+    if only_checks_code(cx) && check.why_not(cx.read_only()).ui(ui).clicked() {
+        cx.drafts.exchange.recovery = Some(RecoveryDialog::Enter(String::new()));
+    }
+}
+
+/// Returns whether entering the code would only show that the user has it.
+fn only_checks_code(cx: &PageContext<'_, Drafts>) -> bool {
+    cx.synced_workspace().is_some_and(|it| {
+        it.workspace.may(Permission::UseRecoveryCode).is_err() && may_enter_code(it).is_ok()
+    })
 }
 
 /// Draws the dialog while it is open.
@@ -87,7 +98,13 @@ fn ask_for_code(
     workspace: &Workspace,
     typed: &mut String,
 ) -> DialogResult<bool> {
-    let (title, meaning, label) = if workspace.needs_recovery_code() {
+    let (title, meaning, label) = if only_checks_code(cx) {
+        (
+            tr!("safety-code-check"),
+            tr!("safety-code-check-about").to_owned(),
+            tr!("safety-code-check-button"),
+        )
+    } else if workspace.needs_recovery_code() {
         let meaning = format!("{}.", tr!("explain-warning-needs-recovery-code"));
         (tr!("people-reopen-title"), meaning, tr!("people-reopen-button"))
     } else {
@@ -97,7 +114,7 @@ fn ask_for_code(
             tr!("people-recover-button"),
         )
     };
-    let refusal = cx.why_not(Permission::UseRecoveryCode);
+    let refusal = if only_checks_code(cx) { None } else { cx.why_not(Permission::UseRecoveryCode) };
     let result = dialog::show(ui, title, 480.0, |ui| {
         dialog::head(ui, title, &meaning);
         field::secret(ui, tr!("people-code"), tr!("people-code-hint"), typed);

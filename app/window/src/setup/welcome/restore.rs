@@ -45,6 +45,8 @@ pub struct RestoreDraft {
     code: String,
     /// Name of the user, if there are several owners.
     owner: String,
+    /// Whether the backup is a workspace of this device that the keychain doesn't open.
+    is_locked: bool,
 }
 
 #[derive(Debug)]
@@ -102,14 +104,24 @@ pub(crate) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     }
 }
 
+/// Opens the dialog for the workspace at `path`, which the keychain doesn't open.
+pub(crate) fn open_for_locked(cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
+    let backup = Some(Ok(Backup::Folder(path)));
+    cx.drafts.restore = Some(RestoreDraft { backup, is_locked: true, ..RestoreDraft::default() });
+}
+
 /// Draws the dialog, if it is open.
 pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(draft) = &mut cx.drafts.restore else { return };
     draft.backup = draft.opening.take().or(draft.backup.take());
     let request = &cx.drafts.welcome.restoring;
     let result = dialog::show(ui, tr!("welcome-restore"), 540.0, |ui| {
-        dialog::head(ui, tr!("welcome-restore"), tr!("welcome-restore-about"));
-        draw_source(ui, draft);
+        if draft.is_locked {
+            dialog::head(ui, tr!("safety-keychain-enter"), tr!("safety-keychain-enter-about"));
+        } else {
+            dialog::head(ui, tr!("welcome-restore"), tr!("welcome-restore-about"));
+            draw_source(ui, draft);
+        }
         field::field(ui, tr!("people-code"), tr!("people-code-hint"), &mut draft.code);
         field::field(
             ui,

@@ -21,6 +21,7 @@ use crate::{
         fold::{
             causal_index::CausalIndex,
             closing::ReviewClosing,
+            erasures::ErasureTarget,
             state::{DestroyedAssessment, LaneRecord, LaneSubmission, ReviewRecord},
         },
         op::{AuthoredOperation, ControlOp, CountedHeads, RevealedLane, Role, Secrecy},
@@ -388,6 +389,7 @@ impl PendingOperation<'_> {
         self.control.assessments.remove(&id);
         let destroyed = DestroyedAssessment { assessment, reviews, by, at, op };
         self.control.destroyed.insert(id, Arc::new(destroyed));
+        self.add_erasure_order(ErasureTarget::Assessment(id), BTreeSet::new());
         Ok(())
     }
 

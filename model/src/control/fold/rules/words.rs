@@ -1,8 +1,11 @@
 //! Rules for sharing, withdrawing and erasing words. All apply to closed and signed reviews too.
 
+use std::{collections::BTreeSet, sync::Arc};
+
 use super::{OperationAuthor, PendingOperation, RejectReason};
 use crate::{
-    ids::{EnvelopeId, MemberId, ReviewId},
+    control::fold::{ErasureOrder, ErasureTarget},
+    ids::{EnvelopeId, MemberId, ReviewId, StreamId},
     words::WordsScope,
 };
 
@@ -35,12 +38,20 @@ impl PendingOperation<'_> {
         }
         self.review_record(review)?;
         let is_guest = self.control.members.get(&member).ok_or(RejectReason::NoSuchMember)?.guest;
+        let mut withdrawn = BTreeSet::new();
         for scope in WordsScope::of_review(review) {
             if is_own || is_guest || scope == WordsScope::Confidential(review) {
                 let stream = scope.of(member).id();
-                self.control.words.withdrawn.extend(envelopes.iter().map(|it| (*it, stream)));
+                withdrawn.extend(envelopes.iter().map(|it| (*it, stream)));
             }
         }
+        self.control.words.withdrawn.extend(&withdrawn);
+        let target = if is_own && !is_guest {
+            ErasureTarget::OwnWords(member)
+        } else {
+            ErasureTarget::RecordedWords(member)
+        };
+        self.add_erasure_order(target, withdrawn);
         Ok(())
     }
 
@@ -56,6 +67,53 @@ impl PendingOperation<'_> {
         }
         if !self.control.words.erased.contains(&member) {
             self.control.words.erased.push(member);
+        }
+        self.add_erasure_order(ErasureTarget::Member(member), BTreeSet::new());
+        Ok(())
+    }
+
+    pub(super) fn add_erasure_order(
+        &mut self,
+        target: ErasureTarget,
+        withdrawn: BTreeSet<(EnvelopeId, StreamId)>,
+    ) {
+        let order = ErasureOrder { device: self.entry.author, target, withdrawn };
+        self.control.erasure_orders.insert(self.id, order);
+    }
+
+    /// Takes back an order to destroy or erase. Content that another order covers too stays hidden.
+    pub(super) fn cancel_erasure(
+        &mut self,
+        author: OperationAuthor,
+        order: EnvelopeId,
+    ) -> Result<(), RejectReason> {
+        let target = self.control.erasure_orders.get(&order).map(|it| it.target);
+        match target.and_then(ErasureTarget::sole_canceller) {
+            Some(member) if self.control.speaks_for(self.entry.author, member) => {}
+            Some(_) => return Err(RejectReason::NotAuthor),
+            None => author.require_owner()?,
+        }
+        self.control.erasure_orders.remove(&order);
+        let mut others = self.control.erasure_orders.values();
+        match target {
+            // Another owner has cancelled it already, or it became void.
+            None => {}
+            Some(ErasureTarget::Assessment(id)) => {
+                if let Some(destroyed) =
+                    self.control.destroyed.remove(&id).map(Arc::unwrap_or_clone)
+                {
+                    self.control.assessments.insert(id, destroyed.assessment);
+                    self.control.reviews.extend(destroyed.reviews);
+                }
+            }
+            Some(ErasureTarget::Member(member)) => {
+                let stays_erased = others.any(|it| Some(it.target) == target);
+                self.control.words.erased.retain(|it| stays_erased || *it != member);
+            }
+            Some(ErasureTarget::OwnWords(_) | ErasureTarget::RecordedWords(_)) => {
+                self.control.words.withdrawn =
+                    others.flat_map(|it| &it.withdrawn).copied().collect();
+            }
         }
         Ok(())
     }
