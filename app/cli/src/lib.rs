@@ -18,6 +18,7 @@ mod conflicts;
 mod correct;
 mod delivery;
 mod demo;
+mod erasure;
 mod evidence;
 mod examples;
 mod exercise;
@@ -276,6 +277,12 @@ enum DataCommand {
     Invite(invitation::InviteCommand),
     Join(invitation::JoinCommand),
     Restore(restore::RestoreCommand),
+    /// Confirm or cancel what another device destroyed or erased
+    ///
+    /// Such content is hidden at once. This device erases it 14 days after it has told you, and your backup only when you
+    /// confirm. Words that members take back themselves are erased at once.
+    #[command(subcommand)]
+    Erasure(erasure::ErasureCommand),
     /// List members and join requests; change roles, remove people, approve and revoke devices
     #[command(subcommand)]
     Members(people::MembersCommand),
@@ -559,6 +566,7 @@ async fn run_in_session(
     let deliveries_before =
         (!matches!(command, DataCommand::Submit(_))).then(|| session.initial_state());
     let reminds = !matches!(command, DataCommand::Members(people::MembersCommand::Dispute { .. }));
+    let is_about_erasures = matches!(command, DataCommand::Erasure(_));
     let last_step = next_step::LastStep::of(&command);
     let result = tokio::select! {
         result = command.run(session, out) => result,
@@ -583,6 +591,9 @@ async fn run_in_session(
     for notice in session.repair_notices().iter().filter(|it| !initial_repairs.contains(it)) {
         out.note(notice)?;
     }
+    if !is_about_erasures {
+        erasure::print_notices(session, out).await?;
+    }
     result?;
     safety::take_due_steps(session, out).await?;
     last_step.map_or(Ok(()), |it| next_step::print(session, &it, out))
@@ -606,6 +617,7 @@ impl DataCommand {
     async fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
         match self {
             Self::Workspace(command) => command.run(session, out).await,
+            Self::Erasure(command) => command.run(session, out).await,
             Self::Folder(command) => command.run(session, out).await,
             Self::Invite(command) => command.run(session, out).await,
             Self::Join(command) => command.run(session, out).await,

@@ -19,6 +19,7 @@ pub mod hand_over;
 pub mod import_table;
 pub mod join;
 pub mod restore;
+pub mod settle_erasure;
 
 use std::{
     fmt::Debug,

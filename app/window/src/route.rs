@@ -36,6 +36,8 @@ pub enum Route {
     ReplaceRecoveryCode(WorkspaceId),
     /// Opens the dialog that continues the workspace shown in a new one.
     ContinueWorkspace,
+    /// Asks for the recovery code of the workspace in this folder, which the keychain doesn't open.
+    RestoreLocked(PathBuf),
     /// Asks for a shared folder, and adds it.
     ChooseSharedFolder,
     /// Asks for a request file, and answers it.

@@ -22,6 +22,7 @@ mod closing;
 mod descriptions;
 mod disputes;
 mod early_openings;
+mod erasures;
 mod marks;
 mod order;
 mod receipts;
@@ -54,6 +55,7 @@ use crate::{
 pub use self::closing::ReviewClosing;
 pub(crate) use self::disputes::Standpoint;
 pub use self::disputes::{Claim, Dispute, DisputeState};
+pub use self::erasures::{ErasureOrder, ErasureTarget};
 pub use self::marks::{DeviceMark, MarkReason};
 pub use self::recoveries::{RecoveryCode, RecoveryCodeStatus, WaitingRecovery};
 pub use self::rules::RejectReason;

@@ -478,6 +478,8 @@ pub enum ControlOp {
     ChooseSide { against: Vec<EnvelopeId> },
     /// Admits a waiting device as a further one of `member`, although its invitation was for a new person.
     AdmitAs { device: DeviceId, member: MemberId },
+    /// Takes back a [`Self::Destroy`], [`Self::Erase`] or [`Self::WithdrawWords`].
+    CancelErasure { order: EnvelopeId },
     /// An operation that this version can't decode. It is never written, and has no effect.
     #[serde(skip)]
     Newer,

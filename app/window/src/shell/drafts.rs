@@ -5,7 +5,7 @@ use std::mem::swap;
 use muster_sync::node::command::{NewRecoveryCode, SyncSummary, VerifyReport};
 use muster_view::text::guide::Guide;
 
-use super::{continuation, correct, details};
+use super::{continuation, correct, details, erasures};
 use crate::{
     answer,
     collect::{self, room},
@@ -36,6 +36,7 @@ pub struct PageDrafts {
     /// Corrections of names, due dates and reviews.
     pub correct: correct::CorrectionDialog,
     pub continuation: continuation::ContinuationDraft,
+    pub erasures: erasures::ErasureDraft,
     /// The exchange over the network that Sync now began.
     pub exchange: Task<SyncSummary>,
     /// The check that Verify began.
