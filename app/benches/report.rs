@@ -263,6 +263,7 @@ fn review(framework: &Framework, assessment: AssessmentId, people: u16) -> Revie
         lanes,
         late_submissions: BTreeSet::new(),
         amendments: Vec::new(),
+        corrections: Vec::new(),
         opened_early: BTreeSet::new(),
         withheld: None,
         withdrawn_on: BTreeSet::new(),

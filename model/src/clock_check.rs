@@ -57,7 +57,8 @@ impl Workspace {
     fn doubt_in_review(&self, review: &Review, now: Timestamp) -> Option<ClockDoubt> {
         let answers = review.lanes.values().flat_map(|it| it.answers.values()).map(|it| it.now.at);
         let days = self.events.iter().map(|it| it.at).chain(answers).map(Timestamp::date);
-        let start = review.revealed.unwrap_or(review.opened).date();
+        let corrected = review.corrections.last().map(|it| it.at);
+        let start = corrected.or(review.revealed).unwrap_or(review.opened).date();
         // An answer from a clock that is far ahead moves the day on which evidence is judged.
         let judged = compare_days(now.date(), review.as_of).filter(|it| it.today < it.recorded);
         compare_days(now.date(), last_connected_day(start, days.collect())).or(judged)

@@ -183,6 +183,8 @@ pub enum Edit {
         /// Due date for answers; `None` removes it.
         due: Option<Date>,
     },
+    /// Begins the next revision of a closed review.
+    CorrectReview { review: ReviewId, reason: String },
     /// Removes a review that was opened by mistake.
     RemoveReview(ReviewId),
     /// Brings a removed review back.

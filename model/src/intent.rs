@@ -15,10 +15,12 @@ mod assessment;
 mod caution;
 mod change_actions;
 mod change_device;
+mod change_framework;
 mod change_member;
 mod change_settings;
 mod change_words;
 mod check;
+mod correct_review;
 mod end_review;
 mod finish_review;
 mod import_answers;
@@ -46,10 +48,12 @@ pub use self::{
     caution::Caution,
     change_actions::{ChangeActions, CommentOnAction},
     change_device::{ApproveDevice, RevokeDevice},
+    change_framework::ChangeFramework,
     change_member::{RemoveMember, SetRole, SetTeam},
     change_settings::ChangeSettings,
     change_words::{EraseMember, ShareNotes, WithdrawWords, WriteNote},
     check::{RecordCheck, WithdrawCheck},
+    correct_review::CorrectReview,
     end_review::{AcceptLate, CloseReview, Reveal},
     finish_review::FinishReview,
     import_answers::{ImportReplies, ImportSheet, SheetDoubt, SheetOrigin},

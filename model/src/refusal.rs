@@ -154,6 +154,14 @@ pub enum Refusal {
     LateNotSubmitted,
     /// The user has signed this result with the same note.
     SignedAlready,
+    /// The review is neither signed nor closed, so it can be changed without a new revision.
+    NothingToCorrect,
+    /// The review to correct was closed without a reveal.
+    CorrectedWhileSecret,
+    /// A correction has no reason.
+    CorrectionWithoutReason,
+    /// The review has this framework already.
+    SameFramework,
 
     /// The day on which a review is said to have taken place is in the future.
     ReviewInFuture(Date),
@@ -167,8 +175,8 @@ pub enum Refusal {
     AnsweringEnded,
     /// The reveal has fixed the answers that count.
     AnswersFixed,
-    /// The review is revealed, so members and guests aren't asked any more.
-    NoLongerAsking,
+    /// The review is revealed, so phones in a meeting can't answer any more.
+    RoomAfterReveal,
     /// The conflicting answers belong to the member with this name, who alone may choose.
     ForeignAnswer {
         name: String,
@@ -239,6 +247,7 @@ pub enum LimitedText {
     /// Statement of a member who disagrees with an agreed answer.
     Dissent,
     SignOffNote,
+    CorrectionReason,
     InvitationNote,
     Team,
     /// The facilitator's summary of a review.

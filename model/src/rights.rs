@@ -20,7 +20,7 @@ mod reviews;
 
 use crate::{
     control::{
-        fold::ReviewRecord,
+        fold::{RejectReason, ReviewRecord},
         op::{RenameTarget, Role, Secrecy},
     },
     ids::{ActionId, AssessmentId, DeviceId, InviteId, MemberId, ReviewId},
@@ -48,7 +48,11 @@ pub enum Permission {
     AcceptLate(ReviewId),
     /// Closing a review, revealed or not.
     CloseReview(ReviewId),
-    /// Removing a review that isn't signed.
+    /// Beginning the next revision of a signed or closed review.
+    CorrectReview(ReviewId),
+    /// Replacing a review that is neither signed nor closed by one with another framework.
+    ChangeFramework(ReviewId),
+    /// Removing a review.
     RemoveReview(ReviewId),
     /// Bringing a removed review back.
     RestoreReview(ReviewId),
@@ -79,8 +83,10 @@ pub enum Permission {
     ChooseForGroup,
     /// Writing mails that ask guests for their answers, and remind members.
     Ask(ReviewId),
-    /// Asking guests by sheet, by web page or in the room.
+    /// Asking guests by sheet or by web page.
     AskGuests(ReviewId),
+    /// Letting guests answer on their phones in a meeting.
+    OpenRoom(ReviewId),
     /// Reading and importing the replies of guests.
     ImportReplies,
     // Members, devices and invitations.
@@ -170,6 +176,17 @@ impl Workspace {
             }
             Permission::Reveal(id) => at_least(Role::Facilitator).and(self.check_revealable(id)),
             Permission::AcceptLate(id) => at_least(Role::Facilitator).and(self.check_amendable(id)),
+            Permission::CorrectReview(id) => {
+                at_least(Role::Facilitator).and(self.check_correctable(id))
+            }
+            Permission::ChangeFramework(id) => {
+                at_least(Role::Facilitator).and(self.check_removable(id))?;
+                if self.was_signed(self.unclosed_review(id)?) {
+                    Err(RejectReason::AlreadySigned.into())
+                } else {
+                    Ok(())
+                }
+            }
             Permission::RemoveReview(id) => {
                 at_least(Role::Facilitator).and(self.check_removable(id))
             }
@@ -208,9 +225,17 @@ impl Workspace {
             Permission::ChooseForGroup | Permission::ImportReplies => at_least(Role::Facilitator),
             Permission::Ask(review) => {
                 at_least(Role::Facilitator)?;
-                self.awaits_answers(review, Refusal::NoLongerAsking)
+                // After the reveal, replies count once they are accepted as late.
+                if self.review(review)?.state == ReviewState::Open {
+                    Ok(())
+                } else {
+                    self.check_amendable(review)
+                }
             }
             Permission::AskGuests(review) => self.may_ask_guests(review),
+            Permission::OpenRoom(review) => self
+                .may_ask_guests(review)
+                .and(self.awaits_answers(review, Refusal::RoomAfterReveal)),
 
             // Members, devices and invitations.
             Permission::AddGuest | Permission::SetTeam => at_least(Role::Facilitator),
@@ -336,6 +361,11 @@ impl Review {
     /// Returns whether this is a blind or strict review that isn't revealed. It may be closed.
     pub fn is_secret(&self) -> bool {
         self.visibility(None) != Visibility::Shared
+    }
+
+    /// Returns the secrecy of an answer that is given now. After the reveal there is none.
+    pub fn current_secrecy(&self) -> Secrecy {
+        if self.is_secret() { self.secrecy } else { Secrecy::Open }
     }
 
     /// Returns whether the answers, and all that is computed from them, must not be passed on: the review is secret,

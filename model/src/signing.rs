@@ -30,6 +30,8 @@ pub struct SignOff {
     pub signatures: Vec<Signature>,
     /// Number of signatures that their authors replaced by later ones.
     pub replaced: usize,
+    /// Last signature of each signer in each earlier revision. They don't count for the current one.
+    pub earlier: Vec<Vec<Signature>>,
 }
 
 /// A member's signature under a review.
@@ -124,6 +126,11 @@ pub enum SignOffProgress {
 }
 
 impl SignOff {
+    /// Returns the signatures of all revisions.
+    pub fn all_signatures(&self) -> impl Iterator<Item = &Signature> {
+        self.earlier.iter().flatten().chain(&self.signatures)
+    }
+
     /// Returns the signature of `member`.
     pub fn signature_of(&self, member: MemberId) -> Option<&Signature> {
         self.signatures.iter().find(|it| it.by == member)

@@ -183,6 +183,7 @@ impl Workspace {
         if let Permission::Reveal(review)
         | Permission::SignOff(review)
         | Permission::CloseReview(review)
+        | Permission::CorrectReview(review)
         | Permission::Assign(review)
         | Permission::Agree(review)
         | Permission::Answer(review, _) = permission

@@ -8,6 +8,7 @@ mod agreement_basis;
 pub mod amendments;
 mod closed_reviews;
 pub mod conflict;
+pub mod corrections;
 pub mod decisions;
 pub mod fixed_names;
 pub mod marked_devices;
@@ -364,6 +365,10 @@ pub struct RemovedReview {
     pub title: String,
     /// State to which the review returns when it is restored.
     pub state: ReviewState,
+    /// See [`Review::ordinal`].
+    pub ordinal: usize,
+    /// Whether any of its revisions has a signature.
+    pub is_signed: bool,
     /// Time of the removal, as claimed.
     pub at: Timestamp,
     /// The member who removed it.
@@ -430,6 +435,8 @@ pub struct Review {
     pub late_submissions: BTreeSet<MemberId>,
     /// Accepted late submissions and excluded answers. A member with excluded answers has no lane and no assignments.
     pub amendments: Vec<Amendment>,
+    /// The corrections that began revision 2 and each later one.
+    pub corrections: Vec<corrections::Correction>,
     /// Members whose answers to a strict review were opened by another reveal than the one that counts.
     pub opened_early: BTreeSet<MemberId>,
     /// Devices that took an answer back, also the last answer of a member who then has no lane.

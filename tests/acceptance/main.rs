@@ -84,6 +84,8 @@ mod malformed_input;
 #[cfg(test)]
 mod membership;
 #[cfg(test)]
+mod mistakes;
+#[cfg(test)]
 mod names;
 #[cfg(test)]
 mod network;

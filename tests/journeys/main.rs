@@ -9,6 +9,7 @@ mod distributed_team;
 mod invited_colleague;
 mod leader;
 mod lost_laptop;
+mod mistakes;
 mod team;
 mod user;
 mod wrong_person;

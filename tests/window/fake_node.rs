@@ -430,6 +430,7 @@ pub(super) fn open_review(
         fingerprint: String::new(),
         lanes: lanes.collect(),
         late_submissions: BTreeSet::new(),
+        corrections: Vec::new(),
         opened_early: BTreeSet::new(),
         withheld: None,
         withdrawn_on: BTreeSet::new(),

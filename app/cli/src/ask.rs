@@ -83,6 +83,7 @@ impl AskCommand {
             recipients = self.find_recipients(
                 &context,
                 request::missing(workspace, review, &context.framework),
+                out,
             )?;
             recipients.iter().map(|it| it.member.id).collect()
         };
@@ -175,8 +176,15 @@ impl AskCommand {
         &self,
         context: &ReviewContext,
         mut missing: Vec<MissingRespondent<'a>>,
+        out: &mut CliOutput,
     ) -> Result<Vec<MissingRespondent<'a>>, Failure> {
         if self.names.is_empty() {
+            for it in missing.iter().filter(|it| it.has_submitted) {
+                let name = &it.member.name;
+                out.note(format!(
+                    "{name} has answered in part. `muster ask \"{name}\"` asks the rest."
+                ))?;
+            }
             missing.retain(|it| !it.has_submitted);
             return Ok(missing);
         }

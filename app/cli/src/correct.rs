@@ -1,18 +1,20 @@
 //! Subcommands that correct earlier input, from several command groups: `rename`, `review due`, `review remove` and
-//! `review restore`, `answers clear`.
+//! `review restore`, `review correct`, `review change-framework`, `answers clear`.
 
 use muster_model::{
     control::op::RenameTarget,
-    intent::{ClearAnswers, Corrections, RemoveReview, Rename, RestoreReview, SetDue},
+    intent::{
+        ClearAnswers, CorrectReview, Corrections, RemoveReview, Rename, RestoreReview, SetDue,
+    },
     time::Date,
     workspace::{Review, ReviewState, Workspace},
 };
-use muster_view::text::labels;
+use muster_view::{review::defaults, text::labels};
 
 use super::{
     UserConsent, arguments,
     failure::Failure,
-    find, json,
+    find, framework, json,
     out::CliOutput,
     session::{CliSession, ReviewContext},
 };
@@ -171,6 +173,51 @@ pub(super) async fn set_due(
         None => format!("{title} has no due date any more"),
     })?;
     out.json(json::DueChanged { review: review.id, due, before: review.due })
+}
+
+/// Begins the next revision of a signed or closed review.
+pub(super) async fn correct_review(
+    session: &CliSession,
+    which: Option<&str>,
+    reason: String,
+    consent: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let synced = session.synced_workspace()?;
+    let workspace = &synced.workspace;
+    let wanted = which.or(session.review_name());
+    let review = find::review_for_step(workspace, wanted, |_| false)?;
+    session.commit(workspace, &CorrectReview { review: review.id, reason }, consent).await?;
+    let (title, revision) = (labels::review_title(workspace, &review), review.revision() + 1);
+    out.line(format!("Began revision {revision} of {title}. It is a draft until it is signed."))?;
+    out.note("Change what was wrong, then use `muster review finish`.")?;
+    if workspace.reviews.values().any(|it| it.id != review.id && it.state != ReviewState::Closed) {
+        out.note(format!(
+            "Another review is unfinished, so add --review \"{}\" to each command.",
+            review.title
+        ))?;
+    }
+    out.json(json::ReviewCorrected { review: review.id, revision })
+}
+
+/// Replaces the review by one with another framework.
+pub(super) async fn change_framework(
+    session: &CliSession,
+    wanted: &str,
+    consent: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let synced = session.synced_workspace()?;
+    let workspace = &synced.workspace;
+    let old = find::review_for_step(workspace, session.review_name(), Review::can_be_amended)?;
+    let framework = framework::find_framework(Some(session), wanted)?;
+    let change = defaults::change_framework(workspace, old.id, framework);
+    let saved = session.commit(workspace, &change, consent).await?.envelopes;
+    let pack = change.to.pack();
+    out.line(format!("“{}” starts again with {}", old.title, pack.in_english(&pack.title)))?;
+    out.note("`muster review restore` brings the old review back.")?;
+    let review = defaults::opened_review(&session.synced_workspace()?.workspace, &saved);
+    out.json(json::FrameworkChanged { review, removed: old.id })
 }
 
 /// Removes a review that was opened by mistake.

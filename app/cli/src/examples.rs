@@ -237,6 +237,17 @@ const EXAMPLES: &CommandExamples = &[
         "review remove",
         &[("Remove a review that was opened by mistake", "muster review remove \"2026 H3\"")],
     ),
+    (
+        "review correct",
+        &[(
+            "Begin the next revision",
+            "muster review correct --reason \"Backups were rated too low\"",
+        )],
+    ),
+    (
+        "review change-framework",
+        &[("Start again with NIS2", "muster review change-framework nis2")],
+    ),
     ("review restore", &[("Restore it", "muster review restore \"2026 H3\"")]),
     ("review status", &[("See who is done", "muster review status")]),
     (

@@ -229,7 +229,7 @@ pub(super) fn assessment<'a>(
     wanted: Option<&str>,
 ) -> Result<&'a Assessment, Failure> {
     let all: Vec<&Assessment> = workspace.assessments.values().collect();
-    let latest = workspace.latest_assessments();
+    let mut latest = workspace.latest_assessments();
     let name = |it: &&Assessment| format!("{} ({})", it.title, it.id.short());
     if let Some(wanted) = wanted {
         // The title alone isn't enough: a migrated assessment and its successor share it.
@@ -248,6 +248,9 @@ pub(super) fn assessment<'a>(
             |it| match_any_word(&it.title, wanted),
             name,
         );
+    }
+    if latest.iter().any(|it| !workspace.is_abandoned(it.id)) {
+        latest.retain(|it| !workspace.is_abandoned(it.id));
     }
     match latest.as_slice() {
         [] => Err(Failure::failed(

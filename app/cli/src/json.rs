@@ -165,6 +165,8 @@ outputs! {
     Outcome<TableRead>: "review import";
     ReviewList<'_>: "review list";
     DueReviews: "review next";
+    FrameworkChanged: "review change-framework";
+    ReviewCorrected: "review correct";
     ReviewOpened<'_>: "review open";
     ReviewRemoved<'_>: "review remove";
     ReviewRenamed<'_>: "review rename";

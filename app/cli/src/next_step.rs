@@ -11,7 +11,7 @@ use muster_model::{
     rights::Permission,
     workspace::{ReviewState, Workspace},
 };
-use muster_view::{review::discussion::agreement_state, text::labels};
+use muster_view::{review::defaults, review::discussion::agreement_state, text::labels};
 
 use super::{
     DataCommand,
@@ -121,7 +121,9 @@ fn find_step(session: &CliSession, last: &LastStep) -> Option<NextStep> {
     let context = session.context().ok()?;
     match context.review.state {
         ReviewState::Open => while_collecting(&context, last),
-        ReviewState::Revealed => after_collecting(&context, last),
+        ReviewState::Revealed => {
+            for_late_guest(&context, last).or_else(|| after_collecting(&context, last))
+        }
         ReviewState::Closed => after_closing(context.workspace(), last),
     }
 }
@@ -204,6 +206,16 @@ fn for_guests(context: &ReviewContext, last: &LastStep) -> Option<NextStep> {
     }
 }
 
+/// Returns the step that asks a guest after the end of collecting.
+fn for_late_guest(context: &ReviewContext, last: &LastStep) -> Option<NextStep> {
+    context.workspace().may(Permission::AskGuests(context.review.id)).ok()?;
+    if *last == LastStep::AddedGuest && !context.review.assignments.is_empty() {
+        let effect = "gives them questions although collecting has ended; `muster ask NAME` then writes the mail";
+        return Some(step("assign NAME all", effect));
+    }
+    for_guests(context, last)
+}
+
 /// Returns the step that answers the first question that `member` still has to answer.
 fn next_question(context: &ReviewContext, member: MemberId) -> Option<NextStep> {
     let (review, framework) = (&context.review, &context.framework);
@@ -232,7 +244,12 @@ fn after_collecting(context: &ReviewContext, last: &LastStep) -> Option<NextStep
     Some(match (last, pending) {
         (LastStep::SawResult | LastStep::Reported | LastStep::SawGaps, _) if !leads => return None,
         (LastStep::SawResult | LastStep::Reported | LastStep::SawGaps, _) => {
-            step("review finish", "signs the result and finishes the review")
+            let mut effect = "signs the result and finishes the review".to_owned();
+            if defaults::is_short_form(&review.settings.baselines()) {
+                effect
+                    .push_str("; `muster assessment set --no-baseline` goes on with all questions");
+            }
+            step("review finish", effect)
         }
         (LastStep::Discussed, Some(question)) => {
             let name = quote_for_shell(Path::new(&labels::short_name(question)));

@@ -15,12 +15,14 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
     Some(match refusal {
         Refusal::NeedsUpgrade => "An owner runs `muster organisation upgrade`",
         Refusal::NeedsNewerMuster => "Update Muster on this device",
-        Refusal::ReviewClosed => "`muster review open TITLE` opens the next one",
+        Refusal::ReviewClosed => {
+            "`muster review correct --reason TEXT` corrects it; `muster review open TITLE` opens the next one"
+        }
         // Assessments and reviews.
         Refusal::RoleTooLow(Permission::SignOff(_)) => {
             "A facilitator asks with `muster sign --ask NAME`"
         }
-        Refusal::NotRevealed | Refusal::AgreedBeforeReveal => {
+        Refusal::NotRevealed | Refusal::CorrectedWhileSecret | Refusal::AgreedBeforeReveal => {
             "`muster review end-collecting` shows the answers to all"
         }
         Refusal::EarlierFinding => "Use `muster findings change NUMBER --state resolved`",
@@ -30,9 +32,11 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
         Refusal::LateNotSubmitted => "Run `muster send` on their device, and sync",
         Refusal::SameVersion => "Name another with --to",
         Refusal::OtherFramework => {
-            "No more than half of the questions are the same. Create another assessment with `muster assessment create`"
+            "No more than half of the questions are the same. Create another assessment with `muster assessment create`, or use `muster review change-framework`"
         }
-        Refusal::Void(RejectReason::SignedOff) => "`muster review rename` corrects its title",
+        Refusal::Void(RejectReason::AlreadySigned) | Refusal::ClosedToJudgement => {
+            "`muster review correct --reason TEXT` begins a new revision"
+        }
 
         // Answers and agreed answers.
         Refusal::NotAGuest { .. } => {
@@ -51,9 +55,7 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
         Refusal::AnswersFixed => {
             "Record the outcome with `muster agree`, or your own test with `muster check`"
         }
-        Refusal::NoLongerAsking => {
-            "Name another with --review, or open one with `muster review open`"
-        }
+        Refusal::RoomAfterReveal => "`muster ask NAME` still asks by mail",
         Refusal::AgreedWithoutValue => "Add a level, or use --kind left-open",
         Refusal::LeftOpenWithValue => "Leave the level out",
         Refusal::DecisionWithoutReason => "Add --reason",

@@ -73,7 +73,7 @@ pub(super) enum ReviewCommand {
     /// Sign the result and finish the review, in one step
     ///
     /// It also counts your answers and those that you recorded as sent, ends collecting, and lets all members read all
-    /// answers. It can't be undone. Others can still sign afterwards.
+    /// answers. Others can still sign afterwards. Later changes need `muster review correct`.
     Finish {
         /// Note with your signature
         #[arg(long, value_name = "TEXT")]
@@ -110,16 +110,43 @@ pub(super) enum ReviewCommand {
         #[arg(long)]
         yes: bool,
     },
-    /// Remove a review that was opened by mistake
+    /// Correct a signed or finished review in a new revision
+    ///
+    /// The revision starts from the finished result, keeps its date, and takes its place in comparisons. Change what was
+    /// wrong, then use `muster review finish`. Your own answers count at once, and those of others when you accept them.
+    /// Earlier signatures stay on record.
+    #[command(alias = "reopen")]
+    Correct {
+        /// Title or id [default: the latest one]
+        #[arg(value_name = "REVIEW")]
+        which: Option<String>,
+        /// Reason. Reports show it, and it can't be erased, so don't say who answered what
+        #[arg(long, value_name = "TEXT")]
+        reason: String,
+        /// Correct it even if a later review follows, or late decisions then count
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Start the review again with another framework
+    ///
+    /// Title, scope, people, secrecy and due date stay. The old review is removed with its answers, and can be restored.
+    ChangeFramework {
+        /// Framework, by id or file; `muster framework list` shows the ids
+        framework: String,
+        /// Change it even if there are answers or other people
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Remove a review that was opened by mistake, or take a trial out of the series
     ///
     /// Its answers, agreed answers and comments are hidden on every device and no longer count. Targets
-    /// and actions stay. Facilitators can remove an open review; owners can also remove one after collecting has ended. A
-    /// signed review can't be removed.
+    /// and actions stay. Facilitators can remove an open review; owners can also remove one after collecting has ended, or
+    /// a signed one. Its signatures are kept, and `muster review restore` brings it back.
     Remove {
         /// Title or id [default: the latest one that is not finished]
         #[arg(value_name = "REVIEW")]
         which: Option<String>,
-        /// Remove it even if it has answers or has ended
+        /// Remove it even if it has answers, has ended or is signed
         #[arg(long)]
         yes: bool,
     },
@@ -227,6 +254,12 @@ impl ReviewCommand {
                 correct::rename_review(session, which.as_deref(), &title, out).await
             }
             Self::Due { day, yes } => correct::set_due(session, day.0, yes.into(), out).await,
+            Self::Correct { which, reason, yes } => {
+                correct::correct_review(session, which.as_deref(), reason, yes.into(), out).await
+            }
+            Self::ChangeFramework { framework, yes } => {
+                correct::change_framework(session, &framework, yes.into(), out).await
+            }
             Self::Remove { which, yes } => {
                 correct::remove_review(session, which.as_deref(), yes.into(), out).await
             }
@@ -489,6 +522,7 @@ fn review_json(review: &Review) -> json::ListedReview<'_> {
         assessment: review.assessment,
         date: local_time::judged_on(review),
         imported: review.is_imported(),
+        revision: review.revision(),
     }
 }
 
@@ -523,9 +557,13 @@ fn list_reviews(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failur
         out.table(&rows)?;
     }
     notes::same_titles(workspace).iter().try_for_each(|it| out.line(it))?;
-    for it in workspace.removed_reviews.values() {
+    for (id, it) in &workspace.removed_reviews {
         let (by, day) = (labels::member_name(workspace, it.by), local_time::local_day(it.at));
-        out.line(format!("Removed: {}, by {by} on {day}", it.title))?;
+        out.line(format!(
+            "Removed: {}, by {by} on {day}; `muster review restore {}` brings it back",
+            it.title,
+            id.short()
+        ))?;
     }
     for (last_review, it) in &next_reviews(workspace) {
         out.line(format!("\n{}", describe_next_review(workspace, *last_review, *it)))?;

@@ -67,7 +67,7 @@ impl RoomCommand {
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
         let context = session.context()?;
-        context.workspace().may(Permission::AskGuests(context.review.id))?;
+        context.workspace().may(Permission::OpenRoom(context.review.id))?;
         // Signals are handled before the first line is printed, because a script may send one as soon as it reads that.
         let end_signal = end_signal()?;
         let workspace = context.workspace().id;
@@ -154,7 +154,7 @@ async fn record_answers(
             plans = room.take_plans(&context);
         }
         printed.print_news(&room.intake, workspace, review, out)?;
-        if let (Err(refusal), None) = (workspace.may(Permission::AskGuests(review.id)), end) {
+        if let (Err(refusal), None) = (workspace.may(Permission::OpenRoom(review.id)), end) {
             out.note(format!("{}. Phones can’t answer any more", refusal::headline(&refusal)))?;
             end = Some(tokio::time::Instant::now() + ENDING_TIME);
         }

@@ -177,6 +177,9 @@ impl ReviewContext {
 
     /// Returns the sentence that confirms that answers were saved, and says whether they count.
     pub(super) fn saved_notice(&self) -> String {
+        if self.guest.is_none() && self.workspace().accepts_own_answers(&self.review) {
+            return format!("Saved in revision {}", self.review.revision());
+        }
         match self.review.revealed {
             None => "Saved here".to_owned(),
             Some(at) => {

@@ -115,6 +115,9 @@ fn list_signatures(context: &ReviewContext, out: &mut CliOutput) -> Result<(), F
             out.line(format!("  · {change}"))?;
         }
     }
+    for line in sign_off::describe_earlier_signatures(context.workspace(), review) {
+        out.line(format!("\n{line}"))?;
+    }
     if let Some(n) = sign_off.map(|it| it.replaced).filter(|it| *it > 0) {
         let n = labels::count(n, "earlier signature was", "earlier signatures were");
         out.line(format!("\n{n} replaced by later ones."))?;

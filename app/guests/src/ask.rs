@@ -224,6 +224,8 @@ impl UseCase for Ask {
             AskTarget::Sheets(_) => tr!("ask-sheets-written"),
             AskTarget::Page(..) => tr!("ask-page-written"),
         };
-        Ok(Outcome::new(done, headline))
+        let is_late = self.review.revealed.is_some() && !done.files.is_empty();
+        let details = Vec::from_iter(is_late.then(|| tr!("correct-ask-late").to_owned()));
+        Ok(Outcome { details, ..Outcome::new(done, headline) })
     }
 }

@@ -54,7 +54,7 @@ fn frame_sections(
     let compose = |section: ReportSection| {
         let mut blocks = blocks_of(section);
         if one_page {
-            blocks.extend(facts.review.changed_titles.iter().cloned().map(Block::Aside));
+            blocks.extend(facts.review.later_changes.iter().cloned().map(Block::Aside));
         }
         if blocks.is_empty() && options.empty_sections == EmptySections::Explained {
             blocks.push(Block::Text(explain_empty(facts, section)));
@@ -69,7 +69,7 @@ fn frame_sections(
         day: labels::format_day(facts.review.as_of),
         draft: draft_notice(facts),
         marking: facts.review.marking.clone(),
-        facts: first_page_facts(facts, if one_page { &[] } else { &facts.review.changed_titles }),
+        facts: first_page_facts(facts, if one_page { &[] } else { &facts.review.later_changes }),
         footer: if one_page { summary::basis_line(facts) } else { footer(facts) },
         logo: options.logo.clone(),
         one_page,

@@ -132,9 +132,9 @@ pub(super) struct ReviewFacts {
     pub(super) sealed: bool,
     /// Whether the answers come from a table of another tool.
     pub(super) imported: bool,
-    /// Sentences about titles that were changed after the review was signed or closed.
+    /// Sentences about corrections, and about titles that were changed after the review was signed or closed.
     #[serde(skip)]
-    pub(super) changed_titles: Vec<String>,
+    pub(super) later_changes: Vec<String>,
 }
 
 impl ReportFacts {
@@ -187,7 +187,11 @@ fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFacts {
         hides_answers: workspace.reading(review).is_err(),
         sealed: review.sealed,
         imported: review.is_imported(),
-        changed_titles: remarks::describe_changed_titles(workspace, review),
+        later_changes: [
+            remarks::describe_corrections(workspace, review),
+            remarks::describe_changed_titles(workspace, review),
+        ]
+        .concat(),
     }
 }
 

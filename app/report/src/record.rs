@@ -139,7 +139,7 @@ fn recorded_review(source: ReportSource<'_>, facts: &ReviewFacts) -> RecordedRev
         return RecordedReview {
             facts: facts.clone(),
             secrecy_text: String::new(),
-            remarks: facts.changed_titles.clone(),
+            remarks: facts.later_changes.clone(),
         };
     }
     let readers: Vec<&str> =
@@ -152,8 +152,10 @@ fn recorded_review(source: ReportSource<'_>, facts: &ReviewFacts) -> RecordedRev
     let has_interview = review.lanes.values().any(LaneView::has_interview);
     let omitted = promise::describe_unread_notes(workspace, review)
         .or(has_interview.then(|| tr!("notes-not-exported")));
-    let remarks = remarks::review_remarks(workspace, review)
+    let remarks = muster_view::text::sign_off::describe_earlier_signatures(workspace, review)
         .iter()
+        .chain(&remarks::describe_corrections(workspace, review))
+        .chain(&remarks::review_remarks(workspace, review))
         .map(|it| labels::capitalize(it))
         .chain(omitted.map(|it| it.trim_end_matches('.').to_owned()))
         .collect();

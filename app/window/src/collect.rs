@@ -31,7 +31,8 @@ use muster_view::{
 
 use crate::{
     bridge::requests::ReadRequestBook,
-    page::{PageContext, answer_check, memo::PageMemo},
+    page::{PageContext, answer_check, memo::PageMemo, remedies},
+    route::Remedy,
     task::Task,
     theme::{self, icon},
     widgets::{Button, feedback, layout, popup, table::RowOrder, text},
@@ -153,6 +154,7 @@ pub fn ui(
         draw_waiting_replies(ui, cx);
         people_table::ui(ui, cx, &page, &mut chosen);
         ui.add_space(theme::S);
+        remedies::draw_links(ui, cx, &[Remedy::Correct]);
         if let Some(advice) = silence.describe_silent(review) {
             text::muted(ui, &format!("{}. {}", advice.headline, advice.remedy));
         }

@@ -23,6 +23,7 @@ pub mod menus;
 pub mod names;
 pub mod packs;
 pub mod question_list;
+pub mod remedies;
 pub mod rights;
 pub(crate) mod table_mapping;
 pub mod use_case;

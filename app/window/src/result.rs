@@ -32,7 +32,7 @@ use muster_view::{
         brief::{Brief, plan_since_signing, to_lines},
         results::{ResultsPage, ReviewResult, SealNotice},
     },
-    text::{i18n::tr, screen::Screen},
+    text::{i18n::tr, remarks, screen::Screen},
 };
 
 use crate::{
@@ -109,6 +109,8 @@ struct ResultPage {
     sealed_notice: Option<SealNotice>,
     /// The state of the plan today; may be empty.
     plan_status: String,
+    /// Sentences about corrections of this review and of earlier ones.
+    corrections: Vec<String>,
 }
 
 impl ResultPage {
@@ -135,6 +137,7 @@ impl ResultPage {
             result,
             plan_status: plan_status.join(" "),
             subject: subtitle,
+            corrections: remarks::describe_corrections(workspace, review),
             sealed_notice,
         })
     }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use muster_guests::intake::ReceivedResponse;
 use muster_model::{
     control::op::RenameTarget,
-    ids::{ActionId, MemberId, NodeId, WorkspaceId},
+    ids::{ActionId, MemberId, NodeId, ReviewId, WorkspaceId},
     plan::ActionOrigin,
 };
 
@@ -30,6 +30,8 @@ pub enum Route {
     Rename(WorkspaceId, RenameTarget, String),
     /// Opens the dialog that corrects the review shown.
     EditReview,
+    /// Carries out a remedy for this review, or opens its dialog.
+    Remedy(Remedy, ReviewId),
     /// Opens the dialog that clears a member's answers in the review shown.
     ClearAnswers(MemberId),
     /// Replaces the recovery code, and shows the new one.
@@ -54,4 +56,15 @@ pub enum Route {
     ImportFramework(PathBuf),
     /// Previews replies, with a sentence about each file that couldn't be read.
     PreviewReplies(Vec<ReceivedResponse>, Vec<String>),
+}
+
+/// A way to put right a mistake that concerns a whole review.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Remedy {
+    Correct,
+    /// Goes from the short form to all questions: in this review, or in the next one if it is signed or closed.
+    AllQuestions,
+    ChangeFramework,
+    Remove,
+    Restore,
 }

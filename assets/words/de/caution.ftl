@@ -105,3 +105,11 @@ caution-last-device-means = Wer erneut eingeladen wird, behält die bisherige Id
 caution-unverified-device = Seine Wörter: { $words }. { $advice }
 
 ## Targets, actions and exercises
+caution-signed = Der Durchgang ist freigegeben
+caution-signed-means = Er entfällt in allen Verläufen und Vergleichen. Antworten und Freigaben bleiben erhalten, und die Leitung kann ihn wiederherstellen.
+caution-later = Auf diesen Durchgang folgt „{ $title }“
+caution-later-means = Dessen Vergleich wird neu berechnet, die Antworten bleiben. Wiederholt er einen Fehler, berichtigen Sie auch ihn.
+caution-late-decisions = Entscheidungen, die nach dem Abschluss eintrafen: { $n }
+caution-late-decisions-means = In der neuen Fassung zählen sie.
+caution-asks-again = Bereits gesendete Anfragen gelten den alten Fragen
+caution-asks-again-means = Prüfen Sie, wer was beantwortet, und fragen Sie erneut an.

@@ -105,3 +105,11 @@ caution-last-device-means = A member who is invited again returns with the same 
 caution-unverified-device = Its words: { $words }. { $advice }
 
 ## Targets, actions and exercises
+caution-signed = The review is signed
+caution-signed-means = It leaves all trends and comparisons. Its answers and signatures are kept, and an owner can restore it.
+caution-later = “{ $title }” follows this review
+caution-later-means = Its comparison is recalculated, but its answers stay. If it repeats a mistake, correct it too.
+caution-late-decisions = Decisions that arrived after the review was finished: { $n }
+caution-late-decisions-means = They count in the new revision.
+caution-asks-again = Requests that you have sent are for the old questions
+caution-asks-again-means = Check who answers what, and ask again.

@@ -2,6 +2,8 @@
 //!
 //! Earlier reviews can be changed, removed or imported afterwards, and the plan moves on. So a facilitator's signature
 //! stores the [`Retrospect`] on the board, and the plan is read from the state of the board that was signed.
+//! The exception is a comparison with a result that was declared wrong, by a correction or by removing a signed review.
+//! It would report a change that didn't happen, so it is computed again.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -24,7 +26,7 @@ use crate::{
 /// A review's comparison with those before it. It names no respondent.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Retrospect {
-    /// The [`Review::inputs_hash`] of the result that is compared.
+    /// The [`Review::inputs_hash`] of the result that is compared, and from revision 2 on a slash and that number.
     pub about: String,
     /// Reviews before the previous one, oldest first.
     pub older: Vec<PastResult>,
@@ -137,18 +139,42 @@ impl Workspace {
     pub fn retrospect(&self, review: &Review) -> Option<Arc<Retrospect>> {
         let mut earlier = self.earlier_results(review);
         if let Some(signature) = self.covering_signature(review) {
-            let signed = signature.review.as_deref().unwrap_or(review);
-            if let Some(stored) =
-                signed.board.retrospect.as_ref().filter(|it| it.about == signed.inputs_hash)
+            if let Some(stored) = self.signed_retrospect(review)
+                && !self.has_outdated_retrospect(review)
             {
                 return Some(Arc::clone(stored));
             }
-            // There was nothing to store, or the signer was no facilitator or had version 0.1.0.
+            // It is outdated, there was nothing to store, or the signer was no facilitator or had version 0.1.0.
             let before = self.events.iter().take_while(|it| it.op != signature.op);
             let known: BTreeSet<ReviewId> = before.map(|it| ReviewId::of_op(it.op)).collect();
             earlier.retain(|it| known.contains(&it.id));
         }
         self.look_back(review, &earlier, &self.reported_plan(review)).map(Arc::new)
+    }
+
+    fn signed_retrospect<'a>(&'a self, review: &'a Review) -> Option<&'a Arc<Retrospect>> {
+        let signed = self.covering_signature(review)?.review.as_deref().unwrap_or(review);
+        signed.board.retrospect.as_ref().filter(|it| it.about == retrospect_subject(signed))
+    }
+
+    /// Returns whether `review` was signed with a comparison to a result that has since been corrected or removed.
+    pub fn has_outdated_retrospect(&self, review: &Review) -> bool {
+        let Some(stored) = self.signed_retrospect(review) else { return false };
+        if !self.follows_correction(review) {
+            return false;
+        }
+        let has_result = |earlier: &Review, past: &PastResult| {
+            let figures =
+                |it: &PastResult| (it.day, it.score.clone(), it.tier.clone().map(|it| it.id));
+            self.past_result(earlier).is_some_and(|it| figures(&it) == figures(past))
+        };
+        let has_causes = |earlier: &Review| {
+            let both = ComparedAnswers::of(self, earlier).zip(ComparedAnswers::of(self, review));
+            both.is_some_and(|(before, now)| Causes::new(before, now) == stored.causes)
+        };
+        let mut earlier = self.earlier_results(review).into_iter();
+        !(stored.older.iter().all(|past| earlier.any(|it| has_result(it, past)))
+            && earlier.any(|it| has_result(it, &stored.previous) && has_causes(it)))
     }
 
     /// Returns the retrospect of `review` with today's reviews and plan.
@@ -177,7 +203,7 @@ impl Workspace {
             Some((id.clone(), value.clone()?))
         };
         Some(Retrospect {
-            about: review.inputs_hash.clone(),
+            about: retrospect_subject(review),
             older: older.iter().filter_map(|it| self.past_result(it)).collect(),
             previous: self.past_result(previous)?,
             scores: scores.collect(),
@@ -209,7 +235,13 @@ impl Workspace {
         now: &DatedPlan,
         until: Option<&Review>,
     ) -> ActionTally {
-        let signed = self.covering_signature(since).map(|_| self.reported_plan(since).plan);
+        // Actions that were done before a late correction still belong to the time between the two reviews.
+        let original =
+            until.and_then(|_| self.sign_offs.get(&since.id)?.earlier.iter().flatten().next());
+        let signed = match original {
+            Some(it) => Some(it.plan.clone().unwrap_or_else(|| self.latest_plan(since).plan)),
+            None => self.covering_signature(since).map(|_| self.reported_plan(since).plan),
+        };
         let mut actions: BTreeMap<ActionId, Action> = BTreeMap::new();
         // An action that is missing from the plans below was deleted.
         let deleted =
@@ -235,5 +267,13 @@ impl Workspace {
             origin.zip(until).is_some_and(|(origin, until)| origin.ordinal >= until.ordinal)
         };
         ActionTally::new(actions.values().filter(|it| !was_closed(it) && !is_later(it)), now.day)
+    }
+}
+
+/// Returns the value of [`Retrospect::about`]. A revision may have the same inputs as the one before it.
+fn retrospect_subject(review: &Review) -> String {
+    match review.revision() {
+        1 => review.inputs_hash.clone(),
+        revision => format!("{}/{revision}", review.inputs_hash),
     }
 }

@@ -13,6 +13,7 @@
 //! 2. `receipts`: read again to keep operations that other members had received before they knew of a revocation.
 //! 3. `closing`: read again to drop operations that are concurrent with the closing of their review.
 //! 4. `closing`: read again to drop amendments that would change a signed or closed result.
+//! 5. `revisions`: if a closed review was corrected, repeat steps 3 and 4 for its next revision.
 //!
 //! These steps are repeated only if a device presented a recovery code while another replaced it (see `recoveries`).
 
@@ -24,6 +25,7 @@ mod marks;
 mod order;
 mod receipts;
 mod recoveries;
+mod revisions;
 mod revocations;
 mod rules;
 mod state;
@@ -40,6 +42,7 @@ use self::{
     closing::{EffectiveClosings, VoidAmendments},
     order::OperationQueue,
     receipts::Receipts,
+    revisions::RevisionEnds,
     revocations::{Revocation, Revocations},
     rules::PendingOperation,
 };
@@ -54,8 +57,8 @@ pub use self::marks::{DeviceMark, MarkReason};
 pub use self::recoveries::{RecoveryCode, RecoveryCodeStatus, WaitingRecovery};
 pub use self::rules::RejectReason;
 pub use self::state::{
-    ControlState, DestroyedAssessment, FormerDevice, LaneRecord, LaneSubmission, ReviewRecord,
-    RoleChange, RoleHistory, SignatureRecord, WorkspaceRelay,
+    ControlState, DestroyedAssessment, EarlierRevision, FormerDevice, LaneRecord, LaneSubmission,
+    ReviewRecord, RoleChange, RoleHistory, SignatureRecord, WorkspaceRelay,
 };
 pub use self::words::WordsRecord;
 
@@ -97,7 +100,8 @@ pub fn fold_history(
     let mut suspended = recoveries::find_disputed(entries, past);
     loop {
         let read = |assumed: Assumptions<'_>| {
-            let Assumptions { revocations, receipts, closings, void_amendments } = assumed;
+            let Assumptions { revocations, receipts, closings, void_amendments, revision_ends } =
+                assumed;
             let suspended = &suspended;
             let context = FoldContext {
                 workspace,
@@ -106,6 +110,7 @@ pub fn fold_history(
                 receipts,
                 closings,
                 void_amendments,
+                revision_ends,
                 suspended,
                 verify_claim,
             };
@@ -132,9 +137,10 @@ struct Assumptions<'a> {
     receipts: &'a Receipts,
     closings: &'a EffectiveClosings,
     void_amendments: &'a VoidAmendments,
+    revision_ends: &'a RevisionEnds,
 }
 
-/// Reads the history with `read_with` in the four steps that the module documentation describes.
+/// Reads the history with `read_with` in the steps that the module documentation describes.
 fn settle_history(
     entries: &BTreeMap<EnvelopeId, ControlEntry>,
     past: &CausalIndex,
@@ -146,6 +152,7 @@ fn settle_history(
             receipts,
             closings,
             void_amendments: &VoidAmendments::new(),
+            revision_ends: &RevisionEnds::new(),
         })
     };
     let (no_receipts, no_closings) = (Receipts::default(), EffectiveClosings::new());
@@ -163,18 +170,40 @@ fn settle_history(
         // Without confirmations, reveals and closings may still keep the submissions of removed members.
         control = read(&revocations, &receipts, &no_closings).0;
     }
-    // Step 3.
-    let closings = closing::find_concurrent_closings(&control, past, &receipts);
-    if !closings.is_empty() {
-        control = read(&revocations, &receipts, &closings).0;
+    settle_reviews(control, past, &receipts, |closings, void_amendments, revision_ends| {
+        let (revocations, receipts) = (&revocations, &receipts);
+        read_with(Assumptions { revocations, receipts, closings, void_amendments, revision_ends }).0
+    })
+}
+
+/// Carries out steps 3 to 5. `control` was read without any of their findings.
+fn settle_reviews(
+    mut control: ControlState,
+    past: &CausalIndex,
+    receipts: &Receipts,
+    read: impl Fn(&EffectiveClosings, &VoidAmendments, &RevisionEnds) -> ControlState,
+) -> ControlState {
+    let (mut void_amendments, mut ends) = (VoidAmendments::new(), RevisionEnds::new());
+    // Every round but the last uses up a correction.
+    loop {
+        let closings = closing::find_concurrent_closings(&control, past, receipts);
+        if !closings.is_empty() {
+            control = read(&closings, &void_amendments, &ends);
+        }
+        let found = closing::find_void_amendments(&control, past);
+        if !found.is_empty() {
+            void_amendments.extend(found);
+            control = read(&closings, &void_amendments, &ends);
+        }
+        let next_ends = revisions::find_next_ends(&control, past, receipts, &closings);
+        if next_ends.is_empty() {
+            return control;
+        }
+        for (review, end) in next_ends {
+            ends.entry(review).or_default().push(end);
+        }
+        control = read(&EffectiveClosings::new(), &void_amendments, &ends);
     }
-    // Step 4.
-    let void_amendments = &closing::find_void_amendments(&control, past);
-    if !void_amendments.is_empty() {
-        let (revocations, receipts, closings) = (&revocations, &receipts, &closings);
-        control = read_with(Assumptions { revocations, receipts, closings, void_amendments }).0;
-    }
-    control
 }
 
 /// Inputs of one reading of the history.
@@ -188,6 +217,7 @@ struct FoldContext<'a> {
     /// The closings that take effect in reviews with concurrent operations.
     closings: &'a EffectiveClosings,
     void_amendments: &'a VoidAmendments,
+    revision_ends: &'a RevisionEnds,
     /// Recoveries that this reading treats as waiting for a confirmation.
     suspended: &'a BTreeSet<EnvelopeId>,
     verify_claim: VerifyClaimOf<'a>,

@@ -140,6 +140,8 @@ pub enum EventKind {
     RemovedReview(Option<String>),
     /// Brought a removed review back.
     RestoredReview(Option<String>),
+    /// Began the next revision of a review.
+    CorrectedReview(Option<String>),
     /// Named the relay at which members' devices meet.
     SetRelay,
     /// Raised the version of the workspace.

@@ -472,6 +472,13 @@ pub enum ControlOp {
     WithdrawWords { review: ReviewId, member: MemberId, envelopes: Vec<EnvelopeId> },
     /// Erases all words of a removed member on every device, and hides their name.
     Erase { member: MemberId },
+    /// Begins the next revision of a closed review. The signatures so far stay with the revision that ends.
+    CorrectReview {
+        review: ReviewId,
+        reason: String,
+        /// Day of the result. It counts only in a review that was closed without a reveal.
+        day: Date,
+    },
     /// An operation that this version can't decode. It is never written, and has no effect.
     #[serde(skip)]
     Newer,

@@ -57,6 +57,14 @@ pub enum Caution {
     HidesAnswers(Vec<AnswerCount>),
     /// The review to remove is revealed or closed, so later ones are compared with another.
     RemovesEndedReview,
+    /// The review to remove is signed, and leaves all comparisons.
+    RemovesSignedReview,
+    /// The review with this title follows the one that is corrected or removed, and may have repeated its answers.
+    LaterReview(String),
+    /// This number of decisions arrived after the closing, and count in the next revision.
+    CountsLateDecisions(usize),
+    /// Other people have to be asked again, because their requests belong to the review that is replaced.
+    AsksAgain,
     // Answers and agreed answers.
     /// All answers of a respondent are withdrawn.
     WithdrawsAnswers {

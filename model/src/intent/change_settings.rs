@@ -1,5 +1,7 @@
 //! Setting targets, baselines and facts.
 
+use std::collections::BTreeSet;
+
 use super::{EditPlan, Intent, IntentContext};
 use crate::{
     edit::Edit,
@@ -7,6 +9,7 @@ use crate::{
     refusal::Refusal,
     rights::Permission,
     setting::Setting,
+    workspace::Review,
 };
 
 /// Sets targets, baselines or facts. Setting the same value again settles a conflict.
@@ -24,6 +27,14 @@ pub struct ChangeSettings {
     pub review: Option<ReviewId>,
     /// Settings, each at most once.
     pub settings: Vec<Setting>,
+}
+
+impl ChangeSettings {
+    /// Returns the intent that asks all questions in `review`. The answers so far stay.
+    pub fn all_questions(review: &Review) -> Self {
+        let settings = vec![Setting::Baselines(BTreeSet::new())];
+        Self { assessment: review.assessment, review: Some(review.id), settings }
+    }
 }
 
 impl Intent for ChangeSettings {
@@ -46,8 +57,6 @@ impl Intent for ChangeSettings {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeSet;
-
     use super::*;
     use crate::{
         control::op::{Role, Secrecy},

@@ -14,11 +14,10 @@ use crate::{
 ///
 /// # Errors
 ///
-/// The refusals of [`Permission::RemoveReview`], such as [`Refusal::EndedReviewNeedsOwner`] or
-/// `RejectReason::SignedOff`.
+/// The refusals of [`Permission::RemoveReview`], such as [`Refusal::EndedReviewNeedsOwner`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RemoveReview {
-    /// A review without signatures.
+    /// A review in any state. Its signatures are kept, and hold again when it is restored.
     pub review: ReviewId,
 }
 
@@ -29,6 +28,11 @@ impl Intent for RemoveReview {
         let answers = about(review.respondents(), Caution::HidesAnswers);
         let ended = (review.state != ReviewState::Open).then_some(Caution::RemovesEndedReview);
         let plan = EditPlan::new(context, vec![Edit::RemoveReview(review.id)]);
+        if context.workspace.was_signed(review) {
+            let later = context.workspace.review_after(review);
+            let later = later.map(|it| Caution::LaterReview(it.title.clone()));
+            return Ok(plan.with_cautions([Caution::RemovesSignedReview]).with_cautions(later));
+        }
         Ok(plan.with_cautions(answers).with_cautions(ended))
     }
 }

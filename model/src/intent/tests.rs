@@ -123,6 +123,7 @@ impl TestWorkspace {
             fingerprint: String::new(),
             lanes: BTreeMap::new(),
             late_submissions: BTreeSet::new(),
+            corrections: Vec::new(),
             opened_early: BTreeSet::new(),
             withheld: None,
             withdrawn_on: BTreeSet::new(),

@@ -81,16 +81,33 @@ impl Workspace {
         }
     }
 
-    /// A signed review stays, and one that is revealed or closed takes an owner.
-    pub(super) fn check_removable(&self, id: ReviewId) -> Result<(), Refusal> {
-        if self.sign_offs.get(&id).is_some_and(|it| !it.signatures.is_empty()) {
-            return Err(RejectReason::SignedOff.into());
+    /// A correction never ends the secrecy of other people's answers.
+    pub(super) fn check_correctable(&self, id: ReviewId) -> Result<(), Refusal> {
+        let review = self.review(id)?;
+        if review.can_be_amended() {
+            Err(Refusal::NothingToCorrect)
+        } else if review.is_secret() && !self.is_alone() {
+            Err(Refusal::CorrectedWhileSecret)
+        } else if review.sealed {
+            Err(Refusal::SealedToSign)
+        } else {
+            Ok(())
         }
-        self.check_owner_if_ended(self.review(id)?.state)
+    }
+
+    /// A review that is revealed, closed or signed takes an owner.
+    pub(super) fn check_removable(&self, id: ReviewId) -> Result<(), Refusal> {
+        let review = self.review(id)?;
+        self.check_owner_if_ended(if self.was_signed(review) {
+            ReviewState::Closed
+        } else {
+            review.state
+        })
     }
 
     pub(super) fn check_restorable(&self, id: ReviewId) -> Result<(), Refusal> {
-        self.check_owner_if_ended(self.removed_reviews.get(&id).ok_or(Refusal::NoReview)?.state)
+        let review = self.removed_reviews.get(&id).ok_or(Refusal::NoReview)?;
+        self.check_owner_if_ended(if review.is_signed { ReviewState::Closed } else { review.state })
     }
 
     fn check_owner_if_ended(&self, state: ReviewState) -> Result<(), Refusal> {

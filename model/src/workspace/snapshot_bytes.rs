@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// Version of the format, written as the first byte. The [`Workspace`] follows, encoded with postcard.
-const FORMAT: u8 = 13;
+const FORMAT: u8 = 14;
 
 impl Workspace {
     /// Encodes the snapshot; `None` if that fails. The bytes aren't encrypted, and contain answers and the keys of
@@ -36,7 +36,9 @@ impl Workspace {
             return None;
         }
         let Self { assessments, frameworks, reviews, sign_offs, .. } = &mut workspace;
-        let signatures = sign_offs.values_mut().flat_map(|it| &mut it.signatures);
+        let signatures = sign_offs
+            .values_mut()
+            .flat_map(|it| it.earlier.iter_mut().flatten().chain(&mut it.signatures));
         // A signature carries a copy of the review as it was signed, which needs its result too.
         let signed = signatures.filter_map(|it| it.review.as_mut());
         for review in reviews.values_mut().chain(signed) {

@@ -1,8 +1,9 @@
-//! Amendments of a review: accepting a late submission, and excluding the answers of a removed member.
+//! Amendments of a review: accepting a late submission, and excluding the answers of a removed member. Also the
+//! correction that makes them possible again.
 
 use muster_model::{
     control::{fold::RejectReason, op::ControlOp},
-    edit::GuestEdit,
+    edit::{Edit, GuestEdit},
     ids::{MemberId, ReviewId},
     refusal::Refusal,
     time::Timestamp,
@@ -14,6 +15,57 @@ use super::{
 };
 
 impl Replica {
+    /// Begins the next revision of `review`.
+    pub(super) fn correct_review(
+        &mut self,
+        review: ReviewId,
+        reason: String,
+        now: Timestamp,
+    ) -> WriteResult {
+        let snapshot = self.snapshot();
+        let shown = snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?;
+        let ids =
+            self.write_one(ControlOp::CorrectReview { review, reason, day: shown.as_of }, now)?;
+        if snapshot.follows_correction(shown) {
+            self.carry_judgement_into(review, now)?;
+        }
+        Ok(ids)
+    }
+
+    /// Lets the user's own answers count, if they facilitate the correction of `review`.
+    pub(super) fn accept_own_answers(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
+        // Ordinary answers don't wait for a snapshot.
+        if self.control().review(review).is_none_or(|it| it.earlier_revisions.is_empty()) {
+            return Ok(Vec::new());
+        }
+        let (snapshot, me) = (self.snapshot(), self.me().ok_or(Refusal::NotAdmitted)?);
+        let shown = snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?;
+        let has_late = shown.lanes.get(&me).is_some_and(|it| !it.late.is_empty());
+        if !has_late || !snapshot.accepts_own_answers(shown) {
+            return Ok(Vec::new());
+        }
+        let mut ids = self.write_edit(Edit::Submit(review), now)?;
+        ids.push(self.write_op(ControlOp::AcceptLate { review, member: me }, now)?);
+        Ok(ids)
+    }
+
+    /// Assigns all dimensions to a guest who is added for `review` after its reveal. An admission assigns them only in
+    /// open reviews.
+    pub(super) fn assign_late_guest(
+        &mut self,
+        review: ReviewId,
+        member: MemberId,
+        now: Timestamp,
+    ) -> WriteResult {
+        let record = self.control().review(review).ok_or(Refusal::NoReview)?;
+        let is_asked = record.assignments.is_empty() || record.assignments.contains_key(&member);
+        if is_asked || !record.is_pinned() {
+            return Ok(Vec::new());
+        }
+        let add = self.framework_of(review)?.dimensions().iter().map(|it| it.id.clone()).collect();
+        self.write_edit(Edit::Assign { review, member, add, remove: Vec::new() }, now)
+    }
+
     /// Accepts the late submission of `member`. A guest can't submit, so their late answers are submitted first.
     pub(super) fn accept_late(
         &mut self,

@@ -133,6 +133,7 @@ impl Replica {
                 .find(|it| is_same_name(&it.name, &name))
                 .ok_or(Refusal::AssignedStranger)?
                 .id;
+            self.assign_late_guest(review, member, now)?;
             let address = (!address.is_empty()).then_some(address);
             asked.push(AskedMember { member, address, route: Some(route), is_sent: false });
         }

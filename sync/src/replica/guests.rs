@@ -93,7 +93,10 @@ impl Replica {
         if members.any(|it| is_same_name(&it.name, &name)) {
             return refuse_edit(Refusal::name_taken(NamedItem::Member, &name));
         }
-        let open_reviews = control.reviews.values().filter(|it| it.state == ReviewState::Open);
+        let open_reviews = control
+            .reviews
+            .values()
+            .filter(|it| it.state == ReviewState::Open && it.removed.is_none());
         let open_reviews: Vec<(ReviewId, Secrecy)> =
             open_reviews.map(|it| (it.id, it.secrecy)).collect();
         if !dimensions.is_empty() && open_reviews.iter().any(|it| it.1 == Secrecy::Strict) {

@@ -88,7 +88,7 @@ impl Replica {
         };
         for (review, sign_off) in &rebuilt.sign_offs {
             let title = rebuilt.reviews.get(review).map_or("", |it| it.title.as_str());
-            for signature in &sign_off.signatures {
+            for signature in sign_off.all_signatures() {
                 let signer = name_of(signature.by);
                 match signature.status {
                     SignatureStatus::Holds => {

@@ -164,7 +164,9 @@ impl Replica {
         }
         match edit {
             Edit::Answer { review, answers } => {
-                self.write_answers(review, &with_recording(answers, None), now)
+                let mut ids = self.write_answers(review, &with_recording(answers, None), now)?;
+                ids.extend(self.accept_own_answers(review, now)?);
+                Ok(ids)
             }
             Edit::Words(edit) => self.edit_words(edit, now),
             Edit::Guest(edit) => self.edit_guest(edit, now),
@@ -215,6 +217,7 @@ impl Replica {
             Edit::Destroy(assessment) => self.write_one(Op::Destroy { assessment }, now),
             Edit::Rename { of, to } => self.correct_name(of, &to, now),
             Edit::SetDue { review, due } => self.write_one(Op::SetDue { review, due }, now),
+            Edit::CorrectReview { review, reason } => self.correct_review(review, reason, now),
             Edit::RemoveReview(review) => self.write_one(Op::RemoveReview { review }, now),
             Edit::RestoreReview(review) => self.restore_review(review, now),
             Edit::SetRole { member, role } => self.set_role(member, role, now),

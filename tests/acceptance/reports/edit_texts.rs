@@ -61,6 +61,7 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         }
         Edit::SignOff { review: _, fingerprint, note }
         | Edit::Finish { review: _, fingerprint, note } => vec![fingerprint.clone(), note.clone()],
+        Edit::CorrectReview { review: _, reason } => vec![reason.clone()],
         Edit::Rename { of: _, to } => vec![to.clone()],
         Edit::SetDue { review: _, due } => due.iter().map(ToString::to_string).collect(),
         // These edits only change a state that is tested elsewhere.

@@ -256,7 +256,7 @@ fn have_same_sender(one: &ReceivedResponse, other: &ReceivedResponse) -> bool {
 
 fn describe_foreign(source: &str) -> String {
     format!(
-        "{source} answers a request from another organisation, or one that hasn't been synced yet"
+        "{source} answers a request from another organisation or a removed review, or one that hasn't been synced yet"
     )
 }
 

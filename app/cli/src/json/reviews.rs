@@ -22,6 +22,22 @@ pub(crate) struct ReviewRenamed<'a> {
     pub before: &'a str,
 }
 
+/// A new revision of a review.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct ReviewCorrected {
+    pub review: ReviewId,
+    pub revision: usize,
+}
+
+/// A review that replaces one with another framework.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct FrameworkChanged {
+    pub review: Option<ReviewId>,
+    pub removed: ReviewId,
+}
+
 /// A new due date of a review.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -126,6 +142,8 @@ pub(crate) struct ListedReview<'a> {
     /// Day on which the evidence is judged.
     pub date: Date,
     pub imported: bool,
+    /// 1, and one more for each correction.
+    pub revision: usize,
 }
 
 /// A removed review, with the author and time of its removal.

@@ -54,5 +54,6 @@ pub(crate) fn late_advice(context: &ReviewContext, member: MemberId) -> Option<S
 pub(crate) fn print_remarks(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Failure> {
     let advice = context.review.lanes.keys().filter_map(|it| late_advice(context, *it));
     let remarks = remarks::review_remarks(context.workspace(), &context.review);
-    remarks.into_iter().chain(advice).try_for_each(|it| out.line(it))
+    let corrections = remarks::describe_corrections(context.workspace(), &context.review);
+    corrections.into_iter().chain(remarks).chain(advice).try_for_each(|it| out.line(it))
 }

@@ -68,7 +68,7 @@ pub fn compose(
         });
         files.extend(copy);
     }
-    if let Some(due) = context.review.due.filter(|_| !files.is_empty()) {
+    if let Some(due) = context.due().filter(|_| !files.is_empty()) {
         let names: Vec<&str> = respondents.iter().map(|it| it.member.name.as_str()).collect();
         let (title, review) = (context.title(), &context.review.title);
         let title = tr!("ask-reminder", title = title, review = review);

@@ -253,7 +253,7 @@ impl<'a> PageRequest<'a> {
             }
             None => tr!("page-about").to_owned(),
         };
-        let promise = promise::describe(self.review.secrecy);
+        let promise = promise::describe(self.review.current_secrecy());
         let fixed = [
             ("name", tr!("page-name")),
             ("name-missing", tr!("page-name-missing")),

@@ -13,6 +13,7 @@ use muster_model::{
     framework::{Framework, Node},
     ids::{MemberId, NodeId},
     progress::Progress,
+    time::Date,
     workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
 };
 use muster_sync::request_book::RequestBook;
@@ -112,6 +113,11 @@ pub struct RequestContext<'a> {
 }
 
 impl RequestContext<'_> {
+    /// Returns the due date. It doesn't apply to a request after the end of collecting.
+    pub(super) fn due(&self) -> Option<Date> {
+        if self.review.state == ReviewState::Open { self.review.due } else { None }
+    }
+
     /// Title of the assessment.
     pub(super) fn title(&self) -> &str {
         let assessment = self.workspace.assessments.get(&self.review.assessment);
@@ -137,7 +143,7 @@ impl RequestContext<'_> {
             paragraphs.extend([tr!("ask-member").to_owned(), closing]);
             return RequestText { subject, body: paragraphs.join("\n\n") + "\n" };
         }
-        paragraphs.push(promise::describe(self.review.secrecy));
+        paragraphs.push(promise::describe(self.review.current_secrecy()));
         let last = last_answers(self.workspace, self.review, member.id);
         let has_last = respondent.questions.iter().any(|it| last.contains_key(&it.id));
         let is_short = !self.attaches_sheet(respondent);
@@ -194,7 +200,7 @@ impl RequestContext<'_> {
                 format!(
                     "{} {}",
                     self.time_and_date(respondent),
-                    promise::describe(self.review.secrecy)
+                    promise::describe(self.review.current_secrecy())
                 ),
                 tr!("ask-sheet-how").to_owned(),
                 tr!("ask-sheet-code", code = code),
@@ -228,7 +234,7 @@ impl RequestContext<'_> {
     fn time_and_date(&self, respondent: &MissingRespondent<'_>) -> String {
         let time =
             tr!("ask-time", time = duration::describe(self.framework, &respondent.questions));
-        match self.review.due {
+        match self.due() {
             Some(due) => {
                 format!("{time} {}", tr!("ask-due", day = labels::format_day_in_words(due)))
             }

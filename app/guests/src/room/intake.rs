@@ -56,7 +56,7 @@ impl RoomIntake {
 
     /// Returns whether the review takes no more answers from phones.
     pub fn has_ended(&self, workspace: &Workspace) -> bool {
-        workspace.may(Permission::AskGuests(self.review)).is_err()
+        workspace.may(Permission::OpenRoom(self.review)).is_err()
     }
 
     /// Returns the guests who have a phone, sorted by name.

@@ -73,7 +73,7 @@ pub(crate) fn compose_slides(facts: &ReportFacts) -> SlideDeck {
     SlideDeck {
         title: title(facts),
         subtitle: subtitle.into_iter().chain(draft).filter(|it| !it.is_empty()).collect(),
-        cover_notes: first_page_facts(facts, &facts.review.changed_titles)
+        cover_notes: first_page_facts(facts, &facts.review.later_changes)
             .iter()
             .map(|(label, value)| format!("{label}: {value}"))
             .collect(),

@@ -85,7 +85,7 @@ fn summary_sheet(facts: &ReportFacts) -> WorkbookSheet {
     let review = &facts.review;
     let mut rows = vec![pair(tr!("reports-title"), compose::title(facts))];
     rows.extend((!review.marking.is_empty()).then(|| pair(tr!("brief-marking"), &review.marking)));
-    let first_page = compose::first_page_facts(facts, &review.changed_titles);
+    let first_page = compose::first_page_facts(facts, &review.later_changes);
     rows.extend(first_page.into_iter().map(|(label, value)| pair(&label, value)));
     rows.extend(facts.later_targets.iter().map(|it| pair(tr!("reports-note"), it)));
     rows.extend(compose::draft_notice(facts).map(|it| pair(tr!("reports-state"), it)));

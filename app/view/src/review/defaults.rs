@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, sync::Arc};
 use muster_model::{
     framework::{Framework, shipped_framework},
     ids::{EnvelopeId, Name, ReviewId},
-    intent::{CreateAssessment, OpenReview, ReviewedAssessment},
+    intent::{ChangeFramework, CreateAssessment, OpenReview, ReviewedAssessment},
     time::Date,
     workspace::{Review, ReviewState, Workspace},
 };
@@ -64,6 +64,15 @@ pub fn new_assessment(
     let (title, baselines) =
         (assessment_title(workspace, &framework), questions.baselines(&framework));
     ReviewedAssessment::New(CreateAssessment { framework, title, scope: String::new() }, baselines)
+}
+
+/// Returns the intent that gives `review` the framework `to`.
+pub fn change_framework(
+    workspace: &Workspace,
+    review: ReviewId,
+    to: Arc<Framework>,
+) -> ChangeFramework {
+    ChangeFramework { review, title: assessment_title(workspace, &to), to }
 }
 
 /// Returns the next review of `assessment` with all defaults.

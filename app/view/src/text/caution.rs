@@ -88,6 +88,18 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
             tr!("caution-hides-answers", who = list_answer_counts(workspace, it)),
             tr!("caution-hides-answers-means"),
         ),
+        Caution::RemovesSignedReview => {
+            Advice::new(tr!("caution-signed"), tr!("caution-signed-means"))
+        }
+        Caution::LaterReview(title) => {
+            Advice::new(tr!("caution-later", title = title), tr!("caution-later-means"))
+        }
+        Caution::CountsLateDecisions(n) => {
+            Advice::new(tr!("caution-late-decisions", n = *n), tr!("caution-late-decisions-means"))
+        }
+        Caution::AsksAgain => {
+            Advice::new(tr!("caution-asks-again"), tr!("caution-asks-again-means"))
+        }
         Caution::RemovesEndedReview => {
             Advice::new(tr!("caution-ended"), tr!("caution-ended-means"))
         }

@@ -108,7 +108,11 @@ pub fn describe_refusal(it: &Refusal) -> String {
         }
         Refusal::AnsweringEnded => tr!("rights-answering-ended"),
         Refusal::AnswersFixed => tr!("rights-answers-fixed"),
-        Refusal::NoLongerAsking => tr!("rights-no-longer-asking"),
+        Refusal::RoomAfterReveal => tr!("rights-room-ended"),
+        Refusal::NothingToCorrect => tr!("correct-refusal-unfinished"),
+        Refusal::CorrectedWhileSecret => tr!("correct-refusal-secret"),
+        Refusal::CorrectionWithoutReason => tr!("correct-refusal-reason"),
+        Refusal::SameFramework => tr!("correct-refusal-framework"),
         Refusal::ForeignAnswer { name } => return tr!("rights-foreign-answer", name = name),
         Refusal::AgreedWithoutValue => tr!("rights-agreed-without-value"),
         Refusal::LeftOpenWithValue => tr!("rights-left-open-with-value"),
@@ -146,6 +150,7 @@ pub fn headline(it: &Refusal) -> String {
 }
 
 /// Names the roles that have a permission.
+#[expect(clippy::too_many_lines, reason = "one arm for each permission")]
 fn describe_role_needed(permission: Permission) -> &'static str {
     match permission {
         Permission::SetDue(_) => tr!("rights-set-due"),
@@ -156,6 +161,9 @@ fn describe_role_needed(permission: Permission) -> &'static str {
         Permission::Assign(_) => tr!("rights-assign"),
         Permission::Reveal(_) | Permission::CloseReview(_) => tr!("rights-end-review"),
         Permission::AcceptLate(_) => tr!("rights-accept-late"),
+        Permission::CorrectReview(_) | Permission::ChangeFramework(_) => {
+            tr!("rights-correct-review")
+        }
         Permission::RemoveReview(_) | Permission::RestoreReview(_) => tr!("rights-remove-review"),
         Permission::Rename(RenameTarget::Workspace) => tr!("rights-rename-workspace"),
         Permission::Rename(RenameTarget::Member(_)) => tr!("rights-rename-member"),
@@ -181,7 +189,9 @@ fn describe_role_needed(permission: Permission) -> &'static str {
         Permission::Agree(_) => tr!("rights-agree"),
         Permission::Comment(_) => tr!("rights-comment"),
         Permission::Resolve(..) | Permission::ChooseForGroup => tr!("rights-choose-for-group"),
-        Permission::Ask(_) | Permission::AskGuests(_) => tr!("rights-ask"),
+        Permission::Ask(_) | Permission::AskGuests(_) | Permission::OpenRoom(_) => {
+            tr!("rights-ask")
+        }
         Permission::ImportReplies => tr!("rights-import-replies"),
         // Members, devices and invitations.
         Permission::AddGuest => tr!("rights-add-guest"),
@@ -241,6 +251,7 @@ fn limited_text_name(it: LimitedText) -> &'static str {
     match it {
         LimitedText::Reason => tr!("explain-limited-reason"),
         LimitedText::Dissent => tr!("explain-limited-dissent"),
+        LimitedText::CorrectionReason => tr!("correct-limited-reason"),
         LimitedText::SignOffNote => tr!("explain-limited-sign-off-note"),
         LimitedText::InvitationNote => tr!("explain-limited-invitation-note"),
         LimitedText::Summary => tr!("brief-limited-summary"),

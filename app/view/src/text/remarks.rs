@@ -11,6 +11,7 @@ use muster_model::{
         amendments::{Amendment, AmendmentKind},
     },
 };
+use muster_system::local_time;
 
 use crate::text::{i18n::tr, labels, marked_devices, sign_off::NameOfMember};
 
@@ -62,6 +63,17 @@ pub fn describe_amendments(amendments: &[Amendment], name: NameOfMember<'_>) -> 
         }
     });
     sentences.collect()
+}
+
+/// Describes the revisions of `review`, and the effect of an earlier review's correction. The latter may score both
+/// again, so this isn't for every frame.
+pub fn describe_corrections(workspace: &Workspace, review: &Review) -> Vec<String> {
+    let revisions = review.corrections.iter().zip(2_usize..).map(|(it, n)| {
+        let day = labels::format_day(local_time::local_day(it.at));
+        tr!("correct-revision", n = n, day = day, reason = &it.reason)
+    });
+    let is_recalculated = workspace.has_outdated_retrospect(review);
+    revisions.chain(is_recalculated.then(|| tr!("correct-recalculated").to_owned())).collect()
 }
 
 /// Describes the titles that were corrected after `review` was signed or closed.

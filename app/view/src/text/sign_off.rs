@@ -145,6 +145,30 @@ pub fn sign_off_rows(
     out
 }
 
+/// Describes the signatures of the revisions that were corrected, in one line each.
+pub fn describe_earlier_signatures(workspace: &Workspace, review: &Review) -> Vec<String> {
+    let revisions = workspace.sign_offs.get(&review.id).into_iter().flat_map(|it| &it.earlier);
+    let name = |it| labels::member_name(workspace, it);
+    let mut lines = Vec::new();
+    for (signatures, n) in revisions.zip(1_usize..) {
+        for it in signatures {
+            let signed = if it.is_valid() {
+                tr!("results-signed-at", at = labels::format_moment(it.at))
+            } else {
+                describe_signature(it, &review.fingerprint, &name)
+            };
+            lines.push(tr!(
+                "correct-earlier-holds",
+                n = n,
+                name = name(it.by),
+                signed = labels::lower_first(&signed),
+                code = &it.fingerprint
+            ));
+        }
+    }
+    lines
+}
+
 /// Describes a signature. `name` names the respondent whose answers differ from the signed ones, if it is invalid.
 pub fn describe_signature(
     signature: &Signature,

@@ -383,6 +383,9 @@ fn answer_lines(
 }
 
 fn phase_note(context: &AnswerContext<'_>) -> Option<&'static str> {
+    if context.guest.is_none() && context.workspace.accepts_own_answers(context.review) {
+        return Some(tr!("correct-own-counts"));
+    }
     context.sealed_note().or(match context.review.state {
         ReviewState::Revealed if context.review.can_be_amended() => Some(match context.guest {
             Some(_) => tr!("answer-round-late-interview"),

@@ -16,7 +16,8 @@ use super::{
 };
 use crate::{
     command::{Effect, KeyShortcut},
-    page::PageContext,
+    page::{PageContext, remedies},
+    route::Remedy,
     theme::{self, icon},
     widgets::{Button, feedback, field, form, layout, level, picker, text},
 };
@@ -45,7 +46,7 @@ pub(super) fn ui(
     cx: &mut PageContext<'_, AnswerDraft>,
     question: &CurrentQuestion<'_>,
 ) {
-    draw_notices(ui, question);
+    draw_notices(ui, cx, question);
     draw_question(ui, cx, question);
     let shows_details = unfold_details(cx, question);
     if question.read_only.is_none() {
@@ -77,16 +78,22 @@ pub(super) fn ui(
 }
 
 /// Draws the state of the review if it affects answering, and the promise before the first question.
-fn draw_notices(ui: &mut Ui, question: &CurrentQuestion<'_>) {
+fn draw_notices(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, AnswerDraft>,
+    question: &CurrentQuestion<'_>,
+) {
     let page = question.page;
     if let Some(source) = &page.source {
         feedback::note_card(ui, source, tr!("tables-not-yours"));
         ui.add_space(theme::M);
     } else if let Some(reason) = question.read_only {
         feedback::note_card(ui, tr!("answer-shut"), &labels::capitalize(reason));
+        remedies::draw_links(ui, cx, &[Remedy::Correct]);
         ui.add_space(theme::M);
     } else if let Some(note) = page.phase_note {
         feedback::note_card(ui, note, "");
+        remedies::draw_links(ui, cx, &[Remedy::Correct]);
         ui.add_space(theme::M);
     }
     if page.questions().first() == Some(&&question.card.id)

@@ -180,6 +180,9 @@ fn draw_route_choice(ui: &mut Ui, cx: &PageContext<'_, Drafts>, form: &mut AddFo
         Some(AnswerRoute::Interview | AnswerRoute::Room) => tr!("collect-by-interview-means"),
     };
     text::small(ui, meaning);
+    if review.revealed.is_some() {
+        text::small(ui, tr!("correct-ask-late"));
+    }
 }
 
 /// Draws the dimensions and the terms of invitations, behind “More”.

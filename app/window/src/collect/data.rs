@@ -85,6 +85,11 @@ impl CollectContext<'_> {
         self.review.state == ReviewState::Open
     }
 
+    /// Returns whether people can still be asked. After the end of collecting, that is shown only to those who ask.
+    fn is_asking(&self) -> bool {
+        self.is_collecting() || self.may(Permission::Ask(self.review.id))
+    }
+
     fn has_user_begun(&self) -> bool {
         let lane = self.workspace.me.and_then(|it| self.review.lanes.get(&it));
         lane.is_some_and(|it| !it.answers.is_empty())
@@ -133,7 +138,7 @@ impl CollectPage {
         let rows = row::rows(context, &dimensions);
         let next = next_step(context, &rows);
         let mut buttons = Vec::new();
-        if context.is_collecting() && context.may(Permission::AddGuest) {
+        if context.is_asking() && context.may(Permission::AddGuest) {
             buttons.push(Offer::new(tr!("collect-add"), CollectAction::AddPeople));
         }
         if context.may(Permission::Reveal(review.id)) && !workspace.is_alone() {
@@ -159,7 +164,7 @@ impl CollectPage {
             takes_replies: context.may(Permission::ImportReplies)
                 && review.state != ReviewState::Closed
                 && review.secrecy != Secrecy::Strict,
-            takes_phones: context.may(Permission::AskGuests(review.id)),
+            takes_phones: context.may(Permission::OpenRoom(review.id)),
             has_colleagues: rows.iter().any(|it| !it.is_me && it.route.is_none()),
             former: roster::former_rows(context.synced, &rows, context.now),
             rows,
@@ -222,6 +227,14 @@ fn members_where(rows: &[CollectRow], is_wanted: impl Fn(&CollectRow) -> bool) -
     rows.iter().filter(|it| is_wanted(it)).filter_map(|it| it.member).collect()
 }
 
+/// Returns the offer to ask all who haven't been sent their questions, if there are any.
+fn first_request(rows: &[CollectRow]) -> Option<Offer> {
+    let members = members_where(rows, |it| it.stage == RowStage::NotAsked && it.gets_mail());
+    let label = tr!("collect-ask-all", n = members.len());
+    (!members.is_empty())
+        .then(|| Offer::new(label, CollectAction::Ask(RequestMedium::Mails, members)))
+}
+
 /// Returns the offer to remind all who were asked and aren't done, if there are any.
 fn reminder(rows: &[CollectRow]) -> Option<Offer> {
     let members = members_where(rows, |it| it.stage == RowStage::Waiting && it.gets_mail());
@@ -245,7 +258,7 @@ fn own_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer> 
 fn next_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer> {
     if !context.is_collecting() {
         let (label, screen) = step_after_collecting(context.review);
-        return Some(Offer::new(label, CollectAction::Go(screen)));
+        return first_request(rows).or_else(|| Some(Offer::new(label, CollectAction::Go(screen))));
     }
     let own = own_step(context, rows);
     if !context.may(Permission::Reveal(context.review.id)) {
@@ -254,10 +267,8 @@ fn next_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer>
     if rows.iter().all(|it| it.is_me) {
         return Some(Offer::new(tr!("collect-add"), CollectAction::AddPeople));
     }
-    let unasked = members_where(rows, |it| it.stage == RowStage::NotAsked && it.gets_mail());
-    if !unasked.is_empty() {
-        let label = tr!("collect-ask-all", n = unasked.len());
-        return Some(Offer::new(label, CollectAction::Ask(RequestMedium::Mails, unasked)));
+    if let Some(request) = first_request(rows) {
+        return Some(request);
     }
     // A user who hasn't begun may only lead. Their row offers the questions.
     if own.is_some() && context.has_user_begun() {
@@ -276,7 +287,7 @@ fn next_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer>
 
 fn menu(context: &CollectContext<'_>, rows: &[CollectRow]) -> Vec<Offer> {
     let (mut menu, review) = (Vec::new(), context.review.id);
-    if !context.is_collecting() && context.may(Permission::AddGuest) {
+    if !context.is_asking() && context.may(Permission::AddGuest) {
         menu.push(Offer::new(tr!("collect-add"), CollectAction::AddPeople));
     }
     if context.may(Permission::Ask(review)) {

@@ -272,7 +272,7 @@ fn draw_start(
     let is_offline = synced.sync.mode == NetworkMode::Off;
     let network_off =
         (is_offline && synced.sync.is_mode_chosen).then_some(tr!("room-why-not-network"));
-    let refused = cx.why_not(Permission::AskGuests(review.id));
+    let refused = cx.why_not(Permission::OpenRoom(review.id));
     let why_not = refused.as_deref().or(network_off);
     if matches!(cx.drafts.room, RoomDraft::Starting(..)) {
         feedback::waiting(ui, tr!("room-starting"));

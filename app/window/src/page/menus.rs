@@ -9,7 +9,7 @@ use muster_view::text::{i18n::tr, screen::Screen};
 
 use crate::{
     command::{Effect, WindowCommand},
-    page::PageContext,
+    page::{PageContext, remedies},
     route::Route,
     theme,
     widgets::{layout, picker},
@@ -91,6 +91,11 @@ pub fn draw_review_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
         let may_correct = cx.why_not(Permission::Rename(RenameTarget::Review(shown.id))).is_none();
         if may_correct && picker::list_entry(ui, false, tr!("correct-review")).clicked() {
             cx.route(Route::EditReview);
+        }
+        for it in remedies::offers(cx).into_iter().filter(|it| it.why_not.is_none()) {
+            if picker::list_entry(ui, false, &it.label).clicked() {
+                cx.route(Route::Remedy(it.remedy, it.review));
+            }
         }
     });
 }

@@ -4,8 +4,8 @@ use egui::Ui;
 use muster_model::{refusal::Refusal, rights::Permission, workspace::Workspace};
 use muster_view::text::{i18n::tr, refusal, safety::WorkspaceSafety, screen::Screen};
 
-use super::PageContext;
-use crate::{command::Effect, theme::icon::Icon, widgets::layout};
+use super::{PageContext, remedies};
+use crate::{command::Effect, route::Remedy, theme::icon::Icon, widgets::layout};
 
 /// Draws a page without a review: `sentence`, and the button that starts one or the reason why the user can't.
 pub fn draw_no_review<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, icon: Icon, sentence: &str) {
@@ -14,6 +14,7 @@ pub fn draw_no_review<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, icon: Icon, s
     } else if layout::empty(ui, icon, sentence, Some(tr!("rights-review-open"))) {
         cx.push_effect(Effect::Go(Screen::NewReview));
     }
+    remedies::draw_links(ui, cx, &[Remedy::Restore]);
 }
 
 /// Returns the reason why the user can't start a review, without a full stop.

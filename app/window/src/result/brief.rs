@@ -19,8 +19,8 @@ use muster_view::{
 
 use super::{Detail, Drafts, ResultPage, ShownReview, editor};
 use crate::{
-    page::PageContext,
-    route::Route,
+    page::{PageContext, remedies},
+    route::{Remedy, Route},
     theme::{self, icon},
     widgets::{Button, card, chart, layout, status, text},
 };
@@ -38,7 +38,7 @@ pub(super) fn ui(
     page: &ResultPage,
 ) {
     let brief = &page.brief;
-    draw_status(ui, shown, page);
+    draw_status(ui, cx, shown, page);
     draw_unsent(ui, cx, shown);
     if !editor::draw_if_open(ui, cx, shown, brief, None) {
         draw_summary(ui, cx, shown, brief);
@@ -71,7 +71,12 @@ pub(super) fn ui(
 }
 
 /// Draws the change since last time, and what the reader has to know about the state of the result.
-fn draw_status(ui: &mut Ui, shown: ShownReview<'_>, page: &ResultPage) {
+fn draw_status(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    shown: ShownReview<'_>,
+    page: &ResultPage,
+) {
     let signatures = shown.workspace.sign_offs.get(&shown.review.id);
     let progress = signatures.map_or(SignOffProgress::None, SignOff::progress);
     let is_closed = shown.review.state == ReviewState::Closed;
@@ -93,6 +98,10 @@ fn draw_status(ui: &mut Ui, shown: ShownReview<'_>, page: &ResultPage) {
         }
         text::optional(ui, text::muted, &page.brief.lead());
     });
+    for sentence in &page.corrections {
+        text::muted(ui, sentence);
+    }
+    remedies::draw_links(ui, cx, &[Remedy::Correct, Remedy::AllQuestions]);
     if let Some(notice) = &page.sealed_notice {
         ui.horizontal_wrapped(|ui| {
             status::chip(ui, icon::EYE_OFF, &notice.headline, colors.warn);

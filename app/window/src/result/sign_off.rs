@@ -77,6 +77,9 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevi
             layout::rule(ui);
             draw_member(ui, cx, review, row);
         }
+        for line in &panel.earlier {
+            text::small(ui, line);
+        }
     });
 }
 

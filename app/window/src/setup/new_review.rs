@@ -4,7 +4,11 @@ mod choices;
 pub mod data;
 mod migration;
 
-use std::{collections::BTreeMap, sync::Arc, thread};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+    thread,
+};
 
 use egui::Ui;
 use muster_model::{
@@ -25,8 +29,8 @@ use muster_view::{
 use super::Drafts;
 use crate::{
     command::Effect,
-    page::{PageContext, cautions, rights},
-    route::Route,
+    page::{PageContext, cautions, remedies, rights},
+    route::{Remedy, Route},
     task::Task,
     theme::{self, icon},
     widgets::{
@@ -36,7 +40,7 @@ use crate::{
     },
 };
 use data::{
-    NewReviewForm, NewReviewPage,
+    NewReviewForm, NewReviewPage, ReviewSubject,
     migration::{MigrationKey, MigrationPreview},
 };
 
@@ -103,6 +107,16 @@ pub fn begin_with(cx: &mut PageContext<'_, Drafts>, framework: &Arc<Framework>) 
     cx.push_effect(Effect::Go(Screen::NewReview));
 }
 
+/// Shows the page with all questions chosen for the review after the one shown.
+pub fn begin_with_all_questions(cx: &mut PageContext<'_, Drafts>) {
+    let Some(shown) = cx.shown() else { return };
+    let form = cx.drafts.new_review.form(shown.workspace);
+    form.choose_framework(shown.framework);
+    form.subject = Some(ReviewSubject::Existing(shown.review.assessment));
+    form.baselines = Some(BTreeSet::new());
+    cx.push_effect(Effect::Go(Screen::NewReview));
+}
+
 /// Draws New review.
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(workspace) = cx.workspace() else { return };
@@ -133,6 +147,9 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let content = |ui: &mut Ui, cx: &mut PageContext<'_, Drafts>| {
         layout::column(ui, theme::PAGE, |ui| {
             layout::header(ui, &head, |_| {});
+            if last.is_none() {
+                remedies::draw_links(ui, cx, &[Remedy::Restore]);
+            }
             form::begin(ui, "new review");
             draw_refusal(ui, workspace, &cx.drafts.new_review);
             let shows_more = cx.drafts.new_review.form(workspace).shows_more;

@@ -1,16 +1,18 @@
-//! Dialogs that correct names and due dates, remove a review, or clear all answers of a member.
+//! Dialogs that correct names and due dates, correct, replace or remove a review, or clear all answers of a member.
 
 pub mod data;
+mod remedies;
 
 use egui::Ui;
 use muster_model::{
     control::op::RenameTarget,
-    ids::{MemberId, ReviewId, WorkspaceId},
-    intent::{ClearAnswers, EditPlan, RemoveReview},
+    ids::{FrameworkHash, MemberId, ReviewId, WorkspaceId},
+    intent::{ClearAnswers, CorrectReview, EditPlan, RemoveReview},
     names::is_same_name,
     refusal::{NamedItem, Refusal},
     rights::Permission,
 };
+use muster_sync::node::command::Committed;
 use muster_system::local_time;
 use muster_view::text::{i18n::tr, refusal};
 
@@ -18,6 +20,7 @@ use super::drafts::ShellContext;
 use crate::{
     command::{Effect, WindowCommand},
     page::{cautions, day_field},
+    task::Task,
     theme::{self, icon},
     widgets::{
         Button,
@@ -26,6 +29,8 @@ use crate::{
     },
 };
 use data::{NameForm, ReviewForm};
+
+pub(super) use remedies::begin_remedy;
 
 /// The dialog that is open, if one is.
 #[derive(Debug, Default)]
@@ -38,6 +43,12 @@ pub enum CorrectionDialog {
     Review(Box<ReviewForm>),
     /// Asks before a review is removed.
     Remove(ReviewId),
+    /// Asks for the reason of a new revision.
+    Revise(CorrectReview),
+    /// Asks for another framework.
+    Framework(ReviewId, Option<FrameworkHash>),
+    /// Waits until this review is written, or else a new one, and then shows it.
+    Showing(Task<Committed>, Option<ReviewId>),
     /// Asks before all answers of a member in a review are cleared.
     Clear(ReviewId, MemberId),
 }
@@ -77,6 +88,11 @@ pub fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         CorrectionDialog::Name(workspace, form) => draw_name_dialog(ui, cx, workspace, form),
         CorrectionDialog::Review(form) => draw_review_dialog(ui, cx, form),
         CorrectionDialog::Remove(id) => draw_removal_dialog(ui, cx, id),
+        CorrectionDialog::Revise(intent) => remedies::draw_revision_dialog(ui, cx, intent),
+        CorrectionDialog::Framework(id, chosen) => {
+            remedies::draw_framework_dialog(ui, cx, id, chosen)
+        }
+        CorrectionDialog::Showing(task, review) => remedies::show_when_written(cx, task, review),
         CorrectionDialog::Clear(id, member) => draw_clearing_dialog(ui, cx, id, member),
     };
 }

@@ -12,8 +12,10 @@ use muster_view::text::{i18n::tr, labels, screen::Screen};
 use super::drafts::ShellContext;
 use crate::{
     command::{Effect, WindowCommand},
+    page::remedies,
     result,
-    shell::correct::{self, CorrectionDialog},
+    route::Remedy,
+    shell::correct,
     theme::icon::{self, Icon},
     widgets::{
         dialog::DialogResult,
@@ -34,7 +36,7 @@ enum SearchTarget {
     Share,
     RenameWorkspace,
     EditReview,
-    RemoveReview(ReviewId),
+    Remedy(Remedy, ReviewId),
     Question(NodeId),
     Person(MemberId),
     Action(ActionId),
@@ -81,7 +83,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, palette_input: &mut Pal
                     | SearchTarget::Share
                     | SearchTarget::RenameWorkspace
                     | SearchTarget::EditReview
-                    | SearchTarget::RemoveReview(_)
+                    | SearchTarget::Remedy(..)
             ),
         })
         .collect();
@@ -125,13 +127,13 @@ fn why_not_allowed(cx: &ShellContext<'_>, command: WindowCommand) -> Option<Stri
     let review = cx.review().map(|it| it.id);
     let needed = [
         (Screen::NewReview, Some(Permission::OpenReview)),
-        (Screen::Room, review.map(Permission::AskGuests)),
+        (Screen::Room, review.map(Permission::OpenRoom)),
     ];
     let (_, permission) = needed.into_iter().find(|(it, _)| command == WindowCommand::Go(*it))?;
     cx.why_not(permission?)
 }
 
-/// Returns the commands that rename the workspace, and edit or remove the review shown.
+/// Returns the commands that rename the workspace, edit the review shown, and put mistakes right.
 fn correction_items(cx: &ShellContext<'_>) -> Vec<SearchItem> {
     let item = |target, icon, title: &str, permission| SearchItem {
         why_not: cx.why_not(permission),
@@ -150,15 +152,19 @@ fn correction_items(cx: &ShellContext<'_>) -> Vec<SearchItem> {
             synonyms: tr!("shell-find-edit-review-synonyms").to_owned(),
             ..item(SearchTarget::EditReview, icon::PENCIL, tr!("correct-review"), rename)
         });
-        let target = SearchTarget::RemoveReview(review.id);
+    }
+    for it in remedies::offers(cx) {
+        let (icon, synonyms) = match it.remedy {
+            Remedy::Correct => (icon::PENCIL, tr!("correct-revise-synonyms")),
+            Remedy::AllQuestions => (icon::LIST_CHECKS, tr!("correct-full-synonyms")),
+            Remedy::ChangeFramework => (icon::LAYERS, tr!("correct-framework-synonyms")),
+            Remedy::Remove => (icon::TRASH_2, tr!("shell-find-remove-review-synonyms")),
+            Remedy::Restore => (icon::ROTATE_CCW, tr!("correct-restore-synonyms")),
+        };
         items.push(SearchItem {
-            synonyms: tr!("shell-find-remove-review-synonyms").to_owned(),
-            ..item(
-                target,
-                icon::TRASH_2,
-                tr!("correct-remove"),
-                Permission::RemoveReview(review.id),
-            )
+            synonyms: synonyms.to_owned(),
+            why_not: it.why_not,
+            ..SearchItem::new(SearchTarget::Remedy(it.remedy, it.review), icon, it.label, "")
         });
     }
     items
@@ -263,7 +269,7 @@ fn show_target(cx: &mut ShellContext<'_>, target: SearchTarget) {
             }
         }
         SearchTarget::EditReview => correct::open_review_dialog(cx),
-        SearchTarget::RemoveReview(id) => cx.drafts.correct = CorrectionDialog::Remove(id),
+        SearchTarget::Remedy(remedy, review) => correct::begin_remedy(cx, remedy, review),
         SearchTarget::Person(member) => {
             cx.drafts.collect.person.unfold(member);
             cx.push_effect(Effect::Go(Screen::Collect));

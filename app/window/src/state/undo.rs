@@ -214,6 +214,7 @@ impl UndoHistory {
             | Edit::Reveal(_)
             | Edit::AcceptLate { .. }
             | Edit::RemoveWithAnswers(_)
+            | Edit::CorrectReview { .. }
             | Edit::CloseReview(_)
             | Edit::Destroy(_)
             | Edit::Words(_)

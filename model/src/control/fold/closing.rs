@@ -53,6 +53,10 @@ pub(super) struct ReviewOps {
     pub(super) reveals: Vec<AuthoredOperation>,
     /// Amendments by members with the right to them, including those that were rejected as a repetition.
     pub(super) amendments: Vec<EnvelopeId>,
+    /// Corrections by facilitators and owners that this reading didn't apply.
+    pub(super) corrections: Vec<EnvelopeId>,
+    /// Closings that have seen one of `corrections`.
+    pub(super) later_closings: Vec<AuthoredOperation>,
 }
 
 /// The closing that takes effect in a review.
@@ -101,8 +105,9 @@ impl ClosedReview<'_> {
     /// 1. More members besides its author signed it.
     /// 2. Its author had seen a reveal.
     /// 3. Its author signed it.
-    /// 4. It has the earlier time. Authors can claim any time, so this isn't used if its author signed it.
-    /// 5. It comes first in the order of the history, which prefers the more senior author.
+    /// 4. A correction has seen it.
+    /// 5. It has the earlier time. Authors can claim any time, so this isn't used if its author signed it.
+    /// 6. It comes first in the order of the history, which prefers the more senior author.
     fn choose_closing(&self) -> Option<&AuthoredOperation> {
         let rank = |closing: &&AuthoredOperation| {
             let mut by_author = self.record.signed.iter().filter(|it| it.by == closing.by);
@@ -110,7 +115,15 @@ impl ClosedReview<'_> {
                 self.past.includes(closing.op, it.op) || self.past.includes(it.op, closing.op)
             });
             let time = (!is_signed).then_some(Reverse(closing.at));
-            (self.count_signers(closing), self.knows_reveal(closing.op), is_signed, time)
+            let is_corrected =
+                self.ops.corrections.iter().any(|it| self.past.includes(*it, closing.op));
+            (
+                self.count_signers(closing),
+                self.knows_reveal(closing.op),
+                is_signed,
+                is_corrected,
+                time,
+            )
         };
         // On a tie `max_by_key` takes the last item, so `rev` makes it the first in the history.
         self.ops.closings.iter().rev().max_by_key(rank)
@@ -149,6 +162,22 @@ impl ClosedReview<'_> {
     }
 }
 
+/// Returns the closing that takes effect in the current revision of a review, if it has any.
+pub(super) fn find_closing(
+    record: &ReviewRecord,
+    ops: &ReviewOps,
+    past: &CausalIndex,
+    receipts: &Receipts,
+) -> Option<EffectiveClosing> {
+    let review = ClosedReview { record, ops, past };
+    let closing = review.choose_closing()?;
+    let reveals = review.additional_reveals(closing);
+    let counting_ops = reveals.iter().chain([&closing.op]);
+    let confirmations = counting_ops.flat_map(|it| receipts.confirmations_before(*it));
+    let additional_ops = confirmations.chain(reveals.iter().copied()).collect();
+    Some(EffectiveClosing { closing: closing.op, additional_ops })
+}
+
 /// Returns the reviews that have to be read again, with the closing that takes effect in each.
 pub(super) fn find_concurrent_closings(
     control: &ControlState,
@@ -158,15 +187,9 @@ pub(super) fn find_concurrent_closings(
     let mut closings = EffectiveClosings::new();
     for (id, ops) in &control.review_ops {
         let Some(record) = control.reviews.get(id) else { continue };
-        let review = ClosedReview { record, ops, past };
-        let Some(closing) = review.choose_closing() else { continue };
-        let reveals = review.additional_reveals(closing);
-        let counting_ops = reveals.iter().chain([&closing.op]);
-        let confirmations = counting_ops.flat_map(|it| receipts.confirmations_before(*it));
-        let additional_ops = confirmations.chain(reveals.iter().copied()).collect();
-        let effective = EffectiveClosing { closing: closing.op, additional_ops };
+        let Some(effective) = find_closing(record, ops, past, receipts) else { continue };
         // Reading again is only needed if the last reading applied another closing, or an operation that doesn't count.
-        let was_other_applied = record.closing.as_ref().is_none_or(|it| it.op != closing.op);
+        let was_other_applied = record.closing.as_ref().is_none_or(|it| it.op != effective.closing);
         if was_other_applied || ops.effective.iter().any(|it| !effective.includes(past, *it)) {
             closings.insert(*id, effective);
         }

@@ -119,6 +119,9 @@ impl EventDescriber<'_> {
             Op::Erase { .. } => EventKind::Erased,
             Op::Sign { review, .. } => EventKind::Signed(self.review_title(*review)),
             Op::SetDue { review, due } => EventKind::MovedDue(self.review_title(*review), *due),
+            Op::CorrectReview { review, .. } => {
+                EventKind::CorrectedReview(self.review_title(*review))
+            }
             Op::RemoveReview { review } => EventKind::RemovedReview(self.review_title(*review)),
             Op::RestoreReview { review } => EventKind::RestoredReview(self.review_title(*review)),
             Op::SetRelay { .. } => EventKind::SetRelay,

@@ -90,7 +90,8 @@ impl Receipts {
             receipts.add_confirmations(past, id, about.map(|it| it.op).collect());
         }
         for (review, ops) in &control.review_ops {
-            let reveals_and_closings = ops.reveals.iter().chain(&ops.closings);
+            let reveals_and_closings =
+                ops.reveals.iter().chain(&ops.closings).chain(&ops.later_closings);
             receipts.reveals_and_closings.extend(reveals_and_closings.map(|it| (*review, *it)));
         }
         receipts.reveals_and_closings.sort_unstable_by_key(|(_, it)| it.op);

@@ -13,6 +13,7 @@ mod fixed_names;
 mod joining;
 mod recovery;
 mod reviews;
+mod revisions;
 mod rights;
 mod sign_off;
 mod words;
@@ -113,8 +114,10 @@ pub enum RejectReason {
     /// Only its own member can rename a device.
     NotTheirDevice,
     ReviewRemoved,
-    /// A signed review can't be removed.
+    /// The removal of a review hadn't seen one of its signatures.
     SignedOff,
+    /// A correction hadn't seen the closing that takes effect, or the review is still secret.
+    NotClosed,
     /// Only its own member can approve a device, and only on a device without a mark.
     NotApprover,
     /// The device needs no approval.
@@ -230,6 +233,9 @@ impl PendingOperation<'_> {
             ControlOp::Destroy { assessment } => self.apply_destruction(author?, *assessment),
             ControlOp::Rename { of, to } => self.apply_rename(author?, *of, to),
             ControlOp::SetDue { review, due } => self.set_due(author?, *review, *due),
+            ControlOp::CorrectReview { review, reason, day } => {
+                self.correct_review(author?, *review, reason, *day)
+            }
             ControlOp::RemoveReview { review } => self.remove_review(author?, *review),
             ControlOp::RestoreReview { review } => self.restore_review(author?, *review),
             ControlOp::ReplaceRecovery { recovery } => self.replace_recovery(author?, recovery),

@@ -34,7 +34,7 @@ use crate::{
     version::Version,
     workspace::{
         Assessment, HistoryLine, Invite, JoinRequest, Member, ReviewAlarm, ReviewState,
-        amendments::Amendment, fixed_names::FixedNames,
+        amendments::Amendment, corrections::Correction, fixed_names::FixedNames,
     },
 };
 
@@ -214,8 +214,10 @@ pub struct ReviewRecord {
     pub closing: Option<ReviewClosing>,
     /// Members who are asked to sign it off, with the operation that asked first.
     pub asked_to_sign: BTreeMap<MemberId, AuthoredOperation>,
-    /// Signatures, in the order of the history.
+    /// Signatures of the current revision, in the order of the history.
     pub signed: Vec<SignatureRecord>,
+    /// Revisions that were corrected, the first one first.
+    pub earlier_revisions: Vec<EarlierRevision>,
     /// Accepted late submissions and excluded answers, in the order of the history.
     pub amendments: Vec<Amendment>,
     /// Members of a strict review who published a key without having seen the reveal that takes effect.
@@ -225,6 +227,16 @@ pub struct ReviewRecord {
     /// Set while the review is removed. The record is kept, because later reviews may inherit settings made in this
     /// one.
     pub removed: Option<AuthoredOperation>,
+}
+
+/// A revision of a review that a correction has replaced.
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub struct EarlierRevision {
+    pub closing: ReviewClosing,
+    /// Signatures, in the order of the history.
+    pub signed: Vec<SignatureRecord>,
+    /// The correction that ended it.
+    pub correction: Correction,
 }
 
 /// Remaining data of an assessment that was destroyed.
@@ -484,6 +496,16 @@ impl ReviewRecord {
     /// Returns the record of `member`'s lane, and creates it if needed.
     pub(super) fn lane_mut(&mut self, member: MemberId) -> &mut LaneRecord {
         Arc::make_mut(self.lanes.entry(member).or_default())
+    }
+
+    /// Returns the signatures of all revisions.
+    pub fn all_signatures(&self) -> impl Iterator<Item = &SignatureRecord> {
+        self.earlier_revisions.iter().flat_map(|it| &it.signed).chain(&self.signed)
+    }
+
+    /// Returns the closings of all revisions, the first one first.
+    pub fn all_closings(&self) -> impl Iterator<Item = &ReviewClosing> {
+        self.earlier_revisions.iter().map(|it| &it.closing).chain(&self.closing)
     }
 
     /// Returns the participants: members who are assigned, have a key, or are named by the reveal.

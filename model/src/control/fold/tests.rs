@@ -5,6 +5,7 @@ mod closing;
 mod corrections;
 mod laws;
 mod recovery;
+mod revisions;
 mod rights;
 mod stories;
 mod submit;
@@ -56,7 +57,7 @@ const DAY: u64 = 86_400_000;
 /// - `submits REVIEW EDITS`, or `adds REVIEW EDITS` if the device can't read what the member submitted before
 /// - `reveals REVIEW MEMBER=EDITS…`, `publishes REVIEW KEY`, `closes REVIEW [MEMBER=EDITS…] [board=EDITS]`
 /// - `accepts REVIEW MEMBER` accepts a late submission, `excludes REVIEW MEMBER` takes answers out
-/// - `approvers REVIEW ADDED [REMOVED]`, `signs REVIEW [NOTE]`
+/// - `approvers REVIEW ADDED [REMOVED]`, `signs REVIEW [NOTE]`, `corrects REVIEW [REASON]`
 /// - `renames KIND ID NAME`, `dates REVIEW DAY`, `drops REVIEW`, `restores REVIEW`, `destroys ASSESSMENT`
 #[derive(Default)]
 pub(crate) struct Story {
@@ -230,6 +231,11 @@ fn parse_correction(verb: &str, words: &[&str]) -> ControlOp {
             to: words[2..].join(" "),
         },
         "dates" => ControlOp::SetDue { review: review(), due: words[1].parse().ok() },
+        "corrects" => ControlOp::CorrectReview {
+            review: review(),
+            reason: words[1..].join(" "),
+            day: Timestamp(7 * DAY).date(),
+        },
         "drops" => ControlOp::RemoveReview { review: review() },
         _ => ControlOp::RestoreReview { review: review() },
     }
@@ -322,7 +328,7 @@ fn parse_operation(author: &str, verb: &str, words: &[&str]) -> ControlOp {
             remove: words.get(2).into_iter().flat_map(|it| it.split('+')).map(member).collect(),
         },
         "signs" => parse_signature(words),
-        "renames" | "dates" | "drops" | "restores" => parse_correction(verb, words),
+        "renames" | "corrects" | "dates" | "drops" | "restores" => parse_correction(verb, words),
         "destroys" => ControlOp::Destroy { assessment: AssessmentId::of_op(op(words[0])) },
         "rekeys" => ControlOp::ChangeKey { key: KeyId::from_bytes(bytes(words[0])) },
         _ => panic!("no verb: {verb}"),

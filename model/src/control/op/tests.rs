@@ -216,6 +216,11 @@ fn correction_ops() -> Vec<ControlOp> {
         ControlOp::SetDue { review, due: None },
         ControlOp::RemoveReview { review },
         ControlOp::RestoreReview { review },
+        ControlOp::CorrectReview {
+            review,
+            reason: "T".to_owned(),
+            day: Date::new(2026, 12, 1).unwrap(),
+        },
     ]
 }
 
@@ -232,6 +237,7 @@ fn the_bytes_of_corrections_stay_the_same() {
         0120[0e*32]011910[4e*16]00
         0120[0e*32]011a10[4e*16]
         0120[0e*32]011b10[4e*16]
+        0120[0e*32]012710[4e*16]01540a323032362d31322d3031
     "]]
     .assert_eq(&encode_all(bodies_of(correction_ops())));
 }

@@ -231,7 +231,7 @@ fn find_pinned_heads(control: &ControlState) -> BTreeMap<StreamId, BTreeSet<Edit
             let pinned = lane.pinned.iter().flatten().copied();
             out.entry(StreamId::lane(review.id, *member)).or_default().extend(pinned);
         }
-        let board = review.closing.iter().flat_map(|it| it.board.iter().copied());
+        let board = review.all_closings().flat_map(|it| it.board.iter().copied());
         out.entry(StreamId::board(review.assessment)).or_default().extend(board);
     }
     out

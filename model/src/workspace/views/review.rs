@@ -30,7 +30,8 @@ use crate::{
     setting::{ReviewSettings, Setting},
     time::Date,
     workspace::{
-        BoardView, LaneAccess, LaneView, Review, Workspace, agreement_basis, collect_answers,
+        BoardView, LaneAccess, LaneView, Review, Workspace, agreement_basis, amendments::Amendment,
+        collect_answers,
     },
 };
 
@@ -300,13 +301,13 @@ fn board_heads(record: &ReviewRecord) -> Option<&[EditId]> {
     record.closing.as_ref().map(|it| it.board.as_slice())
 }
 
-/// Returns the role and team of `member`: as of the closing in a closed review.
+/// Returns the role and team of `member`: as of the first closing that knew them, if there was one.
 fn role_and_team(
     control: &ControlState,
     record: &ReviewRecord,
     member: MemberId,
 ) -> Option<(Role, Option<String>)> {
-    let at_closing = record.closing.as_ref().and_then(|it| it.people.get(&member)).cloned();
+    let at_closing = record.all_closings().find_map(|it| it.people.get(&member)).cloned();
     let current =
         || control.members.get(&member).map(|it| (it.role, it.team_name().map(str::to_owned)));
     at_closing.or_else(current)
@@ -359,7 +360,8 @@ fn build_review(
         lanes,
         note_readers: source.note_readers(record),
         late_submissions: record.late_submissions(),
-        amendments: record.amendments.clone(),
+        amendments: shown_amendments(record),
+        corrections: record.earlier_revisions.iter().map(|it| it.correction.clone()).collect(),
         opened_early: record.opened_early.clone(),
         withheld: None,
         withdrawn_on: withdrawing_devices(cached),
@@ -412,6 +414,14 @@ fn set_fingerprint(
     let tier = review.result.as_ref().and_then(|it| it.tier.as_ref()).map(|it| &it.id);
     review.fingerprint = fingerprint_text(&inputs_hash, tier);
     review.inputs_hash = inputs_hash.to_string();
+}
+
+/// Returns the amendments to tell readers of. The only respondent of a review isn't late with a correction.
+fn shown_amendments(record: &ReviewRecord) -> Vec<Amendment> {
+    let is_corrected_alone = !record.earlier_revisions.is_empty() && record.lanes.len() == 1;
+    let mut amendments = record.amendments.clone();
+    amendments.retain(|it| !is_corrected_alone || it.by != it.member);
+    amendments
 }
 
 /// Returns the assignments, without those of members whose answers are excluded.

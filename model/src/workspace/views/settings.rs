@@ -26,7 +26,7 @@ pub(super) fn setting_scopes(
 ) -> SettingScopes {
     let record = review.and_then(|it| control.reviews.get(&it));
     let until = record.map(|it| it.ordinal);
-    let closed_at = record.and_then(|it| Some(it.closing.as_ref()?.at));
+    let closed_at = record.and_then(|it| Some(it.all_closings().next()?.at));
     let is_withdrawn = |it: &ReviewRecord| {
         it.date.is_some_and(|it| it.imported)
             && it.removed.is_some_and(|removed| closed_at.is_none_or(|at| at >= removed.at))

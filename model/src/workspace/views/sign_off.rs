@@ -82,22 +82,19 @@ impl WorkspaceViews {
         let mut new_cache: BTreeMap<EnvelopeId, CheckedSignature> = BTreeMap::new();
         let mut out = BTreeMap::new();
         for record in self.control().reviews.values() {
-            if record.asked_to_sign.is_empty() && record.signed.is_empty() {
+            if record.asked_to_sign.is_empty() && record.all_signatures().next().is_none() {
                 continue;
             }
             let Some(review) = shown.reviews.get(&record.id) else { continue };
             let current = self.state_to_sign(review);
-            let mut signatures = Vec::new();
-            for signature in latest_signatures(record) {
+            let mut check = |signature: &SignatureRecord| {
                 if self.needs_newer_program(record.id) {
                     let status = SignatureStatus::Unchecked(MissingInput::NewerMuster);
-                    signatures.push(build_signature(signature, status, None, review));
-                    continue;
+                    return build_signature(signature, status, None, review);
                 }
                 if current.as_ref() == Some(&signature.state) {
                     let status = SignatureStatus::Holds;
-                    signatures.push(build_signature(signature, status, None, review));
-                    continue;
+                    return build_signature(signature, status, None, review);
                 }
                 let cache_key = self.signature_cache_key(record, signature, readable);
                 let known = old_cache
@@ -115,13 +112,18 @@ impl WorkspaceViews {
                     let counted = self.review_source(readable).review_settings(record);
                     shown_signature.remove_later_targets(&counted);
                 }
-                signatures.push(shown_signature);
                 new_cache.insert(signature.op, signed);
-            }
+                shown_signature
+            };
+            let signatures: Vec<_> = latest_signatures(&record.signed).map(&mut check).collect();
+            let revisions = record.earlier_revisions.iter();
+            let earlier = revisions
+                .map(|it| latest_signatures(&it.signed).map(&mut check).collect())
+                .collect();
             let replaced = record.signed.len().saturating_sub(signatures.len());
             out.insert(
                 record.id,
-                SignOff { asked: record.asked_to_sign.clone(), signatures, replaced },
+                SignOff { asked: record.asked_to_sign.clone(), signatures, replaced, earlier },
             );
         }
         self.checked_signatures = new_cache;
@@ -137,8 +139,8 @@ impl WorkspaceViews {
         let mut restored = BTreeMap::new();
         for (id, sign_off) in &saved.sign_offs {
             let Some(record) = self.control().reviews.get(id) else { continue };
-            for signature in &record.signed {
-                let known = sign_off.signatures.iter().find(|it| it.op == signature.op);
+            for signature in record.all_signatures() {
+                let known = sign_off.all_signatures().find(|it| it.op == signature.op);
                 // A signature of the state that was current has no signed review, and needs one after the next change.
                 let has_all =
                     |it: &&Signature| it.review.is_some() || it.status != SignatureStatus::Holds;
@@ -269,10 +271,10 @@ impl SignatureCacheKey {
     }
 }
 
-fn latest_signatures(record: &ReviewRecord) -> impl Iterator<Item = &SignatureRecord> {
+fn latest_signatures(all: &[SignatureRecord]) -> impl Iterator<Item = &SignatureRecord> {
     let mut last: BTreeMap<MemberId, EnvelopeId> = BTreeMap::new();
-    last.extend(record.signed.iter().map(|it| (it.by, it.op)));
-    record.signed.iter().filter(move |it| last.get(&it.by) == Some(&it.op))
+    last.extend(all.iter().map(|it| (it.by, it.op)));
+    all.iter().filter(move |it| last.get(&it.by) == Some(&it.op))
 }
 
 /// Builds a signature as it is shown: with the review as it was `signed`, and the changes up to the `current` one.
@@ -311,7 +313,7 @@ pub(super) fn broken_signatures(workspace: &Workspace) -> Vec<Warning> {
     let name = |it: MemberId| workspace.members.get(&it).map(|it| it.name.clone());
     for (id, sign_off) in &workspace.sign_offs {
         let title = workspace.reviews.get(id).map_or("", |it| it.title.as_str());
-        for it in &sign_off.signatures {
+        for it in sign_off.all_signatures() {
             if let SignatureStatus::Broken(place) = it.status {
                 let whose = match place {
                     SignedPart::Lane(member) => name(member),

@@ -200,7 +200,9 @@ fn removed_reviews(control: &ControlState) -> BTreeMap<ReviewId, RemovedReview> 
     let removed = control.reviews.values().filter_map(|record| {
         let AuthoredOperation { at, by, .. } = record.removed?;
         let (assessment, title) = (record.assessment, record.title.clone());
-        Some((record.id, RemovedReview { assessment, title, state: record.state, at, by }))
+        let (state, ordinal) = (record.state, record.ordinal);
+        let is_signed = record.all_signatures().next().is_some();
+        Some((record.id, RemovedReview { assessment, title, state, ordinal, is_signed, at, by }))
     });
     removed.collect()
 }

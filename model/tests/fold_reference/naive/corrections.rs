@@ -26,11 +26,13 @@ impl ReferenceFold<'_> {
             }
             Operation::RemoveReview(review) => {
                 author.require(Role::Facilitator)?;
+                let knows_signatures =
+                    self.reviews.get(&review)?.signed.iter().all(|it| self.knew(index, it.0));
                 let review = self.review_unless_removed(index, review)?;
-                if review.removed_by.is_some() || !review.signed.is_empty() {
+                if review.removed_by.is_some() || !knows_signatures {
                     return None;
                 }
-                if !review.is_open() {
+                if !review.is_open() || !review.signed.is_empty() {
                     author.require(Role::Owner)?;
                 }
                 review.removed_by = Some(index);
@@ -38,7 +40,7 @@ impl ReferenceFold<'_> {
             Operation::RestoreReview(review) => {
                 author.require(Role::Facilitator)?;
                 let review = self.reviews.get_mut(&review)?;
-                if !review.is_open() {
+                if !review.is_open() || !review.signed.is_empty() {
                     author.require(Role::Owner)?;
                 }
                 review.removed_by = None;

@@ -83,6 +83,7 @@ pub fn describe_event(it: &HistoryEvent) -> String {
         | Kind::Destroyed(_)
         | Kind::MovedDue(..)
         | Kind::RemovedReview(_)
+        | Kind::CorrectedReview(_)
         | Kind::RestoredReview(_)) => describe_review_event(who, kind),
     }
 }
@@ -137,6 +138,8 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         Kind::MovedDue(it, None) => tr!("explain-due-removed", who = who, review = title(it)),
         Kind::RemovedReview(Some(it)) => tr!("explain-review-removed", who = who, title = it),
         Kind::RemovedReview(None) => tr!("explain-unknown-review-removed", who = who),
+        Kind::CorrectedReview(Some(it)) => tr!("explain-review-corrected", who = who, title = it),
+        Kind::CorrectedReview(None) => tr!("explain-unknown-review-corrected", who = who),
         Kind::RestoredReview(Some(it)) => tr!("explain-review-restored", who = who, title = it),
         Kind::RestoredReview(None) => tr!("explain-unknown-review-restored", who = who),
         Kind::Founded(_)

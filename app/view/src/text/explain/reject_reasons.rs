@@ -55,6 +55,7 @@ pub fn describe_reject_reason(it: RejectReason) -> &'static str {
         RejectReason::NotAsked => tr!("explain-rejected-not-asked"),
         RejectReason::NotTheirDevice => tr!("explain-rejected-not-their-device"),
         RejectReason::ReviewRemoved => tr!("explain-rejected-review-removed"),
+        RejectReason::NotClosed => tr!("explain-rejected-not-closed"),
         RejectReason::SignedOff => tr!("explain-rejected-signed-off"),
         RejectReason::NotApprover => tr!("explain-rejected-not-approver"),
         RejectReason::NotMarked => tr!("explain-rejected-not-marked"),

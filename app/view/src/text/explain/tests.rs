@@ -330,6 +330,7 @@ fn event_kinds() -> Vec<EventKind> {
             EventKind::MovedDue(it.clone(), Date::new(2027, 3, 1)),
             EventKind::MovedDue(it.clone(), None),
             EventKind::RemovedReview(it.clone()),
+            EventKind::CorrectedReview(it.clone()),
             EventKind::RestoredReview(it),
         ]);
     }

@@ -198,15 +198,14 @@ fn member_row(
         routes: route_offers(context, member),
         assigned,
         dimensions: in_words,
-        can_assign: may_answer
-            && context.is_collecting()
-            && context.may(Permission::Assign(review.id)),
+        can_assign: may_answer && context.is_asking() && context.may(Permission::Assign(review.id)),
         stage,
         state: progress,
         step: None,
         menu: if is_source { Vec::new() } else { member_menu(context, member) },
     };
     row.step = member_step(context, &row, dimensions);
+    row.menu.splice(..0, remaining_questions(context, &row));
     row
 }
 
@@ -301,7 +300,9 @@ fn member_state(
         (RowStage::Waiting, if progress.answered > 0 { counted(&text) } else { text })
     } else if !is_known {
         (RowStage::Waiting, tr!("collect-not-delivered").to_owned())
-    } else if !context.is_collecting() {
+    } else if !context.is_collecting()
+        && (!context.is_asking() || !is_remote || progress.answered > 0)
+    {
         (RowStage::Waiting, counted(tr!("collect-unfinished")))
     } else if progress.answered > 0 {
         (
@@ -331,7 +332,7 @@ fn member_step(
         let action = CollectAction::Assign { member, dimensions, is_assigned: true };
         return Some(Offer::new(tr!("collect-assign-all"), action));
     }
-    if !row.stage.is_missing() || !context.is_collecting() {
+    if !row.stage.is_missing() || !context.is_asking() {
         return None;
     }
     if row.is_me {
@@ -347,6 +348,21 @@ fn member_step(
         Some(_) if row.stage == RowStage::NotAsked => ask(tr!("collect-ask"), RequestMedium::Mails),
         Some(_) | None => ask(tr!("collect-remind"), RequestMedium::Mails),
     })
+}
+
+/// Returns the offer to ask a person who is done but has unanswered questions, such as those beyond the short form.
+fn remaining_questions(context: &CollectContext<'_>, row: &CollectRow) -> Option<Offer> {
+    let (CollectContext { workspace, review, framework, .. }, member) = (*context, row.member?);
+    if row.stage != RowStage::Done || !row.gets_mail() || !context.may(Permission::Ask(review.id)) {
+        return None;
+    }
+    workspace.may_be_assigned(member, review.secrecy).ok()?;
+    let questions = questions_for(review, framework, member);
+    let progress =
+        Progress::count(framework, &questions, |it| review.answer_of(member, it).is_some());
+    let action = CollectAction::Ask(RequestMedium::Mails, vec![member]);
+    (progress.answered > 0 && progress.unanswered() > 0)
+        .then(|| Offer::new(tr!("correct-ask-rest"), action))
 }
 
 fn member_menu(context: &CollectContext<'_>, member: &Member) -> Vec<Offer> {

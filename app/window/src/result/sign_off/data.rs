@@ -23,6 +23,8 @@ pub struct SignOffPanel {
     pub progress: SignOffProgress,
     /// Members who have signed or are asked to.
     pub rows: Vec<SignatoryRow>,
+    /// Signatures of earlier revisions, in one line each.
+    pub earlier: Vec<String>,
     /// Whether the user may ask others to sign.
     pub can_ask: bool,
     /// Members who aren't asked yet: id and name.
@@ -78,6 +80,7 @@ impl SignOffPanel {
         let tier = tier.map_or(tr!("results-no-tier"), |it| it.name.as_str());
         let coverage = review.result.as_ref().map(|it| it.coverage).unwrap_or_default();
         Self {
+            earlier: sign_off::describe_earlier_signatures(workspace, review),
             headline: sign_off::describe_progress(sign_off),
             progress: sign_off.map_or(SignOffProgress::None, SignOff::progress),
             rows: rows.into_iter().map(to_row).collect(),

@@ -70,6 +70,7 @@ fn workspace(option: Option<&str>) -> Workspace {
         fingerprint: String::new(),
         lanes: BTreeMap::from([(ME, lane(option))]),
         late_submissions: BTreeSet::new(),
+        corrections: Vec::new(),
         opened_early: BTreeSet::new(),
         withheld: None,
         withdrawn_on: BTreeSet::new(),

@@ -93,29 +93,29 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Removes a review. A revealed or closed review can only be removed by an owner, and a signed one not at all.
+    /// Removes a review. If it is revealed, closed or signed, that takes an owner who has seen all its signatures.
     pub(super) fn remove_review(
         &mut self,
         author: OperationAuthor,
         id: ReviewId,
     ) -> Result<(), RejectReason> {
         author.require_facilitator()?;
-        let removal = self.authored_by(author.member);
+        let (removal, past) = (self.authored_by(author.member), self.context.past);
         let review = self.review(id)?;
         if review.removed.is_some() {
             return Err(RejectReason::ReviewRemoved);
         }
-        if !review.signed.is_empty() {
+        if review.all_signatures().any(|it| !past.includes(removal.op, it.op)) {
             return Err(RejectReason::SignedOff);
         }
-        if review.state != ReviewState::Open {
+        if review.state != ReviewState::Open || !review.signed.is_empty() {
             author.require_owner()?;
         }
         review.removed = Some(removal);
         Ok(())
     }
 
-    /// Brings a removed review back. If it is revealed or closed, only an owner may do so.
+    /// Brings a removed review back. If it is revealed, closed or signed, only an owner may do so.
     pub(super) fn restore_review(
         &mut self,
         author: OperationAuthor,
@@ -123,7 +123,7 @@ impl PendingOperation<'_> {
     ) -> Result<(), RejectReason> {
         author.require_facilitator()?;
         let review = self.review_record(id)?;
-        if review.state != ReviewState::Open {
+        if review.state != ReviewState::Open || !review.signed.is_empty() {
             author.require_owner()?;
         }
         review.removed = None;

@@ -93,6 +93,7 @@ impl PendingOperation<'_> {
             closing: None,
             asked_to_sign: BTreeMap::new(),
             signed: Vec::new(),
+            earlier_revisions: Vec::new(),
             amendments: Vec::new(),
             opened_early: BTreeSet::new(),
             fixed_names: None,
@@ -316,8 +317,15 @@ impl PendingOperation<'_> {
         counted: &CountedHeads,
     ) -> Result<(), RejectReason> {
         author.require_facilitator()?;
-        self.changeable_review(id)?;
         let (op, at, past) = (self.id, self.timestamp(), self.context.past);
+        if let Some(ops) = self.control.review_ops.get_mut(&id)
+            && ops.corrections.iter().any(|it| past.includes(op, *it))
+        {
+            ops.later_closings.push(AuthoredOperation { op, at, by: author.member });
+        }
+        if self.revision_index(id) < self.changeable_review(id)?.earlier_revisions.len() {
+            return Err(RejectReason::Closed);
+        }
         // The closing is recorded even if it is rejected below: `closing.rs` chooses among all concurrent ones.
         let ops = self.control.review_ops.entry(id).or_default();
         ops.closings.push(AuthoredOperation { op, at, by: author.member });
@@ -463,13 +471,14 @@ impl PendingOperation<'_> {
     }
 
     /// Returns whether this operation doesn't count in the review `id`, because neither the effective closing nor a
-    /// reveal or confirmation that counts had seen it.
+    /// reveal or confirmation that counts had seen it. This applies to its own revision and to every later one.
     ///
     /// This is always `false` until the last reading of the history, when the effective closings are known (see
     /// `closing`).
     pub(super) fn is_excluded_by_closing(&self, id: ReviewId) -> bool {
-        let effective_closing = self.context.closings.get(&id);
-        effective_closing.is_some_and(|it| !it.includes(self.context.past, self.id))
+        let ends = self.revision_ends(id).iter().skip(self.revision_index(id));
+        let mut closings = ends.map(|it| &it.closing).chain(self.context.closings.get(&id));
+        closings.any(|it| !it.includes(self.context.past, self.id))
     }
 
     /// Records that this operation may have changed the result of a review. If it turns out to be concurrent with the

@@ -43,6 +43,7 @@ impl PendingOperation<'_> {
             return Ok(());
         };
         let (op, at, device) = (self.id, self.timestamp(), self.entry.author);
+        let revision = self.revision_index(*id);
         let review = self.review(*id)?;
         if !review.asked_to_sign.contains_key(&author.member)
             && author.require_facilitator().is_err()
@@ -52,7 +53,7 @@ impl PendingOperation<'_> {
         if review.is_secret() {
             return Err(RejectReason::NotRevealed);
         }
-        review.signed.push(SignatureRecord {
+        let signature = SignatureRecord {
             op,
             at,
             by: author.member,
@@ -60,10 +61,15 @@ impl PendingOperation<'_> {
             note: printable_lines(note, MAX_NOTE),
             state: state.clone(),
             proof: proof.clone(),
-        });
-        // A signature undoes a concurrent removal of the review, because a signed review can't be removed.
+        };
+        // Only an owner who knows of a signature can remove its review, so a concurrent removal is undone.
         review.removed = None;
-        self.fix_names_at_signature(*id);
+        if let Some(earlier) = review.earlier_revisions.get_mut(revision) {
+            earlier.signed.push(signature);
+        } else {
+            review.signed.push(signature);
+            self.fix_names_at_signature(*id);
+        }
         Ok(())
     }
 }

@@ -167,13 +167,18 @@ fn a_review_opened_by_mistake_can_be_removed_and_restored() {
 }
 
 #[test]
-fn only_an_owner_removes_a_revealed_review_and_a_signed_one_cannot_be_removed() {
+fn only_an_owner_removes_a_revealed_or_signed_review() {
     let revealed = "v1 fay reveals x2 ben=h1\n r1 fay drops x2\n";
     assert_eq!(reject_reasons(&state_after(revealed)), ["NotOwner"]);
     let by_owner = state_after(&format!("{revealed} r2 ana drops x2"));
     assert!(by_owner.review(ReviewId::of_op(op("x2"))).is_none());
-    let signed = state_after("v1 fay reveals x2 ben=h1\n s1 fay signs x2 fine\n r1 ana drops x2");
-    assert_eq!(reject_reasons(&signed), ["SignedOff"]);
+    let signed = "s1 ana signs x2 fine\n r1 fay drops x2\n r2 ana drops x2\n b1 fay restores x2";
+    let signed = state_after(signed);
+    assert_eq!(reject_reasons(&signed), ["NotOwner", "NotOwner"]);
+    let record = review(&signed, "x2");
+    assert_eq!((record.removed.map(|it| it.op), record.signed.len()), (Some(op("r2")), 1));
+    let unaware = state_after("o ana makes fay owner\n s1 ana signs x2\n r1 fay <o drops x2");
+    assert_eq!(reject_reasons(&unaware), ["SignedOff"]);
 }
 
 #[test]

@@ -112,6 +112,7 @@ fn fold_slowly(entries: &BTreeMap<EnvelopeId, ControlEntry>) -> ControlState {
     loop {
         let verify_claim = |_: EnvelopeId, claim: &JoinClaim<'_>| claim.proof == b"ok";
         let context = FoldContext {
+            revision_ends: &BTreeMap::new(),
             workspace: workspace(),
             past: &past,
             revocations: &revocations,

@@ -128,6 +128,7 @@ fn every_reject_reason_has_an_english_sentence() {
         RejectReason::NotTheirDevice,
         RejectReason::ReviewRemoved,
         RejectReason::SignedOff,
+        RejectReason::NotClosed,
         RejectReason::NotApprover,
         RejectReason::NotMarked,
         RejectReason::CodeReplaced,

@@ -1,0 +1,91 @@
+//! The remedies for mistakes in a review, as the menu, the palette and the pages offer them.
+
+use egui::Ui;
+use muster_model::{ids::ReviewId, rights::Permission};
+use muster_view::{review::defaults, text::i18n::tr};
+
+use super::PageContext;
+use crate::{
+    route::{Remedy, Route},
+    theme,
+    widgets::Button,
+};
+
+/// A remedy that fits the state of a review.
+#[derive(Debug)]
+pub struct RemedyOffer {
+    pub remedy: Remedy,
+    pub review: ReviewId,
+    pub label: String,
+    /// Reason why the user can't use it.
+    pub why_not: Option<String>,
+}
+
+/// Returns the remedies for the review shown, and then those for removed reviews.
+pub fn offers<D>(cx: &PageContext<'_, D>) -> Vec<RemedyOffer> {
+    let Some(workspace) = cx.workspace() else { return Vec::new() };
+    let mut all = Vec::new();
+    let mut offer = |remedy, review, label: &str, permission| {
+        all.push(RemedyOffer {
+            remedy,
+            review,
+            label: label.to_owned(),
+            why_not: cx.why_not(permission),
+        });
+    };
+    if let Some(review) = cx.review() {
+        let id = review.id;
+        offer(Remedy::Correct, id, tr!("correct-revise"), Permission::CorrectReview(id));
+        let is_current = workspace.current_reviews().iter().any(|it| it.id == id);
+        if is_current && defaults::is_short_form(&review.settings.baselines()) {
+            let needed = if review.can_be_amended() {
+                Permission::SetBaselines(Some(id))
+            } else {
+                Permission::OpenReview
+            };
+            offer(Remedy::AllQuestions, id, tr!("correct-full"), needed);
+        }
+        offer(
+            Remedy::ChangeFramework,
+            id,
+            tr!("correct-framework"),
+            Permission::ChangeFramework(id),
+        );
+        let label = if workspace.was_signed(review) {
+            tr!("correct-take-out")
+        } else {
+            tr!("correct-remove")
+        };
+        offer(Remedy::Remove, id, label, Permission::RemoveReview(id));
+    }
+    let mut removed: Vec<_> = workspace.removed_reviews.iter().collect();
+    removed.sort_by_key(|(_, it)| it.at);
+    for (id, review) in removed.into_iter().rev() {
+        let mut label = tr!("correct-restore", title = &review.title);
+        if workspace.assessments.len() > 1
+            && let Some(assessment) = workspace.assessments.get(&review.assessment)
+        {
+            label = format!("{label} · {}", assessment.title);
+        }
+        offer(Remedy::Restore, *id, &label, Permission::RestoreReview(*id));
+    }
+    all
+}
+
+/// Draws a link for each of the `wanted` remedies that the user can use.
+pub fn draw_links<D>(ui: &mut Ui, cx: &mut PageContext<'_, D>, wanted: &[Remedy]) {
+    let mut offered = offers(cx);
+    offered.retain(|it| wanted.contains(&it.remedy) && it.why_not.is_none());
+    if offered.is_empty() {
+        return;
+    }
+    ui.horizontal_wrapped(|ui| {
+        ui.spacing_mut().interact_size.y = 0.0;
+        ui.spacing_mut().item_spacing.x = theme::L;
+        for it in offered {
+            if Button::link(&it.label).ui(ui).clicked() {
+                cx.route(Route::Remedy(it.remedy, it.review));
+            }
+        }
+    });
+}

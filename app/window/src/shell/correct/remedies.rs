@@ -1,0 +1,173 @@
+//! Carries out the remedies for a review, with the dialogs for a new revision and for another framework.
+
+use std::sync::Arc;
+
+use egui::Ui;
+use muster_model::{
+    ids::{FrameworkHash, NodeId, ReviewId},
+    intent::{ChangeSettings, CorrectReview, EditPlan, RestoreReview},
+    workspace::{Review, Workspace},
+};
+use muster_sync::node::command::Committed;
+use muster_view::{
+    review::{defaults, navigation},
+    text::{i18n::tr, screen::Screen},
+};
+
+use super::{CorrectionDialog, ShellContext};
+use crate::{
+    command::Effect,
+    page::cautions,
+    route::Remedy,
+    setup::new_review,
+    task::Task,
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        field, picker, text,
+    },
+};
+
+/// Carries out `remedy`, or opens its dialog.
+pub(in crate::shell) fn begin_remedy(cx: &mut ShellContext<'_>, remedy: Remedy, review: ReviewId) {
+    cx.drafts.correct = match remedy {
+        Remedy::Correct => {
+            CorrectionDialog::Revise(CorrectReview { review, reason: String::new() })
+        }
+        Remedy::ChangeFramework => CorrectionDialog::Framework(review, None),
+        Remedy::Remove => CorrectionDialog::Remove(review),
+        Remedy::Restore => match cx.plan(&RestoreReview { review }) {
+            Ok(plan) => CorrectionDialog::Showing(cx.commit_task(plan), Some(review)),
+            Err(reason) => return cx.show_warning(&reason, tr!("correct-restore-remedy")),
+        },
+        Remedy::AllQuestions => match cx.review() {
+            Some(shown) if shown.can_be_amended() => {
+                match cx.plan(&ChangeSettings::all_questions(shown)) {
+                    Ok(plan) => CorrectionDialog::Showing(cx.commit_task(plan), Some(review)),
+                    Err(reason) => return cx.show_warning(tr!("shell-no-change"), &reason),
+                }
+            }
+            Some(_) | None => return new_review::begin_with_all_questions(&mut cx.for_setup()),
+        },
+    };
+}
+
+/// Goes to the next step in `review`, or in the one that `task` opens, once that is written.
+pub(super) fn show_when_written(
+    cx: &mut ShellContext<'_>,
+    mut task: Task<Committed>,
+    review: Option<ReviewId>,
+) -> CorrectionDialog {
+    match task.take() {
+        None => return CorrectionDialog::Showing(task, review),
+        Some(Err(failure)) => cx.show_failure(failure),
+        Some(Ok(committed)) => {
+            if let Some(workspace) = cx.workspace()
+                && let Some(id) =
+                    review.or_else(|| defaults::opened_review(workspace, &committed.envelopes))
+                && let Some(review) = workspace.reviews.get(&id)
+            {
+                let page = match (review.can_be_amended(), workspace.is_alone()) {
+                    (true, true) => Screen::Answer,
+                    (true, false) => Screen::Collect,
+                    (false, _) => navigation::first_page(workspace, Some(review)),
+                };
+                cx.drafts.answer.show_answers_of(None);
+                cx.effects.extend([
+                    Effect::ShowReview(id),
+                    Effect::ShowQuestion(first_unanswered(workspace, review)),
+                    Effect::Go(page),
+                ]);
+            }
+        }
+    }
+    CorrectionDialog::Closed
+}
+
+fn first_unanswered(workspace: &Workspace, review: &Review) -> Option<NodeId> {
+    let me = workspace.me?;
+    let questions = review.questions_of(workspace.framework_of(review)?, me);
+    questions.into_iter().map(|it| &it.id).find(|it| review.answer_of(me, it).is_none()).cloned()
+}
+
+/// Draws the cautions of `plan` and the buttons. Returns the plan once it is confirmed, or an empty one after “Cancel”.
+fn confirm_plan(
+    ui: &mut Ui,
+    cx: &ShellContext<'_>,
+    label: &str,
+    plan: Result<EditPlan, String>,
+) -> Option<EditPlan> {
+    if let (Some(workspace), Ok(plan)) = (cx.workspace(), &plan) {
+        cautions::draw_lines(ui, workspace, plan.cautions());
+    }
+    let button =
+        Button::primary(label).ignores_enter().why_not(plan.as_ref().err().map(String::as_str));
+    if dialog::confirm(ui, button)? { plan.ok() } else { Some(EditPlan::default()) }
+}
+
+pub(super) fn draw_revision_dialog(
+    ui: &mut Ui,
+    cx: &mut ShellContext<'_>,
+    mut intent: CorrectReview,
+) -> CorrectionDialog {
+    let Some(review) = cx.workspace().and_then(|it| it.reviews.get(&intent.review)) else {
+        return CorrectionDialog::Closed;
+    };
+    let title = tr!("correct-revise-title", title = &review.title);
+    let result = dialog::show(ui, &title, 520.0, |ui| {
+        dialog::head(ui, &title, &tr!("correct-revise-means", n = review.revision() + 1));
+        field::field(ui, tr!("correct-reason"), "", &mut intent.reason);
+        let plan = cx.plan(&intent);
+        match &plan {
+            Err(problem) if !intent.reason.is_empty() => text::small(ui, problem),
+            Ok(_) | Err(_) => text::small(ui, tr!("correct-reason-means")),
+        };
+        confirm_plan(ui, cx, tr!("correct-revise-now"), plan)
+    });
+    match result {
+        DialogResult::Open => return CorrectionDialog::Revise(intent),
+        DialogResult::With(plan) => cx.commit_confirmed(plan),
+        DialogResult::Dismissed => {}
+    }
+    CorrectionDialog::Closed
+}
+
+pub(super) fn draw_framework_dialog(
+    ui: &mut Ui,
+    cx: &mut ShellContext<'_>,
+    review: ReviewId,
+    mut chosen: Option<FrameworkHash>,
+) -> CorrectionDialog {
+    let Some(shown) = cx.shown().filter(|it| it.review.id == review) else {
+        return CorrectionDialog::Closed;
+    };
+    cx.shared.packs.update(ui.ctx(), cx.state.library_folders());
+    let (available, title) = (cx.shared.packs.all(), tr!("correct-framework-title"));
+    let result = dialog::show(ui, title, 580.0, |ui| {
+        dialog::head(ui, title, tr!("correct-framework-means"));
+        dialog::scrolled(ui, |ui| {
+            for it in available.iter().filter(|it| it.hash() != shown.framework.hash()) {
+                let name = format!("{} · {}", it.localized(&it.pack().title), it.pack().version);
+                if picker::radio(ui, &name, chosen == Some(it.hash()), |ui| {
+                    text::body(ui, &name);
+                }) {
+                    chosen = Some(it.hash());
+                }
+            }
+        });
+        let plan = match available.iter().find(|it| chosen == Some(it.hash())) {
+            Some(to) => {
+                cx.plan(&defaults::change_framework(shown.workspace, review, Arc::clone(to)))
+            }
+            None => Err(tr!("correct-framework-first").to_owned()),
+        };
+        confirm_plan(ui, cx, tr!("correct-framework-now"), plan)
+    });
+    match result {
+        DialogResult::Open => CorrectionDialog::Framework(review, chosen),
+        DialogResult::With(plan) if !plan.is_empty() => {
+            CorrectionDialog::Showing(cx.commit_task(plan), None)
+        }
+        DialogResult::With(_) | DialogResult::Dismissed => CorrectionDialog::Closed,
+    }
+}

@@ -1,0 +1,120 @@
+//! Tests of corrected reviews. [`Story`] explains the scripts.
+
+use std::fmt::Write as _;
+
+use proptest::{prelude::*, sample::Index};
+
+use super::*;
+use crate::control::fold::{RejectReason, ReviewRecord};
+
+/// Ana owns, Fay and Gus facilitate, Ben and Cleo answer.
+const TEAM: &str = "
+    g ana founds Acme
+    tf ana invites f facilitator uses 2
+    tb ana invites b respondent uses 2
+    j1 ana admits fay f
+    j2 ana admits gus f
+    j3 ana admits ben b
+    j4 ana admits cleo b
+    x fay begins Security
+";
+
+/// A blind review, finished twice. Cleo's answers are added in between.
+const CORRECTED: &str = "
+    r fay opens x blind ben=it cleo=it
+    b1 ben submits r b
+    v fay reveals r ben=b
+    s1 fay signs r
+    c1 fay closes r
+    k fay corrects r Forgotten
+    b2 cleo submits r c
+    a fay accepts r cleo
+    s2 fay signs r
+    c2 fay closes r
+";
+
+fn fold(text: &str) -> (ReviewRecord, Vec<RejectReason>) {
+    let control = Story::from_script(&format!("{TEAM}{text}")).fold();
+    let destroyed = control.destroyed.values().flat_map(|it| it.reviews.values());
+    let review = control.reviews.values().chain(destroyed).next().unwrap();
+    (ReviewRecord::clone(review), control.log.iter().filter_map(|it| it.reject_reason).collect())
+}
+
+fn pinned(review: &ReviewRecord) -> BTreeSet<EditId> {
+    review.lanes.values().flat_map(|it| it.pinned.iter().flatten().copied()).collect()
+}
+
+#[test]
+fn each_signature_stays_with_the_revision_that_its_author_saw() {
+    let (review, rejected) = fold(&format!("{CORRECTED} k2 ana corrects r\n s gus <c1 signs r"));
+    assert_eq!((rejected, review.state), (vec![], ReviewState::Revealed));
+    let revisions = review.earlier_revisions.iter();
+    let signed: Vec<Vec<_>> =
+        revisions.map(|it| it.signed.iter().map(|it| it.op).collect()).collect();
+    assert_eq!(signed, [vec![op("s1"), op("s")], vec![op("s2")]]);
+    assert!(review.signed.is_empty() && review.fixed_names.is_none());
+}
+
+#[test]
+fn concurrent_corrections_begin_one_revision_and_a_destruction_keeps_it() {
+    for ending in ["k2 ana <c1 corrects r", "k2 gus <c1 corrects r", "d ana destroys x"] {
+        let (review, rejected) = fold(&format!("{CORRECTED}{ending}"));
+        assert_eq!((rejected, review.earlier_revisions.len()), (vec![], 1));
+        assert_eq!(review.closing.unwrap().op, op("c2"));
+    }
+}
+
+#[test]
+fn a_correction_needs_a_facilitator_a_closing_and_answers_that_are_no_secret() {
+    for (text, reason) in [
+        ("open\n c fay closes r\n k ben corrects r", RejectReason::NotFacilitator),
+        ("open\n c ana closes r\n k fay <r corrects r", RejectReason::NotClosed),
+        ("blind\n c fay closes r\n k fay corrects r", RejectReason::NotClosed),
+        ("strict\n c fay closes r\n k fay corrects r", RejectReason::NotClosed),
+    ] {
+        let (review, rejected) = fold(&format!("r fay opens x {text}"));
+        assert_eq!(
+            (rejected, review.state, review.reveal),
+            (vec![reason], ReviewState::Closed, None)
+        );
+    }
+}
+
+#[test]
+fn a_review_without_a_reveal_keeps_its_answers_and_its_day() {
+    let (review, rejected) = fold(
+        "r fay opens x open ben=it\n b ben submits r b\n c fay closes r ben=b\n k fay @90 corrects r\n l ben submits r l",
+    );
+    assert_eq!((rejected, review.as_of), (vec![], Timestamp(7 * DAY).date()));
+    assert_eq!(pinned(&review), BTreeSet::from_iter(heads("b")));
+    assert_eq!(review.late_submissions(), [member("ben")].into());
+}
+
+#[test]
+fn a_concurrent_removal_takes_no_answers_out_of_a_finished_revision() {
+    let (review, _) = fold(&format!("{CORRECTED} z ana <c1 removes cleo"));
+    assert_eq!(pinned(&review), BTreeSet::from_iter(heads("b+c")));
+}
+
+proptest! {
+    /// Ana's operations are read before Fay's, and those of Gus after them.
+    #[test]
+    fn work_from_before_the_last_closing_changes_no_signed_revision(
+        steps in prop::collection::vec(any::<(Index, Index, Index)>(), 1..10),
+    ) {
+        let verbs = ["closes r", "corrects r", "reveals r ben=z", "accepts r ben", "assigns r ben more", "drops r", "submits r z"];
+        let mut known = ["r", "b1", "v", "s1", "c1", "k", "b2", "a"].map(str::to_owned).to_vec();
+        let mut text = CORRECTED.to_owned();
+        for (number, (author, parent, verb)) in steps.into_iter().enumerate() {
+            let (parent, verb) = (parent.get(&known), verb.get(&verbs));
+            let author = if verb.starts_with("submits") { "ben" } else { *author.get(&["ana", "gus"]) };
+            writeln!(text, "n{number} {author} <{parent} @0 {verb}").unwrap();
+            known.push(format!("n{number}"));
+        }
+        let outline = |it: ReviewRecord| {
+            let closings: Vec<_> = it.all_closings().map(|it| it.op).collect();
+            (closings, pinned(&it), it.all_signatures().count(), it.signed, it.assignments, it.as_of, it.removed)
+        };
+        prop_assert_eq!(outline(fold(&text).0), outline(fold(CORRECTED).0), "{}", text);
+    }
+}

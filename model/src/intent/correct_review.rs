@@ -1,0 +1,51 @@
+//! Correcting a review after it was signed or closed.
+
+use super::{Caution, EditPlan, Intent, IntentContext};
+use crate::{
+    edit::Edit,
+    ids::ReviewId,
+    refusal::{LONGEST_NAME, LimitedText, Refusal},
+    rights::Permission,
+    workspace::ReviewState,
+};
+
+/// Begins the next revision of a review. It keeps the answers, the day and the place in the series, and has to be
+/// signed again.
+///
+/// # Errors
+///
+/// - the refusals of [`Permission::CorrectReview`], such as [`Refusal::NothingToCorrect`]
+/// - [`Refusal::CorrectionWithoutReason`] or [`Refusal::TooLong`] for the reason
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct CorrectReview {
+    /// A signed or closed review.
+    pub review: ReviewId,
+    /// One line that reports show. It can't be erased.
+    pub reason: String,
+}
+
+impl Intent for CorrectReview {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let workspace = context.workspace;
+        workspace.may(Permission::CorrectReview(self.review))?;
+        let review = workspace.review(self.review)?;
+        let reason = self.reason.split_whitespace().collect::<Vec<_>>().join(" ");
+        if !reason.contains(char::is_alphanumeric) {
+            return Err(Refusal::CorrectionWithoutReason);
+        }
+        LimitedText::CorrectionReason.check_length(&reason, LONGEST_NAME)?;
+        let mut edits = Vec::new();
+        if review.state != ReviewState::Closed {
+            edits.push(Edit::CloseReview(review.id));
+        }
+        // The permission allows this only to a user who works alone.
+        if review.is_secret() {
+            edits.push(Edit::Reveal(review.id));
+        }
+        edits.push(Edit::CorrectReview { review: review.id, reason });
+        let later = workspace.review_after(review).map(|it| Caution::LaterReview(it.title.clone()));
+        let late = review.board.late.len();
+        let late = (late > 0).then_some(Caution::CountsLateDecisions(late));
+        Ok(EditPlan::new(context, edits).with_cautions(later).with_cautions(late))
+    }
+}

@@ -1,0 +1,178 @@
+//! Mistakes that concern a whole review: a wrong result that was signed, a trial, a forgotten person, a wrong framework.
+
+use std::fs;
+
+use muster_model::control::op::Secrecy;
+use muster_view::text::promise;
+use serde_json::Value;
+use tempfile::TempDir;
+
+use crate::devices::Device;
+
+const RECALCULATED: &str = "The comparison differs from the signed one";
+
+/// Runs commands that are separated by semicolons, and returns the output of the last one.
+fn run(device: &Device, commands: &str) -> String {
+    let mut output = String::new();
+    for command in commands.split(';') {
+        output = device.ok(&command.split_whitespace().collect::<Vec<_>>());
+    }
+    output
+}
+
+#[track_caller]
+fn assert_has(text: &str, wanted: &[&str], unwanted: &[&str]) {
+    for it in wanted {
+        assert!(text.contains(it), "“{it}” is missing in: {text}");
+    }
+    for it in unwanted {
+        assert!(!text.contains(it), "“{it}” is in: {text}");
+    }
+}
+
+/// Returns Ana's device, with a framework of two questions.
+fn start() -> (TempDir, Device) {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let (ana, list) = (Device::new(temp_dir.path().join("ana")), temp_dir.path().join("house.csv"));
+    fs::write(
+        &list,
+        "ID,Category,Question\nQ1,Doors,Are they locked?\nQ2,Doors,Are keys counted?\n",
+    )
+    .unwrap();
+    run(&ana, "organisation create Harbour --me Ana");
+    ana.ok(&["framework", "import", list.to_str().unwrap()]);
+    run(&ana, "assessment create --framework house");
+    (temp_dir, ana)
+}
+
+fn join(ana: &Device, folder: &TempDir, name: &str) -> Device {
+    let (device, ticket) = (Device::new(folder.path().join(name)), ana.invite(&[]));
+    let _online = ana.serve();
+    device.run_online(&["join", &ticket, "--me", name]);
+    device
+}
+
+fn send(from: &Device, to: &Device, name: &str) {
+    to.ok(&["bundle", "import", &from.export_bundle(name)]);
+}
+
+fn fingerprint(device: &Device) -> String {
+    device.json(&["result"])["fingerprint"].as_str().unwrap().to_owned()
+}
+
+fn people(device: &Device) -> Value {
+    device.json(&["result"])["coverage"]["people"].clone()
+}
+
+#[test]
+fn a_correction_replaces_the_signed_result_and_is_no_progress() {
+    for (secrecy, ending) in
+        [("blind", "review finish"), ("open", "sign"), ("strict", "review finish")]
+    {
+        let (_temp_dir, ana) = start();
+        run(
+            &ana,
+            &format!("review open First --{secrecy}; answer Q1 3; answer Q2 1; {ending} --yes"),
+        );
+        let signed = fingerprint(&ana);
+        assert_eq!(ana.run(&["review", "correct", "--reason", " "]).code, 1);
+        run(&ana, "review correct --reason Slip");
+        assert_eq!(fingerprint(&ana), signed);
+        assert_has(&ana.report(), &["Draft"], &[]);
+        run(&ana, "answer Q2 2; answer Q2 3; review finish --yes");
+        assert_has(
+            &ana.report(),
+            &["Revision 2, begun on", "Slip"],
+            &["Draft", "accepted after", &signed],
+        );
+        assert_has(&run(&ana, "sign --list"), &["Revision 1: Ana", &signed], &[]);
+        assert_eq!(ana.json(&["verify"])["report"]["signatures"], 2);
+        run(&ana, "review open Second; answer Q1 3; answer Q2 3");
+        assert_has(&run(&ana, "result"), &["as it was"], &["risen"]);
+    }
+}
+
+#[test]
+fn a_signed_comparison_follows_the_correction_or_removal_of_the_earlier_review() {
+    let (_temp_dir, ana) = start();
+    run(&ana, "review open Trial; answer Q1 3; answer Q2 1; review finish --yes");
+    run(&ana, "review open Second; answer Q1 3; answer Q2 3; review finish --yes");
+    let signed = ana.report();
+    assert_has(&signed, &["risen"], &[RECALCULATED]);
+    assert_eq!(ana.run(&["review", "remove", "Trial"]).code, 3);
+    run(&ana, "review remove Trial --yes");
+    assert_has(&ana.report(), &[RECALCULATED], &["risen", "Trial"]);
+    run(&ana, "review restore; review correct Trial --reason Wording --yes; review finish --yes");
+    assert_eq!(ana.report(), signed);
+    run(&ana, "review correct Trial --reason Slip --yes; answer Q2 3; review finish --yes");
+    assert_has(&ana.report(), &[RECALCULATED, "as it was"], &["risen"]);
+    run(&ana, "review remove Trial --yes; review correct --reason Baseline; review finish --yes");
+    assert_has(&ana.report(), &[], &[RECALCULATED, "risen", "Trial"]);
+}
+
+#[test]
+fn a_correction_shows_no_secret_answers_and_gives_words_no_new_reader() {
+    let (temp_dir, ana) = start();
+    run(&ana, "review open First; answer Q1 3; send");
+    let ben = join(&ana, &temp_dir, "Ben");
+    run(&ben, "answer Q1 1 --note walnut; send");
+    send(&ben, &ana, "answers");
+    run(&ana, "review finish-unsigned --yes");
+    assert_has(&ana.run(&["review", "correct", "--reason", "Slip"]).err, &["shown to all"], &[]);
+    run(&ana, "review end-collecting --yes; sign --yes");
+    send(&ana, &ben, "signed");
+    run(&ana, "review correct --reason Slip");
+    let (cleo, signed) = (join(&ana, &temp_dir, "Cleo"), fingerprint(&ana));
+    run(&ana, "assign Cleo all");
+    run(&cleo, "answer Q1 2; send");
+    cleo.sync_with(&ana);
+    assert_eq!(fingerprint(&cleo), signed, "her answers wait for a facilitator");
+    assert_has(&cleo.record(), &["Revision 2"], &["walnut"]);
+    run(&ana, "review accept-late Cleo; review finish --yes");
+    send(&ana, &ben, "corrected");
+    assert_eq!((fingerprint(&ben), people(&ben)), (fingerprint(&ana), 3.into()));
+    assert_has(&ana.record(), &["walnut"], &[]);
+    run(&ana, "members erase Ben --yes");
+    assert_has(&ana.record(), &[], &["walnut"]);
+    assert_eq!(ana.json(&["verify"])["report"]["signatures"], 2);
+}
+
+/// Asks Pia by mail. Returns the mail, and the file with her reply.
+fn ask_pia(ana: &Device, folder: &TempDir) -> (String, String) {
+    let mail = run(ana, "ask Pia --address pia@example.com --text");
+    let (code, file) = (mail.split(['[', ']']).nth(1).unwrap(), folder.path().join("reply.eml"));
+    fs::write(&file, format!("From: pia@example.com\nSubject: Re: {code}\n\nQ1 2\nQ2 2\n"))
+        .unwrap();
+    (mail, file.display().to_string())
+}
+
+#[test]
+fn a_forgotten_person_is_asked_without_a_promise_of_secrecy_and_counts_once_accepted() {
+    let (temp_dir, ana) = start();
+    run(&ana, "review open First --due 2099-01-01; answer Q1 3; review end-collecting --yes");
+    assert_has(&ana.run(&["members", "add", "Pia"]).err, &["assign NAME all"], &[]);
+    run(&ana, "assign Pia all");
+    let (mail, reply) = ask_pia(&ana, &temp_dir);
+    assert_has(&mail, &[&promise::describe(Secrecy::Open)], &["2099"]);
+    ana.ok(&["answers", "import", &reply]);
+    assert_eq!(people(&ana), 1);
+    run(&ana, "review accept-late Pia; sign --yes");
+    assert_eq!(people(&ana), 2);
+    assert_has(&ana.run(&["ask"]).err, &["review correct"], &[]);
+}
+
+#[test]
+fn another_framework_keeps_people_and_secrecy_but_no_answers() {
+    let (temp_dir, ana) = start();
+    run(&ana, "review open First --due 2099-01-01; answer Q1 3; members add Pia");
+    let (_, reply) = ask_pia(&ana, &temp_dir);
+    assert_eq!(ana.run(&["review", "change-framework", "nis2"]).code, 3);
+    run(&ana, "review change-framework nis2 --yes");
+    assert_has(&run(&ana, "review status"), &["First", "blind", "2099-01-01", "Pia"], &[]);
+    assert_has(&run(&ana, "assessment show"), &["NIS2"], &[]);
+    run(&ana, "review change-framework house --yes");
+    assert_eq!(ana.json(&["assessment", "list"])["assessments"].as_array().unwrap().len(), 2);
+    let refused = ana.run(&["answers", "import", &reply]);
+    assert_has(&(refused.out + &refused.err), &["a removed review"], &[]);
+    assert_eq!(ana.json(&["review", "status"])["coverage"]["answered"], 0);
+}
