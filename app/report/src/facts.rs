@@ -138,9 +138,9 @@ pub(super) struct ReviewFacts {
     /// Sentences about the original of a copy.
     #[serde(skip)]
     pub(super) origin: Option<String>,
-    /// Sentences about titles that were changed after the review was signed or closed.
+    /// Sentences about corrections, and about titles that were changed after the review was signed or closed.
     #[serde(skip)]
-    pub(super) changed_titles: Vec<String>,
+    pub(super) later_changes: Vec<String>,
 }
 
 impl ReportFacts {
@@ -195,7 +195,11 @@ fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFacts {
         imported: review.is_imported(),
         copied_from: review.origin().map(|it| it.workspace.clone()),
         origin: remarks::describe_origin(workspace, review),
-        changed_titles: remarks::describe_changed_titles(workspace, review),
+        later_changes: [
+            remarks::describe_corrections(workspace, review),
+            remarks::describe_changed_titles(workspace, review),
+        ]
+        .concat(),
     }
 }
 

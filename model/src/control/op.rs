@@ -480,6 +480,13 @@ pub enum ControlOp {
     AdmitAs { device: DeviceId, member: MemberId },
     /// Takes back a [`Self::Destroy`], [`Self::Erase`] or [`Self::WithdrawWords`].
     CancelErasure { order: EnvelopeId },
+    /// Begins the next revision of a closed review. The signatures so far stay with the revision that ends.
+    CorrectReview {
+        review: ReviewId,
+        reason: String,
+        /// Day of the result. It counts only in a review that was closed without a reveal.
+        day: Date,
+    },
     /// An operation that this version can't decode. It is never written, and has no effect.
     #[serde(skip)]
     Newer,

@@ -36,7 +36,9 @@ impl Workspace {
             return None;
         }
         let Self { assessments, frameworks, reviews, sign_offs, .. } = &mut workspace;
-        let signatures = sign_offs.values_mut().flat_map(|it| &mut it.signatures);
+        let signatures = sign_offs
+            .values_mut()
+            .flat_map(|it| it.earlier.iter_mut().flatten().chain(&mut it.signatures));
         // A signature carries a copy of the review as it was signed, which needs its result too.
         let signed = signatures.filter_map(|it| it.review.as_mut());
         for review in reviews.values_mut().chain(signed) {

@@ -101,7 +101,7 @@ pub enum Warning {
     Unreadable(Unreadable),
 }
 
-/// What one member wrote or recorded without knowing of a removal or demotion.
+/// Work that one member wrote or recorded without knowing of a removal or demotion.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LateWork {
     pub member: MemberId,

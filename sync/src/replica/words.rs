@@ -289,7 +289,7 @@ impl Replica {
             }
         }
         let write = |((review, member), envelopes)| {
-            self.write_op(ControlOp::WithdrawWords { review, member, envelopes }, now)
+            self.write_erasure_order(ControlOp::WithdrawWords { review, member, envelopes }, now)
         };
         found.into_iter().map(write).collect()
     }

@@ -53,7 +53,7 @@ struct Story<'a> {
     informed: BTreeMap<String, BTreeMap<ReviewId, String>>,
     /// The operations of the revocation.
     revocation: Vec<EnvelopeId>,
-    /// What informed devices wrote.
+    /// Envelopes that informed devices wrote.
     secrets: BTreeSet<EnvelopeId>,
 }
 

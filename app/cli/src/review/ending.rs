@@ -95,6 +95,12 @@ pub(super) async fn finish_review(
     if review.state == ReviewState::Closed {
         let title = labels::review_title(context.workspace(), review);
         out.line(format!("{title} is signed and finished. Fingerprint: {}", review.fingerprint))?;
+        if context.workspace().needs_deputy() {
+            out.note(format!(
+                "{} Use `muster members role NAME owner`.",
+                tr!("succession-deputy")
+            ))?;
+        }
     } else {
         out.line(tr!("results-finish-result-moved"))?;
     }

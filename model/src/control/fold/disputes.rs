@@ -63,7 +63,7 @@ pub struct Claim {
     pub lost_review: Option<String>,
 }
 
-/// What a device contributes to the choice of a side.
+/// A device's own part in the choice of a side.
 #[derive(Debug, Default)]
 pub(crate) struct Standpoint {
     /// Heads of the history that it has applied.
@@ -189,7 +189,7 @@ impl<'a> Trial<'a> {
                 || state.destroyed.values().any(|it| it.reviews.contains_key(id))
         };
         let mut reviews = self.applied_state.reviews.values();
-        reviews.find(|it| !it.signed.is_empty() && !has(&it.id)).map(|it| &it.title)
+        reviews.find(|it| it.all_signatures().next().is_some() && !has(&it.id)).map(|it| &it.title)
     }
 
     /// Returns whether the void `op` is an ouster whose work no other one does in `state`.

@@ -210,6 +210,10 @@ fn the_bytes_of_decisions_after_a_removal_stay_the_same() {
             decision: WorkDecision::Accept,
         },
         ControlOp::ChooseSide { against: envelopes },
+        ControlOp::AdmitAs {
+            device: DeviceId::from_bytes([0xde; 32]),
+            member: MemberId::from_bytes([0x3e; 16]),
+        },
     ];
     expect![[r"
         0120[0e*32]012720[de*32]0120[4d*32]01
@@ -237,6 +241,11 @@ fn correction_ops() -> Vec<ControlOp> {
         ControlOp::SetDue { review, due: None },
         ControlOp::RemoveReview { review },
         ControlOp::RestoreReview { review },
+        ControlOp::CorrectReview {
+            review,
+            reason: "T".to_owned(),
+            day: Date::new(2026, 12, 1).unwrap(),
+        },
     ]
 }
 
@@ -253,6 +262,7 @@ fn the_bytes_of_corrections_stay_the_same() {
         0120[0e*32]011910[4e*16]00
         0120[0e*32]011a10[4e*16]
         0120[0e*32]011b10[4e*16]
+        0120[0e*32]012710[4e*16]01540a323032362d31322d3031
     "]]
     .assert_eq(&encode_all(bodies_of(correction_ops())));
 }

@@ -88,7 +88,8 @@ impl RestoreDraft {
                 relay_token: self.secret.trim().parse().ok(),
             },
         };
-        let owner = Some(self.owner.trim().to_owned());
+        let owner =
+            Some(self.owner.trim().to_owned()).filter(|it| !(self.is_locked && it.is_empty()));
         Some(RestoreRequest {
             source,
             code: self.check().ok()?,
@@ -136,7 +137,9 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             tr!("welcome-restore-owner-hint"),
             &mut draft.owner,
         );
-        if let Some(is_on) = field::tick(ui, tr!("succession-takes-over"), draft.takes_over) {
+        if !draft.is_locked
+            && let Some(is_on) = field::tick(ui, tr!("succession-takes-over"), draft.takes_over)
+        {
             draft.takes_over = is_on;
         }
         let problem = draft.check().err();
