@@ -279,3 +279,26 @@ fn an_import_names_the_removed_member() {
     let output = send_bundle(ana, cleo);
     assert!(output.contains("Ana removed Ben") && !output.contains("can't be read"), "{output}");
 }
+
+#[test]
+fn a_successor_reads_interview_notes_only_if_they_were_kept() {
+    const NOTE: &str = "The boss ignores the alarms.";
+    for options in [&[][..], &["--keep-notes"]] {
+        let Team { ana, .. } = &Team::new(&["--open"]);
+        ana.ok(&["--offline", "members", "add", "Dora", "--dimensions", "all"]);
+        ana.ok(&["--offline", "answer", QUESTION, "2", "--for", "Dora", "--note", NOTE]);
+        let file = ana.dir.join("handover.bundle");
+        let file = file.to_str().unwrap();
+        let done = ana.json(
+            &[&["--offline", "members", "hand-over", "--yes", "--out", file], options].concat(),
+        );
+        let tom = ana.restore_beside(
+            "tom",
+            done["recovery"].as_str().unwrap(),
+            &[file, "--me", "Tom", "--take-over"],
+        );
+        assert_eq!(counted_value(&tom), json!("2"));
+        let shown = tom.ok(&["--offline", "answer", QUESTION, "--for", "Dora"]);
+        assert_eq!(shown.contains(NOTE), !options.is_empty(), "{shown}");
+    }
+}

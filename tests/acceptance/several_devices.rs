@@ -108,7 +108,7 @@ fn answers_of_a_lost_laptop_count_beside_those_of_its_replacement() {
 }
 
 #[test]
-fn answers_known_to_others_count_even_if_the_revoking_device_lacked_them() {
+fn answers_that_the_revoking_device_lacked_count_once_accepted() {
     let team = Team::new(&["--blind"]);
     let Team { ana, ben, .. } = &team;
     let phone = ben.add_phone();
@@ -123,7 +123,10 @@ fn answers_known_to_others_count_even_if_the_revoking_device_lacked_them() {
 
     // Without the network, the confirmation warns of the answers that the phone doesn't know.
     let asked = phone.run(&["--offline", "members", "revoke-device", &lost]);
-    assert!(asked.code == 3 && asked.err.contains("will not count: sync first"), "{asked:?}");
+    assert!(
+        asked.code == 3 && asked.err.contains("unless an owner accepts it: sync first"),
+        "{asked:?}"
+    );
     phone.run_online(&["members", "revoke-device", &lost, "--yes"]);
     phone.sync_to(&online);
     drop(online);

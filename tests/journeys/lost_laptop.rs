@@ -32,6 +32,7 @@ fn a_new_laptop_has_everything_that_was_shown_as_backed_up() {
     mara.click("Restore a backup");
     mara.choose_folder("Choose a backup or shared folder", &stick);
     mara.type_into("Recovery code", &code);
+    mara.type_into("Your own name", "Mara Okonjo");
     mara.click("Restore");
     mara.sees("16 answers");
     assert_eq!(mara.workspace().current_review().unwrap().fingerprint, fingerprint);

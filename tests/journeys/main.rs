@@ -1,4 +1,4 @@
-//! The six journeys by which Muster is judged, and mistakes that are put right, played in the window over real nodes.
+//! The journeys by which Muster is judged, and mistakes that are put right, played in the window over real nodes.
 //!
 //! Each begins with an empty data folder, keeps the defaults, and presses only what a page offers. [`User`] counts the
 //! clicks. A file dialog counts as one click; choosing a level and typing count as none.
@@ -6,6 +6,7 @@
 mod alone;
 mod consultant;
 mod distributed_team;
+mod founder_leaves;
 mod invited_colleague;
 mod leader;
 mod lost_laptop;

@@ -544,7 +544,6 @@ pub(super) struct AssignCommand {
 }
 
 impl AssignCommand {
-    #[expect(clippy::too_many_lines, reason = "one arm for each command")]
     pub(super) async fn run(
         self,
         session: &CliSession,

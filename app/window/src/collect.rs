@@ -58,6 +58,8 @@ pub struct Drafts {
     pub person: person::PersonDraft,
     /// The dialog that confirms an action on a member, while it is open.
     pub member_dialog: Option<member_actions::MemberDialog>,
+    /// A handover by file. The file is saved when it is done.
+    pub handover: member_actions::HandoverTask,
     /// On the page for meetings in which guests answer on their phones.
     pub room: room::RoomDraft,
 }

@@ -156,12 +156,12 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
             }
         });
     } else if cx.state.screen == Screen::Result
-        && cx.workspace().is_some_and(|it| it.needs_deputy())
+        && cx.workspace().is_some_and(muster_model::workspace::Workspace::needs_deputy)
     {
         panel.show(ui, |ui| {
             if feedback::notice(ui, tr!("succession-deputy"), Some(tr!("succession-deputy-button")))
             {
-                cx.go_to(Screen::Collect);
+                cx.push_effect(Effect::Go(Screen::Collect));
             }
         });
     }

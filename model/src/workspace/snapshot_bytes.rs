@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// Version of the format, written as the first byte. The [`Workspace`] follows, encoded with postcard.
-const FORMAT: u8 = 14;
+const FORMAT: u8 = 15;
 
 impl Workspace {
     /// Encodes the snapshot; `None` if that fails. The bytes aren't encrypted, and contain answers and the keys of

@@ -127,7 +127,7 @@ impl NodeHandle {
         device: String,
     ) -> Result<NewRecoveryCode, CommandError> {
         self.run_async(move |actor| {
-            Box::pin(async move { actor.continue_workspace(from, &name, &device).await })
+            Box::pin(async move { Box::pin(actor.continue_workspace(from, &name, &device)).await })
         })
         .await
     }

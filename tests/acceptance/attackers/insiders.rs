@@ -167,7 +167,7 @@ async fn the_thief_of_a_device_cannot_backdate_records_to_before_its_revocation(
             "the stolen device's answer doesn't count"
         );
         let warnings = &node.snapshot().warnings;
-        assert!(has_no_effect(warnings, RejectReason::DeviceRevoked), "{warnings:?}");
+        assert!(matches!(&warnings[..], [Warning::LateWork(it)] if it.is_removed), "{warnings:?}");
     }
     scene.check_unharmed().await;
 }

@@ -15,7 +15,7 @@ use muster_model::{
 use muster_sync::node::command::SyncSummary;
 use muster_view::{
     text::{advice, i18n::tr, labels},
-    use_case::{Preview, erase_person::ErasePerson},
+    use_case::{Outcome, Preview, erase_person::ErasePerson, hand_over::HandedOver},
 };
 
 use super::{
@@ -28,6 +28,7 @@ use super::{
 use crate::{
     bridge::requests::SyncBeforeRemoval,
     page::PageContext,
+    route::Route,
     task::Task,
     theme::{self, icon},
     widgets::{
@@ -40,6 +41,8 @@ use data::{MemberAction, MemberDialogTexts};
 
 /// Roles, those with the fewest rights first.
 const ROLES: [Role; 4] = [Role::Observer, Role::Respondent, Role::Facilitator, Role::Owner];
+
+pub type HandoverTask = Task<Outcome<HandedOver>>;
 
 /// The open dialog, and its input.
 #[derive(Debug)]
@@ -64,6 +67,7 @@ enum MemberRequest {
 
 /// Draws the dialog while it is open.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+    save_handover(cx);
     let (Some(synced), Some(mut open)) = (cx.synced_workspace(), cx.drafts.member_dialog.take())
     else {
         return;
@@ -110,6 +114,9 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             match request {
                 MemberRequest::Commit(plan) => cx.commit_confirmed(plan),
                 MemberRequest::Erase(case, _) => drop(cx.run(case)),
+                MemberRequest::HandOver(case, _) if case.to.is_none() => {
+                    cx.drafts.handover = cx.run(case)
+                }
                 MemberRequest::HandOver(case, _) => drop(cx.run(case)),
                 MemberRequest::Ticket(terms) => {
                     invite::begin(cx, vec![WantedInvitation::for_device(workspace, terms)]);
@@ -120,6 +127,15 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             }
         }
         (DialogResult::With(_) | DialogResult::Dismissed, _) => {}
+    }
+}
+
+/// Saves the file of a handover, once the notes are erased and the new code opens it.
+fn save_handover(cx: &mut PageContext<'_, Drafts>) {
+    match cx.drafts.handover.take() {
+        Some(Ok(_)) => cx.route(Route::SaveBundleFor(None)),
+        Some(Err(failure)) => cx.show_failure(failure),
+        None => {}
     }
 }
 

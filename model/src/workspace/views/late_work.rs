@@ -27,7 +27,10 @@ impl WorkspaceViews {
         let control = self.control();
         let destroyed = control.destroyed.values().flat_map(|it| it.reviews.values());
         let reviews = control.reviews.values().chain(destroyed);
-        reviews.filter(|it| it.closing.is_some() || !it.signed.is_empty()).map(|it| it.id).collect()
+        reviews
+            .filter(|it| it.all_closings().next().is_some() || !it.signed.is_empty())
+            .map(|it| it.id)
+            .collect()
     }
 
     /// Returns the late work that no owner has decided on, by the member who wrote or recorded it. `sealed` are envelopes

@@ -74,7 +74,6 @@ fn a_slow_connection_must_be_quiet_for_longer() {
             is_admitted,
             workspace,
             round_trip,
-            peer_lacks_file: false,
         });
         receiver.try_recv().is_ok()
     };
@@ -110,7 +109,6 @@ fn an_interrupted_transfer_is_not_taken_for_complete() {
                 is_admitted,
                 workspace,
                 round_trip,
-                peer_lacks_file: false,
             });
             match receiver.try_recv() {
                 Ok(Ok(it)) => Some((now, it.idle, it.interrupted)),

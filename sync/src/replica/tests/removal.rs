@@ -373,7 +373,7 @@ fn accept(member: MemberId) -> Edit {
 }
 
 /// Returns the owners Ana and Ben, and the facilitator Fay, with an open review.
-fn two_owners() -> ([Replica; 3], ReviewId) {
+fn two_owners() -> (Replica, Replica, Replica, ReviewId) {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     let mut fay = join(&mut ana, "Fay", 3, JoinAs::NewMember);
@@ -382,12 +382,12 @@ fn two_owners() -> ([Replica; 3], ReviewId) {
     let review = open_review(&mut ana, Secrecy::Open, &[]);
     sync(&mut ana, &mut ben);
     sync(&mut ana, &mut fay);
-    ([ana, ben, fay], review)
+    (ana, ben, fay, review)
 }
 
 #[test]
 fn neither_an_acceptance_nor_a_confirmation_gives_rights_or_destroys() {
-    let ([mut ana, mut ben, mut fay], review) = two_owners();
+    let (mut ana, mut ben, mut fay, review) = two_owners();
     ben.commit_edit(Edit::Remove(member_id(&mut ana)), NOW).unwrap();
     let before = ben.snapshot();
     let device = ana.identity().device_id();
@@ -404,13 +404,13 @@ fn neither_an_acceptance_nor_a_confirmation_gives_rights_or_destroys() {
     ben.commit_op(ControlOp::DecideWork { device, envelopes, decision: WorkDecision::Accept }, NOW)
         .unwrap();
     let after = ben.snapshot();
-    assert_eq!(only_review(&after).state, muster_model::workspace::ReviewState::Closed);
+    assert_eq!(only_review(&after).state, ReviewState::Closed);
     assert_eq!((after.members, after.assessments), (before.members, before.assessments));
 }
 
 #[test]
 fn a_former_owner_can_not_get_the_new_key_by_naming_it() {
-    let ([mut ana, mut ben, mut fay], _) = two_owners();
+    let (mut ana, mut ben, mut fay, _) = two_owners();
     ben.commit_edit(Edit::Remove(member_id(&mut ana)), NOW).unwrap();
     ana.commit_edit(Edit::Remove(member_id(&mut ben)), NOW).unwrap();
     let key = control_key(&ben);
@@ -423,7 +423,7 @@ fn a_former_owner_can_not_get_the_new_key_by_naming_it() {
 
 #[test]
 fn a_newcomer_and_a_restore_follow_the_side_that_knows_them() {
-    let ([mut ana, mut ben, mut fay], review) = two_owners();
+    let (mut ana, mut ben, mut fay, review) = two_owners();
     let ben_id = member_id(&mut ben);
     ben.commit_edit(Edit::Remove(member_id(&mut ana)), NOW).unwrap();
     let code = RecoverySecret::parse(&ben.take_new_recovery_code().unwrap()).unwrap();

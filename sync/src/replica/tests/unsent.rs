@@ -147,7 +147,7 @@ fn answers_that_missed_the_closing_arrive_as_late_ones() {
 }
 
 #[test]
-fn unsent_answers_of_a_guest_count_whichever_device_removes_the_guest() {
+fn unsent_answers_of_a_guest_are_kept_whichever_device_removes_the_guest() {
     for is_removed_elsewhere in [false, true] {
         let mut ana = new_workspace();
         let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
@@ -164,6 +164,10 @@ fn unsent_answers_of_a_guest_count_whichever_device_removes_the_guest() {
         let remover = if is_removed_elsewhere { &mut ana } else { &mut ben };
         remover.commit_edit(Edit::Remove(jana), NOW).unwrap();
         sync(&mut ana, &mut ben);
+        if is_removed_elsewhere {
+            let decision = muster_model::control::op::WorkDecision::Accept;
+            ana.commit_edit(Edit::DecideWork { member, decision }, NOW).unwrap();
+        }
         assert_eq!(recorded_levels(&mut ana, jana)[0].0, levels()[2]);
     }
 }

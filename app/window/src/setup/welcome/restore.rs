@@ -175,7 +175,7 @@ pub(super) fn finish_restoring(cx: &mut PageContext<'_, Drafts>) {
         cx.drafts.restore = None;
         cx.push_effect(Effect::Open(outcome.facts.workspace));
         // The earlier device is listed at once where it can be revoked.
-        if let Some(me) = outcome.facts.member {
+        if let Some(me) = outcome.facts.member.filter(|_| !outcome.facts.has_taken_over) {
             cx.route(Route::DevicesOf(me));
         }
         if !outcome.facts.is_incomplete && !outcome.facts.has_taken_over {

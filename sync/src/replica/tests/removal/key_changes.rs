@@ -37,7 +37,7 @@ fn concurrent_removals_by_two_owners_end_with_a_key_that_no_removed_member_has()
 }
 
 #[test]
-fn a_removal_that_counts_only_after_a_confirmation_replaces_the_key_too() {
+fn a_late_removal_by_a_removed_owner_is_reported_and_can_be_repeated() {
     let mut ana = new_workspace();
     let [mut bo, mut cleo, mut x, mut y] = [("Bo", 2), ("Cleo", 3), ("X", 4), ("Y", 5)]
         .map(|(name, seed)| join(&mut ana, name, seed, JoinAs::NewMember));
@@ -55,7 +55,9 @@ fn a_removal_that_counts_only_after_a_confirmation_replaces_the_key_too() {
     send_records(&mut ana, &mut x);
     assert!(!x.is_device_removed());
 
-    // Cleo confirms Bo's log.
+    let is_void = |it: &Warning| matches!(it, Warning::NoEffect { .. });
+    assert!(ana.snapshot().warnings.iter().any(is_void));
+    ana.commit_edit(Edit::Remove(x_id), NOW).unwrap();
     sync(&mut ana, &mut cleo);
     send_records(&mut ana, &mut x);
     assert!(x.is_device_removed());

@@ -1,0 +1,168 @@
+//! The founder leaves, in friendship or not, and the successor signs the next review under their own name.
+
+use super::{User, team::Team};
+use crate::safety::shown_code;
+
+/// Waits for a recovery code, and closes its dialog.
+fn note_code(user: &mut User) -> String {
+    user.wait("the recovery code", |it| shown_code(it).is_some());
+    let code = shown_code(&user.window).unwrap();
+    user.click("I have");
+    code
+}
+
+fn remove(user: &mut User, name: &str) {
+    user.click("Collect");
+    user.click(&format!("More for {name}"));
+    user.click("Remove");
+    user.click(&format!("Remove {name}"));
+    note_code(user);
+}
+
+fn sign(user: &mut User) {
+    user.click("End collecting");
+    user.click("End now");
+    user.click("Finish review");
+    user.click("Sign and finish");
+    user.sees("Start the next review");
+}
+
+/// Returns the names on the valid signatures of all reviews, the oldest first.
+fn signers(user: &User) -> Vec<&str> {
+    let workspace = user.workspace();
+    let mut reviews: Vec<_> = workspace.reviews.values().collect();
+    reviews.sort_by_key(|it| it.ordinal);
+    let signatures = reviews
+        .into_iter()
+        .filter_map(|it| workspace.sign_offs.get(&it.id))
+        .flat_map(|it| &it.signatures);
+    signatures
+        .filter(|it| it.is_valid())
+        .map(|it| workspace.members[&it.by].name.as_str())
+        .collect()
+}
+
+fn start_with(mara: &mut User, name: &str) {
+    mara.click("Assess with others");
+    mara.click("Start review");
+    mara.click("Add people");
+    mara.type_into("Names and mail addresses", name);
+    mara.give_names();
+}
+
+/// Mara signs a first review with Ben's answers, and hands over to him.
+fn handed_over_team() -> Team {
+    let team = Team::new();
+    let mut mara = team.start("Mara");
+    start_with(&mut mara, "Ben");
+    mara.click("Invite");
+    mara.choose_folder("Through a shared folder", &team.shared_folder());
+    let invitation = mara.copy("Copy text");
+    drop(mara);
+    team.accept("Ben", &invitation);
+    team.start("Mara").sees("Remind: Ben");
+    let mut ben = team.start("Ben");
+    ben.answer_all(2);
+    ben.click("Send my answers");
+    ben.sees("Your answers are in the shared folder");
+    drop(ben);
+
+    let mut mara = team.start("Mara");
+    mara.click("Answer: Mara");
+    mara.answer_all(2);
+    mara.click("Finish");
+    mara.click("Not now");
+    sign(&mut mara);
+    mara.click("Choose a deputy");
+    mara.click("More for Ben");
+    mara.click("Hand over to them");
+    mara.click("Hand over now");
+    note_code(&mut mara);
+    drop(mara);
+    team
+}
+
+fn ben_goes_on(team: &Team) {
+    let mut ben = team.start("Ben");
+    remove(&mut ben, "Mara");
+    ben.click("Result");
+    ben.click("Start the next review");
+    ben.click("Start review");
+    ben.click("Answer");
+    ben.answer_all(3);
+    ben.click("See the result");
+    ben.click("Finish review");
+    ben.click("Sign and finish");
+    ben.sees("Start the next review");
+    ben.sees("Early-Stage");
+    assert_eq!((ben.tier().as_str(), signers(&ben)), ("Strategic", vec!["Mara Okonjo", "Ben"]));
+}
+
+#[test]
+fn a_successor_signs_the_next_review() {
+    let team = handed_over_team();
+    ben_goes_on(&team);
+    let mut mara = team.start("Mara");
+    mara.sees("removed");
+    assert_eq!(mara.workspace().reviews.len(), 1);
+}
+
+#[test]
+fn a_removed_founder_who_removes_her_successor_changes_nothing_for_him() {
+    let team = handed_over_team();
+    ben_goes_on(&team);
+    // Without the folder, Mara's laptop doesn't learn of her removal.
+    let away = team.shared_folder().with_extension("away");
+    std::fs::rename(team.shared_folder(), &away).unwrap();
+    remove(&mut team.start("Mara"), "Ben");
+    std::fs::rename(&away, team.shared_folder()).unwrap();
+    let mut mara = team.start("Mara");
+    mara.sees("contradict each other");
+    drop(mara);
+
+    let mut ben = team.start("Ben");
+    ben.sees("Mara Okonjo removed Ben");
+    ben.click("Leave it aside");
+    assert_eq!((ben.tier().as_str(), signers(&ben)), ("Strategic", vec!["Mara Okonjo", "Ben"]));
+    assert_eq!(ben.workspace().members.values().filter(|it| it.removed.is_none()).count(), 1);
+}
+
+#[test]
+fn a_client_takes_over_from_a_consultant_by_file() {
+    let team = Team::new();
+    let mut mara = team.start("Mara");
+    start_with(&mut mara, "Dora");
+    mara.click("Interview");
+    mara.click("Add");
+    mara.click("Interview Dora");
+    mara.answer_all(2);
+    mara.click("Finish the interview");
+    mara.click("Not now");
+    sign(&mut mara);
+    mara.click("Collect");
+    mara.click("More for Mara");
+    mara.click("Hand over by file");
+    let file = mara.save("Hand over now");
+    let code = note_code(&mut mara);
+
+    let mut tom = team.start("Tom");
+    tom.click("Restore a backup");
+    tom.choose_file("Choose a bundle", &file);
+    tom.type_into("Recovery code", &code);
+    tom.type_into("Your own name", "Tom");
+    tom.click("Restore");
+    tom.sees("or taking over?");
+    tom.click("I am new here");
+    tom.click("Restore");
+    tom.sees("Mara Okonjo is still an owner");
+    remove(&mut tom, "Mara");
+    tom.click("Result");
+    tom.click("Start the next review");
+    tom.click("Start review");
+    tom.click("Interview Dora");
+    tom.answer_all(3);
+    tom.click("Finish the interview");
+    sign(&mut tom);
+    tom.sees("Early-Stage");
+    assert_eq!((tom.tier().as_str(), signers(&tom)), ("Strategic", vec!["Mara Okonjo", "Tom"]));
+}
