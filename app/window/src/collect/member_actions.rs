@@ -115,7 +115,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
                 MemberRequest::Commit(plan) => cx.commit_confirmed(plan),
                 MemberRequest::Erase(case, _) => drop(cx.run(case)),
                 MemberRequest::HandOver(case, _) if case.to.is_none() => {
-                    cx.drafts.handover = cx.run(case)
+                    cx.drafts.handover = cx.run(case);
                 }
                 MemberRequest::HandOver(case, _) => drop(cx.run(case)),
                 MemberRequest::Ticket(terms) => {
