@@ -126,7 +126,7 @@ struct Team {
     rng: SeededRng,
     clients: BTreeMap<String, Client>,
     newcomers: BTreeMap<String, Newcomer>,
-    backups: BTreeMap<String, backup::Backup>,
+    backups: backup::Backups,
     review: ReviewId,
     /// Time by which all clocks were advanced.
     elapsed_ms: u64,
@@ -150,7 +150,7 @@ impl Team {
         let secrecy = rng.one_of(&[Secrecy::Blind, Secrecy::Strict, Secrecy::Open]).copied();
         let review = world.open_review(secrecy.unwrap_or(Secrecy::Blind));
         let mut team = Self {
-            backups: backup::Backup::of_owners(seed, world.recovery_code()),
+            backups: backup::of_owners(seed, world.recovery_code()),
             world,
             cloud: Cloud::default(),
             rng,

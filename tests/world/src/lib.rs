@@ -1,5 +1,6 @@
 //! Simulation of members' devices, their network and their disks, with failures and attackers.
 
+mod backup;
 pub mod crypto_provider;
 pub mod faults;
 pub mod folder_simulation;

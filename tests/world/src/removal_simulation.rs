@@ -19,8 +19,10 @@ use muster_model::{
     words::WordsEdit,
     workspace::{ReviewState, Workspace, warning::Warning},
 };
+use muster_sync::folder::Attachments;
 
 use crate::{
+    backup::Backup,
     rng::SeededRng,
     simulation::small_framework,
     world::{Interruption, SampleAnswer, World},
@@ -55,12 +57,14 @@ struct Story<'a> {
     revocation: Vec<EnvelopeId>,
     /// Envelopes that informed devices wrote.
     secrets: BTreeSet<EnvelopeId>,
+    backups: BTreeMap<String, Backup>,
 }
 
 /// Plays the story of `seed`, and adds to `cases`. Every fourth is honest.
 ///
 /// # Panics
-/// If a removal is undone, a signed review changes, the loser can open something new, or honest devices don't converge.
+/// If a removal is undone, a signed review changes, the loser can open something new, a backup doesn't restore,
+/// or honest devices don't converge.
 pub fn run_story(seed: u64, cases: &mut Cases) {
     let mut story = Story::begin(seed, cases);
     story.revoke();
@@ -102,6 +106,8 @@ impl<'a> Story<'a> {
             world.devices.keys().cloned().partition(|it| it == loser || it == "old copy");
         let shown = world.snapshot(loser);
         let (informed, revocation, secrets) = Default::default();
+        let backups =
+            [("ana".to_owned(), Backup::new(Some(world.recovery_code().to_owned())))].into();
         let mut story = Self {
             world,
             rng,
@@ -115,6 +121,7 @@ impl<'a> Story<'a> {
             informed,
             revocation,
             secrets,
+            backups,
         };
         story.sync_with(loser);
         story.answer("cem");
@@ -148,23 +155,43 @@ impl<'a> Story<'a> {
 
     fn revoke(&mut self) {
         let (member, device) = self.loser;
+        let mut code = None;
         let edit = match self.loss {
             Loss::Removal => Edit::Remove(member),
             Loss::Demotion => Edit::SetRole { member, role: Role::Respondent },
             Loss::Theft => {
                 let now = self.world.next_time();
-                self.world
-                    .device(&self.remover)
-                    .replica
-                    .replace_recovery_code(now)
-                    .expect("an owner replaces the code");
+                code = Some(
+                    self.world
+                        .device(&self.remover)
+                        .replica
+                        .replace_recovery_code(now)
+                        .expect("an owner replaces the code"),
+                );
                 Edit::RevokeDevice(device)
             }
         };
         self.revocation = self.world.edit(&self.remover, edit).expect("an owner revokes");
+        let code = self.world.device(&self.remover).replica.take_new_recovery_code().or(code);
+        self.backups.insert(self.remover.clone(), Backup::new(code));
         let events = self.world.snapshot(&self.remover).events;
         self.revocation.retain(|op| events.iter().any(|it| it.op == *op));
         self.check(&self.remover.clone());
+    }
+
+    /// Connects the backup of `name`, if they are an owner.
+    fn back_up(&mut self, name: &str) {
+        if self.world.snapshot(name).my_role() != Some(Role::Owner) {
+            return;
+        }
+        let (now, backup) = (
+            self.world.next_time(),
+            self.backups.entry(name.to_owned()).or_insert_with(|| Backup::new(None)),
+        );
+        let case =
+            backup.connect(&mut self.world.device(name).replica, Attachments::default(), now);
+        assert!(case.is_ok(), "seed {}: backup of {name}: {case:?}", self.seed);
+        self.count(case.unwrap_or_default(), true);
     }
 
     /// Writes an edit, which may be refused.
@@ -275,7 +302,7 @@ impl<'a> Story<'a> {
         for _ in 0..STEPS {
             let [one, other, attacker] = [&self.honest, &self.honest, &self.hostile]
                 .map(|it| self.rng.one_of(it).cloned().expect("there are devices"));
-            match self.rng.below(12) {
+            match self.rng.below(14) {
                 0..=3 => self.attack(&attacker),
                 4..=6 => {
                     let mut records = self.world.records(&attacker);
@@ -287,6 +314,7 @@ impl<'a> Story<'a> {
                 8 => drop(self.world.sync_devices(&one, &other, Interruption::Never)),
                 9 => self.answer(&one),
                 10 => self.advance(&remover),
+                11 | 12 => self.back_up(&one),
                 _ => self.world.reopen(&one),
             }
             for name in [&one, &other, &remover] {
@@ -296,6 +324,7 @@ impl<'a> Story<'a> {
         self.answer(&remover);
         self.sync_with(&remover);
         self.check_secrets();
+        self.back_up(&remover);
         self.reunite();
     }
 
