@@ -86,6 +86,8 @@ pub enum Refusal {
     Undecided,
     /// There is no such side of a dispute, or the user is no member on it.
     NoSuchSide,
+    /// Late work may hold notes of interviews, so an owner decides on it before a handover.
+    LateWorkWaits,
     /// The workspace, review or pack has a version that this program lacks.
     NeedsNewerMuster,
     BadPack {

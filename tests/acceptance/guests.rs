@@ -91,7 +91,7 @@ fn answers_are_recorded_for_guests_only_and_every_refusal_names_a_remedy() {
         Nothing was changed.
         muster: Guests can only answer: other roles need Muster on their own device.
         Nothing was changed.
-        The network is switched off for this organisation. What Jana Novak wrote and neither this device nor an owner or facilitator has received yet will not count: sync first.
+        The network is switched off for this organisation. What Jana Novak wrote and this device hasn’t received yet will not count unless an owner accepts it: sync first.
         muster: Jana Novak no longer takes part in “Harbour” after this.
         Answers from Jana Novak stay and count.
         To go on, use --yes.

@@ -302,3 +302,59 @@ fn a_successor_reads_interview_notes_only_if_they_were_kept() {
         assert_eq!(shown.contains(NOTE), !options.is_empty(), "{shown}");
     }
 }
+
+#[test]
+fn a_successor_cannot_bring_back_notes_that_they_could_never_read() {
+    let Team { ana, ben, .. } = &Team::new(&["--open"]);
+    ana.ok(&["--offline", "members", "add", "Dora", "--dimensions", "all"]);
+    ana.ok(&["--offline", "answer", QUESTION, "2", "--for", "Dora", "--note", "Frank words"]);
+    send_bundle(ana, ben);
+    ana.ok(&["--offline", "members", "hand-over", "Ben", "--yes"]);
+    send_bundle(ana, ben);
+    let refused = ben.run(&["--offline", "erasure", "cancel", "--yes"]);
+    assert!(refused.code != 0 && refused.err.contains("could read it before"), "{refused:?}");
+}
+
+#[test]
+fn a_correction_that_arrives_after_a_demotion_counts_once_accepted() {
+    let Team { ana, ben, .. } = &Team::new(&["--open"]);
+    ana.ok(&["--offline", "members", "role", "Ben", "facilitator"]);
+    submit_answer(ana, "2");
+    ana.ok(&["--offline", "review", "finish", "--yes"]);
+    send_bundle(ana, ben);
+    ben.ok(&["--offline", "review", "correct", "--reason", "A typo"]);
+    ben.ok(&["--offline", "agree", QUESTION, "4", "--kind", "agreed"]);
+    ben.ok(&["--offline", "review", "finish", "--yes"]);
+    ana.ok(&["--offline", "members", "role", "Ben", "respondent", "--yes"]);
+    assert!(send_bundle(ben, ana).contains("accept-work"));
+    assert_eq!(counted_value(ana), json!("2"));
+    ana.ok(&["--offline", "members", "accept-work", "Ben", "--yes"]);
+    assert_eq!((counted_value(ana), closed_result(ana)), (json!("4"), closed_result(ben)));
+}
+
+#[test]
+fn files_of_another_side_keep_no_answer_from_the_remover() {
+    let Team { ana, ben, cleo, .. } = &Team::new(&["--open"]);
+    ana.ok(&["--offline", "members", "role", "Ben", "owner", "--yes"]);
+    send_bundle(ana, ben);
+    ben.ok(&["--offline", "members", "remove", "Ana", "--yes"]);
+    ana.ok(&["--offline", "members", "remove", "Ben", "--yes"]);
+    let folder = tempfile::tempdir().unwrap();
+    for device in [ben, cleo] {
+        device.ok(&["--offline", "folder", "add", folder.path().to_str().unwrap()]);
+    }
+    let root = std::fs::read_dir(folder.path()).unwrap().next().unwrap().unwrap().path();
+    std::fs::copy(ana.export_bundle("return"), root.join("r-1.muster")).unwrap();
+    submit_answer(cleo, "3");
+    assert_eq!(counted_value(ben), json!("3"));
+    assert!(ben.run(&["--offline", "members", "dispute"]).out.contains("Ana removed Ben"));
+}
+
+#[test]
+fn a_restore_with_a_replaced_code_can_be_repeated_with_the_current_one() {
+    let Team { ana, .. } = &Team::new(&["--open"]);
+    let (code, old) = (ana.new_recovery_code(), ana.export_bundle("old"));
+    ana.restore_beside("laptop", &code, &[&old]);
+    let (code, new) = (ana.new_recovery_code(), ana.export_bundle("new"));
+    submit_answer(&ana.restore_beside("laptop", &code, &[&new]), "2");
+}

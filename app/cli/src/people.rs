@@ -167,7 +167,8 @@ pub(super) enum MembersCommand {
     },
     /// Accept work that arrived after a removal or a change of role
     ///
-    /// Answers, notes, decisions, guests and steps of reviews then count, except in reviews that are signed or finished.
+    /// Answers, notes, decisions, guests and steps of reviews then count, except in reviews that are signed or finished
+    /// and that they didn't correct.
     /// Changes of rights, admissions and deletions never do.
     AcceptWork {
         /// The member who wrote or recorded it

@@ -23,3 +23,4 @@ removals-follows-means = Die Leitung dieser Seite kann dann lesen, was Sie schre
 removals-chose-side = { $who } hat im Streit innerhalb der Leitung diese Seite gewählt
 removals-refusal-undecided = Änderungen der Leitung widersprechen sich: Wählen Sie zuerst, welcher Sie folgen
 removals-refusal-no-side = es gibt keine solche Seite, auf der Sie Mitglied sind
+removals-refusal-late-work = entscheiden Sie zuerst über die Arbeit, die noch wartet

@@ -16,5 +16,5 @@ succession-done-file = Geben Sie eine neue Datei mit allem und, getrennt davon, 
 succession-deputy = Nur Sie gehören zur Leitung. Nehmen Sie eine zweite Person auf, damit es auch ohne Sie weitergeht.
 succession-deputy-button = Vertretung wählen
 succession-namesake = { $name } ist schon Mitglied. Ist das ein neues Gerät dieser Person?
-succession-namesake-means = Als dieselbe Person erhält es deren Rolle und Antworten. Sonst zählen sie als zwei.
+succession-namesake-means = Als dieselbe Person erhält es deren Antworten und Rolle ({ $role }). Sonst zählen sie als zwei.
 succession-same-person = Als dieselbe Person aufnehmen

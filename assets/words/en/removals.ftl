@@ -23,3 +23,4 @@ removals-follows-means = The owners on that side can then read what you write, a
 removals-chose-side = { $who } chose this side in a dispute between owners
 removals-refusal-undecided = changes by owners contradict each other: choose which to follow first
 removals-refusal-no-side = there is no such side on which you are a member
+removals-refusal-late-work = accept or decline the work that is waiting first

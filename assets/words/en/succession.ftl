@@ -16,5 +16,5 @@ succession-done-file = Give your successor a new bundle with everything and, sep
 succession-deputy = You are the only owner. Make a colleague an owner too, so that the reviews can go on without you.
 succession-deputy-button = Choose a deputy
 succession-namesake = { $name } is a member already. Is this their new device?
-succession-namesake-means = As the same person, it gets their role and answers. Otherwise they count as two.
+succession-namesake-means = As the same person, it gets their answers and their role ({ $role }). Otherwise they count as two.
 succession-same-person = Accept as the same person

@@ -513,6 +513,7 @@ impl ControlOp {
         | Self::Reveal { review, .. }
         | Self::PublishKey { review, .. }
         | Self::AcceptLate { review, .. }
+        | Self::CorrectReview { review, .. }
         | Self::SetDue { review, .. }
         | Self::AskToSign { review, .. }
         | Self::Sign { review, .. }

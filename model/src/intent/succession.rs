@@ -17,7 +17,7 @@ use crate::{
 ///
 /// # Errors
 ///
-/// The refusals of [`Permission::ReplaceRecoveryCode`] and of [`SetRole`].
+/// The refusals of [`Permission::ReplaceRecoveryCode`] and of [`SetRole`], and [`Refusal::LateWorkWaits`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct HandOver {
     /// `None` for a person without a device in the workspace, who takes over with a bundle and the code.
@@ -28,6 +28,9 @@ pub struct HandOver {
 impl Intent for HandOver {
     fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
         context.workspace.may(Permission::ReplaceRecoveryCode)?;
+        if !self.keeps_notes && context.workspace.late_work().next().is_some() {
+            return Err(Refusal::LateWorkWaits);
+        }
         let mut edits = Vec::from_iter((!self.keeps_notes).then_some(Edit::EraseInterviews));
         let of_notes =
             if self.keeps_notes { Caution::PassesOnInterviews } else { Caution::ErasesInterviews };
@@ -62,7 +65,10 @@ impl Intent for AcceptNewDevice {
             return Err(RejectReason::NotOwner.into());
         }
         let member = workspace.namesake_of_requester(self.0).ok_or(RejectReason::NoSuchMember)?;
-        Ok(EditPlan::new(context, vec![Edit::AcceptAs(self.0, member)]))
+        let gains_rights =
+            workspace.members.get(&member).is_some_and(|it| it.role > Role::Respondent);
+        Ok(EditPlan::new(context, vec![Edit::AcceptAs(self.0, member)])
+            .with_cautions(gains_rights.then_some(Caution::Namesake(member))))
     }
 }
 

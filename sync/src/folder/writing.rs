@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use muster_model::{
     control::op::Role,
-    ids::{DeviceId, EnvelopeId, FileId, MemberId},
+    ids::{DeviceId, EnvelopeId, FileId, KeyId, MemberId},
     time::Timestamp,
 };
 
@@ -146,6 +146,8 @@ struct Writer {
     role: Option<Role>,
     /// Whether it can seal files so that later members open them.
     has_key: bool,
+    /// The keys of files that its history names. Any other may belong to another side of a dispute.
+    shared_keys: BTreeSet<KeyId>,
     /// Subfolders from which it deletes erased content; `None` for all.
     cleaned: Option<BTreeSet<String>>,
     erased: Erased,
@@ -182,6 +184,11 @@ impl Writer {
             subfolder: subfolder_name(device),
             role: control.role_of(&device),
             has_key: replica.uncompromised_key().is_some(),
+            shared_keys: folder
+                .bundles()
+                .filter_map(|it| it.key)
+                .filter(|it| control.names_key(it))
+                .collect(),
             cleaned,
             erased: Erased::new(replica, replica.erased_content()),
             kept: if is_waiting { Erased::new(replica, &unconfirmed) } else { Erased::default() },
@@ -215,10 +222,14 @@ impl Writer {
                 || index.was_referenced && index.attachments.iter().all(is_gone))
     }
 
-    /// Returns whether a file counts as present. One that later members can't open counts only until a better one
+    /// Returns whether a file counts as present. One that some members can't open counts only until a better one
     /// can be written.
     fn counts(&self, file: &KnownFile) -> bool {
-        file.retired.is_none() && file.bundle().is_some_and(|it| it.key.is_some() || !self.has_key)
+        file.retired.is_none() && file.bundle().is_some_and(|it| !self.can_improve(it))
+    }
+
+    fn can_improve(&self, index: &BundleIndex) -> bool {
+        self.has_key && index.key.is_none_or(|it| !self.shared_keys.contains(&it))
     }
 }
 
@@ -318,7 +329,7 @@ impl FolderSync {
             let FileContent::Bundle(index) = &mut file.content else { continue };
             index.was_referenced |=
                 index.attachments.iter().any(|it| attachments.referenced.contains_key(it));
-            let is_outdated = writer.owns(path) && index.key.is_none() && writer.has_key;
+            let is_outdated = writer.owns(path) && writer.can_improve(index);
             if writer.keeps(index) {
                 file.retired = None;
             } else if is_merged

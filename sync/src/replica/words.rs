@@ -284,6 +284,7 @@ impl Replica {
             if let (WordsScope::Confidential(review), Subject::Answer(..)) =
                 (text.stream.scope, &text.subject)
                 && self.control().reviews.contains_key(&review)
+                && self.control().members.contains_key(&text.stream.member)
             {
                 found.entry((review, text.stream.member)).or_default().push(envelope);
             }

@@ -40,7 +40,12 @@ pub fn devices_to_approve(workspace: &Workspace) -> Vec<DeviceToApprove> {
     });
     let waiting = workspace.waiting_recoveries.iter().filter(|it| workspace.may_confirm(it));
     let waiting = waiting.map(|it| {
-        let name = plain_name(workspace, it.member);
+        // A successor's device has their name.
+        let name = if workspace.members.contains_key(&it.member) {
+            plain_name(workspace, it.member)
+        } else {
+            it.card.name.clone()
+        };
         DeviceToApprove {
             id: it.card.device,
             member: it.member,

@@ -59,6 +59,7 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::NothingToSubmit => tr!("explain-refusal-nothing-to-submit"),
         Refusal::NothingToExclude => tr!("explain-refusal-nothing-to-exclude"),
         Refusal::Undecided => tr!("removals-refusal-undecided"),
+        Refusal::LateWorkWaits => tr!("removals-refusal-late-work"),
         Refusal::NoSuchSide => tr!("removals-refusal-no-side"),
         Refusal::NeedsUpgrade => tr!("versions-needs-upgrade"),
         Refusal::NeedsNewerMuster => tr!("versions-needs-newer"),

@@ -104,7 +104,16 @@ impl RestoreSummary {
         let skipped = || synced.sync.folders.iter().flat_map(|it| &it.skipped);
         let may_hold_changes =
             |it: &SkippedFile| it.path.ends_with(".muster") && !it.path.starts_with("requests/");
-        let flaws = || skipped().filter(|it| may_hold_changes(it)).map(|it| it.flaw);
+        // A removed owner may go on writing under a key of their own.
+        let is_from_removed = |file: &SkippedFile| {
+            file.flaw == FileFlaw::NoKey
+                && workspace.events.iter().any(|it| {
+                    file.is_from(it.device) && workspace.device_of_member(it.device).is_none()
+                })
+        };
+        let flaws = || {
+            skipped().filter(|it| may_hold_changes(it) && !is_from_removed(it)).map(|it| it.flaw)
+        };
         Self {
             workspace: workspace.id,
             name: workspace.name.clone(),

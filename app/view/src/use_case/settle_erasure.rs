@@ -74,16 +74,18 @@ impl UseCase for SettleErasure {
     type Done = ();
     type Facts = ErasureSettled;
 
-    fn preview(&self, _context: CaseContext<'_>) -> Result<Preview, CaseError> {
+    fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
         if self.choice == ErasureChoice::Confirm || self.pending.may_cancel {
             return Ok(Preview::default());
         }
-        let author = self.pending.target.sole_canceller();
-        Err(Refusal::from(if author.is_some() {
-            RejectReason::NotAuthor
-        } else {
-            RejectReason::NotOwner
-        })
+        let is_owner = context.synced()?.workspace.my_role() == Some(Role::Owner);
+        Err(Refusal::from(
+            if is_owner || matches!(self.pending.target, ErasureTarget::OwnWords(_)) {
+                RejectReason::NotAuthor
+            } else {
+                RejectReason::NotOwner
+            },
+        )
         .into())
     }
 

@@ -41,14 +41,14 @@ fn draw_request(
     });
     text::code(ui, &request.words);
     text::optional(ui, text::body, &request.readable_notes);
-    let is_namesake =
-        cx.workspace().and_then(|it| it.namesake_of_requester(request.device)).is_some();
-    if is_namesake {
+    let namesake =
+        cx.workspace().and_then(|it| it.members.get(&it.namesake_of_requester(request.device)?));
+    if let Some(member) = namesake {
         text::body(ui, &tr!("succession-namesake", name = &request.name));
-        text::small(ui, tr!("succession-namesake-means"));
+        text::small(ui, &tr!("succession-namesake-means", role = labels::role_within(member.role)));
     }
     ui.horizontal(|ui| {
-        if is_namesake {
+        if namesake.is_some() {
             let intent = AcceptNewDevice(request.device);
             if Button::secondary(tr!("succession-same-person"))
                 .why_not(why_not.or(cx.plan(&intent).err().as_deref()))

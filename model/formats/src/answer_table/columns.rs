@@ -15,7 +15,7 @@ const LEVEL: [&str; 4] = [
     "score maturity status rating tier result implemented reifegrad bewertung umsetzung umsetzungsgrad",
     "level stufe value implementation",
 ];
-const TARGET: &str = "target goal desired ziel soll zielwert zielreifegrad";
+const TARGET: &str = "next nächste nächster target goal desired ziel soll zielwert zielreifegrad";
 const NOT_LEVEL: &str = "gap weight priority risk date applicable excluded scope id owner description evidence notes justification";
 const NOTE: [&str; 3] = [
     "note notes comment comments observation observations remark remarks notiz kommentar bemerkung anmerkung",

@@ -2,8 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use super::{MarkReason, state::ControlState, words::scopes};
-use crate::ids::{AssessmentId, DeviceId, EnvelopeId, MemberId, StreamId};
+use super::{MarkReason, RejectReason, state::ControlState, words::scopes};
+use crate::{
+    control::op::Role,
+    ids::{AssessmentId, DeviceId, EnvelopeId, MemberId, StreamId},
+};
 
 /// The subject of an [`ErasureOrder`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
@@ -26,6 +29,8 @@ pub struct ErasureOrder {
     pub target: ErasureTarget,
     /// The single texts that it withdraws, each with every stream in which that has effect.
     pub withdrawn: BTreeSet<(EnvelopeId, StreamId)>,
+    /// The facilitators and owners at the time of the order.
+    pub(super) facilitators: BTreeSet<MemberId>,
 }
 
 impl ControlState {
@@ -55,9 +60,31 @@ impl ControlState {
         streams
     }
 
+    /// Checks that `device` may cancel `order`. No owner can publish words again that their author took back, or get at
+    /// notes that were erased before they could read them.
+    pub fn may_cancel(
+        &self,
+        device: DeviceId,
+        role: Role,
+        order: EnvelopeId,
+    ) -> Result<(), RejectReason> {
+        match self.erasure_orders.get(&order).map(|it| (it.target, &it.facilitators)) {
+            Some((ErasureTarget::OwnWords(author), _)) => {
+                self.speaks_for(device, author).then_some(()).ok_or(RejectReason::NotAuthor)
+            }
+            _ if role < Role::Owner => Err(RejectReason::NotOwner),
+            Some((ErasureTarget::RecordedWords(_), readers))
+                if !readers.iter().any(|it| self.speaks_for(device, *it)) =>
+            {
+                Err(RejectReason::NotAuthor)
+            }
+            _ => Ok(()),
+        }
+    }
+
     /// Returns whether `device` may bring back words that `author` withdrew. A device that an owner admitted in their name
     /// may not; one that replaces a stolen device by the recovery code may.
-    pub fn speaks_for(&self, device: DeviceId, author: MemberId) -> bool {
+    fn speaks_for(&self, device: DeviceId, author: MemberId) -> bool {
         self.member_id_of(&device) == Some(author)
             && self.marks.get(&device).is_none_or(|it| matches!(it.reason, MarkReason::Restored(_)))
     }
@@ -69,13 +96,5 @@ impl ControlState {
         let has_left = self.members.get(&member).is_some_and(|it| it.removed.is_some());
         !self.marks.contains_key(&order.device)
             && (has_left || self.devices.contains_key(&order.device))
-    }
-}
-
-impl ErasureTarget {
-    /// Returns the only member who may cancel such an order; `None` if owners do. No owner can publish words again
-    /// that their author took back.
-    pub fn sole_canceller(self) -> Option<MemberId> {
-        if let Self::OwnWords(member) = self { Some(member) } else { None }
     }
 }

@@ -22,7 +22,7 @@ pub struct LateEnvelope {
 }
 
 impl WorkspaceViews {
-    /// Returns the reviews that take no late work: those that are signed or closed.
+    /// Returns the reviews that take no late work: those that are signed or closed, unless a late correction waits.
     pub fn final_reviews(&self) -> BTreeSet<ReviewId> {
         let control = self.control();
         let destroyed = control.destroyed.values().flat_map(|it| it.reviews.values());
@@ -30,7 +30,16 @@ impl WorkspaceViews {
         reviews
             .filter(|it| it.all_closings().next().is_some() || !it.signed.is_empty())
             .map(|it| it.id)
+            .filter(|it| !self.has_late_correction(*it))
             .collect()
+    }
+
+    fn has_late_correction(&self, id: ReviewId) -> bool {
+        let control = self.control();
+        control.late_operations.iter().filter_map(|it| self.entries.get(it)).any(|it| {
+            matches!(it.body.op, ControlOp::CorrectReview { review, .. } if review == id)
+                && control.decided_work.get(&it.author).is_none_or(|all| !all.contains_key(&it.id))
+        })
     }
 
     /// Returns the late work that no owner has decided on, by the member who wrote or recorded it. `sealed` are envelopes

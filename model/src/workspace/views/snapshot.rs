@@ -164,7 +164,11 @@ fn device_warnings(control: &ControlState, device: DeviceId) -> Vec<Warning> {
     }
     out.extend(control.waiting_recoveries.values().map(|it| Warning::WaitingRecovery {
         device: it.card.name.clone(),
-        member: name(it.member),
+        member: if control.members.contains_key(&it.member) {
+            name(it.member)
+        } else {
+            it.card.name.clone()
+        },
     }));
     let is_owner = control.current_member_of(&device).is_some_and(|it| control.is_owner(it.id));
     if is_owner && control.needs_new_recovery_code() {

@@ -246,10 +246,19 @@ impl NodeActor {
             self.create_workspace_if_new(workspace, identity, genesis)?;
         }
         let open = self.open_workspace(workspace)?;
+        let earlier = open.replica.me();
         open.write(|it| {
             it.enter_recovery_code(&request.code)?;
             Ok(it.import_records(&records)?)
         })?;
+        // The copy may show that this device was restored with a code that had been replaced.
+        let owner = match earlier.filter(|_| open.replica.me().is_none()) {
+            Some(member) if preview.owners.iter().any(|(it, _)| *it == member) => {
+                Some(RestoredAs::Owner(member))
+            }
+            Some(_) => Some(RestoredAs::choose(&preview, request)?),
+            None => owner,
+        };
         if let Some(owner) = owner {
             let me = open.replica.identity();
             let (owner, name) = owner.member_and_device_name(me, request);

@@ -118,12 +118,9 @@ impl Replica {
             if !is_on_device && !is_in_backup {
                 continue;
             }
-            let may_cancel = match target.sole_canceller() {
-                Some(author) => {
-                    self.me().is_some() && control.speaks_for(self.identity.device_id(), author)
-                }
-                None => self.me().is_some_and(|it| control.is_owner(it)),
-            };
+            let may_cancel = self.my_role().is_some_and(|role| {
+                control.may_cancel(self.identity.device_id(), role, line.op).is_ok()
+            });
             let (orders, by) = (vec![line.op], line.by);
             match pending
                 .iter_mut()

@@ -81,6 +81,9 @@ pub(super) fn unverified_device(workspace: &Workspace, device: DeviceId) -> Advi
 pub(super) fn namesake(workspace: &Workspace, member: MemberId) -> Advice {
     Advice::new(
         tr!("succession-namesake", name = plain_name(workspace, member)),
-        tr!("succession-namesake-means"),
+        tr!(
+            "succession-namesake-means",
+            role = workspace.members.get(&member).map_or("", |it| labels::role_within(it.role))
+        ),
     )
 }

@@ -85,7 +85,14 @@ impl PendingOperation<'_> {
         target: ErasureTarget,
         withdrawn: BTreeSet<(EnvelopeId, StreamId)>,
     ) {
-        let order = ErasureOrder { device: self.entry.author, target, withdrawn };
+        let facilitators = self
+            .control
+            .members
+            .values()
+            .filter(|it| it.role >= Role::Facilitator)
+            .map(|it| it.id)
+            .collect();
+        let order = ErasureOrder { device: self.entry.author, target, withdrawn, facilitators };
         self.control.erasure_orders.insert(self.id, order);
     }
 
@@ -96,11 +103,7 @@ impl PendingOperation<'_> {
         order: EnvelopeId,
     ) -> Result<(), RejectReason> {
         let target = self.control.erasure_orders.get(&order).map(|it| it.target);
-        match target.and_then(ErasureTarget::sole_canceller) {
-            Some(member) if self.control.speaks_for(self.entry.author, member) => {}
-            Some(_) => return Err(RejectReason::NotAuthor),
-            None => author.require_owner()?,
-        }
+        self.control.may_cancel(self.entry.author, author.role, order)?;
         self.control.erasure_orders.remove(&order);
         let mut others = self.control.erasure_orders.values();
         match target {
