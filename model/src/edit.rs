@@ -185,6 +185,8 @@ pub enum Edit {
     },
     /// Begins the next revision of a closed review.
     CorrectReview { review: ReviewId, reason: String },
+    /// Gives up the unfinished correction of a review.
+    DiscardCorrection(ReviewId),
     /// Removes a review that was opened by mistake.
     RemoveReview(ReviewId),
     /// Brings a removed review back.

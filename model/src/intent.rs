@@ -56,7 +56,7 @@ pub use self::{
     change_settings::ChangeSettings,
     change_words::{EraseMember, ShareNotes, WithdrawWords, WriteNote},
     check::{RecordCheck, WithdrawCheck},
-    correct_review::CorrectReview,
+    correct_review::{CorrectReview, DiscardCorrection},
     end_review::{AcceptLate, CloseReview, Reveal},
     finish_review::FinishReview,
     import_answers::{ImportReplies, ImportSheet, SheetDoubt, SheetOrigin},

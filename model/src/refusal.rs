@@ -162,6 +162,8 @@ pub enum Refusal {
     SignedAlready,
     /// The review is neither signed nor closed, so it can be changed without a new revision.
     NothingToCorrect,
+    /// The review has no correction that is neither signed nor closed.
+    NothingToDiscard,
     /// The review to correct was closed without a reveal.
     CorrectedWhileSecret,
     /// A correction has no reason.

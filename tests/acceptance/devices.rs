@@ -214,9 +214,16 @@ impl Device {
     /// Restores `source` on a new device called `name` beside this one.
     pub(crate) fn restore_beside(&self, name: &str, code: &str, source: &[&str]) -> Self {
         let device = Self::new(self.dir.with_file_name(name));
+        let named = ["--device", name];
         let output = device.run_with_input(
             code,
-            &[&LOOPBACK_ONLY, &["restore", "--device", name][..], source].concat(),
+            &[
+                &LOOPBACK_ONLY,
+                &["restore"][..],
+                if source.contains(&"--take-over") { &[] } else { &named },
+                source,
+            ]
+            .concat(),
         );
         assert_eq!(output.code, 0, "{output:?}");
         device

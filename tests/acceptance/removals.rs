@@ -358,3 +358,23 @@ fn a_restore_with_a_replaced_code_can_be_repeated_with_the_current_one() {
     let (code, new) = (ana.new_recovery_code(), ana.export_bundle("new"));
     submit_answer(&ana.restore_beside("laptop", &code, &[&new]), "2");
 }
+
+#[test]
+fn a_successor_discards_a_correction_and_inherits_no_author_line() {
+    let Team { ana, ben, .. } = &Team::new(&["--open"]);
+    ana.ok(&["--offline", "members", "add", "Dora", "--dimensions", "all"]);
+    ana.ok(&["--offline", "answer", QUESTION, "2", "--for", "Dora"]);
+    ana.ok(&["--offline", "findings", "summary", "Hire.", "--by", "Silva Consulting"]);
+    ana.ok(&["--offline", "review", "finish", "--yes"]);
+    ana.ok(&["--offline", "members", "hand-over", "Ben", "--yes"]);
+    send_bundle(ana, ben);
+    ben.ok(&["--offline", "review", "correct", "--reason", "Just looking"]);
+    ben.ok(&["--offline", "answer", QUESTION, "4", "--for", "Dora"]);
+    assert_eq!(counted_value(ben), json!("4"));
+    ben.ok(&["--offline", "review", "correct", "--discard", "--yes"]);
+    assert_eq!(closed_result(ben), closed_result(ana));
+    assert!(ben.report().contains("Silva Consulting"));
+    ben.ok(&["--offline", "review", "open", "Spring", "--open", "--assign", "me=all"]);
+    submit_answer(ben, "3");
+    assert!(!ben.report().contains("Silva Consulting"));
+}

@@ -4,7 +4,8 @@
 use muster_model::{
     control::op::RenameTarget,
     intent::{
-        ClearAnswers, CorrectReview, Corrections, RemoveReview, Rename, RestoreReview, SetDue,
+        ClearAnswers, CorrectReview, Corrections, DiscardCorrection, RemoveReview, Rename,
+        RestoreReview, SetDue,
     },
     time::Date,
     workspace::{Review, ReviewState, Workspace},
@@ -175,17 +176,27 @@ pub(super) async fn set_due(
     out.json(json::DueChanged { review: review.id, due, before: review.due })
 }
 
-/// Begins the next revision of a signed or closed review.
+/// Begins the next revision of a signed or closed review. Without a `reason`, discards it.
 pub(super) async fn correct_review(
     session: &CliSession,
     which: Option<&str>,
-    reason: String,
+    reason: Option<String>,
     consent: UserConsent,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
     let wanted = which.or(session.review_name());
+    let Some(reason) = reason else {
+        let review = find::review_for_step(workspace, wanted, Review::is_being_corrected)?;
+        session.commit(workspace, &DiscardCorrection(review.id), consent).await?;
+        let revision = review.corrections.len();
+        out.line(format!(
+            "Revision {revision} of {} counts again.",
+            labels::review_title(workspace, &review)
+        ))?;
+        return out.json(json::ReviewCorrected { review: review.id, revision });
+    };
     let review = find::review_for_step(workspace, wanted, |_| false)?;
     session.commit(workspace, &CorrectReview { review: review.id, reason }, consent).await?;
     let (title, revision) = (labels::review_title(workspace, &review), review.revision() + 1);

@@ -113,7 +113,7 @@ pub(super) enum ReviewCommand {
     /// Correct a signed or finished review in a new revision
     ///
     /// The revision starts from the finished result, keeps its date, and takes its place in comparisons. Change what was
-    /// wrong, then use `muster review finish`. Your own answers count at once, and those of others when you accept them.
+    /// wrong, then use `muster review finish`. Answers that you correct count at once, and others when you accept them.
     /// Earlier signatures stay on record.
     #[command(alias = "reopen")]
     Correct {
@@ -121,8 +121,11 @@ pub(super) enum ReviewCommand {
         #[arg(value_name = "REVIEW")]
         which: Option<String>,
         /// Reason. Reports show it, and it can't be erased, so don't say who answered what
-        #[arg(long, value_name = "TEXT")]
-        reason: String,
+        #[arg(long, value_name = "TEXT", required_unless_present = "discard")]
+        reason: Option<String>,
+        /// Give up an unfinished correction, so that the earlier result counts again
+        #[arg(long, conflicts_with = "reason")]
+        discard: bool,
         /// Correct it even if a later review follows, or late decisions then count
         #[arg(long)]
         yes: bool,
@@ -254,7 +257,7 @@ impl ReviewCommand {
                 correct::rename_review(session, which.as_deref(), &title, out).await
             }
             Self::Due { day, yes } => correct::set_due(session, day.0, yes.into(), out).await,
-            Self::Correct { which, reason, yes } => {
+            Self::Correct { which, reason, yes, .. } => {
                 correct::correct_review(session, which.as_deref(), reason, yes.into(), out).await
             }
             Self::ChangeFramework { framework, yes } => {

@@ -177,7 +177,10 @@ impl ReviewContext {
 
     /// Returns the sentence that confirms that answers were saved, and says whether they count.
     pub(super) fn saved_notice(&self) -> String {
-        if self.guest.is_none() && self.workspace().accepts_own_answers(&self.review) {
+        if self
+            .workspace()
+            .accepts_at_once(&self.review, self.guest.as_ref().map(|it| it.source.guest))
+        {
             return format!("Saved in revision {}", self.review.revision());
         }
         match self.review.revealed {

@@ -156,7 +156,7 @@ pub fn ui(
         draw_waiting_replies(ui, cx);
         people_table::ui(ui, cx, &page, &mut chosen);
         ui.add_space(theme::S);
-        remedies::draw_links(ui, cx, &[Remedy::Correct]);
+        remedies::draw_links(ui, cx, &[Remedy::Correct, Remedy::DiscardCorrection]);
         if let Some(advice) = silence.describe_silent(review) {
             text::muted(ui, &format!("{}. {}", advice.headline, advice.remedy));
         }

@@ -66,6 +66,7 @@ pub enum Route {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Remedy {
     Correct,
+    DiscardCorrection,
     /// Goes from the short form to all questions: in this review, or in the next one if it is signed or closed.
     AllQuestions,
     ChangeFramework,

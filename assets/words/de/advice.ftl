@@ -6,7 +6,7 @@ advice-report-other = Wählen Sie ein anderes Format und melden Sie den Fehler
 advice-report-no-sections = Wählen Sie für einen Teilbericht PDF, HTML, Word, Markdown oder Excel, oder exportieren Sie den ganzen Bericht
 advice-report-template = Korrigieren Sie die Präsentation, oder verwenden Sie stattdessen das Design von Muster
 
-advice-no-workspace-remedy = Treten Sie mit einer Einladung bei. Eine eigene Sicherung stellen Sie mit dem Wiederherstellungscode wieder her: `muster restore PATH`
+advice-no-workspace-remedy = Treten Sie mit einer Einladung bei. Eine eigene Sicherung oder eine Übergabe stellen Sie mit dem Wiederherstellungscode wieder her: `muster restore PATH`
 advice-unopened = Die Daten dieser Organisation lassen sich nicht öffnen: { $why }
 advice-unopened-remedy = Möglicherweise verwendet ihn ein anderes Programm. Versuchen Sie es gleich noch einmal
 advice-nothing-changed = Nichts wurde geändert

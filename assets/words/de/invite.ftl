@@ -31,11 +31,11 @@ invite-ticket = Code
 invite-letter = Einladung
 invite-copy-letter = Text kopieren
 invite-letter-member = Einladung zur Sicherheitsbewertung von „{ $workspace }“ mit Muster.
-invite-letter-device = Mit dieser Einladung fügen Sie in Muster ein weiteres eigenes Gerät zu „{ $workspace }“ hinzu.
+invite-letter-device = Mit dieser Einladung fügen Sie in Muster ein eigenes Gerät zu „{ $workspace }“ hinzu.
 invite-letter-open = 1. Starten Sie Muster, wählen Sie „Ich wurde eingeladen“ und fügen Sie diesen ganzen Text ein.
 invite-letter-folder =
     2. Geben Sie Ihren Namen ein und wählen Sie den geteilten Ordner „{ $name }“. Er muss auf Ihren Computer synchronisiert
-    sein. Sie werden aufgenommen, sobald jemand aus dem Team Muster startet.
+    sein. Ihre Anfrage kommt an, sobald jemand aus dem Team Muster startet.
 invite-letter-network = 2. Geben Sie Ihren Namen ein und treten Sie bei. Muster muss dazu auch auf dem einladenden Computer laufen.
 invite-letter-file = 2. Geben Sie Ihren Namen ein, wählen Sie „Beitrittsanfrage speichern“ und senden Sie die Datei zurück. Mit der Antwort treten Sie bei.
 invite-letter-command = Auf der Befehlszeile: muster join EINLADUNG --me NAME

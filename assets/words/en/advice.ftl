@@ -6,7 +6,7 @@ advice-report-other = Choose another format, and report this problem
 advice-report-no-sections = Choose PDF, HTML, Word, Markdown or Excel for a partial report, or export the whole report
 advice-report-template = Correct the presentation, or go without it to use Muster's own design
 
-advice-no-workspace-remedy = Join it with an invitation. If this is your backup, restore it with the recovery code: `muster restore PATH`
+advice-no-workspace-remedy = Join it with an invitation. If this is your backup or a handover, restore it with the recovery code: `muster restore PATH`
 advice-unopened = This organisation's data can't be opened: { $why }
 advice-unopened-remedy = Another program may be using it: try again in a moment
 advice-nothing-changed = Nothing was changed

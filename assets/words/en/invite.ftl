@@ -30,11 +30,11 @@ invite-ticket = Code
 invite-letter = Invitation
 invite-copy-letter = Copy text
 invite-letter-member = You are invited to take part in the security review of “{ $workspace }” with Muster.
-invite-letter-device = This invitation adds another of your devices to “{ $workspace }” in Muster.
+invite-letter-device = This invitation adds a device of yours to “{ $workspace }” in Muster.
 invite-letter-open = 1. Start Muster, choose “I was invited”, and paste this whole text.
 invite-letter-folder =
     2. Enter your name and choose the shared folder “{ $name }”. It has to be synced to your computer. You can then
-    close Muster: you are admitted when a colleague next opens it.
+    close Muster: your request arrives when a colleague next opens it.
 invite-letter-network = 2. Enter your name and join. Muster has to be running on the inviter's computer.
 invite-letter-file = 2. Enter your name, choose “Save request file”, and send that file back. The reply admits you.
 invite-letter-command = On the command line: muster join INVITATION --me NAME

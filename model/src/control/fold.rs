@@ -190,6 +190,7 @@ fn settle_reviews(
     read: impl Fn(&EffectiveClosings, &VoidAmendments, &RevisionEnds) -> ControlState,
 ) -> ControlState {
     let (mut void_amendments, mut ends) = (VoidAmendments::new(), RevisionEnds::new());
+    let mut discarded = Vec::new();
     // Every round but the last uses up a correction.
     loop {
         let closings = closing::find_concurrent_closings(&control, past, receipts);
@@ -201,14 +202,22 @@ fn settle_reviews(
             void_amendments.extend(found);
             control = read(&closings, &void_amendments, &ends);
         }
-        let next_ends = revisions::find_next_ends(&control, past, receipts, &closings);
+        let next_ends = revisions::find_next_ends(&control, past, receipts, &closings, &discarded);
         if next_ends.is_empty() {
+            for line in control.log.iter_mut().filter(|it| discarded.contains(&it.op)) {
+                line.reject_reason = None;
+            }
             return control;
         }
         for (review, end) in next_ends {
             ends.entry(review).or_default().push(end);
         }
         control = read(&EffectiveClosings::new(), &void_amendments, &ends);
+        let given_up = revisions::take_discarded(&control, past, &mut ends);
+        if !given_up.is_empty() {
+            discarded.extend(given_up);
+            control = read(&EffectiveClosings::new(), &void_amendments, &ends);
+        }
     }
 }
 

@@ -147,6 +147,8 @@ pub enum EventKind {
     RestoredReview(Option<String>),
     /// Began the next revision of a review.
     CorrectedReview(Option<String>),
+    /// Gave up the correction of the review with this title.
+    DiscardedCorrection(Option<String>),
     /// Named the relay at which members' devices meet.
     SetRelay,
     /// Raised the version of the workspace.

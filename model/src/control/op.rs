@@ -487,6 +487,8 @@ pub enum ControlOp {
         /// Day of the result. It counts only in a review that was closed without a reveal.
         day: Date,
     },
+    /// Gives up a correction that is neither signed nor closed. The revision before it counts again.
+    DiscardCorrection { review: ReviewId },
     /// An operation that this version can't decode. It is never written, and has no effect.
     #[serde(skip)]
     Newer,
@@ -514,6 +516,7 @@ impl ControlOp {
         | Self::PublishKey { review, .. }
         | Self::AcceptLate { review, .. }
         | Self::CorrectReview { review, .. }
+        | Self::DiscardCorrection { review }
         | Self::SetDue { review, .. }
         | Self::AskToSign { review, .. }
         | Self::Sign { review, .. }

@@ -111,6 +111,8 @@ pub enum Caution {
     StepDown,
     /// Another owner loses the role, so the recovery code is replaced.
     NewRecoveryCode,
+    /// The changes of a correction stop counting.
+    DiscardsCorrection,
     /// A handover replaces the recovery code.
     CodeForSuccessor,
     /// A handover erases the words of all interviews.

@@ -49,3 +49,22 @@ impl Intent for CorrectReview {
         Ok(EditPlan::new(context, edits).with_cautions(later).with_cautions(late))
     }
 }
+
+/// Gives up a correction, so that the revision before it counts again.
+///
+/// # Errors
+///
+/// [`Refusal::NothingToDiscard`], and the refusals of [`Permission::OpenReview`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct DiscardCorrection(pub ReviewId);
+
+impl Intent for DiscardCorrection {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        context.workspace.may(Permission::OpenReview)?;
+        if !context.workspace.review(self.0)?.is_being_corrected() {
+            return Err(Refusal::NothingToDiscard);
+        }
+        Ok(EditPlan::new(context, vec![Edit::DiscardCorrection(self.0)])
+            .with_cautions([Caution::DiscardsCorrection]))
+    }
+}

@@ -8,7 +8,7 @@ use crate::{
     names::is_same_name,
     refusal::Refusal,
     rights::Permission,
-    workspace::{ReviewState, Workspace},
+    workspace::{Member, ReviewState, Workspace},
 };
 
 /// Erases the interview notes, makes the successor an owner, and makes a recovery code for them.
@@ -82,6 +82,11 @@ impl Workspace {
             .values()
             .filter(|it| it.removed.is_none() && is_same_name(&it.name, &request.name));
         same.next().filter(|_| same.next().is_none()).map(|it| it.id)
+    }
+
+    /// Returns the current owners.
+    pub fn owners(&self) -> impl Iterator<Item = &Member> {
+        self.members.values().filter(|it| it.role == Role::Owner && it.removed.is_none())
     }
 
     /// Returns whether the user is the only owner of a team whose only review is finished. That is the time to ask.

@@ -36,9 +36,11 @@ impl Workspace {
         self.sign_offs.get(&review.id).is_some_and(|it| it.all_signatures().next().is_some())
     }
 
-    /// Returns whether the user's own changes to answers in `review` are submitted and accepted as they are written.
-    pub fn accepts_own_answers(&self, review: &Review) -> bool {
-        review.is_being_corrected() && self.is_facilitating()
+    /// Returns whether the user's changes to their own answers in `review`, or to those of `guest`, are submitted and accepted
+    /// as they are written. A forgotten guest is accepted as a whole instead.
+    pub fn accepts_at_once(&self, review: &Review, guest: Option<MemberId>) -> bool {
+        let has_answers = |guest| review.lanes.get(&guest).is_some_and(|it| !it.answers.is_empty());
+        review.is_being_corrected() && self.is_facilitating() && guest.is_none_or(has_answers)
     }
 
     /// Returns the review that follows `review` in its series.

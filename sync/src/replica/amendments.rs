@@ -32,17 +32,25 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Lets the user's own answers count, if they facilitate the correction of `review`.
-    pub(super) fn accept_own_answers(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
+    /// Lets the user's own answers or those of `guest` count, if they facilitate the correction of `review`.
+    pub(super) fn accept_corrected_answers(
+        &mut self,
+        review: ReviewId,
+        guest: Option<MemberId>,
+        now: Timestamp,
+    ) -> WriteResult {
         // Ordinary answers don't wait for a snapshot.
         if self.control().review(review).is_none_or(|it| it.earlier_revisions.is_empty()) {
             return Ok(Vec::new());
         }
         let (snapshot, me) = (self.snapshot(), self.me().ok_or(Refusal::NotAdmitted)?);
         let shown = snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?;
-        let has_late = shown.lanes.get(&me).is_some_and(|it| !it.late.is_empty());
-        if !has_late || !snapshot.accepts_own_answers(shown) {
+        let has_late = shown.lanes.get(&guest.unwrap_or(me)).is_some_and(|it| !it.late.is_empty());
+        if !has_late || !snapshot.accepts_at_once(shown, guest) {
             return Ok(Vec::new());
+        }
+        if let Some(guest) = guest {
+            return self.accept_late(review, guest, now);
         }
         let mut ids = self.write_edit(Edit::Submit(review), now)?;
         ids.push(self.write_op(ControlOp::AcceptLate { review, member: me }, now)?);

@@ -74,9 +74,11 @@ impl Replica {
                     answers,
                     Some(Recording { route, by, date, sent: None, changed_by: None }),
                 );
-                self.write_for_guest(guest, review, now, |it| {
+                let mut ids = self.write_for_guest(guest, review, now, |it| {
                     it.write_answers(review, &answers, now)
-                })
+                })?;
+                ids.extend(self.accept_corrected_answers(review, Some(guest), now)?);
+                Ok(ids)
             }
             GuestEdit::Submit { guest, review } => {
                 self.write_for_guest(guest, review, now, |it| it.write_submission(review, now))

@@ -77,6 +77,28 @@ impl Replica {
         self.write_judgement(review, &workspace.settings_to_carry(review), now)
     }
 
+    /// Clears the author line that the new review `id` inherits, if another member wrote it.
+    pub(super) fn clear_foreign_author(
+        &mut self,
+        id: ReviewId,
+        now: Timestamp,
+    ) -> Result<(), WriteError> {
+        if self.control().reviews.len() < 2 {
+            return Ok(());
+        }
+        let (workspace, key) = (self.snapshot(), JudgementKey::PreparedBy);
+        let Some(review) = workspace.reviews.get(&id) else { return Ok(()) };
+        if review
+            .settings
+            .judgement
+            .get(&key)
+            .is_some_and(|it| it.now.value.is_some() && it.now.by != workspace.me)
+        {
+            self.write_judgement(review, &[Setting::Judgement { key, value: None }], now)?;
+        }
+        Ok(())
+    }
+
     /// Records as checks the user's own tests that other answers would outvote.
     pub(super) fn record_own_tests(
         &mut self,

@@ -174,7 +174,8 @@ impl Replica {
         let key = Some(code.card.device.as_bytes().to_vec());
         let is_made_here =
             control.log.iter().any(|it| it.op == code.op && it.device == self.identity.device_id());
-        Ok(if entered == key || is_made_here && discarded != key {
+        // The sides of an undecided dispute have replaced the code that is current here.
+        Ok(if !control.is_undecided() && (entered == key || is_made_here && discarded != key) {
             CodeAccess::Known
         } else {
             CodeAccess::NotEntered

@@ -169,7 +169,7 @@ impl Replica {
         match edit {
             Edit::Answer { review, answers } => {
                 let mut ids = self.write_answers(review, &with_recording(answers, None), now)?;
-                ids.extend(self.accept_own_answers(review, now)?);
+                ids.extend(self.accept_corrected_answers(review, None, now)?);
                 Ok(ids)
             }
             Edit::Words(edit) => self.edit_words(edit, now),
@@ -223,6 +223,9 @@ impl Replica {
             }
             Edit::Rename { of, to } => self.correct_name(of, &to, now),
             Edit::SetDue { review, due } => self.write_one(Op::SetDue { review, due }, now),
+            Edit::DiscardCorrection(review) => {
+                self.write_one(Op::DiscardCorrection { review }, now)
+            }
             Edit::CorrectReview { review, reason } => self.correct_review(review, reason, now),
             Edit::RemoveReview(review) => self.write_one(Op::RemoveReview { review }, now),
             Edit::RestoreReview(review) => self.restore_review(review, now),
@@ -531,6 +534,7 @@ impl Replica {
         }
         let opening = self.write_op(op, now)?;
         self.carry_judgement_into(ReviewId::of_op(opening), now)?;
+        self.clear_foreign_author(ReviewId::of_op(opening), now)?;
         Ok(vec![opening])
     }
 

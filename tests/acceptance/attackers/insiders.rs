@@ -246,7 +246,7 @@ async fn a_facilitator_can_neither_read_a_strict_review_early_nor_omit_or_replac
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn of_two_owners_who_remove_each_other_a_colleague_chooses_one() {
+async fn of_two_owners_who_remove_each_other_a_colleague_keeps_to_the_first() {
     let scene = AttackScene::new(Secrecy::Open).await;
     let mut mallory = scene.mallory().await;
     let ana_address = scene.ana.address().await;
@@ -258,14 +258,11 @@ async fn of_two_owners_who_remove_each_other_a_colleague_chooses_one() {
     // Each removes the other before the devices sync.
     mallory.replica.commit_edit(Edit::Remove(ana_id), Timestamp(1_795_000_000_000)).unwrap();
     scene.ana.edit(Edit::Remove(mallory_id)).await;
-    let bytes = export_bundle(&mut mallory, &snapshot);
-    assert!(import_bundle(&scene.ben, bytes).await > 0, "what Mallory wrote is kept");
     let ExportedFile { bytes, .. } =
         scene.ana.node.export_bundle(snapshot.id, None, None).await.unwrap();
     import_bundle(&scene.ben, bytes).await;
-    let shown = scene.ben.snapshot();
-    assert!(shown.members[&ana_id].removed.is_some(), "the first removal stays until Ben decides");
-    scene.ben.edit(Edit::ChooseSide(Some(shown.dispute().unwrap().claims[0].op))).await;
+    let bytes = export_bundle(&mut mallory, &snapshot);
+    assert!(import_bundle(&scene.ben, bytes).await > 0, "what Mallory wrote is kept");
     scene.ben.sync_with(&scene.ana).await;
     for node in [&scene.ana, &scene.ben] {
         let snapshot = node.snapshot();
@@ -316,7 +313,8 @@ async fn altered_repeated_reordered_and_dropped_packets_only_cause_delays() {
         mallory.sync(&address).await;
     }
     // A second attacker's device connects without the proxy. Both must end with the same records.
-    let mut direct = scene.mallory().await;
+    let mut direct =
+        Mallory::join_as("Trudy", &ana.ticket(1, DAY).await, &ana.address().await).await;
     direct.sync(&ana.address().await).await;
     mallory.sync(&address).await;
     assert_eq!(mallory.replica.index().root_digest(), direct.replica.index().root_digest());

@@ -12,14 +12,14 @@ use muster_sync::{
     identity::Identity,
     net::{NetworkEndpoint, PeerConnection},
     node::command::DeviceAddress,
-    replica::{JoinAnswer, Replica},
+    replica::{JoinAnswer, JoinRequest, Replica},
     store::{EnvelopeStore as _, SqliteStore},
     ticket::Ticket,
     wire::{DisconnectReason, ReplicaState, SyncMessage},
 };
 use tokio::time::timeout;
 
-use super::{TIMEOUT, bind_endpoint, join_request};
+use super::{TIMEOUT, bind_endpoint};
 
 /// Time after which a silent peer counts as having no objection.
 const MAX_SILENCE: Duration = Duration::from_millis(700);
@@ -34,9 +34,14 @@ pub(super) struct Mallory {
 impl Mallory {
     /// Joins the workspace through `host`, and fetches all records.
     pub(super) async fn join(ticket: &Ticket, host: &DeviceAddress) -> Self {
+        Self::join_as("Mallory", ticket, host).await
+    }
+
+    pub(super) async fn join_as(name: &str, ticket: &Ticket, host: &DeviceAddress) -> Self {
         let identity = Identity::from_seed(*ticket.invite_id().as_bytes());
         let net = bind_endpoint(&identity).await;
-        let request = join_request(ticket, &identity);
+        let request =
+            JoinRequest::to_join(ticket, identity.device_card("x"), name, identity.signer());
         let reply = net.ask_to_join(host, request.to_bytes()).await.unwrap();
         let Some(JoinAnswer::Admitted { genesis }) = JoinAnswer::parse(&reply) else {
             panic!("Mallory is admitted")

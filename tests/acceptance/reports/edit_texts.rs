@@ -84,6 +84,7 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         | Edit::RevokeDevice(_)
         | Edit::ApproveDevice(_)
         | Edit::AcceptAs(..)
+        | Edit::DiscardCorrection(_)
         | Edit::EraseInterviews
         | Edit::ReplaceRecoveryCode
         | Edit::DecideWork { .. }

@@ -130,7 +130,10 @@ impl Backup {
         if let Some(lost) =
             answers(&shown, &left_out).difference(&answers(&restored.snapshot(), &left_out)).next()
         {
-            return Err(format!("this answer is missing: {lost}"));
+            return Err(format!(
+                "this answer is missing: {lost}; {:?}",
+                restored.snapshot().warnings
+            ));
         }
         for file in &copy.attachments {
             lacking.remove(&parse_stored_file(file).expect("it is intact").0);

@@ -243,7 +243,8 @@ impl<'a> Story<'a> {
             .get(&current.id)
             .map(|it| it.fingerprint.clone())
             .unwrap_or_default();
-        self.attempt(name, Edit::Finish { review: current.id, fingerprint, note: String::new() });
+        self.attempt(name, Edit::SignOff { review: current.id, fingerprint, note: String::new() });
+        self.attempt(name, Edit::CloseReview(current.id));
     }
 
     fn play_honestly(&mut self) {
@@ -324,6 +325,8 @@ impl<'a> Story<'a> {
         self.answer(&remover);
         self.sync_with(&remover);
         self.check_secrets();
+        let signed: usize = self.informed.values().map(BTreeMap::len).sum();
+        self.count("signed reviews watched", signed);
         self.back_up(&remover);
         self.reunite();
     }

@@ -167,6 +167,9 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         }
         Caution::PassesOnInterviews => Advice::new(tr!("succession-passes"), ""),
         Caution::Namesake(member) => members::namesake(workspace, *member),
+        Caution::DiscardsCorrection => {
+            Advice::new(tr!("correct-discards"), tr!("correct-discards-means"))
+        }
         Caution::FollowsSide(op) => super::removals::caution_follow(workspace, *op),
         Caution::Removal(member) => members::removal(workspace, *member),
         Caution::AnswersStay { member, .. } => members::answers_stay(workspace, *member),

@@ -113,6 +113,7 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::AnswersFixed => tr!("rights-answers-fixed"),
         Refusal::RoomAfterReveal => tr!("rights-room-ended"),
         Refusal::NothingToCorrect => tr!("correct-refusal-unfinished"),
+        Refusal::NothingToDiscard => tr!("correct-refusal-none"),
         Refusal::CorrectedWhileSecret => tr!("correct-refusal-secret"),
         Refusal::CorrectionWithoutReason => tr!("correct-refusal-reason"),
         Refusal::SameFramework => tr!("correct-refusal-framework"),

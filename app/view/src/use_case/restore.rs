@@ -43,9 +43,7 @@ impl UseCase for Restore {
             RestoreSummary { has_taken_over: self.0.takes_over, ..RestoreSummary::new(synced) };
         let (mut details, mut warnings) = (summary.details(), summary.warnings());
         if self.0.takes_over {
-            let others = workspace.members.values().filter(|it| {
-                it.role == Role::Owner && it.removed.is_none() && Some(it.id) != workspace.me
-            });
+            let others = workspace.owners().filter(|it| Some(it.id) != workspace.me);
             details.extend(others.map(|it| tr!("succession-still-owner", name = &it.name)));
         }
         for review in workspace.reviews.values() {

@@ -78,7 +78,8 @@ impl UseCase for SettleErasure {
         if self.choice == ErasureChoice::Confirm || self.pending.may_cancel {
             return Ok(Preview::default());
         }
-        let is_owner = context.synced()?.workspace.my_role() == Some(Role::Owner);
+        let workspace = &context.synced()?.workspace;
+        let is_owner = workspace.owners().any(|it| Some(it.id) == workspace.me);
         Err(Refusal::from(
             if is_owner || matches!(self.pending.target, ErasureTarget::OwnWords(_)) {
                 RejectReason::NotAuthor

@@ -36,6 +36,9 @@ pub fn offers<D>(cx: &PageContext<'_, D>) -> Vec<RemedyOffer> {
     if let Some(review) = cx.review() {
         let id = review.id;
         offer(Remedy::Correct, id, tr!("correct-revise"), Permission::CorrectReview(id));
+        if review.is_being_corrected() {
+            offer(Remedy::DiscardCorrection, id, tr!("correct-discard"), Permission::OpenReview);
+        }
         let is_current = workspace.current_reviews().iter().any(|it| it.id == id);
         if is_current && defaults::is_short_form(&review.settings.baselines()) {
             let needed = if review.can_be_amended() {

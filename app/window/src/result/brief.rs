@@ -104,7 +104,11 @@ fn draw_status(
     for sentence in &page.corrections {
         text::muted(ui, sentence);
     }
-    remedies::draw_links(ui, cx, &[Remedy::Correct, Remedy::AllQuestions]);
+    remedies::draw_links(
+        ui,
+        cx,
+        &[Remedy::Correct, Remedy::DiscardCorrection, Remedy::AllQuestions],
+    );
     if let Some(notice) = &page.sealed_notice {
         ui.horizontal_wrapped(|ui| {
             status::chip(ui, icon::EYE_OFF, &notice.headline, colors.warn);

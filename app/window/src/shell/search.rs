@@ -155,7 +155,9 @@ fn correction_items(cx: &ShellContext<'_>) -> Vec<SearchItem> {
     }
     for it in remedies::offers(cx) {
         let (icon, synonyms) = match it.remedy {
-            Remedy::Correct => (icon::PENCIL, tr!("correct-revise-synonyms")),
+            Remedy::Correct | Remedy::DiscardCorrection => {
+                (icon::PENCIL, tr!("correct-revise-synonyms"))
+            }
             Remedy::AllQuestions => (icon::LIST_CHECKS, tr!("correct-full-synonyms")),
             Remedy::ChangeFramework => (icon::LAYERS, tr!("correct-framework-synonyms")),
             Remedy::Remove => (icon::TRASH_2, tr!("shell-find-remove-review-synonyms")),

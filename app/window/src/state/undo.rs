@@ -222,6 +222,7 @@ impl UndoHistory {
             | Edit::RevokeDevice(_)
             | Edit::ApproveDevice(_)
             | Edit::AcceptAs(..)
+            | Edit::DiscardCorrection(_)
             | Edit::EraseInterviews
             | Edit::ReplaceRecoveryCode
             | Edit::DecideWork { .. }

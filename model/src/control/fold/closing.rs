@@ -55,6 +55,8 @@ pub(super) struct ReviewOps {
     pub(super) amendments: Vec<EnvelopeId>,
     /// Corrections by facilitators and owners that this reading didn't apply.
     pub(super) corrections: Vec<EnvelopeId>,
+    /// Operations that give up the corrections that they have seen.
+    pub(super) discards: Vec<EnvelopeId>,
     /// Closings that have seen one of `corrections`.
     pub(super) later_closings: Vec<AuthoredOperation>,
 }

@@ -137,6 +137,9 @@ impl EventDescriber<'_> {
             Op::CorrectReview { review, .. } => {
                 EventKind::CorrectedReview(self.review_title(*review))
             }
+            Op::DiscardCorrection { review } => {
+                EventKind::DiscardedCorrection(self.review_title(*review))
+            }
             Op::RemoveReview { review } => EventKind::RemovedReview(self.review_title(*review)),
             Op::RestoreReview { review } => EventKind::RestoredReview(self.review_title(*review)),
             Op::SetRelay { .. } => EventKind::SetRelay,

@@ -284,6 +284,14 @@ impl<'a> Trial<'a> {
             .filter(|it| self.standpoint.belongs_to(&it.state))
             .collect();
         sides.dedup_by(|a, b| a.kept == b.kept);
+        let has_device = |side: &&Side| {
+            self.standpoint.keys.iter().any(|it| side.state.devices.contains_key(it))
+        };
+        if sides.iter().any(has_device) {
+            sides.retain(has_device);
+        } else if let Some(side) = self.side_of_code(&sides) {
+            sides = vec![side];
+        }
         let (mut state, dispute) = if sides.len() > 1 {
             self.await_choice(&sides)
         } else {
@@ -292,6 +300,16 @@ impl<'a> Trial<'a> {
         state.waiting_count += self.entries.len() - self.order.len();
         state.dispute = Some(dispute);
         state
+    }
+
+    /// In a restore, returns the only side whose contested operations knew the recovery code. A removal comes with a new
+    /// code, so that is the remover's side.
+    fn side_of_code<'s>(&self, sides: &[&'s Side]) -> Option<&'s Side> {
+        let code = sides.first()?.state.recovery_codes.last()?.op;
+        let claims =
+            || sides.iter().flat_map(|it| &it.claims).filter(|it| self.past.includes(**it, code));
+        let mut found = sides.iter().filter(|side| claims().any(|it| side.kept.contains(it)));
+        found.next().copied().filter(|_| found.next().is_none())
     }
 
     fn follow(&self, side: &Side) -> (ControlState, Dispute) {

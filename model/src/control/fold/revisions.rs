@@ -34,6 +34,7 @@ pub(super) fn find_next_ends(
     past: &CausalIndex,
     receipts: &Receipts,
     closings: &EffectiveClosings,
+    discarded: &[EnvelopeId],
 ) -> Vec<(ReviewId, RevisionEnd)> {
     let find_end = |record: &ReviewRecord, destruction: Option<EnvelopeId>| {
         let (ops, closed) = (control.review_ops.get(&record.id)?, record.closing.as_ref()?);
@@ -41,6 +42,7 @@ pub(super) fn find_next_ends(
         valid.retain(|op| {
             let knows_reveal = ops.reveals.iter().any(|it| past.includes(*op, it.op));
             past.includes(*op, closed.op)
+                && !discarded.contains(op)
                 && (record.secrecy == Secrecy::Open || knows_reveal)
                 && destruction.is_none_or(|it| past.includes(it, *op))
         });
@@ -58,4 +60,29 @@ pub(super) fn find_next_ends(
         ends.extend(destroyed.reviews.values().filter_map(|it| find_end(it, Some(destroyed.op))));
     }
     ends
+}
+
+/// Takes the corrections that were given up out of `ends`, with which `control` was read. A signature or closing of the
+/// new revision prevails, unless it came after that.
+pub(super) fn take_discarded(
+    control: &ControlState,
+    past: &CausalIndex,
+    ends: &mut RevisionEnds,
+) -> Vec<EnvelopeId> {
+    let mut discarded = Vec::new();
+    for (id, ends) in ends {
+        let Some((record, ops)) = control.reviews.get(id).zip(control.review_ops.get(id)) else {
+            continue;
+        };
+        let final_ops =
+            || record.signed.iter().map(|it| it.op).chain(ops.closings.iter().map(|it| it.op));
+        let is_discarded = |end: &mut RevisionEnd| {
+            ops.discards.iter().any(|discard| {
+                end.corrections.iter().all(|it| past.includes(*discard, *it))
+                    && final_ops().all(|it| past.includes(it, *discard))
+            })
+        };
+        discarded.extend(ends.pop_if(is_discarded).into_iter().flat_map(|it| it.corrections));
+    }
+    discarded
 }

@@ -241,6 +241,7 @@ impl PendingOperation<'_> {
             ControlOp::CorrectReview { review, reason, day } => {
                 self.correct_review(author?, *review, reason, *day)
             }
+            ControlOp::DiscardCorrection { review } => self.discard_correction(author?, *review),
             ControlOp::RemoveReview { review } => self.remove_review(author?, *review),
             ControlOp::RestoreReview { review } => self.restore_review(author?, *review),
             ControlOp::ReplaceRecovery { recovery } => self.replace_recovery(author?, recovery),

@@ -329,6 +329,7 @@ fn parse_operation(author: &str, verb: &str, words: &[&str]) -> ControlOp {
         },
         "signs" => parse_signature(words),
         "renames" | "corrects" | "dates" | "drops" | "restores" => parse_correction(verb, words),
+        "discards" => ControlOp::DiscardCorrection { review: review() },
         "destroys" => ControlOp::Destroy { assessment: AssessmentId::of_op(op(words[0])) },
         "rekeys" => ControlOp::ChangeKey { key: KeyId::from_bytes(bytes(words[0])) },
         _ => panic!("no verb: {verb}"),

@@ -190,12 +190,12 @@ fn the_bytes_of_operations_on_words_stay_the_same() {
         ControlOp::Erase { member },
         ControlOp::CancelErasure { order: EnvelopeId::from_bytes([0x4d; 32]) },
     ];
-    expect![[r#"
+    expect![[r"
         0120[0e*32]012410[4e*16]10[3e*16]
         0120[0e*32]012510[4e*16]10[3e*16]0120[4d*32]
         0120[0e*32]012610[3e*16]
         0120[0e*32]012a20[4d*32]
-    "#]]
+    "]]
     .assert_eq(&encode_all(bodies_of(ops)));
 }
 
@@ -215,11 +215,11 @@ fn the_bytes_of_decisions_after_a_removal_stay_the_same() {
             member: MemberId::from_bytes([0x3e; 16]),
         },
     ];
-    expect![[r#"
+    expect![[r"
         0120[0e*32]012720[de*32]0120[4d*32]01
         0120[0e*32]01280120[4d*32]
         0120[0e*32]012920[de*32]10[3e*16]
-    "#]]
+    "]]
     .assert_eq(&encode_all(bodies_of(ops)));
 }
 
@@ -242,6 +242,7 @@ fn correction_ops() -> Vec<ControlOp> {
         ControlOp::SetDue { review, due: None },
         ControlOp::RemoveReview { review },
         ControlOp::RestoreReview { review },
+        ControlOp::DiscardCorrection { review },
         ControlOp::CorrectReview {
             review,
             reason: "T".to_owned(),
@@ -252,7 +253,7 @@ fn correction_ops() -> Vec<ControlOp> {
 
 #[test]
 fn the_bytes_of_corrections_stay_the_same() {
-    expect![[r#"
+    expect![[r"
         0120[0e*32]0118000441636d65
         0120[0e*32]01180110[3e*16]0342656e
         0120[0e*32]01180220[d1*32]03706164
@@ -263,8 +264,9 @@ fn the_bytes_of_corrections_stay_the_same() {
         0120[0e*32]011910[4e*16]00
         0120[0e*32]011a10[4e*16]
         0120[0e*32]011b10[4e*16]
+        0120[0e*32]012c10[4e*16]
         0120[0e*32]012b10[4e*16]01540a323032362d31322d3031
-    "#]]
+    "]]
     .assert_eq(&encode_all(bodies_of(correction_ops())));
 }
 

@@ -246,13 +246,15 @@ impl NodeActor {
             self.create_workspace_if_new(workspace, identity, genesis)?;
         }
         let open = self.open_workspace(workspace)?;
-        let earlier = open.replica.me();
+        let earlier = open.workspace.me;
         open.write(|it| {
             it.enter_recovery_code(&request.code)?;
             Ok(it.import_records(&records)?)
         })?;
         // The copy may show that this device was restored with a code that had been replaced.
-        let owner = match earlier.filter(|_| open.replica.me().is_none()) {
+        let owner = match earlier
+            .filter(|_| !open.replica.control().devices.contains_key(&open.workspace.device))
+        {
             Some(member) if preview.owners.iter().any(|(it, _)| *it == member) => {
                 Some(RestoredAs::Owner(member))
             }

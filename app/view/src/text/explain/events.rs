@@ -93,6 +93,7 @@ pub fn describe_event(it: &HistoryEvent) -> String {
         | Kind::MovedDue(..)
         | Kind::RemovedReview(_)
         | Kind::CorrectedReview(_)
+        | Kind::DiscardedCorrection(_)
         | Kind::RestoredReview(_)) => describe_review_event(who, kind),
     }
 }
@@ -148,6 +149,8 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         Kind::RemovedReview(Some(it)) => tr!("explain-review-removed", who = who, title = it),
         Kind::RemovedReview(None) => tr!("explain-unknown-review-removed", who = who),
         Kind::CorrectedReview(Some(it)) => tr!("explain-review-corrected", who = who, title = it),
+        Kind::DiscardedCorrection(Some(it)) => tr!("correct-discarded", who = who, title = it),
+        Kind::DiscardedCorrection(None) => tr!("correct-discarded-unknown", who = who),
         Kind::CorrectedReview(None) => tr!("explain-unknown-review-corrected", who = who),
         Kind::RestoredReview(Some(it)) => tr!("explain-review-restored", who = who, title = it),
         Kind::RestoredReview(None) => tr!("explain-unknown-review-restored", who = who),

@@ -191,7 +191,8 @@ impl MemberDialogTexts {
             Some(member) => tr!("succession-title", name = labels::member_name(workspace, member)),
             None => tr!("succession-title-file").to_owned(),
         };
-        Self::plain(title, tr!("succession-stays"), tr!("succession-button"))
+        let next = if to.is_some() { tr!("succession-stays") } else { tr!("succession-by-file") };
+        Self::plain(title, next, tr!("succession-button"))
     }
 
     fn for_removal(workspace: &Workspace, member: &Member) -> Self {

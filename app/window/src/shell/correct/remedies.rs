@@ -5,7 +5,7 @@ use std::sync::Arc;
 use egui::Ui;
 use muster_model::{
     ids::{FrameworkHash, NodeId, ReviewId},
-    intent::{ChangeSettings, CorrectReview, EditPlan, RestoreReview},
+    intent::{ChangeSettings, CorrectReview, DiscardCorrection, EditPlan, RestoreReview},
     workspace::{Review, Workspace},
 };
 use muster_sync::node::command::Committed;
@@ -35,6 +35,7 @@ pub(in crate::shell) fn begin_remedy(cx: &mut ShellContext<'_>, remedy: Remedy, 
             CorrectionDialog::Revise(CorrectReview { review, reason: String::new() })
         }
         Remedy::ChangeFramework => CorrectionDialog::Framework(review, None),
+        Remedy::DiscardCorrection => return cx.commit(&DiscardCorrection(review)),
         Remedy::Remove => CorrectionDialog::Remove(review),
         Remedy::Restore => match cx.plan(&RestoreReview { review }) {
             Ok(plan) => CorrectionDialog::Showing(cx.commit_task(plan), Some(review)),

@@ -47,6 +47,18 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
+    /// Notes the operation for [`revisions::take_discarded`](crate::control::fold::revisions::take_discarded).
+    pub(super) fn discard_correction(
+        &mut self,
+        author: OperationAuthor,
+        id: ReviewId,
+    ) -> Result<(), RejectReason> {
+        author.require_facilitator()?;
+        self.review(id)?;
+        self.control.review_ops.entry(id).or_default().discards.push(self.id);
+        Ok(())
+    }
+
     pub(super) fn revision_ends(&self, id: ReviewId) -> &[RevisionEnd] {
         self.context.revision_ends.get(&id).map(Vec::as_slice).unwrap_or_default()
     }

@@ -118,3 +118,29 @@ proptest! {
         prop_assert_eq!(outline(fold(&text).0), outline(fold(CORRECTED).0), "{}", text);
     }
 }
+
+#[test]
+fn a_discarded_correction_leaves_the_revision_before_it() {
+    let (before, _) = fold(CORRECTED);
+    let begun = format!(
+        "{CORRECTED} k2 ana corrects r Slip\n b3 ben submits r d\n a3 ana accepts r ben\n d ana discards r\n"
+    );
+    let (after, _) = fold(&begun);
+    assert_eq!(
+        (after.state, &after.signed, pinned(&after)),
+        (ReviewState::Closed, &before.signed, pinned(&before))
+    );
+
+    let (again, _) =
+        fold(&format!("{begun} k3 ana corrects r Typo\n s3 ana signs r\n c3 ana closes r"));
+    let reasons: Vec<_> =
+        again.earlier_revisions.iter().map(|it| it.correction.reason.as_str()).collect();
+    assert_eq!(
+        (reasons, pinned(&again), again.signed.len()),
+        (vec!["Forgotten", "Typo"], pinned(&before), 1)
+    );
+
+    let (signed_meanwhile, _) = fold(&format!("{begun} s3 fay <a3 signs r"));
+    assert_eq!(signed_meanwhile.earlier_revisions.len(), 2);
+    assert_eq!(fold(&format!("{CORRECTED} d ana discards r")).0.signed, before.signed);
+}
