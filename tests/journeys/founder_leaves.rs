@@ -90,10 +90,8 @@ fn ben_goes_on(team: &Team) {
     ben.click("Start review");
     ben.click("Answer");
     ben.answer_all(3);
-    ben.click("See the result");
-    ben.click("Finish review");
-    ben.click("Sign and finish");
-    ben.sees("Start the next review");
+    ben.click("Finish");
+    sign(&mut ben);
     ben.sees("Early-Stage");
     assert_eq!((ben.tier().as_str(), signers(&ben)), ("Strategic", vec!["Mara Okonjo", "Ben"]));
 }

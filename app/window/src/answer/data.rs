@@ -383,7 +383,7 @@ fn answer_lines(
 }
 
 fn phase_note(context: &AnswerContext<'_>) -> Option<&'static str> {
-    if context.workspace.accepts_at_once(context.review, context.guest.map(|it| it.id)) {
+    if context.workspace.accepts_at_once(context.review, context.guest) {
         return Some(tr!("correct-own-counts"));
     }
     context.sealed_note().or(match context.review.state {

@@ -2,7 +2,7 @@
 
 use egui::Ui;
 use muster_model::intent::{AcceptNewDevice, DecideRequest};
-use muster_view::text::i18n::tr;
+use muster_view::text::{i18n::tr, labels};
 
 use super::Drafts;
 use crate::{

@@ -83,7 +83,10 @@ pub(super) fn namesake(workspace: &Workspace, member: MemberId) -> Advice {
         tr!("succession-namesake", name = plain_name(workspace, member)),
         tr!(
             "succession-namesake-means",
-            role = workspace.members.get(&member).map_or("", |it| labels::role_within(it.role))
+            role = workspace
+                .members
+                .get(&member)
+                .map_or("", |it| crate::text::labels::role_within(it.role))
         ),
     )
 }
