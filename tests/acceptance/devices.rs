@@ -218,9 +218,9 @@ impl Device {
         let output = device.run_with_input(
             code,
             &[
-                &LOOPBACK_ONLY,
+                &LOOPBACK_ONLY[..],
                 &["restore"][..],
-                if source.contains(&"--take-over") { &[] } else { &named },
+                if source.contains(&"--take-over") { &[] } else { &named[..] },
                 source,
             ]
             .concat(),

@@ -249,7 +249,7 @@ fn a_removal_waits_for_an_exchange_and_warns_if_that_did_not_finish() {
         assert_eq!(window.get_by_label("Remove Jonas Weber").rect(), place);
         assert_eq!(shows(&window, "Changes that aren't synced may not count"), !is_finished);
         press(&mut window, "Details");
-        assert_eq!(shows_text(&window, "What Jonas Weber wrote and neither"), !is_finished);
+        assert_eq!(shows_text(&window, "What Jonas Weber wrote and this device"), !is_finished);
         press(&mut window, "Remove Jonas Weber");
         let requested = fake_node.requested();
         assert!(requested.len() == 2 && requested[1].contains("Remove("), "{requested:?}");
