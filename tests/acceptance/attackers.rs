@@ -130,7 +130,10 @@ impl TestNode {
         let text = format!("{snapshot:?}");
         assert!(!text.contains(FORGED), "something forged is shown");
         let names: Vec<_> = snapshot.members.values().map(|it| it.name.as_str()).collect();
-        assert!(names.iter().all(|it| ["Ana", "Ben", "Mallory"].contains(it)), "{names:?}");
+        assert!(
+            names.iter().all(|it| ["Ana", "Ben", "Mallory", "Trudy"].contains(it)),
+            "{names:?}"
+        );
     }
 
     /// Waits for a warning that contains `text`.

@@ -37,7 +37,7 @@ shell-public-use = Öffentliche Relays verwenden
 
 shell-recovery-dialog = Wiederherstellungscode
 shell-recovery-title = Ihr Wiederherstellungscode
-shell-recovery-about = Mit einer Sicherung, die ab jetzt entsteht, stellt dieser Code die Daten der Organisation wieder her. Er wird nur einmal angezeigt. Bewahren Sie ihn auf Papier und getrennt von den Sicherungen auf: Wer beides hat, kann die Antworten lesen.
+shell-recovery-about = Mit einer Sicherung, die ab jetzt entsteht, stellt dieser Code die Daten der Organisation wieder her. Er wird nur einmal angezeigt; bewahren Sie ihn auf Papier und getrennt von den Sicherungen auf: Wer beides hat, kann die Antworten lesen.
 shell-recovery-done = Code ist notiert
 shell-recovery-save = Als Datei speichern
 shell-recovery-saved = Der Wiederherstellungscode steht in { $path }

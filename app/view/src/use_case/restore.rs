@@ -100,8 +100,11 @@ impl RestoreSummary {
         let files_here = files.values().filter(|it| it.status == FileStatus::Here).count();
         let mut others = workspace.members.values().filter(|it| Some(it.id) != workspace.me);
         let skipped = || synced.sync.folders.iter().flat_map(|it| &it.skipped);
-        let may_hold_changes =
-            |it: &SkippedFile| it.path.ends_with(".muster") && !it.path.starts_with("requests/");
+        let may_hold_changes = |it: &SkippedFile| {
+            it.path.ends_with(".muster")
+                && it.path.contains('/')
+                && !it.path.starts_with("requests/")
+        };
         // A removed owner may go on writing under a key of their own.
         let is_from_removed = |file: &SkippedFile| {
             file.flaw == FileFlaw::NoKey
