@@ -106,20 +106,23 @@ fn a_successor_signs_the_next_review() {
 }
 
 #[test]
-fn a_removed_founder_who_removes_her_successor_changes_nothing_for_him() {
+fn a_removed_founder_who_demotes_her_successor_changes_nothing_for_him() {
     let team = handed_over_team();
     ben_goes_on(&team);
     // Without the folder, Mara's laptop doesn't learn of her removal.
     let away = team.shared_folder().with_extension("away");
     std::fs::rename(team.shared_folder(), &away).unwrap();
-    remove(&mut team.start("Mara"), "Ben");
-    std::fs::rename(&away, team.shared_folder()).unwrap();
     let mut mara = team.start("Mara");
-    mara.sees("contradict each other");
+    for step in ["Collect", "More for Ben", "Change role", "Observer", "Assign this role"] {
+        mara.click(step);
+    }
+    note_code(&mut mara);
     drop(mara);
+    std::fs::rename(&away, team.shared_folder()).unwrap();
+    team.start("Mara").sees("contradict each other");
 
     let mut ben = team.start("Ben");
-    ben.sees("Mara Okonjo removed Ben");
+    ben.sees("Mara Okonjo made Ben an observer");
     ben.click("Leave it aside");
     assert_eq!((ben.tier().as_str(), signers(&ben)), ("Strategic", vec!["Mara Okonjo", "Ben"]));
     assert_eq!(ben.workspace().members.values().filter(|it| it.removed.is_none()).count(), 1);

@@ -195,7 +195,11 @@ impl Replica {
             })
         };
         let reviews = control.reviews.values().filter(|it| it.removed.is_none());
-        reviews.filter(|it| it.lanes.values().any(|lane| is_closed(lane))).map(|it| it.id).collect()
+        reviews
+            .filter(|it| it.lanes.values().any(|lane| is_closed(lane)))
+            .map(|it| it.id)
+            .chain(self.reviews_withheld_from(code.device))
+            .collect()
     }
 
     /// Admits the device of `request`, which has the recovery code, as one of `owner`. It may be this device.

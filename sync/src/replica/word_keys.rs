@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::{
     control::op::{DeviceCard, Role, Secrecy, WrappedKey},
-    ids::{DeviceId, EnvelopeId, KeyId, StreamId},
+    ids::{DeviceId, EnvelopeId, KeyId, ReviewId, StreamId},
     refusal::Refusal,
     words::{WordsScope, WordsStream},
 };
@@ -215,6 +215,26 @@ impl Replica {
             delivery.receivers.push(it.card.clone());
         }
         deliveries.into_values().collect()
+    }
+
+    /// Returns the reviews with words whose key `device` lacks and won't get from here, because they were written on
+    /// another side of a dispute.
+    pub(super) fn reviews_withheld_from(&self, device: DeviceId) -> BTreeSet<ReviewId> {
+        if self.control().dispute.is_none() {
+            return BTreeSet::new();
+        }
+        let withheld = self.state.views.word_keys().filter(|(_, key)| {
+            !self.knows_removals_before(*key)
+                && !self.state.word_keys.holders(*key, |_| true).contains(&device)
+        });
+        withheld
+            .filter_map(|(stream, _)| match stream.scope {
+                WordsScope::Answers(id)
+                | WordsScope::Confidential(id)
+                | WordsScope::Discussion(id) => Some(id),
+                WordsScope::Plan(_) => None,
+            })
+            .collect()
     }
 
     /// Returns whether this device's history names the control key under which `key` was made. If not, its author knew of
