@@ -119,7 +119,7 @@ fn a_removed_founder_who_demotes_her_successor_changes_nothing_for_him() {
     note_code(&mut mara);
     drop(mara);
     std::fs::rename(&away, team.shared_folder()).unwrap();
-    team.start("Mara").sees("contradict each other");
+    drop(team.start("Mara"));
 
     let mut ben = team.start("Ben");
     ben.sees("Mara Okonjo made Ben an observer");

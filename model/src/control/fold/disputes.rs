@@ -270,20 +270,35 @@ impl<'a> Trial<'a> {
         }
     }
 
+    /// Returns a side for each claim that fits the applied history: it lost only to something that arrived with it.
+    fn find_other_sides(&self, first: &Side) -> Vec<Side> {
+        let (mut sides, mut untried, mut tried) =
+            (Vec::<Side>::new(), first.claims.clone(), Operations::new());
+        while let Some(claim) = untried.pop() {
+            let start = &self.applied | &self.seen_by(claim);
+            if first.kept.contains(&claim)
+                || !tried.insert(claim)
+                || !self.is_consistent(&self.fold_only(&start))
+            {
+                continue;
+            }
+            let side = self.extend(start);
+            if sides.iter().all(|it| it.kept != side.kept) {
+                untried.extend(&side.claims);
+                sides.push(side);
+            }
+        }
+        sides
+    }
+
     fn choose_side(&self) -> ControlState {
         let first = self.extend(self.applied.clone());
-        // A claim that fits the applied history lost only to something that arrived with it.
-        let starts = first.claims.iter().map(|it| &self.applied | &self.seen_by(*it));
-        let others: Vec<Side> = starts
-            .filter(|it| self.is_consistent(&self.fold_only(it)))
-            .map(|it| self.extend(it))
-            .collect();
+        let others = self.find_other_sides(&first);
         let mut sides: Vec<&Side> = others
             .iter()
             .chain([&first])
             .filter(|it| self.standpoint.belongs_to(&it.state))
             .collect();
-        sides.dedup_by(|a, b| a.kept == b.kept);
         let has_device = |side: &&Side| {
             self.standpoint.keys.iter().any(|it| side.state.devices.contains_key(it))
         };
