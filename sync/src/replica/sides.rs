@@ -50,11 +50,10 @@ impl Replica {
     /// Follows the side that begins with `claim`, or confirms the current one, and notes that in its history.
     pub(super) fn choose_side(&mut self, claim: Option<EnvelopeId>, now: Timestamp) -> WriteResult {
         if let Some(claim) = claim {
-            if !self.claims().contains(&claim) {
-                return Err(Refusal::NoSuchSide.into());
-            }
+            let mut claims = self.control().dispute.iter().flat_map(|it| &it.claims);
+            let chosen = claims.find(|it| it.op == claim).ok_or(Refusal::NoSuchSide)?;
             let mut heads = BTreeSet::from([claim]);
-            if self.control().is_undecided() {
+            if chosen.keeps_applied {
                 heads.extend(self.state.views.applied_heads());
             }
             self.write_heads(heads)?;

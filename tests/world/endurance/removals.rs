@@ -5,6 +5,14 @@ use muster_world::removal_simulation::{Cases, run_story};
 
 use super::simulation::setting;
 
+/// In these stories the loser revokes their own rights from an old copy, or the attackers' side splits.
+#[test]
+fn stories_that_once_failed() {
+    for seed in [189, 226, 347, 478, 569, 717, 727] {
+        run_story(seed, &mut Cases::new());
+    }
+}
+
 #[test]
 #[expect(clippy::print_stdout, reason = "the summary shows how much was tested")]
 fn a_removal_stays_and_late_work_is_kept() {

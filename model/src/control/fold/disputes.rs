@@ -3,7 +3,8 @@
 //! The history can't tell a late removal from a backdated one, so no ranking decides it safely. But a device knows what
 //! it applied first. It keeps that, and *sets aside* an operation, with its descendants, if the fold would otherwise
 //!
-//! - void an *ouster*: a revocation of an owner or an owner's device that had effect for its author, or
+//! - void an *ouster*: a revocation of an owner or an owner's device that had effect for its author,
+//! - let its target take back, by revoking themselves, what the ouster built on, or
 //! - lose a signed review that the device has shown.
 //!
 //! What remains is a *side*. If several sides arrive together and the user is a member of more than one, the device
@@ -59,6 +60,8 @@ pub struct Claim {
     pub device: String,
     /// Whether this device is a member's on that side.
     pub can_follow: bool,
+    /// Whether that side has all that this device has applied.
+    pub keeps_applied: bool,
     /// Title of a signed review that its author didn't have.
     pub lost_review: Option<String>,
 }
@@ -109,6 +112,7 @@ impl Standpoint {
         if !whole
             .void_operations()
             .any(|(id, _)| entries.get(&id).is_some_and(|it| is_at_stake(&it.body.op)))
+            && whole.voided_by_own_member(entries).is_empty()
         {
             return whole;
         }
@@ -125,6 +129,42 @@ impl Standpoint {
 impl ControlState {
     fn void_operations(&self) -> impl Iterator<Item = (EnvelopeId, RejectReason)> {
         self.log.iter().filter_map(|it| Some((it.op, it.reject_reason?)))
+    }
+
+    /// Returns each effective revocation of its author's own rights, with each void operation to which it applies. Such a
+    /// revocation needs no role, so an ouster doesn't void it.
+    fn voided_by_own_member<'a>(
+        &self,
+        entries: &'a Entries,
+    ) -> Vec<(&'a ControlEntry, &'a ControlEntry)> {
+        let mut pairs = Vec::new();
+        for entry in self
+            .log
+            .iter()
+            .filter(|it| it.reject_reason.is_none())
+            .filter_map(|it| entries.get(&it.op))
+        {
+            let op = &entry.body.op;
+            let (member, device) =
+                if let ControlOp::SetRole { member, .. } | ControlOp::Remove { member, .. } = op {
+                    (Some(*member), None)
+                } else if let ControlOp::Revoke { cutoff } = op {
+                    (self.member_id_of(&cutoff.device), Some(cutoff.device))
+                } else {
+                    continue;
+                };
+            if member == self.member_id_of(&entry.author) {
+                let void = self.void_operations().filter_map(|(id, _)| entries.get(&id));
+                pairs.extend(
+                    void.filter(|it| {
+                        self.member_id_of(&it.author) == member
+                            && device.is_none_or(|device| device == it.author)
+                    })
+                    .map(|it| (entry, it)),
+                );
+            }
+        }
+        pairs
     }
 
     /// Returns whether the user has to choose a side before anything is written.
@@ -180,6 +220,34 @@ impl<'a> Trial<'a> {
     fn is_consistent(&self, state: &ControlState) -> bool {
         self.lost_review(state).is_none()
             && !state.void_operations().any(|(op, why)| self.is_undone(state, op, why))
+            && !state
+                .voided_by_own_member(self.entries)
+                .into_iter()
+                .any(|(revocation, void)| self.undermines_ouster(state, revocation, void))
+    }
+
+    /// Returns whether `revocation` comes from the target of a concurrent ouster, and `void` is either by the ouster's author,
+    /// or was known to it and is a signature or in a fork of the target's log.
+    fn undermines_ouster(
+        &self,
+        state: &ControlState,
+        revocation: &ControlEntry,
+        void: &ControlEntry,
+    ) -> bool {
+        let is_concurrent =
+            |it| !self.past.includes(it, revocation.id) && !self.past.includes(revocation.id, it);
+        let is_protected =
+            void.author == revocation.author || matches!(void.body.op, ControlOp::Sign { .. });
+        let mut others = state.log.iter().filter(|it| {
+            it.reject_reason.is_none() && it.device != revocation.author && is_concurrent(it.op)
+        });
+        is_concurrent(void.id)
+            && others.any(|line| {
+                (line.device == void.author || is_protected && self.past.includes(line.op, void.id))
+                    && self.ouster(line.op).is_some_and(|it| {
+                        it.targets.contains(&revocation.author) && it.version != Version::FIRST
+                    })
+            })
     }
 
     /// Returns the title of a review that is signed in the applied history, and that `state` has never had.
@@ -350,14 +418,13 @@ impl<'a> Trial<'a> {
                 self.order.iter().filter(|op| sides.iter().all(|it| it.kept.contains(op))),
             )
         };
-        let claims = sides
-            .iter()
-            .flat_map(|it| &it.claims)
-            .filter(|op| sides.iter().any(|it| it.kept.contains(op)));
+        let claims = sides.iter().flat_map(|it| &it.claims);
         let mut claims = self.describe(claims.copied().collect());
         for claim in &mut claims {
-            claim.can_follow = true;
+            claim.keeps_applied = sides.iter().any(|it| it.kept.contains(&claim.op));
+            claim.can_follow |= claim.keeps_applied;
         }
+        claims.retain(|it| it.can_follow);
         (state, Dispute { state: DisputeState::Undecided, claims })
     }
 
@@ -373,6 +440,7 @@ impl<'a> Trial<'a> {
                 what: line.what.clone(),
                 device: single_line(card.map_or("", |it| &it.name)),
                 can_follow: self.standpoint.belongs_to(&state),
+                keeps_applied: false,
                 lost_review: self.lost_review(&state).cloned(),
             })
         };
