@@ -1,6 +1,9 @@
 //! A person at the window, who can only click what they see.
 
-use std::path::{Path, PathBuf};
+use std::{
+    path::{Path, PathBuf},
+    time::Duration,
+};
 
 use egui::{Event, Key, Modifiers, OutputCommand, accesskit::Role};
 use egui_kittest::{
@@ -8,6 +11,7 @@ use egui_kittest::{
     kittest::{By, NodeT as _, Queryable as _},
 };
 use muster_model::workspace::Workspace;
+use muster_sync::node::clock;
 use muster_view::text::labels;
 use muster_window::{app::App, files};
 
@@ -28,6 +32,14 @@ impl User {
         window.state_mut().state_mut().location.cloud_search.home = Some(home.to_owned());
         window.state_mut().state_mut().data_dir = Some(home.join("data"));
         Self { window, home: home.to_owned(), clicks: 0 }
+    }
+
+    /// Quits Muster, and starts it again `days` later. The time also passes for every user whom the test starts afterwards.
+    pub(super) fn return_after(self, days: u64) -> Self {
+        let Self { window, home, clicks } = self;
+        drop(window);
+        clock::set_thread_offset(clock::thread_offset() + Duration::from_hours(24 * days));
+        Self { clicks, ..Self::start(&home) }
     }
 
     /// Returns the number of clicks since it was last called.

@@ -102,11 +102,14 @@ impl NodeThread {
         let data_dir = options.data_dir.clone();
         let has_asked_keychain = Arc::new(AtomicBool::new(false));
         let keychain_flag = Arc::clone(&has_asked_keychain);
+        let offset = clock::thread_offset();
         let thread = thread::Builder::new()
             .name("node".to_owned())
             .spawn(move || {
                 let _wake_on_exit = WakeOnExit(Arc::clone(&wake));
+                clock::set_thread_offset(offset);
                 let runtime = match tokio::runtime::Builder::new_multi_thread()
+                    .on_thread_start(move || clock::set_thread_offset(offset))
                     .worker_threads(2)
                     .enable_all()
                     .build()
