@@ -12,6 +12,13 @@ rows:
   - {node: baseline.urgent-fixes, other: [A.8.8], relation: intersects}
   - {node: baseline.restored, other: [A.8.13], relation: intersects}
   - {node: baseline.first-hour, other: [A.5.24, A.6.8], relation: intersects}
+  - {node: baseline.inventory, other: [A.5.9], relation: intersects}
+  - {node: baseline.owners, other: [A.5.2, A.5.9], relation: intersects}
+  - {node: baseline.single-sign-on, other: [A.5.16, A.8.5], relation: intersects}
+  - {node: baseline.personal-admins, other: [A.5.16, A.8.2], relation: intersects}
+  - {node: baseline.scanning, other: [A.8.8, A.8.28], relation: intersects}
+  - {node: baseline.incident-channel, other: [A.5.25, A.6.8], relation: intersects}
+  - {node: baseline.evidence-place, other: [A.5.33], relation: intersects}
   - {node: identity.sign-in, other: [A.5.16, A.8.5], relation: intersects}
   - {node: identity.privilege, other: [A.8.2], relation: intersects}
   - {node: identity.joiners-leavers, other: [A.5.16, A.5.18], relation: intersects}

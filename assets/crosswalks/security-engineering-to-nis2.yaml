@@ -11,6 +11,12 @@ rows:
   - {node: baseline.urgent-fixes, other: [systems.vulnerabilities], relation: intersects}
   - {node: baseline.restored, other: [continuity.backup], relation: intersects}
   - {node: baseline.first-hour, other: [incidents.response], relation: subset}
+  - {node: baseline.inventory, other: [access.inventory], relation: intersects}
+  - {node: baseline.owners, other: [risk.roles], relation: intersects}
+  - {node: baseline.single-sign-on, other: [authentication.second-factor], relation: intersects}
+  - {node: baseline.personal-admins, other: [access.rights], relation: intersects}
+  - {node: baseline.scanning, other: [systems.vulnerabilities], relation: intersects}
+  - {node: baseline.incident-channel, other: [incidents.response], relation: intersects}
   - {node: identity.sign-in, other: [authentication.second-factor], relation: intersects}
   - {node: identity.privilege, other: [access.rights], relation: intersects}
   - {node: identity.joiners-leavers, other: [access.personnel, access.rights], relation: intersects}

@@ -1,11 +1,11 @@
 # Security engineering: thirty practices in six dimensions and a baseline checklist, in our own words.
 muster_pack: 1
 id: security-engineering
-version: "1"
+version: "2"
 title: {en: "Security engineering", de: "Security Engineering"}
 purpose:
-  en: "Shows how well security is built into the way an organisation develops and runs software. For lead engineers, platform teams and anyone preparing a first audit. Thirty practices in six dimensions are rated at one of three levels: ad hoc, standard or enforced by systems. The weakest practice sets the level of its dimension, and the weakest dimension sets the level of the organisation. Level 2 also requires all eight items of the baseline checklist. A question takes about two minutes. A team needs about an hour and a half in total."
-  de: "Zeigt, wie gut IT-Sicherheit in der Entwicklung und im Betrieb eigener Software verankert ist. Für Entwicklungsleitung, Plattform-Teams und alle, die ein erstes Audit vorbereiten. Dreißig Praktiken in sechs Dimensionen werden einer von drei Stufen zugeordnet: ad hoc, Standard oder technisch abgesichert. Die schwächste Praktik bestimmt die Stufe ihrer Dimension, die schwächste Dimension die Stufe der Organisation. Stufe 2 setzt außerdem alle acht Punkte der Basis-Checkliste voraus. Eine Frage dauert etwa zwei Minuten. Ein Team braucht für alles etwa anderthalb Stunden."
+  en: "Shows how well security is built into the way an organisation develops and runs software. For lead engineers, platform teams and anyone preparing a first audit. Thirty practices in six dimensions are rated at one of three levels: ad hoc, standard or enforced by systems. The weakest practice sets the level of its dimension, and the weakest dimension sets the level of the organisation. Level 2 also requires all fifteen items of the baseline checklist. A question takes about two minutes. A team needs about an hour and a half in total."
+  de: "Zeigt, wie gut IT-Sicherheit in der Entwicklung und im Betrieb eigener Software verankert ist. Für Entwicklungsleitung, Plattform-Teams und alle, die ein erstes Audit vorbereiten. Dreißig Praktiken in sechs Dimensionen werden einer von drei Stufen zugeordnet: ad hoc, Standard oder technisch abgesichert. Die schwächste Praktik bestimmt die Stufe ihrer Dimension, die schwächste Dimension die Stufe der Organisation. Stufe 2 setzt außerdem alle fünfzehn Punkte der Basis-Checkliste voraus. Eine Frage dauert etwa zwei Minuten. Ein Team braucht für alles etwa anderthalb Stunden."
 publisher: "Muster"
 licence: "MIT OR Apache-2.0"
 copyright: "The Muster authors"
@@ -134,7 +134,7 @@ cadence:
 
 baselines:
   first-steps:
-    title: {en: "Baseline checklist only (eight items)", de: "Nur die Basis-Checkliste (acht Punkte)"}
+    title: {en: "Baseline checklist only (fifteen items)", de: "Nur die Basis-Checkliste (fünfzehn Punkte)"}
     tags: [baseline]
 
 # The closest NIST Cybersecurity Framework 2.0 category for each question, in our judgement.
@@ -147,6 +147,13 @@ mappings:
   - {node: baseline.urgent-fixes, framework: nist-csf-2.0, other: ID.RA, relation: intersects}
   - {node: baseline.restored, framework: nist-csf-2.0, other: PR.DS, relation: intersects}
   - {node: baseline.first-hour, framework: nist-csf-2.0, other: RS.MA, relation: intersects}
+  - {node: baseline.inventory, framework: nist-csf-2.0, other: ID.AM, relation: intersects}
+  - {node: baseline.owners, framework: nist-csf-2.0, other: GV.RR, relation: intersects}
+  - {node: baseline.single-sign-on, framework: nist-csf-2.0, other: PR.AA, relation: intersects}
+  - {node: baseline.personal-admins, framework: nist-csf-2.0, other: PR.AA, relation: intersects}
+  - {node: baseline.scanning, framework: nist-csf-2.0, other: ID.RA, relation: intersects}
+  - {node: baseline.incident-channel, framework: nist-csf-2.0, other: RS.MA, relation: intersects}
+  - {node: baseline.evidence-place, framework: nist-csf-2.0, other: GV.OV, relation: intersects}
   - {node: identity.sign-in, framework: nist-csf-2.0, other: PR.AA, relation: intersects}
   - {node: identity.privilege, framework: nist-csf-2.0, other: PR.AA, relation: intersects}
   - {node: identity.joiners-leavers, framework: nist-csf-2.0, other: PR.AA, relation: intersects}
@@ -183,8 +190,8 @@ nodes:
     kind: checklist
     text: {en: "Baseline checklist", de: "Basis-Checkliste"}
     guidance:
-      en: "Eight basics that come before everything else. The organisation stays at level 1 until it can answer all eight with “Met”."
-      de: "Acht Grundlagen, die vor allem anderen kommen. Die Organisation bleibt auf Stufe 1, bis alle acht erfüllt sind."
+      en: "Fifteen basics that come before everything else. The organisation stays at level 1 until it can answer all of them with “Met”."
+      de: "Fünfzehn Grundlagen, die vor allem anderen kommen. Die Organisation bleibt auf Stufe 1, bis alle erfüllt sind."
     children:
       - id: baseline.second-factor
         kind: question
@@ -384,6 +391,174 @@ nodes:
           open:
             en: "Publish a security contact address, agree who is on call when, and write the page together in half an hour."
             de: "Eine Kontaktadresse für Sicherheitsmeldungen veröffentlichen, die Rufbereitschaft vereinbaren und die Seite gemeinsam in einer halben Stunde schreiben."
+      - id: baseline.inventory
+        kind: question
+        ref: B9
+        assessable: true
+        scale: check
+        tags: [baseline]
+        title: {en: "List of systems and services", de: "Verzeichnis der Systeme und Dienste"}
+        text:
+          en: "Is there a current list of all systems and services that you run or depend on?"
+          de: "Gibt es eine aktuelle Liste aller Systeme und Dienste, die das Unternehmen betreibt oder benötigt?"
+        guidance:
+          en: "It covers applications, cloud accounts, databases and the places where program code is stored. Compare it with the last cloud bill, and look up the newest service."
+          de: "Dazu gehören Anwendungen, Cloud-Konten, Datenbanken und die Ablagen für Programmcode. Die Liste mit der letzten Cloud-Rechnung vergleichen und den neuesten Dienst darin suchen."
+        anchors:
+          open:
+            en: "No, or only in part."
+            de: "Nein, oder nur teilweise."
+          done:
+            en: "Yes, without exception, and we can prove it today."
+            de: "Ja, ohne Ausnahme, und das lässt sich heute belegen."
+        recommendation:
+          open:
+            en: "List all systems and services in one table, starting from the bills. Add each new service before it goes live."
+            de: "Alle Systeme und Dienste anhand der Rechnungen in einer Tabelle erfassen. Jeden neuen Dienst eintragen, bevor er in Betrieb geht."
+      - id: baseline.owners
+        kind: question
+        ref: B10
+        assessable: true
+        scale: check
+        tags: [baseline]
+        title: {en: "Owners of services and accounts", de: "Verantwortliche für Dienste und Konten"}
+        text:
+          en: "Does every service, and every account with administrator rights, have a named owner?"
+          de: "Ist für jeden Dienst und jedes Konto mit Administratorrechten eine verantwortliche Person benannt?"
+        guidance:
+          en: "An owner is one person who decides on access and has problems fixed. Accounts that programs use need one too. Pick three services and three accounts, and ask the people named whether they know."
+          de: "Diese Person entscheidet über Zugriffe und lässt Probleme beheben. Das gilt auch für Konten, die von Programmen genutzt werden. Drei Dienste und drei Konten auswählen und die Genannten fragen, ob sie davon wissen."
+        anchors:
+          open:
+            en: "No, or only in part."
+            de: "Nein, oder nur teilweise."
+          done:
+            en: "Yes, without exception, and we can prove it today."
+            de: "Ja, ohne Ausnahme, und das lässt sich heute belegen."
+        recommendation:
+          open:
+            en: "Name an owner for each service and each account with administrator rights. Have them confirm it, and name a successor when they leave."
+            de: "Für jeden Dienst und jedes Konto mit Administratorrechten eine verantwortliche Person benennen. Die Zuständigkeit bestätigen lassen und beim Austritt neu vergeben."
+      - id: baseline.single-sign-on
+        kind: question
+        ref: B11
+        assessable: true
+        scale: check
+        tags: [baseline]
+        title: {en: "Single sign-on for key systems", de: "Single Sign-on für wichtige Systeme"}
+        text:
+          en: "Do your most important systems share one central sign-in that asks for more than a password?"
+          de: "Nutzen die wichtigsten Systeme eine zentrale Anmeldung, die mehr als ein Passwort verlangt?"
+        guidance:
+          en: "These are at least email, cloud services and the system that stores program code. The sign-in must require a second factor, such as a security key. Block a test account centrally, and try it in each system. Emergency accounts may stay separate."
+          de: "Gemeint sind mindestens E-Mail, Cloud-Dienste und das System mit dem Programmcode. Die Anmeldung muss einen zweiten Faktor verlangen, etwa einen Sicherheitsschlüssel. Ein Testkonto zentral sperren und in jedem System ausprobieren. Notfallkonten dürfen getrennt bleiben."
+        anchors:
+          open:
+            en: "No, or only in part."
+            de: "Nein, oder nur teilweise."
+          done:
+            en: "Yes, without exception, and we can prove it today."
+            de: "Ja, ohne Ausnahme, und das lässt sich heute belegen."
+        recommendation:
+          open:
+            en: "Connect the most important systems to one central sign-in with a second factor. Then turn off their separate passwords."
+            de: "Die wichtigsten Systeme an eine zentrale Anmeldung mit zweitem Faktor anbinden. Danach deren eigene Passwörter abschalten."
+      - id: baseline.personal-admins
+        kind: question
+        ref: B12
+        assessable: true
+        scale: check
+        tags: [baseline]
+        title: {en: "Personal administrator accounts", de: "Persönliche Administratorkonten"}
+        text:
+          en: "Does every administrator work with an account that no one else uses?"
+          de: "Arbeiten alle Administratoren mit einem Konto, das niemand sonst nutzt?"
+        guidance:
+          en: "A shared account hides who made a change. Look for accounts with names such as “admin”, and for passwords that a whole team knows. An emergency account that is locked away doesn't count as shared."
+          de: "Bei einem gemeinsamen Konto bleibt unklar, wer etwas geändert hat. Nach Konten mit Namen wie „admin“ suchen und nach Passwörtern, die ein ganzes Team kennt. Ein Notfallkonto unter Verschluss gilt nicht als gemeinsames Konto."
+        anchors:
+          open:
+            en: "No, or only in part."
+            de: "Nein, oder nur teilweise."
+          done:
+            en: "Yes, without exception, and we can prove it today."
+            de: "Ja, ohne Ausnahme, und das lässt sich heute belegen."
+        recommendation:
+          open:
+            en: "Give each administrator a personal account. Close the shared ones, or change their passwords and lock them away for emergencies."
+            de: "Für alle Administratoren persönliche Konten einrichten. Gemeinsame Konten schließen oder mit neuem Passwort für Notfälle unter Verschluss nehmen."
+      - id: baseline.scanning
+        kind: question
+        ref: B13
+        assessable: true
+        scale: check
+        tags: [baseline]
+        title: {en: "Secret and dependency scanning", de: "Scans auf Zugangsdaten und Schwachstellen"}
+        text:
+          en: "Is all program code checked automatically for passwords and for components with known security flaws?"
+          de: "Wird der gesamte Programmcode automatisch auf Passwörter und auf Komponenten mit bekannten Sicherheitslücken geprüft?"
+        guidance:
+          en: "Components are pieces of software from others that your own software uses. Both checks must run on every change, and a named person must get the warnings. Ask what became of the last three warnings."
+          de: "Komponenten sind fremde Bausteine in der eigenen Software. Beide Prüfungen müssen bei jeder Änderung laufen, und eine benannte Person muss die Warnungen erhalten. Fragen, was aus den letzten drei Warnungen wurde."
+        anchors:
+          open:
+            en: "No, or only in part."
+            de: "Nein, oder nur teilweise."
+          done:
+            en: "Yes, without exception, and we can prove it today."
+            de: "Ja, ohne Ausnahme, und das lässt sich heute belegen."
+        recommendation:
+          open:
+            en: "Turn on automatic checks for passwords and flawed components in all program code. Send each warning to the owner of the service."
+            de: "Den gesamten Programmcode automatisch auf Passwörter und unsichere Komponenten prüfen lassen. Jede Warnung an die für den Dienst verantwortliche Person senden."
+      - id: baseline.incident-channel
+        kind: question
+        ref: B14
+        assessable: true
+        scale: check
+        tags: [baseline]
+        title: {en: "Incident channel and severities", de: "Kanal und Schweregrade für Vorfälle"}
+        text:
+          en: "Are security incidents handled in one agreed channel, and rated by how serious they are?"
+          de: "Werden Sicherheitsvorfälle in einem vereinbarten Kanal bearbeitet und nach ihrer Schwere eingestuft?"
+        guidance:
+          en: "The channel can be a chat room or a conference line. Each degree of severity must say who is called and how quickly. Ask two developers where they would raise a stolen password, and how they would rate it."
+          de: "Der Kanal kann ein Chatraum oder eine Telefonkonferenz sein. Für jeden Schweregrad muss feststehen, wer wie schnell gerufen wird. Zwei Personen aus der Entwicklung fragen, wo sie ein gestohlenes Passwort melden und wie sie es einstufen würden."
+        anchors:
+          open:
+            en: "No, or only in part."
+            de: "Nein, oder nur teilweise."
+          done:
+            en: "Yes, without exception, and we can prove it today."
+            de: "Ja, ohne Ausnahme, und das lässt sich heute belegen."
+        recommendation:
+          open:
+            en: "Set up one channel for incidents. Post three degrees of severity there, each with an example and a response time."
+            de: "Einen Kanal für Vorfälle einrichten. Dort drei Schweregrade mit je einem Beispiel und einer Reaktionszeit hinterlegen."
+      - id: baseline.evidence-place
+        kind: question
+        ref: B15
+        assessable: true
+        scale: check
+        tags: [baseline]
+        title: {en: "Central storage of evidence", de: "Zentrale Ablage für Nachweise"}
+        text:
+          en: "Are the records of your security work kept in one place that everyone involved knows?"
+          de: "Liegen die Nachweise der Sicherheitsarbeit an einem Ort, den alle Beteiligten kennen?"
+        guidance:
+          en: "Examples are the results of backup tests, reviews of access rights and incident reports. Ask a person who didn't write it to find the record of the last backup test."
+          de: "Beispiele sind Ergebnisse von Wiederherstellungstests, Prüfungen der Zugriffsrechte und Berichte über Vorfälle. Das Protokoll des letzten Tests von einer Person suchen lassen, die es nicht geschrieben hat."
+        anchors:
+          open:
+            en: "No, or only in part."
+            de: "Nein, oder nur teilweise."
+          done:
+            en: "Yes, without exception, and we can prove it today."
+            de: "Ja, ohne Ausnahme, und das lässt sich heute belegen."
+        recommendation:
+          open:
+            en: "Create one folder for security records, and tell everyone involved. File each record with its date when the work is done."
+            de: "Einen Ordner für Sicherheitsnachweise anlegen und allen Beteiligten nennen. Jeden Nachweis direkt nach der Arbeit mit Datum ablegen."
   - id: identity
     kind: dimension
     text: {en: "Identity and access", de: "Identitäten und Zugriffe"}

@@ -139,13 +139,13 @@ fn answers_to_a_baseline_are_kept_when_the_whole_framework_is_asked() {
     let ana = start_review_in(&temp_dir, "security-engineering", Some("first-steps"));
     answer_by_sheet(&ana, "security-engineering");
     let narrow = ana.json(&["result"]);
-    assert_eq!(narrow["coverage"]["applicable"], json!(8));
+    assert_eq!(narrow["coverage"]["applicable"], json!(15));
     assert_eq!(narrow["tier"], json!(null), "no area is asked, so no level is known");
     let status = ana.json(&["review", "status"]);
-    assert_eq!(status["people"][0]["assigned"], json!(8), "{status}");
+    assert_eq!(status["people"][0]["assigned"], json!(15), "{status}");
     ana.ok(&["assessment", "set", "--no-baseline"]);
     let whole = ana.json(&["result"]);
-    assert_eq!(whole["coverage"]["applicable"], json!(38));
+    assert_eq!(whole["coverage"]["applicable"], json!(45));
     assert_eq!(whole["coverage"]["answered"], narrow["coverage"]["answered"]);
     assert_ne!(whole["fingerprint"], narrow["fingerprint"]);
     let refused = ana.run(&["assessment", "set", "--baseline", "everything"]);

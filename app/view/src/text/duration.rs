@@ -125,7 +125,7 @@ mod tests {
             ("nis2", 60..=60),
             ("nist-csf-2.0", 180..=240),
             ("owasp-samm-2", 90..=90),
-            ("security-engineering", 76..=90),
+            ("security-engineering", 90..=90),
             ("c2m2-2", 600..=600),
         ];
         for (id, stated) in stated_minutes {

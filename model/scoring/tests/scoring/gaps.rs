@@ -179,7 +179,7 @@ fn the_next_rung_lists_the_lowest_questions() {
           identity.joiners-leavers: ? → level3 by identity, 2 steps, -
           identity.access-review: ? → level3 by identity, 2 steps, -
           identity.service-identities: ? → level3 by identity, 2 steps, -
-        next for the whole: Level 2 · Standard, 2 conditions, 37 questions: baseline.second-factor baseline.root-account baseline.leavers baseline.no-secrets
+        next for the whole: Level 2 · Standard, 2 conditions, 44 questions: baseline.second-factor baseline.root-account baseline.leavers baseline.no-secrets
         0 later, 1 reached
     "]],
     );
