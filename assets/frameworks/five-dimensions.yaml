@@ -111,14 +111,23 @@ cadence:
   - nodes: [processes.exercises]
     every_days: 365
     text: {en: "Run an incident exercise", de: "Eine Notfallübung durchführen"}
+    figure:
+      unit: minutes
+      text: {en: "to assemble the crisis team", de: "bis der Krisenstab versammelt war"}
   - nodes: [technology.backup]
     every_days: 365
     text:
       en: "Restore an important system from backup"
       de: "Ein wichtiges System aus dem Backup wiederherstellen"
+    figure:
+      unit: hours
+      text: {en: "to restore", de: "bis zur Wiederherstellung"}
   - nodes: [technology.sign-in]
     every_days: 365
     text: {en: "Review access rights", de: "Zugriffsrechte überprüfen"}
+    figure:
+      unit: percent
+      text: {en: "of accounts had more access than needed", de: "der Konten hatten mehr Rechte als nötig"}
   - nodes: [processes.risks]
     every_days: 365
     text: {en: "Update the risk assessment", de: "Risikobewertung aktualisieren"}
@@ -128,6 +137,9 @@ cadence:
   - nodes: [processes.emergency-communication]
     every_days: 183
     text: {en: "Send a test emergency message", de: "Eine Notfallnachricht zur Probe senden"}
+    figure:
+      unit: percent
+      text: {en: "of staff reached in ten minutes", de: "der Belegschaft in zehn Minuten erreicht"}
   - nodes: [measurement.review]
     every_days: 183
     text: {en: "Review the security programme against its goals", de: "Die Sicherheitsarbeit an ihren Zielen messen"}

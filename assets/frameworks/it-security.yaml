@@ -132,22 +132,34 @@ cadence:
   - nodes: [response.exercises]
     every_days: 365
     text: {en: "Run an incident exercise that includes production", de: "Notfallübung mit der Produktion durchführen"}
+    figure:
+      unit: minutes
+      text: {en: "to assemble the crisis team", de: "bis der Krisenstab versammelt war"}
   - nodes: [controls.backup]
     every_days: 365
     text:
       en: "Restore an important system and a machine program at each site"
       de: "Je Standort ein wichtiges System und ein Maschinenprogramm wiederherstellen"
+    figure:
+      unit: hours
+      text: {en: "to restore", de: "bis zur Wiederherstellung"}
   - nodes: [controls.accounts, controls.machine-access]
     every_days: 365
     text:
       en: "Review access rights to systems and machines"
       de: "Zugriffsrechte auf Systeme und Maschinen überprüfen"
+    figure:
+      unit: percent
+      text: {en: "of accounts had more access than needed", de: "der Konten hatten mehr Rechte als nötig"}
   - nodes: [risk.assessment]
     every_days: 365
     text: {en: "Reassess the risks of all sites", de: "Risiken aller Standorte neu bewerten"}
   - nodes: [controls.remote]
     every_days: 183
     text: {en: "Search for unknown remote access points", de: "Nach unbekannten Fernzugängen suchen"}
+    figure:
+      unit: count
+      text: {en: "found", de: "gefunden"}
   - nodes: [governance.mandate]
     every_days: 92
     text:

@@ -119,15 +119,24 @@ cadence:
   - nodes: [identity.access-review]
     every_days: 92
     text: {en: "Review access rights", de: "Zugriffsrechte überprüfen"}
+    figure:
+      unit: percent
+      text: {en: "of accounts had more access than needed", de: "der Konten hatten mehr Rechte als nötig"}
   - nodes: [governance.exceptions]
     every_days: 92
     text: {en: "Review exceptions to security rules", de: "Ausnahmen von IT-Sicherheitsregeln überprüfen"}
   - nodes: [detection.tabletop]
     every_days: 183
     text: {en: "Talk through a cyber attack as an exercise", de: "Einen Hackerangriff als Übung durchspielen"}
+    figure:
+      unit: minutes
+      text: {en: "to assemble the response team", de: "bis das Notfallteam versammelt war"}
   - nodes: [infrastructure.recovery, baseline.restored]
     every_days: 365
     text: {en: "Restore an important system from backup", de: "Wichtiges System aus dem Backup wiederherstellen"}
+    figure:
+      unit: hours
+      text: {en: "to restore", de: "bis zur Wiederherstellung"}
   - nodes: [governance.suppliers]
     every_days: 365
     text: {en: "Reassess critical suppliers", de: "Kritische Lieferanten neu bewerten"}

@@ -14,6 +14,7 @@ use crate::{
     framework::Framework,
     ids::{MemberId, NodeId, OptionId},
     judgement::{Carried, CarriedContent, CarriedKey, ChosenLevels, JudgementKey, JudgementValue},
+    plan::ActionPlan,
     setting::{ReviewSettings, Setting},
     workspace::{BoardView, Review, Workspace},
 };
@@ -29,8 +30,14 @@ impl Workspace {
             else {
                 return Vec::new();
             };
-            let carrier =
-                Carrier { earlier, old, new, successors: versions::unique_successors(old, new) };
+            let plan = self.plans.get(&earlier.assessment).map(AsRef::as_ref);
+            let carrier = Carrier {
+                earlier,
+                plan,
+                old,
+                new,
+                successors: versions::unique_successors(old, new),
+            };
             parts.extend(carrier.decisions().chain(carrier.checks()).chain(carrier.findings()));
         }
         let gone = review.settings.carried_parts().filter(|it| !parts.contains_key(it.0));
@@ -115,6 +122,8 @@ impl BoardView {
 /// Copies the judgement of `earlier`, which has the framework `old`, for a review with the framework `new`.
 struct Carrier<'a> {
     earlier: &'a Review,
+    /// The plan with the verdicts that were given after `earlier`.
+    plan: Option<&'a ActionPlan>,
     old: &'a Framework,
     new: &'a Framework,
     successors: BTreeMap<NodeId, NodeId>,
@@ -220,6 +229,12 @@ impl Carrier<'_> {
             }
         }
         findings.retain(|it| it.state != FindingState::Resolved);
+        // A finding that was resolved after the review is carried over, so that the next one can confirm or reopen it.
+        for finding in &mut findings {
+            if let Some(verdict) = self.plan.and_then(|it| it.verdict(earlier.id, &finding.id)) {
+                verdict.apply_to(finding);
+            }
+        }
 
         // A question that recovers and later falls short again is suggested again.
         dismissed

@@ -11,7 +11,7 @@ use crate::{
         OptionId, ReviewId,
     },
     judgement::{JudgementKey, JudgementValue},
-    plan::ActionEntry,
+    plan::{ActionEntry, FollowUpEntry},
     revision::Revision,
     setting::{Setting, TargetLevel},
     time::{Date, Timestamp},
@@ -61,6 +61,8 @@ pub enum Edit {
         /// Action and the new value of one of its fields, each field once.
         entries: Vec<(ActionId, ActionEntry)>,
     },
+    /// Writes records of the time between two reviews as one change, each key once.
+    FollowUp { assessment: AssessmentId, entries: Vec<FollowUpEntry> },
     /// Adds a comment to a question.
     Comment {
         /// The review concerned.
@@ -275,6 +277,7 @@ impl Edit {
     pub fn changed_assessment(&self) -> Option<AssessmentId> {
         let (Self::Set { assessment, .. }
         | Self::Plan { assessment, .. }
+        | Self::FollowUp { assessment, .. }
         | Self::CommentAction { assessment, .. }) = self
         else {
             return None;

@@ -24,6 +24,7 @@ mod check;
 mod correct_review;
 mod end_review;
 mod finish_review;
+mod follow_up;
 mod import_answers;
 mod import_review;
 mod invite;
@@ -59,6 +60,7 @@ pub use self::{
     correct_review::{CorrectReview, DiscardCorrection},
     end_review::{AcceptLate, CloseReview, Reveal},
     finish_review::FinishReview,
+    follow_up::{CompleteRoutine, RequestDecision, SetFindingStatus, WithdrawCompletion},
     import_answers::{ImportReplies, ImportSheet, SheetDoubt, SheetOrigin},
     import_review::ImportReview,
     invite::{

@@ -67,6 +67,7 @@ pub mod edit;
 pub mod exercise;
 pub mod findings;
 pub mod intent;
+pub mod money;
 pub mod names;
 pub mod plan;
 pub mod progress;

@@ -3,16 +3,24 @@
 //! An action is a set of fields. A new value replaces the values that its author saw. Concurrent values are a conflict
 //! until the field is set again.
 
+mod follow_up;
+mod routine;
+
 use std::{cmp::Ordering, collections::BTreeMap, fmt};
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+pub use self::{
+    follow_up::{DecisionRequest, FollowUpEntry, FollowUpKey, FollowUpValue, MAX_REQUEST, Verdict},
+    routine::{Completion, MAX_MONTHS, Routine, offered_routines, routine_entries},
+};
 pub use crate::gaps::Grade;
 use crate::{
     framework::Framework,
     gaps::{Gaps, PlannedAction},
     ids::{ActionId, MemberId, Name, NodeId, OptionId, ReviewId},
+    money::{Currency, Money},
     time::{Date, Timestamp},
 };
 
@@ -149,11 +157,15 @@ pub enum ActionField {
     Impact,
     Status,
     Finding,
+    Cost,
+    Asked,
+    Heard,
+    Routine,
 }
 
 impl ActionField {
     /// Every field.
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 15] = [
         Self::Title,
         Self::Description,
         Self::Origin,
@@ -165,6 +177,10 @@ impl ActionField {
         Self::Impact,
         Self::Status,
         Self::Finding,
+        Self::Cost,
+        Self::Asked,
+        Self::Heard,
+        Self::Routine,
     ];
 
     /// Returns its name, as stored on boards and shown to users.
@@ -181,6 +197,10 @@ impl ActionField {
             Self::Impact => "impact",
             Self::Status => "status",
             Self::Finding => "finding",
+            Self::Cost => "cost",
+            Self::Asked => "asked",
+            Self::Heard => "heard",
+            Self::Routine => "routine",
         }
     }
 
@@ -218,6 +238,13 @@ pub enum ActionEntry {
     /// Removes the action. Setting a title restores it.
     Removed,
     Finding(Option<AddressedFinding>),
+    Cost(Option<Money>),
+    /// Day on which the owner was last asked for the status.
+    Asked(Option<Date>),
+    /// Day on which the owner last gave the status.
+    Heard(Option<Date>),
+    /// Makes the action repeat.
+    Routine(Option<Routine>),
 }
 
 impl ActionEntry {
@@ -236,6 +263,10 @@ impl ActionEntry {
             Self::Impact(_) => ActionField::Impact,
             Self::Status(_) => ActionField::Status,
             Self::Finding(_) => ActionField::Finding,
+            Self::Cost(_) => ActionField::Cost,
+            Self::Asked(_) => ActionField::Asked,
+            Self::Heard(_) => ActionField::Heard,
+            Self::Routine(_) => ActionField::Routine,
         }
     }
 
@@ -275,7 +306,14 @@ impl ActionEntry {
             }
             Self::Origin(Some(ActionOrigin::Gap(id) | ActionOrigin::Disagreement(id)))
             | Self::Node(Some(id)) => check_node(id),
+            Self::Routine(Some(it)) if !(1..=MAX_MONTHS).contains(&it.months) => {
+                Err(PlanError::BadInterval)
+            }
             Self::Origin(None)
+            | Self::Cost(_)
+            | Self::Asked(_)
+            | Self::Heard(_)
+            | Self::Routine(_)
             | Self::Review(_)
             | Self::Node(None)
             | Self::Owner(Some(ActionAssignee::Member(_)) | None)
@@ -312,6 +350,18 @@ pub enum PlanError {
     BadName,
     /// The framework has no such node.
     NoPlace(NodeId),
+    /// The interval of a routine is zero or too long.
+    BadInterval,
+    /// The figure doesn't fit its unit, or the routine takes none.
+    BadFigure,
+    /// A routine would be done on a day that hasn't come yet.
+    FutureDay,
+    /// A routine would be marked as done for good.
+    RoutineRepeats,
+    /// The review has no such finding.
+    NoFinding,
+    /// The text of the decision asked for is too long.
+    LongRequest,
 }
 
 /// Value of a field with its author.
@@ -362,12 +412,19 @@ pub struct Action {
     pub owner: Option<ActionAssignee>,
     /// Due date.
     pub due: Option<Date>,
-    /// Estimated cost of doing it; `None` if it wasn't estimated.
+    /// Estimated amount of work; `None` if it wasn't estimated.
     pub effort: Option<Grade>,
     /// Estimated benefit; `None` if it wasn't estimated.
     pub impact: Option<Grade>,
     pub status: ActionState,
     pub finding: Option<AddressedFinding>,
+    pub cost: Option<Money>,
+    /// Day on which the owner was last asked for the status.
+    pub asked: Option<Date>,
+    /// Day on which the owner last gave the status.
+    pub heard: Option<Date>,
+    /// Present if the action repeats. `due` is then the next day.
+    pub routine: Option<Routine>,
     /// Fields with conflicting values. The first value counts.
     pub conflicts: BTreeMap<ActionField, Vec<AuthoredEntry>>,
     /// All values that were ever set, each after those that its author had seen.
@@ -401,6 +458,10 @@ impl Action {
             impact: None,
             status: ActionState::Open,
             finding: None,
+            cost: None,
+            asked: None,
+            heard: None,
+            routine: None,
             conflicts: BTreeMap::new(),
             history,
             comments: Vec::new(),
@@ -408,7 +469,12 @@ impl Action {
         };
         action.apply_entry(&title.entry);
         for (field, values) in current_values {
-            if let Some(first) = values.first() {
+            if matches!(field, ActionField::Asked | ActionField::Heard) {
+                // Two such days don't contradict each other: the later one counts.
+                if let Some(latest) = values.iter().map(|it| &it.entry).max() {
+                    action.apply_entry(latest);
+                }
+            } else if let Some(first) = values.first() {
                 action.apply_entry(&first.entry);
                 if values.iter().any(|it| it.entry != first.entry) {
                     action.conflicts.insert(field, values);
@@ -433,6 +499,10 @@ impl Action {
             ActionEntry::Impact(it) => self.impact = it,
             ActionEntry::Status(it) => self.status = it,
             ActionEntry::Finding(it) => self.finding = it,
+            ActionEntry::Cost(it) => self.cost = it,
+            ActionEntry::Asked(it) => self.asked = it,
+            ActionEntry::Heard(it) => self.heard = it,
+            ActionEntry::Routine(it) => self.routine = it,
         }
     }
 
@@ -450,6 +520,10 @@ impl Action {
             ActionField::Impact => ActionEntry::Impact(self.impact),
             ActionField::Status => ActionEntry::Status(self.status),
             ActionField::Finding => ActionEntry::Finding(self.finding.clone()),
+            ActionField::Cost => ActionEntry::Cost(self.cost.clone()),
+            ActionField::Asked => ActionEntry::Asked(self.asked),
+            ActionField::Heard => ActionEntry::Heard(self.heard),
+            ActionField::Routine => ActionEntry::Routine(self.routine.clone()),
         }
     }
 
@@ -458,6 +532,10 @@ impl Action {
         match field {
             ActionField::Title => None,
             ActionField::Finding => Some(ActionEntry::Finding(None)),
+            ActionField::Cost => Some(ActionEntry::Cost(None)),
+            ActionField::Asked => Some(ActionEntry::Asked(None)),
+            ActionField::Heard => Some(ActionEntry::Heard(None)),
+            ActionField::Routine => Some(ActionEntry::Routine(None)),
             ActionField::Description => Some(ActionEntry::Description(String::new())),
             ActionField::Origin => Some(ActionEntry::Origin(None)),
             ActionField::Review => Some(ActionEntry::Review(None)),
@@ -503,6 +581,17 @@ impl Action {
         self.status.closed_on().is_some()
     }
 
+    /// Returns whether the owner's last reply still applies: neither date nor status was changed on a later day.
+    pub fn is_confirmed(&self) -> bool {
+        let changed_on = |field| {
+            let steps = self.history.iter().filter(|it| it.written.entry.field() == field);
+            steps.map(|it| it.written.at.date()).max()
+        };
+        self.heard.is_some()
+            && changed_on(ActionField::Heard)
+                >= changed_on(ActionField::Due).max(changed_on(ActionField::Status))
+    }
+
     /// Returns the time at which it was added, as claimed.
     pub fn added_at(&self) -> Option<Timestamp> {
         self.history.iter().map(|it| it.written.at).min()
@@ -535,18 +624,30 @@ impl Action {
 pub struct ActionPlan {
     /// By id.
     pub actions: BTreeMap<ActionId, Action>,
+    /// Records of the time between two reviews.
+    pub follow_ups: BTreeMap<FollowUpKey, FollowUpValue>,
 }
 
 impl ActionPlan {
-    /// Returns the actions without the records of exercises.
+    /// Returns the actions without routines and the records of exercises.
     pub fn work(&self) -> impl Iterator<Item = &Action> {
-        self.actions.values().filter(|it| !matches!(it.origin, Some(ActionOrigin::Exercise(_))))
+        self.actions.values().filter(|it| {
+            it.routine.is_none() && !matches!(it.origin, Some(ActionOrigin::Exercise(_)))
+        })
     }
 
-    /// Returns all actions sorted by rank: open ones by ratio of impact to effort, then by due date, then as they were
-    /// added; after them closed ones, the latest first.
+    /// Returns the currency of the costs; `None` if there is no cost, or several currencies.
+    pub fn currency(&self) -> Option<&Currency> {
+        let mut all = self.work().filter_map(|it| Some(&it.cost.as_ref()?.currency));
+        let first = all.next()?;
+        all.all(|it| it == first).then_some(first)
+    }
+
+    /// Returns all actions but routines, sorted by rank: open ones by ratio of impact to effort, then by due date, then as
+    /// they were added; after them closed ones, the latest first.
     pub fn ranked_actions(&self) -> Vec<&Action> {
-        let mut actions: Vec<&Action> = self.actions.values().collect();
+        let mut actions: Vec<&Action> =
+            self.actions.values().filter(|it| it.routine.is_none()).collect();
         actions.sort_by(|one, other| {
             // Actions without a due date come last.
             let due = |it: &Action| (it.due.is_none(), it.due);

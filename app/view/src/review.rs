@@ -15,6 +15,7 @@ pub mod interview;
 mod mapping_memory;
 pub mod navigation;
 pub mod participation;
+pub mod plan;
 pub mod results;
 pub mod shortfalls;
 pub mod sites;
@@ -23,7 +24,7 @@ pub mod table_import;
 use muster_model::{
     framework::{Framework, Node},
     gaps::{self, Gaps},
-    plan,
+    plan::link_gaps,
     workspace::{Review, Workspace},
 };
 
@@ -54,7 +55,7 @@ pub fn gaps(framework: &Framework, review: &Review) -> Gaps {
 pub fn marked_gaps(workspace: &Workspace, framework: &Framework, review: &Review) -> Gaps {
     let mut gaps = gaps(framework, review);
     if let Some(plan) = workspace.plans.get(&review.assessment) {
-        plan::link_gaps(&mut gaps, plan);
+        link_gaps(&mut gaps, plan);
     }
     gaps
 }

@@ -18,6 +18,7 @@ pub mod late;
 pub mod marked_devices;
 pub mod members;
 pub mod migration;
+pub mod money;
 pub mod network_mode;
 pub mod news;
 pub mod number;

@@ -177,6 +177,7 @@ brief-slide-continued = { $title } (Fortsetzung)
 brief-part-summary = die Zusammenfassung
 brief-part-finding = eine Feststellung
 brief-part-author = die Angabe „Erstellt von“
+brief-part-request = die erbetene Entscheidung
 brief-part-marking = der Vertraulichkeitsvermerk
 brief-part-job-title = eine Funktionsbezeichnung
 brief-changed-part = Geändert: { $part }

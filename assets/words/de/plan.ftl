@@ -64,6 +64,48 @@ plan-which-closed = Abgeschlossen
 plan-which-all = Alle
 plan-overdue-since = Überfällig seit { $day }
 plan-due-on = Fällig am { $day }
+plan-bad-interval = Eine Routine wiederholt sich alle 1 bis { $n } Monate
+plan-bad-figure = Dieser Wert passt nicht zu dem, was die Routine misst
+plan-future-day = Dieser Tag liegt in der Zukunft
+plan-routine-repeats = Eine Routine wiederholt sich; erfassen Sie stattdessen den Tag der Durchführung
+plan-no-finding = Diese Feststellung wird nicht mehr aufgeführt
+plan-long-request = Die erbetene Entscheidung darf höchstens { $n } Zeichen haben
+plan-money-sign = { $number } { $sign }
+plan-money-code = { $number } { $code }
+plan-total-partial =
+    { $n ->
+        [one] { $sum }, dazu { $n } Maßnahme ohne Kostenangabe
+       *[other] { $sum }, dazu { $n } Maßnahmen ohne Kostenangabe
+    }
+plan-amount-unreadable = „{ $text }“ ist kein Betrag wie 3.000 € oder 250,50 CHF
+plan-amount-ambiguous = „{ $text }“ ist mehrdeutig. Schreiben Sie den Betrag ohne Tausendertrennzeichen
+plan-amount-no-currency = Ergänzen Sie die Währung, etwa { $text } EUR
+plan-days-overdue =
+    { $n ->
+        [one] { $n } Tag überfällig
+       *[other] { $n } Tage überfällig
+    }
+plan-on-track = Im Plan, Stand { $day }
+plan-counts =
+    { $n ->
+        [one] { $n } Maßnahme: { $parts }
+       *[other] { $n } Maßnahmen: { $parts }
+    }
+plan-count-done = erledigt
+plan-count-overdue = überfällig
+plan-count-not-yet-due = noch nicht fällig
+plan-count-undated = ohne Termin
+plan-count-dropped = verworfen
+plan-unit-minutes =
+    { $n ->
+        [one] Minute
+       *[other] Minuten
+    }
+plan-unit-hours =
+    { $n ->
+        [one] Stunde
+       *[other] Stunden
+    }
 plan-stands-on = { $word } am { $day }
 plan-stand-open = Offen
 plan-stand-in-progress = In Arbeit
@@ -79,6 +121,10 @@ plan-field-origin = Anlass
 plan-field-review = Durchgang
 plan-field-owner = Zuständig
 plan-field-due = Fällig
+plan-field-cost = Kosten
+plan-field-asked = Stand erfragt
+plan-field-heard = Stand erhalten
+plan-field-routine = Wiederholung
 plan-field-effort = Aufwand
 plan-field-impact = Wirkung
 plan-field-status = Status

@@ -180,6 +180,7 @@ brief-slide-continued = { $title } (continued)
 brief-part-summary = the summary
 brief-part-finding = a finding
 brief-part-author = the author of the report
+brief-part-request = the decision asked for
 brief-part-marking = the confidentiality mark
 brief-part-job-title = a job title
 brief-changed-part = Changed: { $part }

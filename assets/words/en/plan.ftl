@@ -64,6 +64,48 @@ plan-which-closed = Closed
 plan-which-all = All
 plan-overdue-since = Overdue { $day }
 plan-due-on = Due { $day }
+plan-bad-interval = A routine repeats every 1 to { $n } months
+plan-bad-figure = This figure doesn't fit what the routine measures
+plan-future-day = That day is in the future
+plan-routine-repeats = A routine repeats, so record the day on which it was done instead
+plan-no-finding = This finding is no longer listed
+plan-long-request = The decision asked for can have at most { $n } characters
+plan-money-sign = { $sign }{ $number }
+plan-money-code = { $code } { $number }
+plan-total-partial =
+    { $n ->
+        [one] { $sum }, with { $n } action not costed
+       *[other] { $sum }, with { $n } actions not costed
+    }
+plan-amount-unreadable = “{ $text }” isn't an amount such as €3,000 or CHF 250.50
+plan-amount-ambiguous = “{ $text }” can be read in two ways. Write it without a thousands separator
+plan-amount-no-currency = Add the currency, as in { $text } EUR
+plan-days-overdue =
+    { $n ->
+        [one] { $n } day overdue
+       *[other] { $n } days overdue
+    }
+plan-on-track = On track as of { $day }
+plan-counts =
+    { $n ->
+        [one] { $n } action: { $parts }
+       *[other] { $n } actions: { $parts }
+    }
+plan-count-done = done
+plan-count-overdue = overdue
+plan-count-not-yet-due = not yet due
+plan-count-undated = without a date
+plan-count-dropped = dropped
+plan-unit-minutes =
+    { $n ->
+        [one] minute
+       *[other] minutes
+    }
+plan-unit-hours =
+    { $n ->
+        [one] hour
+       *[other] hours
+    }
 plan-stands-on = { $word } on { $day }
 plan-stand-open = Open
 plan-stand-in-progress = In progress
@@ -79,6 +121,10 @@ plan-field-origin = Origin
 plan-field-review = Review
 plan-field-owner = Owner
 plan-field-due = Due date
+plan-field-cost = Cost
+plan-field-asked = Status asked for
+plan-field-heard = Status received
+plan-field-routine = Repeats
 plan-field-effort = Effort
 plan-field-impact = Impact
 plan-field-status = Status

@@ -512,6 +512,30 @@ pub struct Cadence {
     pub every_days: u32,
     #[serde(default)]
     pub text: LocalizedText,
+    /// The figure that can be noted each time. It is shown, and never scored.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub figure: Option<RoutineFigure>,
+}
+
+/// A quantity that a repeated activity measures.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+pub struct RoutineFigure {
+    pub unit: FigureUnit,
+    /// The words after number and unit, such as “to restore”.
+    pub text: LocalizedText,
+}
+
+/// Unit of a figure.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "kebab-case")]
+pub enum FigureUnit {
+    Percent,
+    Minutes,
+    Hours,
+    Count,
 }
 
 /// A published figure of other organisations.

@@ -48,6 +48,8 @@ pub enum JudgementKey {
     Carried(CarriedKey),
     /// The workspace from which the review was copied.
     Origin,
+    /// The decision that management is asked for, as a text.
+    Request,
 }
 
 impl JudgementKey {
@@ -56,6 +58,7 @@ impl JudgementKey {
         match self {
             Self::Source
             | Self::Origin
+            | Self::Request
             | Self::Summary
             | Self::Finding(_)
             | Self::Check(_)

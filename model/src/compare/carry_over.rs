@@ -7,7 +7,9 @@ use super::successor_nodes::SuccessorNodes;
 use crate::{
     framework::Framework,
     ids::{ActionId, NodeId},
-    plan::{Action, ActionEntry, ActionField, ActionOrigin, ActionPlan},
+    plan::{
+        Action, ActionEntry, ActionField, ActionOrigin, ActionPlan, FollowUpEntry, FollowUpKey,
+    },
     setting::{ReviewSettings, Setting, SettingKey},
 };
 
@@ -18,6 +20,8 @@ pub struct CarryOver {
     pub settings: Vec<Setting>,
     /// Fields of open actions.
     pub entries: Vec<(ActionId, ActionEntry)>,
+    /// Completions of routines.
+    pub completions: Vec<FollowUpEntry>,
     /// Number of open actions.
     pub actions: usize,
     /// Settings that are dropped because the new version has no such node or level.
@@ -65,6 +69,9 @@ pub fn carry_over(
         }
         carry_over.entries.extend(entries.into_iter().map(|it| (action.id, it)));
     }
+    let records = plan.into_iter().flat_map(|it| it.follow_ups.clone());
+    let completions = records.filter(|it| matches!(it.0, FollowUpKey::Completion(..)));
+    carry_over.completions = completions.map(|(key, value)| (key, Some(value))).collect();
     carry_over
 }
 
@@ -117,7 +124,9 @@ fn has_content(entry: &ActionEntry) -> bool {
         ActionEntry::Review(it) => it.is_some(),
         ActionEntry::Node(it) => it.is_some(),
         ActionEntry::Owner(it) => it.is_some(),
-        ActionEntry::Due(it) => it.is_some(),
+        ActionEntry::Due(it) | ActionEntry::Asked(it) | ActionEntry::Heard(it) => it.is_some(),
+        ActionEntry::Cost(it) => it.is_some(),
+        ActionEntry::Routine(it) => it.is_some(),
         ActionEntry::Effort(it) | ActionEntry::Impact(it) => it.is_some(),
         ActionEntry::Finding(it) => it.is_some(),
         ActionEntry::Status(_) => true,

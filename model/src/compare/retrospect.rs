@@ -235,6 +235,16 @@ impl Workspace {
         now: &DatedPlan,
         until: Option<&Review>,
     ) -> ActionTally {
+        ActionTally::new(&self.actions_since(since, now, until), now.day)
+    }
+
+    /// Returns the actions that [`Self::tally_since`] counts. One that was signed and then deleted is returned as dropped.
+    pub fn actions_since(
+        &self,
+        since: &Review,
+        now: &DatedPlan,
+        until: Option<&Review>,
+    ) -> Vec<Action> {
         // Actions that were done before a late correction still belong to the time between the two reviews.
         let original =
             until.and_then(|_| self.sign_offs.get(&since.id)?.earlier.iter().flatten().next());
@@ -266,7 +276,7 @@ impl Workspace {
             let origin = it.review.and_then(|it| self.reviews.get(&it));
             origin.zip(until).is_some_and(|(origin, until)| origin.ordinal >= until.ordinal)
         };
-        ActionTally::new(actions.values().filter(|it| !was_closed(it) && !is_later(it)), now.day)
+        actions.into_values().filter(|it| !was_closed(it) && !is_later(it)).collect()
     }
 }
 

@@ -22,7 +22,7 @@ use crate::{
     compare::retrospect::Retrospect,
     edit::{Agreement, SharedDecision},
     ids::{ActionId, DeviceId, EditId, KeyId, MemberId, NodeId, ReviewId},
-    plan::{ActionEntry, ActionField, ActionState},
+    plan::{ActionEntry, ActionField, ActionState, FollowUpEntry},
     setting::{Setting, SettingKey},
     time::Timestamp,
     workspace::{
@@ -60,6 +60,8 @@ pub enum BoardEdit {
     Plan { action: ActionId, entry: ActionEntry },
     /// Writes the status of an action that is assigned to the author, who may have no right to plan.
     ReportStatus { action: ActionId, status: ActionState },
+    /// Writes a record of the time between two reviews.
+    FollowUp(FollowUpEntry),
     /// Adds requests to guests. Their secrets and addresses are sealed with `key`, which only facilitators have.
     Requests { key: KeyId, sealed: String },
     /// Stores the comparison with earlier reviews that is about to be signed.
@@ -135,6 +137,7 @@ impl Board<'_> {
                 | BoardKey::Setting(..)
                 | BoardKey::Requests(..)
                 | BoardKey::Field(..)
+                | BoardKey::FollowUp(_)
                 | BoardKey::Retrospect(_),
             )
             | None => false,
@@ -150,6 +153,7 @@ impl Board<'_> {
             | BoardKey::ActionComment(..)
             | BoardKey::Requests(..)
             | BoardKey::Field(..)
+            | BoardKey::FollowUp(_)
             | BoardKey::Retrospect(_) => None,
         };
         edit.written_keys().filter_map(question).collect()
@@ -358,6 +362,7 @@ fn later_decisions(
             | BoardKey::Action(..)
             | BoardKey::Requests(..)
             | BoardKey::Field(..)
+            | BoardKey::FollowUp(_)
             | BoardKey::Retrospect(_) => None,
         };
         let new = values.iter().filter(|it| !known.contains(&it.edit));

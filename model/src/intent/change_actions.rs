@@ -56,6 +56,16 @@ impl ChangeActions {
         }
     }
 
+    /// Returns the entries that clear the days of asking and replying, if `entry` gives `action` another owner.
+    fn outdated_by(&self, action: Option<&Action>, entry: &ActionEntry) -> Vec<ActionEntry> {
+        let (Some(action), ActionEntry::Owner(owner)) = (action, entry) else { return Vec::new() };
+        let is_given =
+            |field| self.entries.iter().any(|it| it.0 == action.id && it.1.field() == field);
+        let mut cleared = vec![ActionEntry::Asked(None), ActionEntry::Heard(None)];
+        cleared.retain(|it| action.owner != *owner && !is_given(it.field()));
+        Action::changed_entries(Some(action), cleared)
+    }
+
     /// Returns the permission needed for one entry. Dropping an action changes the plan, unlike other statuses.
     fn permission(&self, action: ActionId, entry: &ActionEntry) -> Permission {
         if matches!(entry, ActionEntry::Status(it) if !matches!(it, ActionState::Dropped(_))) {
@@ -87,6 +97,12 @@ impl Intent for ChangeActions {
                 self.check_finding(workspace, *id, &entry)?;
                 added.insert(*id);
             }
+            if action.is_some_and(|it| it.routine.is_some())
+                && matches!(entry, ActionEntry::Status(ActionState::Done(_)))
+            {
+                return Err(PlanError::RoutineRepeats.into());
+            }
+            entries.extend(self.outdated_by(action, &entry).into_iter().map(|it| (*id, it)));
             let is_conflict = action.is_some_and(|it| it.conflicts.contains_key(&entry.field()));
             if is_conflict || Action::is_change(action, &entry) {
                 entries.push((*id, entry));
@@ -125,6 +141,10 @@ fn trimmed(entry: &ActionEntry) -> ActionEntry {
         | ActionEntry::Node(_)
         | ActionEntry::Due(_)
         | ActionEntry::Effort(_)
+        | ActionEntry::Cost(_)
+        | ActionEntry::Asked(_)
+        | ActionEntry::Heard(_)
+        | ActionEntry::Routine(_)
         | ActionEntry::Impact(_)
         | ActionEntry::Status(_)
         | ActionEntry::Removed => entry.clone(),

@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
-    ChangeActions, CommentOnAction, EditPlan, GuestSource, Intent, IntentContext, RecordAnswers,
+    ChangeActions, CommentOnAction, CompleteRoutine, EditPlan, GuestSource, Intent, IntentContext,
+    RecordAnswers,
 };
 use crate::{
     answer::{Answer, AnswerBasis},
@@ -160,6 +161,8 @@ impl Intent for MarkTested {
 
 /// Ends a running exercise, and in the same step marks answers as tested. There may be none.
 ///
+/// An exercise with decisions also completes the routine that calls for one.
+///
 /// # Errors
 ///
 /// - the refusals of [`Permission::LeadExercise`]
@@ -181,7 +184,18 @@ impl Intent for EndExercise {
             vec![(tested.exercise, ActionEntry::Status(ActionState::Done(context.today)))];
         let mut edits = vec![Edit::Plan { assessment, entries }];
         edits.extend(tested.edits(workspace, exercise)?);
-        Ok(EditPlan::new(context, edits))
+        let framework = workspace.planning_framework(assessment)?;
+        let routines = workspace.plans.get(&assessment).into_iter().flat_map(|it| it.routines());
+        let completed: Vec<_> = routines
+            .filter(|it| exercise.has_decisions() && it.is_exercise_routine(framework))
+            .map(|it| CompleteRoutine {
+                assessment,
+                routine: it.id,
+                day: tested.day.min(context.today),
+                figure: None,
+            })
+            .collect();
+        Ok(EditPlan::new(context, edits).then(completed.plan(context)?))
     }
 }
 

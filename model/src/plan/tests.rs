@@ -32,7 +32,10 @@ fn actions_are_ranked_by_benefit_and_due_date_with_closed_ones_last() {
         action("nobody graded it", []),
         graded("little work, much help", Grade::Low, Grade::High),
     ];
-    let plan = ActionPlan { actions: all.into_iter().map(|it| (it.id, it)).collect() };
+    let plan = ActionPlan {
+        actions: all.into_iter().map(|it| (it.id, it)).collect(),
+        ..ActionPlan::default()
+    };
     let order: Vec<&str> = plan.ranked_actions().iter().map(|it| it.title.as_str()).collect();
     assert_eq!(
         order,

@@ -8,7 +8,7 @@ use muster_model::{
     document::{Board, BoardEdit, DocumentKind, InvalidEdit, SharedDocument},
     edit::Agreement,
     ids::{ActionId, AssessmentId, NodeId, ReviewId, StreamId},
-    plan::{self, ActionAssignee, ActionEntry, ActionState, PlanError},
+    plan::{self, ActionAssignee, ActionEntry, ActionState, FollowUpEntry, PlanError},
     refusal::Refusal,
     revision::Revision,
     rights::Permission,
@@ -198,6 +198,20 @@ impl Replica {
             entry: entry.clone(),
         };
         let edits: Vec<BoardEdit> = entries.iter().map(edit).collect();
+        self.write_board(assessment, &edits, now)
+    }
+
+    pub(super) fn write_follow_ups(
+        &mut self,
+        assessment: AssessmentId,
+        entries: Vec<FollowUpEntry>,
+        now: Timestamp,
+    ) -> WriteResult {
+        if self.my_role() < Some(Role::Facilitator) {
+            return refuse_edit(Refusal::RoleTooLow(Permission::ChangePlan));
+        }
+        self.assessment_framework(assessment)?;
+        let edits: Vec<BoardEdit> = entries.into_iter().map(BoardEdit::FollowUp).collect();
         self.write_board(assessment, &edits, now)
     }
 

@@ -13,7 +13,7 @@ use muster_model::{
     edit::{Agreement, Edit, SharedDecision},
     ids::{AssessmentId, MemberId, NodeId, ReviewId, StreamId},
     judgement::{CarriedContent, Check, JudgementKey, JudgementValue},
-    plan::{Action, ActionAssignee, ActionField},
+    plan::{Action, ActionAssignee, ActionField, ActionPlan, FollowUpKey},
     refusal::Refusal,
     setting::{ReviewSettings, Setting, SettingKey},
     time::Timestamp,
@@ -100,8 +100,8 @@ impl Copier<'_> {
             self.copy_review(review, *assessment)?;
         }
         for (original, assessment) in assessments {
-            for action in old.plans.get(&original).iter().flat_map(|it| it.actions.values()) {
-                self.copy_action(action.clone(), assessment)?;
+            if let Some(plan) = old.plans.get(&original) {
+                self.copy_plan(plan, assessment)?;
             }
         }
 
@@ -263,6 +263,21 @@ impl Copier<'_> {
             BoardEdit::Agree { review, question: question.clone(), agreed }
         });
         self.write_board(assessment, &agreements.collect::<Vec<_>>())
+    }
+
+    fn copy_plan(&mut self, plan: &ActionPlan, assessment: AssessmentId) -> Result<(), WriteError> {
+        for action in plan.actions.values() {
+            self.copy_action(action.clone(), assessment)?;
+        }
+        let mut edits = Vec::new();
+        for (mut key, value) in plan.follow_ups.clone() {
+            if let FollowUpKey::Verdict(review, _) | FollowUpKey::Request(review) = &mut key {
+                let Some(copy) = self.reviews.get(review) else { continue };
+                *review = *copy;
+            }
+            edits.push(BoardEdit::FollowUp((key, Some(value))));
+        }
+        self.write_board(assessment, &edits)
     }
 
     fn copy_action(&mut self, mut action: Action, assessment: AssessmentId) -> WriteResult {

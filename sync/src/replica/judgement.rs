@@ -7,6 +7,7 @@ use muster_model::{
     edit::Edit,
     ids::ReviewId,
     judgement::{JudgementKey, JudgementValue},
+    plan::FollowUpKey,
     refusal::Refusal,
     setting::Setting,
     time::Timestamp,
@@ -20,6 +21,11 @@ pub(super) const MAX_SETTINGS: usize = 4;
 
 /// Returns the review whose judgement `edit` may change, so that later reviews need a new copy.
 pub(super) fn judged_review(edit: &Edit) -> Option<ReviewId> {
+    if let Edit::FollowUp { entries, .. } = edit
+        && let Some((FollowUpKey::Verdict(review, _), _)) = entries.first()
+    {
+        return Some(*review);
+    }
     let (Edit::Agree { review, .. }
     | Edit::Set { review: Some(review), .. }
     | Edit::Revise { review, .. }

@@ -47,6 +47,9 @@ impl Replica {
         if !carried.entries.is_empty() {
             ids.extend(self.write_edit(Edit::Plan { assessment, entries: carried.entries }, now)?);
         }
+        if !carried.completions.is_empty() {
+            ids.extend(self.write_follow_ups(assessment, carried.completions, now)?);
+        }
         Ok(ids)
     }
 }

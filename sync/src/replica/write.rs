@@ -90,6 +90,7 @@ fn is_document_edit(edit: &Edit) -> bool {
             | Edit::Set { .. }
             | Edit::Revise { .. }
             | Edit::Plan { .. }
+            | Edit::FollowUp { .. }
     )
 }
 
@@ -183,6 +184,9 @@ impl Replica {
                 self.write_settings(assessment, review, &settings, now)
             }
             Edit::Revise { review, revisions } => self.write_revisions(review, &revisions, now),
+            Edit::FollowUp { assessment, entries } => {
+                self.write_follow_ups(assessment, entries, now)
+            }
             Edit::Plan { assessment, entries } => self.write_plan(assessment, &entries, now),
             Edit::SetTeam { member, team } => self.write_one(Op::SetTeam { member, team }, now),
             Edit::Accept(device) => self.admit_waiting(device, now),

@@ -5,7 +5,7 @@ use muster_model::{
     edit::{Agreement, Decision, Edit, GuestEdit},
     ids::NodeId,
     judgement::JudgementValue,
-    plan::{ActionAssignee, ActionEntry, ActionOrigin},
+    plan::{ActionAssignee, ActionEntry, ActionOrigin, FollowUpValue},
     setting::{Setting, TargetLevel},
 };
 
@@ -28,6 +28,9 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         }
         Edit::Plan { assessment: _, entries } => {
             entries.iter().flat_map(|(_, it)| action_entry_texts(it)).collect()
+        }
+        Edit::FollowUp { assessment: _, entries } => {
+            entries.iter().filter_map(|it| follow_up_text(it.1.as_ref()?)).collect()
         }
         Edit::SetTeam { member: _, team } => vec![team.clone()],
         Edit::Comment { review: _, question, text } => vec![question.to_string(), text.clone()],
@@ -142,6 +145,14 @@ fn decision_name(decision: Decision) -> &'static str {
     }
 }
 
+fn follow_up_text(value: &FollowUpValue) -> Option<String> {
+    match value {
+        FollowUpValue::Verdict(it) => Some(it.response.clone()),
+        FollowUpValue::Request(it) => Some(it.text.clone()),
+        FollowUpValue::Completion { figure } => figure.as_ref().map(ToString::to_string),
+    }
+}
+
 fn action_entry_texts(entry: &ActionEntry) -> Vec<String> {
     match entry {
         ActionEntry::Title(text) | ActionEntry::Description(text) => vec![text.clone()],
@@ -160,7 +171,11 @@ fn action_entry_texts(entry: &ActionEntry) -> Vec<String> {
             Some(ActionAssignee::Named(name)) => vec![name.clone()],
             Some(ActionAssignee::Member(_)) | None => Vec::new(),
         },
-        ActionEntry::Due(it) => it.iter().map(ToString::to_string).collect(),
+        ActionEntry::Cost(it) => it.iter().map(|it| (it.cents / 100).to_string()).collect(),
+        ActionEntry::Routine(it) => it.iter().map(|it| it.months.to_string()).collect(),
+        ActionEntry::Asked(it) | ActionEntry::Heard(it) | ActionEntry::Due(it) => {
+            it.iter().map(ToString::to_string).collect()
+        }
         ActionEntry::Effort(it) | ActionEntry::Impact(it) => {
             it.iter().map(|it| it.grade_name().to_owned()).collect()
         }

@@ -28,6 +28,10 @@ fn field_name(field: ActionField) -> &'static str {
         | ActionField::Owner
         | ActionField::Due
         | ActionField::Effort
+        | ActionField::Cost
+        | ActionField::Asked
+        | ActionField::Heard
+        | ActionField::Routine
         | ActionField::Impact
         | ActionField::Status => field.name(),
     }

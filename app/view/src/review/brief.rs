@@ -21,8 +21,10 @@ use muster_model::{
     advice::QuestionStanding,
     basis::QuestionCounts,
     compare::retrospect::{DatedPlan, Retrospect},
+    findings::{FindingState, ReviewFinding},
     framework::Framework,
     judgement::{JudgementKey, JudgementValue, result_mark},
+    plan::ActionPlan,
     scoring::{ReviewOutcome, ScoringInputs},
     time::Date,
     workspace::{Review, Workspace, visible::Seal},
@@ -239,6 +241,30 @@ impl Brief {
         sentences.push(self.note.clone());
         sentences.join(" ").trim().to_owned()
     }
+}
+
+/// Returns the findings that the plan follows: those of `review`, with the later verdicts in `verdicts`.
+pub(super) fn followed_findings(
+    workspace: &Workspace,
+    review: &Review,
+    plan: &DatedPlan,
+    verdicts: &ActionPlan,
+) -> Vec<(ReviewFinding, BriefFinding)> {
+    let is_final = workspace.has_final_findings(review);
+    let review = with_signed_targets(workspace, review);
+    let Some(now) = ScoredReview::new(workspace, &review) else { return Vec::new() };
+    let source = BriefSource { workspace, now, before: None, plan: plan.clone() };
+    let ranked = review.standings_for_findings(now.framework);
+    let mut listed = review.findings_among(&ranked);
+    listed.retain(|it| !is_final || it.state != FindingState::Resolved);
+    let describe = |mut finding: ReviewFinding| {
+        if let Some(verdict) = verdicts.verdict(review.id, &finding.id) {
+            verdict.apply_to(&mut finding);
+        }
+        let described = findings::describe_finding(&source, &ranked, &finding);
+        (finding, described)
+    };
+    listed.into_iter().map(describe).collect()
 }
 
 /// Returns `review` with the targets that it had when it was signed.

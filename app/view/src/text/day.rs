@@ -1,7 +1,15 @@
-//! Parses days in the notations that users type.
+//! Parses days in the notations that users type, and writes them briefly.
 
 pub use muster_formats::parse_day;
 use muster_model::time::Date;
+
+use super::labels;
+
+/// Formats a day with the name of its month, and with its year unless that is the year of `today`.
+pub fn format_near_day(day: Date, today: Date) -> String {
+    let text = labels::format_day_in_words(day);
+    text.trim_end_matches(&format!(" {}", today.parts().0)).to_owned()
+}
 
 /// Parses a day as [`parse_day`] does, or one relative to `today`: `tomorrow`, `in 2 weeks`, `3 days ago`. A month
 /// means its last day.

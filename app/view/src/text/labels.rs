@@ -529,6 +529,7 @@ pub fn judgement_part(key: &JudgementKey) -> &'static str {
         JudgementKey::Quotations(_) => tr!("brief-part-quotations"),
         JudgementKey::Carried(_) => tr!("brief-part-carried"),
         JudgementKey::PreparedBy => tr!("brief-part-author"),
+        JudgementKey::Request => tr!("brief-part-request"),
         JudgementKey::Marking => tr!("brief-part-marking"),
         JudgementKey::JobTitle(_) => tr!("brief-part-job-title"),
         JudgementKey::Source | JudgementKey::Origin => tr!("tables-source"),
@@ -601,7 +602,13 @@ pub fn describe_entry(workspace: &Workspace, framework: &Framework, entry: &Acti
         ActionEntry::Finding(it) => {
             it.as_ref().map(|it| describe_addressed(workspace, framework, it))
         }
-        ActionEntry::Due(it) => it.map(format_day),
+        ActionEntry::Cost(it) => it.as_ref().map(super::money::format_money),
+        ActionEntry::Routine(it) => {
+            it.as_ref().map(|it| rhythm(CalendarSpan::Months(it.months.into())))
+        }
+        ActionEntry::Asked(it) | ActionEntry::Heard(it) | ActionEntry::Due(it) => {
+            it.map(format_day)
+        }
         ActionEntry::Effort(it) | ActionEntry::Impact(it) => it.map(|it| grade(it).to_owned()),
         ActionEntry::Status(it) => Some(match it.closed_on() {
             Some(closed) => tr!("words-status-on", status = status(*it), day = format_day(closed)),
@@ -677,6 +684,10 @@ pub fn action_field(field: ActionField) -> &'static str {
         ActionField::Review => tr!("plan-field-review"),
         ActionField::Owner => tr!("plan-field-owner"),
         ActionField::Due => tr!("plan-field-due"),
+        ActionField::Cost => tr!("plan-field-cost"),
+        ActionField::Asked => tr!("plan-field-asked"),
+        ActionField::Heard => tr!("plan-field-heard"),
+        ActionField::Routine => tr!("plan-field-routine"),
         ActionField::Effort => tr!("plan-field-effort"),
         ActionField::Impact => tr!("plan-field-impact"),
         ActionField::Status => tr!("plan-field-status"),

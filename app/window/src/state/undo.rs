@@ -113,7 +113,11 @@ fn action_field_name(field: ActionField) -> &'static str {
         ActionField::Due => tr!("state-undo-field-due"),
         ActionField::Effort => tr!("state-undo-field-effort"),
         ActionField::Impact => tr!("state-undo-field-impact"),
-        ActionField::Status => tr!("state-undo-field-status"),
+        ActionField::Cost => tr!("state-undo-field-cost"),
+        ActionField::Routine => tr!("state-undo-plan"),
+        ActionField::Asked | ActionField::Heard | ActionField::Status => {
+            tr!("state-undo-field-status")
+        }
     }
 }
 
@@ -185,6 +189,11 @@ impl UndoHistory {
             Edit::Plan { assessment, entries } => {
                 let (entries, subject) = undo_plan(workspace.plans.get(assessment), entries);
                 (Edit::Plan { assessment: *assessment, entries }, subject)
+            }
+            Edit::FollowUp { assessment, entries } => {
+                let stored = |key| workspace.plans.get(assessment)?.follow_ups.get(key).cloned();
+                let entries = entries.iter().map(|(key, _)| (key.clone(), stored(key))).collect();
+                (Edit::FollowUp { assessment: *assessment, entries }, UndoSubject::Plan)
             }
             Edit::SetRole { member, .. } => {
                 let role = workspace.members.get(member)?.role;

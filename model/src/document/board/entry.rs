@@ -6,7 +6,7 @@ use super::BoardEdit;
 use crate::{
     ids::{ActionId, KeyId, NodeId, ReviewId},
     judgement::JudgementKey,
-    plan::{ActionEntry, ActionField, ActionState},
+    plan::{ActionEntry, ActionField, ActionState, FollowUpKey},
     setting::{Setting, SettingKey},
 };
 
@@ -24,6 +24,7 @@ pub(super) enum BoardKey {
     /// Requests to guests, with the key that seals them. Like a comment, the entry can't be overwritten.
     Requests(KeyId, CommentId),
     Retrospect(ReviewId),
+    FollowUp(FollowUpKey),
     /// A field of the summary or of a finding, by name.
     Field(ReviewId, JudgementKey, String),
 }
@@ -64,6 +65,7 @@ impl BoardKey {
             BoardEdit::CommentAction { action, .. } => Self::ActionComment(*action, comment),
             BoardEdit::Requests { key, .. } => Self::Requests(*key, comment),
             BoardEdit::Retrospect { review, .. } => Self::Retrospect(*review),
+            BoardEdit::FollowUp((key, _)) => Self::FollowUp(key.clone()),
             BoardEdit::Set { review, setting } => Self::Setting(*review, setting.key()),
             BoardEdit::Plan { action, entry } => {
                 Self::Action(*action, entry.field().name().to_owned())
@@ -95,6 +97,7 @@ impl BoardKey {
             | Self::Setting(..)
             | Self::Action(..)
             | Self::Field(..)
+            | Self::FollowUp(_)
             | Self::Retrospect(_) => None,
         }
     }
@@ -108,6 +111,7 @@ pub(super) fn entry_text(edit: &BoardEdit, sort_key: u64) -> String {
             to_json(&StoredComment { sort_key, text: text.clone() })
         }
         BoardEdit::Retrospect { retrospect, .. } => to_json(retrospect),
+        BoardEdit::FollowUp((_, value)) => to_json(value),
         BoardEdit::Set { setting, .. } => to_json(setting),
         BoardEdit::Plan { entry, .. } => to_json(entry),
         BoardEdit::Requests { sealed, .. } => to_json(sealed),

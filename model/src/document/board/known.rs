@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     compare::retrospect::Retrospect, document::known::is_fully_read, edit::Agreement,
-    setting::SettingKey,
+    plan::FollowUpValue, setting::SettingKey,
 };
 
 impl Board<'_> {
@@ -32,6 +32,9 @@ impl Board<'_> {
             }),
             Some(BoardKey::Requests(..)) => from_json::<String>(text).is_some(),
             Some(BoardKey::Retrospect(_)) => is_fully_read(text, from_json::<Retrospect>(text)),
+            Some(BoardKey::FollowUp(_)) => {
+                is_fully_read(text, from_json::<Option<FollowUpValue>>(text))
+            }
             None => false,
         }
     }

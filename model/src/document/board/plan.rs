@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
     Board,
-    entry::{BoardKey, read_action_entry, read_status_report},
+    entry::{BoardKey, from_json, read_action_entry, read_status_report},
 };
 use crate::{
     document::{AuthoredValue, PastValue},
@@ -77,7 +77,13 @@ impl Board<'_> {
     /// belongs.
     pub fn plan(self, member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>) -> ActionPlan {
         let mut fields: BTreeMap<ActionId, ActionFields> = BTreeMap::new();
+        let mut follow_ups = BTreeMap::new();
         for (key, mut values) in self.entries(None) {
+            if let BoardKey::FollowUp(key) = &key
+                && let Some(value) = values.iter().find_map(|it| from_json(&it.value))
+            {
+                follow_ups.insert(key.clone(), value);
+            }
             let BoardKey::Action(action, field) = &key else { continue };
             let mut history = self.0.history(&key.to_text(), None);
             let is_unauthorised_report = |it: &AuthoredValue<String>| {
@@ -99,7 +105,7 @@ impl Board<'_> {
                 action.comments.push(ActionComment { text: comment.value.text, by, at });
             }
         }
-        ActionPlan { actions }
+        ActionPlan { actions, follow_ups }
     }
 
     /// Returns whether `action` was ever assigned to `member`.

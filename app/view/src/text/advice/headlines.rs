@@ -110,6 +110,14 @@ pub fn plan_headline(err: &PlanError) -> String {
             tr!("advice-headline-plan-comment", n = muster_model::plan::MAX_TEXT)
         }
         PlanError::NoAction => tr!("advice-headline-plan-no-action").to_owned(),
+        PlanError::BadInterval => {
+            tr!("plan-bad-interval", n = usize::from(muster_model::plan::MAX_MONTHS))
+        }
+        PlanError::BadFigure => tr!("plan-bad-figure").to_owned(),
+        PlanError::FutureDay => tr!("plan-future-day").to_owned(),
+        PlanError::RoutineRepeats => tr!("plan-routine-repeats").to_owned(),
+        PlanError::NoFinding => tr!("plan-no-finding").to_owned(),
+        PlanError::LongRequest => tr!("plan-long-request", n = muster_model::plan::MAX_REQUEST),
         PlanError::BadName => {
             tr!("advice-headline-plan-bad-name", n = muster_model::plan::MAX_TITLE)
         }

@@ -121,6 +121,9 @@ impl PackChecker<'_, '_, '_> {
         for (index, it) in cadence.iter().enumerate() {
             let path = top.with_index(index);
             self.check_text(&path.with_key("text"), &it.text);
+            if let Some(figure) = &it.figure {
+                self.check_text(&path.with_key("figure").with_key("text"), &figure.text);
+            }
             if it.every_days == 0 || it.every_days > 36_500 {
                 let what = "so many days make no rhythm";
                 self.add_problem(&path.with_key("every_days"), what, "use 1 to 36500");

@@ -1,0 +1,97 @@
+//! Records of the time between two reviews: verdicts on findings, the decision asked for, and completed routines.
+//!
+//! **Invariant:** they are no input of the review that they name, so they change neither its result nor its signed page.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::ActionPlan;
+use crate::{
+    findings::{FindingState, ReviewFinding},
+    ids::{ActionId, Name, ReviewId},
+    judgement::FindingStatus,
+    scoring::Exact,
+    time::Date,
+    workspace::{Review, ReviewState, Workspace},
+};
+
+/// Maximum length of the decision asked for, in characters.
+pub const MAX_REQUEST: usize = 400;
+
+/// Subject of a record. Its value is the [`FollowUpValue`] of the same name.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum FollowUpKey {
+    /// A finding of a review.
+    Verdict(ReviewId, Name),
+    /// The updates that follow a review.
+    Request(ReviewId),
+    /// A routine, and a day on which it was done.
+    Completion(ActionId, Date),
+}
+
+/// Content of a record.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum FollowUpValue {
+    Verdict(Verdict),
+    Request(DecisionRequest),
+    Completion { figure: Option<Exact> },
+}
+
+/// A record to write; `None` takes it back.
+pub type FollowUpEntry = (FollowUpKey, Option<FollowUpValue>);
+
+/// A facilitator's verdict on a finding, given after its review.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Verdict {
+    pub status: FindingStatus,
+    /// Management's response. If it is empty, the review's applies.
+    pub response: String,
+    pub day: Date,
+}
+
+impl Verdict {
+    /// Gives `finding` the state and the response of the verdict.
+    pub fn apply_to(&self, finding: &mut ReviewFinding) {
+        finding.content.status = Some(self.status);
+        finding.state = match self.status {
+            FindingStatus::Resolved => FindingState::Resolved,
+            FindingStatus::RiskAccepted => FindingState::RiskAccepted,
+            FindingStatus::Open if finding.since.is_some() => FindingState::StillOpen,
+            FindingStatus::Open => FindingState::New,
+        };
+        if !self.response.is_empty() {
+            finding.content.response.clone_from(&self.response);
+        }
+    }
+}
+
+/// The decision that an update asks management for.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct DecisionRequest {
+    pub text: String,
+    /// Day on which it was written.
+    pub day: Date,
+}
+
+impl ActionPlan {
+    /// Returns the verdict that a finding got after `review`.
+    pub fn verdict(&self, review: ReviewId, finding: &Name) -> Option<&Verdict> {
+        let value = self.follow_ups.get(&FollowUpKey::Verdict(review, finding.clone()))?;
+        if let FollowUpValue::Verdict(it) = value { Some(it) } else { None }
+    }
+
+    /// Returns the decision that updates after `review` ask for.
+    pub fn request(&self, review: ReviewId) -> Option<&DecisionRequest> {
+        let value = self.follow_ups.get(&FollowUpKey::Request(review))?;
+        if let FollowUpValue::Request(it) = value { Some(it) } else { None }
+    }
+}
+
+impl Workspace {
+    /// Returns whether `review` is closed or signed, so that its findings change only by a [`Verdict`].
+    pub fn has_final_findings(&self, review: &Review) -> bool {
+        review.state == ReviewState::Closed || self.covering_signature(review).is_some()
+    }
+}
