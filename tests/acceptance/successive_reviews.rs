@@ -50,7 +50,9 @@ fn previous_answers_count_only_once_they_are_confirmed_and_a_regression_lowers_t
     let (_temp_dir, ana, _) = close_first_review();
     let listed = ana.json(&["review", "next"]);
     assert_eq!(listed["next"].as_array().unwrap().len(), 1, "{listed}");
-    assert_eq!(listed["next"][0]["days"], json!(182));
+    let day = |it: &serde_json::Value| it.as_str().unwrap().parse::<muster_model::time::Date>();
+    let rated = day(&ana.json(&["result"])["brief"]["trend"][0]["as_of"]).unwrap();
+    assert_eq!(day(&listed["next"][0]["due"]).ok(), rated.plus_months(6));
 
     ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     assert_eq!(ana.json(&["review", "next"])["next"], json!([]));

@@ -45,6 +45,23 @@ impl FileKind {
     }
 }
 
+/// Returns a file name that is valid on every system, such as `northwind-report-2026-h2.pdf`. The first of `parts` is the
+/// name of the organisation.
+pub fn client_file_name(parts: &[&str], extension: &str) -> String {
+    /// Maximum length of a part, in bytes. Four parts stay within the limit of file systems.
+    const MAX_PART: usize = 50;
+    let mut words = Vec::new();
+    for part in parts {
+        let mut part = part.to_lowercase();
+        while part.len() > MAX_PART {
+            part.pop();
+        }
+        words.extend(part.split(|it: char| !it.is_alphanumeric()).map(str::to_owned));
+    }
+    words.retain(|it| !it.is_empty());
+    format!("{}.{extension}", words.join("-"))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

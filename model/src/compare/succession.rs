@@ -28,8 +28,8 @@ pub struct PreviousAnswer {
     pub change: QuestionChange,
 }
 
-/// Days until the next review is due: half a year.
-pub const REVIEW_INTERVAL_DAYS: i64 = 182;
+/// Calendar months from the day of a result until the next review is due.
+const REVIEW_INTERVAL_MONTHS: i64 = 6;
 
 /// Due date of the next review.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -65,8 +65,7 @@ impl Workspace {
         if review.state == ReviewState::Open || self.reviews.values().any(|it| follows(it)) {
             return None;
         }
-        let due =
-            Date::of_days(review.as_of.days_since_epoch().saturating_add(REVIEW_INTERVAL_DAYS));
+        let due = review.as_of.plus_months(REVIEW_INTERVAL_MONTHS)?;
         Some(NextReview {
             due,
             days: due.days_since_epoch().saturating_sub(today.days_since_epoch()),
