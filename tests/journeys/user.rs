@@ -1,9 +1,6 @@
 //! A person at the window, who can only click what they see.
 
-use std::{
-    path::{Path, PathBuf},
-    time::Duration,
-};
+use std::path::{Path, PathBuf};
 
 use egui::{Event, Key, Modifiers, OutputCommand, accesskit::Role};
 use egui_kittest::{
@@ -35,10 +32,10 @@ impl User {
     }
 
     /// Quits Muster, and starts it again `days` later. The time also passes for every user whom the test starts afterwards.
-    pub(super) fn return_after(self, days: u64) -> Self {
+    pub(super) fn return_after(self, days: i64) -> Self {
         let Self { window, home, clicks } = self;
         drop(window);
-        clock::set_thread_offset(clock::thread_offset() + Duration::from_hours(24 * days));
+        clock::set_thread_offset(clock::thread_offset() + days);
         Self { clicks, ..Self::start(&home) }
     }
 

@@ -2,30 +2,31 @@
 
 use std::{
     cell::Cell,
-    time::{Duration, SystemTime, UNIX_EPOCH},
+    time::{SystemTime, UNIX_EPOCH},
 };
 
 use muster_model::time::Timestamp;
 
 thread_local! {
-    static OFFSET: Cell<Duration> = const { Cell::new(Duration::ZERO) };
+    static OFFSET: Cell<i64> = const { Cell::new(0) };
 }
 
-/// Returns the time by which this thread's clock is ahead of the system's. It is zero except in tests.
-pub fn thread_offset() -> Duration {
+/// Returns the days by which this thread's clock is ahead of the system's. It is zero except in tests and the example.
+pub fn thread_offset() -> i64 {
     OFFSET.get()
 }
 
-/// Sets this thread's clock ahead, so that a test can span months without affecting the tests beside it.
-pub fn set_thread_offset(offset: Duration) {
-    OFFSET.set(offset);
+/// Sets this thread's clock ahead or back, so that a story can span months without affecting the threads beside it.
+pub fn set_thread_offset(days: i64) {
+    OFFSET.set(days);
 }
 
 /// Reads the wall clock, which can jump in both directions. A time before 1970 is returned as zero.
 #[expect(clippy::disallowed_methods, reason = "this is the node's clock")]
 pub fn now() -> Timestamp {
     let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-    Timestamp(u64::try_from(since.saturating_add(thread_offset()).as_millis()).unwrap_or(u64::MAX))
+    let millis = u64::try_from(since.as_millis()).unwrap_or(u64::MAX);
+    Timestamp(millis.saturating_add_signed(thread_offset().saturating_mul(86_400_000)))
 }
 
 /// Returns whether this machine was suspended between two ticks: they are 15 seconds apart instead of a fraction of one.
