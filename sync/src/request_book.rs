@@ -8,8 +8,10 @@ use std::fmt;
 
 use muster_model::{
     answer::AnswerRoute,
-    ids::{MemberId, ReviewId},
-    time::Timestamp,
+    ids::{ActionId, MemberId, ReviewId},
+    names::is_same_name,
+    plan::ActionAssignee,
+    time::{Date, Timestamp},
 };
 use serde::{Deserialize, Serialize};
 
@@ -97,6 +99,45 @@ impl fmt::Debug for SentRequest {
     }
 }
 
+/// An action or routine as it was when its owner was asked for its status.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AskedAction {
+    pub id: ActionId,
+    pub title: String,
+    pub due: Option<Date>,
+}
+
+/// An owner of actions who is about to be asked for their status.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AskedOwner {
+    pub owner: ActionAssignee,
+    /// E-mail address; empty if unknown.
+    pub address: String,
+    /// In the order of the mail.
+    pub actions: Vec<AskedAction>,
+}
+
+/// A request for the status of actions. Each has its own code, so the numbers of its lines keep their meaning.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StatusRequest {
+    /// It has either a member or an address. A member's address is kept with their other requests, where it can be erased.
+    pub sent: SentRequest,
+    /// Name of an owner who isn't a member.
+    pub name: String,
+    /// Time at which it was written, as claimed.
+    pub written: Timestamp,
+    /// In the order of the mail.
+    pub actions: Vec<AskedAction>,
+}
+
+impl StatusRequest {
+    /// Returns the recipient.
+    pub fn owner(&self) -> ActionAssignee {
+        let named = || ActionAssignee::Named(self.name.clone());
+        self.sent.member.map_or_else(named, ActionAssignee::Member)
+    }
+}
+
 /// The requests of a workspace that this device can read.
 #[derive(Debug, Clone)]
 pub struct RequestBook {
@@ -107,6 +148,8 @@ pub struct RequestBook {
     /// Texts with which facilitators began their requests, the oldest first.
     openings: Vec<String>,
     opener: AnswerOpener,
+    /// Requests for the status of actions, the oldest first.
+    pub status_requests: Vec<StatusRequest>,
     /// Whether there are requests in the format of another version of Muster, and no member was asked again since.
     pub has_unreadable: bool,
 }
@@ -116,7 +159,14 @@ impl RequestBook {
     pub fn new(requests: Vec<SentRequest>, device: AnswerOpener) -> Self {
         let pages = requests.iter().filter(|it| it.member.is_none());
         let opener = device.with_identities(pages.map(SentRequest::page_identity));
-        Self { requests, notes: Vec::new(), openings: Vec::new(), opener, has_unreadable: false }
+        Self {
+            requests,
+            notes: Vec::new(),
+            openings: Vec::new(),
+            opener,
+            status_requests: Vec::new(),
+            has_unreadable: false,
+        }
     }
 
     /// Adds the notes, the oldest first.
@@ -171,6 +221,17 @@ impl RequestBook {
     pub fn address(&self, review: ReviewId, member: MemberId) -> &str {
         let in_any_review = || self.requests.iter().rfind(|it| it.member == Some(member));
         self.latest(review, Some(member)).or_else(in_any_review).map_or("", |it| &it.address)
+    }
+
+    /// Like [`Self::address`], for the owner of an action.
+    pub fn owner_address(&self, review: ReviewId, owner: &ActionAssignee) -> &str {
+        match owner {
+            ActionAssignee::Member(member) => self.address(review, *member),
+            ActionAssignee::Named(name) => {
+                let last = self.status_requests.iter().rfind(|it| is_same_name(&it.name, name));
+                last.map_or("", |it| &it.sent.address)
+            }
+        }
     }
 
     /// Returns the X25519 public key for which new web pages of `review` encrypt the answers.

@@ -34,7 +34,7 @@ use crate::{
     folder::{FolderError, FolderKind, Urgency},
     identity::{RecoverySecret, SignedStatement},
     replica::JoinRequest,
-    request_book::{AskedMember, RequestBook},
+    request_book::{AskedMember, AskedOwner, RequestBook},
     ticket::Ticket,
 };
 
@@ -344,6 +344,19 @@ impl NodeHandle {
                 it.record_with_opening(review, &asked, opening.as_deref(), clock::now())
             })
             .map(Arc::new)
+        })
+        .await
+    }
+
+    /// Records requests for the status of actions. They are the last ones in the returned book.
+    pub async fn record_status_requests(
+        &self,
+        workspace: WorkspaceId,
+        review: ReviewId,
+        asked: Vec<AskedOwner>,
+    ) -> Result<Arc<RequestBook>, CommandError> {
+        self.run_in(workspace, move |open| {
+            open.write(|it| it.record_status_requests(review, asked, clock::now())).map(Arc::new)
         })
         .await
     }

@@ -21,6 +21,7 @@ use muster_model::{
     edit::Contact,
     ids::{AssessmentId, DeviceId, KeyId, ReviewId},
     names::is_same_name,
+    plan::ActionAssignee,
     refusal::Refusal,
     time::Timestamp,
     words::{Subject, WordsScope},
@@ -32,7 +33,10 @@ use crate::{
     answer_opener::AnswerOpener,
     encoding::decode_exact,
     keys::{ContentKey, KeysPayload},
-    request_book::{AskedMember, RequestBook, RequestExposure, RequestNote, SentRequest},
+    request_book::{
+        AskedMember, AskedOwner, RequestBook, RequestExposure, RequestNote, SentRequest,
+        StatusRequest,
+    },
 };
 
 /// Content of an entry: the requests that were recorded at once.
@@ -44,6 +48,26 @@ struct RequestBatch {
     notes: Vec<RequestNote>,
     /// The facilitator's opening for all later requests; an empty one restores the default.
     opening: Option<String>,
+    /// Encoded behind the other fields, and only if there are any. So entries of 0.1.0 stay readable.
+    #[serde(skip)]
+    status: Vec<StatusRequest>,
+}
+
+impl RequestBatch {
+    fn encode(&self) -> Vec<u8> {
+        if self.status.is_empty() {
+            postcard::to_stdvec(self).unwrap_or_default()
+        } else {
+            postcard::to_stdvec(&(self, &self.status)).unwrap_or_default()
+        }
+    }
+
+    fn decode(content: &[u8]) -> Option<Self> {
+        decode_exact(content).or_else(|| {
+            let (batch, status): (Self, Vec<StatusRequest>) = decode_exact(content)?;
+            (!status.is_empty()).then_some(Self { status, ..batch })
+        })
+    }
 }
 
 /// An entry that this device could open.
@@ -58,7 +82,7 @@ struct OpenedBatch {
 impl Replica {
     /// Returns the requests that this device can read, without those of removed reviews.
     pub fn request_book(&self) -> RequestBook {
-        let (mut requests, mut notes) = (Vec::new(), Vec::new());
+        let (mut requests, mut notes, mut status) = (Vec::new(), Vec::new(), Vec::new());
         let (mut openings, mut has_unreadable) = (Vec::new(), false);
         for OpenedBatch { batch, exposure, .. } in self.opened_batches() {
             // Unreadable entries come first. They matter until a member is asked again.
@@ -70,9 +94,17 @@ impl Replica {
             openings.extend(batch.opening);
             requests.extend(batch.requests.into_iter().map(|it| SentRequest { exposure, ..it }));
             notes.extend(batch.notes);
+            for mut request in batch.status {
+                request.sent.exposure = exposure;
+                status.push(request);
+            }
         }
-        requests.retain(|it| self.control().review(it.review).is_some());
-        requests.retain(|it| it.member.is_none_or(|it| !self.control().words.erased.contains(&it)));
+        let is_kept = |request: &SentRequest| {
+            self.control().review(request.review).is_some()
+                && request.member.is_none_or(|it| !self.control().words.erased.contains(&it))
+        };
+        requests.retain(is_kept);
+        status.retain(|it| is_kept(&it.sent));
         for request in &mut requests {
             let stream = request.member.map(|it| WordsScope::Confidential(request.review).of(it));
             let subject = Subject::Address(request.code());
@@ -84,6 +116,7 @@ impl Replica {
         let book = RequestBook::new(requests, AnswerOpener::new(&self.identity));
         let mut book = book.with_notes(notes).with_openings(openings);
         book.has_unreadable = has_unreadable;
+        book.status_requests = status;
         book
     }
 
@@ -110,6 +143,35 @@ impl Replica {
     ) -> Result<RequestBook, WriteError> {
         let opening = opening.map(|it| it.trim().to_owned());
         let batch = RequestBatch { opening, ..self.new_batch(review, asked, now)? };
+        self.in_transaction(|it| {
+            it.require_current_version(now)?;
+            it.write_batch(review, batch, now)
+        })?;
+        Ok(self.request_book())
+    }
+
+    /// Records a new request for status to each of `asked`. `review` may be closed.
+    pub fn record_status_requests(
+        &mut self,
+        review: ReviewId,
+        asked: Vec<AskedOwner>,
+        now: Timestamp,
+    ) -> Result<RequestBook, WriteError> {
+        let (mut members, mut status) = (Vec::new(), Vec::new());
+        for AskedOwner { owner, address, actions } in asked {
+            let (member, name, address) = match owner {
+                ActionAssignee::Named(name) => (None, name, address.trim().to_owned()),
+                ActionAssignee::Member(member) => {
+                    let address = Some(address);
+                    members.push(AskedMember { member, address, route: None, is_sent: false });
+                    (Some(member), String::new(), String::new())
+                }
+            };
+            let (secret, exposure) = (self.crypto.random_bytes()?, RequestExposure::None);
+            let sent = SentRequest { review, member, address, secret, exposure };
+            status.push(StatusRequest { sent, name, written: now, actions });
+        }
+        let batch = RequestBatch { status, ..self.new_batch(review, &members, now)? };
         self.in_transaction(|it| {
             it.require_current_version(now)?;
             it.write_batch(review, batch, now)
@@ -162,7 +224,11 @@ impl Replica {
             return refuse_edit(RejectReason::NotFacilitator);
         }
         let assessment = self.control().review(review).ok_or(Refusal::NoReview)?.assessment;
-        if batch.requests.is_empty() && batch.notes.is_empty() && batch.opening.is_none() {
+        if batch.requests.is_empty()
+            && batch.notes.is_empty()
+            && batch.status.is_empty()
+            && batch.opening.is_none()
+        {
             return Ok(());
         }
         // Addresses are words, so that they can be erased.
@@ -185,7 +251,7 @@ impl Replica {
             Some(own) => own.key.clone(),
             None => self.create_request_key()?,
         };
-        let content = postcard::to_stdvec(&RequestBatch { sort_key, ..batch }).unwrap_or_default();
+        let content = RequestBatch { sort_key, ..batch }.encode();
         let sealed = key.seal(self.crypto.random_bytes()?, &batch_context(assessment), &content);
         let edit = BoardEdit::Requests { key: key.id(), sealed: BASE64.encode(&sealed) };
         self.write_board(assessment, &[edit], now)?;
@@ -277,7 +343,7 @@ impl Replica {
                 let holders = self.receivers_of(id).into_iter().chain([entry.device]);
                 let exposure = holders.map(|it| exposure_to(control, it)).max().unwrap_or_default();
                 opened.push(OpenedBatch {
-                    batch: decode_exact(&content),
+                    batch: RequestBatch::decode(&content),
                     key: key.clone(),
                     author: entry.device,
                     exposure,
