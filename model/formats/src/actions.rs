@@ -128,7 +128,7 @@ pub fn status_from_name(name: &str, day: Date) -> Option<ActionState> {
 /// Name of a column that isn't read.
 pub const IGNORED: &str = "ignore";
 /// Headings that other tools give the columns, for a proposal.
-const OTHER_NAMES: [(&str, &[&str]); 7] = [
+const OTHER_NAMES: [(&str, &[&str]); 8] = [
     (
         "title",
         &[
@@ -143,13 +143,55 @@ const OTHER_NAMES: [(&str, &[&str]); 7] = [
             "was",
             "maßnahme",
             "aufgabe",
+            "task name",
+            "aufgabenname",
+            "zusammenfassung",
         ],
     ),
-    ("owner", &["assignee", "responsible", "responsible party", "who", "verantwortlich", "wer"]),
+    (
+        "owner",
+        &[
+            "assignee",
+            "assigned to",
+            "zugewiesen an",
+            "zugewiesene person",
+            "bearbeiter",
+            "responsible",
+            "responsible party",
+            "who",
+            "verantwortlich",
+            "wer",
+        ],
+    ),
     ("description", &["notes", "details", "comment", "notizen", "bemerkung"]),
-    ("due", &["due date", "deadline", "target date", "by when", "termin", "frist", "bis wann"]),
+    (
+        "due",
+        &[
+            "due date",
+            "deadline",
+            "target date",
+            "by when",
+            "termin",
+            "frist",
+            "bis wann",
+            "fälligkeitsdatum",
+        ],
+    ),
     ("status", &["state", "stand"]),
-    ("closed", &["closed on", "completed on", "completion date", "done on", "erledigt am"]),
+    ("resolution", &["lösung"]),
+    (
+        "closed",
+        &[
+            "closed on",
+            "completed on",
+            "completion date",
+            "done on",
+            "erledigt am",
+            "resolved",
+            "completed date",
+            "abgeschlossen am",
+        ],
+    ),
     ("impact", &["priority", "prio", "severity", "priorität"]),
 ];
 
@@ -190,6 +232,13 @@ fn propose_names(table: &SourceTable) -> Vec<&'static str> {
     let mut names = Vec::new();
     for name in table.header.iter().map(|it| propose_column(it)) {
         names.push(if names.contains(&name) { IGNORED } else { name });
+    }
+    // Planner calls the status “Progress”. Beside a status, that is a percentage.
+    if !names.contains(&"status")
+        && let Some(name) =
+            table.find_column(&["progress", "fortschritt"]).and_then(|it| names.get_mut(it))
+    {
+        *name = "status";
     }
     // Longer headings, such as “Implementation status” or “Effort (S/M/L)”, fill what is left.
     for (column, heading) in table.header.iter().enumerate() {
@@ -321,7 +370,7 @@ fn read_tables(bytes: &[u8], layout: &ActionLayout) -> Result<Vec<SourceTable>, 
 }
 
 /// Normalised names of the columns that are imported.
-const COLUMNS: [&str; 12] = [
+const COLUMNS: [&str; 13] = [
     "id",
     "title",
     "status",
@@ -334,6 +383,7 @@ const COLUMNS: [&str; 12] = [
     "description",
     "origin",
     "origin of",
+    "resolution",
 ];
 /// Columns of exported sheets that are for information only.
 const INFO_COLUMNS: [&str; 5] = ["about", "lifts to", "overdue", "review", IGNORED];
@@ -475,8 +525,13 @@ impl ActionReader<'_> {
             (ActionField::Impact, "impact"),
         ];
         columns.into_iter().filter_map(|(field, column)| {
-            let text = self.cell(column).filter(|it| !it.is_empty())?;
-            Some(ActionValue::read(field, text, self.chosen))
+            let read = |column| {
+                let text = self.cell(column).filter(|it| !it.is_empty())?;
+                Some(ActionValue::read(field, text, self.chosen))
+            };
+            let value = read(column)?;
+            // In Jira, work that won't be done has the status “Done” too. Its resolution tells them apart.
+            if value.choice == "done" { read("resolution").or(Some(value)) } else { Some(value) }
         })
     }
 

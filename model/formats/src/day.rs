@@ -8,7 +8,7 @@ pub fn parse_day(text: &str) -> Option<Date> {
     let parts: Vec<&str> = text.split(|it: char| !it.is_alphanumeric()).collect();
     let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
     let [first, second, third] = parts.as_slice() else { return None };
-    if first.len() == 4 {
+    if first.len() == 4 && first.bytes().all(|it| it.is_ascii_digit()) {
         return Date::new(first.parse().ok()?, second.parse().ok()?, third.parse().ok()?);
     }
     let year = match (third.len(), third.parse::<u16>().ok()?) {

@@ -13,15 +13,21 @@ pub const NO_MEANING: &str = "skip";
 type Meanings = &'static [(&'static str, &'static str)];
 
 const STATUSES: Meanings = &[
-    ("open", "new,to do,todo,not started,planned,backlog,neu,geplant,nicht begonnen"),
+    ("open", "new,to do,todo,not started,planned,backlog,zu erledigen,neu,geplant,nicht begonnen"),
     ("in progress", "started,ongoing,doing,wip,in bearbeitung,in umsetzung,begonnen,läuft"),
-    ("done", "complete,completed,closed,resolved,implemented,abgeschlossen,umgesetzt,fertig"),
+    (
+        "done",
+        "complete,completed,closed,resolved,fixed,behoben,implemented,abgeschlossen,umgesetzt,fertig",
+    ),
     ("dropped", "cancelled,canceled,rejected,won t do,won t fix,abgebrochen,abgelehnt"),
 ];
 const GRADES: Meanings = &[
     ("low", "lowest,very low,minor,small,klein,sehr gering,sehr niedrig"),
     ("medium", "med,moderate,normal"),
-    ("high", "highest,very high,critical,major,urgent,large,groß,sehr hoch,kritisch,dringend"),
+    (
+        "high",
+        "highest,very high,critical,major,important,wichtig,urgent,large,groß,sehr hoch,kritisch,dringend",
+    ),
 ];
 
 /// A distinct value in the rows of new actions.
