@@ -26,6 +26,8 @@ pub enum Route {
     NewAction(ActionOrigin),
     /// Opens the form of an action on Plan.
     EditAction(ActionId),
+    /// The dialog on Plan that records that a routine was done.
+    CompleteRoutine(ActionId),
     /// Opens the dialog that corrects a name, starting from the current one.
     Rename(WorkspaceId, RenameTarget, String),
     /// Opens the dialog that corrects the review shown.

@@ -4,6 +4,7 @@
 //! can be used with the keyboard, and shows its focus.
 
 pub mod button;
+pub mod cell;
 pub mod chart;
 pub mod dialog;
 pub mod feedback;

@@ -1,47 +1,62 @@
-# Maßnahmenplan: Maßnahmen als Liste, Tafel und Bild; eine schreiben, alle weitergeben.
+# Plan: findings with their actions, costs and routines; import and export.
 
 plan-close-gap = Lücke schließen
 plan-settle = Abweichung klären
 plan-on-its-way = Das Rahmenwerk ist auf diesem Gerät noch nicht angekommen.
 plan-title = Plan
 plan-add = Neue Maßnahme
+plan-findings = Feststellungen und ihre Maßnahmen
+plan-findings-hidden = Feststellungen erscheinen, wenn das Sammeln beendet ist
+plan-findings-none = Keine Feststellungen
+plan-findings-open =
+    { $n ->
+        [one] { $open } von { $n } Feststellung offen
+       *[other] { $open } von { $n } Feststellungen offen
+    }
+plan-findings-of = aus { $review }
+plan-next-review = nächster Durchgang fällig am { $day }
+plan-overdue-with = überfällige Maßnahmen: { $names }
+plan-other-actions = Weitere Maßnahmen
+plan-add-to = Neue Maßnahme zu Feststellung { $n }
+plan-state-of = Status von Feststellung { $n }
+plan-still-open = Weiter offen
+plan-done-of = Erledigt: { $title }
+plan-set-due = Termin setzen
+plan-set-owner = Person wählen
+plan-name-hint = Name
+plan-due-hint = in 3 Monaten
+plan-cost-hint = 3.000 €
+plan-asked-on = Gefragt am { $day }
+plan-confirm = Laut Rückmeldung im Plan
+plan-details = Details und Kommentare …
+plan-deleted = Gelöscht
+plan-deleted-since = „{ $title }“ wurde nach der Freigabe gelöscht und zählt als verworfen.
+plan-total = Summe { $sum }
+plan-risk = Risiko akzeptieren
+plan-risk-about = Die Feststellung bleibt mit der Stellungnahme der Leitung aufgeführt. Die Einstufung ändert sich nicht.
+plan-risk-response = Stellungnahme der Leitung
+plan-risk-hint = Wer es akzeptiert hat und warum
+plan-routines = Routinen
+plan-what-repeats = Was sich wiederholt
+plan-next = Nächster Termin
+plan-last-time = Zuletzt
+plan-no-routines = Noch keine Routinen. Eine Routine ist eine wiederkehrende Maßnahme, etwa ein Wiederherstellungstest.
+plan-add-routine = Neue Routine
+plan-own-routine = Eigene Routine …
+plan-stop-routine = Routine beenden
+plan-routine-stopped = Routine beendet
+plan-complete = Routine als erledigt erfassen
+plan-done-on = Erledigt am
+plan-figure-hint = Optional; wird gezeigt, aber nie bewertet
+plan-figure-unreadable = Geben Sie nur die Zahl ein, ohne Tausendertrennzeichen
+plan-use-as-test = Als Test übernehmen
 plan-menu = Mehr
 plan-back = Zurück zum Plan
 plan-exercise = Übung durchführen
-plan-actions = Maßnahmen
-plan-period-closed = Erledigt oder verworfen
-plan-steps = Nächste Schritte
-plan-step-levels = Nächster Reifegrad: { $next }
-plan-step-add = Einplanen
-plan-step-add-of = Einplanen: { $step }
-plan-steps-hidden = Die nächsten Schritte erscheinen, sobald alle Antworten gesammelt sind.
-plan-steps-unanswered = Die nächsten Schritte erscheinen, sobald Fragen beantwortet sind.
-plan-steps-none = Zu jeder Feststellung und jeder Lücke gibt es eine Maßnahme.
 plan-look-only = Sie haben nur Lesezugriff
 plan-status-only = Ihre Maßnahme: Sie können den Status ändern
 plan-conflict = Widersprüchliche Änderungen
 plan-nothing = Noch ist nichts geplant.
-plan-none-fits = Keine Maßnahme passt zu diesem Filter.
-plan-show-all = Alle Maßnahmen zeigen
-plan-which = Welche Maßnahmen
-plan-mine = Meine
-plan-overdue = Überfällig
-plan-view = Ansicht der Maßnahmen
-plan-list = Nach Quartal
-plan-board = Board
-plan-matrix = Aufwand und Wirkung
-plan-matrix-none = Geben Sie Aufwand und Wirkung einer Maßnahme an, damit sie hier erscheint.
-plan-ungraded =
-    { $n ->
-        [one] Bei { $n } Maßnahme fehlt noch Aufwand oder Wirkung.
-       *[other] Bei { $n } Maßnahmen fehlt noch Aufwand oder Wirkung.
-    }
-
-plan-more-in-list = und { $more } weitere in der Liste
-plan-begin = Beginnen
-plan-finish = Erledigt
-plan-put-back = Zurückstellen
-plan-reopen = Wieder öffnen
 
 plan-hand-out = Plan exportieren
 plan-hand-out-about = Exportiert alle Maßnahmen, unabhängig vom Filter. Auch der Bericht enthält einen Abschnitt dazu.
@@ -59,11 +74,6 @@ plan-read-again =
 plan-saved-as = Gespeichert als { $path }
 plan-not-saved = Der Maßnahmenplan wurde nicht gespeichert
 
-plan-which-unclosed = Zu erledigen
-plan-which-closed = Abgeschlossen
-plan-which-all = Alle
-plan-overdue-since = Überfällig seit { $day }
-plan-due-on = Fällig am { $day }
 plan-bad-interval = Eine Routine wiederholt sich alle 1 bis { $n } Monate
 plan-bad-figure = Dieser Wert passt nicht zu dem, was die Routine misst
 plan-future-day = Dieser Tag liegt in der Zukunft
@@ -129,9 +139,6 @@ plan-field-effort = Aufwand
 plan-field-impact = Wirkung
 plan-field-status = Status
 
-plan-nobody-yet = Noch niemand
-plan-several-values = mehrere Werte
-
 plan-lacks-day = Das Fälligkeitsdatum ist ungültig
 
 plan-action = Maßnahme
@@ -145,8 +152,6 @@ plan-more = Beschreibung
 plan-more-reads = Vorschau
 plan-more-hint = Was, wo und wann es als erledigt gilt
 plan-due = Fällig
-plan-impact = Wirkung
-plan-effort = Aufwand
 plan-status = Status
 plan-finding = Feststellung
 plan-finding-hint = Was eine Übung oder ein Audit ergeben hat
@@ -156,40 +161,12 @@ plan-owner-nobody = Noch niemand
 plan-owner = Zuständig
 plan-owner-else = Andere Person
 plan-owner-else-hint = Name, falls kein Mitglied
-plan-grade-none = Keine Angabe
-plan-grade-low = Gering
-plan-grade-medium = Mittel
-plan-grade-high = Hoch
 plan-conflict-text = Der erste Wert zählt, bis einer ausgewählt wird. Die anderen bleiben im Verlauf.
 plan-conflict-title = { $field }: widersprüchliche Werte
 plan-keep = Behalten: { $value }
 plan-newer-about = Er ist ungültig oder braucht ein neueres Muster.
 plan-newer = Ein Teil des Inhalts ist nicht lesbar
 plan-history = Verlauf
-plan-change = Ändert das die Antwort?
-plan-change-about = „{ $title }“ ist abgeschlossen. Bezug: { $place }
-plan-change-hint = Der Plan ändert keine Antwort. Das kann nur, wer sie gegeben hat.
-plan-go-to-question = Zur Frage
-plan-no-change = Nein
-plan-subtitle =
-    { $open ->
-        [one] { $open } Maßnahme zu erledigen, { $closed } abgeschlossen.
-       *[other] { $open } Maßnahmen zu erledigen, { $closed } abgeschlossen.
-    }
-plan-subtitle-late =
-    { $open ->
-        [one] { $open } Maßnahme zu erledigen, { $late } überfällig, { $closed } abgeschlossen.
-       *[other] { $open } Maßnahmen zu erledigen, { $late } überfällig, { $closed } abgeschlossen.
-    }
-plan-impact-low = Geringe Wirkung
-plan-impact-medium = Mittlere Wirkung
-plan-impact-high = Hohe Wirkung
-plan-effort-low-within = Aufwand gering
-plan-effort-medium-within = Aufwand mittel
-plan-effort-high-within = Aufwand hoch
-plan-effort-low = Geringer Aufwand
-plan-effort-medium = Mittlerer Aufwand
-plan-effort-high = Hoher Aufwand
 plan-step-was = { $field }: { $value } (vorher { $was }) · { $by }, { $at }
 plan-comments = Kommentare
 plan-no-comments = Es gibt noch keine Kommentare.

@@ -9,11 +9,6 @@ targets-none = Kein Ziel
 targets-by-question = Je Frage festgelegt
 targets-target-of = Ziel von { $place }
 targets-chart = Ist und Ziel
-targets-short = Unter ihrem Ziel
-targets-none-short = Keine Frage liegt unter ihrem Ziel.
-targets-row = { $question }: { $now } bis { $target }
-targets-now-aims = Jetzt { $now }, Ziel { $target }
-targets-next = Was als Nächstes kommt
 targets-asked = Welche Fragen gestellt werden
 targets-counted = Kennzahlen außerhalb der Fragen
 targets-counted-about = Nur für diesen Durchgang: der nächste zählt neu.
@@ -23,20 +18,7 @@ targets-no-number = Das ist keine Zahl
 targets-noted-already = Das ist bereits gespeichert
 targets-note-of = Speichern: { $fact }
 targets-note = Speichern
-targets-go-to-question = Zu dieser Frage
-targets-and-more = und { $more } weitere
-targets-now-aims-gap = Jetzt { $now }, Ziel { $target } · Lücke { $gap }
 
-targets-later =
-    { $n ->
-        [one] { $n } weitere Frage, die für die nächste Stufe nicht nötig ist.
-       *[other] { $n } weitere Fragen, die für die nächste Stufe nicht nötig sind.
-    }
-targets-reached =
-    { $n ->
-        [one] { $n } Frage erreicht oder übertrifft ihr Ziel.
-       *[other] { $n } Fragen erreichen oder übertreffen ihr Ziel.
-    }
 targets-n-questions =
     { $n ->
         [one] { $n } Frage

@@ -1,47 +1,62 @@
-# Plan: actions as list, board and picture; writing one, handing them out.
+# Plan: findings with their actions, costs and routines; import and export.
 
 plan-close-gap = Close the gap
 plan-settle = Settle the disagreement
 plan-on-its-way = The framework hasn't synced to this device yet.
 plan-title = Plan
 plan-add = Add an action
+plan-findings = Findings and their actions
+plan-findings-hidden = Findings appear when collecting has ended
+plan-findings-none = No findings
+plan-findings-open =
+    { $n ->
+        [one] { $open } of { $n } finding open
+       *[other] { $open } of { $n } findings open
+    }
+plan-findings-of = from { $review }
+plan-next-review = next review due on { $day }
+plan-overdue-with = overdue actions: { $names }
+plan-other-actions = Other actions
+plan-add-to = Add an action to finding { $n }
+plan-state-of = Status of finding { $n }
+plan-still-open = Still open
+plan-done-of = Done: { $title }
+plan-set-due = Set a date
+plan-set-owner = Choose an owner
+plan-name-hint = Name
+plan-due-hint = in 3 months
+plan-cost-hint = €3,000
+plan-asked-on = Asked on { $day }
+plan-confirm = On track, says its owner
+plan-details = Details and comments…
+plan-deleted = Deleted
+plan-deleted-since = “{ $title }” was deleted after signing, and counts as dropped.
+plan-total = Total { $sum }
+plan-risk = Accept the risk
+plan-risk-about = The finding stays listed, with management's response. The rating doesn't change.
+plan-risk-response = Management's response
+plan-risk-hint = Who accepted it, and why
+plan-routines = Routines
+plan-what-repeats = What repeats
+plan-next = Next
+plan-last-time = Last time
+plan-no-routines = No routines yet. A routine is an action that repeats, such as a test restore.
+plan-add-routine = Add a routine
+plan-own-routine = A routine of your own…
+plan-stop-routine = Stop this routine
+plan-routine-stopped = Routine stopped
+plan-complete = Record a routine as done
+plan-done-on = Done on
+plan-figure-hint = Optional; shown, but never scored
+plan-figure-unreadable = Enter only the number, without a thousands separator
+plan-use-as-test = Use this as the test
 plan-menu = More
 plan-back = Back to the plan
 plan-exercise = Run an exercise
-plan-actions = Actions
-plan-period-closed = Done or dropped
-plan-steps = Next steps
-plan-step-levels = Next level: { $next }
-plan-step-add = Add to plan
-plan-step-add-of = Add to plan: { $step }
-plan-steps-hidden = Next steps appear when collecting has ended.
-plan-steps-unanswered = Next steps appear once questions are answered.
-plan-steps-none = No finding or gap is left without an action.
 plan-look-only = You have read-only access
 plan-status-only = Your action: you can set its status
 plan-conflict = Conflicting changes
 plan-nothing = Nothing is planned yet.
-plan-none-fits = No action matches this filter.
-plan-show-all = Show all actions
-plan-which = Which actions
-plan-mine = Mine
-plan-overdue = Overdue
-plan-view = How actions are shown
-plan-list = By quarter
-plan-board = Board
-plan-matrix = Effort and impact
-plan-matrix-none = Set the effort and impact of an action to see it here.
-plan-ungraded =
-    { $n ->
-        [one] { $n } action has no effort or no impact yet.
-       *[other] { $n } actions have no effort or no impact yet.
-    }
-
-plan-more-in-list = and { $more } more in the list
-plan-begin = Begin
-plan-finish = Done
-plan-put-back = Move back
-plan-reopen = Reopen
 
 plan-hand-out = Export plan
 plan-hand-out-about = Exports all actions, regardless of the filter. The report also has a section on them.
@@ -59,11 +74,6 @@ plan-read-again =
 plan-saved-as = Saved as { $path }
 plan-not-saved = The plan was not saved
 
-plan-which-unclosed = To do
-plan-which-closed = Closed
-plan-which-all = All
-plan-overdue-since = Overdue { $day }
-plan-due-on = Due { $day }
 plan-bad-interval = A routine repeats every 1 to { $n } months
 plan-bad-figure = This figure doesn't fit what the routine measures
 plan-future-day = That day is in the future
@@ -129,9 +139,6 @@ plan-field-effort = Effort
 plan-field-impact = Impact
 plan-field-status = Status
 
-plan-nobody-yet = Unassigned
-plan-several-values = several values
-
 plan-lacks-day = The due date is invalid
 
 plan-action = Action
@@ -145,8 +152,6 @@ plan-more = Description
 plan-more-reads = Preview
 plan-more-hint = What, where, and when it counts as done
 plan-due = Due
-plan-impact = Impact
-plan-effort = Effort
 plan-status = Status
 plan-finding = Finding
 plan-finding-hint = What an exercise or an audit found
@@ -156,40 +161,12 @@ plan-owner-nobody = Unassigned
 plan-owner = Owner
 plan-owner-else = Someone else
 plan-owner-else-hint = A name, if they are not in the list
-plan-grade-none = Not set
-plan-grade-low = Low
-plan-grade-medium = Medium
-plan-grade-high = High
 plan-conflict-text = The first value counts until one is chosen. The others stay in the history.
 plan-conflict-title = { $field } has conflicting values
 plan-keep = Keep { $value }
 plan-newer-about = It is invalid, or needs a newer Muster.
 plan-newer = Some of its content can't be read
 plan-history = History
-plan-change = Does this change the answer?
-plan-change-about = “{ $title }” is closed. It was about { $place }
-plan-change-hint = The plan never changes an answer. Only its respondent can.
-plan-go-to-question = Go to the question
-plan-no-change = No change
-plan-subtitle =
-    { $open ->
-        [one] { $open } action to do, { $closed } closed.
-       *[other] { $open } actions to do, { $closed } closed.
-    }
-plan-subtitle-late =
-    { $open ->
-        [one] { $open } action to do, { $late } overdue, { $closed } closed.
-       *[other] { $open } actions to do, { $late } overdue, { $closed } closed.
-    }
-plan-impact-low = Low impact
-plan-impact-medium = Medium impact
-plan-impact-high = High impact
-plan-effort-low-within = low effort
-plan-effort-medium-within = medium effort
-plan-effort-high-within = high effort
-plan-effort-low = Low effort
-plan-effort-medium = Medium effort
-plan-effort-high = High effort
 plan-step-was = { $field }: { $value } (was { $was }) · { $by }, { $at }
 plan-comments = Comments
 plan-no-comments = There are no comments yet.

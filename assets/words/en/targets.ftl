@@ -9,11 +9,6 @@ targets-none = No target
 targets-by-question = Set by question
 targets-target-of = Target of { $place }
 targets-chart = Now and target
-targets-short = Below their target
-targets-none-short = No question is below its target.
-targets-row = { $question }: { $now } to { $target }
-targets-now-aims = { $now } now, target { $target }
-targets-next = What comes next
 targets-asked = Which questions are asked
 targets-counted = Counted outside the questions
 targets-counted-about = For this review only: count again for the next one.
@@ -23,20 +18,7 @@ targets-no-number = This is not a number
 targets-noted-already = This is already saved
 targets-note-of = Save { $fact }
 targets-note = Save
-targets-go-to-question = Go to this question
-targets-and-more = and { $more } more
-targets-now-aims-gap = { $now } now, target { $target } · gap { $gap }
 
-targets-later =
-    { $n ->
-        [one] { $n } more question that the next tier doesn't need.
-       *[other] { $n } more questions that the next tier doesn't need.
-    }
-targets-reached =
-    { $n ->
-        [one] { $n } question meets or exceeds its target.
-       *[other] { $n } questions meet or exceed their targets.
-    }
 targets-n-questions =
     { $n ->
         [one] { $n } question

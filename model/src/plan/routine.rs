@@ -31,6 +31,11 @@ impl Routine {
         Self { months, figure: cadence.figure.clone() }
     }
 
+    /// Returns the suggested first day of a routine that is added `today`. It may never have been done, so that is soon.
+    pub fn first_day(today: Date) -> Date {
+        today.plus_months(1).unwrap_or(today)
+    }
+
     /// Returns the day on which it is due if it was last done on `day`.
     pub fn next_after(&self, day: Date) -> Date {
         day.plus_months(self.months.into()).unwrap_or(day)

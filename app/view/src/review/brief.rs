@@ -40,7 +40,7 @@ pub use self::{
     findings::{BriefFinding, GapAdvice, Strength},
     firmness::{describe_leaning, describe_leanings, doubts_before_signing},
     headline::describe_headline,
-    roadmap::{DuePeriod, Roadmap, RoadmapPeriod, describe_done_actions, plan_since_signing},
+    roadmap::{Roadmap, RoadmapPeriod, describe_done_actions, plan_since_signing},
     scores::{ScoreRow, ScoreTable},
     statement::{Essentials, Statement, Trend, to_lines},
 };

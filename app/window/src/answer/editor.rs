@@ -6,6 +6,7 @@ use muster_model::{
     intent::WithdrawWords,
 };
 use muster_system::local_time;
+use muster_view::review::plan::RoutineTest;
 use muster_view::text::{i18n::tr, labels};
 
 use super::{
@@ -63,7 +64,9 @@ pub(super) fn ui(
         }
         draw_previous_answer(ui, cx, question, fields);
         has_left_field |= draw_reason(ui, cx, question, fields);
-        if !shows_details
+        if let Some(test) = &question.card.routine_test {
+            has_left_field |= draw_routine_test(ui, question, test, fields);
+        } else if !shows_details
             && question.card.is_recurring
             && question.card.chosen.is_some()
             && Button::link(tr!("answer-add-day")).icon(icon::CLOCK).ui(ui).clicked()
@@ -75,6 +78,31 @@ pub(super) fn ui(
     if question.place.guest.is_none() {
         draw_details(ui, cx, question);
     }
+}
+
+/// Draws a completed routine, and offers its day as the day of the test. Returns whether the user took it.
+fn draw_routine_test(
+    ui: &mut Ui,
+    question: &CurrentQuestion<'_>,
+    test: &RoutineTest,
+    fields: &mut AnswerFields,
+) -> bool {
+    if question.read_only.is_some() {
+        return false;
+    }
+    text::small(ui, &test.describe());
+    let is_newer = question
+        .card
+        .answer
+        .as_ref()
+        .is_some_and(|it| !matches!(it.basis, AnswerBasis::Tested(day) if day >= test.run.day));
+    let is_taken = is_newer
+        && question.card.chosen.is_some()
+        && Button::link(tr!("plan-use-as-test")).icon(icon::CLOCK).ui(ui).clicked();
+    if is_taken {
+        fields.day = labels::format_day(test.run.day);
+    }
+    is_taken
 }
 
 /// Draws the state of the review if it affects answering, and the promise before the first question.

@@ -20,7 +20,10 @@ use muster_sync::node::{
 };
 use muster_system::local_time;
 use muster_view::{
-    review::brief::{BriefCheck, describe_check_reason, method_label},
+    review::{
+        brief::{BriefCheck, describe_check_reason, method_label},
+        plan::RoutineTest,
+    },
     text::{advice::Advice, day::parse_relative_day, i18n::tr, labels, refusal},
 };
 use serde::{Deserialize, Serialize};
@@ -336,6 +339,13 @@ fn draw_fields(
     let framework = shown.framework;
     let Some(question) = framework.node(&form.question) else { return };
     text::heading(ui, framework.localized(&question.text));
+    if let Some(test) = RoutineTest::find(shown.workspace, shown.review, &question.id) {
+        text::small(ui, &test.describe());
+        if form.seen.is_empty() && Button::link(tr!("plan-use-as-test")).ui(ui).clicked() {
+            (form.method, form.seen) = (CheckMethod::Tested, test.describe());
+            form.day = labels::format_day(test.run.day);
+        }
+    }
     let methods = [CheckMethod::Tested, CheckMethod::Document].map(|it| (it, method_label(it)));
     picker::one_of(ui, tr!("agree-check-method"), &mut form.method, methods);
     ui.columns_const(|[left, right]| {

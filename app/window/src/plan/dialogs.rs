@@ -1,5 +1,4 @@
-//! The form of an action with its comments and history. After an action is closed, a second dialog asks whether the
-//! answer that it was about has changed.
+//! The form of an action with its comments and history.
 //!
 //! Rights come in three steps. Facilitators and owners edit the whole plan, the owner of an action can set its status,
 //! and every member can comment unless the workspace is read-only. Each `why_not_*` holds the reason why the user can't
@@ -10,11 +9,11 @@ use std::iter::once;
 use egui::Ui;
 use muster_model::{
     ids::{ActionId, NodeId},
-    plan::{Action, ActionEntry, ActionOrigin, Grade},
+    plan::{Action, ActionEntry, ActionOrigin},
     rights::Permission,
 };
 use muster_sync::node::randomness::new_action_id;
-use muster_view::text::{i18n::tr, labels, screen::Screen};
+use muster_view::text::{i18n::tr, labels};
 
 use super::{
     Drafts, PlanRequests, comments,
@@ -22,7 +21,7 @@ use super::{
     form::{self, ActionForm, FormStatus},
 };
 use crate::{
-    command::{Effect, KeyShortcut},
+    command::KeyShortcut,
     page::{PageContext, day_field},
     theme::{self, icon},
     widgets::{
@@ -42,19 +41,8 @@ enum ActionFormButton {
     AddComment(String),
 }
 
-/// Draws the dialogs that are open.
+/// Draws the form, if it is open.
 pub(super) fn ui(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
-    context: &PlanContext<'_>,
-    rights: PlanRights<'_>,
-    requests: &mut PlanRequests,
-) {
-    draw_form_dialog(ui, cx, context, rights, requests);
-    draw_answer_change_dialog(ui, cx, context);
-}
-
-fn draw_form_dialog(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
     context: &PlanContext<'_>,
@@ -160,11 +148,6 @@ fn request_save(
         requests.comment = form.id.map(|it| (it, comment.to_owned()));
     }
     let entries = entries_to_save(context, form, id);
-    let closes =
-        |it: &ActionEntry| matches!(it, ActionEntry::Status(it) if it.closed_on().is_some());
-    if entries.iter().any(|it| closes(&it.1)) {
-        requests.closed = form.id;
-    }
     requests.entries.extend(entries);
 }
 
@@ -212,15 +195,6 @@ fn draw_fields(ui: &mut Ui, context: &PlanContext<'_>, form: &mut ActionForm) {
     draw_node_choice(ui, context, form);
     draw_owner(ui, context, form);
     day_field::draw_field(ui, tr!("plan-due"), &mut form.due, context.today);
-    if ui.available_width() > 500.0 {
-        ui.columns_const(|[left, right]| {
-            draw_grade(left, tr!("plan-impact"), &mut form.impact);
-            draw_grade(right, tr!("plan-effort"), &mut form.effort);
-        });
-    } else {
-        draw_grade(ui, tr!("plan-impact"), &mut form.impact);
-        draw_grade(ui, tr!("plan-effort"), &mut form.effort);
-    }
     if form.origin.as_ref().is_none_or(|it| it.finding_text().is_some()) {
         field::field(ui, tr!("plan-finding"), tr!("plan-finding-hint"), &mut form.finding);
     }
@@ -282,18 +256,6 @@ fn draw_owner(ui: &mut Ui, context: &PlanContext<'_>, form: &mut ActionForm) {
     }
 }
 
-/// Draws the choice of a grade, or none.
-fn draw_grade(ui: &mut Ui, name: &str, grade: &mut Option<Grade>) {
-    text::caption(ui, name);
-    let names = [
-        tr!("plan-grade-none"),
-        tr!("plan-grade-low"),
-        tr!("plan-grade-medium"),
-        tr!("plan-grade-high"),
-    ];
-    picker::one_of(ui, name, grade, once(None).chain(Grade::ALL.map(Some)).zip(names));
-}
-
 /// Draws the history of an action.
 fn draw_history(ui: &mut Ui, context: &PlanContext<'_>, action: &Action) {
     ui.add_space(theme::S);
@@ -333,42 +295,4 @@ fn draw_conflicts(
         ui.add_space(theme::XS);
     }
     kept_value
-}
-
-/// After an action is closed, asks whether the answer that it concerns changes.
-fn draw_answer_change_dialog(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
-    context: &PlanContext<'_>,
-) {
-    let Some((node, title)) = cx.drafts.page.closed.clone() else { return };
-    let node_name = labels::node_title(context.framework, &node);
-    let result = dialog::show(ui, tr!("plan-change"), 480.0, |ui| {
-        let sentence = tr!("plan-change-about", title = &title, place = node_name);
-        dialog::head(ui, tr!("plan-change"), &sentence);
-        text::body(ui, tr!("plan-change-hint"));
-        dialog::choice(
-            ui,
-            Button::secondary(tr!("plan-no-change")),
-            Button::primary(tr!("plan-go-to-question")).icon(icon::LIST_CHECKS),
-        )
-    });
-    match result {
-        DialogResult::Open => return,
-        DialogResult::Dismissed | DialogResult::With(false) => {}
-        DialogResult::With(true) => {
-            cx.push_effect(Effect::ShowQuestion(first_question(context, &node)));
-            cx.push_effect(Effect::Go(Screen::Answer));
-        }
-    }
-    cx.drafts.page.closed = None;
-}
-
-/// Returns `node` if it is a question, otherwise the first question below it.
-fn first_question(context: &PlanContext<'_>, node: &NodeId) -> Option<NodeId> {
-    let mut node = context.framework.node(node)?;
-    while !node.is_question() {
-        node = node.children.first()?;
-    }
-    Some(node.id.clone())
 }

@@ -6,7 +6,7 @@
 use muster_model::{
     framework::{Framework, Node},
     ids::{ActionId, MemberId, NodeId},
-    plan::{Action, ActionAssignee, ActionEntry, ActionOrigin, ActionState, Grade},
+    plan::{Action, ActionAssignee, ActionEntry, ActionOrigin, ActionState},
     time::Date,
 };
 use muster_view::text::{day, i18n::tr, labels};
@@ -29,8 +29,6 @@ pub struct ActionForm {
     pub named: String,
     /// Due date, as typed.
     pub due: String,
-    pub effort: Option<Grade>,
-    pub impact: Option<Grade>,
     pub status: FormStatus,
     /// Finding that the action comes from, such as one of an exercise, as typed.
     pub finding: String,
@@ -54,7 +52,7 @@ pub enum FormStatus {
 }
 
 impl FormStatus {
-    /// All statuses, in the order of the board.
+    /// All statuses, in the order of the menu.
     pub const ALL: [Self; 4] = [Self::Open, Self::InProgress, Self::Done, Self::Dropped];
 
     /// Returns `status` without its date.
@@ -125,8 +123,6 @@ impl ActionForm {
             owner,
             named,
             due: action.due.map(|it| it.to_string()).unwrap_or_default(),
-            effort: action.effort,
-            impact: action.impact,
             status: FormStatus::new(action.status),
             finding: finding_text(action.origin.as_ref()),
             comment: String::new(),
@@ -172,8 +168,6 @@ impl ActionForm {
             ActionEntry::Node(self.node.clone()),
             ActionEntry::Owner(owner),
             ActionEntry::Due(day::parse_relative_day(&self.due, today)),
-            ActionEntry::Effort(self.effort),
-            ActionEntry::Impact(self.impact),
             ActionEntry::Status(self.status.status(today)),
         ]
     }

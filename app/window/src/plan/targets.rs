@@ -1,5 +1,4 @@
-//! Targets on Plan: those of the dimensions beside their chart, and behind “More” those of the questions, the gaps to
-//! them, and the settings that decide which questions are asked.
+//! Parts of Plan behind “More”: the targets on their chart, and the settings that decide which questions are asked.
 
 pub mod data;
 
@@ -10,7 +9,6 @@ use std::{
 
 use egui::{Rect, Ui, UiBuilder, Vec2};
 use muster_model::{
-    framework::Framework,
     ids::{Name, NodeId, ReviewId},
     intent::ChangeSettings,
     rights::Permission,
@@ -19,7 +17,6 @@ use muster_model::{
 };
 use muster_view::{
     charts::scores::draw_tall_scores,
-    review::shortfalls::{NextRungCard, QuestionShortfall},
     text::{i18n::tr, number::parse_typed_number},
 };
 
@@ -28,11 +25,7 @@ use crate::{
     command::Effect,
     page::PageContext,
     theme::{self, icon},
-    widgets::{
-        Button, card, chart, dialog, feedback, field, form,
-        layout::{self, section},
-        list, picker, table, text,
-    },
+    widgets::{Button, chart, dialog, feedback, field, form, picker, table, text},
 };
 use data::{CountedFact, TargetRow, TargetsPage};
 
@@ -45,21 +38,16 @@ pub(super) struct TargetsDraft {
     expanded: BTreeSet<NodeId>,
 }
 
-/// Number of questions below their target that are listed at first.
-const MAX_LISTED: usize = 12;
-/// Largest number of questions named below the next rung of a ladder.
-const MAX_RUNG_QUESTIONS: usize = 24;
 /// Width of the drop-down list of targets.
 const TARGET_WIDTH: f32 = 150.0;
 
 /// Draws the chart of scores and targets, with the choice of the target at the end of each row.
-pub(super) fn draw_chart(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
-    text::heading(ui, tr!("targets-targets"));
+fn draw_chart(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
     for conflict in &page.conflicting_values {
         feedback::warning_card(ui, tr!("targets-torn"), conflict);
     }
     let why_not = cx.why_not(Permission::SetTargets(cx.review().map(|it| it.id)));
-    let width = ui.available_width() - TARGET_WIDTH - theme::S;
+    let width = ui.available_width().min(theme::PAGE) - TARGET_WIDTH - theme::S;
     let (scene, middles) = draw_tall_scores(&page.chart, width, theme::ROW + 6.0);
     let corner = chart::show(ui, &scene).rect.right_top();
 
@@ -77,11 +65,13 @@ pub(super) fn draw_chart(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &T
     }
 }
 
-/// Draws the targets of the questions, the questions below them, and what the next tier needs.
+/// Draws the targets of the dimensions, then those of the questions.
 pub(super) fn draw_details(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
     let Some((review, framework)) = cx.review().zip(cx.framework()) else { return };
     let why_not = cx.why_not(Permission::SetTargets(Some(review.id)));
-
+    draw_chart(ui, cx, page);
+    ui.add_space(theme::L);
+    text::heading(ui, tr!("targets-title"));
     for dimension in framework.dimensions() {
         let expanded = &mut cx.drafts.page.targets.expanded;
         let title = framework.short_title(dimension);
@@ -101,8 +91,6 @@ pub(super) fn draw_details(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: 
             });
         }
     }
-    draw_questions(ui, cx, page);
-    draw_next_rungs(ui, cx, framework, &page.next_rungs);
 }
 
 /// Draws the baselines and the counted numbers.
@@ -161,104 +149,6 @@ fn draw_target_choice(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &Targe
     });
     if target_level != row.target_level {
         change_setting(cx, Setting::Target { node: row.id.clone(), target_level });
-    }
-}
-
-/// Draws the questions below their target.
-fn draw_questions(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
-    let has_targets =
-        page.dimensions.iter().any(|it| it.target_level.is_some()) || !page.questions.is_empty();
-    if !has_targets && page.unlisted_summary.is_empty() {
-        return;
-    }
-    let words = cx.shared.filter.words();
-    let matches = |it: &&QuestionShortfall| words.are_in([&it.title, &it.planned, &it.meaning]);
-    let matching: Vec<&QuestionShortfall> = page.questions.iter().filter(matches).collect();
-    section(ui, tr!("targets-short"), |ui| {
-        if !page.questions.is_empty() {
-            cx.shared.filter.ui(ui, 200.0);
-        }
-        if page.questions.is_empty() {
-            text::muted(ui, tr!("targets-none-short"));
-        } else if matching.is_empty() {
-            text::muted(ui, tr!("shell-no-match"));
-        }
-        list::shortened(ui, tr!("targets-short"), &matching, MAX_LISTED, |ui, question| {
-            draw_question(ui, cx, question);
-        });
-        text::optional(ui, text::muted, &page.unlisted_summary);
-    });
-}
-
-/// Draws a question below its target. It leads to Answer.
-fn draw_question(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: &QuestionShortfall) {
-    let name = tr!(
-        "targets-row",
-        question = &question.title,
-        now = &question.current,
-        target = &question.target
-    );
-    let pressed = layout::row_button(ui, &name, false, |ui| {
-        layout::stack(ui, 2.0, |ui| {
-            text::body(ui, &question.title);
-            let (current, target, gap) = (&question.current, &question.target, &question.gap);
-            let sentence = if gap.is_empty() {
-                tr!("targets-now-aims", now = current, target = target)
-            } else {
-                tr!("targets-now-aims-gap", now = current, target = target, gap = gap)
-            };
-            text::small(ui, &sentence);
-            for line in [&question.meaning, &question.planned] {
-                text::optional(ui, text::small, line);
-            }
-        });
-    });
-    if pressed.clicked() {
-        cx.go_to_answer(&question.id);
-    }
-}
-
-/// Draws the next rung of each ladder with its unmet conditions.
-fn draw_next_rungs(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
-    framework: &Framework,
-    next_rungs: &[NextRungCard],
-) {
-    if next_rungs.is_empty() {
-        return;
-    }
-    section(ui, tr!("targets-next"), |ui| {
-        for rung in next_rungs {
-            card(ui, |ui| {
-                text::strong(ui, &rung.title);
-                text::optional(ui, text::muted, &rung.meaning);
-                for condition in &rung.unmet_conditions {
-                    text::body(ui, condition);
-                }
-                ui.horizontal_wrapped(|ui| draw_rung_questions(ui, cx, framework, rung));
-            });
-            ui.add_space(theme::XS);
-        }
-    });
-}
-
-/// Draws buttons for the first questions that a rung needs.
-fn draw_rung_questions(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
-    framework: &Framework,
-    next_rung: &NextRungCard,
-) {
-    for (id, name) in next_rung.questions.iter().take(MAX_RUNG_QUESTIONS) {
-        let name = framework.node(id).map_or(name.as_str(), |it| framework.short_title(it));
-        if Button::ghost(name).hint(tr!("targets-go-to-question")).ui(ui).clicked() {
-            cx.go_to_answer(id);
-        }
-    }
-    let hidden = next_rung.questions.len().saturating_sub(MAX_RUNG_QUESTIONS);
-    if hidden > 0 {
-        text::small(ui, &tr!("targets-and-more", more = hidden));
     }
 }
 

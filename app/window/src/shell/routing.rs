@@ -157,6 +157,7 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
             discuss::checks::open_dialog(&mut cx.for_discuss(), &question);
         }
         Route::NewAction(origin) => plan::begin_action(&mut cx.for_plan(), origin),
+        Route::CompleteRoutine(routine) => plan::complete_routine(&mut cx.for_plan(), routine),
         Route::EditAction(action) => plan::open_action(&mut cx.for_plan(), action),
         Route::Rename(workspace, target, name) => {
             correct::open_name_dialog(cx, workspace, target, &name);

@@ -49,7 +49,7 @@ pub struct RoadmapPeriod {
 
 /// The period in which an action is due, in the order in which periods are listed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum DuePeriod {
+enum DuePeriod {
     /// Before today.
     Overdue,
     /// A quarter of a year, from 1 to 4.
@@ -115,7 +115,7 @@ pub fn plan_since_signing(workspace: &Workspace, review: &Review, today: Date) -
 
 impl DuePeriod {
     /// Returns the period of the date `due`, seen from `today`.
-    pub fn new(due: Option<Date>, today: Date) -> Self {
+    fn new(due: Option<Date>, today: Date) -> Self {
         match due.map(|it| (it < today, it.parts())) {
             Some((true, _)) => Self::Overdue,
             Some((false, (year, month, _))) => Self::Quarter { year, quarter: month.div_ceil(3) },
@@ -124,7 +124,7 @@ impl DuePeriod {
     }
 
     /// Returns its heading.
-    pub fn title(self) -> String {
+    fn title(self) -> String {
         match self {
             Self::Overdue => tr!("brief-overdue").to_owned(),
             Self::Quarter { year, quarter } => {

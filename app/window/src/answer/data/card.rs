@@ -7,6 +7,7 @@ use muster_model::{
     ids::{NodeId, OptionId},
 };
 use muster_view::{
+    review::plan::RoutineTest,
     review::{brief, interview::EarlierRating},
     text::{i18n::tr, labels},
 };
@@ -45,6 +46,8 @@ pub struct AnswerCard {
     pub evidence: String,
     /// Whether the question is about an activity that has to be repeated, so that its last date matters.
     pub is_recurring: bool,
+    /// The completed routine that is offered as its test.
+    pub routine_test: Option<RoutineTest>,
     /// Conflicting answers from the respondent's devices, or empty. The first one counts until one is chosen.
     pub conflicting_answers: Vec<ConflictingAnswer>,
     /// Whether the answer is being saved.
@@ -146,6 +149,7 @@ impl AnswerCard {
         let mut recurring = context.framework.pack().cadence.iter().flat_map(|it| &it.nodes);
         let covers = |id| context.framework.node(id).is_some_and(|it| contains(it, question));
         Some(Self {
+            routine_test: RoutineTest::find(context.workspace, context.review, question),
             is_recurring: recurring.any(covers),
             id: question.clone(),
             parent_titles: join_parent_titles(context, question),

@@ -322,6 +322,7 @@ mod tests {
         stored: Option<&Answer>,
     ) -> Result<Option<Answer>, FieldProblem> {
         let card = AnswerCard {
+            routine_test: None,
             is_recurring: false,
             id: "staffing.capacity".parse().unwrap(),
             parent_titles: String::new(),

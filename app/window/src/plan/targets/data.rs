@@ -10,11 +10,7 @@ use muster_model::{
 };
 use muster_view::{
     charts::scores::{ScoreChart, ScoreChartRow},
-    review::{
-        brief::Brief,
-        marked_gaps, questions_below,
-        shortfalls::{NextRungCard, QuestionShortfall, next_rung_card, question_shortfall},
-    },
+    review::{brief::Brief, questions_below},
     text::{i18n::tr, labels},
 };
 
@@ -33,12 +29,6 @@ pub struct TargetsPage {
     pub facts: Vec<CountedFact>,
     /// A row for each dimension, in the order of the framework.
     pub dimensions: Vec<TargetRow>,
-    /// Questions below their target, the largest gap first.
-    pub questions: Vec<QuestionShortfall>,
-    /// Next rung of each ladder.
-    pub next_rungs: Vec<NextRungCard>,
-    /// Sentences about the questions that aren't listed: those needed only by later rungs, and those at their target.
-    pub unlisted_summary: String,
 }
 
 /// A baseline of the framework.
@@ -80,32 +70,18 @@ pub struct TargetRow {
 }
 
 impl TargetsPage {
-    /// Collects the content. Without a `brief` it has no scores and no gaps.
-    pub fn new(
-        workspace: &Workspace,
-        review: &Review,
-        framework: &Framework,
-        brief: Option<&Brief>,
-    ) -> Self {
-        let gaps = brief.map(|_| marked_gaps(workspace, framework, review)).unwrap_or_default();
+    /// Collects the content. While answers are secret, it has no scores.
+    pub fn new(workspace: &Workspace, review: &Review, framework: &Framework) -> Self {
+        let brief = Brief::for_members(workspace, review).unwrap_or_default();
         let settings = &review.settings;
-        let plan = workspace.plans.get(&review.assessment).map(AsRef::as_ref);
         let fact = |id: Name| {
             let number = settings.facts.get(&id).and_then(|it| it.now.value.as_ref());
             let number = number.map(ToString::to_string).unwrap_or_default();
             let title = labels::capitalize(&id.as_str().replace(['_', '-'], " "));
             CountedFact { id, title, number }
         };
-        let later = match gaps.needed_by_later_rungs {
-            0 => String::new(),
-            n => tr!("targets-later", n = n),
-        };
-        let reached = match gaps.reached {
-            0 => String::new(),
-            n => tr!("targets-reached", n = n),
-        };
         Self {
-            chart: target_chart(framework, brief),
+            chart: target_chart(framework, brief.as_ref()),
             baselines: baseline_choices(review, framework),
             asked_questions: describe_asked(framework, &review.settings.baselines()),
             conflicting_values: describe_conflicts(workspace, review, framework),
@@ -115,19 +91,7 @@ impl TargetsPage {
                 .iter()
                 .map(|it| dimension_target(review, framework, it))
                 .collect(),
-            questions: gaps
-                .questions
-                .iter()
-                .map(|it| question_shortfall(framework, it, plan))
-                .collect(),
-            next_rungs: gaps.next_rungs.iter().map(|it| next_rung_card(framework, it)).collect(),
-            unlisted_summary: [later, reached].join(" ").trim().to_owned(),
         }
-    }
-
-    /// Returns whether the framework has baselines or counted numbers.
-    pub fn has_settings(&self) -> bool {
-        !self.baselines.is_empty() || !self.facts.is_empty()
     }
 }
 

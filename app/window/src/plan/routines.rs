@@ -1,0 +1,256 @@
+//! The table of routines, and the dialog that records that one was done.
+
+use egui::Ui;
+use muster_model::{
+    ids::ActionId,
+    intent::{CompleteRoutine, WithdrawCompletion},
+    plan::{Action, ActionEntry, ActionState, Routine, offered_routines, routine_entries},
+    time::{CalendarSpan, Date},
+};
+use muster_view::{
+    review::plan::{PlanRoutine, PlanView},
+    text::{
+        day::{format_near_day, parse_relative_day},
+        i18n::tr,
+        labels,
+        number::parse_typed_number,
+        screen::Screen,
+    },
+    use_case::add_action::AddAction,
+};
+
+use super::{
+    cells::{NewRow, Rows, TypedField, draw_menu},
+    data::PlanContext,
+    grid::{self, Column},
+};
+use crate::{
+    command::Effect,
+    page::day_field,
+    task::case_advice,
+    theme::{self, icon},
+    widgets::{
+        Button, cell,
+        dialog::{self, DialogResult},
+        field, layout, picker, text,
+    },
+};
+
+/// Intervals that the menu offers, in months.
+const INTERVALS: [u8; 5] = [1, 3, 6, 12, 24];
+
+/// Input for completing a routine.
+#[derive(Debug)]
+pub(super) struct CompletionForm {
+    routine: ActionId,
+    day: String,
+    figure: String,
+}
+
+impl CompletionForm {
+    pub(super) fn new(routine: ActionId, today: Date) -> Self {
+        Self { routine, day: labels::format_day(today), figure: String::new() }
+    }
+
+    fn intent(&self, context: &PlanContext<'_>) -> Result<CompleteRoutine, String> {
+        let figure = match self.figure.trim() {
+            "" => None,
+            typed => Some(parse_typed_number(typed).ok_or(tr!("plan-figure-unreadable"))?),
+        };
+        let day = parse_relative_day(&self.day, context.today).ok_or(tr!("words-day-wrong"))?;
+        Ok(CompleteRoutine {
+            assessment: context.review.assessment,
+            routine: self.routine,
+            day,
+            figure,
+        })
+    }
+}
+
+impl Rows<'_, '_> {
+    pub(super) fn draw_routines(&mut self, ui: &mut Ui, view: &PlanView) {
+        ui.add_space(theme::M);
+        layout::keyed(ui, "routines", |ui| {
+            ui.horizontal(|ui| {
+                text::heading(ui, tr!("plan-routines"));
+                layout::at_right(ui, |ui| self.draw_routine_links(ui));
+            })
+        });
+        let headings = [
+            tr!("plan-what-repeats"),
+            tr!("plan-owner"),
+            tr!("plan-next"),
+            tr!("plan-last-time"),
+            tr!("plan-field-routine"),
+        ];
+        grid::table(ui, headings, |ui| {
+            if view.routines.is_empty() {
+                grid::wide_row(ui, "none", |ui| {
+                    grid::padded(ui, |ui| text::muted(ui, tr!("plan-no-routines")))
+                });
+            }
+            for it in &view.routines {
+                self.draw_routine(ui, it);
+            }
+            self.draw_new_rows(ui, None);
+        });
+    }
+
+    fn draw_routine_links(&mut self, ui: &mut Ui) {
+        if Button::ghost(tr!("plan-exercise")).ui(ui).clicked() {
+            self.cx.push_effect(Effect::Go(Screen::Exercise));
+        }
+        if self.may_plan {
+            let button = Button::ghost(tr!("plan-add-routine")).ui(ui);
+            draw_menu(ui, button, tr!("plan-add-routine"), |ui| self.draw_offers(ui));
+        }
+    }
+
+    fn draw_offers(&mut self, ui: &mut Ui) {
+        let PlanContext { framework, review, today, .. } = *self.context;
+        let due = Routine::first_day(today);
+        for offer in offered_routines(framework, self.context.plan()) {
+            if picker::list_entry(ui, false, framework.localized(&offer.text)).clicked() {
+                match AddAction::new(review, routine_entries(framework, offer, due)) {
+                    Ok(case) => drop(self.cx.run(case)),
+                    Err(err) => self.cx.show_failure(case_advice(err)),
+                }
+            }
+        }
+        if picker::list_entry(ui, false, tr!("plan-own-routine")).clicked() {
+            let entries = vec![
+                ActionEntry::Routine(Some(Routine { months: 6, figure: None })),
+                ActionEntry::Due(Some(due)),
+            ];
+            self.begin_row(NewRow { finding: None, review: Some(review.id), entries });
+        }
+    }
+
+    fn draw_routine(&mut self, ui: &mut Ui, it: &PlanRoutine) {
+        let Some(action) = self.context.action(it.id) else { return };
+        let (today, mut is_opened) = (self.context.today, false);
+        grid::row(ui, it.id, |ui, column| match column {
+            Column::Title => {
+                ui.horizontal_top(|ui| {
+                    ui.add_space(grid::INDENT);
+                    let name = tr!("plan-done-of", title = &it.title);
+                    is_opened |= ui
+                        .add_enabled_ui(self.may_plan, |ui| cell::tick(ui, &name, false))
+                        .inner
+                        .clicked();
+                    self.draw_value(ui, action, TypedField::Title);
+                });
+            }
+            Column::Owner => self.draw_owner(ui, action),
+            Column::Due => {
+                self.draw_value(ui, action, TypedField::Due);
+                if let Some(n) = it.days_overdue(today) {
+                    grid::padded(ui, |ui| text::small(ui, &tr!("plan-days-overdue", n = n)));
+                }
+            }
+            Column::State => {
+                let name = format!("{}: {}", tr!("plan-last-time"), it.title);
+                let button = self.draw_button(
+                    ui,
+                    &name,
+                    &describe_last_time(it, today),
+                    theme::colors(ui).muted,
+                );
+                is_opened |= button.is_some_and(|it| it.clicked());
+            }
+            Column::End => self.draw_interval(ui, action, it),
+        });
+        self.draw_problems(ui, it.id);
+        if is_opened {
+            self.cx.drafts.page.completion = Some(CompletionForm::new(it.id, today));
+        }
+    }
+
+    fn draw_interval(&mut self, ui: &mut Ui, action: &Action, it: &PlanRoutine) {
+        let name = format!("{}: {}", tr!("plan-field-routine"), it.title);
+        let Some(button) = self.draw_button(ui, &name, &it.rhythm(), theme::colors(ui).muted)
+        else {
+            return;
+        };
+        draw_menu(ui, button, &name, |ui| {
+            for months in INTERVALS {
+                let label =
+                    labels::capitalize(&labels::rhythm(CalendarSpan::Months(months.into())));
+                if picker::list_entry(ui, months == it.months, &label).clicked() {
+                    self.set(
+                        action,
+                        ActionEntry::Routine(Some(Routine { months, figure: it.figure.clone() })),
+                        &label,
+                    );
+                }
+            }
+            ui.add_space(theme::S);
+            self.draw_details_entry(ui, action);
+            if picker::list_entry(ui, false, tr!("plan-stop-routine")).clicked() {
+                self.set(
+                    action,
+                    ActionEntry::Status(ActionState::Dropped(self.context.today)),
+                    tr!("plan-routine-stopped"),
+                );
+            }
+        });
+    }
+
+    pub(super) fn draw_completion_dialog(&mut self, ui: &mut Ui, view: &PlanView) {
+        let Some(mut form) = self.cx.drafts.page.completion.take() else { return };
+        let Some(routine) = view.routines.iter().find(|it| it.id == form.routine) else { return };
+        let result = dialog::show(ui, tr!("plan-complete"), 520.0, |ui| {
+            dialog::head(ui, tr!("plan-complete"), "");
+            text::strong(ui, &routine.title);
+            dialog::scrolled(ui, |ui| {
+                if let Some(label) = routine.figure_label() {
+                    field::field(ui, &label, tr!("plan-figure-hint"), &mut form.figure);
+                }
+                day_field::draw_past_field(
+                    ui,
+                    tr!("plan-done-on"),
+                    &mut form.day,
+                    self.context.today,
+                );
+                self.draw_completions(ui, routine);
+            });
+            let why_not = form.intent(self.context).and_then(|it| self.cx.plan(&it)).err();
+            text::optional(ui, text::small, why_not.as_deref().unwrap_or_default());
+            dialog::confirm(ui, Button::primary(tr!("plan-save")).why_not(why_not.as_deref()))
+        });
+        match (result, form.intent(self.context)) {
+            (DialogResult::Open, _) => self.cx.drafts.page.completion = Some(form),
+            (DialogResult::With(true), Ok(intent)) => {
+                self.commit(&intent, tr!("plan-stand-done"), &routine.title)
+            }
+            (DialogResult::With(_) | DialogResult::Dismissed, _) => {}
+        }
+    }
+
+    fn draw_completions(&mut self, ui: &mut Ui, routine: &PlanRoutine) {
+        for run in routine.history.iter().rev() {
+            let line = run.describe();
+            let draw_delete = |ui: &mut Ui| {
+                let name = format!("{}: {line}", tr!("plan-take-back"));
+                if Button::icon_only(icon::TRASH_2, &name).ui(ui).clicked() {
+                    let assessment = self.context.review.assessment;
+                    self.commit(
+                        &WithdrawCompletion { assessment, routine: routine.id, day: run.day },
+                        tr!("plan-deleted"),
+                        &line,
+                    );
+                }
+            };
+            layout::row_with_controls(ui, draw_delete, |ui| text::muted(ui, &line));
+        }
+    }
+}
+
+fn describe_last_time(routine: &PlanRoutine, today: Date) -> String {
+    let Some(run) = routine.history.last() else { return "–".to_owned() };
+    let day = format_near_day(run.day, today);
+    match &run.figure {
+        Some(it) => format!("{} ({day})", it.phrase()),
+        None => day,
+    }
+}
