@@ -5,6 +5,8 @@ use std::{collections::BTreeMap, fmt, str::FromStr};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::scoring::Exact;
+
 /// Codes of ISO 4217 that can be typed. Other words, such as “Mio”, must not pass as a currency. Currencies with three
 /// decimals are left out.
 const CODES: &str = "AED ARS AUD BAM BDT BGN BRL CAD CHF CLP CNY COP CZK DKK EGP EUR GBP GEL GHS HKD HUF IDR ILS INR \
@@ -68,6 +70,11 @@ pub enum AmountError {
 }
 
 impl Money {
+    /// Returns the amount in the currency's unit; `None` if it is absurdly large.
+    pub fn amount(&self) -> Option<Exact> {
+        Exact::whole(self.cents.try_into().ok()?).checked_div(&Exact::whole(100))
+    }
+
     /// Parses an amount with its currency before or after it. Without one, `default` applies.
     ///
     /// `group_mark` separates thousands in the writer's language, if that is known. Any other single point or comma

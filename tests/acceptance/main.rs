@@ -57,6 +57,7 @@ mod export;
 mod fixtures;
 #[cfg(test)]
 mod folders;
+mod follow_up;
 #[cfg(test)]
 mod formats;
 #[cfg(test)]

@@ -51,7 +51,7 @@ fn the_page_scrolls_to_the_focused_widget() {
     let (mut window, _) =
         open_sized(revealed().answer_all(2).node_state(), egui::vec2(1180.0, 600.0));
     open_question_on(&mut window, Screen::Plan, None);
-    open_detail(&mut window, "Targets by question");
+    open_detail(&mut window, "Targets");
     press_anywhere(&mut window, "Target per question: Leadership");
     press_anywhere(&mut window, "Target per question: Staffing");
     tab_to(&mut window, "Target per question: Leadership");

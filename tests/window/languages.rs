@@ -76,7 +76,6 @@ fn frameworks_and_results_follow_the_language_of_the_window() {
         for (screen, text) in [
             (Screen::Answer, question),
             (Screen::Discuss, question),
-            (Screen::Plan, dimension),
             (Screen::Result, dimension),
             (Screen::Result, tier),
         ] {

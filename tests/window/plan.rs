@@ -8,7 +8,7 @@ use egui_kittest::{
     kittest::{By, NodeT as _, Queryable as _},
 };
 use muster_model::{
-    answer::Answer,
+    answer::{Answer, AnswerBasis},
     control::op::{self, Secrecy},
     edit::Edit,
     framework::shipped_frameworks,
@@ -109,15 +109,30 @@ fn open_page(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
     open_page_sized(node_state, DEFAULT_SIZE)
 }
 
-#[test]
-fn a_next_step_is_added_to_the_plan_with_one_click() {
-    let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
-    let (mut window, fake_node) = open_page(test_review.node_state());
-    assert!(shows(&window, "Nothing is planned yet.") && shows(&window, "Next level: Defined"));
-    window.query_all_by_label_contains("Add to plan: ").next().unwrap().click();
+fn open_details(window: &mut Harness<'_, App>, title: &str) {
+    press_anywhere(window, &format!("Status: {title}"));
+    press_anywhere(window, "Details and comments…");
+}
+
+/// Opens the cell called `name`, types `text` over its value, and presses `key`.
+fn edit_cell(window: &mut Harness<'_, App>, name: &str, text: &str, key: egui::Key) {
+    press_anywhere(window, name);
+    window.event(egui::Event::Text(text.to_owned()));
     window.run();
+    press_key(window, key);
+}
+
+#[test]
+fn an_action_is_typed_below_its_finding() {
+    let (mut window, fake_node) = open_page(test_review().node_state());
+    edit_cell(&mut window, "Add an action to finding 2", "Never mind", egui::Key::Escape);
+    edit_cell(&mut window, "Add an action to finding 1", "Fill the rota", egui::Key::Enter);
     let requested = fake_node.requested();
-    assert!(requested.len() == 1 && requested[0].contains("Finding("), "{requested:?}");
+    assert_eq!(requested.len(), 1, "{requested:?}");
+    assert!(
+        ["Title(\"Fill the rota\")", "AddressedFinding"].iter().all(|it| requested[0].contains(it)),
+        "{requested:?}"
+    );
 }
 
 #[test]
@@ -143,72 +158,126 @@ fn a_dropped_list_of_actions_is_imported_with_the_columns_that_the_user_confirms
 }
 
 #[test]
-fn a_blind_review_gives_no_next_steps_while_answers_are_collected() {
+fn a_blind_review_shows_no_findings_while_answers_are_collected() {
     let mut test_review = TestReview::begin(Secrecy::Blind, ReviewState::Open).answer_all(2);
     test_review.review.sealed = false;
-    let (window, _) = open_page(test_review.node_state());
-    assert!(shows(&window, "Next steps appear when collecting has ended."));
+    let (mut window, _) = open_page(test_review.node_state());
+    assert!(
+        shows(&window, "Findings appear when collecting has ended")
+            && !shows_text(&window, "finding 1")
+    );
+    super::targets::open_detail(&mut window, "Targets");
     assert!(!shows_text(&window, "Leadership: 2"));
 }
 
 #[test]
-fn actions_are_listed_by_quarter_with_the_findings_that_they_address() {
-    let mut test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
-    for (n, day) in [(1, "2099-05-01"), (2, "2099-02-01")] {
-        add_action(&mut test_review, n, &[title(day), due(day)]);
-    }
-    let framework = Arc::clone(&test_review.framework);
-    for (n, question) in (3..20).zip(framework.questions()) {
-        let node = ActionEntry::Node(Some(question.id.clone()));
-        add_action(&mut test_review, n, &[title(question.id.as_str()), node]);
+fn the_page_says_who_is_late_and_what_the_total_leaves_out() {
+    let mut test_review = test_review();
+    let dropped = ActionState::Dropped("2099-01-01".parse().unwrap());
+    for (n, cost, status) in [
+        (4, "1234567.5 EUR", ActionState::Open),
+        (5, "500 CHF", ActionState::Open),
+        (6, "9 EUR", dropped),
+    ] {
+        add_action(
+            &mut test_review,
+            n,
+            &[title(cost), ActionEntry::Cost(cost.parse().ok()), ActionEntry::Status(status)],
+        );
     }
     let (window, _) = open_page(test_review.node_state());
-    let names = ["Q1 2099", "2099-02-01: Open", "Q2 2099", "2099-05-01: Open"];
-    assert!(names.map(|it| window.get_by_label(it).rect().top()).is_sorted());
-    assert!(shows_text(&window, "The plan addresses 0 of 5 open findings."));
+    assert!(shows_text(&window, "overdue actions: Mara Okafor (1)"));
+    assert!(shows(&window, "5 actions: 1 overdue, 3 without a date, 1 dropped"));
+    assert!(shows(&window, "Total CHF 500 + €1,234,567.50, with 2 actions not costed"));
 }
 
 #[test]
-fn actions_are_filtered_to_mine_overdue_and_closed() {
-    let (mut window, _) = open_page(test_review().node_state());
-    assert!(shows_text(&window, "2 actions to do, 1 overdue, 1 closed."));
-    assert!(
-        shows(&window, "Name an owner: Open") && shows(&window, "Rehearse the alarm: In progress")
-    );
-    assert!(!shows(&window, "Buy a second lock: Done on 2026-01-31"));
-    press(&mut window, "Mine");
-    assert!(!shows(&window, "Rehearse the alarm: In progress"));
-    press(&mut window, "Closed");
-    assert!(shows(&window, "No action matches this filter."));
-    press(&mut window, "Show all actions");
-    assert!(shows(&window, "Buy a second lock: Done on 2026-01-31"));
-    window.get_by_role_and_label(Role::Button, "Overdue").click();
-    window.run();
-    assert!(
-        shows(&window, "Name an owner: Open") && !shows(&window, "Rehearse the alarm: In progress")
-    );
-    let chart_label = "high impact for low effort: 1 Name an owner";
-    press(&mut window, "Effort and impact");
-    assert!(shows_text(&window, chart_label));
+fn a_cell_saves_only_its_own_field_however_it_is_left() {
+    let (mut window, fake_node) = open_page(test_review().node_state());
+    let has_focus =
+        |window: &Harness<'_, App>, name| window.get_by_label(name).accesskit_node().is_focused();
+    edit_cell(&mut window, "Cost: Name an owner", "€3,000", egui::Key::Enter);
+    assert!(has_focus(&window, "Cost: Name an owner"));
+    edit_cell(&mut window, "Due: Name an owner", "1 June 2099", egui::Key::Tab);
+    assert!(has_focus(&window, "Status: Name an owner"));
+    edit_cell(&mut window, "Title: Name an owner", "Name two", egui::Key::End);
+    go_to(&mut window, Screen::Result);
+    let requested = fake_node.requested();
+    assert_eq!(requested.len(), 3, "{requested:?}");
+    for (request, value) in
+        requested.iter().zip(["cents: 300000", "2099-06-01", "Title(\"Name two\")"])
+    {
+        assert!(request.contains(value) && request.matches("ActionId").count() == 1, "{request}");
+    }
 }
 
 #[test]
-fn actions_are_sorted_by_a_click_on_a_heading() {
-    let (mut window, _) = open_page(test_review().node_state());
-    let is_first = |window: &Harness<'_, App>, name: &str| {
-        let top = |name: &str| window.get_by_label(name).rect().top();
-        let all = ["Name an owner: Open", "Rehearse the alarm: In progress"];
-        all.iter().all(|it| top(name) <= top(it))
+fn an_ambiguous_amount_or_day_stays_in_its_cell_with_the_reason() {
+    let (mut window, fake_node) = open_page(test_review().node_state());
+    for (cell, text, reason) in [
+        ("Cost", "€3.000", "can be read in two ways"),
+        ("Cost", "3000", "Add the currency"),
+        ("Due", "3/4/2027", "not a valid date"),
+    ] {
+        edit_cell(&mut window, &format!("{cell}: Name an owner"), text, egui::Key::Enter);
+        assert!(shows_text(&window, reason), "{text}");
+        press_key(&mut window, egui::Key::Escape);
+        assert!(!shows_text(&window, reason), "{text}");
+    }
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+}
+
+#[test]
+fn an_owner_is_chosen_from_the_list_or_typed() {
+    let (mut window, fake_node) = open_page(test_review().node_state());
+    press_anywhere(&mut window, "Owner: Name an owner");
+    press_anywhere(&mut window, "The port");
+    press_anywhere(&mut window, "Owner: Name an owner");
+    edit_cell(&mut window, "Someone else", "The yard", egui::Key::Enter);
+    let requested = fake_node.requested();
+    assert!(
+        requested[0].contains("The port") && requested[1].contains("The yard"),
+        "{requested:?}"
+    );
+}
+
+#[test]
+fn a_completed_routine_is_undone_with_its_date_and_offered_as_a_test() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut window = open_review_with_gap(&folder);
+    let (review, question) = (stored_review(&window).id, node_id("technology.backup"));
+    let answers = vec![(question.clone(), Some(level(4)))];
+    window.state_mut().push_effect(commit_unchecked(Edit::Answer { review, answers }));
+    window.state_mut().state_mut().go(Screen::Plan);
+    let answer = |it: &Harness<'_, App>| {
+        stored_review(it)
+            .lanes
+            .values()
+            .find_map(|it| it.answers.get(&question)?.now.answer.clone())
     };
-    // Mara owns the first action. “The port”, a third party, owns the second, which has no due date.
-    press(&mut window, "Sort by “Owner”");
-    assert!(is_first(&window, "Name an owner: Open"));
-    press(&mut window, "Sort by “Owner”");
-    assert!(is_first(&window, "Rehearse the alarm: In progress"));
-    press(&mut window, "Sort by “Due”");
-    assert!(is_first(&window, "Name an owner: Open"));
-    press(&mut window, "Sort by “Due”");
-    assert!(is_first(&window, "Name an owner: Open"), "actions without a date come last");
+    wait_until(&mut window, |it| answer(it).is_some());
+    press_anywhere(&mut window, "Add a routine");
+    press_anywhere(&mut window, "Restore an important system");
+    wait_until(&mut window, |it| shows_text(it, "Done: Restore"));
+    let state = |it: &Harness<'_, App>| {
+        let plan = stored_plan(it);
+        (plan.routines().next().unwrap().due, plan.follow_ups.len())
+    };
+    let before = state(&window);
+    press_anywhere(&mut window, "Done: Restore");
+    type_into(&mut window, "Hours to restore", "6");
+    press_key(&mut window, egui::Key::Enter);
+    wait_until(&mut window, |it| state(it).0 > before.0);
+    window.state_mut().push_effect(Effect::Run(WindowCommand::Undo));
+    wait_until(&mut window, |it| state(it) == before);
+    window.state_mut().push_effect(Effect::Run(WindowCommand::Redo));
+    wait_until(&mut window, |it| state(it).1 == 1);
+
+    window.state_mut().state_mut().question = Some(question.clone());
+    go_to(&mut window, Screen::Answer);
+    assert!(shows_text(&window, "6 hours to restore"));
+    press_anywhere(&mut window, "Use this as the test");
+    wait_until(&mut window, |it| matches!(answer(it).unwrap().basis, AnswerBasis::Tested(_)));
 }
 
 #[test]
@@ -232,48 +301,12 @@ fn an_action_is_written_with_the_keyboard_alone() {
 #[test]
 fn an_invalid_due_date_is_not_saved() {
     let (mut window, fake_node) = open_page(test_review().node_state());
-    press_anywhere(&mut window, "Rehearse the alarm: In progress");
+    open_details(&mut window, "Rehearse the alarm");
     type_into(&mut window, "Due", "next week");
     let save = By::new().label("Save").predicate(|it| it.role() == Role::Button);
     assert!(window.get(save).accesskit_node().is_disabled());
     press_shortcut(&mut window, egui::Modifiers::COMMAND, egui::Key::Enter);
     assert_eq!(fake_node.requested(), NO_REQUESTS);
-}
-
-#[test]
-fn closing_an_action_suggests_updating_the_answer() {
-    let (mut window, fake_node) = open_page(test_review().node_state());
-    press(&mut window, "Board");
-    press_anywhere(&mut window, "Done: Name an owner");
-    assert!(fake_node.requested()[0].contains("Status(Done("), "{:?}", fake_node.requested());
-    assert!(shows(&window, "Does this change the answer?"));
-    press(&mut window, "Go to the question");
-    assert_eq!(window.state().state().screen, Screen::Answer);
-    assert_eq!(window.state().state().question, Some(node_id("leadership.ownership")));
-}
-
-#[test]
-fn a_card_is_dragged_to_another_column() {
-    let (mut window, fake_node) = open_page(test_review().node_state());
-    press(&mut window, "Board");
-    let card = window.get_by_label_contains("Name an owner: Open").rect().center();
-    let column = window.get_by_label_contains("In progress (").rect().center();
-    window.hover_at(card);
-    window.run();
-    window.drag_at(card);
-    window.run();
-    for to in [card + egui::vec2(20.0, 0.0), column] {
-        window.hover_at(to);
-        window.run();
-    }
-    window.event(egui::Event::PointerButton {
-        pos: column,
-        button: egui::PointerButton::Primary,
-        pressed: false,
-        modifiers: egui::Modifiers::NONE,
-    });
-    window.run();
-    assert!(fake_node.requested()[0].contains("Status(InProgress)"), "{:?}", fake_node.requested());
 }
 
 #[test]
@@ -288,12 +321,12 @@ fn concurrently_set_values_are_shown_with_both_authors() {
     let both =
         "Due date of “Count the keys”: 2027-01-01 by Mara Okafor, 2027-03-01 by Mara Okafor.";
     assert!(shows_text(&window, both));
-    press_anywhere(&mut window, "Count the keys: Open");
+    open_details(&mut window, "Count the keys");
     assert!(shows(&window, "Due date has conflicting values"));
     // Saving without a change writes nothing.
     press(&mut window, "Save");
     assert_eq!(fake_node.requested(), NO_REQUESTS);
-    press_anywhere(&mut window, "Count the keys: Open");
+    open_details(&mut window, "Count the keys");
     press_anywhere(&mut window, "Keep 2027-01-01 by Mara Okafor");
     assert!(fake_node.requested()[0].contains("Due(Some(Date(2027-01"));
 }
@@ -309,7 +342,7 @@ fn a_respondent_can_read_but_not_change_the_plan() {
     ));
     let add = window.get_by_label("Add an action");
     assert!(add.accesskit_node().is_disabled());
-    press_anywhere(&mut window, "Rehearse the alarm: In progress");
+    open_details(&mut window, "Rehearse the alarm");
     assert!(shows(&window, "History"));
     assert!(window.get_by_label("Save").accesskit_node().is_disabled());
     press(&mut window, "Cancel");
@@ -318,14 +351,13 @@ fn a_respondent_can_read_but_not_change_the_plan() {
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 
     // A respondent can set the status of an action that they own.
-    press_anywhere(&mut window, "Name an owner: Open");
+    open_details(&mut window, "Name an owner");
     assert!(shows(&window, "Your action: you can set its status"));
     assert!(!shows(&window, "Dropped"));
     let choice = By::new().label("In progress").predicate(|it| it.role() == Role::RadioButton);
     window.get(choice).click_accesskit();
     window.run();
     press(&mut window, "Save");
-    press(&mut window, "Board");
     assert!(window.get_by_label("Done: Rehearse the alarm").accesskit_node().is_disabled());
     press_anywhere(&mut window, "Done: Name an owner");
     let requested = fake_node.requested();
@@ -346,7 +378,7 @@ fn every_member_can_comment_on_an_action() {
         let text = "who pays for it?".to_owned();
         action.comments.push(ActionComment { text, by, at: NOW });
         let (mut window, fake_node) = open_page(test_review.node_state());
-        press_anywhere(&mut window, "Name an owner: Open");
+        open_details(&mut window, "Name an owner");
         assert!(shows_text(&window, "who pays for it?"));
         assert!(window.get_by_label("Add comment").accesskit_node().is_disabled());
         type_into(&mut window, "Comment", "the port does");
@@ -410,9 +442,7 @@ fn the_page_and_its_dialog_fit_a_small_window() {
     for size in SMALL_SIZES {
         let (mut window, _) = open_page_sized(test_review().node_state(), size);
         assert_fits(&window);
-        press(&mut window, "Board");
-        assert_fits(&window);
-        press_anywhere(&mut window, "Name an owner: Open");
+        open_details(&mut window, "Name an owner");
         assert_fits(&window);
         press(&mut window, "Cancel");
     }
@@ -485,8 +515,9 @@ fn an_action_made_from_a_gap_is_stored_completed_and_undone() {
     let folder = tempfile::tempdir().unwrap();
     let mut window = open_review_with_gap(&folder);
     window.state_mut().state_mut().go(Screen::Plan);
-    wait_until(&mut window, |it| shows_text(it, "Add to plan: "));
-    press_anywhere(&mut window, "Add to plan: ");
+    wait_until(&mut window, |it| shows_text(it, "Add an action to finding 1"));
+    press_anywhere(&mut window, "Add an action to finding 1");
+    press_key(&mut window, egui::Key::Enter);
     wait_until(&mut window, |it| stored_plan(it).actions.len() == 1);
     let stored = stored_plan(&window).actions.into_values().next().unwrap();
     let framework = shipped_frameworks().remove(0);
@@ -500,16 +531,9 @@ fn an_action_made_from_a_gap_is_stored_completed_and_undone() {
     // Title, description, impact, origin, question and review.
     assert_eq!(stored.history.len(), 7, "only filled fields: {:?}", stored.history);
 
-    assert!(!shows_text(&window, "Add to plan: "), "the step is planned");
-    let name = format!("{}: Open", stored.title);
-    press_anywhere(&mut window, &name);
-    // Without the mouse, because the description has pushed the status out of sight.
-    window.get_by_label("Done").click_accesskit();
-    window.run();
-    press(&mut window, "Save");
+    assert_eq!(stored.title, advice.trim_end_matches('.'));
+    press_anywhere(&mut window, "Done: ");
     wait_until(&mut window, |it| stored_plan(it).actions.values().all(Action::is_closed));
-    // Declines the prompt “Does this change the answer?”.
-    press(&mut window, "No change");
     window.state_mut().push_effect(Effect::Run(WindowCommand::Undo));
     wait_until(&mut window, |it| {
         stored_plan(it).actions.values().all(|it| it.status == ActionState::Open)

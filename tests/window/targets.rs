@@ -27,7 +27,7 @@ use super::{
     fake_node::{self, FakeNode, NO_REQUESTS, NOW, set_own_role},
     go_to, happens, open, open_new_workspace, open_sized, open_workspace_on, press, press_anywhere,
     shows, shows_text,
-    test_review::{JONAS, LI_NA, PEOPLE, PRIYA, TestReview, framework, level, node_id, person},
+    test_review::{JONAS, PEOPLE, TestReview, framework, node_id, person},
     type_into, wait_until,
 };
 
@@ -38,6 +38,7 @@ fn test_review() -> TestReview {
 fn open_page_sized(node_state: NodeState, size: egui::Vec2) -> (Harness<'static, App>, FakeNode) {
     let (mut window, fake_node) = open_sized(node_state, size);
     open_workspace_on(&mut window, Screen::Plan);
+    open_detail(&mut window, "Targets");
     (window, fake_node)
 }
 
@@ -47,6 +48,9 @@ fn open_page(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
 
 /// Opens the part of Plan called `name` from the menu.
 pub(super) fn open_detail(window: &mut Harness<'_, App>, name: &str) {
+    if shows(window, "Back to the plan") {
+        press(window, "Back to the plan");
+    }
     press(window, "More");
     press(window, name);
 }
@@ -74,7 +78,6 @@ fn a_target_is_set_for_a_whole_dimension() {
 fn a_question_can_have_another_target_than_its_dimension() {
     let (mut window, fake_node) =
         open_page(test_review().target("leadership", 4, &[]).node_state());
-    open_detail(&mut window, "Targets by question");
     press_anywhere(&mut window, "Target per question: Leadership");
     let name = format!("Target of {}", first_question());
     window.get_by_label(&name).click_accesskit();
@@ -94,15 +97,9 @@ fn first_question() -> String {
 }
 
 #[test]
-fn gaps_show_the_next_level_and_link_to_the_question() {
-    let (mut window, _) = open_page(test_review().target("leadership", 4, &[]).node_state());
+fn the_chart_shows_score_and_target() {
+    let (window, _) = open_page(test_review().target("leadership", 4, &[]).node_state());
     assert!(shows_text(&window, "Leadership: 2.0, target 4.0"));
-    open_detail(&mut window, "Targets by question");
-    assert!(shows(&window, "What comes next"));
-    assert!(shows(&window, "Strategic"));
-    let name = format!("{}: 2 Partial to 4 Managed", first_question());
-    press_anywhere(&mut window, &name);
-    assert_eq!(window.state().state().screen, Screen::Answer);
 }
 
 #[test]
@@ -150,7 +147,6 @@ fn the_page_fits_a_small_window() {
             size,
         );
         assert_fits(&window);
-        open_detail(&mut window, "Targets by question");
         press_anywhere(&mut window, "Target per question: Leadership");
         assert_fits(&window);
     }
@@ -239,6 +235,7 @@ fn with_a_real_node_targets_and_settings_are_stored_and_can_be_undone() {
     window.state_mut().push_effect(commit_unchecked(open));
     wait_until(&mut window, |it| review(it).is_some());
     go_to(&mut window, Screen::Plan);
+    open_detail(&mut window, "Targets");
 
     choose_level(&mut window, "Target of Governance", "4 Managed");
     let level4 = TargetLevel::Option("level4".parse().unwrap());
@@ -256,30 +253,4 @@ fn with_a_real_node_targets_and_settings_are_stored_and_can_be_undone() {
             (it.targets().len(), it.baselines().len(), it.facts().len()) == expected
         });
     }
-}
-
-#[test]
-fn without_answers_the_distance_to_a_target_is_not_known() {
-    let mut test_review = TestReview::begin(Secrecy::Open, ReviewState::Open)
-        .target("leadership", 4, &[])
-        .target("staffing", 4, &[]);
-    let staffing = test_review.review.settings.targets.get_mut(&node_id("staffing")).unwrap();
-    staffing.now.value = Some(TargetLevel::Rung("strategic".parse().unwrap()));
-    let (window, _) = open_page(test_review.node_state());
-    assert!(shows(&window, "Next steps appear once questions are answered."));
-    for distance in ["tiers below", "tier below", "questions short"] {
-        assert!(!shows_text(&window, distance), "{distance}");
-    }
-}
-
-#[test]
-fn a_median_between_two_levels_is_shown_as_its_figure() {
-    let mut test_review = test_review().target("leadership", 4, &[]);
-    for position in [LI_NA, PRIYA] {
-        test_review = test_review.answer(position, "leadership.ownership", level(3));
-    }
-    let (mut window, _) = open_page(test_review.node_state());
-    open_detail(&mut window, "Targets by question");
-    assert!(shows(&window, "2.5 now, target 4 Managed · gap 1.5"));
-    assert!(shows(&window, "2 Partial now, target 4 Managed · gap 2"));
 }

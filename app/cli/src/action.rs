@@ -3,6 +3,7 @@
 mod export;
 mod import;
 mod print;
+mod routine;
 
 use std::path::PathBuf;
 
@@ -17,12 +18,13 @@ use muster_model::{
     },
     rights::Permission,
     time::{Date, Timestamp},
+    workspace::ReviewState,
 };
 use muster_sync::node::{clock, randomness::new_action_id};
 use muster_system::local_time;
 use muster_view::{
     review::{action_title::suggest_title, brief::BriefFinding},
-    text::labels,
+    text::{labels, money::parse_typed_money},
     use_case::add_action,
 };
 
@@ -45,6 +47,7 @@ pub(super) enum ActionCommand {
     },
     Set(Box<SetAction>),
     Close(CloseAction),
+    Routine(routine::RoutineCommand),
     /// Comment on an action; any member can comment
     Comment {
         /// Beginning of the id or title
@@ -90,6 +93,9 @@ pub(super) struct ActionOptions {
     /// Due date
     #[arg(long, value_name = "DAY", value_parser = arguments::parse_day)]
     due: Option<Date>,
+    /// Cost, such as "3000 EUR" [default currency: that of the other costs]
+    #[arg(long, value_name = "AMOUNT")]
+    cost: Option<String>,
     /// Effort
     #[arg(long, value_enum)]
     effort: Option<GradeArgument>,
@@ -174,9 +180,7 @@ pub(super) struct AddAction {
     fields: ActionOptions,
 }
 
-/// List actions: open ones first, and of these the ones with the most impact for their effort
-///
-/// Impact and effort count as medium until they are graded.
+/// List the open actions by finding, with the total cost of the plan
 #[derive(Debug, Args)]
 pub(super) struct ListActions {
     /// Only your own actions
@@ -209,7 +213,7 @@ pub(super) struct SetAction {
     title: Option<String>,
     #[command(flatten)]
     fields: ActionOptions,
-    /// Clear a field: about, owner, due, effort, impact, description or origin; can be repeated
+    /// Clear a field: about, owner, due, cost, effort, impact, description or origin; can be repeated
     #[arg(long, value_name = "FIELD", value_delimiter = ',')]
     clear: Vec<String>,
 }
@@ -249,6 +253,7 @@ impl ActionCommand {
                 out,
             ),
             Self::Set(it) => plan_session.set(*it, out).await,
+            Self::Routine(it) => plan_session.routine(it, out).await,
             Self::Close(it) => plan_session.close(&it, out).await,
             Self::Comment { action, words } => plan_session.comment(&action, words, out).await,
             Self::Remove { action } => plan_session.remove(&action, out).await,
@@ -389,7 +394,7 @@ impl PlanSession<'_> {
             let cleared =
                 ActionField::from_name(name).and_then(Action::cleared_entry).ok_or_else(|| {
                     let remedy =
-                        "You can clear about, owner, due, effort, impact, description, origin";
+                        "You can clear about, owner, due, cost, effort, impact, description, origin";
                     Failure::usage(format!("There is no “{name}” to clear"), remedy)
                 })?;
             if entries.iter().any(|it| it.field() == cleared.field()) {
@@ -399,7 +404,8 @@ impl PlanSession<'_> {
             entries.push(cleared);
         }
         if entries.is_empty() {
-            let remedy = "Give the new values: --owner, --due, --effort, --impact, --status, --title, --clear …";
+            let remedy =
+                "Give the new values: --owner, --due, --cost, --status, --title, --clear …";
             return Err(Failure::usage("Nothing to change", remedy));
         }
         let is_done =
@@ -448,6 +454,12 @@ impl PlanSession<'_> {
         }
         out.extend(fields.owner.as_ref().map(|it| ActionEntry::Owner(Some(self.owner(it)))));
         out.extend(fields.due.map(|it| ActionEntry::Due(Some(it))));
+        if let Some(text) = &fields.cost {
+            let cost = parse_typed_money(text, self.plan().and_then(ActionPlan::currency));
+            out.push(ActionEntry::Cost(
+                cost.map_err(|why| Failure::usage(why, "Example: --cost \"3000 EUR\""))?,
+            ));
+        }
         out.extend(fields.effort.map(|it| ActionEntry::Effort(Some(it.into()))));
         out.extend(fields.impact.map(|it| ActionEntry::Impact(Some(it.into()))));
         out.extend(
@@ -507,7 +519,10 @@ fn current_plan(planning: &PlanningContext) -> Option<&ActionPlan> {
 
 /// Returns a question to the user: whether a completed action changes the answers at `node`, with the command for it.
 fn new_answer_advice(planning: &PlanningContext, node: &NodeId) -> Vec<String> {
-    let node = planning.framework.node(node).filter(|_| planning.review.is_some());
+    let node = planning
+        .framework
+        .node(node)
+        .filter(|_| planning.review.as_ref().is_some_and(|it| it.state == ReviewState::Open));
     let Some(node) = node else { return Vec::new() };
     let name = labels::node_name(&planning.framework, node);
     if node.is_question() {

@@ -25,6 +25,7 @@ use muster_model::{
 use muster_system::local_time;
 use muster_view::{
     review::brief,
+    review::plan::RoutineTest,
     text::{
         i18n::{SystemLocale, tr, with_locale},
         labels, promise,
@@ -515,6 +516,7 @@ fn show_answer(
     let done = brief::describe_done_actions(context.workspace(), &context.review, &question.id);
     let decided = brief::describe_standing_judgement(&context.review, &context.framework, question);
     done.iter().chain(&decided).try_for_each(|it| out.line(it))?;
+    offer_routine_test(context, question, out)?;
     if let Some(previous) = previous {
         show_previous_answer(&context.framework, question, previous, out)?;
         if versions.iter().all(|it| it.answer.is_none()) {
@@ -563,4 +565,23 @@ fn note_late_answer(
     );
     out.line(format!("This came too late to count. What counts: {counted}"))?;
     super::review::late::late_advice(context, lane.member).map_or(Ok(()), |it| out.line(it))
+}
+
+/// Names a completed routine whose day can serve as the day of a test, while answers are collected.
+fn offer_routine_test(
+    context: &ReviewContext,
+    question: &Node,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    if context.review.state == ReviewState::Open
+        && let Some(test) = RoutineTest::find(context.workspace(), &context.review, &question.id)
+    {
+        out.line(test.describe())?;
+        let (name, option) = (labels::short_name(question), context.respondent_option());
+        out.note(format!(
+            "`muster answer {name} LEVEL --basis tested --date {}{option}` uses it as the test.",
+            test.run.day
+        ))?;
+    }
+    Ok(())
 }

@@ -449,6 +449,14 @@ const EXAMPLES: &CommandExamples = &[
     ),
     ("action list", &[("See your own open actions", "muster action list --mine")]),
     ("action set", &[("Move a deadline", "muster action set \"Fill the rota\" --due 2027-06-01")]),
+    (
+        "action routine add",
+        &[("Test a restore regularly", "muster action routine add Restore --owner Ben")],
+    ),
+    (
+        "action routine done",
+        &[("It took six hours", "muster action routine done Restore --figure 6")],
+    ),
     ("action close", &[("Mark an action as done", "muster action close \"Fill the rota\"")]),
     ("action export", &[("Put the deadlines into a calendar", "muster action export plan.ics")]),
     (

@@ -11,9 +11,11 @@ use std::{collections::BTreeSet, sync::Arc};
 use muster_formats::sheet;
 use muster_model::{
     exercise::{Scenario, shipped_scenarios},
-    framework::{Baseline, Framework, LocalizedText, Node, ScaleOption, settings::AvailableTarget},
+    framework::{
+        Baseline, Cadence, Framework, LocalizedText, Node, ScaleOption, settings::AvailableTarget,
+    },
     ids::{Name, NodeId, ReviewId, WorkspaceId},
-    plan::{Action, ActionPlan},
+    plan::{Action, ActionPlan, offered_routines},
     setting::TargetLevel,
     workspace::{Assessment, Member, RemovedReview, Review, Workspace},
 };
@@ -481,7 +483,8 @@ pub(super) fn action<'a>(
     plan: Option<&'a ActionPlan>,
     wanted: &str,
 ) -> Result<&'a Action, Failure> {
-    let all = plan.map(ActionPlan::ranked_actions).unwrap_or_default();
+    let mut all = plan.map(ActionPlan::ranked_actions).unwrap_or_default();
+    all.extend(plan.into_iter().flat_map(ActionPlan::routines));
     if all.is_empty() {
         let remedy = "Add one with `muster action add TITLE`";
         return Err(Failure::failed("There are no actions yet", remedy));
@@ -490,6 +493,34 @@ pub(super) fn action<'a>(
         match_any_word(&it.title, wanted).or_else(|| match_name(&it.id.to_string(), wanted))
     };
     pick_match("action", wanted, all, fits, |it| format!("{} ({})", it.title, it.id.short()))
+}
+
+/// Finds a routine by the beginning of its id or title.
+pub(super) fn routine<'a>(
+    plan: Option<&'a ActionPlan>,
+    wanted: &str,
+) -> Result<&'a Action, Failure> {
+    let all = plan.into_iter().flat_map(ActionPlan::routines).collect();
+    let fits = |it: &&Action| {
+        match_any_word(&it.title, wanted).or_else(|| match_name(&it.id.to_string(), wanted))
+    };
+    pick_match("routine", wanted, all, fits, |it| format!("{} ({})", it.title, it.id.short()))
+}
+
+/// Finds a routine that the framework offers by any word of its title.
+pub(super) fn offered_routine<'a>(
+    framework: &'a Framework,
+    plan: Option<&ActionPlan>,
+    wanted: &str,
+) -> Result<&'a Cadence, Failure> {
+    let title = |it: &&Cadence| framework.localized(&it.text).to_owned();
+    pick_match(
+        "offered routine",
+        wanted,
+        offered_routines(framework, plan),
+        |it| match_any_word(&title(it), wanted),
+        title,
+    )
 }
 
 /// Finds the scenario of an exercise by its id, or by any word of its title.

@@ -3,7 +3,10 @@
 use clap::{Subcommand, ValueEnum};
 use muster_model::{
     ids::{Name, NodeId},
-    intent::{ChangeFindings, FindingChange, HideJudgement, Intent, PickQuotation, WriteJudgement},
+    intent::{
+        ChangeFindings, FindingChange, HideJudgement, Intent, PickQuotation, SetFindingStatus,
+        WriteJudgement,
+    },
     judgement::{FindingStatus, JudgementKey, Severity},
     revision::{ShownTexts, TextField},
     rights::Permission,
@@ -11,6 +14,7 @@ use muster_model::{
 use muster_sync::node::randomness::new_action_id;
 use muster_system::local_time;
 use muster_view::{
+    review::plan::PlanView,
     review::{
         brief::{Brief, BriefFinding, quotable_answers, to_lines},
         results,
@@ -126,7 +130,7 @@ struct FindingOptions {
     /// Management's response
     #[arg(long, value_name = "TEXT")]
     response: Option<String>,
-    /// Close the finding, or keep it open
+    /// Close the finding, or keep it open; also possible after the review is finished
     #[arg(long)]
     state: Option<StateArgument>,
     /// The next step
@@ -241,8 +245,14 @@ impl FindingsCommand {
             }
             Some(FindingsChange::Change { finding, title, fields }) => {
                 let finding = find_finding(&context, &finding)?;
-                let shown = finding.texts();
-                (finding.id, Some(FindingChange { shown, ..fields.into_change(&context, title)? }))
+                return change_finding(
+                    session,
+                    &context,
+                    finding,
+                    fields.into_change(&context, title)?,
+                    out,
+                )
+                .await;
             }
             Some(FindingsChange::Remove { finding }) => {
                 (find_finding(&context, &finding)?.id, None)
@@ -250,6 +260,33 @@ impl FindingsCommand {
         };
         commit(session, &context, &ChangeFindings { review, id, change }, out).await
     }
+}
+
+/// Changes a finding. After the review, a change of only its state and response is recorded beside the result.
+async fn change_finding(
+    session: &CliSession,
+    context: &ReviewContext,
+    finding: BriefFinding,
+    change: FindingChange,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let (review, shown, id) = (context.review.id, finding.texts(), finding.id);
+    let rest = FindingChange { status: None, response: None, ..change.clone() };
+    let is_verdict =
+        rest == FindingChange::default() && context.workspace().has_final_findings(&context.review);
+    let (Some(status), true) = (change.status, is_verdict) else {
+        let change = Some(FindingChange { shown, ..change });
+        return commit(session, context, &ChangeFindings { review, id, change }, out).await;
+    };
+    let intent =
+        SetFindingStatus { review, id, status, response: change.response.unwrap_or_default() };
+    session.commit(context.workspace(), &intent, UserConsent::Missing).await?;
+    let saved = session.context()?;
+    let view = PlanView::new(saved.workspace(), &saved.review, local_time::today());
+    view.describe_verdicts().iter().try_for_each(|it| out.line(it))?;
+    out.line(tr!("plan-findings-open", open = view.open_findings(), n = view.findings.len()))?;
+    out.note("The review itself stays as it was. `muster action list` shows the plan.")?;
+    out.json(view)
 }
 
 fn write_texts(context: &ReviewContext, texts: Vec<(JudgementKey, String)>) -> WriteJudgement {

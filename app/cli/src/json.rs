@@ -53,6 +53,8 @@ outputs! {
     ActionsExported<'_>: "action export";
     ActionsImported<'_>: "action import";
     ActionList<'_>: "action list";
+    RoutineList: "action routine", "action routine add", "action routine done";
+    muster_view::review::plan::PlanView: "findings change";
     ActionDetails<'_>: "action show";
     OwnAddress<'_>: "address", "serve";
     AgreementSaved<'_>: "agree";

@@ -323,7 +323,7 @@ enum DataCommand {
     Sites(sites::SitesCommand),
     Target(target::TargetCommand),
     Gaps(gaps::GapsCommand),
-    /// Plan actions, each with an owner, due date, effort, impact and status
+    /// Plan actions and routines, each with an owner and a due date
     #[command(subcommand)]
     Action(action::ActionCommand),
     /// Run a tabletop exercise, and mark answers as tested by it

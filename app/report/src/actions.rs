@@ -103,7 +103,7 @@ fn write_file(
 }
 
 /// Columns of a sheet of actions. The first ones are read by the import, the others are only for information.
-const COLUMNS: [&str; 15] = [
+const COLUMNS: [&str; 16] = [
     "id",
     "title",
     "status",
@@ -116,6 +116,7 @@ const COLUMNS: [&str; 15] = [
     "description",
     "origin",
     "origin_of",
+    "cost",
     "about",
     "overdue",
     "review",
@@ -152,6 +153,7 @@ fn table_row(action: &ActionFacts) -> Vec<String> {
         action.description.clone(),
         origin.to_owned(),
         origin_of,
+        action.cost.as_ref().map(ToString::to_string).unwrap_or_default(),
         action.about.clone(),
         if action.overdue { "yes" } else { "" }.to_owned(),
         action.review_title.clone(),

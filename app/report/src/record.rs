@@ -59,6 +59,10 @@ pub(super) struct RecordFacts {
     pub(super) late_decisions: Vec<String>,
     /// Actions of the current plan, in the order of their rank.
     pub(super) actions: Vec<RecordedAction>,
+    /// Routines, including those that were stopped.
+    pub(super) routines: Vec<RecordedAction>,
+    /// Sentences about completed routines, later verdicts on findings, and the decision that updates ask for.
+    pub(super) follow_ups: Vec<String>,
     /// Day as of which they are shown.
     pub(super) plan_day: Date,
     /// Requests to sign, and signatures.
@@ -118,6 +122,8 @@ impl RecordFacts {
                 .into_iter()
                 .map(|it| RecordedAction::new(source, it, plan_day))
                 .collect(),
+            routines: actions::gather_routines(source, plan_day),
+            follow_ups: actions::describe_follow_ups(source, plan_day),
             sign_off: sign_off::gather_signatures(source),
         }
     }

@@ -40,13 +40,6 @@ targets-said-by = { $value } ({ $by })
 targets-set-at-once = { $what } wurde gleichzeitig gesetzt: { $values }. Der erste Wert zählt, bis neu gesetzt wird.
 targets-tier = Stufe: { $name }
 targets-is-reached = Erreicht
-targets-not-answered = Nicht beantwortet
-targets-n-levels =
-    { $n ->
-        [one] { $n } Reifegrad
-       *[other] { $n } Reifegrade
-    }
-targets-planned = Geplant: { $title }
 targets-gap-figure = Lücke { $gap }
 targets-n-short =
     { $n ->

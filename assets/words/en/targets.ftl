@@ -40,13 +40,6 @@ targets-said-by = { $value } by { $by }
 targets-set-at-once = { $what } has conflicting values: { $values }. The first counts until it is set again.
 targets-tier = Tier: { $name }
 targets-is-reached = Reached
-targets-not-answered = Not answered
-targets-n-levels =
-    { $n ->
-        [one] { $n } level
-       *[other] { $n } levels
-    }
-targets-planned = Planned: { $title }
 targets-gap-figure = Gap { $gap }
 targets-n-short =
     { $n ->

@@ -1,6 +1,6 @@
 //! Import of actions from a sheet, such as an exported plan that was edited.
 //!
-//! Columns: `id, title, status, closed, owner, due, effort, impact, node, description, origin, origin_of`, in any
+//! Columns: `id, title, status, closed, owner, due, cost, effort, impact, node, description, origin, origin_of`, in any
 //! order. A missing column changes nothing; an empty cell removes the value. Unknown columns are ignored, with a note.
 //! For any other table, the user confirms the meaning of its columns and values.
 
@@ -28,6 +28,9 @@ use super::{
 const MAX_PROBLEMS: usize = 200;
 /// Words for the effort and impact of an action.
 const GRADES: &str = "low, medium or high";
+
+/// The way to write a cost.
+const AMOUNT: &str = "an amount with its currency and no thousands separator, such as 3000 EUR";
 
 /// A row of a sheet of actions.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -377,6 +380,7 @@ const COLUMNS: [&str; 13] = [
     "closed",
     "owner",
     "due",
+    "cost",
     "effort",
     "impact",
     "node",
@@ -576,6 +580,10 @@ impl ActionReader<'_> {
         let mut unread = Vec::new();
         for (field, value) in [
             (ActionField::Due, due),
+            (
+                ActionField::Cost,
+                self.optional_entry("cost", ActionEntry::Cost, |it| it.parse().ok(), AMOUNT),
+            ),
             (
                 ActionField::Effort,
                 self.optional_entry("effort", ActionEntry::Effort, |_| effort, GRADES),

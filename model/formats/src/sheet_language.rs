@@ -42,6 +42,7 @@ const ACTION_HEADINGS: GermanNames = &[
     ("closed", "Abgeschlossen am"),
     ("owner", "Zuständig"),
     ("due", "Fällig"),
+    ("cost", "Kosten"),
     ("effort", "Aufwand"),
     ("impact", "Wirkung"),
     ("node", "ID des Bezugs"),

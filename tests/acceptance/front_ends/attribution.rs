@@ -175,6 +175,8 @@ fn an_imported_review_is_shown_as_its_source_with_its_targets() {
     window.press("All questions");
     window.expect_texts(&[source.to_owned()]);
     window.go("Plan");
+    window.press("More");
+    window.press("Targets");
     assert_eq!(window.chosen("Target of Leadership"), "Set by question");
     assert_eq!(window.chosen("Target of Staffing"), "No target");
     window.close();

@@ -1,11 +1,18 @@
 //! Output of actions: a list, or one action with all details.
 
 use muster_model::{
-    plan::{self, Action, ActionEntry, ActionField, ActionStep, AuthoredEntry, Grade},
+    plan::{self, Action, ActionEntry, ActionField, ActionStep, AuthoredEntry},
     time::Date,
 };
 use muster_system::local_time;
-use muster_view::text::{i18n::tr, labels};
+use muster_view::{
+    review::plan::PlanView,
+    text::{
+        i18n::tr,
+        labels,
+        money::{describe_total, format_money},
+    },
+};
 
 use super::{CliOutput, Failure, ListActions, PlanningContext, current_plan};
 use crate::json;
@@ -53,9 +60,7 @@ pub(super) fn list_actions(
     };
     let all = current_plan(planning).map(plan::ActionPlan::ranked_actions).unwrap_or_default();
     let shown: Vec<&Action> = all.iter().copied().filter(is_listed).collect();
-    let header = ["id", "action", "owner", "due", "impact", "effort", "status"];
-    let mut rows = vec![header.map(str::to_owned).to_vec()];
-    rows.extend(shown.iter().map(|it| action_row(planning, it, as_of)));
+    let view = planning.review.as_ref().map(|it| PlanView::new(planning.workspace(), it, as_of));
     if all.is_empty() {
         out.line(
             "Nothing is planned yet. `muster action add TITLE --gap QUESTION` adds an action.",
@@ -64,7 +69,7 @@ pub(super) fn list_actions(
         let n = labels::count(all.len(), "action", "actions");
         out.line(format!("None of {n} matches. `muster action list --all` shows them."))?;
     } else {
-        out.table(&rows)?;
+        print_by_finding(planning, view.as_ref(), shown.clone(), as_of, out)?;
         let closed = all.iter().filter(|it| it.is_closed()).count();
         let overdue = shown.iter().filter(|it| it.is_overdue(as_of)).count();
         if overdue > 0 {
@@ -76,13 +81,50 @@ pub(super) fn list_actions(
             out.line(format!("{n} done or dropped: `muster action list --all`"))?;
         }
     }
+    if let Some(view) = view.as_ref().filter(|it| it.counts().total() > 0) {
+        print_totals(view, out)?;
+    }
     print_conflicts(planning, &shown, out)?;
     let actions: Vec<_> = shown.iter().map(|it| action_json(planning, it, as_of)).collect();
-    out.json(json::ActionList { as_of, actions, all: all.len() })
+    out.json(json::ActionList { as_of, actions, all: all.len(), plan: view })
+}
+
+/// Prints a table of `actions` for each finding that has some, and one of the rest.
+fn print_by_finding(
+    planning: &PlanningContext,
+    view: Option<&PlanView>,
+    mut actions: Vec<&Action>,
+    today: Date,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let mut groups: Vec<(String, Vec<&Action>)> = Vec::new();
+    for it in view.into_iter().flat_map(|it| &it.findings) {
+        let own = actions.extract_if(.., |action| it.actions.iter().any(|it| it.id == action.id));
+        groups.push((
+            format!("{} · {}", it.finding.heading(), labels::severity(it.finding.severity)),
+            own.collect(),
+        ));
+    }
+    groups.push(("Without a finding".to_owned(), actions));
+    for (heading, actions) in groups.into_iter().filter(|it| !it.1.is_empty()) {
+        let mut rows =
+            vec![["id", "action", "owner", "due", "cost", "status"].map(str::to_owned).to_vec()];
+        rows.extend(actions.iter().map(|it| action_row(planning, it, today)));
+        out.line(heading)?;
+        out.table(&rows)?;
+        out.line("")?;
+    }
+    Ok(())
+}
+
+fn print_totals(view: &PlanView, out: &mut CliOutput) -> Result<(), Failure> {
+    out.line(format!("The plan has {}", view.counts().describe()))?;
+    let Some(total) = describe_total(&view.cost()) else { return Ok(()) };
+    out.line(tr!("plan-total", sum = total))?;
+    view.without_cost().try_for_each(|it| out.line(format!("  Not costed: {}", it.title)))
 }
 
 fn action_row(planning: &PlanningContext, action: &Action, today: Date) -> Vec<String> {
-    let grade = |it: Option<Grade>| it.map_or("-", labels::grade).to_owned();
     let or_dash = |it: String| if it.is_empty() { "-".to_owned() } else { it };
     let overdue_mark = if action.is_overdue(today) { " late" } else { "" };
     let conflicts = if action.conflicts.is_empty() { "" } else { " (set twice)" };
@@ -94,8 +136,7 @@ fn action_row(planning: &PlanningContext, action: &Action, today: Date) -> Vec<S
             .as_ref()
             .map_or_else(|| "-".to_owned(), |it| labels::action_owner(planning.workspace(), it)),
         or_dash(action.due.map(|it| format!("{it}{overdue_mark}")).unwrap_or_default()),
-        grade(action.impact),
-        grade(action.effort),
+        or_dash(action.cost.as_ref().map(format_money).unwrap_or_default()),
         labels::status(action.status).to_owned(),
     ]
 }
@@ -221,6 +262,7 @@ pub(super) fn action_json<'a>(
         owner: action.owner.as_ref(),
         owner_name: action.owner.as_ref().map(|it| labels::action_owner(planning.workspace(), it)),
         due: action.due,
+        cost: action.cost.clone(),
         effort: action.effort,
         impact: action.impact,
         status: labels::status_key(action.status),

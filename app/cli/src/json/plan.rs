@@ -5,12 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_model::{
     gaps::Grade,
     ids::{ActionId, EnvelopeId, MemberId, NodeId, ReviewId},
+    money::Money,
     plan::{ActionAssignee, ActionComment, ActionField, ActionOrigin},
     setting::TargetLevel,
     time::{Date, Timestamp},
 };
 use muster_view::{
-    review::brief::GapAdvice,
+    review::{
+        brief::GapAdvice,
+        plan::{PlanRoutine, PlanView},
+    },
     text::result_json::GapsJson,
     use_case::{Outcome, add_action::ActionAdded},
 };
@@ -67,6 +71,17 @@ pub(crate) struct ActionList<'a> {
     pub actions: Vec<ActionDetails<'a>>,
     /// Number of actions, listed or not.
     pub all: usize,
+    /// The findings with their actions, whatever the options select; `null` before the first review.
+    pub plan: Option<PlanView>,
+}
+
+/// The routines of the plan.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct RoutineList {
+    pub routines: Vec<PlanRoutine>,
+    /// Titles of further ones that the framework offers.
+    pub offered: Vec<String>,
 }
 
 /// A value of a field, in words.
@@ -104,6 +119,7 @@ pub(crate) struct ActionDetails<'a> {
     pub owner: Option<&'a ActionAssignee>,
     pub owner_name: Option<String>,
     pub due: Option<Date>,
+    pub cost: Option<Money>,
     pub effort: Option<Grade>,
     pub impact: Option<Grade>,
     /// `open`, `in-progress`, `done` or `dropped`.

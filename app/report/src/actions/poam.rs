@@ -99,6 +99,7 @@ fn action_props(action: &ActionFacts) -> Vec<Value> {
     let grade = |it: Option<Grade>| it.map(|it| it.grade_name().to_owned());
     let all = [
         ("status", Some(labels::status_key(action.status))),
+        ("cost", action.cost.as_ref().map(ToString::to_string)),
         ("effort", grade(action.effort)),
         ("impact", grade(action.impact)),
         ("closed", action.closed.map(|it| it.to_string())),

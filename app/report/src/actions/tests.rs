@@ -17,6 +17,7 @@ fn long_lines_of_a_calendar_are_folded_and_can_be_unfolded() {
         about: String::new(),
         owner: "=cmd|'/c calc'!A1".to_owned(),
         due: Date::new(2026, 12, 1),
+        cost: None,
         effort: None,
         impact: Some(plan::Grade::High),
         status: plan::ActionState::Open,

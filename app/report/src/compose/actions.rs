@@ -34,10 +34,16 @@ pub(super) fn compose_actions(facts: &ReportFacts) -> Vec<Block> {
 /// Composes the plan of the record, with the history of each action.
 pub(super) fn recorded_actions(record: &RecordFacts) -> Vec<Block> {
     let mut out = overview(&record.action_facts(), record.plan_day);
-    for (it, number) in record.actions.iter().zip(1..) {
+    for (it, number) in record.actions.iter().chain(&record.routines).zip(1..) {
         let written = it.history.first().map(author_and_date).unwrap_or_default();
         out.extend(action_blocks(&it.facts, number, &written));
         out.extend(history_blocks(it));
+    }
+    if !record.follow_ups.is_empty() {
+        out.extend([
+            Block::Heading(tr!("plan-between-reviews").to_owned()),
+            Block::List(record.follow_ups.clone()),
+        ]);
     }
     out
 }

@@ -3,6 +3,7 @@
 use muster_model::{
     compare::retrospect::DatedPlan,
     ids::{ActionId, NodeId, ReviewId},
+    money::Money,
     plan::{Action, ActionOrigin, ActionState, Grade},
     time::{Date, Timestamp},
 };
@@ -28,6 +29,7 @@ pub(crate) struct ActionFacts {
     /// Display name of the member who owns the action, or the free-text name of an outsider.
     pub owner: String,
     pub due: Option<Date>,
+    pub cost: Option<Money>,
     pub effort: Option<Grade>,
     pub impact: Option<Grade>,
     #[serde(serialize_with = "serialize_status")]
@@ -61,6 +63,7 @@ impl ActionFacts {
             about: about.unwrap_or_default(),
             owner: action.owner.as_ref().map_or_else(String::new, |it| source.owner_name(it)),
             due: action.due,
+            cost: action.cost.clone(),
             effort: action.effort,
             impact: action.impact,
             status: action.status,

@@ -6,7 +6,10 @@ use muster_model::{
     plan::{Action, ActionComment, ActionEntry, ActionField, ActionStep, AuthoredEntry},
     time::{Date, Timestamp},
 };
-use muster_view::text::labels;
+use muster_view::{
+    review::plan::{PlanView, RoutineRun},
+    text::{i18n::tr, labels},
+};
 use serde::Serialize;
 
 use super::CommentFacts;
@@ -75,6 +78,33 @@ impl RecordedAction {
             has_newer_content: action.has_newer_content,
         }
     }
+}
+
+pub(super) fn gather_routines(source: ReportSource<'_>, day: Date) -> Vec<RecordedAction> {
+    let plan = source.workspace.plans.get(&source.review.assessment);
+    let routines =
+        plan.into_iter().flat_map(|it| it.actions.values()).filter(|it| it.routine.is_some());
+    routines.map(|it| RecordedAction::new(source, it, day)).collect()
+}
+
+pub(super) fn describe_follow_ups(source: ReportSource<'_>, day: Date) -> Vec<String> {
+    let Some(plan) = source.workspace.plans.get(&source.review.assessment) else {
+        return Vec::new();
+    };
+    let view = PlanView::new(source.workspace, source.review, day);
+    let mut lines = view.describe_verdicts();
+    lines.extend(
+        view.request
+            .map(|it| tr!("plan-requested-on", day = labels::format_day(it.day), text = it.text)),
+    );
+    for action in plan.actions.values() {
+        lines.extend(
+            RoutineRun::all(plan, action)
+                .iter()
+                .map(|it| format!("{}. {}", action.title, it.describe())),
+        );
+    }
+    lines
 }
 
 /// Describes the value of a field. Owners and reviews are named as in the rest of the record.

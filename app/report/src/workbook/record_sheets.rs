@@ -28,6 +28,7 @@ pub(super) fn record_sheets(record: &RecordFacts, options: &ReportOptions) -> Ve
         (ReportSection::Agreed, late_decision_sheet(record)),
         (ReportSection::Gaps, target_sheet(record)),
         (ReportSection::Actions, action_sheet(&record.action_facts())),
+        (ReportSection::Actions, follow_up_sheet(record)),
         (ReportSection::Comments, comment_sheet(record)),
         (
             ReportSection::People,
@@ -202,6 +203,11 @@ fn action_import_sheet(record: &RecordFacts) -> WorkbookSheet {
     let mut rows = actions::table_rows(&record.action_facts());
     csv::sheet_language().translate_actions(&mut rows);
     WorkbookSheet::of_text(tr!("reports-sheet-actions-import"), rows)
+}
+
+fn follow_up_sheet(record: &RecordFacts) -> WorkbookSheet {
+    let rows = record.follow_ups.iter().map(|it| [SheetCell::text(it)]);
+    sheet(tr!("plan-between-reviews"), [tr!("plan-between-reviews")], rows.collect())
 }
 
 fn comment_sheet(record: &RecordFacts) -> WorkbookSheet {

@@ -1,5 +1,6 @@
 //! The sheets of a deliverable. The record has most of them too.
 
+use muster_model::money::Money;
 use muster_view::{
     review::brief::to_lines,
     text::{i18n::tr, labels},
@@ -207,6 +208,8 @@ pub(super) fn action_sheet(actions: &[ActionFacts]) -> WorkbookSheet {
             SheetCell::text(compose::describe_action_status(it)),
             SheetCell::text(&it.owner),
             due,
+            SheetCell::score(it.cost.as_ref().and_then(Money::amount).as_ref()),
+            SheetCell::text(it.cost.as_ref().map_or("", |it| it.currency.code())),
             SheetCell::text(it.impact.map_or("", labels::grade)),
             SheetCell::text(it.effort.map_or("", labels::grade)),
             SheetCell::text(&it.about),
@@ -220,6 +223,8 @@ pub(super) fn action_sheet(actions: &[ActionFacts]) -> WorkbookSheet {
         tr!("reports-status"),
         tr!("reports-owner"),
         tr!("reports-due"),
+        tr!("plan-field-cost"),
+        tr!("plan-currency"),
         tr!("reports-impact"),
         tr!("reports-effort"),
         tr!("reports-about"),

@@ -21,8 +21,18 @@ use crate::text::{i18n::tr, labels};
 
 /// Names that the user can give to the columns of another tool's table.
 // Not translated: names of columns in files.
-pub const COLUMN_NAMES: [&str; 9] =
-    ["title", "description", "owner", "due", "status", "closed", "effort", "impact", IGNORED];
+pub const COLUMN_NAMES: [&str; 10] = [
+    "title",
+    "description",
+    "owner",
+    "due",
+    "status",
+    "closed",
+    "cost",
+    "effort",
+    "impact",
+    IGNORED,
+];
 
 /// Returns the label for the name of a column.
 pub fn column_label(name: &str) -> &str {

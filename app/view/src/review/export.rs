@@ -167,6 +167,7 @@ impl ExportSource<'_> {
             ("description", text(&action.description)),
             ("owner", owner),
             ("due", action.due.map_or(Null, Day)),
+            ("cost", action.cost.as_ref().map_or(Null, |it| Text(it.to_string()))),
             ("status", keyword(&action.status)),
             ("done", if let ActionState::Done(day) = action.status { Day(day) } else { Null }),
         ]))

@@ -190,6 +190,18 @@ impl PlanView {
         self.findings.iter().filter(|it| it.finding.state.is_open()).count()
     }
 
+    /// Returns a dated line for each finding whose state was set after the review.
+    pub fn describe_verdicts(&self) -> Vec<String> {
+        let describe = |it: &PlanFinding| {
+            let line = format!("{}: {}", labels::format_day(it.decided_on?), it.finding.heading());
+            Some(match it.finding.response.as_str() {
+                "" => line,
+                text => format!("{line}. {}", tr!("brief-response-is", text = text)),
+            })
+        };
+        self.findings.iter().filter_map(describe).collect()
+    }
+
     /// Counts the actions by their state.
     pub fn counts(&self) -> ActionCounts {
         let mut counts = ActionCounts::default();

@@ -1,33 +1,13 @@
-//! Texts about gaps: dimensions and questions below their target, and the unmet conditions of the next rung.
+//! Texts about gaps: dimensions below their target, and the unmet conditions of the next rung.
 
 use muster_model::{
     framework::Framework,
-    gaps::{DimensionGap, Gaps, NextRung, QuestionGap},
-    ids::{Name, NodeId},
-    plan::ActionPlan,
-    scoring::Exact,
+    gaps::{DimensionGap, Gaps, NextRung},
+    ids::NodeId,
     workspace::Review,
 };
 
 use crate::text::{explain, i18n::tr, labels};
-
-/// A question below its target.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct QuestionShortfall {
-    pub id: NodeId,
-    /// Reference and short title.
-    pub title: String,
-    /// Current level.
-    pub current: String,
-    /// Target level.
-    pub target: String,
-    /// Meaning of the target level; may be empty.
-    pub meaning: String,
-    /// Distance to the target.
-    pub gap: String,
-    /// Sentence about the planned action; may be empty.
-    pub planned: String,
-}
 
 /// The next rung of a ladder.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -66,53 +46,6 @@ pub fn describe_gap(gaps: &Gaps, gap: &DimensionGap) -> String {
         (Some(_) | None, _) => None,
     };
     distance.into_iter().chain(questions).collect::<Vec<_>>().join(", ")
-}
-
-/// Describes a question below its target, with the action that `plan` has for it.
-pub fn question_shortfall(
-    framework: &Framework,
-    gap: &QuestionGap,
-    plan: Option<&ActionPlan>,
-) -> QuestionShortfall {
-    let planned = gap.planned.as_ref().and_then(|it| plan?.actions.get(&it.action));
-    let planned = planned.map(|it| it.title.as_str());
-    let node = framework.node(&gap.id);
-    let scale = node.and_then(|it| framework.scale_of(it));
-    let number = |id: &Name| scale.and_then(|it| it.level_number(id));
-    let level = |id: &Name| {
-        let option = scale.and_then(|it| it.option(id));
-        let label = option.map_or("", |it| framework.localized(&it.label));
-        let label = if label.is_empty() { id.as_str() } else { label };
-        match number(id) {
-            Some(number) => format!("{number} {label}"),
-            None => label.to_owned(),
-        }
-    };
-    // A median may be between two levels. Then its number is shown instead of a level.
-    let target_number = number(&gap.target).map(Exact::count);
-    let current_number = gap.gap.as_ref().zip(target_number).map(|(gap, target)| &target - gap);
-    let level_number = gap.now.as_ref().and_then(number).map(Exact::count);
-    let between_levels = current_number.filter(|it| level_number.as_ref() != Some(it));
-    let now = match (&gap.now, between_levels) {
-        (None, _) => tr!("targets-not-answered").to_owned(),
-        (Some(_), Some(number)) => labels::format_figure(&number),
-        (Some(now), None) => level(now),
-    };
-    let anchor = node.and_then(|node| node.anchors.get(&gap.target));
-    QuestionShortfall {
-        id: gap.id.clone(),
-        title: node
-            .map_or_else(|| gap.id.to_string(), |it| labels::question_subject(framework, it)),
-        current: now,
-        target: level(&gap.target),
-        meaning: anchor.map(|it| framework.localized(it).to_owned()).unwrap_or_default(),
-        gap: match (&gap.gap, &gap.now) {
-            (Some(gap), _) => labels::format_figure(gap),
-            (None, Some(_)) => tr!("targets-n-levels", n = gap.steps),
-            (None, None) => String::new(),
-        },
-        planned: planned.map_or_else(String::new, |it| tr!("targets-planned", title = it)),
-    }
 }
 
 /// Describes the next rung of a ladder.

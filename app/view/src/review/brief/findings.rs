@@ -156,16 +156,13 @@ fn step_entries(subject: &str, next_step: &str, severity: Severity) -> Vec<Actio
     };
     // A step is never cut at a full stop, which may be that of an abbreviation.
     let step = next_step.lines().next().unwrap_or_default().trim_end_matches('.');
-    let title = if (1..=MAX_ACTION_TITLE).contains(&step.chars().count()) { step } else { subject };
+    let title = if (1..=MAX_TITLE).contains(&step.chars().count()) { step } else { subject };
     vec![
         ActionEntry::Title(title.chars().filter(|it| !it.is_control()).take(MAX_TITLE).collect()),
         ActionEntry::Description(next_step.to_owned()),
         ActionEntry::Impact(Some(impact)),
     ]
 }
-
-/// Longest next step that serves as the title of an action, in characters.
-const MAX_ACTION_TITLE: usize = 120;
 
 /// A gap with the advice for its next step.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
