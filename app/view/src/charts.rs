@@ -6,7 +6,6 @@
 
 pub mod bars;
 pub mod heatmap;
-pub mod matrix;
 pub mod scene;
 pub mod scores;
 mod svg;

@@ -113,7 +113,6 @@ reports-limit = Schwelle
 reports-lowest = Niedrigster Wert
 reports-map-legend = { $people }. ? heißt „weiß nicht“, N heißt „nicht anwendbar“.
 reports-margin = Abstand
-reports-matrix = Aufwand und Wirkung
 reports-median = Median
 reports-method = Alle Zahlen werden nach den Regeln des Rahmenwerks exakt aus dem maßgeblichen Wert jeder Frage berechnet. Der Fingerabdruck bezeichnet das Ergebnis in Muster. Er belegt nicht, dass diese Datei unverändert ist.
 reports-answers-changed = Seit der Vereinbarung geändert: die Antwort von { $names }

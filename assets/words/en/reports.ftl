@@ -113,7 +113,6 @@ reports-limit = Limit
 reports-lowest = Lowest
 reports-map-legend = { $people }. ? is “don't know”, N is “not applicable”.
 reports-margin = Margin
-reports-matrix = Effort and impact
 reports-median = Median
 reports-method = Figures are computed exactly, by the framework's rules, from the value that counts for each question. The fingerprint identifies the result in Muster. It doesn't prove that this file is unchanged.
 reports-answers-changed = Changed since it was agreed: the answer of { $names }

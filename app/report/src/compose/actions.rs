@@ -3,14 +3,11 @@
 use std::collections::BTreeSet;
 
 use muster_model::{
-    plan::{ActionField, ActionOrigin, ActionState, Grade},
+    plan::{ActionField, ActionOrigin, ActionState},
     time::Date,
 };
 use muster_system::local_time;
-use muster_view::{
-    charts::matrix,
-    text::{i18n::tr, labels},
-};
+use muster_view::text::{i18n::tr, labels, money::format_money};
 
 use super::{RecordFacts, ReportFacts, cells, columns, name_or_somebody, pair, table};
 use crate::{
@@ -18,9 +15,6 @@ use crate::{
     facts::ActionFacts,
     record::{ActionChange, CommentFacts, FieldValue, RecordedAction},
 };
-
-/// Width of the chart.
-const CHART_WIDTH: f32 = 520.0;
 
 /// Composes the plan: an overview table, then each action with all details.
 pub(super) fn compose_actions(facts: &ReportFacts) -> Vec<Block> {
@@ -48,7 +42,7 @@ pub(super) fn recorded_actions(record: &RecordFacts) -> Vec<Block> {
     out
 }
 
-/// Returns the counts, the chart and the table of `actions`.
+/// Returns the counts and the table of `actions`.
 fn overview(actions: &[ActionFacts], day: Date) -> Vec<Block> {
     if actions.is_empty() {
         return Vec::new();
@@ -60,15 +54,13 @@ fn overview(actions: &[ActionFacts], day: Date) -> Vec<Block> {
     if all.len() < actions.len() {
         out.push(Block::Text(tr!("reports-actions-exercises", n = actions.len() - all.len())));
     }
-    out.extend(effort_chart(actions));
     let header = columns(&[
         ("", 6, CellAlign::End),
         (tr!("reports-action"), 38, CellAlign::Start),
         (tr!("reports-owner"), 18, CellAlign::Start),
         (tr!("reports-due"), 20, CellAlign::Start),
-        (tr!("reports-impact"), 14, CellAlign::Start),
-        (tr!("reports-effort"), 14, CellAlign::Start),
         (tr!("reports-status"), 20, CellAlign::Start),
+        (tr!("plan-field-cost"), 18, CellAlign::End),
     ]);
     let rows = actions.iter().zip(1_usize..).map(|(it, number)| {
         cells([
@@ -76,9 +68,8 @@ fn overview(actions: &[ActionFacts], day: Date) -> Vec<Block> {
             it.title.clone(),
             text_or_dash(&it.owner),
             it.due.map_or_else(|| "–".to_owned(), labels::format_day),
-            grade(it.impact),
-            grade(it.effort),
             describe_action_status(it),
+            it.cost.as_ref().map_or_else(|| "–".to_owned(), format_money),
         ])
     });
     out.push(table("", header, rows.collect()));
@@ -121,23 +112,6 @@ fn history_blocks(action: &RecordedAction) -> Vec<Block> {
     out
 }
 
-/// Returns a chart of the effort and impact of open, graded actions. The numbers refer to the table.
-fn effort_chart(actions: &[ActionFacts]) -> Option<Block> {
-    let grade_index = |it: Grade| Grade::ALL.iter().position(|grade| *grade == it).unwrap_or(0);
-    let dot = |(it, number): (&ActionFacts, usize)| {
-        let (effort, impact) = (grade_index(it.effort?), grade_index(it.impact?));
-        it.closed.is_none().then(|| matrix::MatrixDot {
-            number,
-            title: it.title.clone(),
-            effort,
-            impact,
-        })
-    };
-    let dots: Vec<matrix::MatrixDot> = actions.iter().zip(1..).filter_map(dot).collect();
-    let draw = || Block::Chart(matrix::draw_matrix(tr!("reports-matrix"), &dots, CHART_WIDTH));
-    (!dots.is_empty()).then(draw)
-}
-
 /// Counts `actions` by their state, and those that are overdue on `day`.
 fn count_actions(actions: &[&ActionFacts], day: Date) -> String {
     let closed = actions.iter().filter(|it| it.closed.is_some()).count();
@@ -169,6 +143,8 @@ fn action_details(action: &ActionFacts, written: &str) -> Vec<(String, String)> 
     let mut out = vec![
         pair(tr!("reports-about"), &action.about),
         pair(tr!("reports-came-from"), &describe_action_origin(action)),
+        pair(tr!("reports-impact"), action.impact.map_or("", labels::grade)),
+        pair(tr!("reports-effort"), action.effort.map_or("", labels::grade)),
         pair(tr!("reports-in-review"), &action.review_title),
         pair(tr!("reports-written"), written),
     ];
@@ -219,10 +195,6 @@ pub(crate) fn describe_action_status(action: &ActionFacts) -> String {
         None if action.overdue => tr!("reports-action-overdue", status = label),
         None => label,
     }
-}
-
-fn grade(it: Option<Grade>) -> String {
-    it.map_or("–", labels::grade).to_owned()
 }
 
 fn text_or_dash(text: &str) -> String {
