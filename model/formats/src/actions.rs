@@ -373,7 +373,7 @@ fn read_tables(bytes: &[u8], layout: &ActionLayout) -> Result<Vec<SourceTable>, 
 }
 
 /// Normalised names of the columns that are imported.
-const COLUMNS: [&str; 13] = [
+const COLUMNS: [&str; 14] = [
     "id",
     "title",
     "status",

@@ -75,7 +75,7 @@ impl PlanSession<'_> {
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
         // The list at the end needs a review, and a failure must not follow a change.
-        self.planning.context()?;
+        self.session.planning()?.context()?;
         let (workspace, assessment) = (self.planning.workspace(), self.planning.assessment);
         let today = local_time::local_day(self.now);
         match command.change {

@@ -77,6 +77,7 @@ pub struct PlanAction {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 #[schemars(rename = "ActionProgress")]
+#[expect(clippy::enum_variant_names, reason = "“in progress” is the name of the status")]
 pub enum Progress {
     Done(Date),
     Dropped(Date),

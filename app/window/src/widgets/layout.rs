@@ -392,3 +392,14 @@ pub fn row_with_controls<R>(
         });
     });
 }
+
+/// Draws `content` so that its widgets keep their focus and open menus when something appears above them.
+///
+/// `key` has to be unique on the page. With [`Ui::push_id`], ids also depend on the number of earlier widgets.
+pub fn keyed<R>(
+    ui: &mut Ui,
+    key: impl egui::AsIdSalt,
+    content: impl FnOnce(&mut Ui) -> R,
+) -> egui::InnerResponse<R> {
+    ui.scope_builder(UiBuilder::new().scope_id(ui.scope_id().with(key)), content)
+}
