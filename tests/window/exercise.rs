@@ -70,7 +70,7 @@ fn a_played_exercise_leads_to_a_higher_tier() {
     assert_eq!(tier(&window).as_deref(), Some("strategic"));
 
     go_to(&mut window, Screen::Plan);
-    super::press_anywhere(&mut window, "Run an exercise");
+    press_anywhere(&mut window, "Run an exercise");
     press_anywhere(&mut window, "Play “Ransomware”");
     type_into(&mut window, "Participants", "Mara, Jonas (operations)");
     press(&mut window, "Start the exercise");
@@ -136,7 +136,7 @@ fn an_exercise_also_marks_the_answer_of_a_guest_as_tested() {
     wait_until(&mut window, |it| review(it).lanes.contains_key(&guest) && is_saved(it));
 
     go_to(&mut window, Screen::Plan);
-    super::press_anywhere(&mut window, "Run an exercise");
+    press_anywhere(&mut window, "Run an exercise");
     press_anywhere(&mut window, "Play “Ransomware”");
     type_into(&mut window, "Participants", "Mara, Ben");
     press(&mut window, "Start the exercise");

@@ -324,7 +324,7 @@ impl<'a, 'b> Rows<'a, 'b> {
         match self.plan_edit(key.0, key.1, &edit) {
             Ok(plan) => self.cx.commit_confirmed(plan),
             Err(problem) => {
-                drop(self.edits().insert(key, CellEdit { problem: Some(problem), ..edit }))
+                drop(self.edits().insert(key, CellEdit { problem: Some(problem), ..edit }));
             }
         }
     }

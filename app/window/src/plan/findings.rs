@@ -74,7 +74,7 @@ impl Rows<'_, '_> {
                 Column::Title => draw_finding_title(ui, it),
                 Column::State => self.draw_finding_state(ui, review, it),
                 Column::End if self.may_plan && it.state.is_open() => {
-                    self.draw_add(ui, review, group)
+                    self.draw_add(ui, review, group);
                 }
                 Column::Owner | Column::Due | Column::End => {}
             });
@@ -88,7 +88,7 @@ impl Rows<'_, '_> {
         };
         if let Some(note) = note {
             grid::wide_row(ui, ("note", &it.id), |ui| {
-                draw_indented(ui, |ui| text::muted(ui, &note))
+                draw_indented(ui, |ui| text::muted(ui, &note));
             });
         }
         for action in &group.actions {

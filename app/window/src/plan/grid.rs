@@ -37,7 +37,7 @@ pub(super) fn table(ui: &mut Ui, headings: [&str; 5], rows: impl FnOnce(&mut Ui)
         let mut headings = headings.into_iter();
         band(ui, Color32::TRANSPARENT, |ui| {
             cells(ui, 0, |ui, _| {
-                padded(ui, |ui| text::caption(ui, headings.next().unwrap_or_default()))
+                padded(ui, |ui| text::caption(ui, headings.next().unwrap_or_default()));
             });
         });
         rows(ui);

@@ -86,7 +86,7 @@ impl Rows<'_, '_> {
         grid::table(ui, headings, |ui| {
             if view.routines.is_empty() {
                 grid::wide_row(ui, "none", |ui| {
-                    grid::padded(ui, |ui| text::muted(ui, tr!("plan-no-routines")))
+                    grid::padded(ui, |ui| text::muted(ui, tr!("plan-no-routines")));
                 });
             }
             for it in &view.routines {
@@ -221,7 +221,7 @@ impl Rows<'_, '_> {
         match (result, form.intent(self.context)) {
             (DialogResult::Open, _) => self.cx.drafts.page.completion = Some(form),
             (DialogResult::With(true), Ok(intent)) => {
-                self.commit(&intent, tr!("plan-stand-done"), &routine.title)
+                self.commit(&intent, tr!("plan-stand-done"), &routine.title);
             }
             (DialogResult::With(_) | DialogResult::Dismissed, _) => {}
         }
