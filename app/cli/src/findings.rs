@@ -245,14 +245,8 @@ impl FindingsCommand {
             }
             Some(FindingsChange::Change { finding, title, fields }) => {
                 let finding = find_finding(&context, &finding)?;
-                return change_finding(
-                    session,
-                    &context,
-                    finding,
-                    fields.into_change(&context, title)?,
-                    out,
-                )
-                .await;
+                let change = fields.into_change(&context, title)?;
+                return change_finding(session, &context, finding, change, out).await;
             }
             Some(FindingsChange::Remove { finding }) => {
                 (find_finding(&context, &finding)?.id, None)
