@@ -49,7 +49,21 @@ impl User {
         self.wait(name, |it| find_control(it, name).is_some());
         find_control(&self.window, name).unwrap().scroll_to_me();
         self.window.run_ok();
-        find_control(&self.window, name).unwrap().click();
+        // The whole click falls into one frame: between two frames, news from the node could move the control.
+        let control = find_control(&self.window, name);
+        let pos =
+            control.unwrap_or_else(|| panic!("“{name}” is gone: {}", self.read())).rect().center();
+        let button = |pressed| Event::PointerButton {
+            pos,
+            button: egui::PointerButton::Primary,
+            pressed,
+            modifiers: Modifiers::NONE,
+        };
+        self.window.input_mut().events.extend([
+            Event::PointerMoved(pos),
+            button(true),
+            button(false),
+        ]);
         self.window.step();
         self.clicks += 1;
     }

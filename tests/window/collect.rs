@@ -23,6 +23,7 @@ use muster_model::{
 use muster_sync::node::{
     command::{Committed, NetworkMode},
     state::NodeState,
+    unfinished::{StepKind, UnfinishedStep},
 };
 use muster_view::text::screen::Screen;
 use muster_window::{
@@ -429,4 +430,22 @@ fn a_reveal_by_another_member_shows_a_message_and_is_listed_under_messages() {
     window.state_mut().push_effect(Effect::Run(WindowCommand::Messages));
     window.run();
     assert!(window.query_all_by_label(revealed).count() > 1, "and it is listed");
+}
+
+#[test]
+fn a_menu_stays_open_when_a_banner_appears() {
+    let mut node_state = blind().node_state();
+    let (mut window, fake_node) = open_page(node_state.clone());
+    press(&mut window, &format!("More for {}", PEOPLE[JONAS]));
+    assert!(shows_text(&window, "Change role"));
+    node_state.unfinished.push(UnfinishedStep {
+        workspace: *node_state.workspaces.keys().next().unwrap(),
+        kind: StepKind::DeleteDestroyedFiles,
+        path: "requests".into(),
+        cause: "Permission denied".to_owned(),
+    });
+    fake_node.set_node_state(node_state);
+    window.run();
+    assert!(shows_text(&window, "Destroyed content is still on"));
+    assert!(shows_text(&window, "Change role"));
 }

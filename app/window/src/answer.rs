@@ -293,7 +293,7 @@ fn draw_page(
     let is_centred = !shows_list && !cx.state.has_sidebar(cx.node_state);
     let indent = if is_centred { layout::centring_indent(ui, WIDTH) } else { 0.0 };
     let draw_question = |ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>| {
-        ui.push_id(&question.card.id, |ui| {
+        layout::keyed(ui, &question.card.id, |ui| {
             layout::indented_column(ui, WIDTH, indent, |ui| {
                 editor::ui(ui, cx, question);
             });

@@ -267,7 +267,8 @@ fn draw_menu(
     if offers.is_empty() {
         return;
     }
-    let button = Button::icon_only(icon::ELLIPSIS, name).why_not(read_only).ui(ui);
+    let button = Button::icon_only(icon::ELLIPSIS, name).why_not(read_only);
+    let button = layout::keyed(ui, name, |ui| button.ui(ui)).inner;
     popup::show(&button, |ui| {
         for offer in offers {
             offer.draw_entry(ui, "", chosen);

@@ -142,7 +142,7 @@ fn draw_person(
     widths: ColumnWidths,
 ) -> Option<CollectAction> {
     layout::rule(ui);
-    let drawn = ui.push_id((row.member, row.invitation), |ui| {
+    let drawn = layout::keyed(ui, (row.member, row.invitation), |ui| {
         let mut chosen = draw_row(ui, cx, page, row, widths);
         person::ui(ui, cx, row, &mut chosen);
         chosen

@@ -19,7 +19,7 @@ use crate::{
         bundles, exchange, folders, frameworks, join, join_file, new_review, safety, settings,
         welcome::{self, restore},
     },
-    widgets::dialog,
+    widgets::{dialog, layout},
 };
 
 /// Acts on the replies that count on whichever page the user is by now. Called before every frame.
@@ -64,7 +64,7 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     exercise::poll_record_tasks(&mut cx.for_plan());
     dropped_files::handle_dropped(screen, ui, cx);
     // Each page has its own scroll position in each workspace.
-    ui.push_id((screen, cx.state.workspace), |ui| draw_page(screen, ui, cx));
+    layout::keyed(ui, (screen, cx.state.workspace), |ui| draw_page(screen, ui, cx));
     if screen != Screen::Plan {
         cx.drafts.plan.page.leave();
         plan::draw_form_above(screen, ui, &mut cx.for_plan());
