@@ -4,6 +4,7 @@ mod export;
 mod import;
 mod print;
 mod routine;
+mod status;
 
 use std::path::PathBuf;
 
@@ -48,6 +49,8 @@ pub(super) enum ActionCommand {
     Set(Box<SetAction>),
     Close(CloseAction),
     Routine(routine::RoutineCommand),
+    Ask(status::AskOwners),
+    Replies(status::RecordReplies),
     /// Comment on an action; any member can comment
     Comment {
         /// Beginning of the id or title
@@ -60,11 +63,13 @@ pub(super) enum ActionCommand {
         /// Full title, or the id
         action: String,
     },
-    /// Import actions from a sheet (CSV, XLSX, XLS or ODS), as export and the Excel record write them; rows without id are new
+    /// Import actions from a sheet (CSV, XLSX, XLS or ODS), as export and the Excel record write them
     ///
     /// For a table from another tool, Muster proposes the sheet, the columns, and a meaning for each status, effort and
     /// priority. If it isn't sure, it prints its proposal and asks; without a terminal it exits with 3. A confirmed
     /// mapping is remembered for tables with the same headings. The owner “me” is you.
+    ///
+    /// A row without id, as from Jira or Planner, updates state and due date of the action with its title, or else is new.
     Import(import::ImportCommand),
     /// Write all actions to a file: CSV, XLSX, ICS (calendar), or OSCAL plan of action and milestones (JSON)
     Export {
@@ -257,6 +262,8 @@ impl ActionCommand {
             Self::Close(it) => plan_session.close(&it, out).await,
             Self::Comment { action, words } => plan_session.comment(&action, words, out).await,
             Self::Remove { action } => plan_session.remove(&action, out).await,
+            Self::Ask(it) => it.run(session, out).await,
+            Self::Replies(it) => it.run(session, out).await,
             Self::Import(it) => plan_session.import(&it, out).await,
             Self::Export { file, format, force } => {
                 let target = export::PlanFile { path: &file, format, overwrite: force.into() };

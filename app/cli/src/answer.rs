@@ -4,7 +4,7 @@ mod confirm;
 pub(super) mod import;
 pub(super) mod note;
 pub(super) mod open_replies;
-mod replies;
+pub(crate) mod replies;
 pub(super) mod reply_rows;
 pub(super) mod sheet;
 

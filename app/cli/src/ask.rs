@@ -4,9 +4,12 @@ use std::{path::PathBuf, sync::Arc};
 
 use muster_guests::{
     ask::{Ask, AskTarget, RequestFile},
-    intake::request::{self, MissingRespondent},
+    intake::{
+        mail_draft::MailDraft,
+        request::{self, MissingRespondent},
+    },
 };
-use muster_model::{ids::MemberId, rights::Permission};
+use muster_model::{ids::MemberId, rights::Permission, workspace::ReviewState};
 use muster_sync::node::clock;
 use muster_view::text::{i18n::tr, labels};
 
@@ -65,6 +68,9 @@ impl AskCommand {
     ) -> Result<(), Failure> {
         let context = session.context()?;
         let (workspace, review) = (context.workspace(), &context.review);
+        if review.state == ReviewState::Closed && workspace.may(Permission::ChangePlan).is_ok() {
+            out.note("To ask the owners of actions for their status, use `muster action ask`")?;
+        }
         // The use case refuses too, but an error about a name would come first.
         workspace.may(Permission::Ask(review.id))?;
         if session.node().request_book(workspace.id).await?.has_unreadable {
@@ -140,11 +146,7 @@ impl AskCommand {
         out.line(format!("{}  {subject}{note}", path.display()))?;
         let Some(draft) = &file.draft else { return Ok(()) };
         if self.text {
-            let text = format!(
-                "\nTo: {}\nSubject: {}\n\n{}",
-                draft.address, draft.text.subject, draft.text.body
-            );
-            text.lines().try_for_each(|it| out.line(it))?;
+            print_draft(draft, out)?;
         }
         Ok(())
     }
@@ -221,4 +223,11 @@ fn next_step(target: &AskTarget) -> &'static str {
              who answers, so `muster answers import` asks whose each reply is"
         }
     }
+}
+
+/// Prints a mail so that it can be pasted into a mail program.
+pub(crate) fn print_draft(draft: &MailDraft, out: &mut CliOutput) -> Result<(), Failure> {
+    let text =
+        format!("\nTo: {}\nSubject: {}\n\n{}", draft.address, draft.text.subject, draft.text.body);
+    text.lines().try_for_each(|it| out.line(it))
 }

@@ -17,7 +17,7 @@ mod schema;
 mod support;
 mod workspaces;
 
-use muster_guests::ask::RequestsWritten;
+use muster_guests::{ask::RequestsWritten, intake::status::preview::StatusRecorded};
 use muster_report::{destroy::AssessmentDestroyed, share::ReportSaved};
 use muster_sync::node::command::InvitePreview;
 use muster_view::use_case::{
@@ -71,7 +71,9 @@ outputs! {
     RepliesImported<'_>: "answers import", "answers settle";
     RepliesDiscarded: "answers settle";
     TableRead: "answers import", "review import";
-    Outcome<RequestsWritten>: "ask";
+    Outcome<RequestsWritten>: "ask", "action ask";
+    OwnersAsked: "action ask";
+    Outcome<StatusRecorded>: "action replies";
     AssessmentCreated: "assessment create";
     Outcome<AssessmentDestroyed>: "assessment destroy";
     AssessmentList<'_>: "assessment list";

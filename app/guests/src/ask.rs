@@ -17,7 +17,10 @@ use muster_sync::{
     node::NodeHandle,
     request_book::{AskedMember, RequestBook},
 };
-use muster_system::output_files::{self, Overwrite};
+use muster_system::{
+    local_time,
+    output_files::{self, Overwrite},
+};
 use muster_view::{
     text::{
         advice::Advice,
@@ -122,23 +125,7 @@ impl Ask {
     pub fn write_files(&self, book: Arc<RequestBook>) -> Result<RequestsWritten, CaseError> {
         let files = i18n::with_locale(self.language, || self.compose(&book))
             .map_err(|err| Advice::new(tr!("ask-not-written", why = err.to_string()), ""))?;
-        let paths = match &self.target {
-            AskTarget::Outbox(workspace_folder) => {
-                let folder = outbox::folder(workspace_folder);
-                outbox::replace(&folder, &files)
-                    .map_err(|err| CaseError::not_written(&folder, &err))?
-            }
-            AskTarget::Mails(folder) | AskTarget::Sheets(folder) => {
-                fs::create_dir_all(folder).map_err(|err| CaseError::not_written(folder, &err))?;
-                self.save_all(folder, &files)?
-            }
-            AskTarget::Page(path, _) => {
-                files.iter().map(|it| self.save(path.clone(), it)).collect::<Result<_, _>>()?
-            }
-        };
-        let files =
-            files.into_iter().zip(paths).map(|(file, path)| RequestFile::new(file, path)).collect();
-        Ok(RequestsWritten { files, book })
+        Ok(RequestsWritten { files: self.target.write(files, self.overwrite)?, book })
     }
 
     fn compose(&self, requests: &RequestBook) -> io::Result<Vec<OutgoingFile>> {
@@ -146,7 +133,8 @@ impl Ask {
         let framework = &self.framework.in_language(self.language.code());
         let mut missing = request::missing(workspace, review, framework);
         missing.retain(|it| self.members.iter().any(|(member, _)| *member == it.member.id));
-        let context = RequestContext { workspace, review, framework, requests };
+        let today = local_time::local_day(self.now);
+        let context = RequestContext { workspace, review, framework, requests, today };
         match &self.target {
             AskTarget::Outbox(_) | AskTarget::Mails(_) => {
                 outbox::compose(context, &missing, self.now)
@@ -171,22 +159,52 @@ impl Ask {
             }
         }
     }
+}
 
-    /// Saves `files` in `folder`. If one of them may not be replaced, none is written: it could be a returned sheet.
-    fn save_all(&self, folder: &Path, files: &[OutgoingFile]) -> Result<Vec<PathBuf>, CaseError> {
-        if self.overwrite == Overwrite::Never
-            && let Some(path) = files.iter().map(|it| folder.join(&it.name)).find(|it| it.exists())
-        {
-            return Err(CaseError::FileExists(path));
-        }
-        files.iter().map(|it| self.save(folder.join(&it.name), it)).collect()
+impl AskTarget {
+    /// Writes `files` to this place.
+    pub(crate) fn write(
+        &self,
+        files: Vec<OutgoingFile>,
+        overwrite: Overwrite,
+    ) -> Result<Vec<RequestFile>, CaseError> {
+        let paths = match self {
+            Self::Outbox(workspace_folder) => {
+                let folder = outbox::folder(workspace_folder);
+                outbox::replace(&folder, &files)
+                    .map_err(|err| CaseError::not_written(&folder, &err))?
+            }
+            Self::Mails(folder) | Self::Sheets(folder) => {
+                fs::create_dir_all(folder).map_err(|err| CaseError::not_written(folder, &err))?;
+                save_all(folder, &files, overwrite)?
+            }
+            Self::Page(path, _) => files
+                .iter()
+                .map(|it| save(path.clone(), it, overwrite))
+                .collect::<Result<_, _>>()?,
+        };
+        Ok(files.into_iter().zip(paths).map(|(file, path)| RequestFile::new(file, path)).collect())
     }
+}
 
-    fn save(&self, path: PathBuf, file: &OutgoingFile) -> Result<PathBuf, CaseError> {
-        output_files::save_file(&path, &file.bytes, self.overwrite)
-            .map_err(|err| CaseError::not_written(&path, &err))?;
-        Ok(path)
+/// Saves `files` in `folder`. If one of them may not be replaced, none is written: it could be a returned sheet.
+fn save_all(
+    folder: &Path,
+    files: &[OutgoingFile],
+    overwrite: Overwrite,
+) -> Result<Vec<PathBuf>, CaseError> {
+    if overwrite == Overwrite::Never
+        && let Some(path) = files.iter().map(|it| folder.join(&it.name)).find(|it| it.exists())
+    {
+        return Err(CaseError::FileExists(path));
     }
+    files.iter().map(|it| save(folder.join(&it.name), it, overwrite)).collect()
+}
+
+fn save(path: PathBuf, file: &OutgoingFile, overwrite: Overwrite) -> Result<PathBuf, CaseError> {
+    output_files::save_file(&path, &file.bytes, overwrite)
+        .map_err(|err| CaseError::not_written(&path, &err))?;
+    Ok(path)
 }
 
 impl UseCase for Ask {

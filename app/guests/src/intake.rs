@@ -3,7 +3,7 @@
 //! `request` and `outbox` write the requests. A reply arrives as a mail, a sheet or the encrypted answers of a web
 //! page. `response_reader` turns each into a [`ReceivedResponse`], `sender` decides whose it is, `preview` compares it
 //! with the recorded answers, the user settles its open rows, and one plan imports them all. `table_rows` gives
-//! the tables of other tools the same rows.
+//! the tables of other tools the same rows. `status` asks the owners of actions in the same way.
 
 mod budget;
 pub mod describe;
@@ -24,6 +24,7 @@ pub mod request;
 mod request_code;
 mod response_reader;
 pub mod sender;
+pub mod status;
 pub mod table_rows;
 
 use std::sync::Arc;
@@ -86,6 +87,8 @@ pub struct ResponseContext {
     pub candidates: Vec<MemberId>,
     /// A line that repeats the previous review's answers to all other questions.
     pub repeats_rest: Option<RepeatedRest>,
+    /// Present if it replies to a request for the status of actions. It has no answers then.
+    pub status: Option<status::StatusReply>,
     /// Parts that weren't read.
     pub unread: Vec<UnreadLine>,
     /// Lines without answers, such as remarks and signatures. They are shown and never recorded.
@@ -118,6 +121,11 @@ impl ReceivedResponse {
     /// Returns whether the response contains words about any question. “Same as last time” counts.
     pub fn has_answers(&self) -> bool {
         !self.answers.is_empty() || self.context.repeats_rest.is_some()
+    }
+
+    /// Returns whether it replies to a request for the status of actions.
+    pub fn is_status(&self) -> bool {
+        self.context.status.is_some()
     }
 
     /// Adds an answer, in place of the former one to its question.

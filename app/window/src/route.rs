@@ -56,6 +56,10 @@ pub enum Route {
     ReadFile(PathBuf),
     /// Reads a table of answers: an earlier review or a reply.
     ReadTable(PathBuf),
+    /// Opens the dialog that asks the owners of actions for their status.
+    AskStatus,
+    /// Previews the replies about actions that are waiting.
+    CheckStatus,
     /// Reads a file with replies.
     ReadReplies(PathBuf),
     /// Opens the import of a framework.

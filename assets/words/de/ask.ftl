@@ -11,6 +11,7 @@ ask-purpose =
     und wofür wir Zeit und Geld einsetzen. Bitte beschreiben Sie den heutigen Stand, auch wenn er besser sein sollte.
 ask-time = Sie brauchen dafür { $time }.
 ask-due = Bitte antworten Sie bis { $day }.
+ask-overdue = Übrigens ist laut unserem Plan bei Ihnen Folgendes überfällig. Bitte sagen Sie mir, wie es darum steht.
 ask-how =
     Antworten Sie einfach auf diese Mail und schreiben Sie hinter jeden Doppelpunkt die Nummer einer Stufe, gern mit ein paar
     Worten. Die vollständigen Fragen stehen weiter unten, mit einer Beschreibung jeder Stufe.

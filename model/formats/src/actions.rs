@@ -41,6 +41,8 @@ pub struct ActionRow {
     pub id: Option<ActionId>,
     /// Values of the action, each field at most once.
     pub entries: Vec<ActionEntry>,
+    /// Whether the row names a status. An empty cell is read as open.
+    pub has_status: bool,
     /// Whether the row has no date of closing. An action that is closed already keeps its date.
     pub is_undated: bool,
     /// Words that are no value of their field, such as “end of May” for a date. They belong in the description.
@@ -608,7 +610,16 @@ impl ActionReader<'_> {
         let closed = self.read_day("closed");
         let unread_closing = self.cell("closed").filter(|_| closed.is_err()).map(str::to_owned);
         let is_undated = !matches!(closed, Ok(Some(_)));
-        Ok(Some(ActionRow { line: self.row.line, id, entries, is_undated, unread, unread_closing }))
+        let has_status = self.meaning(ActionField::Status).is_some();
+        Ok(Some(ActionRow {
+            line: self.row.line,
+            id,
+            entries,
+            has_status,
+            is_undated,
+            unread,
+            unread_closing,
+        }))
     }
 
     /// Returns the day in a cell, if there is one.

@@ -34,7 +34,7 @@ pub(crate) struct ImportCommand {
     /// The sheet of a workbook that holds the actions
     #[arg(long, value_name = "NAME")]
     sheet: Option<String>,
-    /// Meaning of the columns, from the left: title, description, owner, due, status, closed, effort, impact or ignore
+    /// Meaning of the columns, from the left: title, description, owner, due, status, resolution, closed, effort, impact or ignore
     #[arg(long, value_name = "NAME,…", value_delimiter = ',')]
     columns: Vec<String>,
     /// Meaning of the table's values, such as Waiting=open,P1=high; also in-progress, done, dropped, low, medium, and

@@ -17,6 +17,16 @@ pub(super) async fn read(
     session: &CliSession,
     workspace: &Workspace,
 ) -> Result<Vec<ReceivedResponse>, Failure> {
+    let mut kept = read_all(session, workspace).await?;
+    kept.retain(|it| !it.is_status());
+    Ok(kept)
+}
+
+/// Like [`read`], with the replies about actions.
+pub(crate) async fn read_all(
+    session: &CliSession,
+    workspace: &Workspace,
+) -> Result<Vec<ReceivedResponse>, Failure> {
     drop_erased(session, workspace).await?;
     let mut kept = open_replies::read(&session.node().read_draft(workspace.id).await?);
     kept.retain(|it| workspace.reviews.contains_key(&it.review));
@@ -36,7 +46,7 @@ pub(crate) async fn drop_erased(
 }
 
 /// Changes the kept replies.
-pub(super) async fn update(
+pub(crate) async fn update(
     session: &CliSession,
     workspace: &Workspace,
     change: impl FnOnce(&mut Vec<ReceivedResponse>),

@@ -78,7 +78,7 @@ pub(super) async fn record(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let ReceivedFiles { mut responses, problems } = received;
-    let problems: Vec<String> = problems.iter().map(describe::file_problem).collect();
+    let problems = list_problems(&problems, &mut responses);
     if !problems.is_empty() && responses.is_empty() {
         let remedy = "No reply could be read. Nothing was changed";
         return Err(Failure::failed(problems.join("\n"), remedy));
@@ -127,6 +127,18 @@ pub(super) async fn record(
         changed,
     })?;
     undecided.map_or(Ok(()), Err)
+}
+
+/// Returns a sentence for each of `problems`, and for each reply about actions, which is taken out of `responses`.
+fn list_problems(
+    problems: &[intake::FileProblem],
+    responses: &mut Vec<ReceivedResponse>,
+) -> Vec<String> {
+    let about_actions = responses.extract_if(.., |it| it.is_status());
+    let hints = about_actions.map(|it| {
+        format!("{} is about actions: `muster action replies FILE` records it", it.source)
+    });
+    problems.iter().map(describe::file_problem).chain(hints).collect()
 }
 
 /// Gives responses to the guest whom `--for` names, or sheets without a code to the user.
@@ -191,7 +203,7 @@ async fn attach_originals(
 }
 
 /// Reads the replies in files and folders.
-async fn read_replies(
+pub(crate) async fn read_replies(
     session: &CliSession,
     context: &ReviewContext,
     paths: &[PathBuf],

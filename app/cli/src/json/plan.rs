@@ -278,3 +278,10 @@ pub(crate) struct FindingPlanned<'a> {
     pub outcome: Outcome<ActionAdded>,
     pub action: Option<ActionDetails<'a>>,
 }
+
+/// Requests for status that were noted as sent.
+#[derive(Debug, Serialize, JsonSchema)]
+pub(crate) struct OwnersAsked {
+    /// Names of their recipients.
+    pub asked: Vec<String>,
+}

@@ -66,8 +66,12 @@ pub fn doubt(workspace: &Workspace, response: &ReceivedResponse) -> Option<Strin
         SenderDoubt::NoCode { name } => return Some(tr!("ask-doubt-only-name", name = name)),
         SenderDoubt::Unconfirmed { asked, reason } => (*asked, reason),
     };
-    let name = labels::member_label(workspace, asked).name;
-    Some(match reason {
+    Some(doubt_reason(&labels::member_label(workspace, asked).name, reason))
+}
+
+/// Explains why a reply with the code of `name` may be from another person.
+pub(super) fn doubt_reason(name: &str, reason: &DoubtReason) -> String {
+    match reason {
         DoubtReason::SharedCode => tr!("ask-doubt-shared-code", name = name),
         DoubtReason::NoAddress => tr!("ask-doubt-no-address", name = name),
         DoubtReason::AskedWithoutAddress => tr!("ask-doubt-unknown-address", name = name),
@@ -77,7 +81,7 @@ pub fn doubt(workspace: &Workspace, response: &ReceivedResponse) -> Option<Strin
         DoubtReason::SeveralSenders => tr!("ask-doubt-several-senders", name = name),
         DoubtReason::FailedCheck => tr!("ask-doubt-failed-check", name = name),
         DoubtReason::Forwarded(by) => tr!("ask-doubt-forwarded", name = name, address = by),
-    })
+    }
 }
 
 /// Explains why a response can’t be imported.

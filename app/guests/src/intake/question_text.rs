@@ -190,6 +190,7 @@ pub(crate) fn prepare_questions_with(
         vec![
             tr!("ask-how"),
             tr!("ask-else"),
+            tr!("ask-overdue"),
             tr!("ask-thanks"),
             tr!("ask-purpose"),
             tr!("ask-reference"),

@@ -14,6 +14,7 @@ mod parser;
 mod reply_line;
 mod request_words;
 mod statement;
+pub(super) mod status_lines;
 
 use super::{AnswerDoubt, RepeatedRest};
 use line_text::{LineText, OwnedLineText, words_of};

@@ -19,7 +19,7 @@ use muster_model::{
 use muster_sync::request_book::RequestBook;
 use muster_view::text::{duration, i18n::tr, labels, promise};
 
-use super::question_text;
+use super::{question_text, status};
 
 /// Maximum number of questions in the text of a mail. More are asked in an attached sheet.
 pub const MAX_IN_TEXT: usize = 20;
@@ -110,6 +110,7 @@ pub struct RequestContext<'a> {
     pub framework: &'a Arc<Framework>,
     /// Codes and addresses. The requests must have been recorded.
     pub requests: &'a RequestBook,
+    pub today: Date,
 }
 
 impl RequestContext<'_> {
@@ -138,6 +139,7 @@ impl RequestContext<'_> {
         let subject = tr!("ask-subject", title = title, review = review, n = n);
         let hello = tr!("ask-hello", name = &member.name);
         let mut paragraphs = vec![hello, self.opening(), self.time_and_date(respondent)];
+        paragraphs.extend(status::request::describe_overdue(self, member.id));
         let closing = format!("{}\n{}", tr!("ask-thanks"), self.sender());
         if !member.guest {
             paragraphs.extend([tr!("ask-member").to_owned(), closing]);

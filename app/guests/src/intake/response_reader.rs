@@ -18,7 +18,7 @@ use muster_model::{
     time::{Date, Timestamp},
     workspace::{Review, Workspace},
 };
-use muster_sync::request_book::{RequestBook, SentRequest};
+use muster_sync::request_book::{RequestBook, SentRequest, StatusRequest};
 use muster_system::{
     input_files::{self, ListingError},
     local_time,
@@ -34,6 +34,7 @@ use super::{
     reply::{AskedQuestions, ParsedReply, ReplyAnswer, Statement},
     request_code::{RequestCodes, contains_code},
     sender::{ReplyDelivery, SenderDoubt, identify_respondent, list_candidates},
+    status,
 };
 
 /// Maximum size of a file, in bytes.
@@ -139,6 +140,7 @@ struct ReviewQuestions {
 struct ResponseReader<'a> {
     context: IntakeContext<'a>,
     codes: RequestCodes<'a>,
+    status_codes: RequestCodes<'a>,
     /// Questions of the reviews that were answered so far.
     asked: BTreeMap<ReviewId, Arc<ReviewQuestions>>,
     received: ReceivedFiles,
@@ -175,6 +177,7 @@ impl<'a> ResponseReader<'a> {
         Self {
             context,
             codes: RequestCodes::new(context.requests),
+            status_codes: RequestCodes::of_status(context.requests),
             asked: BTreeMap::new(),
             received: ReceivedFiles::default(),
             budget: ReadingBudget::default(),
@@ -320,10 +323,11 @@ impl ResponseReader<'_> {
         let first = self.received.responses.len();
         let mut unread = Vec::new();
         if mail.unread.is_none() {
+            let is_status = self.find_status_request(&mail.subject, &[]).is_some();
             unread = mail
                 .attachments
                 .iter()
-                .filter(|it| !self.read_attachment(&origin, mail, it))
+                .filter(|it| is_status || !self.read_attachment(&origin, mail, it))
                 .collect();
             for inner in &mail.forwarded {
                 self.read_mail_responses(source, inner, delivery);
@@ -390,7 +394,8 @@ impl ResponseReader<'_> {
         mut text: ReceivedResponse,
     ) -> Option<ReceivedResponse> {
         let is_answer = |it: &ReceivedAnswer| it.entry.value.is_some() || it.repeats_last;
-        if text.answers.iter().any(is_answer) || text.context.repeats_rest.is_some() {
+        let has_status = text.context.status.as_ref().is_some_and(status::StatusReply::has_words);
+        if has_status || text.answers.iter().any(is_answer) || text.context.repeats_rest.is_some() {
             return Some(text);
         }
         if self.received.responses.len() <= first {
@@ -435,6 +440,14 @@ impl ResponseReader<'_> {
         if has_encrypted { self.merge_covering_text(first, response) } else { Some(response) }
     }
 
+    /// Returns the request for status that a mail replies to. A code in the subject outranks one in a quotation.
+    fn find_status_request(&self, subject: &str, texts: &[String]) -> Option<&StatusRequest> {
+        let written = std::iter::once(subject).chain(texts.iter().map(String::as_str));
+        let mut searched = written.take_while(|it| self.codes.find(it).is_none());
+        let (sent, _) = searched.find_map(|it| self.status_codes.find(it))?;
+        self.context.requests.status_requests.iter().find(|it| it.sent == *sent)
+    }
+
     /// Reads the answers that the sender typed.
     fn read_typed_response(
         &mut self,
@@ -442,6 +455,15 @@ impl ResponseReader<'_> {
         subject: &str,
         texts: &[String],
     ) -> Option<ReceivedResponse> {
+        if let Some(request) = self.find_status_request(subject, texts) {
+            let context = status::read_reply(self.context, request, origin.delivery, texts);
+            return Some(ReceivedResponse {
+                respondent: request.sent.member,
+                doubt: None,
+                context: ResponseContext { text: shown_text(texts), ..context },
+                ..self.empty_response(origin, Some(&request.sent), AnswerRoute::Mail)
+            });
+        }
         let mut written = std::iter::once(subject).chain(texts.iter().map(String::as_str));
         let found = written.find_map(|it| self.codes.find(it));
         let request = found.map(|it| it.0);
@@ -629,8 +651,10 @@ impl ResponseReader<'_> {
         let workspace = self.context.workspace;
         let framework = workspace.framework_of(workspace.reviews.get(&review)?)?;
         let senders = workspace.members.values().filter(|it| !it.guest).map(|it| it.name.clone());
-        let own_texts: Vec<String> =
-            senders.chain(self.context.requests.openings().iter().cloned()).collect();
+        let own_texts: Vec<String> = senders
+            .chain(self.context.requests.openings().iter().cloned())
+            .chain(status::request::list_all_titles(workspace))
+            .collect();
         let questions = Arc::new(ReviewQuestions {
             framework: Arc::clone(framework),
             asked: question_text::prepare_questions_with(framework, &own_texts),

@@ -81,19 +81,27 @@ pub(super) fn identify_respondent(
     let Some((request, asked)) = request.and_then(|it| Some((it, it.member?))) else {
         return Err(SenderDoubt::NoCode { name: String::new() });
     };
-    let expected = book.address(request.review, asked);
-    let reason = match delivery {
-        _ if book.is_shared(request) => DoubtReason::SharedCode,
-        ReplyDelivery::File if route != AnswerRoute::Mail => return Ok(asked),
+    let reason = if book.is_shared(request) {
+        Some(DoubtReason::SharedCode)
+    } else if delivery == ReplyDelivery::File && route != AnswerRoute::Mail {
+        None
+    } else {
+        find_mail_doubt(delivery, book.address(request.review, asked))
+    };
+    reason.map_or(Ok(asked), |reason| Err(SenderDoubt::Unconfirmed { asked, reason }))
+}
+
+/// Returns the reason why a mail may not be from the address `expected`.
+pub(super) fn find_mail_doubt(delivery: ReplyDelivery<'_>, expected: &str) -> Option<DoubtReason> {
+    Some(match delivery {
         ReplyDelivery::File | ReplyDelivery::Mail("") => DoubtReason::NoAddress,
         ReplyDelivery::Mail(_) if expected.is_empty() => DoubtReason::AskedWithoutAddress,
-        ReplyDelivery::Mail(address) if address.eq_ignore_ascii_case(expected) => return Ok(asked),
+        ReplyDelivery::Mail(address) if address.eq_ignore_ascii_case(expected) => return None,
         ReplyDelivery::Mail(_) => DoubtReason::OtherAddress(expected.to_owned()),
         ReplyDelivery::FailedCheck => DoubtReason::FailedCheck,
         ReplyDelivery::SeveralSenders => DoubtReason::SeveralSenders,
         ReplyDelivery::Forwarded(by) => DoubtReason::Forwarded(by.to_owned()),
-    };
-    Err(SenderDoubt::Unconfirmed { asked, reason })
+    })
 }
 
 /// Returns the members who may have written a reply: the one whose code it has, and the one who has its `address`.

@@ -21,12 +21,13 @@ use crate::text::{i18n::tr, labels};
 
 /// Names that the user can give to the columns of another tool's table.
 // Not translated: names of columns in files.
-pub const COLUMN_NAMES: [&str; 10] = [
+pub const COLUMN_NAMES: [&str; 11] = [
     "title",
     "description",
     "owner",
     "due",
     "status",
+    "resolution",
     "closed",
     "cost",
     "effort",
@@ -40,6 +41,7 @@ pub fn column_label(name: &str) -> &str {
     match name {
         IGNORED => tr!("frameworks-column-ignore"),
         "closed" => tr!("plan-import-closed"),
+        "resolution" => tr!("status-table-resolution"),
         "origin of" => tr!("plan-import-origin-of"),
         _ => ActionField::from_name(name).map_or(name, |it| labels::action_field(it)),
     }

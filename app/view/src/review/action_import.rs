@@ -83,8 +83,7 @@ impl TargetPlan<'_> {
             } else if row.id.is_some() && older == OlderValues::List {
                 changes.older.push(tr!("plan-import-removed", title = title));
                 continue;
-            } else if plan.is_some_and(|it| it.actions.values().any(|it| is_duplicate(row, it))) {
-                changes.duplicates += 1;
+            } else if self.update_by_title(row, rows, older, &mut changes) {
                 continue;
             } else {
                 changes.lines.push(tr!("plan-import-new", title = &title));
@@ -110,6 +109,42 @@ impl TargetPlan<'_> {
         Ok(changes)
     }
 
+    /// Takes state and due date from a row of another tool, if the plan has an action with its title. Returns whether it has.
+    fn update_by_title(
+        &self,
+        row: &ActionRow,
+        rows: &[ActionRow],
+        older: OlderValues,
+        changes: &mut PlanChanges,
+    ) -> bool {
+        let plan = self.workspace.plans.get(&self.assessment);
+        let mut found =
+            plan.into_iter().flat_map(|it| it.actions.values()).filter(|it| is_duplicate(row, it));
+        let Some(action) = found.next() else { return false };
+        let (title, mut entries) = (&action.title, row.changes(Some(action)));
+        // An empty cell reads as “open” or “no date”, and removes nothing here.
+        entries.retain(|it| {
+            matches!(it, ActionEntry::Due(Some(_)))
+                || (row.has_status && it.field() == ActionField::Status)
+        });
+        if found.next().is_some() || rows.iter().filter(|it| is_duplicate(it, action)).count() > 1 {
+            changes.lines.push(tr!("status-table-ambiguous", title = title));
+            entries.clear();
+        } else if action.routine.is_some() && !entries.is_empty() {
+            changes.lines.push(tr!("status-table-routine", title = title));
+            entries.clear();
+        }
+        let unread =
+            row.unread.iter().filter(|it| matches!(it.0, ActionField::Status | ActionField::Due));
+        for words in unread.map(|it| &it.1).chain(&row.unread_closing) {
+            changes.lines.push(tr!("status-table-unread", title = title, words = words));
+        }
+        entries.retain(|it| self.add_change(action, it, older, changes));
+        *(if entries.is_empty() { &mut changes.duplicates } else { &mut changes.changed }) += 1;
+        changes.entries.extend(entries.into_iter().map(|it| (action.id, it)));
+        true
+    }
+
     fn describe(&self, entry: &ActionEntry) -> String {
         labels::describe_entry(self.workspace, self.framework, entry)
     }
@@ -129,7 +164,9 @@ impl TargetPlan<'_> {
         if entry.field() == ActionField::Owner && before == after {
             return false;
         }
-        if older == OlderValues::List && action.had_entry(entry) {
+        let reopens = action.is_closed()
+            && matches!(entry, ActionEntry::Status(it) if it.closed_on().is_none());
+        if older == OlderValues::List && (reopens || action.had_entry(entry)) {
             changes.older.push(tr!(
                 "plan-import-stays",
                 title = title,
@@ -169,7 +206,7 @@ fn with_unread_words(row: &ActionRow, action: Option<&Action>) -> ActionRow {
 /// changed since.
 fn is_duplicate(row: &ActionRow, action: &Action) -> bool {
     let matches_entry = |entry: &ActionEntry| match entry {
-        ActionEntry::Title(title) => action.title.trim() == title.trim(),
+        ActionEntry::Title(title) => action.title.trim().eq_ignore_ascii_case(title.trim()),
         ActionEntry::Node(node) => action.node == *node,
         ActionEntry::Origin(Some(ActionOrigin::Finding(text))) => {
             action.origin.as_ref().and_then(ActionOrigin::finding_text) == Some(text.as_str())

@@ -64,6 +64,7 @@ mod tests {
             "1/15/2027",
             "15 January 2027",
             "Jan 15th, 2027",
+            "15th January 2027",
             "15. Januar 2027",
         ] {
             assert_eq!(parse_day(text), wanted, "{text}");

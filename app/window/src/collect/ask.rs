@@ -2,18 +2,23 @@
 //! `reply_check` then shows.
 //!
 //! The user sends the mails with a mail program, and later imports the replies or drops them on the window. The
-//! dialog also writes sheets and the web page for guests.
+//! dialog also writes sheets and the web page for guests, and asks the owners of actions for their status.
 
 pub mod data;
 mod mails;
 mod replies;
+mod status;
 
 use std::{path::PathBuf, sync::Arc};
 
 use egui::{Context, Ui};
-use muster_guests::{ask::RequestsWritten, intake::ReceivedFiles};
+use muster_guests::{
+    ask::RequestsWritten,
+    intake::{ReceivedFiles, status::request::OwnersToAsk},
+};
 use muster_model::ids::MemberId;
 use muster_sync::request_book::RequestBook;
+use muster_system::local_time;
 use muster_view::{
     file_kind::FileKind,
     text::{advice::Advice, i18n::tr},
@@ -35,6 +40,7 @@ pub use mails::begin;
 pub use replies::{
     accepts_dropped, choose_reply, choose_reply_folder, open_reply, receive_pasted, receive_replies,
 };
+pub use status::begin_status;
 
 /// Width of the dialogs.
 const DIALOG_WIDTH: f32 = 560.0;
@@ -61,6 +67,9 @@ enum AskStage {
     Placing(RequestMedium, Vec<AskRow>, Task<PathBuf, String>),
     /// Mails, sheets or the web page are being written.
     Writing(RequestMedium, Vec<AskRow>, Task<Outcome<RequestsWritten>>),
+    /// The owners who are asked for the status of their actions.
+    ChoosingOwners(status::OwnerChoice),
+    WritingToOwners(Task<Outcome<RequestsWritten>>),
     /// The files are ready to be sent.
     Written(WrittenRequests),
     /// The user chooses a file or folder with replies.
@@ -81,6 +90,7 @@ enum AskStage {
 enum AskStep {
     /// Looks up the addresses of these members.
     Choose(RequestMedium, Vec<MemberId>),
+    ChooseOwners,
     Read(DroppedReplies),
 }
 
@@ -106,6 +116,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             }
             Some(Err(failure)) => AskStage::Failed(failure.headline),
         },
+        AskStage::ChoosingOwners(choice) => status::draw_choice(ui, cx, choice),
+        AskStage::WritingToOwners(pending) => status::await_drafts(ui, pending),
         AskStage::Written(mails) => mails::draw_written(ui, cx, mails),
         AskStage::Picking(mut pending) => match pending.take() {
             None if pending.is_running() => AskStage::Picking(pending),
@@ -155,6 +167,11 @@ fn continue_with(ctx: &Context, cx: &mut PageContext<'_, Drafts>, step: AskStep)
             rows.retain(|it| members.contains(&it.member));
             ctx.request_repaint();
             mails::confirm_addresses(ctx, cx, medium, rows, &book)
+        }
+        AskStep::ChooseOwners => {
+            let all = OwnersToAsk::new(workspace, review, &book, local_time::local_day(cx.now));
+            ctx.request_repaint();
+            AskStage::ChoosingOwners(status::OwnerChoice { all, left_out: Vec::new() })
         }
         AskStep::Read(dropped) => replies::read_replies(ctx, cx, dropped, book),
     }

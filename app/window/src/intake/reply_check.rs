@@ -37,6 +37,8 @@ use crate::{
 pub struct ReplyDraft {
     /// In the order of sending, as in the preview.
     replies: Vec<KeptReply>,
+    /// Replies about actions, which `status_check` shows.
+    pub(super) status: Vec<Arc<ReceivedResponse>>,
     /// Files that contain no reply, each with the reason.
     problems: Vec<String>,
     history: Task<Arc<GuestHistory>>,
@@ -70,12 +72,13 @@ struct RunningImport {
 impl ReplyDraft {
     /// Returns the replies to the reviews of `workspace`.
     pub(crate) fn unsaved(&self, workspace: &Workspace) -> Vec<Arc<ReceivedResponse>> {
-        let responses = self.replies.iter().map(|it| &it.response);
+        let responses = self.replies.iter().map(|it| &it.response).chain(&self.status);
         responses.filter(|it| workspace.reviews.contains_key(&it.review)).cloned().collect()
     }
 
     /// Forgets the replies of erased people.
     pub(crate) fn drop_erased(&mut self, workspace: &Workspace) {
+        self.status.retain(|it| !it.is_from_erased(workspace));
         let count = self.replies.len();
         self.replies.retain(|it| !it.response.is_from_erased(workspace));
         if self.replies.len() < count {
@@ -85,6 +88,7 @@ impl ReplyDraft {
 
     /// Adds replies that were kept in an earlier session.
     pub(crate) fn restore(&mut self, mut responses: Vec<Arc<ReceivedResponse>>) {
+        self.keep_status(responses.extract_if(.., |it| it.is_status()).map(Arc::unwrap_or_clone));
         responses.retain(|it| !self.replies.iter().any(|kept| kept.response.is_same_reply(it)));
         self.add(responses.into_iter().map(KeptReply::new));
     }
@@ -96,7 +100,17 @@ impl ReplyDraft {
         after: &[Arc<ReceivedResponse>],
     ) {
         self.replies.retain(|it| !before.contains(&it.response) || after.contains(&it.response));
+        self.status.retain(|it| !before.contains(it) || after.contains(it));
         self.restore(after.iter().filter(|it| !before.contains(it)).cloned().collect());
+    }
+
+    /// Adds replies about actions. One that is kept already stays as the user has edited it.
+    pub(super) fn keep_status(&mut self, responses: impl IntoIterator<Item = ReceivedResponse>) {
+        for response in responses {
+            if !self.status.iter().any(|it| it.is_same_reply(&response)) {
+                self.status.push(Arc::new(response));
+            }
+        }
     }
 
     fn add(&mut self, replies: impl Iterator<Item = KeptReply>) {

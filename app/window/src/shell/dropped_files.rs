@@ -44,6 +44,12 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut ShellContext<'_>) {
             read_answers(ui.ctx(), cx, path);
         };
     }
+    // Not translated: file extensions.
+    let is_mail =
+        |it: &PathBuf| matches!(extension_of(it).as_deref(), Some("eml" | "msg" | "mbox"));
+    if screen == Screen::Home && cx.workspace().is_some() && paths.iter().all(is_mail) {
+        return ask::receive_replies(ui.ctx(), &mut cx.for_collect(), paths);
+    }
     if sites::accepts_dropped(screen, &paths) {
         return sites::import_dropped(&mut cx.for_result(), paths);
     }

@@ -10,7 +10,7 @@ use crate::{
     command::Effect,
     discuss::{self, conflicts},
     home,
-    intake::{earlier_review, reply_check},
+    intake::{self, earlier_review, reply_check, status_check},
     page::{cautions, early_reading},
     plan::{self, exercise},
     result::{self, sites},
@@ -28,6 +28,7 @@ pub fn finish_tasks(cx: &mut ShellContext<'_>) {
     welcome::finish_tasks(&mut cx.for_setup());
     safety::finish_tasks(&mut cx.for_setup());
     reply_check::finish_tasks(&mut cx.for_intake());
+    status_check::finish_tasks(&mut cx.for_intake());
     result::editor::finish_tasks(&mut cx.for_result());
     discuss::checks::finish_tasks(&mut cx.for_discuss());
     if let Some(outcome) = cx.drafts.setup.join.update_request() {
@@ -66,6 +67,7 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     // Each page has its own scroll position in each workspace.
     layout::keyed(ui, (screen, cx.state.workspace), |ui| draw_page(screen, ui, cx));
     if screen != Screen::Plan {
+        cx.drafts.intake.status.leave();
         cx.drafts.plan.page.leave();
         plan::draw_form_above(screen, ui, &mut cx.for_plan());
     }
@@ -82,6 +84,7 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     cautions::ui(ui, cx);
     if screen == Screen::Answer
         || reply_check::is_shown(&cx.for_intake())
+        || cx.drafts.intake.status.is_shown
         || cx.drafts.result.page.is_finishing()
     {
         cx.drafts.setup.safety.has_worked = true;
@@ -107,7 +110,7 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
         Screen::Discuss => discuss::ui(ui, &mut cx.for_discuss()),
         Screen::Result => result::ui(ui, &mut cx.for_result()),
         Screen::Sites => sites::ui(ui, &mut cx.for_result()),
-        Screen::Plan => plan::ui(ui, &mut cx.for_plan()),
+        Screen::Plan => draw_plan(ui, cx),
         Screen::Exercise => exercise::ui(ui, &mut cx.for_plan()),
         Screen::Collect if reply_check::is_shown(&cx.for_intake()) => {
             reply_check::ui(ui, &mut cx.for_intake());
@@ -137,6 +140,17 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
         Screen::Room => room::ui(ui, &mut cx.for_collect()),
         Screen::Settings => settings::ui(ui, &mut cx.for_setup()),
     }
+}
+
+/// Draws Plan, or in its place the replies about its actions.
+fn draw_plan(ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
+    if cx.drafts.intake.status.is_shown {
+        status_check::ui(ui, &mut cx.for_intake());
+    } else {
+        let (mut page, intake) = cx.split(|it| (&mut it.plan, &mut it.intake));
+        plan::ui(ui, &mut page, |ui, cx| status_check::draw_waiting(ui, &mut cx.with(intake)));
+    }
+    ask::receive_pasted(ui.ctx(), &mut cx.for_collect());
 }
 
 fn sync_activity(cx: &ShellContext<'_>) -> SyncActivity {
@@ -177,10 +191,12 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::ChooseEarlierReview => earlier_review::choose_file(ctx, &mut cx.for_intake()),
         Route::ReadFile(path) => dropped_files::open_file(ctx, cx, path),
         Route::ReadTable(path) => dropped_files::read_answers(ctx, cx, path),
+        Route::AskStatus => ask::begin_status(&mut cx.for_collect()),
+        Route::CheckStatus => status_check::show(&mut cx.for_intake(), Vec::new(), Vec::new()),
         Route::ReadReplies(path) => ask::receive_replies(ctx, &mut cx.for_collect(), vec![path]),
         Route::ImportFramework(path) => dropped_files::import_framework(ctx, cx, path),
         Route::PreviewReplies(responses, problems) => {
-            reply_check::show(&mut cx.for_intake(), responses, problems);
+            intake::show_replies(&mut cx.for_intake(), responses, problems);
         }
     }
 }

@@ -69,6 +69,11 @@ impl FigureText {
         }
     }
 
+    /// Returns the words behind a value of `figure`, in the current language.
+    pub fn caption_of(figure: &RoutineFigure) -> &str {
+        caption(figure)
+    }
+
     /// Returns value and caption as one phrase.
     pub fn phrase(&self) -> String {
         format!("{} {}", self.value, self.caption)

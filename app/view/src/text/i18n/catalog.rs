@@ -79,6 +79,7 @@ const AREAS: &[MessageArea] = &[
     area!("shell"),
     area!("sites"),
     area!("state"),
+    area!("status"),
     area!("succession"),
     area!("tables"),
     area!("targets"),

@@ -14,7 +14,7 @@ use muster_model::{
     time::Timestamp,
     workspace::{Review, Workspace},
 };
-use muster_sync::request_book::RequestBook;
+use muster_sync::request_book::{RequestBook, StatusRequest};
 use muster_system::local_time;
 use muster_view::text::i18n::tr;
 
@@ -45,6 +45,8 @@ pub struct WrittenRequests {
     pub files: Vec<RequestFile>,
     /// The recipients of mails, to write these again with another opening.
     pub rows: Vec<AskRow>,
+    /// The request of each file, if they ask for the status of actions.
+    pub status: Vec<StatusRequest>,
     /// The files that the user has opened, by their index.
     pub opened: BTreeMap<usize, MailWay>,
 }

@@ -18,7 +18,7 @@ use muster_view::{
 use super::{
     AskStage, AskStep, DIALOG_WIDTH,
     data::{self, AskRow, MailWay, RequestMedium, WrittenRequests},
-    draw_list,
+    draw_list, status,
 };
 use crate::{
     bridge::requests::ReadRequestBook,
@@ -176,6 +176,7 @@ pub(super) fn show_written(
         about,
         files,
         rows,
+        status: Vec::new(),
         opened: BTreeMap::new(),
     })
 }
@@ -186,11 +187,11 @@ pub(super) fn draw_written(
     cx: &mut PageContext<'_, Drafts>,
     mut written: WrittenRequests,
 ) -> AskStage {
-    let WrittenRequests { title, about, files, rows, opened } = &mut written;
+    let WrittenRequests { title, about, files, rows, opened, status } = &written;
     let mut pressed = None;
     let result = dialog::show(ui, title, DIALOG_WIDTH, |ui| {
         dialog::head(ui, title, about);
-        if !rows.is_empty() {
+        if !rows.is_empty() || !status.is_empty() {
             let ways = [MailWay::Draft, MailWay::NewMail, MailWay::Copy].map(|it| (it, it.label()));
             picker::one_of(ui, tr!("ask-way"), &mut cx.drafts.ask.way, ways);
         }
@@ -218,35 +219,63 @@ pub(super) fn draw_written(
             }
             !rows.is_empty() && Button::link(tr!("ask-edit-opening")).ui(ui).clicked()
         });
-        let mut waiting = files.iter().enumerate().filter(|it| !opened.contains_key(&it.0));
-        let is_closed = match waiting.find_map(|(index, it)| Some((index, it.draft.as_ref()?))) {
-            Some((index, draft)) => {
-                let label = way.describe(&draft.name);
-                let choice = dialog::choice(
-                    ui,
-                    Button::secondary(tr!("ask-close")),
-                    Button::primary(&label),
-                );
-                if choice == Some(true) {
-                    pressed = Some(index);
-                }
-                choice == Some(false)
-            }
-            None => dialog::only_button(ui, Button::primary(tr!("ask-close"))).is_some(),
-        };
-        (is_closed || links.inner).then_some(links.inner)
+        let ending = draw_buttons(ui, &written, way, &mut pressed);
+        if links.inner { Some(Ending::EditOpening) } else { ending }
     });
     if let Some(index) = pressed
         && let Some(file) = files.get(index)
     {
         open_file(ui, cx, file, cx.drafts.ask.way);
-        opened.insert(index, cx.drafts.ask.way);
+        written.opened.insert(index, cx.drafts.ask.way);
     }
     match result {
         DialogResult::Open => AskStage::Written(written),
-        DialogResult::With(true) => AskStage::Choosing(written.rows),
-        DialogResult::Dismissed | DialogResult::With(false) => AskStage::Closed,
+        DialogResult::With(Ending::EditOpening) => AskStage::Choosing(written.rows),
+        DialogResult::With(Ending::Sent) => {
+            status::mark_as_sent(cx, &written);
+            AskStage::Closed
+        }
+        DialogResult::Dismissed | DialogResult::With(Ending::Close) => AskStage::Closed,
     }
+}
+
+/// The way in which the user leaves the list of drafts.
+enum Ending {
+    Close,
+    EditOpening,
+    /// The opened requests for status are sent.
+    Sent,
+}
+
+/// Draws the buttons below the drafts. `pressed` gets the index of a draft to open.
+fn draw_buttons(
+    ui: &mut Ui,
+    written: &WrittenRequests,
+    way: MailWay,
+    pressed: &mut Option<usize>,
+) -> Option<Ending> {
+    let WrittenRequests { files, opened, status, .. } = written;
+    let close = Button::secondary(tr!("ask-close"));
+    let mut waiting = files.iter().enumerate().filter(|it| !opened.contains_key(&it.0));
+    let Some((index, draft)) = waiting.find_map(|(index, it)| Some((index, it.draft.as_ref()?)))
+    else {
+        if status.is_empty() {
+            return dialog::only_button(ui, Button::primary(tr!("ask-close")))
+                .map(|()| Ending::Close);
+        }
+        let is_sent =
+            dialog::choice(ui, close, Button::primary(&tr!("status-sent", n = files.len())))?;
+        return Some(if is_sent { Ending::Sent } else { Ending::Close });
+    };
+    let is_sent = !status.is_empty()
+        && !opened.is_empty()
+        && Button::link(&tr!("status-sent-some", n = opened.len())).ui(ui).clicked();
+    match dialog::choice(ui, close, Button::primary(&way.describe(&draft.name))) {
+        Some(true) => *pressed = Some(index),
+        Some(false) => return Some(Ending::Close),
+        None => {}
+    }
+    is_sent.then_some(Ending::Sent)
 }
 
 fn open_file(ui: &Ui, cx: &mut PageContext<'_, Drafts>, file: &RequestFile, way: MailWay) {

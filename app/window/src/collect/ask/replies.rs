@@ -151,7 +151,12 @@ pub(super) fn show_replies(
     dropped: DroppedReplies,
 ) -> AskStage {
     ctx.request_repaint();
-    let problems: Vec<String> = received.problems.iter().map(describe::file_problem).collect();
+    let mut problems: Vec<String> = received.problems.iter().map(describe::file_problem).collect();
+    if cx.state.screen == Screen::Plan {
+        let unknown =
+            received.responses.extract_if(.., |it| !it.is_review_named && !it.has_answers());
+        problems.extend(unknown.map(|it| tr!("status-no-reference", name = &it.source)));
+    }
     if received.responses.is_empty() {
         let sentence =
             if problems.is_empty() { tr!("reply-none").to_owned() } else { problems.join("\n") };

@@ -1,0 +1,373 @@
+//! Compares replies about actions with the plan, and records the lines that are clear or that the user has settled.
+
+use std::collections::BTreeMap;
+
+use muster_model::{
+    framework::FigureUnit,
+    ids::{ActionId, AssessmentId, EnvelopeId},
+    intent::{ChangeActions, CompleteRoutine, EditPlan},
+    plan::{Action, ActionEntry, ActionField, ActionState, PlanError},
+    refusal::Refusal,
+    rights::Permission,
+    time::Date,
+    workspace::Workspace,
+};
+use muster_view::{
+    text::{
+        i18n::{self, tr},
+        labels,
+    },
+    use_case::{CaseContext, CaseError, EditCase, FollowUp, Outcome, Preview},
+};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::{
+    ReportedStatus, StatusChoice, StatusLine, StatusReply, figure_of, find_action, is_owned_by,
+    owner_name, planning_assessment, request::describe_figure,
+};
+use crate::intake::{ReceivedResponse, UnreadReason, describe};
+
+/// Replies as they compare with the plan. As a use case, it records their ticked rows.
+#[derive(Debug, Clone)]
+pub struct RecordStatus {
+    /// In the order in which they were given.
+    pub replies: Vec<ComparedReply>,
+}
+
+/// One reply with a row for each of its lines.
+#[derive(Debug, Clone, Serialize, JsonSchema)]
+pub struct ComparedReply {
+    #[serde(skip)]
+    pub response: ReceivedResponse,
+    #[serde(skip)]
+    assessment: AssessmentId,
+    /// Name of the owner who was asked.
+    pub owner: String,
+    /// Reason why the reply may be from another person.
+    pub doubt: Option<String>,
+    pub rows: Vec<StatusRow>,
+    /// Other lines of the reply, which aren't recorded.
+    pub remarks: Vec<String>,
+    /// A sentence for each part that wasn't read.
+    pub unread: Vec<String>,
+}
+
+/// The words of a reply about one action, and their effect.
+#[derive(Debug, Clone, Serialize, JsonSchema)]
+pub struct StatusRow {
+    pub action: ActionId,
+    /// The title as the request had it.
+    pub title: String,
+    pub words: String,
+    pub state: StatusRowState,
+    /// The reason why the row is open, or its effect.
+    pub note: String,
+    /// The meaning of the words, or the user's choice.
+    #[serde(skip)]
+    pub status: Option<ReportedStatus>,
+    /// Unit of a routine's figure.
+    #[serde(skip)]
+    pub unit: Option<FigureUnit>,
+    /// Whether the action is still in the plan.
+    #[serde(skip)]
+    pub exists: bool,
+    /// Day of the reply.
+    #[serde(skip)]
+    pub sent: Date,
+}
+
+/// The treatment of a line of a reply.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+pub enum StatusRowState {
+    /// It is recorded.
+    Taken,
+    /// It needs the user's decision.
+    Open,
+    /// It is blank, left out, or in the plan already.
+    Skipped,
+}
+
+/// The replies about actions that were read.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct StatusRecorded {
+    pub replies: Vec<ComparedReply>,
+}
+
+impl StatusRow {
+    /// Interprets a status, date or figure that the user has typed for this row.
+    pub fn parse(&self, typed: &str) -> Option<ReportedStatus> {
+        let parse = |text: &str| ReportedStatus::parse(text, self.sent, self.unit);
+        let is_number = typed.trim().starts_with(char::is_numeric);
+        parse(typed).or_else(|| if is_number { parse(&format!("done, {typed}")) } else { None })
+    }
+
+    fn describe_status(&self) -> String {
+        let day = |it: &Date| labels::format_day_in_words(*it);
+        match (&self.status, self.unit) {
+            (None, _) => String::new(),
+            (Some(ReportedStatus::Done(on, Some(number))), Some(unit)) => {
+                let figure = describe_figure(&i18n::format_decimal(number), unit);
+                format!("{} · {figure}", tr!("status-done-on", day = day(on)))
+            }
+            (Some(ReportedStatus::Done(on, _)), _) => tr!("status-done-on", day = day(on)),
+            (Some(ReportedStatus::OnTrack), _) => tr!("status-on-track").to_owned(),
+            (Some(ReportedStatus::NewDate(due)), _) => tr!("status-moved", day = day(due)),
+        }
+    }
+}
+
+impl ComparedReply {
+    /// Returns the reply with only its open lines; `None` if it has none.
+    pub fn remainder(&self) -> Option<ReceivedResponse> {
+        let mut response = self.response.clone();
+        let lines = &mut response.context.status.as_mut()?.lines;
+        let mut rows = self.rows.iter();
+        lines.retain(|_| rows.next().is_some_and(|it| it.state == StatusRowState::Open));
+        (!lines.is_empty()).then_some(response)
+    }
+}
+
+/// Compares the lines of one reply.
+struct Comparison<'a> {
+    workspace: &'a Workspace,
+    assessment: AssessmentId,
+    response: &'a ReceivedResponse,
+    reply: &'a StatusReply,
+    /// All replies of the preview.
+    all: &'a [ReceivedResponse],
+}
+
+impl Comparison<'_> {
+    fn compare(&self, line: &StatusLine) -> StatusRow {
+        let action = find_action(self.workspace, self.response.review, line.asked.id);
+        let (unit, sent) = (action.and_then(figure_of).map(|it| it.unit), self.response.on);
+        let status = match &line.choice {
+            Some(StatusChoice::Take(status)) => Some(status.clone()),
+            _ if !line.typed.trim().is_empty() => None,
+            Some(StatusChoice::LeaveOut) | None => ReportedStatus::parse(&line.words, sent, unit),
+        };
+        let mut row = StatusRow {
+            action: line.asked.id,
+            title: line.asked.title.clone(),
+            words: line.words.clone(),
+            state: StatusRowState::Open,
+            note: String::new(),
+            status,
+            unit,
+            exists: action.is_some(),
+            sent,
+        };
+        (row.state, row.note) = self.judge(line, &row, action);
+        row
+    }
+
+    fn judge(
+        &self,
+        line: &StatusLine,
+        row: &StatusRow,
+        action: Option<&Action>,
+    ) -> (StatusRowState, String) {
+        use StatusRowState::{Open, Skipped, Taken};
+        if line.choice == Some(StatusChoice::LeaveOut) {
+            return (Skipped, tr!("reply-left-out").to_owned());
+        }
+        if line.words.is_empty() && line.typed.is_empty() && line.choice.is_none() {
+            return if self.is_prose() && action.is_some_and(|it| !it.is_closed()) {
+                (Open, tr!("status-see-text").to_owned())
+            } else {
+                (Skipped, tr!("status-blank").to_owned())
+            };
+        }
+        let Some(action) = action else { return (Open, tr!("status-deleted").to_owned()) };
+        let doubt = self.find_doubt(line, action);
+        let Some(status) = &row.status else {
+            return (Open, doubt.unwrap_or_else(|| tr!("status-unclear").to_owned()));
+        };
+        if self.is_recorded(action, status) {
+            return (Skipped, tr!("reply-recorded").to_owned());
+        }
+        match doubt {
+            Some(doubt) if line.choice.is_none() => (Open, doubt),
+            None if line.choice.is_none() && self.reply.doubt.is_some() => {
+                (Open, tr!("status-unconfirmed").to_owned())
+            }
+            _ if *status == ReportedStatus::OnTrack && action.is_overdue(row.sent) => {
+                (Taken, tr!("status-stays-overdue").to_owned())
+            }
+            Some(_) | None => (Taken, row.describe_status()),
+        }
+    }
+
+    /// Returns whether a person wrote the reply, but nothing in it belongs to a line.
+    fn is_prose(&self) -> bool {
+        let automatic = [UnreadReason::AutomaticReply, UnreadReason::NotDelivered];
+        !self.reply.has_words()
+            && !self.response.context.unread.iter().any(|it| automatic.contains(&it.reason))
+    }
+
+    fn is_recorded(&self, action: &Action, status: &ReportedStatus) -> bool {
+        let is_heard = !action.is_closed() && action.heard == Some(self.response.on);
+        match status {
+            ReportedStatus::Done(day, figure) if action.routine.is_some() => {
+                let figure = figure.as_ref().and_then(|it| it.parse().ok());
+                let plan = self.workspace.plans.get(&self.assessment);
+                let mut runs = plan.into_iter().flat_map(|it| it.completions(action.id));
+                runs.any(|it| it.day == *day && (figure.is_none() || it.figure == figure))
+            }
+            ReportedStatus::Done(..) => matches!(action.status, ActionState::Done(_)),
+            ReportedStatus::OnTrack => is_heard && !self.is_moved(action),
+            ReportedStatus::NewDate(due) => is_heard && action.due == Some(*due),
+        }
+    }
+
+    fn is_moved(&self, action: &Action) -> bool {
+        self.reply.lines.iter().any(|it| it.asked.id == action.id && it.asked.due != action.due)
+    }
+
+    /// Returns the reason why even clear words need the user's decision.
+    fn find_doubt(&self, line: &StatusLine, action: &Action) -> Option<String> {
+        let day = labels::format_day_in_words;
+        Some(match action.status {
+            ActionState::Dropped(on) => tr!("status-was-dropped", day = day(on)),
+            ActionState::Done(on) => tr!("status-was-done", day = day(on)),
+            _ if !is_owned_by(action, &self.reply.owner) => tr!("status-other-owner").to_owned(),
+            _ if action.title != line.asked.title => tr!("status-renamed", title = &action.title),
+            _ if self.is_moved(action) => match action.due {
+                Some(due) => tr!("status-was-moved", day = day(due)),
+                None => tr!("status-date-removed").to_owned(),
+            },
+            _ if self.may_be_outdated(action) => tr!("status-older", day = day(action.heard?)),
+            _ if self.is_superseded(line) => tr!("status-superseded").to_owned(),
+            _ if line.is_quoted => tr!("reply-quoted").to_owned(),
+            ActionState::Open | ActionState::InProgress => return None,
+        })
+    }
+
+    /// Returns whether the recorded reply may be newer. Only its day is stored, and the time at which it was recorded.
+    fn may_be_outdated(&self, action: &Action) -> bool {
+        let ReceivedResponse { on, at, is_dated, .. } = *self.response;
+        let last = action.history.iter().rfind(|it| it.written.entry.field() == ActionField::Heard);
+        let recorded = last.map(|it| it.written.at);
+        match action.heard {
+            None => false,
+            Some(heard) if is_dated => heard > on || (heard == on && recorded > Some(at)),
+            Some(_) => recorded > Some(self.reply.requested),
+        }
+    }
+
+    /// Returns whether another reply of the preview has other words about the action, and may be newer.
+    fn is_superseded(&self, line: &StatusLine) -> bool {
+        let own = self.response;
+        let later = self.all.iter().filter(|it| it.at >= own.at || !own.is_dated);
+        let mut lines = later.filter_map(|it| it.context.status.as_ref()).flat_map(|it| &it.lines);
+        lines.any(|it| {
+            it.asked.id == line.asked.id
+                && !it.words.is_empty()
+                && it.words != line.words
+                && it.choice != Some(StatusChoice::LeaveOut)
+        })
+    }
+}
+
+impl RecordStatus {
+    /// Compares those of `all` that are about actions of `workspace`.
+    pub fn new(workspace: &Workspace, all: &[ReceivedResponse]) -> Self {
+        let compare = |response: &ReceivedResponse| {
+            let reply = response.context.status.as_ref()?;
+            let assessment = planning_assessment(workspace, response.review)?;
+            let comparison = Comparison { workspace, assessment, response, reply, all };
+            let rows: Vec<StatusRow> =
+                reply.lines.iter().map(|it| comparison.compare(it)).collect();
+            let owner = owner_name(workspace, &reply.owner);
+            let matters = rows.iter().any(|it| it.state != StatusRowState::Skipped);
+            let doubt = if matters { reply.doubt.as_ref() } else { None };
+            Some(ComparedReply {
+                response: response.clone(),
+                assessment,
+                doubt: doubt.map(|it| describe::doubt_reason(&owner, it)),
+                owner,
+                rows,
+                remarks: response.context.remarks.clone(),
+                unread: response.context.unread.iter().map(describe::unread).collect(),
+            })
+        };
+        Self { replies: all.iter().filter_map(compare).collect() }
+    }
+
+    /// Returns the ticked rows. Of several about one action, that of the newest reply counts.
+    fn taken_rows(&self) -> BTreeMap<(AssessmentId, ActionId), &StatusRow> {
+        let mut replies: Vec<&ComparedReply> = self.replies.iter().collect();
+        replies.sort_by_key(|it| it.response.at);
+        let rows = replies
+            .into_iter()
+            .flat_map(|reply| reply.rows.iter().map(|it| ((reply.assessment, it.action), it)));
+        rows.filter(|it| it.1.state == StatusRowState::Taken).collect()
+    }
+
+    /// Returns the number of actions and routines that are updated.
+    pub fn count_taken(&self) -> usize {
+        self.taken_rows().len()
+    }
+
+    /// Returns whether `response` is one of the replies.
+    pub fn contains(&self, response: &ReceivedResponse) -> bool {
+        self.replies.iter().any(|it| it.response.is_same_reply(response))
+    }
+
+    /// Returns the number of rows that need a decision.
+    pub fn count_open(&self) -> usize {
+        self.replies
+            .iter()
+            .flat_map(|it| &it.rows)
+            .filter(|it| it.state == StatusRowState::Open)
+            .count()
+    }
+}
+
+impl EditCase for RecordStatus {
+    type Facts = StatusRecorded;
+
+    fn plan(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
+        let workspace = context.seen()?;
+        workspace.may(Permission::ChangePlan)?;
+        let mut plan = EditPlan::default();
+        let mut changes: BTreeMap<AssessmentId, Vec<(ActionId, ActionEntry)>> = BTreeMap::new();
+        for ((assessment, id), row) in self.taken_rows() {
+            let action = workspace.plans.get(&assessment).and_then(|it| it.actions.get(&id));
+            let action = action.ok_or_else(|| Refusal::from(PlanError::NoAction))?;
+            let mut entries = vec![ActionEntry::Heard(action.heard.max(Some(row.sent)))];
+            let mut state = action.is_closed().then_some(ActionState::Open);
+            match &row.status {
+                Some(ReportedStatus::Done(day, figure)) if action.routine.is_some() => {
+                    let figure = figure.as_ref().and_then(|it| it.parse().ok());
+                    plan = plan.then(context.plan(&CompleteRoutine {
+                        assessment,
+                        routine: id,
+                        day: *day,
+                        figure,
+                    })?);
+                }
+                Some(ReportedStatus::Done(day, _)) => state = Some(ActionState::Done(*day)),
+                Some(ReportedStatus::NewDate(due)) => entries.push(ActionEntry::Due(Some(*due))),
+                Some(ReportedStatus::OnTrack) | None => {}
+            }
+            entries.extend(state.map(ActionEntry::Status));
+            changes.entry(assessment).or_default().extend(entries.into_iter().map(|it| (id, it)));
+        }
+        for (assessment, entries) in changes {
+            plan = context.plan(&ChangeActions { assessment, review: None, entries })?.then(plan);
+        }
+        Ok(Preview { plan, doubts: Vec::new() })
+    }
+
+    fn conclude(&self, _workspace: &Workspace, _saved: &[EnvelopeId]) -> Outcome<StatusRecorded> {
+        let facts = StatusRecorded { replies: self.replies.clone() };
+        let n = self.count_taken();
+        Outcome {
+            follow_up: (n > 0).then_some(FollowUp::Undo),
+            ..Outcome::new(facts, tr!("status-recorded", n = n))
+        }
+    }
+}

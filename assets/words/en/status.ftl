@@ -1,0 +1,74 @@
+# status: requests for the status of actions, their replies, and tables with states
+
+status-mail-subject = { $organisation }: where do your security actions stand?
+status-mail-intro = I am bringing the security plan of { $organisation } up to date. Where does your part stand?
+status-mail-how = Just reply to this mail. After each colon, write “done”, “on track” or a new date, such as { $day }.
+status-mail-overdue = was due on { $day }
+status-mail-due = due on { $day }
+status-mail-undated = no date yet
+status-mail-figure = If number { $n } is done, please add its result ({ $unit } { $caption }), as in “done, { $example }”.
+status-mail-member = You can also tick off finished work yourself in Muster, on the page Plan.
+status-ask = Ask for status
+status-about = Each person gets one mail with their open actions and due routines. Drop or paste the replies on Plan.
+status-workload = { $overdue ->
+    [0] { $n } open
+   *[other] { $n } open, { $overdue } overdue
+}
+status-ownerless = { $n ->
+    [one] 1 action or routine has no owner to ask.
+   *[other] { $n } actions or routines have no owner to ask.
+}
+status-nobody = There is no one to ask
+status-nobody-remedy = No other person has an open action or a due routine.
+status-read = Read replies…
+status-sent = { $n ->
+    [one] I have sent this mail
+   *[other] I have sent these { $n } mails
+}
+status-sent-some = { $n ->
+    [one] I have sent only the ticked mail
+   *[other] I have sent only the { $n } ticked mails
+}
+status-no-reference = { $name } has no reference of a request for status in this organisation. Use the whole reply, with its subject or the quoted mail
+status-title = Replies about the plan
+status-back = Back to Plan
+status-waiting = { $n ->
+    [one] 1 reply is waiting to be checked.
+   *[other] { $n } replies are waiting to be checked.
+}
+status-stay = Lines that you leave open stay in Plan.
+status-confirm = Accept it for { $name }
+status-done = Done
+status-on-track = On track
+status-new-date = New date
+status-date-or-figure = Date or figure
+status-done-on = Done on { $day }
+status-moved = New date: { $day }
+status-stays-overdue = It stays overdue until it has a new date
+status-blank = Not answered
+status-see-text = Read the reply, then choose
+status-unclear = Not clear: choose a state or a date
+status-unconfirmed = The sender isn’t confirmed
+status-deleted = Deleted from the plan since the request
+status-was-dropped = The plan has it as dropped on { $day }
+status-was-done = The plan has it as done on { $day }
+status-other-owner = Its owner has changed since the request
+status-renamed = Changed since the request to “{ $title }”
+status-was-moved = Moved to { $day } since the request
+status-date-removed = Its date was removed since the request
+status-older = The recorded reply of { $day } may be newer
+status-superseded = Another reply differs, and may be newer
+status-record = { $n ->
+    [one] Record 1 line
+   *[other] Record { $n } lines
+}
+status-recorded = { $n ->
+    [0] The plan is unchanged
+    [one] 1 line is recorded in the plan
+   *[other] { $n } lines are recorded in the plan
+}
+status-table-ambiguous = { $title }: not updated, because several rows or actions have this title
+status-table-routine = { $title }: not updated, because it is a routine
+status-table-unread = { $title }: “{ $words }” isn’t clear, and is left out
+status-table-resolution = Resolution
+status-also = The replies about actions are waiting on Plan
