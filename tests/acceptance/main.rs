@@ -131,6 +131,8 @@ mod sites;
 #[cfg(test)]
 mod snapshot_cache;
 #[cfg(test)]
+mod status_requests;
+#[cfg(test)]
 mod successive_reviews;
 #[cfg(test)]
 mod synchronisation;

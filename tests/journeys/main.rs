@@ -13,6 +13,7 @@ mod lost_laptop;
 mod mistakes;
 mod new_workspace;
 mod team;
+mod three_months_later;
 mod user;
 mod wrong_person;
 

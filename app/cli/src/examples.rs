@@ -458,6 +458,20 @@ const EXAMPLES: &CommandExamples = &[
         &[("It took six hours", "muster action routine done Restore --figure 6")],
     ),
     ("action close", &[("Mark an action as done", "muster action close \"Fill the rota\"")]),
+    (
+        "action ask",
+        &[
+            ("Write a mail to each owner", "muster action ask"),
+            ("Note that you have sent them", "muster action ask --sent"),
+        ],
+    ),
+    (
+        "action replies",
+        &[
+            ("Record a reply", "muster action replies reply.eml"),
+            ("Settle an open line", "muster action replies --set Restore=done"),
+        ],
+    ),
     ("action export", &[("Put the deadlines into a calendar", "muster action export plan.ics")]),
     (
         "exercise start",

@@ -9,6 +9,6 @@ dropped-takes-welcome = Ein Bündel zum Einlesen oder eine Einladung (.muster-ti
 dropped-takes-home = Ein Bündel zum Einlesen, eine Einladung (.muster-ticket) oder ein Rahmenwerk zum Importieren
 dropped-takes-frameworks = Ein Bündel zum Einlesen oder ein Rahmenwerk zum Importieren
 dropped-takes-bundle = Hier lassen sich ein Bündel, eine Beitrittsanfrage oder Antworten von Gästen ablegen; Nachweise gehören zu den Antworten
-dropped-takes-plan = Hier lassen sich eine Maßnahmenliste, Antworten von Gästen oder ein Bündel ablegen
+dropped-takes-plan = Hier lassen sich eine Maßnahmenliste, Antworten oder ein Bündel ablegen
 dropped-let-go = Datei hier ablegen
 dropped-takes-sites = Standortblätter (.muster-card) oder ein Ordner damit

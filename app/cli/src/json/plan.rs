@@ -280,7 +280,8 @@ pub(crate) struct FindingPlanned<'a> {
 }
 
 /// Requests for status that were noted as sent.
-#[derive(Debug, Serialize, JsonSchema)]
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct OwnersAsked {
     /// Names of their recipients.
     pub asked: Vec<String>,

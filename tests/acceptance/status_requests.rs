@@ -1,0 +1,173 @@
+//! Asking owners for the status of their actions between two reviews, and tables with states from other tools.
+
+use std::fs;
+
+use serde_json::Value;
+use tempfile::TempDir;
+
+use crate::devices::{CommandOutput, Device};
+
+/// Returns Ana's device after a review. The guest Ben owns the actions `titles`, which were due in 2020.
+fn plan_with(titles: &[&str]) -> (TempDir, Device) {
+    let folder = TempDir::new().unwrap();
+    let ana = Device::new(folder.path().join("ana"));
+    ana.ok(&["organisation", "create", "Harbour", "--me", "Ana"]);
+    ana.ok(&["review", "open", "First"]);
+    ana.ok(&["members", "add", "Ben"]);
+    ana.ok(&["answer", "L1", "2"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    for title in titles {
+        ana.ok(&["action", "add", title, "--owner", "Ben", "--due", "2020-03-31"]);
+    }
+    (folder, ana)
+}
+
+/// Asks Ben, and returns the text of the mail.
+fn ask(ana: &Device, language: &str) -> String {
+    let written =
+        ana.json(&["action", "ask", "Ben", "--address", "ben@example.com", "--language", language]);
+    written["files"][0]["text"].as_str().unwrap().to_owned()
+}
+
+fn write_file(ana: &Device, name: &str, text: &str) -> String {
+    let path = ana.dir.with_file_name(name);
+    fs::write(&path, text).unwrap();
+    path.to_str().unwrap().to_owned()
+}
+
+/// Writes an HTML reply of a `day` in April 2020 that quotes `request`. Returns its path.
+fn write_reply(ana: &Device, sender: &str, day: u8, words: &str, request: &str) -> String {
+    let [words, request] = [words, request].map(|it| it.replace('\n', "<br>"));
+    let mail = format!(
+        "From: {sender}@example.com\nDate: {day} Apr 2020 11:00:00 +0000\nContent-Type: text/html; charset=utf-8\n\n\
+         <div>{words}</div><blockquote>{request}</blockquote>"
+    );
+    write_file(ana, &format!("{sender}{day}.eml"), &mail)
+}
+
+fn record(ana: &Device, file: &str) -> CommandOutput {
+    ana.run(&["action", "replies", file])
+}
+
+/// Returns title, status and due date of each action.
+fn states(ana: &Device) -> Vec<String> {
+    let list = ana.json(&["action", "list", "--all"]);
+    let describe = |it: &Value| {
+        ["title", "status", "due"].map(|key| it[key].as_str().unwrap_or("-")).join(" ")
+    };
+    let mut all: Vec<String> = list["actions"].as_array().unwrap().iter().map(describe).collect();
+    all.sort();
+    all
+}
+
+#[test]
+fn an_owner_counts_as_asked_once_the_mail_is_sent_and_replies_in_german() {
+    let (_folder, ana) = plan_with(&["Alarm", "Badge", "Camera"]);
+    ana.ok(&["action", "routine", "add", "Restore", "--owner", "Ben", "--due", "2020-04-01"]);
+    let request = ask(&ana, "de");
+    let plan = || ana.json(&["action", "list"])["plan"].clone();
+    assert!(plan()["other_actions"][0]["asked"].is_null());
+    ana.ok(&["action", "ask", "--sent"]);
+    assert!(plan()["other_actions"][0]["asked"].is_string());
+
+    let words = "1: erledigt\n2: 15.5.\n3: fast fertig\n4: erledigt, 6,5 Stunden\n\nRuf mich an.";
+    let file = write_reply(&ana, "ben", 12, words, &request);
+    let output = record(&ana, &file);
+    assert_eq!(output.code, 3, "{output:?}");
+    assert!(output.out.contains("not recorded:\n    Ruf mich an.\n3 lines"), "{output:?}");
+    assert_eq!(
+        states(&ana),
+        ["Alarm done 2020-03-31", "Badge open 2020-05-15", "Camera open 2020-03-31"]
+    );
+    assert_eq!(plan()["routines"][0]["history"][0]["figure"]["value"], "6.5 hours");
+    assert_eq!(record(&ana, &file).out.matches("Already recorded").count(), 3);
+    ana.ok(&["action", "replies", "--set", "Cam=2020-06-01"]);
+    assert_eq!(states(&ana)[2], "Camera open 2020-06-01");
+}
+
+#[test]
+fn a_reply_about_actions_that_changed_meanwhile_changes_nothing_unasked() {
+    let (_folder, ana) = plan_with(&["Alarm", "Badge", "Camera", "Door", "Exit"]);
+    let request = ask(&ana, "en");
+    ana.ok(&["action", "close", "Alarm", "--dropped"]);
+    ana.ok(&["action", "set", "Badge", "--title", "Badges for all sites"]);
+    ana.ok(&["action", "set", "Camera", "--due", "2020-09-01"]);
+    ana.ok(&["action", "set", "Door", "--owner", "Ida"]);
+    ana.ok(&["action", "remove", "Exit"]);
+    // A later request numbers its lines differently.
+    ask(&ana, "en");
+    let before = states(&ana);
+    let output = record(&ana, &write_reply(&ana, "ben", 12, "", &request.replace("):", "): done")));
+    for reason in [
+        "as dropped",
+        "to “Badges for all sites”",
+        "Moved to 1 September",
+        "owner has changed",
+        "Deleted",
+    ] {
+        assert!(output.out.contains(reason), "{reason}: {output:?}");
+    }
+    assert_eq!((output.code, states(&ana)), (3, before));
+}
+
+#[test]
+fn an_older_reply_and_one_from_another_address_need_a_decision() {
+    let (_folder, ana) = plan_with(&["Alarm"]);
+    let request = ask(&ana, "en");
+    let older = write_reply(&ana, "ben", 10, "done", &request);
+    let newer = write_reply(&ana, "ben", 12, "on track", &request);
+    assert!(ana.run(&["action", "replies", &newer, &older]).out.contains("Another reply differs"));
+    assert!(record(&ana, &older).out.contains("The recorded reply of"));
+    let other = write_reply(&ana, "eve", 14, "done", &request);
+    assert!(record(&ana, &other).out.contains("asked at another address"));
+    assert!(ana.run(&["answers", "import", &other]).err.contains("muster action replies"));
+    assert_eq!(states(&ana), ["Alarm open 2020-03-31"]);
+    ana.ok(&["action", "replies", &other, "--yes"]);
+    assert_eq!(states(&ana), ["Alarm done 2020-03-31"]);
+}
+
+#[test]
+fn the_next_request_for_answers_names_overdue_actions_which_are_no_answers() {
+    let (_folder, ana) = plan_with(&["L2: 3 board meetings", "Badge"]);
+    ana.ok(&["action", "close", "Badge"]);
+    ana.ok(&["review", "open", "Second"]);
+    let written = ana.json(&["ask", "Ben", "--address", "ben@example.com"]);
+    let request = written["files"][0]["text"].as_str().unwrap();
+    assert!(request.contains("“L2: 3 board meetings”") && !request.contains("Badge"), "{request}");
+    let output = ana.ok(&["answers", "import", &write_reply(&ana, "ben", 12, "L1 4", request)]);
+    assert!(output.contains("1 answer from Ben") && !output.contains("meetings"), "{output}");
+    assert!(ask(&ana, "en").contains("1. L2: 3 board meetings (was due"));
+}
+
+#[test]
+fn tables_from_jira_and_planner_update_only_what_they_state_clearly() {
+    let (_folder, ana) = plan_with(&["Alarm", "Badge", "Camera", "Door"]);
+    let import =
+        |text| ana.ok(&["action", "import", &write_file(&ana, "table.csv", text), "--accept"]);
+    let output = import(
+        "Summary,Issue key,Issue id,Issue Type,Status,Resolution,Assignee,Resolved,Due date,Labels,Labels\n\
+         Alarm,SEC-1,1,Task,Done,Done,b.adler,03/Apr/20 4:30 PM,,,\n\
+         Badge,SEC-2,2,Task,Done,Won't Do,,03/Apr/20 4:31 PM,,,\n\
+         Camera,SEC-3,3,Task,In Progress,,,,05/Jun/20 12:00 AM,,\n\
+         Door,SEC-4,4,Task,Done,Done,,,,,\nDoor,SEC-5,5,Task,To Do,,,,,,\n",
+    );
+    assert!(output.contains("Door: not updated"), "{output}");
+    let mut expected = [
+        "Alarm done 2020-03-31",
+        "Badge dropped 2020-03-31",
+        "Camera in-progress 2020-06-05",
+        "Door open 2020-03-31",
+    ];
+    assert_eq!(states(&ana), expected);
+    let alarm = ana.json(&["action", "show", "Alarm"]);
+    assert_eq!([&alarm["closed"], &alarm["owner_name"]], ["2020-04-03", "Ben"]);
+
+    let output = import(
+        "Task ID,Task Name,Bucket Name,Progress,Assigned To,Due Date,Late,Completed Date\n\
+         a,Alarm,Site,In progress,Ben,,false,\nb,Door,Site,Completed,Ben,03/04/2020,false,04/20/2020\n",
+    );
+    assert!(output.contains("“03/04/2020” isn’t clear"), "{output}");
+    import("Zusammenfassung;Vorgangsschlüssel\nCamera;SEC-3\n");
+    expected[3] = "Door done 2020-03-31";
+    assert_eq!(states(&ana), expected);
+}

@@ -1,0 +1,137 @@
+//! Three months after a review: five owners without Muster report on their actions, and the board gets an update.
+
+use std::{fs, path::Path};
+
+use muster_model::time::Date;
+use muster_system::local_time;
+use muster_view::review::plan::PlanView;
+
+use super::User;
+use crate::drop_file;
+
+/// Title and owner of each action, and the days from the review to its due date.
+const ACTIONS: [(&str, &str, i64); 7] = [
+    ("Restore the booking system", "Ida", 30),
+    ("Brief the staff on the piers", "Omar", 40),
+    ("Agree an on-call rota", "Sue", 50),
+    ("Replace shared accounts", "Tom", 60),
+    ("Hold a storm exercise", "Uma", 120),
+    ("Buy an alerting service", "Ida", 130),
+    ("List the suppliers", "Omar", 140),
+];
+const OWNERS: [&str; 5] = ["Ida", "Omar", "Sue", "Tom", "Uma"];
+
+fn in_days(days: i64) -> Date {
+    Date::of_days(local_time::today().days_since_epoch() + days)
+}
+
+fn plan(mara: &User) -> PlanView {
+    let workspace = mara.workspace();
+    PlanView::new(workspace, workspace.current_review().unwrap(), local_time::today())
+}
+
+/// Signs a review with a plan, and opens Muster again after three months.
+fn return_to_plan(home: &Path) -> User {
+    let mut mara = User::start(home);
+    mara.click("Find out");
+    mara.answer_all(2);
+    mara.click("See the result");
+    mara.click("Plan");
+    let rows = ACTIONS.map(|(title, owner, days)| format!("{title},{owner},{}\n", in_days(days)));
+    let list = home.join("actions.csv");
+    fs::write(&list, format!("title,owner,due\n{}", rows.concat())).unwrap();
+    drop_file(&mut mara.window, &list);
+    mara.click("Import");
+    mara.click("Result");
+    mara.click("Finish review");
+    mara.give_names();
+    mara.click("Sign and finish");
+    mara.sees("Start the next review");
+    mara.take_clicks();
+    mara.return_after(91)
+}
+
+fn write_drafts(mara: &mut User) {
+    mara.click("Ask for status");
+    for name in OWNERS {
+        mara.type_into(&format!("E-mail address of {name}"), &format!("{name}@example.com"));
+    }
+    mara.click("Write drafts");
+    mara.click("In the browser");
+}
+
+/// Returns the reply of `name`, with `words` above the quoted request.
+fn reply(name: &str, words: &str, request: &str) -> String {
+    let quoted = request.replace('\n', "\n> ");
+    format!(
+        "From: {name}@example.com\nSubject: Re: status\nContent-Type: text/plain; charset=utf-8\n\n{words}\n\n> {quoted}"
+    )
+}
+
+#[test]
+fn five_owners_reply_and_the_board_gets_a_true_update() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = return_to_plan(home.path());
+    write_drafts(&mut mara);
+    let requests = OWNERS.map(|it| mara.copy(&format!("Copy the text for {it}")));
+    assert!(plan(&mara).actions().all(|it| it.asked.is_none()));
+    mara.click("I have sent these 5 mails");
+    mara.sees("Update for the board");
+    assert!(plan(&mara).actions().all(|it| it.asked.is_some()));
+
+    let mut mara = mara.return_after(3);
+    let moved = format!("1: {}\n2: im Plan", in_days(20));
+    let words = [
+        "1 done\n2 on track\n\nThe offer is higher than planned.",
+        &moved,
+        "Done, thanks",
+        "almost done",
+        "On track",
+    ];
+    let replies = tempfile::tempdir().unwrap();
+    for ((name, words), request) in OWNERS.iter().zip(words).zip(&requests) {
+        fs::write(replies.path().join(format!("{name}.eml")), reply(name, words, request)).unwrap();
+    }
+    mara.click("Plan");
+    drop_file(&mut mara.window, replies.path());
+    mara.sees("The offer is higher than planned.");
+    mara.sees("“almost done”");
+    mara.click("Record 6 lines");
+    mara.sees("1 reply is waiting");
+    mara.click("Update for the board");
+    mara.sees("1 of 7 actions is overdue");
+    mara.save("Save the update");
+    let counts = plan(&mara).counts();
+    assert_eq!((counts.done, counts.overdue, counts.not_yet_due), (2, 1, 4));
+    let clicks = mara.take_clicks() - OWNERS.len();
+    assert!(clicks <= 10, "{clicks} clicks besides sending");
+}
+
+#[test]
+fn a_reply_that_was_recorded_as_done_by_mistake_is_put_right() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = return_to_plan(home.path());
+    write_drafts(&mut mara);
+    let request = mara.copy("Open Tom.eml");
+    mara.click("I have sent only the ticked mail");
+    mara.sees("Update for the board");
+    assert!(plan(&mara).actions().all(|it| it.asked.is_some() == (it.owner_name == "Tom")));
+    let text = request.replace("):", "): not done, I need another month");
+    mara.paste(&text);
+    mara.click("Accept it for Tom");
+    mara.click("Later");
+
+    let mut mara = mara.return_after(1);
+    mara.click("Check reply");
+    mara.click("Done: Replace shared accounts");
+    mara.click("Record 1 line");
+    mara.sees("1 line is recorded");
+    assert_eq!(plan(&mara).counts().done, 1);
+    mara.click("Undo");
+    mara.sees("4 overdue");
+    mara.paste(&text);
+    mara.type_into("New date: Replace shared accounts", &in_days(30).to_string());
+    mara.click("Record 1 line");
+    mara.sees("3 overdue");
+    assert_eq!(plan(&mara).counts().done, 0);
+}
