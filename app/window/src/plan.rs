@@ -33,6 +33,7 @@ use muster_view::{
 
 use crate::{
     page::{PageContext, ShownReview, keys, memo::PageMemo},
+    route::Route,
     theme::{self, icon},
     widgets::{
         Button, feedback,
@@ -158,8 +159,12 @@ struct PlanRequests {
     comment: Option<(ActionId, String)>,
 }
 
-/// Draws Plan.
-pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+/// Draws Plan. `draw_replies` names the replies that wait to be checked.
+pub fn ui(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    draw_replies: impl FnOnce(&mut Ui, &mut PageContext<'_, Drafts>),
+) {
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
     let workspace = synced.workspace.as_ref();
     let Some(framework) = workspace.framework_of(review) else {
@@ -190,6 +195,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
                 PageHead { title: tr!("plan-title"), subtitle: &data::subtitle(&context, &view) };
             layout::header(ui, &head, |ui| draw_head_buttons(ui, cx, rights));
             text::optional(ui, text::small, rights.why_not.unwrap_or_default());
+            draw_replies(ui, cx);
             let actions = context.plan().into_iter().flat_map(|it| it.actions.values());
             for conflict in actions.flat_map(|it| data::describe_conflicts(&context, it)) {
                 feedback::warning_card(ui, tr!("plan-conflict"), &conflict);
@@ -246,6 +252,14 @@ fn draw_head_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, rights: Plan
         && let Some(workspace) = cx.state.workspace
     {
         cx.drafts.page.forms.insert(workspace, ActionForm::default());
+    }
+    let has_actions =
+        cx.shown().and_then(ShownReview::plan).is_some_and(|it| !it.actions.is_empty());
+    if has_actions
+        && rights.why_not.is_none()
+        && Button::primary(tr!("status-ask")).ignores_enter().ui(ui).clicked()
+    {
+        cx.route(Route::AskStatus);
     }
 }
 
