@@ -50,7 +50,7 @@ pub(in crate::intake) fn parse_reply(
     // An action's line can look like “On 1 June 2027 at 10:30 Ana wrote:”, so headings are found without it.
     let without_prompts =
         text.lines().zip(characters.split(|it| it.0 == '\n')).map(|(line, all)| {
-            let is_prompt = all.iter().any(|it| matches!(it.1, Source::Prompt(_)));
+            let is_prompt = all.iter().any(|it| matches!(it.1.as_str(), Source::Prompt(_)));
             let shown = if is_prompt { line.replace(':', ";") } else { line.to_owned() };
             shown + "\n"
         });
@@ -147,7 +147,7 @@ impl PassageReader {
     fn read_line(&mut self, line: &ReplyLine, characters: &[(char, Source)]) {
         let text = line.line.text().typed();
         if text.chars().all(|it| "-_=* ".contains(it)) {
-            self.is_in_passage = text.is_empty() && self.awaits_words();
+            self.is_in_passage &= text.is_empty() && self.is_below_prompt;
             return;
         }
         if is_heading(line) && !characters.iter().any(|it| matches!(it.1, Source::Prompt(_))) {
@@ -184,7 +184,14 @@ impl PassageReader {
         if (is_quoted || !self.is_below_prompt || !self.awaits_words())
             && let Some((action, rest)) = self.strip_number(words)
         {
-            return self.begin(Passage { action, words: rest.to_owned(), is_quoted });
+            // “1 done, 2 on track” is about two actions.
+            let parts = words.split([',', ';']).map(|it| self.strip_number(it.trim()));
+            let several: Option<Vec<_>> =
+                parts.map(|part| part.filter(|it| ReportedStatus::is_beginning_of(it.1))).collect();
+            for (action, words) in several.unwrap_or_else(|| vec![(action, rest)]) {
+                self.begin(Passage { action, words: words.to_owned(), is_quoted });
+            }
+            return;
         }
         if self.is_closing(words) {
             self.is_in_passage = false;

@@ -171,8 +171,11 @@ impl StatusMail {
     }
 
     /// Returns all texts except the lines of the actions.
-    pub(in crate::intake) fn other_texts(&self) -> impl Iterator<Item = &String> {
-        self.opening.iter().chain(&self.closing).chain([&self.subject])
+    pub(in crate::intake) fn other_texts(&self) -> impl Iterator<Item = &str> {
+        // Another facilitator may have signed the request, so the line above the name also counts alone.
+        let first_lines = self.closing.iter().filter_map(|it| Some(it.split_once('\n')?.0));
+        let whole = self.opening.iter().chain(&self.closing).chain([&self.subject]);
+        whole.map(String::as_str).chain(first_lines)
     }
 
     pub(super) fn into_draft(self, address: &str) -> MailDraft {

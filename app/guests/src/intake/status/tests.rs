@@ -113,6 +113,11 @@ fn a_reservation_on_another_line_belongs_to_the_words() {
         ["done except the pier", "on track"]
     );
     assert_eq!(words(2, "1 done\n\n1: not yet"), ["done | not yet", ""]);
+    assert_eq!(words(2, "1 done, 2 on track"), ["done", "on track"]);
+    assert_eq!(words(2, "1 done, 2 to go"), ["done, 2 to go", ""]);
+    let inline =
+        format!("> {}\ndone\n\nfor one site\n> Thank you,\n> Eva", request(1).0.prompts[0]);
+    assert_eq!(words(1, &inline), ["done for one site"]);
     assert_eq!(words(1, "Hi Ana,\nit is not\ndone"), ["it is not done"]);
     assert_eq!(words(1, "Hi Ana,\n\n1 June\n\nBest regards\nBen\nHead of IT"), ["1 June"]);
     assert_eq!(parse(2, "2. Mai\n3 done").remarks, ["2. Mai", "3 done"]);

@@ -29,7 +29,7 @@ pub(super) fn draw(ui: &mut Ui, row: &StatusRow, line: &mut StatusLine) {
     if width >= NARROW_TABLE {
         let half = (width - TICK - STATE - LEAVE_OUT) / 2.0;
         table::cells(ui, &[TICK, half, half, STATE, LEAVE_OUT], |ui, column| {
-            draw_cell(ui, column, row, line)
+            draw_cell(ui, column, row, line);
         });
     } else {
         let half = (width - TICK) / 2.0;
