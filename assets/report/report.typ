@@ -61,6 +61,14 @@
   text(fill: rgb(position.ink), weight: 600, size: 0.9em, words),
 )
 
+#let severity(it) = box(
+  fill: rgb(it.fill),
+  radius: 7pt,
+  inset: (x: 6pt),
+  outset: (y: 3pt),
+  text(fill: rgb(it.ink), size: 8.6pt, it.label),
+)
+
 #let facts(all) = table(
   columns: (38mm, 1fr),
   stroke: none,
@@ -93,18 +101,77 @@
   )
 }
 
+// A table in which a bold first cell begins a group of rows. That cell also takes the empty cells after it.
+#let grouped-table(it) = {
+  set text(size: 8.6pt)
+  set par(leading: 0.5em)
+  show table.cell.where(y: 0): set text(fill: muted, size: 7.8pt)
+  let begins(y) = y in (1, it.rows.len() + 1) or (y > 0 and it.rows.at(y - 1).first().emphasis != none)
+  table(
+    columns: it.columns.map(column => column.share * 1fr),
+    align: (x, y) => start(it.columns.at(x).align) + top,
+    stroke: (x, y) => if begins(y) { (top: 0.5pt + hair) },
+    inset: (x, y) => (left: if x > 0 { 6pt } else { 0pt }, right: 0pt, top: if begins(y) { 6.5pt } else { 3.8pt }, bottom: if begins(y + 1) { 6.5pt } else { 3.8pt }),
+    table.header(..it.columns.map(column => column.title)),
+    ..it.rows.map(row => {
+      let next = row.slice(1).position(cell => cell.text != "")
+      let span = if row.first().emphasis == none or next == none { 1 } else { next + 1 }
+      let body(cell) = if cell.emphasis == none { cell.text } else {
+        text(weight: 600, fill: if cell.emphasis == "alert" { rgb("#a3231a") } else { ink }, cell.text)
+        if cell.severity != none { h(5pt); severity(cell.severity) }
+      }
+      (table.cell(colspan: span, pad(left: if row.first().emphasis == none { 10pt } else { 0pt }, body(row.first()))), ..row.slice(span).map(body))
+    }).flatten(),
+  )
+}
+
+#let a-finding(it) = block(
+  width: 100%,
+  above: 16pt,
+  stroke: (top: 0.5pt + hair),
+  inset: (top: 13pt),
+  breakable: it.fields.map(field => field.at(1).len() + 80 * field.at(1).split("\n").len()).sum(default: 0) > 2000,
+  {
+    block(sticky: true, below: 8pt, grid(
+      columns: (1fr, auto),
+      column-gutter: 12pt,
+      titled(it.level, 11pt, 0pt, 0pt, false, it.title), severity(it.severity),
+    ))
+    if it.fields.len() > 0 {
+      table(
+        columns: (44mm, 1fr),
+        stroke: none,
+        inset: (x: 0pt, y: 5pt),
+        ..it.fields.map(((label, value)) => (text(fill: muted, label), value)).flatten(),
+      )
+    }
+  },
+)
+
+#let request(it) = block(width: 100%, fill: rgb("#e9edfb"), radius: 5pt, inset: (x: 14pt, y: 12pt), above: 14pt, below: 14pt, {
+  set par(spacing: 7.5pt, leading: 0.5em)
+  par(text(size: 9pt, weight: 600, fill: rgb("#2a449f"), it.label))
+  par(text(size: if it.headline.len() > 160 { 10pt } else { 12pt }, weight: 600, it.headline))
+  if it.text != "" { par(it.text) }
+})
+
+#let figures(all) = block(above: 14pt, below: 16pt, breakable: false, grid(
+  columns: (1fr,) * calc.max(all.len(), 3),
+  column-gutter: 14pt,
+  ..all.map(((label, value, caption)) => block(width: 100%, stroke: (top: 1.4pt + accent), inset: (top: 8pt), {
+    set par(spacing: 7.5pt, leading: 0.5em)
+    par(text(size: 9pt, fill: muted, label))
+    par(text(size: 15pt, weight: 600, value))
+    if caption != "" { par(text(size: 9pt, caption)) }
+  })),
+))
+
 #let findings(all) = table(
   columns: (19mm, 1fr),
   stroke: (x, y) => if y > 0 { (top: 0.4pt + hair) },
   inset: (x: 0pt, y: 5.5pt),
   ..all.map(it => (
-    box(
-      fill: rgb(it.severity.fill),
-      radius: 7pt,
-      inset: (x: 6pt),
-      outset: (y: 3pt),
-      text(fill: rgb(it.severity.ink), size: 8.6pt, it.severity.label),
-    ),
+    severity(it.severity),
     table.cell(breakable: false, {
       text(weight: 600, it.title)
       text(" " + it.observation)
@@ -177,6 +244,10 @@
   else if it.kind == "aside" { par(text(size: 8.6pt, fill: muted, it.text)) }
   else if it.kind == "findings" { findings(it.items) }
   else if it.kind == "columns" { side-by-side(it.items) }
+  else if it.kind == "finding" { a-finding(it) }
+  else if it.kind == "request" { request(it) }
+  else if it.kind == "figures" { figures(it.items) }
+  else if it.kind == "table" and it.rows.any(row => row.any(cell => cell.emphasis != none)) { grouped-table(it) }
   else if it.kind == "table" { a-table(it) }
   else if it.kind == "chart" {
     block(above: 10pt, below: 12pt, breakable: false, image(bytes(it.svg), format: "svg", alt: it.alt, width: calc.min(it.width * 0.75, 482) * 1pt))
@@ -185,11 +256,11 @@
   else if it.kind == "signatures" { signatures(it.items) }
 }
 
-// Shrinks `body` by up to a fifth if it then fits on one page.
+// Shrinks `body` by up to 28 percent if it then fits on one page.
 #let on-one-page(body) = context {
   let (width, height) = (page.width - 40mm, page.height - 42mm)
   let fits(factor) = measure(block(width: width / factor, body)).height * factor <= height
-  let factor = (1, 0.96, 0.92, 0.88, 0.84, 0.8).find(fits)
+  let factor = (1, 0.96, 0.92, 0.88, 0.84, 0.8, 0.76, 0.72).find(fits)
   if factor in (1, none) { body } else {
     scale(factor * 100%, origin: top + left, reflow: true, block(width: width / factor, body))
   }

@@ -11,6 +11,8 @@ mod forgery;
 #[cfg(test)]
 mod notes;
 mod slides;
+#[cfg(test)]
+mod update;
 
 use std::{
     collections::BTreeMap,

@@ -364,8 +364,12 @@ fn every_count_has_its_whole(now: &Round, before: Option<&Round>) {
         counts.rated < counts.total(),
         "law 6"
     );
-    let had_actions =
-        before.is_some_and(|it| it.ledger.tasks.iter().any(|it| it.closed_after.is_none()));
+    let had_actions = before.map(|it| it.ledger.round).is_some_and(|last| {
+        now.ledger
+            .tasks
+            .iter()
+            .any(|it| it.round <= last && it.closed_after.is_none_or(|it| it == last))
+    });
     assert_eq!(
         brief.since.iter().any(|it| matches!(it, Statement::EarlierActions(_))),
         had_actions,

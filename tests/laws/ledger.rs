@@ -11,7 +11,8 @@ use muster_model::{
     evidence::Evidence,
     framework::{Framework, Node, ScaleOption},
     ids::{ActionId, MemberId, Name, NodeId, ReviewId},
-    judgement::Check,
+    judgement::{Check, FindingStatus},
+    money::Money,
     plan::ActionState,
     scoring::{Exact, QuestionValue, ReviewOutcome, ScoringInputs, score_review},
     time::Date,
@@ -49,11 +50,21 @@ pub(crate) struct Task {
     pub(crate) id: ActionId,
     pub(crate) finding: Name,
     pub(crate) due: Date,
+    pub(crate) cost: Option<Money>,
     /// A deleted action counts as dropped.
     pub(crate) state: ActionState,
     /// Number of the review in which it was planned, and of the one after which it was closed.
     pub(crate) round: usize,
     pub(crate) closed_after: Option<usize>,
+}
+
+/// A routine, with the figures that were measured.
+#[derive(Debug, Clone)]
+pub(crate) struct RepeatedTask {
+    pub(crate) id: ActionId,
+    pub(crate) title: String,
+    pub(crate) due: Date,
+    pub(crate) figures: Vec<(Date, Exact)>,
 }
 
 #[derive(Debug, Clone)]
@@ -72,7 +83,12 @@ pub(crate) struct Ledger {
     /// Checks that are at most a year old.
     pub(crate) checks: BTreeMap<NodeId, Judged<Check>>,
     pub(crate) tasks: Vec<Task>,
-    /// Findings that the facilitator changed in this review.
+    pub(crate) routines: Vec<RepeatedTask>,
+    /// States that findings were given since the last review.
+    pub(crate) verdicts: BTreeMap<Name, FindingStatus>,
+    /// The decision that was asked for since then.
+    pub(crate) request: Option<String>,
+    /// Findings that the facilitator changed in this review, or after the one before it.
     pub(crate) edited_findings: BTreeSet<Name>,
 }
 

@@ -12,6 +12,7 @@ mod laws;
 mod ledger;
 mod series;
 mod statements;
+mod updates;
 
 use std::{
     collections::BTreeSet,
@@ -74,5 +75,8 @@ fn the_laws_hold_for_random_series_of_reviews() {
     };
     let kinds: BTreeSet<String> =
         run_in_parallel((0..threads).map(play)).into_iter().flatten().collect();
-    assert!(count < FULL_RUN || kinds.len() == statements::KINDS, "only these occurred: {kinds:?}");
+    assert!(
+        count < FULL_RUN || kinds.len() == statements::KINDS + updates::KINDS,
+        "only these occurred: {kinds:?}"
+    );
 }

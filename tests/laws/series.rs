@@ -1,5 +1,7 @@
 //! Plays a random series of up to four reviews, and holds the laws against each.
 
+mod follow_up;
+
 use std::{
     collections::{BTreeMap, BTreeSet},
     sync::Arc,
@@ -27,7 +29,7 @@ use muster_world::{NOW, World, rng::SeededRng};
 use crate::{
     continuation, laws,
     ledger::{Judged, Ledger, Round, SECRET, Said, Task},
-    statements,
+    statements, updates,
 };
 
 pub(crate) const FACILITATOR: &str = "Ruth";
@@ -74,6 +76,9 @@ impl Series {
             decisions: BTreeMap::new(),
             checks: BTreeMap::new(),
             tasks: Vec::new(),
+            routines: Vec::new(),
+            verdicts: BTreeMap::new(),
+            request: None,
             edited_findings: BTreeSet::new(),
         };
         Self {
@@ -97,7 +102,7 @@ impl Series {
             let review = if self.ledger.is_imported {
                 self.import_review(self.ledger.day)
             } else {
-                self.hold_review()
+                self.hold_review(rounds.last(), &mut kinds)
             };
             let workspace = self.snapshot();
             let brief = Brief::new(&workspace, &workspace.reviews[&review]).unwrap();
@@ -105,6 +110,10 @@ impl Series {
             laws::check_review(&workspace, &round, rounds.last());
             kinds.extend(statements::check_all(&round, rounds.last()));
             self.pass_time(review);
+            if !self.ledger.is_imported {
+                self.follow_up(&round);
+            }
+            kinds.extend(updates::check_update(&self.snapshot(), &round, &self.ledger));
             rounds.push(round);
         }
         // The past changes, too: a workbook turns up that belongs between two reviews, or an import is taken out.
@@ -118,6 +127,7 @@ impl Series {
         let workspace = self.snapshot();
         for round in &rounds {
             laws::signed_stays_as_signed(&workspace, round);
+            kinds.extend(updates::check_slides(&workspace, round));
         }
         statements::check_plan_today(&workspace, rounds.last().unwrap(), &self.ledger);
         if self.rng.once_in(2) {
@@ -214,7 +224,8 @@ impl Series {
         self.write([Edit::OpenPastReview { open, day, imported: Some(content) }]).unwrap()
     }
 
-    fn hold_review(&mut self) -> ReviewId {
+    /// Holds a review. An update that is made meanwhile adds the kinds of its sentences to `kinds`.
+    fn hold_review(&mut self, last: Option<&Round>, kinds: &mut BTreeSet<String>) -> ReviewId {
         // In some reviews nothing changes but the day.
         let is_calm = self.ledger.round > 0 && self.rng.once_in(4);
         let [people, answers, scope, form, evidence, decisions, checks, findings] =
@@ -246,7 +257,14 @@ impl Series {
         if checks {
             self.check(review);
         }
-        self.ledger.edited_findings.clear();
+        if let Some(last) = last
+            && self.rng.once_in(3)
+        {
+            kinds.extend(updates::check_update(&self.snapshot(), last, &self.ledger));
+        }
+        self.ledger.request = None;
+        self.ledger.edited_findings =
+            std::mem::take(&mut self.ledger.verdicts).into_keys().collect();
         if findings {
             self.edit_finding(review);
         }
@@ -440,11 +458,14 @@ impl Series {
                 [ActionEntry::Title(format!("Task {number}")), ActionEntry::Due(Some(due)), link]
                     .map(|it| (id, it)),
             );
+            let cost = self.draw_cost();
+            entries.push((id, ActionEntry::Cost(cost.clone())));
             let (state, round) = (ActionState::Open, self.ledger.round);
             self.ledger.tasks.push(Task {
                 id,
                 finding: finding.id,
                 due,
+                cost,
                 state,
                 round,
                 closed_after: None,

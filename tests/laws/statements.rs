@@ -18,10 +18,11 @@ use muster_view::review::brief::{Brief, Essentials, Statement, Trend};
 use crate::{
     ledger::{Ledger, Round, Task},
     series::{FACILITATOR, FILE},
+    updates::add_up,
 };
 
 /// Number of kinds of [`Statement`].
-pub(crate) const KINDS: usize = 27;
+pub(crate) const KINDS: usize = 28;
 
 /// Reads the number with which a printed figure begins.
 pub(crate) fn number(text: &str) -> Exact {
@@ -35,9 +36,14 @@ pub(crate) fn number(text: &str) -> Exact {
 }
 
 /// Returns whether `text` is `value`, rounded to some number of places.
-fn shows(text: &str, value: Option<&Exact>) -> bool {
+pub(crate) fn shows(text: &str, value: Option<&Exact>) -> bool {
     let digits = text.split_whitespace().next().unwrap().split('.').nth(1).map_or(0, str::len);
     value.is_some_and(|it| it.rounded(digits.try_into().unwrap()) == number(text))
+}
+
+/// Returns the name of the variant.
+pub(crate) fn kind_of(statement: &impl std::fmt::Debug) -> String {
+    format!("{statement:?}").chars().take_while(char::is_ascii_alphabetic).collect()
 }
 
 /// Checks every sentence of a review's brief, and returns their kinds.
@@ -54,9 +60,7 @@ pub(crate) fn check_all(now: &Round, before: Option<&Round>) -> BTreeSet<String>
     let mut kinds = BTreeSet::new();
     for statement in lists.into_iter().flatten().chain([&it.headline, &it.basis]) {
         assert!(is_true(statement, now, before), "law 6: {statement} {statement:?}");
-        kinds.insert(
-            format!("{statement:?}").chars().take_while(char::is_ascii_alphabetic).collect(),
-        );
+        kinds.insert(kind_of(statement));
     }
     for finding in &it.findings {
         let tasks = now.ledger.tasks.iter().filter(|it| it.finding == finding.id);
@@ -183,6 +187,9 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
                     finding.planned.len() == tasks
                         && (if tasks > 0 { with } else { without }).contains(&finding.number)
                 })
+        }
+        Statement::PlanCost(it) => {
+            *it == add_up(ledger.tasks.iter().filter(|it| it.closed_after.is_none()))
         }
         Statement::EssentialsUnrated(titles) => {
             unrated.map(|it| ledger.framework.short_title(it)).eq(titles)

@@ -1,19 +1,23 @@
-"""Reads board slides with python-pptx: every slide has a title and notes, and one has a chart with its workbook."""
+"""Reads board slides with python-pptx: each has a title and notes, and consists of editable shapes that lie on it."""
 
-import io
 import sys
-import zipfile
 
 from pptx import Presentation
 
+TYPE_SCALE = {10, 12, 15, 18, 24, 36}
+
 for path in sys.argv[1:]:
-    slides = list(Presentation(path).slides)
-    for slide in slides:
-        assert slide.shapes.title.text, f"{path}: a slide has no title"
-        assert slide.notes_slide.notes_text_frame.text, f"{path}: a slide has no notes"
-    charts = [shape.chart for slide in slides for shape in slide.shapes if shape.has_chart]
-    assert len(charts) == 1, f"{path}: there are {len(charts)} charts"
-    assert all(any(it.values) for it in charts[0].plots[0].series), f"{path}: the chart has no figures"
-    workbook = zipfile.ZipFile(io.BytesIO(charts[0].part.chart_workbook.xlsx_part.blob))
-    assert "xl/worksheets/sheet1.xml" in workbook.namelist(), f"{path}: the chart can't be edited"
-    print(f"{path}: {len(slides)} slides, {len(charts[0].plots[0].series)} series in the chart")
+    deck = Presentation(path)
+    assert len(deck.slides) == 6, f"{path}: there are {len(deck.slides)} slides"
+    for number, slide in enumerate(deck.slides, 1):
+        where = f"{path}, slide {number}"
+        assert slide.shapes.title.text, f"{where} has no title"
+        assert slide.notes_slide.notes_text_frame.text, f"{where} has no notes"
+        assert len({it.shape_id for it in slide.shapes}) == len(slide.shapes), f"{where} uses an id twice"
+        for it in slide.shapes:
+            assert it.has_text_frame, f"{where}: {it.name} can't be edited"
+            assert 0 <= it.left <= deck.slide_width - it.width, f"{where}: “{it.text}” lies beside it"
+            assert 0 <= it.top <= deck.slide_height - it.height, f"{where}: “{it.text}” lies above or below it"
+            sizes = {run.font.size.pt for line in it.text_frame.paragraphs for run in line.runs if run.font.size}
+            assert sizes <= TYPE_SCALE, f"{where}: “{it.text}” has the sizes {sizes}"
+    print(f"{path}: {len(deck.slides)} slides")

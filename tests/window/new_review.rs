@@ -413,3 +413,14 @@ fn the_page_fits_a_small_window() {
         assert!(window.get_by_label("Start review").rect().bottom() < size.y);
     }
 }
+
+#[test]
+fn the_next_review_begins_with_what_became_of_each_finding() {
+    let node_state =
+        TestReview::begin(Secrecy::Open, ReviewState::Closed).answer_all(1).node_state();
+    let (mut window, _) = open_new_review_page(node_state);
+    assert!(shows_text(&window, "What became of the earlier findings"));
+    assert!(shows_text(&window, "Critical · Open, no action"));
+    press_containing(&mut window, "Bring the plan up to date first");
+    assert!(shows(&window, "Update for the board"));
+}

@@ -363,6 +363,7 @@ const EXAMPLES: &CommandExamples = &[
         "report",
         &[
             ("Write a PDF", "muster report --out review.pdf"),
+            ("Tell the board where the plan stands", "muster report --update --out update.html"),
             ("Make slides for the board", "muster report --out board.pptx"),
             ("Write one page for the board", "muster report --summary --out board.pdf"),
             (

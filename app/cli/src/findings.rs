@@ -46,10 +46,10 @@ pub(super) struct FindingsCommand {
 
 #[derive(Debug, Subcommand)]
 enum FindingsChange {
-    /// Write the summary in your own words, name the report's author, or mark it as confidential
+    /// Write the summary in your own words, ask for a decision, name the report's author, or mark it as confidential
     #[command(group = clap::ArgGroup::new("part").required(true).multiple(true))]
     Summary {
-        /// Two or three sentences: where you stand, and what you ask of the board. An empty text restores the suggestion
+        /// Two or three sentences: where you stand. An empty text restores the suggestion
         #[arg(group = "part")]
         text: Option<String>,
         /// Author of the report, with job title or firm. Later reviews keep it
@@ -58,8 +58,11 @@ enum FindingsChange {
         /// Mark on every page, such as Confidential. Later reviews keep it
         #[arg(long, value_name = "TEXT", group = "part")]
         mark: Option<String>,
+        /// The decision that you ask the board for, on its page and the last slide. An empty text removes it
+        #[arg(long, value_name = "TEXT", group = "part")]
+        decision: Option<String>,
         /// Have no summary
-        #[arg(long, group = "part", conflicts_with_all = ["text", "by", "mark"])]
+        #[arg(long, group = "part", conflicts_with_all = ["text", "by", "mark", "decision"])]
         hide: bool,
     },
     /// Reword or hide a subject under “What works”, also in later reviews
@@ -223,11 +226,12 @@ impl FindingsCommand {
                 }
                 return print_quotable(&session.context()?, out);
             }
-            Some(FindingsChange::Summary { text, by, mark, .. }) => {
+            Some(FindingsChange::Summary { text, by, mark, decision, .. }) => {
                 let parts = [
                     (JudgementKey::Summary, text),
                     (JudgementKey::PreparedBy, by),
                     (JudgementKey::Marking, mark),
+                    (JudgementKey::Request, decision),
                 ];
                 let texts =
                     parts.into_iter().filter_map(|(key, text)| Some((key, text?))).collect();

@@ -7,10 +7,13 @@ use std::{
 };
 
 use clap::ValueEnum;
+use muster_model::intent::RequestDecision;
 use muster_report::{
     EmptySections, IssuerCode, ReportExtent, ReportFormat, ReportOptions, ReportSection,
     logo::Logo, share::ShareReport, signed_file, template,
 };
+use muster_system::local_time;
+use muster_view::review::update::last_rating;
 
 use super::{
     UserConsent, failure::Failure, files, json, language::LanguageOption, out::CliOutput,
@@ -45,10 +48,13 @@ impl ReportFormatArgument {
     }
 }
 
-/// Write a report, the page for the board, slides, or the record
+/// Write a report, the page or an update for the board, slides, or the record
 ///
 /// The report, the page (--summary) and the slides (PowerPoint) can be handed out: they don't say who answered what. They
 /// name the author, the signers and the owners of actions, and the report lists the participants.
+///
+/// The update (--update) is one page for the months between two reviews. It repeats the last rating, and says what is
+/// done, overdue and dropped today, what the plan costs, and which decision you ask for.
 ///
 /// The record (--record) is for members. It has every answer, note and comment with its author's name. Only the record can
 /// be written as CSV or JSON. Its answers in Excel and CSV can be imported again with `muster answers import`.
@@ -78,6 +84,12 @@ pub(super) struct ReportCommand {
     /// One page for the board
     #[arg(long, conflicts_with = "sections")]
     summary: bool,
+    /// One page for the board about the plan as it stands today
+    #[arg(long, conflicts_with_all = ["sections", "summary", "record"])]
+    update: bool,
+    /// The decision that the update asks for; its first line stands out. Later updates keep it, until you give an empty text
+    #[arg(long, value_name = "TEXT", requires = "update", conflicts_with_all = ["sections", "summary", "record"])]
+    decision: Option<String>,
     /// Your logo for the first page, a PNG or JPEG
     #[arg(long, value_name = "FILE")]
     logo: Option<PathBuf>,
@@ -114,6 +126,9 @@ impl ReportCommand {
         if !to_stdout {
             // This is checked first, because making the report can take minutes.
             files::check_can_write(file, self.force.into())?;
+        }
+        if let Some(text) = self.decision.clone().filter(|_| format.has_extent(options.extent)) {
+            store_decision(session, text).await?;
         }
         let context = session.context()?;
         let case = ShareReport {
@@ -158,6 +173,7 @@ impl ReportCommand {
         let extent = match (self.record, self.summary) {
             (true, _) => ReportExtent::Record,
             (false, true) => ReportExtent::Summary,
+            (false, false) if self.update => ReportExtent::Update(local_time::today()),
             (false, false) => ReportExtent::Full,
         };
         if !self.record
@@ -197,6 +213,16 @@ fn read_logo(path: &Path) -> Result<Logo, Failure> {
         let headline = format!("{}: {err}", path.display());
         Failure::failed(headline, "Give a PNG or JPEG picture of at most 2 MiB")
     })
+}
+
+/// Stores the decision that updates ask for, unless there is no rating for an update to start from.
+async fn store_decision(session: &CliSession, text: String) -> Result<(), Failure> {
+    let context = session.context()?;
+    if let Some(rated) = last_rating(context.workspace(), &context.review) {
+        let request = RequestDecision { review: rated.id, text };
+        session.commit(context.workspace(), &request, UserConsent::Missing).await?;
+    }
+    Ok(())
 }
 
 /// Checks a saved report against the issuer code that the reader gave.

@@ -16,6 +16,8 @@ impl ReportError {
             Self::NoSections(_) => tr!("advice-report-no-sections"),
             Self::OnlyRecord(_) => tr!("advice-report-only-record"),
             Self::RecordAsSlides => tr!("advice-report-record-formats"),
+            Self::UpdateFormat => tr!("update-format-remedy"),
+            Self::NoRating => tr!("update-no-rating-remedy"),
             Self::Format { .. } => tr!("advice-report-other"),
             Self::Template(_) => tr!("advice-report-template"),
             Self::SigningRefused(err) => return advice::on_command(err),
@@ -34,6 +36,8 @@ impl ReportError {
             Self::NoSections(format) => tr!("advice-headline-report-no-sections", form = *format),
             Self::OnlyRecord(format) => tr!("advice-headline-report-only-record", form = *format),
             Self::RecordAsSlides => tr!("advice-headline-report-record-slides").to_owned(),
+            Self::UpdateFormat => tr!("update-format").to_owned(),
+            Self::NoRating => tr!("update-no-rating").to_owned(),
             Self::Format { format, why } => {
                 tr!("advice-headline-report-form", form = *format, why = why)
             }

@@ -5,6 +5,7 @@ mod answers;
 mod appendix;
 mod applicability;
 mod context;
+mod findings;
 mod gaps;
 mod method;
 mod people;
@@ -13,6 +14,7 @@ mod result;
 mod sign_off;
 mod slides;
 mod summary;
+mod update;
 
 use muster_model::workspace::ReviewState;
 
@@ -25,6 +27,7 @@ pub(super) use self::{
     record::compose_record,
     slides::compose_slides,
     summary::{check_table, opening},
+    update::compose_update,
 };
 use muster_view::text::{
     i18n::tr,
@@ -81,7 +84,7 @@ fn frame_sections(
 fn compose_section(facts: &ReportFacts, section: ReportSection) -> Vec<Block> {
     match section {
         ReportSection::Summary => summary::compose_summary(facts),
-        ReportSection::Findings => summary::compose_findings(facts),
+        ReportSection::Findings => findings::compose_findings(facts),
         ReportSection::Checks => check_table(facts).map(Block::Table).into_iter().collect(),
         ReportSection::Result => result::compose_result(facts),
         ReportSection::Applicability => applicability::compose_applicability(facts),
@@ -128,9 +131,7 @@ pub(super) fn title(facts: &ReportFacts) -> String {
 }
 
 fn subtitle(facts: &ReportFacts) -> String {
-    let parts = [facts.review.title.as_str(), facts.assessment.scope.as_str()];
-    let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
-    parts.join(" · ")
+    join_filled(&[&facts.review.title, &facts.assessment.scope], " · ")
 }
 
 /// Returns the notice that the report is a draft; `None` once all requested signatures are there.
@@ -175,6 +176,11 @@ pub(super) fn first_page_facts(facts: &ReportFacts, remarks: &[String]) -> Vec<(
     out.extend(remarks.iter().map(|it| pair(tr!("reports-note"), it)));
     out.retain(|it| !it.1.is_empty());
     out
+}
+
+/// Joins the `parts` that aren't empty.
+fn join_filled(parts: &[&str], separator: &str) -> String {
+    parts.iter().copied().filter(|it| !it.is_empty()).collect::<Vec<_>>().join(separator)
 }
 
 fn pair(label: &str, value: &str) -> (String, String) {

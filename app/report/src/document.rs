@@ -64,6 +64,12 @@ pub enum Block {
     Aside(String),
     /// Findings, the most important first.
     Findings(Vec<FindingBlock>),
+    /// One finding in full.
+    Finding(FindingSheet),
+    /// The decision that is asked for, in a box.
+    Request(RequestBox),
+    /// Large figures side by side.
+    Figures(Vec<KeyFigure>),
     /// Short lists side by side.
     Columns(Vec<TextColumn>),
     /// Rows and columns.
@@ -90,21 +96,79 @@ pub struct FindingBlock {
 }
 
 impl FindingBlock {
-    /// Returns the colours of the label of its severity, as `#rrggbb`: background and text.
-    pub fn colors(&self) -> [&'static str; 2] {
-        match self.severity {
-            Severity::Critical => ["#fbe3e0", "#a3231a"],
-            Severity::High => ["#fbf0d5", "#7a5200"],
-            Severity::Medium => ["#e6ebfa", "#2a449f"],
-            Severity::Low => ["#ededea", "#4a4d53"],
-        }
-    }
-
     /// Returns the title, with a colon if an observation follows.
     pub fn lead(&self) -> String {
         let has_own_end = self.observation.is_empty() || self.title.ends_with(['?', '.', '!', ':']);
         if has_own_end { self.title.clone() } else { format!("{}:", self.title) }
     }
+}
+
+/// A finding with a labelled paragraph for each of its parts.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct FindingSheet {
+    pub severity: Severity,
+    pub title: String,
+    pub fields: Vec<(String, String)>,
+}
+
+/// A decision that is asked for.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RequestBox {
+    pub label: String,
+    /// The first line, which stands out.
+    pub headline: String,
+    /// The other lines as one paragraph; may be empty.
+    pub text: String,
+}
+
+impl RequestBox {
+    pub(crate) fn new(label: &str, request: &str) -> Self {
+        let mut lines = request.lines().map(str::trim).filter(|it| !it.is_empty());
+        let headline = lines.next().unwrap_or_default().to_owned();
+        let text = lines.fold(String::new(), |text, line| match text.chars().last() {
+            None => line.to_owned(),
+            Some(end) if end.is_alphanumeric() => format!("{text} · {line}"),
+            Some(_) => format!("{text} {line}"),
+        });
+        Self { label: label.to_owned(), headline, text }
+    }
+}
+
+/// A large figure with a label above it and a caption below.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct KeyFigure {
+    pub label: String,
+    pub value: String,
+    /// May have several lines, or none.
+    pub caption: String,
+}
+
+/// Colour of text about something critical or overdue.
+pub(crate) const ALERT: &str = "#a3231a";
+
+/// Returns the colours of the label of a severity, as `#rrggbb`: background and text.
+pub(crate) fn severity_colors(severity: Severity) -> [&'static str; 2] {
+    match severity {
+        Severity::Critical => ["#fbe3e0", ALERT],
+        Severity::High => ["#fbf0d5", "#7a5200"],
+        Severity::Medium => ["#e6ebfa", "#2a449f"],
+        Severity::Low => ["#ededea", "#4a4d53"],
+    }
+}
+
+/// Returns `text`, or its first words and an ellipsis if it has more than `max` characters.
+pub(crate) fn shorten(text: &str, max: usize) -> String {
+    if text.chars().count() <= max {
+        return text.to_owned();
+    }
+    let start: String = text.chars().take(max).collect();
+    let words = start.rsplit_once(' ').map(|it| it.0).filter(|it| 2 * it.len() > start.len());
+    format!("{}…", words.unwrap_or(&start).trim_end_matches([',', ';', ':', '.']))
+}
+
+/// Converts a count for use in a layout.
+pub(crate) fn to_float(count: usize) -> f32 {
+    u16::try_from(count).unwrap_or(u16::MAX).into()
 }
 
 /// A short list with a heading, beside others.
@@ -167,12 +231,25 @@ pub struct DocumentCell {
     pub text: String,
     /// Position of the level that the cell shows, if it shows one.
     pub position: Option<ScalePosition>,
+    pub emphasis: CellEmphasis,
+}
+
+/// Way in which a cell stands out.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum CellEmphasis {
+    Plain,
+    /// Bold. In the first column it begins a group of rows.
+    Strong,
+    /// The same, followed by the label of a severity.
+    Finding(Severity),
+    /// Bold and red.
+    Alert,
 }
 
 impl DocumentCell {
     /// Creates a cell with text.
     pub fn new(text: impl Into<String>) -> Self {
-        Self { text: text.into(), position: None }
+        Self { text: text.into(), position: None, emphasis: CellEmphasis::Plain }
     }
 }
 
@@ -235,6 +312,9 @@ impl Document {
             | Block::Headline(_)
             | Block::Aside(_)
             | Block::Findings(_)
+            | Block::Finding(_)
+            | Block::Request(_)
+            | Block::Figures(_)
             | Block::Columns(_)
             | Block::Table(_)
             | Block::Chart(_)
@@ -271,13 +351,17 @@ impl DocumentSection {
         let (mut tables, mut charts, mut cards, mut paragraphs) = (0, 0, 0, 0);
         for block in &self.blocks {
             match block {
-                Block::Table(_) | Block::Facts(_) | Block::Findings(_) => tables += 1,
+                Block::Table(_) | Block::Facts(_) | Block::Findings(_) | Block::Finding(_) => {
+                    tables += 1;
+                }
                 Block::Chart(_) => charts += 1,
                 Block::Card(_) => cards += 1,
                 Block::Text(_)
                 | Block::List(_)
                 | Block::Note(_)
                 | Block::Aside(_)
+                | Block::Request(_)
+                | Block::Figures(_)
                 | Block::Columns(_) => paragraphs += 1,
                 Block::Heading(_) | Block::Headline(_) | Block::Signatures(_) => {}
             }

@@ -4,16 +4,17 @@
 //! <https://ecma-international.org/publications-and-standards/standards/ecma-376/>.
 
 mod page_fit;
-mod picture;
 
 use std::io::Cursor;
 
 use docx_rs::{
-    AlignmentType, BorderType, Docx, Footer, Header, LineSpacing, NumPages, PageMargin, PageNum,
-    Paragraph, Run, RunFonts, Shading, SpecialIndentType, Style, StyleType, Table as WordTable,
-    TableBorder, TableBorderPosition, TableBorders, TableCell, TableCellMargins, TableLayoutType,
-    TableRow, WidthType,
+    AlignmentType, BorderType, Docx, FieldCharType, Footer, Header, Hyperlink, HyperlinkType,
+    InstrText, InstrToC, LineSpacing, NumPages, PageMargin, PageNum, Paragraph, Run, RunFonts,
+    Shading, SpecialIndentType, Style, StyleType, Table as WordTable, TableBorder,
+    TableBorderPosition, TableBorders, TableCell, TableCellMargins, TableLayoutType, TableRow,
+    WidthType,
 };
+use muster_model::judgement::Severity;
 use muster_view::{
     charts::ChartScene,
     text::{i18n::tr, labels},
@@ -22,10 +23,11 @@ use muster_view::{
 use super::{
     ReportError,
     document::{
-        Block, CardAnswer, CellAlign, Document, DocumentCell, FindingBlock, QuestionCard, Table,
-        TextColumn,
+        ALERT, Block, CardAnswer, CellAlign, CellEmphasis, Document, DocumentCell, FindingBlock,
+        KeyFigure, QuestionCard, RequestBox, Table, TextColumn, severity_colors,
     },
     html::level_colors,
+    logo::picture_size,
 };
 
 /// Style of an answer. The verification of the file counts paragraphs of this style.
@@ -72,7 +74,9 @@ pub(super) fn write_docx(document: &Document) -> Result<(Vec<u8>, Option<String>
             // The title and the first section each have a page of their own.
             let heading =
                 writer.paragraph().style(SECTION_STYLE).keep_next(true).page_break_before(nth < 2);
-            writer.push_paragraph(heading.add_run(text_run(&it.heading())));
+            let heading =
+                heading.add_bookmark_start(nth, bookmark(nth)).add_run(text_run(&it.heading()));
+            writer.push_paragraph(heading.add_bookmark_end(nth));
         }
         let is_summary = it.blocks.iter().any(|it| matches!(it, Block::Headline(_)));
         let taken = if document.one_page && document.logo.is_some() { LOGO_SPACE } else { 0.0 };
@@ -87,6 +91,11 @@ pub(super) fn write_docx(document: &Document) -> Result<(Vec<u8>, Option<String>
     let packed = built.pack(&mut out);
     packed.map_err(|err| ReportError::Format { format: "Word document", why: err.to_string() })?;
     Ok((out.into_inner(), writer.chart_error))
+}
+
+/// Returns the name of the bookmark at the heading of a section.
+fn bookmark(section: usize) -> String {
+    format!("_Toc{section:09}")
 }
 
 /// Height of a table's header row, in points. [`repeat_headers`] recognises the row by it.
@@ -148,7 +157,7 @@ fn style_size(style: &str) -> usize {
         "Headline" => 38,
         SECTION_STYLE => 32,
         "Subtitle" => 26,
-        "Heading2" => 24,
+        "Heading2" | "TOCHeading" => 24,
         COLUMN_STYLE | "More" => 18,
         FOOTER_STYLE => 16,
         GAP_STYLE => 10,
@@ -179,6 +188,8 @@ fn styles() -> Vec<Style> {
         heading("Heading2", "heading 2", 1).line_spacing(space(200, 80)),
         heading("Heading3", "heading 3", 2).line_spacing(space(220, 40)),
         style(ANSWER_STYLE, ANSWER_STYLE).based_on("Normal").line_spacing(space(40, 40)),
+        style("TOCHeading", "TOC Heading").bold().line_spacing(space(480, 120)),
+        style("TOC1", "toc 1").based_on("Normal").line_spacing(space(0, 80)),
         style("More", "More").color(MUTED).based_on("Normal").line_spacing(space(0, 20)),
         style("Note", "Note").color(NOTICE).based_on("Normal").line_spacing(space(80, 120)),
         style("Point", "Point").based_on("Normal").line_spacing(space(0, 60)).indent(
@@ -216,7 +227,16 @@ impl DocxWriter {
         if self.scale == 100 {
             return text_run(text);
         }
-        text_run(text).size(style_size(style) * usize::from(self.scale) / 100)
+        self.sized_run(style_size(style), text)
+    }
+
+    /// Returns a run of `size` half points, at the scale of the section.
+    fn sized_run(&self, size: usize, text: &str) -> Run {
+        text_run(text).size(self.scaled(size))
+    }
+
+    fn scaled(&self, size: usize) -> usize {
+        size * usize::from(self.scale) / 100
     }
 
     fn push_paragraph(&mut self, paragraph: Paragraph) {
@@ -241,7 +261,7 @@ impl DocxWriter {
 
     fn title_block(&mut self, document: &Document) {
         if let Some(logo) = &document.logo
-            && let Some((width, height)) = picture::picture_size(logo.bytes())
+            && let Some((width, height)) = picture_size(logo.bytes())
         {
             let scaled = u64::from(width) * u64::from(LOGO_HEIGHT) / u64::from(height.max(1));
             let full_width = u32::try_from(scaled).unwrap_or(u32::MAX).max(1);
@@ -258,6 +278,30 @@ impl DocxWriter {
         self.push_styled("Title", &document.title);
         self.push_styled("Subtitle", &document.subtitle);
         self.facts(&document.facts);
+        if document.sections.len() > 1 {
+            self.contents(document);
+        }
+    }
+
+    /// Writes the table of contents with a link to each section. Only Word knows the page numbers; it adds them when the
+    /// user updates the table. An update on opening would make Word show a warning.
+    fn contents(&mut self, document: &Document) {
+        self.push_styled("TOCHeading", tr!("reports-contents"));
+        let mark = |kind| Run::new().add_field_char(kind, false);
+        for (nth, it) in document.sections.iter().enumerate() {
+            let mut entry = self.paragraph().style("TOC1");
+            if nth == 0 {
+                let field = InstrText::TOC(InstrToC::new().heading_styles_range(1, 1).hyperlink());
+                entry = entry
+                    .add_run(mark(FieldCharType::Begin))
+                    .add_run(Run::new().add_instr_text(field))
+                    .add_run(mark(FieldCharType::Separate));
+            }
+            let link = Hyperlink::new(bookmark(nth), HyperlinkType::Anchor);
+            self.push_paragraph(entry.add_hyperlink(link.add_run(text_run(&it.heading()))));
+        }
+        let end = self.paragraph().style(GAP_STYLE).add_run(mark(FieldCharType::End));
+        self.push_paragraph(end);
     }
 
     /// Adds a picture. Width and height are in pixels, 96 to the inch.
@@ -287,6 +331,14 @@ impl DocxWriter {
             Block::Headline(text) => self.push_styled("Headline", text),
             Block::Aside(text) => self.push_styled("More", text),
             Block::Findings(all) => self.findings(all),
+            Block::Finding(it) => {
+                let heading = self.paragraph().style("Heading2").keep_next(true);
+                let heading = heading.add_run(text_run(&format!("{}  ", it.title)));
+                self.push_paragraph(heading.add_run(severity_run(it.severity)));
+                self.facts(&it.fields);
+            }
+            Block::Request(it) => self.request(it),
+            Block::Figures(all) => self.figures(all),
             Block::Columns(all) => self.columns(all),
             Block::Table(table) => self.table(table),
             Block::Chart(scene) => self.chart(scene),
@@ -330,14 +382,7 @@ impl DocxWriter {
     fn findings(&mut self, all: &[FindingBlock]) {
         let mut rows = Vec::new();
         for it in all {
-            let [fill, ink] = it.colors().map(color_code);
-            let label =
-                text_run(&format!(" {} ", labels::severity(it.severity))).size(18).color(ink);
-            let label = self.cell(
-                SEVERITY_WIDTH,
-                label.shading(Shading::new().fill(fill)),
-                AlignmentType::Left,
-            );
+            let label = self.cell(SEVERITY_WIDTH, severity_run(it.severity), AlignmentType::Left);
             let statement = self
                 .paragraph()
                 .style(CELL_STYLE)
@@ -375,8 +420,50 @@ impl DocxWriter {
             }
             cells.push(cell);
         }
+        self.push_ruled_row(cells, width);
+    }
+
+    fn figures(&mut self, all: &[KeyFigure]) {
+        let width = WIDTH / all.len().max(1);
+        let cell = |it: &KeyFigure| {
+            let runs = [
+                self.sized_run(18, &it.label).color(MUTED),
+                self.sized_run(28, &it.value).bold(),
+                self.sized_run(18, &it.caption),
+            ];
+            self.stacked_cell(width, runs)
+        };
+        let cells = all.iter().map(cell).collect();
+        self.push_ruled_row(cells, width);
+    }
+
+    fn request(&mut self, it: &RequestBox) {
+        let runs = [
+            self.sized_run(18, &it.label).bold().color(ACCENT),
+            self.sized_run(22, &it.headline).bold(),
+        ];
+        let text = (!it.text.is_empty()).then(|| self.sized_run(20, &it.text));
+        let cell = self
+            .stacked_cell(WIDTH, runs.into_iter().chain(text))
+            .shading(Shading::new().fill("E9EDFB"));
+        self.push_table(
+            word_table(vec![TableRow::new(vec![cell])], vec![WIDTH]).clear_all_border(),
+        );
+    }
+
+    /// Returns a cell with a paragraph for each run.
+    fn stacked_cell(&mut self, width: usize, runs: impl IntoIterator<Item = Run>) -> TableCell {
+        let cell = TableCell::new().width(width, WidthType::Dxa);
+        runs.into_iter().fold(cell, |cell, run| {
+            cell.add_paragraph(self.paragraph().style(CELL_STYLE).add_run(run))
+        })
+    }
+
+    /// Adds cells of equal `width` side by side, below a line.
+    fn push_ruled_row(&mut self, cells: Vec<TableCell>, width: usize) {
+        let widths = vec![width; cells.len()];
         let rule = TableBorder::new(TableBorderPosition::Top).size(12).color(ACCENT);
-        let table = word_table(vec![TableRow::new(cells).cant_split()], vec![width; all.len()]);
+        let table = word_table(vec![TableRow::new(cells).cant_split()], widths);
         self.push_table(table.set_borders(TableBorders::with_empty().set(rule)));
     }
 
@@ -394,7 +481,7 @@ impl DocxWriter {
         let mut header = Vec::new();
         for (column, width) in table.columns.iter().zip(&widths) {
             let cell =
-                self.cell(*width, text_run(&column.title).bold().size(17), align(column.align));
+                self.cell(*width, self.sized_run(17, &column.title).bold(), align(column.align));
             header.push(cell.shading(Shading::new().fill("F1F2F7")));
         }
         rows.push(TableRow::new(header).cant_split().row_height(HEADER_HEIGHT));
@@ -409,14 +496,22 @@ impl DocxWriter {
     }
 
     fn level_cell(&mut self, cell: &DocumentCell, width: usize, align: AlignmentType) -> TableCell {
-        let text = text_run(&cell.text).size(18);
-        match cell.position {
-            Some(position) => {
-                let [fill, ink] = level_colors(position).map(|it| color_code(&it));
-                let table_cell = self.cell(width, text.color(ink), align);
-                table_cell.shading(Shading::new().fill(fill))
-            }
-            None => self.cell(width, text, align),
+        let text = self.sized_run(18, &cell.text);
+        if let Some(position) = cell.position {
+            let [fill, ink] = level_colors(position).map(|it| color_code(&it));
+            let table_cell = self.cell(width, text.color(ink), align);
+            table_cell.shading(Shading::new().fill(fill))
+        } else {
+            let size = self.scaled(18);
+            let line = self.paragraph().style(CELL_STYLE).size(size).align(align);
+            TableCell::new().width(width, WidthType::Dxa).add_paragraph(match cell.emphasis {
+                CellEmphasis::Plain => line.add_run(text),
+                CellEmphasis::Strong => line.add_run(text.bold()),
+                CellEmphasis::Finding(it) => {
+                    line.add_run(text.bold().add_text(" ")).add_run(severity_run(it).size(size))
+                }
+                CellEmphasis::Alert => line.add_run(text.bold().color(color_code(ALERT))),
+            })
         }
     }
 
@@ -487,6 +582,14 @@ fn text_run(text: &str) -> Run {
         out = out.add_text(line);
     }
     out
+}
+
+fn severity_run(severity: Severity) -> Run {
+    let [fill, ink] = severity_colors(severity).map(color_code);
+    text_run(&format!(" {} ", labels::severity(severity)))
+        .size(18)
+        .color(ink)
+        .shading(Shading::new().fill(fill))
 }
 
 /// Returns whether XML allows `character`.

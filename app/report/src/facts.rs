@@ -23,6 +23,7 @@ use muster_system::local_time;
 use muster_view::{
     review::{
         brief::{Brief, with_signed_targets},
+        plan::PlanView,
         results,
     },
     text::{i18n::tr, labels, remarks},
@@ -63,6 +64,9 @@ pub(super) struct ReportFacts {
     /// Actions of the plan: open ones first, and among them those with the most impact for their effort.
     #[serde(skip)]
     pub(super) actions: Vec<ActionFacts>,
+    /// The findings with their actions, as they were signed.
+    #[serde(skip)]
+    pub(super) plan: PlanView,
     /// Day as of which the actions are shown.
     #[serde(skip)]
     pub(super) plan_day: Date,
@@ -164,6 +168,7 @@ impl ReportFacts {
             irregularities: participants::count_irregularities(source),
             later_targets: labels::later_targets(framework, review),
             actions: actions::gather_actions(source, &plan),
+            plan: PlanView::reported(workspace, review),
             plan_day: plan.day,
             sign_off: signers::gather_signers(source),
             results_page,

@@ -3,6 +3,7 @@
 use std::fmt::{self, Write as _};
 
 use data_encoding::BASE64;
+use muster_model::judgement::Severity;
 use muster_view::{
     colors::PAPER,
     text::{
@@ -13,8 +14,8 @@ use muster_view::{
 
 use super::{
     document::{
-        Block, CardAnswer, CellAlign, Document, DocumentCell, DocumentSection, FindingBlock,
-        QuestionCard, ScalePosition, Table, TextColumn,
+        Block, CardAnswer, CellAlign, CellEmphasis, Document, DocumentCell, DocumentSection,
+        FindingBlock, KeyFigure, QuestionCard, ScalePosition, Table, TextColumn, severity_colors,
     },
     logo::LogoKind,
 };
@@ -135,6 +136,22 @@ impl HtmlWriter {
             Block::Headline(text) => self.text_element("p", "headline", text),
             Block::Aside(text) => self.text_element("p", "more", text),
             Block::Findings(all) => self.findings(all),
+            Block::Finding(it) => {
+                let (title, chip) = (escape_html(&it.title), severity_chip(it.severity));
+                self.write_markup(format_args!(
+                    "<article class=\"sheet\"><h3>{title} {chip}</h3>\n"
+                ));
+                self.facts(&it.fields);
+                self.tag("/article");
+            }
+            Block::Request(it) => {
+                self.0.push_str("<div class=\"request\">\n");
+                self.text_element("h4", "", &it.label);
+                self.text_element("p", "ask", &it.headline);
+                self.text_element("p", "", &it.text);
+                self.tag("/div");
+            }
+            Block::Figures(all) => self.figures(all),
             Block::Columns(all) => self.columns(all),
             Block::Table(table) => self.table(table),
             Block::Chart(scene) => {
@@ -165,7 +182,8 @@ impl HtmlWriter {
 
     fn findings(&mut self, all: &[FindingBlock]) {
         for it in all {
-            let ([fill, ink], severity) = (it.colors(), labels::severity(it.severity));
+            let ([fill, ink], severity) =
+                (severity_colors(it.severity), labels::severity(it.severity));
             let (lead, observation) = (escape_html(&it.lead()), escape_html(&it.observation));
             self.write_markup(format_args!(
                 "<div class=\"finding\"><span style=\"background:{fill};color:{ink}\">{}</span>\n\
@@ -187,6 +205,18 @@ impl HtmlWriter {
             for line in &it.lines {
                 self.text_element("p", "", line);
             }
+            self.tag("/div");
+        }
+        self.tag("/div");
+    }
+
+    fn figures(&mut self, all: &[KeyFigure]) {
+        self.0.push_str("<div class=\"columns figures\">\n");
+        for it in all {
+            self.tag("div");
+            self.text_element("p", "more", &it.label);
+            self.text_element("p", "value", &it.value);
+            self.text_element("p", "", &it.caption);
             self.tag("/div");
         }
         self.tag("/div");
@@ -255,10 +285,19 @@ impl HtmlWriter {
 }
 
 fn cell_html(cell: &DocumentCell) -> String {
-    match cell.position {
-        Some(position) => level_chip(position, &cell.text),
-        None => escape_html(&cell.text),
+    let text = escape_html(&cell.text);
+    match (cell.position, cell.emphasis) {
+        (Some(position), _) => level_chip(position, &cell.text),
+        (None, CellEmphasis::Plain) => text,
+        (None, CellEmphasis::Strong) => format!("<b>{text}</b>"),
+        (None, CellEmphasis::Finding(it)) => format!("<b>{text}</b> {}", severity_chip(it)),
+        (None, CellEmphasis::Alert) => format!("<b class=\"alert\">{text}</b>"),
     }
+}
+
+fn severity_chip(severity: Severity) -> String {
+    let ([fill, ink], label) = (severity_colors(severity), escape_html(labels::severity(severity)));
+    format!("<span class=\"severity\" style=\"background:{fill};color:{ink}\">{label}</span>")
 }
 
 /// Returns `text` on the colour of its level.

@@ -3,7 +3,7 @@
 //! The page for the board, the slides and the report are *deliverables*. They are made from `facts`, which don't contain
 //! who answered what. The *record* has everything with names, and is made from `record`. `compose` builds a [`Document`]
 //! for PDF, HTML, Word and Markdown, and a deck of slides. CSV and JSON are forms of the record. `SENTENCES.md` lists
-//! the printed sentences with their tests.
+//! the printed sentences with their tests. The *update* between two reviews is a deliverable too, made from the plan of a day.
 //!
 //! **Invariant:** the same review and options give the same bytes, apart from the issuer's signature. No file contains
 //! answers that a blind review still hides.
@@ -71,6 +71,10 @@ pub enum ReportError {
     OnlyRecord(&'static str),
     /// The record was requested as slides.
     RecordAsSlides,
+    /// The update was requested in a format that isn't a page.
+    UpdateFormat,
+    /// The update was requested before there is a rating.
+    NoRating,
     /// The library for the format failed.
     Format {
         /// Format of the report.
@@ -205,7 +209,7 @@ impl ReportContent {
         let source =
             ReportSource { workspace: renamed.as_ref().unwrap_or(source.workspace), ..source };
         match extent {
-            ReportExtent::Summary | ReportExtent::Full => {
+            ReportExtent::Summary | ReportExtent::Full | ReportExtent::Update(_) => {
                 Self::Deliverable(ReportFacts::new(source).into())
             }
             ReportExtent::Record => Self::Record(RecordFacts::new(source, history).into()),
@@ -226,12 +230,15 @@ fn write_report(
     format: ReportFormat,
     history: &PageHistory,
 ) -> Result<FinishedReport, ReportError> {
+    if let ReportExtent::Update(day) = options.extent {
+        let update = compose::compose_update(source, options, day).ok_or(ReportError::NoRating)?;
+        return write_document(&update, format);
+    }
     let mut requested = ReportSection::ALL.into_iter().filter(|it| options.includes(*it));
     if options.is_partial() && requested.any(|it| !format.has_section(it)) {
         return Err(ReportError::NoSections(format.name()));
     }
     let content = ReportContent::new(source, options.extent, history);
-    let mut chart_error = None;
     let (bytes, counts) = match (format, &content) {
         (ReportFormat::Json | ReportFormat::Csv, ReportContent::Deliverable(_)) => {
             return Err(ReportError::OnlyRecord(format.name()));
@@ -249,43 +256,56 @@ fn write_report(
         (ReportFormat::Xlsx, ReportContent::Deliverable(facts)) => {
             workbook::write_workbook(facts, options)?
         }
-        (ReportFormat::Html, _) => {
-            let document = content.document(options);
-            (html::write_html(&document), ReportCounts::of_document(&document))
-        }
-        (ReportFormat::Markdown, _) => {
-            let document = content.document(options);
-            (markdown::write_markdown(&document), ReportCounts::of_document(&document))
-        }
-        (ReportFormat::Docx, _) => {
-            let document = content.document(options);
-            let bytes;
-            (bytes, chart_error) = docx::write_docx(&document)?;
-            (bytes, ReportCounts::of_word_document(&document))
-        }
         (ReportFormat::Pptx, ReportContent::Deliverable(facts)) => {
-            let deck = compose::compose_slides(facts);
-            let template = match options.template.as_deref() {
-                Some(own) => own,
-                None => &slides::template::shipped_template()?,
-            };
+            let deck = compose::compose_slides(facts, options);
             let with_cover = deck.slides.len() + 1;
             let counts = ReportCounts::of_slides(with_cover);
-            (slides::write_slides(&deck, template)?, counts)
+            (slides::write_slides(&deck, options.template.as_deref())?, counts)
         }
-        (ReportFormat::Pdf, _) => {
-            let document = content.document(options);
-            let pdf = pdf::write_pdf(&document)?;
-            let pages = Some(pdf.pages);
-            (pdf.bytes.into_vec(), ReportCounts { pages, ..ReportCounts::of_document(&document) })
+        (
+            ReportFormat::Pdf | ReportFormat::Html | ReportFormat::Docx | ReportFormat::Markdown,
+            _,
+        ) => {
+            return write_document(&content.document(options), format);
+        }
+    };
+    Ok(FinishedReport { bytes, counts, chart_error: None })
+}
+
+/// Writes `document` in one of the formats for text.
+fn write_document(
+    document: &Document,
+    format: ReportFormat,
+) -> Result<FinishedReport, ReportError> {
+    let (mut counts, mut chart_error) = (ReportCounts::of_document(document), None);
+    let bytes = match format {
+        ReportFormat::Html => html::write_html(document),
+        ReportFormat::Markdown => markdown::write_markdown(document),
+        ReportFormat::Docx => {
+            let bytes;
+            (bytes, chart_error) = docx::write_docx(document)?;
+            counts = ReportCounts::of_word_document(document);
+            bytes
+        }
+        ReportFormat::Pdf => {
+            let pdf = pdf::write_pdf(document)?;
+            counts.pages = Some(pdf.pages);
+            pdf.bytes.into_vec()
+        }
+        // Only an update has no other form than a document.
+        ReportFormat::Pptx | ReportFormat::Xlsx | ReportFormat::Csv | ReportFormat::Json => {
+            return Err(ReportError::UpdateFormat);
         }
     };
     Ok(FinishedReport { bytes, counts, chart_error })
 }
 
-/// Makes the document without a file, for a preview.
+/// Makes the document without a file, for a preview. An update without a rating is empty.
 pub fn document(source: ReportSource<'_>, options: &ReportOptions) -> Document {
     source.for_readers(options.language, |source| {
+        if let ReportExtent::Update(day) = options.extent {
+            return compose::compose_update(source, options, day).unwrap_or_default();
+        }
         ReportContent::new(source, options.extent, &PageHistory::new()).document(options)
     })
 }

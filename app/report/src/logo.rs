@@ -1,5 +1,9 @@
 //! The user's logo on the first page: a small PNG or JPEG picture.
 
+mod picture;
+
+pub(crate) use self::picture::picture_size;
+
 /// Maximum size of a logo, in bytes.
 pub const MAX_BYTES: usize = 2 << 20;
 

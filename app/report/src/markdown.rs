@@ -3,7 +3,8 @@
 use muster_view::text::{i18n::tr, labels};
 
 use super::document::{
-    Block, CellAlign, Document, DocumentColumn, DocumentSection, FindingBlock, QuestionCard, Table,
+    Block, CellAlign, CellEmphasis, Document, DocumentCell, DocumentColumn, DocumentSection,
+    FindingBlock, QuestionCard, Table,
 };
 
 /// Writes `document`.
@@ -54,6 +55,23 @@ fn write_block(out: &mut String, it: &Block) {
         Block::Headline(text) => write_line(out, &format!("\n**{}**", escape_markdown(text))),
         Block::Aside(text) => write_line(out, &format!("\n*{}*", escape_markdown(text))),
         Block::Findings(all) => all.iter().for_each(|it| write_finding(out, it)),
+        Block::Finding(it) => {
+            write_block(
+                out,
+                &Block::Heading(format!("{} · {}", it.title, labels::severity(it.severity))),
+            );
+            write_facts(out, &it.fields);
+        }
+        Block::Request(it) => {
+            let [label, headline, text] =
+                [&it.label, &it.headline, &it.text].map(|it| escape_markdown(it));
+            write_line(out, format!("\n> {label}: **{headline}** {text}").trim_end());
+        }
+        Block::Figures(all) => {
+            let facts =
+                all.iter().map(|it| (it.label.clone(), format!("{}\n{}", it.value, it.caption)));
+            write_facts(out, &facts.collect::<Vec<_>>());
+        }
         Block::Columns(all) => {
             for it in all {
                 write_line(out, &format!("\n**{}**", escape_markdown(&it.heading)));
@@ -89,6 +107,7 @@ fn write_finding(out: &mut String, it: &FindingBlock) {
 fn write_facts(out: &mut String, all: &[(String, String)]) {
     write_line(out, "");
     for (label, value) in all {
+        let value = &value.trim_end().replace('\n', " · ");
         write_line(out, &format!("- **{}**: {}", escape_markdown(label), escape_markdown(value)));
     }
 }
@@ -107,8 +126,17 @@ fn write_table(out: &mut String, table: &Table) {
     let rules: Vec<&str> = table.columns.iter().map(rule).collect();
     write_line(out, &format!("| {} |", rules.join(" | ")));
     for row in &table.rows {
-        let cells: Vec<String> = row.iter().map(|it| escape_markdown(&it.text)).collect();
+        let cells: Vec<String> = row.iter().map(cell_markdown).collect();
         write_line(out, &format!("| {} |", cells.join(" | ")));
+    }
+}
+
+fn cell_markdown(cell: &DocumentCell) -> String {
+    let text = escape_markdown(&cell.text);
+    match cell.emphasis {
+        CellEmphasis::Finding(it) => format!("**{text}** ({})", labels::severity(it)),
+        CellEmphasis::Strong | CellEmphasis::Alert if !text.is_empty() => format!("**{text}**"),
+        CellEmphasis::Plain | CellEmphasis::Strong | CellEmphasis::Alert => text,
     }
 }
 

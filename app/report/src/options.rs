@@ -3,6 +3,7 @@
 use std::{collections::BTreeSet, str::FromStr, sync::Arc};
 
 use muster_formats::slide_template::SlideTemplate;
+use muster_model::time::Date;
 use muster_view::text::i18n::{Locale, tr};
 
 use super::logo::Logo;
@@ -46,7 +47,7 @@ impl ReportOptions {
     /// Returns whether the report has `section`.
     pub fn includes(&self, section: ReportSection) -> bool {
         match self.extent {
-            ReportExtent::Summary => section == ReportSection::Summary,
+            ReportExtent::Summary | ReportExtent::Update(_) => section == ReportSection::Summary,
             ReportExtent::Full => !section.is_record_only() && self.sections.contains(&section),
             ReportExtent::Record => self.sections.contains(&section),
         }
@@ -76,6 +77,8 @@ pub enum ReportExtent {
     Full,
     /// One page for the management board.
     Summary,
+    /// One page about the plan on this day, between two reviews.
+    Update(Date),
     /// Everything with names, for members.
     Record,
 }
@@ -306,7 +309,8 @@ impl ReportFormat {
     /// Returns whether `extent` can be written in it. CSV and JSON are forms of the record.
     pub fn has_extent(self, extent: ReportExtent) -> bool {
         match self {
-            Self::Pdf | Self::Html | Self::Docx | Self::Markdown | Self::Xlsx => true,
+            Self::Pdf | Self::Html | Self::Docx | Self::Markdown => true,
+            Self::Xlsx => !matches!(extent, ReportExtent::Update(_)),
             Self::Pptx => extent == ReportExtent::Full,
             Self::Csv | Self::Json => extent == ReportExtent::Record,
         }
@@ -338,8 +342,8 @@ impl ReportFormat {
     /// Returns whether it has pages, which can show a logo.
     pub fn has_pages(self) -> bool {
         match self {
-            Self::Pdf | Self::Html | Self::Docx | Self::Markdown => true,
-            Self::Pptx | Self::Xlsx | Self::Csv | Self::Json => false,
+            Self::Pdf | Self::Html | Self::Docx | Self::Markdown | Self::Pptx => true,
+            Self::Xlsx | Self::Csv | Self::Json => false,
         }
     }
 }

@@ -81,6 +81,10 @@ impl UseCase for ShareReport {
     const IS_CHANGE: bool = false;
 
     fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
+        // An update says itself whether the last rating is signed.
+        if matches!(self.options.extent, ReportExtent::Update(_)) {
+            return Ok(Preview::default());
+        }
         let seen = context.seen()?;
         let state = review_note(seen, &self.review)
             .map(|(headline, sentence)| Doubt::note(headline, sentence));

@@ -3,51 +3,92 @@
 //! `compose/slides.rs` decides what the slides say. This module lays them out and writes the file:
 //!
 //! 1. `template` supplies masters and layouts: the shipped ones in `assets/slides/template`, or the user's.
-//! 2. `text_fit` estimates the size of texts and shortens those that are too long. The notes have their full text.
-//! 3. `shapes`, `table` and `chart` fill the XML templates in `assets/slides`.
+//! 2. `cover`, `charts` and `panels` draw each kind of slide on a `canvas`, as shapes and texts that can be edited.
+//! 3. `text_fit` estimates the size of texts and shortens those that are too long. The notes have their full text.
 //! 4. `package` puts all parts and their relationships into the archive.
 //!
 //! **Invariant:** the same deck and template give the same bytes.
 //!
-//! Source: Office Open XML, ECMA-376, part 1, clauses 19 (presentations) and 21.2 (charts), and part 2 (packages),
+//! Source: Office Open XML, ECMA-376, part 1, clause 19 (presentations), and part 2 (packages),
 //! <https://ecma-international.org/publications-and-standards/standards/ecma-376/>.
 
-mod chart;
-mod deck;
+mod canvas;
+mod charts;
+mod cover;
+pub(super) mod deck;
 mod markup;
 mod package;
-mod shapes;
-mod table;
-pub(super) mod template;
+mod panels;
+mod template;
 mod text_fit;
 
 use muster_formats::slide_template::{CONTENTS, SlideFrame, SlideTemplate};
 
-pub(super) use self::deck::{DimensionChart, Slide, SlideContent, SlideDeck};
-use self::{package::SlidePackage, shapes::SlideShapes};
+use self::{
+    canvas::{Canvas, HEIGHT, Ink, TypeSize, WIDTH, area},
+    deck::{Slide, SlideContent, SlideDeck},
+    package::SlidePackage,
+};
 use super::ReportError;
 
 /// English Metric Units in a point.
 const POINT: i64 = 12_700;
+/// Height of the footer with the space above it, in points.
+const FOOTER: f32 = 48.0;
+/// Number of characters that fit into the title of a content slide at the layout's size, and the size of a longer title.
+const LONG_TITLE: (usize, TypeSize) = (100, TypeSize::Lead);
 
-/// Writes the slides of `deck` with the masters and layouts of `template`.
+/// Writes the slides of `deck` with the masters and layouts of the user's `own` template, or else of the shipped one.
+///
+/// On the user's template, only a logo is drawn outside the placeholders, because the rest may hold their design.
 pub(super) fn write_slides(
     deck: &SlideDeck,
-    template: &SlideTemplate,
+    own: Option<&SlideTemplate>,
 ) -> Result<Vec<u8>, ReportError> {
+    let template = match own {
+        Some(own) => own,
+        None => &template::shipped_template()?,
+    };
     let mut package = SlidePackage::new(template, deck);
-    let mut cover = SlideShapes::new(deck.language, &template.cover);
-    cover.add_cover(deck);
-    let notes: Vec<String> = deck.cover_notes.iter().chain(&cover.shortened).cloned().collect();
-    package.add_slide(&template.cover, &cover.to_xml(), &notes, Vec::new());
+    let (width, height) = template.size;
+    let whole = SlideFrame { x: 0, y: 0, width, height };
+    let mut canvas = Canvas::new(deck.language, &template.cover, whole, cover::SIZE);
+    match own {
+        Some(_) => cover::fill_placeholders(&mut canvas, deck),
+        None => cover::draw_cover(&mut canvas, deck),
+    }
+    let logo = deck.logo.as_ref().map(|it| {
+        cover::draw_logo(&mut canvas, it);
+        package.add_logo(it)
+    });
+    package.add_slide(&template.cover, &canvas.to_xml(), &canvas.notes(&deck.cover_notes), logo);
     for slide in &deck.slides {
-        let mut shapes = SlideShapes::new(deck.language, &template.content);
-        let chart = shapes.add_content(slide, &deck.footer, content_frame(template))?;
-        let charts = chart.iter().map(|it| package.add_chart(it)).collect();
-        let notes: Vec<String> = slide.notes.iter().chain(&shapes.shortened).cloned().collect();
-        package.add_slide(&template.content, &shapes.to_xml(), &notes, charts);
+        let size = (WIDTH, HEIGHT + FOOTER);
+        let mut canvas =
+            Canvas::new(deck.language, &template.content, content_frame(template), size);
+        canvas.title(&slide.title, LONG_TITLE);
+        if own.is_none() {
+            let topic = TypeSize::Small.text(slide.topic).bold().ink(Ink::Accent);
+            canvas.text(area(0.0, -86.0, WIDTH, 16.0), &[topic]);
+        }
+        draw_content(&mut canvas, slide, &deck.footer);
+        package.add_slide(&template.content, &canvas.to_xml(), &canvas.notes(&slide.notes), None);
     }
     package.into_archive()
+}
+
+fn draw_content(canvas: &mut Canvas<'_>, slide: &Slide, footer: &str) {
+    match &slide.content {
+        SlideContent::Scores(it) => charts::draw_scores(canvas, it),
+        SlideContent::Change(it) => charts::draw_change(canvas, it),
+        SlideContent::Findings(it) => panels::draw_findings(canvas, it),
+        SlideContent::Plan(it) => charts::draw_plan(canvas, it),
+        SlideContent::Decision(it) => panels::draw_decision(canvas, it),
+    }
+    let fine = |text| [TypeSize::Fine.text(text).ink(Ink::Muted)];
+    canvas.text(area(0.0, HEIGHT + 8.0, WIDTH, 26.0).middle(), &fine(&slide.footnote));
+    canvas.text(area(0.0, HEIGHT + 35.0, WIDTH - 40.0, 13.0), &fine(footer));
+    canvas.slide_number();
 }
 
 /// Returns the area below the title: the template's content placeholder, or a fixed share of the slide if it has none.

@@ -19,7 +19,6 @@ use rust_xlsxwriter::{
 
 use super::{
     ReportCounts, ReportError, facts::ReportFacts, options::ReportOptions, record::RecordFacts,
-    slides::DimensionChart,
 };
 
 /// Maximum length of a cell in UTF-16 units, less the apostrophe that the import may need.
@@ -71,7 +70,7 @@ impl SheetCell {
 }
 
 /// Returns a score with four decimal places.
-pub(super) fn to_number(value: &Exact) -> Option<f64> {
+fn to_number(value: &Exact) -> Option<f64> {
     value.display(4).parse().ok()
 }
 
@@ -129,21 +128,6 @@ pub(super) fn write_sheets(title: &str, sheets: &[WorkbookSheet]) -> Result<Vec<
         fill_sheet(book.add_worksheet(), sheet).map_err(to_error)?;
     }
     book.save_to_buffer().map_err(to_error)
-}
-
-/// Writes the workbook with the figures of a chart on a slide.
-pub(super) fn write_chart_data(name: &str, chart: &DimensionChart) -> Result<Vec<u8>, ReportError> {
-    let row = |(title, scores): &(String, Vec<Option<f64>>)| {
-        let score = |it: &Option<f64>| it.map_or_else(|| SheetCell::text(""), SheetCell::Number);
-        std::iter::once(SheetCell::text(title)).chain(scores.iter().map(score)).collect()
-    };
-    let sheet = WorkbookSheet {
-        name: name.to_owned(),
-        header: std::iter::once(&chart.heading).chain(&chart.series).cloned().collect(),
-        rows: chart.rows.iter().map(row).collect(),
-        charted_columns: Vec::new(),
-    };
-    write_sheets("", &[sheet])
 }
 
 fn fill_sheet(worksheet: &mut Worksheet, sheet: &WorkbookSheet) -> Result<(), XlsxError> {

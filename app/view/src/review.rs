@@ -20,6 +20,7 @@ pub mod results;
 pub mod shortfalls;
 pub mod sites;
 pub mod table_import;
+pub mod update;
 
 use muster_model::{
     framework::{Framework, Node},

@@ -14,6 +14,7 @@ mod grid;
 pub mod import;
 mod routines;
 pub mod targets;
+pub mod update;
 
 use std::collections::BTreeMap;
 
@@ -53,6 +54,7 @@ pub struct Drafts {
     pub page: PlanDraft,
     /// On Exercises.
     pub exercise: exercise::ExerciseDraft,
+    update: update::UpdateDraft,
 }
 
 /// Input and choices on Plan.
@@ -247,6 +249,7 @@ fn draw_head_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, rights: Plan
             import::begin(ui.ctx(), cx, None);
         }
     });
+    update::draw_button(ui, cx);
     let add = Button::secondary(tr!("plan-add")).key("N");
     if add.why_not(rights.why_not).ui(ui).clicked()
         && let Some(workspace) = cx.state.workspace

@@ -18,7 +18,6 @@ brief-levels-first = { $n ->
 brief-levels-next = { $n } auf { $tier }
 brief-score = Der Gesamtwert beträgt { $now }.
 brief-score-of = { $score } (von { $max })
-brief-slide-first-findings = Am wichtigsten: { $names }.
 brief-score-same = Der Gesamtwert beträgt { $now }, wie schon in { $last }.
 brief-score-rose = Der Gesamtwert ist seit { $last } von { $before } auf { $now } gestiegen.
 brief-score-fell = Der Gesamtwert ist seit { $last } von { $before } auf { $now } gesunken.
@@ -60,7 +59,6 @@ brief-subject = Thema
 brief-next-level = Nächster Reifegrad
 brief-next-step-is = Nächster Schritt: { $text }
 brief-next-level-means = Den nächsten Reifegrad anstreben: { $text }
-brief-based-on = Grundlage: { $names }
 brief-planned = Geplant: { $names }
 brief-done = Erledigt: { $names }
 brief-done-since = Seit dem letzten Mal erledigt: { $names }
@@ -157,21 +155,6 @@ brief-applies = Anwendbar
 brief-yes = Ja
 brief-no = Nein
 brief-justification = Begründung
-
-# Slides.
-brief-slide-findings = Oberste Priorität: { $title }
-brief-slide-further-findings = Weitere Feststellungen
-brief-slide-scores = So stehen die einzelnen Dimensionen da
-brief-bands = { $tier } beginnt bei { $min }.
-brief-slide-roadmap = { $n ->
-    [one] Eine Maßnahme ist geplant
-   *[other] { $n } Maßnahmen sind geplant
-}
-brief-slide-barriers = { $n ->
-    [one] Ein typisches Hindernis bremst uns
-   *[other] { $n } typische Hindernisse bremsen uns
-}
-brief-slide-continued = { $title } (Fortsetzung)
 
 # The facilitator's judgement.
 brief-part-summary = die Zusammenfassung
@@ -364,3 +347,17 @@ brief-plan-open-overdue = Stand { $day } { $n ->
 }.
 brief-reported-done = Als erledigt gemeldet: { $names }
 brief-n-earlier = davon { $n } in einem früheren Durchgang
+brief-plan-cost = Kosten der offenen Maßnahmen: { $sum }.
+brief-plan-cost-partly = Kosten der offenen Maßnahmen: { $sum }; für { $n } fehlt eine Schätzung.
+brief-request = Erbetene Entscheidung
+brief-request-hint = Optional. Die erste Zeile wird hervorgehoben, darunter steht die Begründung.
+
+# The parts of a finding in the report.
+brief-state-new = neu
+brief-observation = Beobachtung
+brief-seen = Was geprüft wurde
+brief-consequence = Folge
+brief-response = Stellungnahme des Managements
+brief-field-done = Als erledigt gemeldet
+brief-field-planned = Geplant
+brief-field-based-on = Grundlage

@@ -18,7 +18,6 @@ brief-levels-first = { $n ->
 brief-levels-next = { $n } at { $tier }
 brief-score = The score is { $now }.
 brief-score-of = { $score } of { $max }
-brief-slide-first-findings = What matters most: { $names }.
 brief-score-same = The score is { $now }, as it was in { $last }.
 brief-score-rose = The score has risen from { $before } to { $now } since { $last }.
 brief-score-fell = The score has fallen from { $before } to { $now } since { $last }.
@@ -60,7 +59,6 @@ brief-subject = Subject
 brief-next-level = Next level
 brief-next-step-is = Next step: { $text }
 brief-next-level-means = Aim for the next level: { $text }
-brief-based-on = Based on: { $names }
 brief-planned = Planned: { $names }
 brief-done = Done: { $names }
 brief-done-since = Done since last time: { $names }
@@ -160,21 +158,6 @@ brief-applies = Applies
 brief-yes = Yes
 brief-no = No
 brief-justification = Justification
-
-# Slides.
-brief-slide-findings = First priority: { $title }
-brief-slide-further-findings = These findings come next
-brief-slide-scores = This is where each dimension stands
-brief-bands = { $tier } begins at { $min }.
-brief-slide-roadmap = { $n ->
-    [one] One action is planned
-   *[other] { $n } actions are planned
-}
-brief-slide-barriers = { $n ->
-    [one] One common barrier holds us back
-   *[other] { $n } common barriers hold us back
-}
-brief-slide-continued = { $title } (continued)
 
 # The facilitator's judgement.
 brief-part-summary = the summary
@@ -370,3 +353,17 @@ brief-plan-open-overdue = As of { $day }, { $n ->
 }.
 brief-reported-done = Reported as done: { $names }
 brief-n-earlier = { $n } of these in an earlier review
+brief-plan-cost = Cost of the open actions: { $sum }.
+brief-plan-cost-partly = Cost of the open actions: { $sum }, not counting { $n } without an estimate.
+brief-request = The decision we ask for
+brief-request-hint = Optional. The first line stands out; give the reason below it.
+
+# The parts of a finding in the report.
+brief-state-new = new
+brief-observation = Observation
+brief-seen = What was seen
+brief-consequence = Consequence
+brief-response = Management's response
+brief-field-done = Reported as done
+brief-field-planned = Planned
+brief-field-based-on = Based on

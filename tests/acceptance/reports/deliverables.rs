@@ -225,7 +225,7 @@ fn answers_to_open_questions_are_only_in_the_record() {
 }
 
 /// Returns a review of the default framework in which Özlem gave level 1 throughout, and Paul level 4.
-fn review_with_a_critic() -> (TempDir, Device) {
+pub(super) fn review_with_a_critic() -> (TempDir, Device) {
     let folder = tempfile::tempdir().unwrap();
     let ana = Device::new(folder.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
@@ -475,4 +475,46 @@ fn every_test_in_the_list_of_sentences_exists() {
     assert!(!names.is_empty());
     names.retain(|name| !code.contains(&format!("fn {name}(")));
     assert!(names.is_empty(), "{names:?}");
+}
+
+#[test]
+fn each_part_of_a_finding_has_its_own_paragraph() {
+    let (_folder, ana) = review_with_a_critic();
+    ana.ok(&["check", "L1", "1", "--tested", "Five people gave five names."]);
+    ana.ok(&[
+        "findings",
+        "change",
+        "L1",
+        "--consequence",
+        "Decisions wait.",
+        "--next",
+        "Name one.",
+        "--response",
+        "Agreed.",
+    ]);
+    let text = export(&ana, "md", &["--sections", "findings"]);
+    assert_has(
+        &text,
+        &[
+            "**Observation**: Rating: level 1",
+            "**What was seen**: Tested by Ana on ",
+            "five names.\n- **Consequence**: Decisions wait.\n- **Next step**: Name one.\n- **Management's response**: Agreed.",
+        ],
+    );
+    assert_eq!(text.matches("five names").count(), 1);
+}
+
+#[test]
+fn the_table_of_contents_in_word_links_to_every_section() {
+    let mut sample = full_review();
+    let files = archive_files(&sample.report_by(FOUNDER, ReportFormat::Docx).bytes);
+    let xml = &files["word/document.xml"];
+    // Returns the value of each such attribute, with the text that follows it.
+    let targets = |attribute: &str| -> Vec<(&str, &str)> {
+        let rests = xml.split(attribute).skip(1).map(|it| it.split_once("</w:t>").unwrap().0);
+        rests.map(|it| (it.split_once('"').unwrap().0, it.rsplit_once('>').unwrap().1)).collect()
+    };
+    assert_eq!(targets("w:anchor=\""), targets("w:name=\""));
+    assert_eq!(targets("w:anchor=\"").len(), xml.matches("\"Heading1\"").count());
+    assert_has(xml, &["TOC \\o"]);
 }

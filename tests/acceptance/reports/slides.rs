@@ -8,7 +8,7 @@ use muster_model::{
     ids::ActionId,
     plan::{ActionAssignee, ActionEntry, ActionOrigin, ActionState},
 };
-use muster_report::{ReportFormat, ReportOptions};
+use muster_report::{ReportFormat, ReportOptions, logo::Logo};
 use muster_view::text::i18n::Locale;
 
 use super::{
@@ -32,7 +32,7 @@ fn slide_with<'a>(files: &'a BTreeMap<String, String>, needle: &str) -> (&'a str
 fn slides_have_the_plan_and_their_notes_have_the_sources() {
     let files = presentation(&mut full_review(), &ReportOptions::default());
     let (plan, _) = slide_with(&files, "One action is planned");
-    for needle in ["Fill the =vacant= posts", "Elmwick Crewing", "Q4 2026"] {
+    for needle in ["Fill the =vacant= posts", "Elmwick Crewing", "Plan and cost"] {
         assert!(plan.contains(needle), "{needle} is missing: {plan}");
     }
     assert!(!plan.contains("Rehearse the radio silence"), "a closed action is in the plan");
@@ -45,7 +45,10 @@ fn slides_have_the_plan_and_their_notes_have_the_sources() {
 
 #[test]
 fn every_relationship_of_a_presentation_leads_to_a_part_with_a_content_type() {
-    let files = presentation(&mut full_review(), &ReportOptions::default());
+    let logo = Logo::new(include_bytes!("../../../assets/board-page.png").to_vec()).ok();
+    let files =
+        presentation(&mut full_review(), &ReportOptions { logo, ..ReportOptions::default() });
+    assert!(files["ppt/slides/slide1.xml"].contains("r:embed=\"logo\""));
     let types = &files["[Content_Types].xml"];
     for (name, text) in files.iter().filter(|it| it.0.contains("_rels/")) {
         for target in text.split("Target=\"").skip(1).map(|it| it.split('"').next().unwrap()) {
@@ -76,10 +79,11 @@ fn charts_of_a_later_review_compare_it_with_the_previous_one() {
     answer_staffing(&mut sample, "level3");
 
     let files = presentation(&mut sample, &ReportOptions::default());
-    let chart = files.iter().find(|it| it.0.starts_with("ppt/charts/figures")).unwrap().1;
-    assert_eq!(chart.matches("<c:ser>").count(), 2, "a series for each review: {chart}");
-    assert!(chart.contains("Sheet1!$C$2"), "{chart}");
-    assert!(files.keys().any(|it| it.starts_with("ppt/embeddings/")));
+    let (chart, _) = slide_with(&files, "Where we stand");
+    assert!(
+        chart.contains(">Staffing<") && chart.contains(">+1.") && chart.contains(">now<"),
+        "{chart}"
+    );
 
     let snapshot = sample.snapshot(FOUNDER);
     let options = ReportOptions::default();
@@ -124,7 +128,7 @@ fn slides_are_translated() {
 fn slides_before_the_reveal_have_no_result() {
     let mut sample = SampleReview::new(Secrecy::Blind);
     let files = presentation(&mut sample, &ReportOptions::default());
-    assert!(!files.keys().any(|it| it.starts_with("ppt/charts")));
+    assert!(files.values().all(|it| !it.contains("Staffing") && !it.contains("ellipse")));
     slide_with(&files, "This review is blind");
 }
 

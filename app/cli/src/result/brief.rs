@@ -13,7 +13,9 @@ pub(crate) fn print_opening(brief: &Brief, out: &mut CliOutput) -> Result<(), Fa
     out.line(format!("\n{}", brief.headline))?;
     let outdated = if brief.summary.is_outdated { tr!("brief-summary-outdated") } else { "" };
     let texts = [&brief.lead(), &brief.summary.text, outdated];
-    texts.into_iter().filter(|it| !it.is_empty()).try_for_each(|it| out.line(it))
+    texts.into_iter().filter(|it| !it.is_empty()).try_for_each(|it| out.line(it))?;
+    let request: Vec<String> = brief.request.lines().map(str::to_owned).collect();
+    print_section(tr!("brief-request"), &request, out)
 }
 
 /// Prints everything after the summary.

@@ -40,7 +40,7 @@ pub(super) fn compose_context(facts: &ReportFacts) -> Vec<Block> {
     out
 }
 
-pub(super) fn barrier_table(barriers: &[BarrierText]) -> Table {
+fn barrier_table(barriers: &[BarrierText]) -> Table {
     let columns = columns(&[
         (tr!("brief-barrier"), 22, CellAlign::Start),
         (tr!("brief-why-it-matters"), 38, CellAlign::Start),

@@ -3,7 +3,7 @@
 use muster_view::{review::brief::GapAdvice, text::i18n::tr};
 
 use super::{ReportFacts, cells, columns, table};
-use crate::document::{Block, CellAlign, DocumentCell, ScalePosition};
+use crate::document::{Block, CellAlign, CellEmphasis, DocumentCell, ScalePosition};
 
 pub(super) fn compose_gaps(facts: &ReportFacts) -> Vec<Block> {
     let Some(brief) = &facts.brief else { return Vec::new() };
@@ -19,6 +19,7 @@ pub(super) fn compose_gaps(facts: &ReportFacts) -> Vec<Block> {
         let row = |it: &GapAdvice| {
             let (index, count) = it.position;
             let now = DocumentCell {
+                emphasis: CellEmphasis::Plain,
                 text: it.now.clone(),
                 position: Some(ScalePosition { index, count }),
             };

@@ -1,94 +1,77 @@
-//! Slides for the management board: the brief, one message on each slide. A slide without content is left out.
+//! Six slides for the management board: title, scores, change, findings, plan and decision. A slide without content is
+//! left out.
 
-use muster_model::scoring::Exact;
+mod change;
+mod plan;
+
 use muster_view::{
-    review::brief::{Brief, BriefFinding, ScoreRow, ScoreTable, is_short_title, to_lines},
+    review::{
+        brief::{Brief, BriefFinding, Statement, to_lines},
+        update::PlanStatement,
+    },
     text::{
         i18n::{self, tr},
         labels,
     },
 };
 
-use super::{
-    ReportFacts, cells, columns, context, draft_notice, first_page_facts, subtitle, summary, title,
-};
+use super::{ReportFacts, draft_notice, first_page_facts, join_filled, subtitle, summary, title};
 use crate::{
-    document::{CellAlign, DocumentCell, Table},
-    options::ReportSection,
-    slides::{DimensionChart, Slide, SlideContent, SlideDeck},
-    workbook::to_number,
+    document::TextColumn,
+    options::{ReportOptions, ReportSection},
+    slides::deck::{DecisionSlide, FindingCard, ScoreSlide, Slide, SlideContent, SlideDeck},
 };
 
-/// Maximum number of findings on a slide.
+/// Maximum number of findings on their slide.
 const MAX_FINDINGS: usize = 3;
-/// Maximum number of actions on a slide.
-const MAX_ACTIONS: usize = 7;
-/// Maximum number of dimensions in a chart.
-const MAX_DIMENSIONS: usize = 12;
+/// Maximum number of dimensions in the chart.
+const MAX_DIMENSIONS: usize = 20;
 
 /// Composes the slides.
-pub(crate) fn compose_slides(facts: &ReportFacts) -> SlideDeck {
-    let draft = draft_notice(facts);
-    let day = labels::format_day(facts.review.as_of);
-    let subtitle = [
-        subtitle(facts),
-        format!("{} · {day}", facts.workspace),
-        facts.review.prepared_by.clone(),
+pub(crate) fn compose_slides(facts: &ReportFacts, options: &ReportOptions) -> SlideDeck {
+    let (review, draft) = (&facts.review, draft_notice(facts).unwrap_or_default());
+    let byline = [
+        review.prepared_by.clone(),
+        join_filled(&[&labels::format_day_in_words(review.as_of), &review.marking], " · "),
         labels::capitalize(&summary::describe_signatures(facts).unwrap_or_default()),
-        facts.review.marking.clone(),
+        draft.clone(),
     ];
-    let code = &facts.review.fingerprint;
-    let footer = [
-        facts.review.marking.clone(),
-        draft.clone().unwrap_or_default(),
-        if code.is_empty() {
-            String::new()
-        } else {
-            labels::capitalize(&tr!("brief-fingerprint", code = code))
-        },
-    ];
-    let footer: Vec<String> = footer.into_iter().filter(|it| !it.is_empty()).collect();
-    let mut slides = if let Some(brief) = &facts.brief {
-        let mut slides = vec![headline_slide(facts, brief)];
-        slides.extend(score_slides(&brief.scores));
-        let since = list_slide(tr!("brief-since"), to_lines(&brief.since));
-        slides.extend(since.map(|it| Slide { notes: brief.roadmap.describe_closed(), ..it }));
-        slides.extend(finding_slides(brief));
-        slides.extend(barrier_slide(brief));
-        slides.extend(roadmap_slides(brief));
-        slides.extend(list_slide(tr!("brief-strengths"), to_lines(&brief.strengths)));
-        if !brief.firmness.is_empty() || !brief.checks.is_empty() {
-            slides.push(firmness_slide(facts, brief));
-        }
-        slides
+    let code = (!review.fingerprint.is_empty())
+        .then(|| tr!("brief-fingerprint", code = &review.fingerprint));
+    let mut slides = Vec::new();
+    if let Some(brief) = &facts.brief {
+        slides.push(score_slide(facts, brief));
+        slides.extend(change::change_slide(brief));
+        slides.extend(finding_slide(brief));
+        slides.extend(plan::plan_slide(&facts.plan, brief));
+        slides.extend(decision_slide(facts, brief));
     } else {
-        let is_hidden = facts.review.hides_answers;
-        let why = if is_hidden { tr!("reports-answers-hidden") } else { tr!("reports-no-result") };
-        vec![point_slide(ReportSection::Summary.title(), vec![why.to_owned()])]
-    };
-    let source = source_line(facts);
-    for slide in &mut slides {
-        slide.notes.push(source.clone());
+        slides.push(slide_without_result(facts));
     }
+    for slide in &mut slides {
+        slide.notes.push(source_line(facts));
+    }
+    let overall = facts.brief.as_ref().map(|it| &it.overall);
     SlideDeck {
+        organisation: facts.workspace.clone(),
         title: title(facts),
-        subtitle: subtitle.into_iter().chain(draft).filter(|it| !it.is_empty()).collect(),
-        cover_notes: first_page_facts(facts, &facts.review.later_changes)
+        subtitle: subtitle(facts),
+        byline: byline.into_iter().filter(|it| !it.is_empty()).collect(),
+        logo: options.logo.clone(),
+        tiers: overall.iter().flat_map(|it| &it.tiers).map(|it| it.0.clone()).collect(),
+        rank: overall.and_then(|it| it.rank),
+        cover_notes: first_page_facts(facts, &review.later_changes)
             .iter()
             .map(|(label, value)| format!("{label}: {value}"))
             .collect(),
-        date: facts.review.as_of.to_string(),
-        footer: footer.join(" · "),
+        date: review.as_of.to_string(),
+        footer: join_filled(
+            &[&draft, &review.marking, &facts.workspace, &code.unwrap_or_default()],
+            " · ",
+        ),
         language: i18n::current_locale().code(),
         slides,
     }
-}
-
-/// Returns a slide with a few statements.
-fn point_slide(title: &str, mut points: Vec<String>) -> Slide {
-    points.retain(|it| !it.is_empty());
-    let content = SlideContent::Points(points);
-    Slide { title: title.to_owned(), lead: String::new(), content, notes: Vec::new() }
 }
 
 /// Returns the origin of the figures, for the notes of each slide.
@@ -102,158 +85,118 @@ fn source_line(facts: &ReportFacts) -> String {
     )
 }
 
-/// Returns a slide for each of `contents`. The first has `title` and `lead`; the others say that they continue it.
-fn continued_slides(
-    title: &str,
-    lead: &str,
-    contents: impl Iterator<Item = SlideContent>,
-) -> Vec<Slide> {
-    let slide = |(nth, content)| Slide {
-        title: if nth == 0 {
-            title.to_owned()
-        } else {
-            tr!("brief-slide-continued", title = title)
-        },
-        lead: if nth == 0 { lead.to_owned() } else { String::new() },
-        content,
-        notes: Vec::new(),
+fn slide_without_result(facts: &ReportFacts) -> Slide {
+    let why = if facts.review.hides_answers {
+        tr!("reports-answers-hidden")
+    } else {
+        tr!("reports-no-result")
     };
-    contents.enumerate().map(slide).collect()
-}
-
-fn table_content(header: &[(&str, u8, CellAlign)], rows: Vec<Vec<DocumentCell>>) -> SlideContent {
-    SlideContent::Table(Table { caption: String::new(), columns: columns(header), rows })
-}
-
-/// States the result, with the summary. The notes have the reasons for the tier.
-fn headline_slide(facts: &ReportFacts, brief: &Brief) -> Slide {
-    let outdated = brief.summary.is_outdated.then(|| tr!("brief-summary-outdated").to_owned());
-    let sealed = facts.results_page.sealed_notice.as_ref().map(|it| format!("{}.", it.headline));
-    let first = brief.open_findings().take(MAX_FINDINGS).map(|it| it.title.as_str());
-    let first: Vec<&str> = first.filter(|it| is_short_title(it)).collect();
-    let first =
-        (!first.is_empty()).then(|| tr!("brief-slide-first-findings", names = first.join("; ")));
-    let figures = brief.featured.iter().filter(|it| !it.figure.is_empty());
-    let figures = figures.map(|it| format!("{}: {}.", it.title, it.figure));
-    let points = [brief.lead(), brief.summary.text.clone()].into_iter();
-    let points = points.chain(outdated).chain(sealed).chain(first).chain(figures);
+    let remarks = vec![TextColumn { heading: String::new(), lines: vec![why.to_owned()] }];
     Slide {
-        notes: brief.reasons.clone(),
-        ..point_slide(&brief.headline.to_string(), points.collect())
+        topic: "",
+        title: tr!("slides-scores").to_owned(),
+        content: SlideContent::Scores(ScoreSlide { remarks, ..ScoreSlide::default() }),
+        footnote: String::new(),
+        notes: Vec::new(),
     }
 }
 
-/// Shows the dimensions now, last time and at their targets, as far as there are values.
-fn score_slides(scores: &ScoreTable) -> Vec<Slide> {
-    let names = [
-        labels::capitalize(tr!("brief-now")),
-        scores.previous_title.clone(),
-        tr!("reports-target").to_owned(),
+/// States the result with all that qualifies it. The notes have the reasons for the tier.
+fn score_slide(facts: &ReportFacts, brief: &Brief) -> Slide {
+    let sealed = facts.results_page.sealed_notice.as_ref().map(|it| format!("{}.", it.headline));
+    let change = brief.change.first().filter(|it| !matches!(it, Statement::Score(_)));
+    // The footnote has the counts of the questions.
+    let coverage = brief.coverage.iter().filter(|it| !matches!(it, Statement::Coverage(_)));
+    let lead = sealed
+        .into_iter()
+        .chain(to_lines(change.into_iter().chain(coverage)))
+        .chain([brief.note.clone()]);
+    let outdated = brief.summary.is_outdated.then(|| tr!("brief-summary-outdated").to_owned());
+    let remarks: [(&str, Vec<String>); 3] = [
+        ("", lead.collect()),
+        (
+            ReportSection::Summary.title(),
+            outdated.into_iter().chain([brief.summary.text.clone()]).collect(),
+        ),
+        (tr!("brief-strengths"), brief.strengths.iter().map(|it| it.title.clone()).collect()),
     ];
-    let has_values = |series: &usize| {
-        scores.rows.iter().any(|it| it.texts.get(*series).is_some_and(|it| !it.is_empty()))
-    };
-    // The bars of a dimension are in the order of time.
-    let series: Vec<usize> = [1, 0, 2].into_iter().filter(has_values).collect();
-    let number = |score: Option<&Exact>| score.and_then(to_number);
-    let slides = scores.rows.len().div_ceil(MAX_DIMENSIONS).max(1);
-    let parts = scores.rows.chunks(scores.rows.len().div_ceil(slides).max(1));
-    let charts = parts.filter(|_| has_values(&0)).map(|rows| {
-        if scores.range.is_none() {
-            return score_table(rows);
-        }
-        let labels = rows.iter().map(|it| format!("{}: {}", it.title, it.label()));
-        let rows = rows.iter().map(|row| {
-            let title = if row.tier.is_empty() {
-                row.title.clone()
-            } else {
-                format!("{} ({})", row.title, row.tier)
-            };
-            (title, series.iter().map(|it| number(row.shown.get(*it)?.as_ref())).collect())
-        });
-        SlideContent::Chart(DimensionChart {
-            description: labels.collect::<Vec<_>>().join("; "),
-            heading: tr!("reports-dimension").to_owned(),
-            series: series.iter().filter_map(|it| names.get(*it).cloned()).collect(),
-            current: series.iter().position(|it| *it == 0).unwrap_or(0),
-            rows: rows.collect(),
-            range: scores
-                .range
-                .as_ref()
-                .and_then(|(low, high)| to_number(low).zip(to_number(high))),
-        })
-    });
-    let title =
-        scores.extremes().map_or_else(|| tr!("brief-slide-scores").to_owned(), |it| it.to_string());
-    continued_slides(title.trim_end_matches('.'), &scores.describe_bands(), charts)
-}
-
-/// Lists scores on different scales, which bars on one axis would misrepresent.
-fn score_table(rows: &[ScoreRow]) -> SlideContent {
-    let now = labels::capitalize(tr!("brief-now"));
-    let header = [(tr!("reports-dimension"), 55, CellAlign::Start), (&now, 45, CellAlign::Start)];
-    table_content(&header, rows.iter().map(|it| cells([it.title.clone(), it.label()])).collect())
-}
-
-fn finding_slides(brief: &Brief) -> Vec<Slide> {
-    let findings: Vec<&BriefFinding> = summary::unresolved_findings(brief).collect();
-    let next_step =
-        |it: &BriefFinding| if it.state.is_open() { it.next_step.clone() } else { String::new() };
-    let mut header = vec![
-        (tr!("brief-severity"), 12, CellAlign::Start),
-        (tr!("brief-finding"), 46, CellAlign::Start),
-        (tr!("brief-next-step"), 46, CellAlign::Start),
-    ];
-    if findings.iter().all(|it| next_step(it).is_empty()) {
-        header.pop();
+    let remarks = remarks.into_iter().filter(|it| it.1.iter().any(|it| !it.is_empty()));
+    let remarks =
+        remarks.map(|(heading, lines)| TextColumn { heading: heading.to_owned(), lines }).collect();
+    let mut chart = brief.scores.chart();
+    let mut notes = vec![brief.lead()];
+    notes.extend(brief.reasons.iter().chain(chart.rows.iter().map(|it| &it.description)).cloned());
+    let figures = brief.featured.iter().filter(|it| !it.figure.is_empty());
+    notes.extend(figures.map(|it| format!("{}: {}.", it.title, it.figure)));
+    let of = chart.rows.len();
+    let cut =
+        (of > MAX_DIMENSIONS).then(|| tr!("slides-some-dimensions", n = MAX_DIMENSIONS, of = of));
+    chart.rows.truncate(MAX_DIMENSIONS);
+    let [basis, cut] = [summary::describe_basis(facts), cut].map(Option::unwrap_or_default);
+    Slide {
+        topic: tr!("slides-scores"),
+        title: brief.headline.to_string(),
+        content: SlideContent::Scores(ScoreSlide {
+            chart,
+            score: brief.overall.text.clone(),
+            remarks,
+        }),
+        footnote: join_filled(&[&basis, &cut], " · "),
+        notes,
     }
-    let row = |it: &BriefFinding| {
-        let statement = format!("{}\n{}", it.heading(), it.statement()).trim_end().to_owned();
-        let mut row = cells([labels::severity(it.severity).to_owned(), statement, next_step(it)]);
-        row.truncate(header.len());
-        row
+}
+
+fn finding_slide(brief: &Brief) -> Option<Slide> {
+    summary::unresolved_findings(brief).next()?;
+    let card = |it: &BriefFinding| FindingCard {
+        number: it.number,
+        severity: it.severity,
+        state: labels::capitalize(&it.describe_state()),
+        title: it.title.clone(),
+        text: if it.consequence.is_empty() { it.statement() } else { it.consequence.clone() },
+        sequel: if it.state.is_open() {
+            (tr!("brief-next-step"), it.next_step.clone())
+        } else {
+            (tr!("brief-response"), it.response.clone())
+        },
     };
-    let tables = findings
-        .chunks(MAX_FINDINGS)
-        .map(|it| table_content(&header, it.iter().copied().map(row).collect()));
-    let title = match brief.open_findings().next() {
-        Some(first) if is_short_title(&first.title) => {
-            tr!("brief-slide-findings", title = &first.title)
-        }
-        Some(_) | None => tr!("brief-findings").to_owned(),
-    };
-    let mut slides = continued_slides(&title, "", tables);
-    for slide in slides.iter_mut().skip(1) {
-        tr!("brief-slide-further-findings").clone_into(&mut slide.title);
+    let mut footnote =
+        to_lines(brief.since.iter().filter(|it| matches!(it, Statement::EarlierFindings { .. })));
+    footnote.extend(summary::describe_further_findings(brief));
+    let note = |it: &BriefFinding| [vec![it.heading(), it.statement()], it.details()].concat();
+    Some(Slide {
+        topic: tr!("brief-findings"),
+        title: PlanStatement::open_findings(brief).to_string(),
+        content: SlideContent::Findings(
+            summary::unresolved_findings(brief).take(MAX_FINDINGS).map(card).collect(),
+        ),
+        footnote: footnote.join(" "),
+        notes: brief.findings.iter().flat_map(note).collect(),
+    })
+}
+
+fn decision_slide(facts: &ReportFacts, brief: &Brief) -> Option<Slide> {
+    if brief.request.is_empty() && brief.firmness.is_empty() {
+        return None;
     }
-    slides
-}
-
-fn barrier_slide(brief: &Brief) -> Option<Slide> {
-    let title = tr!("brief-slide-barriers", n = brief.barriers.len());
-    let content = SlideContent::Table(context::barrier_table(&brief.barriers));
-    (!brief.barriers.is_empty()).then(|| Slide { content, ..point_slide(&title, Vec::new()) })
-}
-
-fn roadmap_slides(brief: &Brief) -> Vec<Slide> {
-    let periods = brief.roadmap.periods.iter();
-    let rows: Vec<Vec<DocumentCell>> = periods
-        .flat_map(|it| it.actions.iter().map(|action| cells([it.title.clone(), action.clone()])))
-        .collect();
-    let header =
-        [(tr!("reports-due"), 18, CellAlign::Start), (tr!("reports-action"), 82, CellAlign::Start)];
-    let tables = rows.chunks(MAX_ACTIONS).map(|it| table_content(&header, it.to_vec()));
-    let lead = to_lines(&brief.roadmap.status).join(" ");
-    continued_slides(&tr!("brief-slide-roadmap", n = rows.len()), &lead, tables)
-}
-
-/// Returns a slide with `points`; `None` if there are none.
-fn list_slide(title: &str, points: Vec<String>) -> Option<Slide> {
-    (!points.is_empty()).then(|| point_slide(title, points))
-}
-
-fn firmness_slide(facts: &ReportFacts, brief: &Brief) -> Slide {
-    let mut points = to_lines(&brief.firmness);
-    points.extend(summary::describe_basis(facts).map(|it| format!("{it}.")));
-    point_slide(tr!("brief-firmness"), points)
+    let mut doubts = to_lines(&brief.firmness);
+    if doubts.is_empty() {
+        doubts.extend(summary::describe_basis(facts));
+    }
+    let (bands, share) = brief.overall.scale().unzip();
+    let title = if brief.request.is_empty() { tr!("brief-firmness") } else { tr!("brief-request") };
+    let [basis, signed] = [summary::describe_basis(facts), summary::describe_signatures(facts)]
+        .map(Option::unwrap_or_default);
+    Some(Slide {
+        topic: tr!("slides-conclusion"),
+        title: title.to_owned(),
+        content: SlideContent::Decision(DecisionSlide {
+            request: brief.request.clone(),
+            bands: bands.unwrap_or_default(),
+            score: share.map(|it| (it, brief.overall.text.clone())),
+            doubts,
+        }),
+        footnote: join_filled(&[&basis, &signed], " · "),
+        notes: Vec::new(),
+    })
 }

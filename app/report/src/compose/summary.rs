@@ -1,4 +1,4 @@
-//! The page for the board, which is also the first page of the full report, and the section with all findings.
+//! The page for the board, which is also the first page of the full report.
 
 use muster_model::findings::FindingState;
 use muster_view::{
@@ -8,7 +8,7 @@ use muster_view::{
 };
 
 use super::{ReportFacts, cells, columns, result::CHART_WIDTH};
-use crate::document::{Block, CellAlign, FindingBlock, Table, TextColumn};
+use crate::document::{Block, CellAlign, FindingBlock, RequestBox, Table, TextColumn};
 
 /// Maximum number of findings, of periods, and of actions in a period. More don't fit on one page.
 const MAX_LISTED: usize = 3;
@@ -41,6 +41,9 @@ pub(super) fn compose_summary(facts: &ReportFacts) -> Vec<Block> {
     if !facts.review.prepared_by.is_empty() {
         out.push(Block::Aside(tr!("brief-prepared-by-name", name = &facts.review.prepared_by)));
     }
+    if !brief.request.is_empty() {
+        out.push(Block::Request(RequestBox::new(tr!("brief-request"), &brief.request)));
+    }
     if !brief.scores.rows.is_empty() {
         out.push(Block::Chart(scores::draw_scores(&brief.scores.chart(), CHART_WIDTH)));
     }
@@ -65,7 +68,7 @@ pub(super) fn unresolved_findings(brief: &Brief) -> impl Iterator<Item = &BriefF
 }
 
 /// Names the findings that the page has no room for, or counts them if they are many.
-fn describe_further_findings(brief: &Brief) -> Option<String> {
+pub(super) fn describe_further_findings(brief: &Brief) -> Option<String> {
     let titles: Vec<String> = unresolved_findings(brief)
         .skip(MAX_LISTED)
         .map(|it| mention(it).trim_end_matches('.').to_owned())
@@ -133,6 +136,11 @@ fn roadmap_columns(roadmap: &Roadmap) -> Vec<TextColumn> {
         if let Some(last) = columns.get_mut(MAX_LISTED - 1) {
             tr!("brief-later").clone_into(&mut last.heading);
             last.lines.extend(period.actions.iter().cloned());
+            if last.lines.len() > MAX_LISTED {
+                last.lines.sort_by_cached_key(|line| {
+                    roadmap.by_severity.iter().position(|it| it == line)
+                });
+            }
         } else {
             columns
                 .push(TextColumn { heading: period.title.clone(), lines: period.actions.clone() });
@@ -155,24 +163,6 @@ fn closing_columns(brief: &Brief) -> Vec<TextColumn> {
         .into_iter()
         .map(|(heading, lines)| TextColumn { heading: heading.to_owned(), lines });
     columns.filter(|it| !it.lines.is_empty()).collect()
-}
-
-/// Composes the section with every finding, the questions behind it and its actions.
-pub(super) fn compose_findings(facts: &ReportFacts) -> Vec<Block> {
-    let Some(brief) = &facts.brief else { return Vec::new() };
-    let in_full = |it: &BriefFinding| {
-        let mut block = finding_block(it);
-        if !it.planned.is_empty() {
-            block.details.push(tr!("brief-planned", names = it.planned.join("; ")));
-        }
-        if !it.subjects.is_empty() {
-            block.details.push(tr!("brief-based-on", names = it.subjects.join("; ")));
-        }
-        block
-    };
-    let findings: Vec<FindingBlock> = brief.findings.iter().map(in_full).collect();
-    let findings = (!findings.is_empty()).then_some(Block::Findings(findings));
-    findings.into_iter().chain(brief.conflicts.iter().cloned().map(Block::Note)).collect()
 }
 
 /// Returns the table of the checks; `None` if there are none.

@@ -2,7 +2,7 @@
 //!
 //! Lengths are in points. Sizes and spaces are those of the styles in `docx`.
 
-use crate::document::{Block, FindingBlock, TextColumn};
+use crate::document::{Block, DocumentCell, FindingBlock, KeyFigure, TextColumn, to_float};
 
 /// Height between the margins, less the heading or the line above the summary.
 const PAGE_HEIGHT: f32 = 685.0;
@@ -51,8 +51,34 @@ fn block_height(block: &Block, scale: f32) -> f32 {
             };
             all.iter().map(column).fold(0.0, f32::max) + 13.0
         }
+        Block::Request(it) => {
+            height(&it.headline, 12.0, PAGE_WIDTH) + height(&it.text, 10.0, PAGE_WIDTH) + 24.0
+        }
+        Block::Figures(all) => {
+            let width = PAGE_WIDTH / to_float(all.len()) - 16.0;
+            let figure = |it: &KeyFigure| {
+                height(&it.label, 9.0, width)
+                    + height(&it.value, 16.0, width)
+                    + height(&it.caption, 9.0, width)
+            };
+            all.iter().map(figure).fold(0.0, f32::max) + 13.0
+        }
+        Block::Table(table) => {
+            let shares: f32 = table.columns.iter().map(|it| f32::from(it.share)).sum();
+            let widths =
+                table.columns.iter().map(|it| PAGE_WIDTH * f32::from(it.share) / shares - 8.0);
+            let row = |cells: &Vec<DocumentCell>| {
+                // The larger size allows for bold type and for the label of a severity.
+                let heights = cells
+                    .iter()
+                    .zip(widths.clone())
+                    .map(|(it, width)| height(&it.text, 10.0, width));
+                heights.fold(0.0, f32::max) + 5.5
+            };
+            table.rows.iter().map(row).sum::<f32>() + 24.0
+        }
         // The summary has none of these.
-        Block::Facts(_) | Block::Table(_) | Block::Card(_) | Block::Signatures(_) => 0.0,
+        Block::Facts(_) | Block::Finding(_) | Block::Card(_) | Block::Signatures(_) => 0.0,
     }
 }
 
@@ -60,8 +86,4 @@ fn text_height(text: &str, size: f32, width: f32) -> f32 {
     let lines =
         |it: &str| (to_float(it.chars().count()) * size * CHARACTER_WIDTH / width).ceil().max(1.0);
     text.lines().map(lines).sum::<f32>() * size * LINE_HEIGHT
-}
-
-fn to_float(count: usize) -> f32 {
-    u16::try_from(count).unwrap_or(u16::MAX).into()
 }

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use muster_model::time::Date;
+use muster_model::{judgement::Severity, time::Date};
 use muster_view::text::{i18n::tr, labels};
 use serde_json::{Value, json};
 
 use crate::{
     document::{
-        Block, CardAnswer, CellAlign, Document, DocumentCell, FindingBlock, QuestionCard,
-        ScalePosition, Table, TextColumn,
+        Block, CardAnswer, CellAlign, CellEmphasis, Document, DocumentCell, FindingBlock,
+        QuestionCard, ScalePosition, Table, TextColumn, severity_colors,
     },
     html::level_colors,
 };
@@ -126,6 +126,19 @@ impl TemplateWriter<'_> {
                 let items: Vec<Value> = all.iter().map(|it| self.finding(it)).collect();
                 json!({ "kind": "findings", "items": items })
             }
+            Block::Finding(it) => json!({
+                "kind": "finding", "severity": severity_json(it.severity), "title": self.text(&it.title),
+                "fields": self.pairs(&it.fields), "level": self.heading_level,
+            }),
+            Block::Request(it) => json!({
+                "kind": "request", "label": self.text(&it.label), "headline": self.text(&it.headline), "text": self.text(&it.text),
+            }),
+            Block::Figures(all) => {
+                let items = all
+                    .iter()
+                    .map(|it| [&it.label, &it.value, &it.caption].map(|it| self.text(it)));
+                json!({ "kind": "figures", "items": items.collect::<Vec<_>>() })
+            }
             Block::Columns(all) => {
                 let column = |it: &TextColumn| json!({ "heading": self.text(&it.heading), "lines": self.texts(&it.lines) });
                 json!({ "kind": "columns", "items": all.iter().map(column).collect::<Vec<_>>() })
@@ -141,9 +154,8 @@ impl TemplateWriter<'_> {
     }
 
     fn finding(&mut self, it: &FindingBlock) -> Value {
-        let [fill, ink] = it.colors();
         json!({
-            "severity": { "label": labels::severity(it.severity), "fill": fill, "ink": ink },
+            "severity": severity_json(it.severity),
             "title": self.text(&it.lead()), "observation": self.text(&it.observation), "details": self.texts(&it.details),
         })
     }
@@ -166,7 +178,17 @@ impl TemplateWriter<'_> {
                 json!({ "title": self.text(&column.title), "share": column.share, "align": align })
             })
             .collect();
-        let mut cell = |it: &DocumentCell| json!({ "text": self.text(&it.text), "position": position_json(it.position) });
+        let mut cell = |it: &DocumentCell| {
+            let (emphasis, severity) = match it.emphasis {
+                CellEmphasis::Plain => (None, None),
+                CellEmphasis::Strong => (Some("strong"), None),
+                CellEmphasis::Finding(it) => (Some("strong"), Some(severity_json(it))),
+                CellEmphasis::Alert => (Some("alert"), None),
+            };
+            json!({
+                "text": self.text(&it.text), "position": position_json(it.position), "emphasis": emphasis, "severity": severity,
+            })
+        };
         let rows: Vec<Vec<Value>> =
             it.rows.iter().map(|row| row.iter().map(&mut cell).collect()).collect();
         json!({ "kind": "table", "caption": self.text(&it.caption), "columns": columns, "rows": rows })
@@ -221,6 +243,11 @@ fn break_long_words(text: &str) -> String {
 /// glyphs for them.
 pub(super) fn is_invisible(character: char) -> bool {
     matches!(character, '\u{200B}'..='\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2060}'..='\u{206F}' | '\u{FE00}'..='\u{FE0F}' | '\u{FEFF}')
+}
+
+fn severity_json(severity: Severity) -> Value {
+    let [fill, ink] = severity_colors(severity);
+    json!({ "label": labels::severity(severity), "fill": fill, "ink": ink })
 }
 
 /// Returns the position of a level or tier: its index, the number of levels, the colours of background (`fill`) and

@@ -1,16 +1,26 @@
 //! Content of the slides for the management board, independent of the file format.
+//!
+//! Positions on an axis are shares from 0 to 1. Empty texts aren't drawn.
 
-use crate::document::Table;
+use muster_model::judgement::Severity;
+use muster_view::charts::scores::ScoreChart;
+
+use crate::{document::TextColumn, logo::Logo};
 
 /// A cover slide and the slides after it.
-#[derive(Debug, Clone, PartialEq)]
 pub(crate) struct SlideDeck {
-    /// Title of the first slide.
+    pub organisation: String,
     pub title: String,
-    /// Lines below it.
-    pub subtitle: Vec<String>,
+    pub subtitle: String,
+    /// Author, date, signatures and marks, a line each.
+    pub byline: Vec<String>,
+    pub logo: Option<Logo>,
+    /// Names of the tiers, the lowest first.
+    pub tiers: Vec<String>,
+    /// Position in `tiers` of the one that is reached.
+    pub rank: Option<usize>,
     /// Speaker notes of the first slide.
-    pub(crate) cover_notes: Vec<String>,
+    pub cover_notes: Vec<String>,
     /// Date of the result, `YYYY-MM-DD`.
     pub date: String,
     /// Line at the bottom of all slides except the cover.
@@ -21,42 +31,96 @@ pub(crate) struct SlideDeck {
     pub slides: Vec<Slide>,
 }
 
-/// A slide.
-#[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Slide {
+    /// The subject, above the title.
+    pub topic: &'static str,
+    /// The message.
     pub title: String,
-    /// Sentence below the title; may be empty.
-    pub lead: String,
-    /// Content below the sentence.
     pub content: SlideContent,
+    pub footnote: String,
     /// Speaker notes, a paragraph each: the sources of the figures, and details.
     pub notes: Vec<String>,
 }
 
-/// Main content of a slide.
-#[derive(Debug, Clone, PartialEq)]
 pub(crate) enum SlideContent {
-    /// A few statements.
-    Points(Vec<String>),
-    /// A table.
-    Table(Table),
-    /// A chart that can be edited.
-    Chart(DimensionChart),
+    Scores(ScoreSlide),
+    Change(ChangeSlide),
+    Findings(Vec<FindingCard>),
+    Plan(PlanSlide),
+    Decision(DecisionSlide),
 }
 
-/// Scores of the dimensions now, and possibly last time and at their targets.
-#[derive(Debug, Clone, PartialEq)]
-pub(crate) struct DimensionChart {
-    /// Description for people who can't see the chart.
-    pub description: String,
-    /// Heading of the dimensions.
-    pub heading: String,
-    /// Names of up to three series of scores, in the order of time.
-    pub series: Vec<String>,
-    /// Position of the current scores in `series`.
-    pub current: usize,
-    /// Each dimension with its score in each series.
-    pub rows: Vec<(String, Vec<Option<f64>>)>,
-    /// Lowest and highest possible score.
-    pub range: Option<(f64, f64)>,
+/// The dimensions, and beside them the overall score.
+#[derive(Default)]
+pub(crate) struct ScoreSlide {
+    pub chart: ScoreChart,
+    pub score: String,
+    /// The most important first, because the last ones may not fit.
+    pub remarks: Vec<TextColumn>,
+}
+
+/// Upright bars, and sentences below them.
+pub(crate) struct ChangeSlide {
+    pub bars: Vec<ChangeBar>,
+    /// Position and label of the limit of a tier.
+    pub limit: Option<(f32, String)>,
+    pub text: String,
+}
+
+pub(crate) struct ChangeBar {
+    pub label: String,
+    pub figure: String,
+    pub from: f32,
+    pub to: f32,
+    pub kind: BarKind,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum BarKind {
+    /// It stands on the axis. The other kinds begin where the bar before them ends.
+    Total,
+    Progress,
+    OtherCause,
+}
+
+pub(crate) struct FindingCard {
+    pub number: usize,
+    pub severity: Severity,
+    pub state: String,
+    pub title: String,
+    pub text: String,
+    /// Heading and text of the lower part: the next step, or management's response.
+    pub sequel: (&'static str, String),
+}
+
+/// Actions on a time axis.
+pub(crate) struct PlanSlide {
+    /// Labels of equal periods.
+    pub periods: Vec<String>,
+    pub rows: Vec<TimelineRow>,
+    pub total: String,
+    /// Remark on actions that have no cost.
+    pub remark: String,
+}
+
+#[derive(Default)]
+pub(crate) struct TimelineRow {
+    pub title: String,
+    /// Owner and finding.
+    pub detail: String,
+    pub due: String,
+    /// Position of the due date.
+    pub end: Option<f32>,
+    pub is_overdue: bool,
+    pub cost: String,
+}
+
+/// The decision that is asked for, beside the doubts about the result.
+pub(crate) struct DecisionSlide {
+    pub request: String,
+    /// Start and name of each tier.
+    pub bands: Vec<(f32, String)>,
+    /// Position and label of the score; `None` if there is no scale to draw.
+    pub score: Option<(f32, String)>,
+    pub doubts: Vec<String>,
 }

@@ -34,39 +34,44 @@ pub(super) fn escape_xml(text: &str) -> String {
     out
 }
 
-/// Format of a text. Without a size, the layout decides size, font and colour.
+/// Format of a text. The layout decides all that is left open.
 #[derive(Debug, Clone, Default)]
 pub(super) struct TextStyle {
-    /// Size in points.
+    /// Size in hundredths of a point.
     pub(super) size: Option<i64>,
     pub(super) is_bold: bool,
     /// Colour as XML.
     pub(super) color: Option<String>,
-    /// Alignment: `r` for right, or empty.
+    /// Alignment: `l`, `ctr` or `r`; empty leaves it and the space above to the layout.
     pub(super) align: &'static str,
+    /// In hundredths of a point.
+    pub(super) space_above: i64,
     pub(super) language: &'static str,
 }
 
 /// Returns the paragraphs of `text`, one for each line.
 pub(super) fn paragraphs(text: &str, style: &TextStyle) -> String {
-    let (size, font) = match style.size {
-        Some(size) => (format!(" sz=\"{}\"", size * 100), "<a:latin typeface=\"+mn-lt\"/>"),
-        None => (String::new(), ""),
-    };
+    let size = style.size.map(|it| format!(" sz=\"{it}\"")).unwrap_or_default();
     let bold = if style.is_bold { " b=\"1\"" } else { "" };
     let format = format!("lang=\"{}\"{size}{bold}", style.language);
-    let color = style.color.clone().or_else(|| style.size.map(|_| theme_color("tx1")));
-    let color = color.map(|it| format!("<a:solidFill>{it}</a:solidFill>")).unwrap_or_default();
+    let color = style
+        .color
+        .as_ref()
+        .map(|it| format!("<a:solidFill>{it}</a:solidFill><a:latin typeface=\"+mn-lt\"/>"))
+        .unwrap_or_default();
     let align = match style.align {
         "" => String::new(),
-        align => format!("<a:pPr algn=\"{align}\"/>"),
+        align => format!(
+            "<a:pPr algn=\"{align}\"><a:spcBef><a:spcPts val=\"{}\"/></a:spcBef></a:pPr>",
+            style.space_above
+        ),
     };
     let mut out = Vec::new();
     for line in text.lines().map(escape_xml) {
         out.push(if line.is_empty() {
             format!("<a:p>{align}<a:endParaRPr {format}/></a:p>")
         } else {
-            let format = format!("<a:rPr {format}>{color}{font}</a:rPr>");
+            let format = format!("<a:rPr {format}>{color}</a:rPr>");
             format!("<a:p>{align}<a:r>{format}<a:t>{line}</a:t></a:r></a:p>")
         });
     }
@@ -75,11 +80,6 @@ pub(super) fn paragraphs(text: &str, style: &TextStyle) -> String {
         out.push(format!("<a:p><a:endParaRPr {format}/></a:p>"));
     }
     out.concat()
-}
-
-/// Returns a colour of the presentation's theme.
-pub(super) fn theme_color(name: &str) -> String {
-    format!("<a:schemeClr val=\"{name}\"/>")
 }
 
 /// Returns the position and size of a shape as XML.

@@ -9,11 +9,13 @@ use muster_formats::slide_template::{ContentTypes, SlideLayout, SlideTemplate};
 use zip::{DateTime, ZipWriter, result::ZipError, write::SimpleFileOptions};
 
 use super::{
-    chart::ChartParts,
     deck::SlideDeck,
     markup::{TextStyle, escape_xml, fill, paragraphs},
 };
-use crate::ReportError;
+use crate::{
+    ReportError,
+    logo::{Logo, LogoKind},
+};
 
 /// Prefix of the types of relationships.
 const RELATIONSHIPS: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships/";
@@ -86,18 +88,16 @@ impl<'a> SlidePackage<'a> {
         }
     }
 
-    /// Adds the chart of the next slide, and returns the relationship by which that slide refers to it.
-    pub(super) fn add_chart(&mut self, chart: &ChartParts) -> PartRelationship {
-        // The chart belongs to the slide that is added next.
-        let number = self.slides + 1;
-        let workbook = format!("ppt/embeddings/figures{number}.xlsx");
-        let name = format!("ppt/charts/figures{number}.xml");
-        let relationship = PartRelationship::new("workbook", "package", workbook.clone());
-        self.add_part(&name, "drawingml.chart+xml", &chart.chart, &[relationship]);
-        let kind = format!("{CONTENT_TYPE}spreadsheetml.sheet");
-        self.types.by_part.insert(workbook.clone(), kind);
-        self.files.insert(workbook, chart.workbook.clone());
-        PartRelationship::new("chart", "chart", name)
+    /// Adds the logo, and returns the relationship by which a slide refers to it.
+    pub(super) fn add_logo(&mut self, logo: &Logo) -> PartRelationship {
+        let kind = match logo.kind() {
+            LogoKind::Png => "png",
+            LogoKind::Jpeg => "jpeg",
+        };
+        let name = format!("ppt/media/cover-logo.{kind}");
+        self.types.by_part.insert(name.clone(), format!("image/{kind}"));
+        self.files.insert(name.clone(), logo.bytes().to_vec());
+        PartRelationship::new("logo", "image", name)
     }
 
     /// Adds a slide with its speaker notes.
@@ -106,12 +106,12 @@ impl<'a> SlidePackage<'a> {
         layout: &SlideLayout,
         xml: &str,
         notes: &[String],
-        charts: Vec<PartRelationship>,
+        logo: Option<PartRelationship>,
     ) {
         self.slides += 1;
         let slide = format!("{SLIDES}{}.xml", self.slides);
         let notes_name = format!("ppt/notesSlides/notes{}.xml", self.slides);
-        let mut relationships = charts;
+        let mut relationships = Vec::from_iter(logo);
         relationships.push(PartRelationship::new("layout", "slideLayout", layout.part.clone()));
         relationships.push(PartRelationship::new("notes", "notesSlide", notes_name.clone()));
         self.add_part(&slide, "presentationml.slide+xml", xml, &relationships);

@@ -2,12 +2,10 @@
 //!
 //! The fonts of a template are unknown, so widths are estimated for a common font, with room for a wider one.
 
-use super::POINT;
-
-/// Width of a wide font, such as the fallback of many Linux systems, in percent of [`character_width`].
-const WIDE_FONT: i64 = 115;
+/// Width of a wide font, such as the fallback of many Linux systems, relative to [`character_width`].
+pub(super) const WIDE_FONT: f32 = 1.12;
 /// The same for bold text.
-const WIDE_BOLD_FONT: i64 = 128;
+pub(super) const WIDE_BOLD_FONT: f32 = 1.27;
 
 /// A text that fits into a number of lines.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -20,18 +18,6 @@ pub(super) struct FittedText {
     pub(super) is_shortened: bool,
     /// Whether a word is longer than a line.
     pub(super) breaks_word: bool,
-}
-
-/// Converts the `width` of a line from English Metric Units to hundredths of the font size `size`, less the room for
-/// a wide font.
-pub(super) fn line_width(width: i64, size: i64) -> i64 {
-    (width * 100 / (size.max(1) * POINT) * 100 / WIDE_FONT).max(200)
-}
-
-/// Returns the width that the longest word of `text` may need in the font size `size`, in English Metric Units.
-pub(super) fn longest_word_width(text: &str, size: i64) -> i64 {
-    let widths = text.split_whitespace().map(|it| it.chars().map(character_width).sum::<i64>());
-    widths.max().unwrap_or(0) * WIDE_BOLD_FONT / 100 * size * POINT / 100
 }
 
 /// Shortens `text` to at most `max_lines` lines of the width `max_width`, in hundredths of the font size.

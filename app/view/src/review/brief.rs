@@ -10,6 +10,7 @@ mod examination;
 mod findings;
 mod firmness;
 mod headline;
+mod overall;
 mod reasons;
 mod roadmap;
 mod scores;
@@ -32,17 +33,21 @@ use muster_model::{
 use schemars::JsonSchema;
 use serde::Serialize;
 
-pub(crate) use self::scores::format_score;
 pub use self::{
-    change::{MovedSubject, TrendPoint, describe_causes, name_causes},
+    change::{MovedSubject, TrendPoint, cause_label, describe_causes, name_causes},
     context::{BarrierText, FeaturedAnswers, PeerComparison, quotable_answers},
     examination::{BriefCheck, describe_check_reason, describe_standing_judgement, method_label},
     findings::{BriefFinding, GapAdvice, Strength},
     firmness::{describe_leaning, describe_leanings, doubts_before_signing},
     headline::describe_headline,
+    overall::OverallScore,
     roadmap::{Roadmap, RoadmapPeriod, describe_done_actions, plan_since_signing},
     scores::{ScoreRow, ScoreTable},
     statement::{Essentials, Statement, Trend, to_lines},
+};
+pub(crate) use self::{
+    scores::format_score,
+    statement::{join_counts, list_some},
 };
 use crate::text::labels;
 
@@ -69,6 +74,10 @@ pub struct Brief {
     /// suggests.
     pub note: String,
     pub summary: BriefSummary,
+    /// The decision that the facilitator asks the board for.
+    pub request: String,
+    #[serde(skip)]
+    pub overall: OverallScore,
     /// The dimensions.
     pub scores: ScoreTable,
     /// The groups below each dimension that have a score, such as the categories of a function.
@@ -210,6 +219,12 @@ impl Brief {
             basis: examination::describe_basis(&source),
             note: note.trim().to_owned(),
             summary: summary(now, &ranked, &scores),
+            request: review
+                .settings
+                .judged_text(&JudgementKey::Request)
+                .unwrap_or_default()
+                .to_owned(),
+            overall: OverallScore::new(&source),
             scores,
             details,
             roadmap: roadmap::build_roadmap(&source, &listed),

@@ -205,17 +205,7 @@ impl PlanView {
 
     /// Counts the actions by their state.
     pub fn counts(&self) -> ActionCounts {
-        let mut counts = ActionCounts::default();
-        for it in self.actions() {
-            match (it.progress, it.due) {
-                (Progress::Done(_), _) => counts.done += 1,
-                (Progress::Dropped(_), _) => counts.dropped += 1,
-                (Progress::Overdue(_), _) => counts.overdue += 1,
-                (_, Some(_)) => counts.not_yet_due += 1,
-                (_, None) => counts.undated += 1,
-            }
-        }
-        counts
+        ActionCounts::new(self.actions())
     }
 
     /// Adds up the costs of the actions that weren't dropped.
@@ -323,6 +313,21 @@ impl PlanAction {
 }
 
 impl ActionCounts {
+    /// Counts `actions` by their state.
+    pub fn new<'a>(actions: impl IntoIterator<Item = &'a PlanAction>) -> Self {
+        let mut counts = Self::default();
+        for it in actions {
+            match (it.progress, it.due) {
+                (Progress::Done(_), _) => counts.done += 1,
+                (Progress::Dropped(_), _) => counts.dropped += 1,
+                (Progress::Overdue(_), _) => counts.overdue += 1,
+                (_, Some(_)) => counts.not_yet_due += 1,
+                (_, None) => counts.undated += 1,
+            }
+        }
+        counts
+    }
+
     /// Returns the number of actions.
     pub fn total(&self) -> usize {
         self.done + self.dropped + self.overdue + self.not_yet_due + self.undated

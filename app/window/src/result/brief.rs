@@ -42,6 +42,10 @@ pub(super) fn ui(
     draw_unsent(ui, cx, shown);
     if !editor::draw_if_open(ui, cx, shown, brief, None) {
         draw_summary(ui, cx, shown, brief);
+        if !brief.request.is_empty() {
+            text::strong(ui, tr!("brief-request"));
+            text::body(ui, &brief.request);
+        }
         // The button stays while a finding is edited, or the page would move under the pointer.
         let busy = cx.drafts.page.editors.why_busy(shown.review.id);
         if editor::may_write(cx, shown)

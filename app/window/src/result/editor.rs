@@ -61,6 +61,9 @@ struct Fields {
     further_texts: [String; 2],
     #[serde(default)]
     status: Option<FindingStatus>,
+    /// The decision that is asked for, beside the summary.
+    #[serde(default)]
+    request: String,
     /// The wording of each strength, beside the summary.
     #[serde(default)]
     strengths: BTreeMap<NodeId, String>,
@@ -197,7 +200,9 @@ impl Editor {
                 .filter(|it| self.initial.strengths.get(it.0) != Some(it.1));
             let reworded =
                 reworded.map(|(id, text)| (JudgementKey::Strength(id.clone()), text.clone()));
-            let texts = texts.chain(reworded).collect();
+            let request = (self.typed.request != self.initial.request)
+                .then(|| (JudgementKey::Request, self.typed.request.clone()));
+            let texts = texts.chain(request).chain(reworded).collect();
             return cx.plan(&WriteJudgement { review, texts, shown: self.shown_texts() });
         };
         let [title, observation, next_step] = texts;
@@ -256,7 +261,13 @@ pub(super) fn open_summary(
     let [author, mark] = [JudgementKey::PreparedBy, JudgementKey::Marking]
         .map(|it| shown.review.settings.judged_text(&it).unwrap_or_default().to_owned());
     let texts = [brief.summary.text.clone(), author, mark];
-    open(ui, cx, shown.review.id, None, Fields { texts, ..Fields::default() });
+    open(
+        ui,
+        cx,
+        shown.review.id,
+        None,
+        Fields { texts, request: brief.request.clone(), ..Fields::default() },
+    );
 }
 
 pub(super) fn open_finding(
@@ -358,6 +369,7 @@ fn draw_summary_fields(ui: &mut Ui, fields: &mut Fields) -> Vec<(TextField, Resp
         field::field(left, tr!("brief-prepared-by"), tr!("results-findings-author-hint"), author);
         field::field(right, tr!("brief-marking"), tr!("results-findings-mark-hint"), mark);
     });
+    field::area(ui, tr!("brief-request"), tr!("brief-request-hint"), 2, &mut fields.request);
     vec![(TextField::Summary, summary)]
 }
 

@@ -2,6 +2,7 @@
 
 mod choices;
 pub mod data;
+mod follow_up;
 mod migration;
 
 use std::{
@@ -17,19 +18,20 @@ use muster_model::{
     intent::{ChangeSettings, EditPlan, RemoveReview},
     rights::Permission,
     setting::Setting,
+    time::Date,
     workspace::Workspace,
 };
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
 use muster_view::{
-    review::defaults,
+    review::{defaults, update::BoardUpdate},
     text::{i18n::tr, screen::Screen},
 };
 
 use super::Drafts;
 use crate::{
     command::Effect,
-    page::{PageContext, cautions, remedies, rights},
+    page::{PageContext, cautions, memo::PageMemo, remedies, rights},
     route::{Remedy, Route},
     task::Task,
     theme::{self, icon},
@@ -58,6 +60,8 @@ pub struct NewReviewDraft {
     opening: Option<(WorkspaceId, Task<Committed>)>,
     /// Preview of the chosen migration, with the inputs it was computed from.
     migration: Option<(MigrationKey, MigrationPreview)>,
+    /// The state of the last review's findings on a day.
+    follow_up: PageMemo<(ReviewId, Date), Option<BoardUpdate>>,
     /// Whether all frameworks are listed under “More”.
     lists_frameworks: bool,
     /// Whether the user has said that others will take part, although none is added yet.
@@ -161,6 +165,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             cautions::draw_lines(ui, workspace, plan.as_ref().map_or(&[], EditPlan::cautions));
             if shows_more {
                 choices::ui(ui, cx, workspace, &page);
+            } else if let Some(last) = page.intent.assessment.last_review(workspace) {
+                follow_up::ui(ui, cx, last);
             }
         });
     };

@@ -72,6 +72,7 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
         plan::draw_form_above(screen, ui, &mut cx.for_plan());
     }
     discuss::checks::draw_dialog(ui, &mut cx.for_discuss());
+    plan::update::ui(ui, &mut cx.for_plan());
     bundles::ui(ui, &mut cx.for_setup());
     join_file::ui(ui, &mut cx.for_setup());
     ask::ui(ui, &mut cx.for_collect());

@@ -48,7 +48,8 @@ pub struct TrendPoint {
     pub share: Option<f32>,
 }
 
-pub(super) fn cause_label(cause: Cause) -> &'static str {
+/// Names a cause of a change.
+pub fn cause_label(cause: Cause) -> &'static str {
     match cause {
         Cause::Questions => tr!("brief-cause-questions"),
         Cause::Evidence => tr!("brief-cause-evidence"),
@@ -67,7 +68,10 @@ pub fn name_causes(moved: &MovedQuestion) -> String {
 }
 
 /// Returns the score of `past`, if it is of the same measure as that of `outcome`.
-fn comparable_score<'a>(past: &'a PastResult, outcome: &ReviewOutcome) -> Option<&'a Exact> {
+pub(super) fn comparable_score<'a>(
+    past: &'a PastResult,
+    outcome: &ReviewOutcome,
+) -> Option<&'a Exact> {
     let (measure, score) = past.score.as_ref()?;
     (*measure == outcome.overall()?.measure).then_some(score)
 }

@@ -82,15 +82,25 @@ impl BriefFinding {
     /// Returns number and title, and the state unless the finding is new.
     pub fn heading(&self) -> String {
         let heading = format!("{}. {}", self.number, self.title);
-        let state = match (self.state, &self.since) {
+        if self.state.is_open() && self.since.is_none() {
+            heading
+        } else {
+            format!("{heading} ({})", self.describe_state())
+        }
+    }
+
+    /// Names its state, as part of a sentence.
+    pub fn describe_state(&self) -> String {
+        match (self.state, &self.since) {
             (FindingState::Resolved, _) => tr!("brief-state-resolved").to_owned(),
             (FindingState::RiskAccepted, _) => tr!("brief-state-accepted").to_owned(),
             (FindingState::New | FindingState::StillOpen, Some(it)) => {
                 tr!("brief-state-open", review = it)
             }
-            (FindingState::New | FindingState::StillOpen, None) => return heading,
-        };
-        format!("{heading} ({state})")
+            (FindingState::New | FindingState::StillOpen, None) => {
+                tr!("brief-state-new").to_owned()
+            }
+        }
     }
 
     /// Returns the observation and the rating as one paragraph.

@@ -54,7 +54,7 @@ fn is_score_enough(rung: &RungOutcome) -> bool {
     })
 }
 
-fn main_ladder(now: ScoredReview<'_>) -> Option<&LadderOutcome> {
+pub(super) fn main_ladder(now: ScoredReview<'_>) -> Option<&LadderOutcome> {
     now.outcome.ladders.iter().find(|it| it.node.is_none())
 }
 

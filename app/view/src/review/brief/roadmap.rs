@@ -6,6 +6,7 @@ use muster_model::{
     compare::retrospect::{ActionTally, DatedPlan},
     findings::ReviewFinding,
     ids::NodeId,
+    money::CostTotal,
     plan::{Action, ActionAssignee, ActionState},
     time::Date,
     workspace::{Review, Workspace},
@@ -21,6 +22,9 @@ use crate::text::{i18n::tr, labels};
 pub struct Roadmap {
     /// Overdue actions, then each quarter, then those without a date.
     pub periods: Vec<RoadmapPeriod>,
+    /// The actions of all periods, those of the most severe findings first.
+    #[serde(skip)]
+    pub by_severity: Vec<String>,
     /// The state of the plan with its date, and the findings that it addresses.
     pub status: Vec<Statement>,
     /// Titles of the earlier actions that were done since the previous review.
@@ -68,6 +72,7 @@ pub(super) fn build_roadmap(source: &BriefSource<'_>, findings: &[ReviewFinding]
         (Reverse(severity), action.due, Reverse(action.impact), &action.title)
     });
     let mut periods: BTreeMap<DuePeriod, Vec<String>> = BTreeMap::new();
+    let mut by_severity = Vec::new();
     for action in &open {
         let text = match &action.owner {
             // The plain name: a mark for former members would change a signed page, and tell the board who left.
@@ -77,6 +82,7 @@ pub(super) fn build_roadmap(source: &BriefSource<'_>, findings: &[ReviewFinding]
             Some(ActionAssignee::Named(name)) => format!("{} ({name})", action.title),
             None => action.title.clone(),
         };
+        by_severity.push(text.clone());
         periods.entry(DuePeriod::new(action.due, *day)).or_default().push(text);
     }
     let mut status =
@@ -90,11 +96,15 @@ pub(super) fn build_roadmap(source: &BriefSource<'_>, findings: &[ReviewFinding]
         });
         status.push(Statement::PlanCovers { with, without });
     }
+    let cost = CostTotal::new(open.iter().map(|it| it.cost.as_ref()));
+    if !cost.sums.is_empty() {
+        status.push(Statement::PlanCost(cost));
+    }
     let ActionTally { done, dropped, .. } =
         source.before.as_ref().map(|it| it.actions.clone()).unwrap_or_default();
     let periods =
         periods.into_iter().map(|(it, actions)| RoadmapPeriod { title: it.title(), actions });
-    Roadmap { periods: periods.collect(), status, done, dropped }
+    Roadmap { periods: periods.collect(), by_severity, status, done, dropped }
 }
 
 /// Counts the actions that were open at `review` or planned since; `None` if there are none.

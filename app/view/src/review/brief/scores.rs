@@ -181,14 +181,6 @@ impl ScoreTable {
             .then(|| Statement::Extremes { highest: highest.1.clone(), lowest: lowest.1.clone() })
     }
 
-    /// Says at which score each tier above the lowest begins; empty if there are no bands.
-    pub fn describe_bands(&self) -> String {
-        let describe = |(min, tier): &(Exact, String)| {
-            tr!("brief-bands", tier = tier, min = labels::format_figure(min))
-        };
-        self.bands.iter().skip(1).map(describe).collect::<Vec<_>>().join(" ")
-    }
-
     /// Returns the content of its chart.
     pub fn chart(&self) -> ScoreChart {
         let share = |it: &Exact| labels::share_of_range(it, self.range.as_ref());

@@ -7,13 +7,14 @@ use std::fmt;
 use muster_model::{
     basis::{EvidenceCounts, QuestionCounts},
     compare::{causes::Cause, retrospect::ActionTally},
+    money::CostTotal,
     time::Date,
 };
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
 use super::change::cause_label;
-use crate::text::{i18n::tr, labels};
+use crate::text::{i18n::tr, labels, money::format_sums};
 
 /// Maximum number of items that a sentence lists.
 const MAX_LISTED: usize = 6;
@@ -114,6 +115,8 @@ pub enum Statement {
         with: Vec<usize>,
         without: Vec<usize>,
     },
+    /// The cost of the open actions.
+    PlanCost(CostTotal),
     Coverage(QuestionCounts),
     /// Titles of the essential questions without a rating.
     EssentialsUnrated(Vec<String>),
@@ -258,6 +261,12 @@ impl fmt::Display for Statement {
             }
             Self::Plan { day, tally } => describe_plan(*day, tally),
             Self::PlanCovers { with, without } => plan_covers(with, without),
+            Self::PlanCost(it) if it.without_cost == 0 => {
+                tr!("brief-plan-cost", sum = format_sums(it))
+            }
+            Self::PlanCost(it) => {
+                tr!("brief-plan-cost-partly", sum = format_sums(it), n = it.without_cost)
+            }
             Self::Coverage(it) => tr!("brief-coverage", counts = describe_counts(*it)),
             Self::EssentialsUnrated(titles) => {
                 tr!("brief-essentials-unrated", names = list_some(titles, "; ", MAX_LISTED))
@@ -301,12 +310,12 @@ impl fmt::Display for Statement {
 }
 
 /// Joins the texts whose counts aren't zero.
-fn join_counts<const N: usize>(parts: [(usize, String); N]) -> String {
+pub(crate) fn join_counts<const N: usize>(parts: [(usize, String); N]) -> String {
     parts.into_iter().filter(|it| it.0 > 0).map(|it| it.1).collect::<Vec<_>>().join(", ")
 }
 
 /// Lists the first `items`, and counts the others.
-fn list_some<T: ToString>(items: &[T], separator: &str, most: usize) -> String {
+pub(crate) fn list_some<T: ToString>(items: &[T], separator: &str, most: usize) -> String {
     let names = to_lines(items.iter().take(most)).join(separator);
     match items.len().saturating_sub(most) {
         0 => names,

@@ -82,6 +82,7 @@ impl ReportForm {
         let kind = match self.extent {
             ReportExtent::Full => tr!("report-file-full"),
             ReportExtent::Summary => tr!("report-file-summary"),
+            ReportExtent::Update(_) => tr!("update-file"),
             ReportExtent::Record => tr!("report-file-record"),
         };
         format!("{kind}-{title}.{}", self.format.extension())

@@ -40,9 +40,15 @@ fn draw_block(ui: &mut Ui, block: &Block) {
         Block::Columns(all) => ui.columns(all.len().max(1), |columns| {
             columns.iter_mut().zip(all).for_each(|(ui, it)| draw_column(ui, it));
         }),
+        Block::Request(it) => {
+            text::strong(ui, &it.label);
+            print(ui, format!("{}\n{}", it.headline, it.text).trim_end());
+        }
         // The page for the board has none of these.
         Block::List(_)
         | Block::Facts(_)
+        | Block::Finding(_)
+        | Block::Figures(_)
         | Block::Table(_)
         | Block::Card(_)
         | Block::Signatures(_) => {}

@@ -1,7 +1,7 @@
 //! The size of a logo, read from its file.
 
 /// Returns the width and height of a PNG or JPEG in pixels, if they can be read.
-pub(super) fn picture_size(bytes: &[u8]) -> Option<(u32, u32)> {
+pub(crate) fn picture_size(bytes: &[u8]) -> Option<(u32, u32)> {
     if bytes.starts_with(b"\x89PNG") {
         let read_u32 = |at: usize| -> Option<u32> {
             Some(u32::from_be_bytes(bytes.get(at..at + 4)?.try_into().ok()?))

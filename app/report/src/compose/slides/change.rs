@@ -1,0 +1,93 @@
+//! The slide about the change since the previous review: a bar for each cause, or else the questions that moved.
+
+use muster_view::{
+    review::brief::{Brief, Statement, TrendPoint, cause_label, to_lines},
+    text::{i18n::tr, labels},
+};
+
+use crate::{
+    compose::join_filled,
+    document::to_float,
+    slides::deck::{BarKind, ChangeBar, ChangeSlide, Slide, SlideContent},
+};
+
+/// Height of the lowest score in the chart, as a share of the highest one's.
+const LOWEST: f32 = 0.25;
+
+/// Composes the slide; `None` if nothing has changed.
+pub(super) fn change_slide(brief: &Brief) -> Option<Slide> {
+    let causes = brief.since.iter().filter(|it| matches!(it, Statement::Cause { .. }));
+    causes.clone().next()?;
+    let moved = brief.since.iter().find(|it| matches!(it, Statement::QuestionsMoved { .. }));
+    let mut sentences = brief.change.iter().chain(moved);
+    let title = sentences.next()?.to_string();
+    let (content, footnote) = if let Some(chart) = cause_chart(brief) {
+        (ChangeSlide { text: to_lines(sentences).join(" "), ..chart }, tr!("slides-change-note"))
+    } else {
+        let text = to_lines(sentences.chain(causes)).join(" ");
+        (ChangeSlide { bars: question_bars(moved?)?, limit: None, text }, "")
+    };
+    Some(Slide {
+        topic: tr!("slides-change"),
+        title: title.trim_end_matches('.').to_owned(),
+        content: SlideContent::Change(content),
+        footnote: footnote.to_owned(),
+        notes: [to_lines(&brief.since), brief.roadmap.describe_closed()].concat(),
+    })
+}
+
+/// Leads from the previous score to this one, cause by cause; `None` without two scores.
+fn cause_chart(brief: &Brief) -> Option<ChangeSlide> {
+    let [.., before, now] = brief.trend.as_slice() else { return None };
+    let steps = &brief.overall.steps;
+    let range = (steps.iter().min()?.clone(), steps.iter().max()?.clone());
+    let height =
+        |it| LOWEST + (1.0 - LOWEST) * labels::share_of_range(it, Some(&range)).unwrap_or(0.5);
+    let total = |it: &TrendPoint, to| ChangeBar {
+        label: join_filled(&[&it.review, it.tier.as_deref().unwrap_or_default()], "\n"),
+        figure: it.figure.clone(),
+        from: 0.0,
+        to,
+        kind: BarKind::Total,
+    };
+    let mut bars = vec![total(before, height(steps.first()?))];
+    let mut spans = steps.iter().zip(steps.iter().skip(1));
+    for it in &brief.since {
+        let Statement::Cause { cause, amount, .. } = it else { continue };
+        let (from, to) = spans.next()?;
+        bars.push(ChangeBar {
+            label: cause_label(*cause).to_owned(),
+            figure: amount.clone()?,
+            from: height(from),
+            to: height(to),
+            kind: if cause.is_progress() && to > from {
+                BarKind::Progress
+            } else {
+                BarKind::OtherCause
+            },
+        });
+    }
+    bars.push(total(now, height(steps.last()?)));
+    let limit = brief.overall.tiers.iter().rev().find_map(|(tier, limit)| {
+        let limit = limit.as_ref().filter(|it| range.0 < **it && **it <= range.1)?;
+        Some((height(limit), tr!("slides-limit", tier = tier, min = labels::format_figure(limit))))
+    });
+    Some(ChangeSlide { bars, limit, text: String::new() })
+}
+
+fn question_bars(moved: &Statement) -> Option<Vec<ChangeBar>> {
+    let Statement::QuestionsMoved { higher, lower, of, .. } = *moved else { return None };
+    let same = of.saturating_sub(higher + lower);
+    let bar = |label: &str, n: usize| ChangeBar {
+        label: label.to_owned(),
+        figure: n.to_string(),
+        from: 0.0,
+        to: to_float(n) / to_float(same.max(higher).max(lower)),
+        kind: BarKind::Total,
+    };
+    Some(vec![
+        bar(tr!("brief-way-lower"), lower),
+        bar(tr!("slides-unchanged"), same),
+        bar(tr!("brief-way-higher"), higher),
+    ])
+}

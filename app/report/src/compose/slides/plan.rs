@@ -1,0 +1,168 @@
+//! The slide with the open actions on a time axis, and their cost.
+
+use std::cmp::Reverse;
+
+use muster_model::{money::CostTotal, time::Date};
+use muster_view::{
+    review::{
+        brief::{Brief, Statement, to_lines},
+        plan::{PlanAction, PlanView},
+        update::PlanStatement,
+    },
+    text::{
+        day::format_near_day,
+        i18n::tr,
+        money::{format_money, format_sums},
+    },
+};
+
+use crate::{
+    compose::join_filled,
+    document::{shorten, to_float},
+    slides::deck::{PlanSlide, Slide, SlideContent, TimelineRow},
+};
+
+/// Maximum number of rows, including the one that counts further actions.
+const MAX_ROWS: usize = 6;
+/// Maximum number of months on the axis, and of longer periods, whose labels need more room.
+const MAX_MONTHS: usize = 9;
+const MAX_PERIODS: usize = 6;
+/// Longest title that leaves room for the owner, in characters.
+const MAX_TITLE: usize = 90;
+
+/// Composes the slide; `None` if no action is open. Actions of the most severe findings come first.
+pub(super) fn plan_slide(plan: &PlanView, brief: &Brief) -> Option<Slide> {
+    let title = PlanStatement::outlook(plan)?.to_string();
+    let finding_of = |action: &PlanAction| {
+        plan.findings
+            .iter()
+            .find(|it| it.actions.iter().any(|it| it.id == action.id))
+            .map(|it| &it.finding)
+    };
+    let mut open: Vec<&PlanAction> = plan.actions().filter(|it| it.is_open()).collect();
+    open.sort_by_key(|it| {
+        (Reverse(finding_of(it).map(|it| it.severity)), it.due.is_none(), it.due)
+    });
+    let (listed, rest) =
+        open.split_at(if open.len() > MAX_ROWS { MAX_ROWS - 1 } else { open.len() });
+    let last = listed.iter().filter_map(|it| it.due).max();
+    let axis = TimeAxis::new(plan.day, last.unwrap_or(plan.day));
+    let row = |it: &&PlanAction| {
+        let finding = finding_of(it).map(|it| tr!("slides-finding", n = it.number));
+        let due = it
+            .due
+            .map_or_else(|| tr!("brief-undated").to_owned(), |it| format_near_day(it, plan.day));
+        TimelineRow {
+            title: shorten(&it.title, MAX_TITLE),
+            detail: join_filled(&[&it.owner_name, &finding.unwrap_or_default()], " · "),
+            due: if it.is_overdue() { tr!("reports-action-overdue", status = due) } else { due },
+            end: it.due.map(|it| axis.share(it)),
+            is_overdue: it.is_overdue(),
+            cost: it.cost.as_ref().map(format_money).unwrap_or_default(),
+        }
+    };
+    let cost = |actions: &[&PlanAction]| CostTotal::new(actions.iter().map(|it| it.cost.as_ref()));
+    let mut rows: Vec<TimelineRow> = listed.iter().map(row).collect();
+    if !rest.is_empty() {
+        let title = tr!("brief-more", n = rest.len());
+        rows.push(TimelineRow { title, cost: format_sums(&cost(rest)), ..TimelineRow::default() });
+    }
+    let note = |action: &&PlanAction| {
+        let it = row(action);
+        join_filled(&[&action.title, &it.detail, &it.due, &it.cost], " · ")
+    };
+    let total = cost(&open);
+    let remark =
+        (total.without_cost > 0).then(|| tr!("update-without-cost", n = total.without_cost));
+    let sentences = brief.roadmap.status.iter().chain(&brief.since).filter(|it| {
+        matches!(
+            it,
+            Statement::Plan { .. } | Statement::PlanCovers { .. } | Statement::EarlierActions(_)
+        )
+    });
+    Some(Slide {
+        topic: tr!("slides-plan"),
+        title,
+        content: SlideContent::Plan(PlanSlide {
+            periods: last.map(|_| axis.labels()).unwrap_or_default(),
+            rows,
+            total: format_sums(&total),
+            remark: remark.unwrap_or_default(),
+        }),
+        footnote: to_lines(sentences).join(" "),
+        notes: open.iter().map(note).collect(),
+    })
+}
+
+/// Equal periods of months, quarters or years.
+struct TimeAxis {
+    /// The first month, counted from the year 0.
+    start: usize,
+    /// Number of months in a period.
+    step: usize,
+    periods: usize,
+}
+
+fn month_number(day: Date) -> usize {
+    let (year, month, _) = day.parts();
+    usize::from(year) * 12 + usize::from(month) - 1
+}
+
+impl TimeAxis {
+    fn new(from: Date, to: Date) -> Self {
+        let (first, last) = (month_number(from), month_number(to.max(from)));
+        let count = |step: usize| last / step - first / step + 1;
+        let step = if count(1) <= MAX_MONTHS {
+            1
+        } else if count(3) <= MAX_PERIODS {
+            3
+        } else {
+            12 * count(12).div_ceil(MAX_PERIODS)
+        };
+        Self { start: first / step * step, step, periods: count(step).max(3) }
+    }
+
+    fn share(&self, day: Date) -> f32 {
+        let Some(months) = month_number(day).checked_sub(self.start) else { return 0.0 };
+        (to_float(months) + f32::from(day.parts().2) / 31.0) / to_float(self.step * self.periods)
+    }
+
+    fn labels(&self) -> Vec<String> {
+        let label = |period: usize| {
+            let first = self.start + period * self.step;
+            let (year, month) = ((first / 12).to_string(), first % 12);
+            match self.step {
+                1 => tr!("words-months")
+                    .split(' ')
+                    .nth(month)
+                    .unwrap_or_default()
+                    .chars()
+                    .take(3)
+                    .collect(),
+                3 => tr!("brief-quarter", quarter = month / 3 + 1, year = year),
+                _ => year,
+            }
+        };
+        (0..self.periods).map(label).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_axis_holds_every_due_date_in_a_few_periods() {
+        for from in (20_000..20_400).step_by(17) {
+            for days in (0..9_000).step_by(29) {
+                let (from, to) = (Date::of_days(from), Date::of_days(from + days));
+                let axis = TimeAxis::new(from, to);
+                assert!(axis.periods <= MAX_MONTHS, "{from} to {to}");
+                assert!(
+                    axis.share(from) <= axis.share(to) && axis.share(to) <= 1.0,
+                    "{from} to {to}"
+                );
+            }
+        }
+    }
+}

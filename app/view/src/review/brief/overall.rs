@@ -1,0 +1,76 @@
+//! The overall score among the tiers, with its way from the previous one. Slides draw it.
+
+use muster_model::scoring::Exact;
+
+use super::{BriefSource, ScoredReview, change, headline, reasons};
+use crate::text::labels;
+
+/// The overall score and the tiers. Fields are empty where the headline states no result, or the framework has none such.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct OverallScore {
+    /// The score with the highest possible one: `2.8 of 5`.
+    pub text: String,
+    /// Each tier with the score that it needs, the lowest first.
+    pub tiers: Vec<(String, Option<Exact>)>,
+    /// Position in `tiers` of the one that is reached.
+    pub rank: Option<usize>,
+    /// The previous score, and the score after each stated cause, as they are printed.
+    pub steps: Vec<Exact>,
+    value: Option<Exact>,
+    range: Option<(Exact, Exact)>,
+}
+
+impl OverallScore {
+    pub(super) fn new(source: &BriefSource<'_>) -> Self {
+        let ScoredReview { framework, outcome, .. } = source.now;
+        let mut overall = Self::default();
+        if !headline::has_result(source.now) {
+            return overall;
+        }
+        if framework.has_tier_headline()
+            && let Some(ladder) = reasons::main_ladder(source.now)
+        {
+            let limits = (0..).map(|rank| reasons::score_limit(source.now, rank).map(|it| it.1));
+            overall.tiers = ladder.rungs.iter().map(|it| it.name.clone()).zip(limits).collect();
+            overall.rank = outcome.tier.as_ref().map(|it| it.rank);
+        }
+        let value = outcome.overall().and_then(|it| it.value.as_ref());
+        let Some((value, format)) = value.zip(headline::overall_format(framework, outcome)) else {
+            return overall;
+        };
+        overall.text = format.out_of_highest(value);
+        overall.value = Some(value.clone());
+        overall.range = outcome.overall().and_then(|it| it.range.clone());
+        if let Some(before) = &source.before
+            && let Some(old) = change::comparable_score(&before.previous, outcome)
+        {
+            let parts = before.causes.clone().for_readers().parts;
+            let mut score = format.rounded(old);
+            overall.steps.push(score.clone());
+            for part in format.split_change(old, value, &parts.values().collect::<Vec<_>>()).0 {
+                score = &score + &part;
+                overall.steps.push(score.clone());
+            }
+        }
+        overall
+    }
+
+    /// Returns the start and name of each tier, and the position of the score, as shares of the scale.
+    ///
+    /// Returns `None` unless the score alone leads to the tier that is reached, because the picture would show another.
+    pub fn scale(&self) -> Option<(Vec<(f32, String)>, f32)> {
+        let (range, value) = (self.range.as_ref()?, self.value.as_ref()?);
+        let limits =
+            [Some(&range.0)].into_iter().chain(self.tiers.iter().skip(1).map(|it| it.1.as_ref()));
+        let limits: Vec<&Exact> = limits.collect::<Option<_>>()?;
+        if limits.iter().rposition(|it| *it <= value)? != self.rank? || limits.contains(&&range.1) {
+            return None;
+        }
+        let share = |it| labels::share_of_range(it, Some(range));
+        let bands = limits
+            .into_iter()
+            .zip(&self.tiers)
+            .map(|(limit, tier)| Some((share(limit)?, tier.0.clone())));
+        bands.collect::<Option<_>>().zip(share(value))
+    }
+}

@@ -1,0 +1,49 @@
+//! The findings of the last review with what became of them, shown before the next one begins.
+
+use egui::Ui;
+use muster_model::workspace::Review;
+use muster_system::local_time;
+use muster_view::{
+    review::{plan::ActionCounts, update::BoardUpdate},
+    text::{i18n::tr, labels, screen::Screen},
+};
+
+use super::Drafts;
+use crate::{
+    command::Effect,
+    page::PageContext,
+    theme,
+    widgets::{Button, card, layout, text},
+};
+
+/// Draws a row for each finding of the series of `last`; nothing if there are none.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, last: &Review) {
+    let Some(synced) = cx.synced_workspace() else { return };
+    let today = local_time::local_day(cx.now);
+    let compute = || BoardUpdate::new(&synced.workspace, last, today);
+    let update = cx.drafts.new_review.follow_up.get_or_compute(synced, (last.id, today), compute);
+    let Some(update) = update.as_ref() else { return };
+    // The findings of an imported review aren't carried over.
+    if update.plan.findings.is_empty() || last.is_imported() {
+        return;
+    }
+    layout::section(ui, tr!("update-earlier-findings"), |ui| {
+        card(ui, |ui| {
+            ui.spacing_mut().item_spacing.y = theme::XS;
+            for it in &update.plan.findings {
+                text::strong(ui, &format!("{}. {}", it.finding.number, it.finding.title));
+                let mut line =
+                    format!("{} · {}", labels::severity(it.finding.severity), it.describe_fate());
+                if !it.actions.is_empty() {
+                    line = format!("{line} · {}", ActionCounts::new(&it.actions).describe());
+                }
+                text::muted(ui, &line);
+                layout::rule(ui);
+            }
+            if Button::link(tr!("update-go-to-plan")).ui(ui).clicked() {
+                cx.push_effect(Effect::ShowReview(last.id));
+                cx.push_effect(Effect::Go(Screen::Plan));
+            }
+        });
+    });
+}

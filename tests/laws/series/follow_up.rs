@@ -1,0 +1,114 @@
+//! The work between two reviews: actions are postponed, repriced and added, routines are done, findings are closed.
+
+use muster_model::{
+    edit::Edit,
+    ids::ActionId,
+    intent::{CompleteRoutine, RequestDecision, SetFindingStatus},
+    judgement::FindingStatus,
+    money::Money,
+    plan::{self, ActionEntry, ActionState},
+    scoring::Exact,
+    time::Date,
+};
+
+use super::Series;
+use crate::ledger::{RepeatedTask, Round, Task};
+
+impl Series {
+    pub(super) fn draw_cost(&mut self) -> Option<Money> {
+        let currency = if self.rng.once_in(6) { "CHF" } else { "EUR" };
+        let text = format!("{}.{}0 {currency}", self.rng.below(90_000), self.rng.below(10));
+        (!self.rng.once_in(4)).then(|| text.parse().unwrap())
+    }
+
+    /// Draws yesterday, today, or a day further away.
+    fn draw_due(&mut self) -> Date {
+        Date::of_days(self.ledger.day.days_since_epoch() + [-20, -1, 0, 90][self.rng.below(4)])
+    }
+
+    pub(super) fn follow_up(&mut self, last: &Round) {
+        self.change_tasks();
+        self.run_routines();
+        let (workspace, review) = (self.snapshot(), last.review);
+        if self.rng.once_in(2) {
+            let text = format!("Approve budget {}", self.ledger.round);
+            self.ledger.request = Some(text.clone());
+            self.commit(&workspace, &RequestDecision { review, text });
+        }
+        let open: Vec<_> = last.brief.open_findings().map(|it| it.id.clone()).collect();
+        if self.rng.once_in(3) && !open.is_empty() {
+            let id = open[self.rng.below(open.len())].clone();
+            let status = [FindingStatus::Resolved, FindingStatus::RiskAccepted][self.rng.below(2)];
+            self.ledger.verdicts.insert(id.clone(), status);
+            let response = format!("Decided after R{}", self.ledger.round);
+            self.commit(&workspace, &SetFindingStatus { review, id, status, response });
+        }
+    }
+
+    fn change_tasks(&mut self) {
+        let (mut tasks, mut entries) = (std::mem::take(&mut self.ledger.tasks), Vec::new());
+        let known = tasks.len();
+        if self.rng.once_in(3) {
+            let id = ActionId::from_bytes([u8::try_from(known).unwrap(); 16]);
+            entries.push((id, ActionEntry::Title(format!("Task {known}"))));
+            tasks.push(Task {
+                id,
+                finding: "none".parse().unwrap(),
+                due: self.ledger.day,
+                cost: None,
+                state: ActionState::Open,
+                round: self.ledger.round,
+                closed_after: None,
+            });
+        }
+        for (nth, task) in tasks.iter_mut().enumerate() {
+            if nth == known || (task.closed_after.is_none() && self.rng.once_in(3)) {
+                (task.due, task.cost) = (self.draw_due(), self.draw_cost());
+                entries.extend(
+                    [ActionEntry::Due(Some(task.due)), ActionEntry::Cost(task.cost.clone())]
+                        .map(|it| (task.id, it)),
+                );
+            }
+        }
+        self.ledger.tasks = tasks;
+        if !entries.is_empty() {
+            self.write([Edit::Plan { assessment: self.assessment, entries }]);
+        }
+    }
+
+    /// Adds the next routine that the pack offers, and completes some.
+    fn run_routines(&mut self) {
+        let (framework, assessment) = (self.ledger.framework.clone(), self.assessment);
+        let mut routines = std::mem::take(&mut self.ledger.routines);
+        if let Some(offer) = plan::offered_routines(&framework, None).get(routines.len()) {
+            let (id, due) = (
+                ActionId::from_bytes([255 - u8::try_from(routines.len()).unwrap(); 16]),
+                self.draw_due(),
+            );
+            let entries = plan::routine_entries(&framework, offer, due)
+                .into_iter()
+                .map(|it| (id, it))
+                .collect();
+            self.write([Edit::Plan { assessment, entries }]);
+            routines.push(RepeatedTask {
+                id,
+                title: framework.localized(&offer.text).to_owned(),
+                due,
+                figures: Vec::new(),
+            });
+        }
+        for it in &mut routines {
+            if self.rng.once_in(2) {
+                continue;
+            }
+            let (workspace, day) = (self.snapshot(), self.ledger.day);
+            let stored = workspace.plans[&assessment].actions[&it.id].routine.as_ref().unwrap();
+            let figure = (stored.figure.is_some() && !self.rng.once_in(4))
+                .then(|| Exact::count(self.rng.below(101)));
+            it.figures.extend(figure.clone().map(|it| (day, it)));
+            it.due = day.plus_months(stored.months.into()).unwrap();
+            self.commit(&workspace, &CompleteRoutine { assessment, routine: it.id, day, figure });
+        }
+        self.ledger.routines = routines;
+    }
+}
