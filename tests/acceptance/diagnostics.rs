@@ -19,6 +19,8 @@ fn a_log_of_the_whole_demo_contains_none_of_its_names_or_notes() {
     let log = fs::read_to_string(first.dir.join("diagnostics.log")).unwrap();
     assert!(log.contains("a workspace was opened") && log.contains("a round is over"), "{log}");
 
+    crate::clients::check_example_is_between_two_reviews(&first);
+
     let file = temp_dir.path().join("report.txt");
     first.run(&["doctor", "--report", file.to_str().unwrap()]);
     let report = fs::read_to_string(file).unwrap();

@@ -18,6 +18,7 @@ mod brief;
 #[cfg(test)]
 mod bundles;
 #[cfg(test)]
+mod clients;
 mod clocks;
 #[cfg(test)]
 mod closed_reviews;

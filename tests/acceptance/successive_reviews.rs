@@ -9,7 +9,7 @@ use tempfile::TempDir;
 use crate::devices::{Device, FRAMEWORK, start_review};
 
 /// Answers every question that has levels.
-fn answer_all(device: &Device, level: u32) {
+pub(crate) fn answer_all(device: &Device, level: u32) {
     let all = device.json(&["framework", "questions", FRAMEWORK]);
     let mut sheet = "question,level\n".to_owned();
     for it in all["questions"].as_array().unwrap() {
@@ -50,7 +50,7 @@ fn previous_answers_count_only_once_they_are_confirmed_and_a_regression_lowers_t
     let (_temp_dir, ana, _) = close_first_review();
     let listed = ana.json(&["review", "next"]);
     assert_eq!(listed["next"].as_array().unwrap().len(), 1, "{listed}");
-    let day = |it: &serde_json::Value| it.as_str().unwrap().parse::<muster_model::time::Date>();
+    let day = |it: &Value| it.as_str().unwrap().parse::<muster_model::time::Date>();
     let rated = day(&ana.json(&["result"])["brief"]["trend"][0]["as_of"]).unwrap();
     assert_eq!(day(&listed["next"][0]["due"]).ok(), rated.plus_months(6));
 

@@ -1,5 +1,5 @@
 //! A consultant alone on site, without a network: from last year's workbook and eight interviews to a report in her
-//! own words.
+//! own words. Her test outranks the claims, and her notes stay private.
 
 use std::path::{Path, PathBuf};
 
@@ -7,6 +7,7 @@ use super::User;
 
 const PEOPLE: [&str; 8] = ["Ana", "Ben", "Cleo", "Dev", "Eli", "Fay", "Gus", "Hal"];
 const SUMMARY: &str = "Fund a night watch before the winter.";
+const NOTE: &str = "The director never listens";
 
 /// Writes last year's table as another tool would: a title, its own headings, and a scale from 0.
 fn write_old_workbook(folder: &Path) -> PathBuf {
@@ -19,10 +20,8 @@ fn write_old_workbook(folder: &Path) -> PathBuf {
     path
 }
 
-#[test]
-fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
-    let home = tempfile::tempdir().unwrap();
-    let mut mara = User::start(home.path());
+/// Holds the interviews. All claim level 2; on the first question her own test finds level 1.
+fn hold_interviews(mut mara: User) -> User {
     mara.click("Assess with others");
     mara.click("Start review");
     mara.click("Add people");
@@ -33,12 +32,31 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
     for name in PEOPLE {
         mara.click(&format!("Interview {name}"));
         mara.sees(&format!("Interview with {name}"));
+        if name == PEOPLE[0] {
+            mara.replace_text(NOTE);
+            mara.click("Record a check");
+            mara.type_into("What you saw", "Five people named five different owners");
+            mara.click_each(&["1 Ad hoc", "Save the check"]);
+            mara.sees("A check is recorded");
+        }
         assert_eq!(mara.answer_all(2), 46);
         mara.click("Finish the interview");
         if name == PEOPLE[0] {
             mara.click("Not now");
         }
     }
+    mara
+}
+
+fn save_report(mara: &mut User) -> String {
+    mara.click_each(&["Share", "More formats and options", "HTML"]);
+    std::fs::read_to_string(mara.save("Save report")).unwrap()
+}
+
+#[test]
+fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = hold_interviews(User::start(home.path())).return_after(2);
     mara.click("End collecting");
     assert!(!mara.read().contains("missing"), "{}", mara.read());
     mara.click("End now");
@@ -53,22 +71,38 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
     mara.replace_text(SUMMARY);
     mara.click("Save");
     mara.click("Add a finding");
+    mara.replace_text("A finding of another client");
+    mara.click("Save");
+    mara.sees("A finding of another client");
+    mara.window.key_press_modifiers(egui::Modifiers::COMMAND, egui::Key::Z);
+    mara.wait("the undo", |it| !crate::shows_text(it, "A finding of another client"));
+    mara.click("Add a finding");
     mara.replace_text("The gate stands open at night");
     mara.click("Save");
     mara.click("Finish review");
     mara.click("Sign and finish");
     mara.sees("Start the next review");
-    mara.click("Share");
-    mara.click("More formats and options");
-    mara.click("HTML");
-    let report = std::fs::read_to_string(mara.save("Save report")).unwrap();
+    let report = save_report(&mut mara);
+    let clicks = mara.take_clicks();
+    assert!(clicks <= 45, "{clicks} clicks");
     for text in
         [SUMMARY, "The gate stands open at night", "Early-Stage", "Northwind", "Hal", "2020 H1"]
     {
         assert!(report.contains(text), "{text}");
     }
-    assert!(!report.contains("DRAFT"));
+    assert!(
+        report.contains("Assessed by Mara Okonjo: 1 tested")
+            && report.contains("five different owners")
+    );
+    for text in ["DRAFT", NOTE, "another client"] {
+        assert!(!report.contains(text), "{text}");
+    }
     let workspace = mara.workspace();
     let before = workspace.review_before(workspace.current_review().unwrap()).unwrap();
     assert_eq!((before.is_imported(), before.as_of.to_string()), (true, "2020-03-31".to_owned()));
+
+    let mut mara = mara.return_after(200);
+    mara.sees("Next security review");
+    mara.click("Open Northwind");
+    assert!(save_report(&mut mara) == report, "the signed report has changed");
 }

@@ -1,4 +1,5 @@
-//! A leader with one colleague who has Muster and five who don't: to signed slides, and on to the next review.
+//! A leader with one colleague who has Muster and five who don't: to signed slides, and half a year later to the
+//! next review.
 
 use std::fs;
 
@@ -67,6 +68,17 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     (mara, clicks)
 }
 
+/// She has started the review under a title that her company doesn't use.
+fn correct_the_title(mara: &mut User) {
+    mara.sees("Ask 5 people");
+    mara.click_each(&["Review menu", "Edit review"]);
+    mara.replace_text("Second review");
+    mara.click("Save");
+    mara.wait("the new title", |it| {
+        it.state().state().review(it.state().node_state()).unwrap().title == "Second review"
+    });
+}
+
 #[test]
 fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     let team = Team::new();
@@ -102,11 +114,15 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     if shows(&mara.window, "Done") {
         mara.click("Done");
     }
-    mara.click("Start the next review");
-    mara.click("Start review");
+    let signed = mara.workspace().current_review().unwrap().as_of;
+
+    let mut mara = mara.return_after(190);
+    mara.sees("days overdue");
+    mara.click_each(&["Start the review", "Start review"]);
     clicks += earlier + mara.take_clicks();
     assert!(clicks <= 45, "{clicks} clicks");
 
+    correct_the_title(&mut mara);
     mara.click("Result");
     mara.sees("The result appears here with the first answers.");
     mara.click("Collect");
@@ -114,4 +130,8 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     let (mut mara, earlier) = collect(&team, mara, 3);
     mara.sees("has risen from 2.0 to 3.0");
     assert!(earlier + mara.take_clicks() < clicks, "the second review takes less");
+    assert!(Some(mara.workspace().current_review().unwrap().as_of) > signed.plus_months(6));
+    mara.click("Home");
+    mara.sees("Up from Early-Stage · +1.0");
+    mara.sees("Nothing is due.");
 }

@@ -12,6 +12,7 @@ mod leader;
 mod lost_laptop;
 mod mistakes;
 mod new_workspace;
+mod several_clients;
 mod team;
 mod three_months_later;
 mod user;

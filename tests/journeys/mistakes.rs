@@ -7,32 +7,26 @@ use super::{
 };
 use crate::drop_file;
 
-fn click_all(user: &mut User, controls: &[&str]) {
-    for control in controls {
-        user.click(control);
-    }
-}
-
 #[test]
 fn a_signed_review_is_corrected_taken_out_and_restored() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
     mara.click("Find out");
     mara.answer_all(3);
-    click_all(&mut mara, &["See the result", "Finish review"]);
+    mara.click_each(&["See the result", "Finish review"]);
     mara.give_names();
-    click_all(&mut mara, &["Sign and finish", "Not now", "Correct this review"]);
+    mara.click_each(&["Sign and finish", "Not now", "Correct this review"]);
     mara.type_into("Reason", "The scale was misread");
     mara.click("Start correction");
     mara.sees("Revision 2");
     mara.click("My answers");
     mara.answer_all(1);
-    click_all(&mut mara, &["See the result", "Finish review", "Sign and finish"]);
+    mara.click_each(&["See the result", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
     assert_eq!(mara.tier(), "Early-Stage");
-    click_all(&mut mara, &["Review menu", "Take out of the series", "Remove", "Restore “"]);
+    mara.click_each(&["Review menu", "Take out of the series", "Remove", "Restore “"]);
     mara.sees("The scale was misread");
-    click_all(&mut mara, &["Go on with all questions", "Start review"]);
+    mara.click_each(&["Go on with all questions", "Start review"]);
     mara.sees("of 46");
 }
 
@@ -42,7 +36,7 @@ fn the_full_form_keeps_the_answers_of_the_short_one() {
     let mut mara = User::start(home.path());
     mara.click("Find out");
     mara.answer_all(3);
-    click_all(&mut mara, &["See the result", "Go on with all questions"]);
+    mara.click_each(&["See the result", "Go on with all questions"]);
     mara.sees("16 of 46");
 }
 
@@ -50,19 +44,19 @@ fn the_full_form_keeps_the_answers_of_the_short_one() {
 fn forgotten_people_are_asked_after_collecting_has_ended() {
     let team = Team::new();
     let mut mara = team.start("Mara");
-    click_all(&mut mara, &["Assess with others", "Start review", "Add people"]);
+    mara.click_each(&["Assess with others", "Start review", "Add people"]);
     mara.type_into("Names and mail addresses", "Pia <pia@example.com>");
     mara.give_names();
-    click_all(&mut mara, &["Mail", "Add", "End collecting", "End now"]);
+    mara.click_each(&["Mail", "Add", "End collecting", "End now"]);
     mara.sees("Answer questions");
-    click_all(&mut mara, &["Collect", "Add people"]);
+    mara.click_each(&["Collect", "Add people"]);
     let list = BY_MAIL.map(|it| format!("{it} <{it}@example.com>")).join("\n");
     mara.type_into("Names and mail addresses", &list);
-    click_all(&mut mara, &["Mail", "Add", "Ask 6 people"]);
+    mara.click_each(&["Mail", "Add", "Ask 6 people"]);
     mara.sees("Open Uma.eml");
     let replies = write_replies(&mara, 2);
     mara.click("Close");
     drop_file(&mut mara.window, replies.path());
-    click_all(&mut mara, &["Record 230 answers", "Not now", "Count them: Ida", "Accept", "Result"]);
+    mara.click_each(&["Record 230 answers", "Not now", "Count them: Ida", "Accept", "Result"]);
     mara.sees("2.0");
 }

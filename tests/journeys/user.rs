@@ -27,7 +27,7 @@ impl User {
         std::fs::create_dir_all(home).unwrap();
         let mut window = open_offline(&home.join("data"));
         window.state_mut().state_mut().location.cloud_search.home = Some(home.to_owned());
-        window.state_mut().state_mut().data_dir = Some(home.join("data"));
+        window.state_mut().state_mut().set_data_dir(home.join("data"));
         Self { window, home: home.to_owned(), clicks: 0 }
     }
 
@@ -66,6 +66,12 @@ impl User {
         ]);
         self.window.step();
         self.clicks += 1;
+    }
+
+    pub(super) fn click_each(&mut self, names: &[&str]) {
+        for name in names {
+            self.click(name);
+        }
     }
 
     /// Clicks a button that saves a file, confirms the file dialog, and returns the new file.

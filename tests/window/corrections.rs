@@ -109,6 +109,7 @@ fn all_of_my_answers_can_be_taken_back() {
 #[test]
 fn an_owner_renames_a_workspace_on_home() {
     let (mut window, fake_node) = open_page(test_review().node_state(), Screen::Home);
+    press(&mut window, "More about Northwind Hospitals");
     press(&mut window, "Rename Northwind Hospitals");
     replace_text(&mut window, "Name", "Northwind Clinics");
     press_key(&mut window, egui::Key::Enter);

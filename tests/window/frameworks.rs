@@ -320,3 +320,26 @@ fn frameworks_fit_a_small_window() {
         assert_fits(&window);
     }
 }
+
+#[test]
+fn a_framework_is_offered_to_another_client_only_after_a_tick() {
+    const SHARE: &str = "Offer in all organisations on this device";
+    let (mut window, _, folder) = open_page(fake_node::several_workspaces());
+    let mut pack = shipped_framework("cisa-secure-by-design").unwrap().pack().clone();
+    pack.title.insert("en".to_owned(), "Our own goals".to_owned());
+    let ours = Framework::parse(&serde_json::to_vec(&pack).unwrap(), "ours.json").unwrap();
+    let folder_of =
+        |it| muster_sync::node::workspace_folder(folder.path(), fake_node::workspace_id(it));
+    library::save_framework(&folder_of(1), &ours).unwrap();
+    let elsewhere = || {
+        library::read_library(&library::roots(folder.path(), Some(folder_of(2)))).frameworks.len()
+    };
+    for (client, before, after) in [(1, 0, 1), (2, 1, 0)] {
+        window.state_mut().state_mut().open(fake_node::workspace_id(client));
+        go_to(&mut window, Screen::Frameworks);
+        wait_for(&mut window, SHARE);
+        assert_eq!(elsewhere(), before);
+        press_anywhere(&mut window, SHARE);
+        assert_eq!(elsewhere(), after);
+    }
+}

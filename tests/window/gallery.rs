@@ -80,7 +80,6 @@ fn draw_result_widgets(ui: &mut egui::Ui) {
         .enumerate()
         .map(|(seniority, name)| people::PersonBadge { name, seniority })
         .collect();
-    people::stack(ui, &all, 4);
     let levels_chosen = [0, 2, 2, 2, 4];
     let dots: Vec<strip::StripDot<'_>> = all
         .iter()

@@ -187,6 +187,9 @@ fn open_lines_of_a_pasted_reply_stay_in_collect_after_a_restart_until_they_are_s
     open_workspace_on(&mut window, Screen::Collect);
     press(&mut window, "Check: Reply from Jonas Weber");
     wait_for(&mut window, "“roughly 2”");
+    press(&mut window, "Home");
+    press(&mut window, "Check reply: A reply is waiting to be checked");
+    wait_for(&mut window, "“roughly 2”");
     press(&mut window, &format!("{}: level 4, Managed", title_of("staffing.capacity")));
     press(&mut window, "Record 1 answer");
     assert!(fake_node.requested()[0].contains("level4"), "{:?}", fake_node.requested());

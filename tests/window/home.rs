@@ -10,17 +10,16 @@ use super::{
 };
 
 #[test]
-fn every_workspace_is_listed_with_its_state_and_people() {
+fn every_workspace_is_listed_with_its_state() {
     let (window, _) = open(fake_node::several_workspaces());
     for expected in [
         "Open Northwind Hospitals",
-        "Collecting",
-        "2026 H2",
-        "Mara Okafor, Jonas Weber, Li Na, Priya Raman, Tom Brandt, Ana Ruiz",
-        "Finished",
+        "Open Harbour Logistics",
+        "Not rated yet",
+        "Next on ",
         "No review yet",
     ] {
-        assert!(shows(&window, expected), "{expected}");
+        assert!(super::shows_text(&window, expected), "{expected}");
     }
 }
 
@@ -97,12 +96,14 @@ fn pressing_a_workspace_opens_its_overview() {
 #[test]
 fn home_fits_a_narrow_window() {
     let (window, _) = open_sized(fake_node::several_workspaces(), egui::vec2(640.0, 480.0));
+    super::assert_fits(&window);
     assert!(shows(&window, "Open Northwind Hospitals"));
 }
 
 #[test]
 fn removing_a_workspace_first_shows_what_would_be_lost() {
     let (mut window, fake_node) = open(fake_node::several_workspaces());
+    press(&mut window, "More about City Library");
     press(&mut window, "Remove City Library from this device");
     assert!(shows(&window, "2 changes of yours exist only here and would be lost permanently."));
     press_key(&mut window, egui::Key::Tab);
@@ -112,6 +113,7 @@ fn removing_a_workspace_first_shows_what_would_be_lost() {
     );
     press(&mut window, "Cancel");
     assert_eq!(fake_node.requested(), NO_REQUESTS);
+    press(&mut window, "More about City Library");
     press(&mut window, "Remove City Library from this device");
     press(&mut window, "Remove");
     let id = fake_node::workspace_id(3);
@@ -121,6 +123,7 @@ fn removing_a_workspace_first_shows_what_would_be_lost() {
 #[test]
 fn the_only_owner_cannot_remove_a_workspace_that_others_are_in() {
     let (mut window, _) = open(fake_node::several_workspaces());
+    press(&mut window, "More about Harbour Logistics");
     press(&mut window, "Remove Harbour Logistics from this device");
     let reason = "No owner would be left, and only the recovery code would help: make another member an owner first";
     assert!(shows(&window, reason));
@@ -128,13 +131,13 @@ fn the_only_owner_cannot_remove_a_workspace_that_others_are_in() {
 }
 
 #[test]
-fn the_example_is_marked_and_can_be_removed_without_a_loss() {
+fn the_example_can_be_removed_without_a_loss() {
     let people = ["Mara Okafor", "Jonas Weber"];
     let example = fake_node::workspace(1, "Example: Saltmere Ferries", &people);
     let mode = NetworkMode::Off;
     let (mut window, _) = open(fake_node::node_state(vec![(example, mode)]));
     go_to(&mut window, Screen::Home);
-    assert!(shows(&window, "Example"));
+    press(&mut window, "More about Example: Saltmere Ferries");
     press(&mut window, "Remove Example: Saltmere Ferries from this device");
     assert!(shows(&window, "This is the example. It contains none of your data."));
 }

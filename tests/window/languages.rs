@@ -266,7 +266,7 @@ fn no_page_in_german_shows_a_sentence_of_the_model_in_english() {
 #[test]
 fn the_default_language_is_english() {
     let (window, _) = open(fake_node::several_workspaces());
-    assert!(shows(&window, "Organisations"));
+    assert!(shows(&window, "Organisations and sites"));
 }
 
 #[test]
@@ -275,10 +275,8 @@ fn a_long_title_does_not_overlap_the_buttons_beside_it() {
     window.state_mut().state_mut().settings.language = LanguageSetting::German;
     go_to(&mut window, Screen::Home);
     // The sidebar has the same word in smaller letters.
-    let rects = window.query_all_by_label("Organisationen").map(|it| it.rect());
+    let rects = window.query_all_by_label("Start").map(|it| it.rect());
     let title = rects.max_by(|a, b| a.height().total_cmp(&b.height())).unwrap();
-    for button in ["Neue Organisation", "Beitreten", "Rahmenwerke"] {
-        let button_rect = window.query_all_by_label(button).last().unwrap().rect();
-        assert!(!title.intersects(button_rect), "{button}: {button_rect:?} overlaps {title:?}");
-    }
+    let button = window.get_by_label("Organisation anlegen").rect();
+    assert!(!title.intersects(button), "{button:?} overlaps {title:?}");
 }

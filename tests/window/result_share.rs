@@ -72,7 +72,7 @@ fn the_preview_shows_the_page_for_the_board_and_slides_take_one_click() {
     super::wait_until(&mut window, |it| headlines(it) == 2);
     press(&mut window, "Save slides");
     wait_for(&mut window, "Show in folder");
-    assert!(folder.path().join("report-2026-h2.pptx").exists());
+    assert!(folder.path().join("northwind-hospitals-report-2026-h2.pptx").exists());
 }
 
 #[test]
@@ -105,7 +105,7 @@ fn only_the_entry_of_the_record_leads_to_answers_with_names() {
         press(&mut window, button);
     }
     wait_for(&mut window, "Show in folder");
-    assert!(folder.path().join("record-2026-h2.csv").exists());
+    assert!(folder.path().join("northwind-hospitals-record-2026-h2.csv").exists());
 
     for button in ["Back to the preview", "More formats and options"] {
         press(&mut window, button);

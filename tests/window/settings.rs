@@ -123,7 +123,7 @@ fn with_a_damaged_settings_file_the_window_uses_defaults_and_says_so() {
         assert_eq!(window.state().state().settings.appearance, Appearance::System);
         let notices = window.query_all_by_label_contains("Muster is using its default settings");
         assert!(notices.count() > 0, "{garbage:?}");
-        assert!(shows(&window, "Organisations"), "the organisations are still listed");
+        assert!(shows(&window, "Organisations and sites"), "the organisations are still listed");
     }
 }
 

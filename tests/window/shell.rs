@@ -97,9 +97,9 @@ fn the_help_links_to_guides_and_back() {
     press_shortcut(&mut window, Modifiers::SHIFT, egui::Key::Questionmark);
     press(&mut window, "Run a review");
     assert!(shows(&window, "For everyone who prepares a review and leads the discussion."));
-    assert!(!shows(&window, "All organisations: help and keys"));
+    assert!(!shows(&window, "Home: help and keys"));
     press(&mut window, "Back to keys");
-    assert!(shows(&window, "All organisations: help and keys"));
+    assert!(shows(&window, "Home: help and keys"));
     press(&mut window, "Answer your questions");
     press(&mut window, "Close");
     assert_eq!(window.state().state().overlay, Overlay::None);
@@ -122,7 +122,7 @@ fn every_guide_shows_its_picture() {
 fn the_question_mark_key_lists_all_keys() {
     let (mut window, _) = open(fake_node::several_workspaces());
     press_shortcut(&mut window, Modifiers::SHIFT, egui::Key::Questionmark);
-    assert!(shows(&window, "All organisations: help and keys"));
+    assert!(shows(&window, "Home: help and keys"));
     assert!(shows(&window, "Ctrl+K"));
     press(&mut window, "Close");
     assert_eq!(window.state().state().overlay, Overlay::None);

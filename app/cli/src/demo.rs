@@ -11,8 +11,8 @@ use super::{failure::Failure, files::quote_for_shell, json, out::CliOutput};
 /// Watch four people on four devices come to one result, on this machine only
 ///
 /// The people work for an invented ferry company. They answer without a network, and then three exchange their answers in
-/// pairs. The fourth takes part through a shared folder. The result has a trend, findings and a plan. Nothing leaves this
-/// machine.
+/// pairs. The fourth takes part through a shared folder. The story ends today, three months after they signed the result, with
+/// actions that are done, late and dropped. Nothing leaves this machine.
 #[derive(Debug, clap::Args)]
 pub(super) struct DemoCommand {
     /// Folder for the four data directories and the shared folder [default: a new folder among the temporary files]
@@ -89,6 +89,7 @@ fn print_result(dir: &Path, result: &DemoResult, out: &mut CliOutput) -> Result<
             [program.into(), dir.join(first.folder)].map(|it| quote_for_shell(&it));
         out.line(format!("\nLook around: {program} --data-dir {folder} result"))?;
         out.line(format!("             {program} --data-dir {folder} disagreement"))?;
+        out.line(format!("             {program} --data-dir {folder} action list"))?;
     }
     let shared = result.devices.first().filter(|_| result.is_shared());
     let devices: Vec<_> = result

@@ -22,6 +22,20 @@ const EXAMPLES: &CommandExamples = &[
         )],
     ),
     (
+        "organisation defaults",
+        &[(
+            "Name yourself once for all clients",
+            "muster organisation defaults --me Ana --prepared-by \"Ana Silva, Silva Advisory\"",
+        )],
+    ),
+    (
+        "organisation list",
+        &[(
+            "See what is due, and save all dates for your calendar",
+            "muster organisation list --calendar dates.ics",
+        )],
+    ),
+    (
         "organisation continue",
         &[(
             "Go on after the only owner has left",

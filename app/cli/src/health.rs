@@ -252,7 +252,7 @@ impl DoctorCommand {
 /// Checks the template for slides in the data directory, if there is one.
 fn check_template(session: &CliSession) -> Option<HealthFinding> {
     let subject = "slide template";
-    let path = template::find_default(session.data_dir())?;
+    let path = muster_report::profile::ProfileFile::Template.find(session.data_dir())?;
     Some(match template::read_template(&path) {
         Ok(_) => good_finding(subject, format!("slides use {}", path.display())),
         Err(err) => bad_finding(subject, err.to_string()).with_remedy("Correct or delete the file"),

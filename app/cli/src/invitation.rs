@@ -31,7 +31,10 @@ use muster_view::{
         i18n::tr,
         labels, members,
     },
-    use_case::join::{self, Join, JoinState, JoinWay},
+    use_case::{
+        add_people::invited_guest,
+        join::{self, Join, JoinState, JoinWay},
+    },
 };
 use qrcode::{EcLevel, QrCode, render::unicode::Dense1x2};
 
@@ -86,7 +89,7 @@ pub(super) struct InviteCommand {
     /// Validity period, such as 12h or 30d [default: 7d]
     #[arg(long, value_parser = parse_validity)]
     expires: Option<u64>,
-    /// Note for yourself and other owners, such as the person's name
+    /// Note for yourself and other owners, such as the person's name. A guest of that name is invited as that guest
     #[arg(long, default_value = "")]
     note: String,
     /// Create the invitation for another of your own devices
@@ -157,7 +160,9 @@ impl InviteCommand {
                  `muster network off` undoes this.",
             )?;
         }
-        if !self.own_device {
+        if !self.own_device && invitation.member.is_some() {
+            out.note(tr!("invite-known-guest", name = &invitation.note))?;
+        } else if !self.own_device {
             note_former_members(&synced.workspace, out)?;
         }
         self.print_ticket(&ticket, &invitation, out)?;
@@ -172,7 +177,7 @@ impl InviteCommand {
         };
         workspace.may(invitee.permission())?;
         let suggested = CreateTicket::suggested(workspace, invitee);
-        let ticket = CreateTicket {
+        let mut ticket = CreateTicket {
             invitee,
             dimensions: find_dimensions(workspace, &self.dimensions)?
                 .unwrap_or(suggested.dimensions),
@@ -180,6 +185,9 @@ impl InviteCommand {
             valid_ms: self.expires.unwrap_or(suggested.valid_ms),
             note: self.note.clone(),
         };
+        if let Some(guest) = invited_guest(workspace, &ticket) {
+            ticket.invitee = Invitee::DeviceOf(guest);
+        }
         plan_ticket(workspace, &ticket)
     }
 

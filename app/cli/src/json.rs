@@ -91,6 +91,7 @@ outputs! {
     ConflictList<'_>: "conflicts", "conflicts list";
     FieldKept<'_>: "conflicts keep";
     AnswerKept<'_>: "conflicts keep", "answer";
+    DeviceDefaults: "organisation defaults";
     DemoPlayed<'_>: "demo";
     DisagreementList<'_>: "disagreement";
     Diagnosis<'_>: "doctor";

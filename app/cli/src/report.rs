@@ -9,11 +9,11 @@ use std::{
 use clap::ValueEnum;
 use muster_model::intent::RequestDecision;
 use muster_report::{
-    EmptySections, IssuerCode, ReportExtent, ReportFormat, ReportOptions, ReportSection,
-    logo::Logo, share::ShareReport, signed_file, template,
+    EmptySections, IssuerCode, ReportExtent, ReportFormat, ReportOptions, ReportSection, profile,
+    share::ShareReport, signed_file, template,
 };
 use muster_system::local_time;
-use muster_view::review::update::last_rating;
+use muster_view::review::{site_comparison, update::last_rating};
 
 use super::{
     UserConsent, failure::Failure, files, json, language::LanguageOption, out::CliOutput,
@@ -90,15 +90,18 @@ pub(super) struct ReportCommand {
     /// The decision that the update asks for; its first line stands out. Later updates keep it, until you give an empty text
     #[arg(long, value_name = "TEXT", requires = "update", conflicts_with_all = ["sections", "summary", "record"])]
     decision: Option<String>,
-    /// Your logo for the first page, a PNG or JPEG
+    /// Your logo for the first page, a PNG or JPEG [default: from `muster organisation defaults`]
     #[arg(long, value_name = "FILE")]
     logo: Option<PathBuf>,
-    /// A PowerPoint file whose design the slides use [default: template/slides.pptx in the data directory, if it is there]
+    /// A PowerPoint file whose design the slides use [default: from `muster organisation defaults`]
     #[arg(long, value_name = "FILE")]
     template: Option<PathBuf>,
-    /// Use the template that ships with Muster
-    #[arg(long, conflicts_with = "template")]
-    without_template: bool,
+    /// Leave out the logo and the template of this device
+    #[arg(long, alias = "without-template")]
+    plain: bool,
+    /// Add the organisation's other sites, side by side: its assessments with the same framework
+    #[arg(long, conflicts_with_all = ["summary", "record", "update"])]
+    sites: bool,
     /// Overwrite the file if it exists
     #[arg(long)]
     force: bool,
@@ -131,13 +134,18 @@ impl ReportCommand {
             store_decision(session, text).await?;
         }
         let context = session.context()?;
+        if self.sites && !site_comparison::has_other_sites(context.workspace(), &context.review) {
+            let remedy =
+                "Add a site with `muster assessment create --scope NAME`, and finish its review";
+            return Err(Failure::failed("No other site has a result by this framework", remedy));
+        }
         let case = ShareReport {
             workspace: Arc::clone(&context.synced.workspace),
             review: context.review,
             framework: context.framework,
             options,
             format,
-            template_dir: (!self.without_template).then(|| session.data_dir().to_owned()),
+            profile_dir: (!self.plain).then(|| session.data_dir().to_owned()),
             file: (!to_stdout).then(|| file.clone()),
             overwrite: self.force.into(),
         };
@@ -186,15 +194,16 @@ impl ReportCommand {
         }
         let sections: BTreeSet<ReportSection> = self.sections.iter().copied().collect();
         let logo = match &self.logo {
-            Some(path) => Some(read_logo(path)?),
+            Some(path) => Some(profile::read_logo(path).map_err(Failure::Failed)?),
             None => None,
         };
         // A section that the user asked for is never left out silently.
-        let (sections, empty_sections) = if sections.is_empty() {
+        let (mut sections, empty_sections) = if sections.is_empty() {
             (ReportOptions::default().sections, EmptySections::LeftOut)
         } else {
             (sections, EmptySections::Explained)
         };
+        sections.extend(self.sites.then_some(ReportSection::Sites));
         Ok(ReportOptions {
             extent,
             empty_sections,
@@ -204,15 +213,6 @@ impl ReportCommand {
             language: self.language.locale(),
         })
     }
-}
-
-fn read_logo(path: &Path) -> Result<Logo, Failure> {
-    let limit = u64::try_from(muster_report::logo::MAX_BYTES).unwrap_or(u64::MAX);
-    let bytes = files::read_file(path, limit)?;
-    Logo::new(bytes).map_err(|err| {
-        let headline = format!("{}: {err}", path.display());
-        Failure::failed(headline, "Give a PNG or JPEG picture of at most 2 MiB")
-    })
 }
 
 /// Stores the decision that updates ask for, unless there is no rating for an update to start from.

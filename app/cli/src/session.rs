@@ -376,7 +376,7 @@ impl CliSession {
     /// Returns the folders with imported frameworks: one for all workspaces, one for the chosen workspace.
     pub(super) fn library_folders(&self) -> Vec<PathBuf> {
         let own = self.synced_workspace().ok().map(|it| self.folder_of(it.workspace.id));
-        std::iter::once(self.data_dir.clone()).chain(own).collect()
+        muster_view::library::roots(&self.data_dir, own)
     }
 
     /// Returns the folder for an imported framework: that of the workspace, if there is one.

@@ -13,7 +13,10 @@ use muster_sync::{answer_opener::AnswerOpener, node::clock};
 use muster_view::{
     file_kind::FileKind,
     library::site_cards::{self, ImportedCards, ReceivedCard},
-    review::sites::{EditionOverview, summarize_sites},
+    review::{
+        site_comparison::SiteComparison,
+        sites::{EditionOverview, summarize_sites},
+    },
     text::labels,
 };
 
@@ -24,7 +27,7 @@ const RIVALS_REMEDY: &str = "Ask the site for its words, and delete the other ca
 
 #[derive(Debug, Subcommand)]
 pub(super) enum SitesCommand {
-    /// Compare the sites with imported cards: their dimensions, the weakest ones, and changes since last time
+    /// Compare the sites that are assessed here, and those with imported cards
     List,
     /// Print the code that other sites need to write a card for this device
     Code,
@@ -185,7 +188,17 @@ async fn list_sites(session: &CliSession, out: &mut CliOutput) -> Result<(), Fai
     let (opener, folder) = card_opener_and_folder(session).await?;
     let synced = session.synced_workspace()?;
     let received = site_cards::read_cards(&folder, &opener);
-    if received.all.is_empty() {
+    let review = session
+        .context()
+        .ok()
+        .map(|it| it.review)
+        .or_else(|| synced.workspace.current_review().cloned());
+    let own = review.and_then(|it| SiteComparison::new(&synced.workspace, &it));
+    if let Some(own) = &own {
+        own.tables().iter().try_for_each(|it| out.table(it))?;
+        own.left_out.iter().try_for_each(|it| out.line(it))?;
+        out.line("`muster report --sites --out FILE` puts them into one report.\n")?;
+    } else if received.all.is_empty() {
         out.line("There are no cards of sites here. `muster sites code` prints the code that sites need for one.")?;
     }
     let cards: Vec<&SiteCard> = received.shown.iter().collect();
@@ -202,7 +215,7 @@ async fn list_sites(session: &CliSession, out: &mut CliOutput) -> Result<(), Fai
         out.line(format!("\n{}\n{RIVALS_REMEDY}", received.rivals.join("\n")))?;
     }
     let sites: Vec<_> = received.all.iter().map(card_json).collect();
-    out.json(json::SiteList { sites, problems: &received.problems, rivals: &received.rivals })
+    out.json(json::SiteList { own, sites, problems: &received.problems, rivals: &received.rivals })
 }
 
 fn print_overview(overview: &EditionOverview, out: &mut CliOutput) -> Result<(), Failure> {

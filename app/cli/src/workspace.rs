@@ -25,7 +25,7 @@ use super::{
     files::{self, Overwrite},
     find, folder, json,
     out::CliOutput,
-    safety,
+    overview, profile, safety,
     session::CliSession,
 };
 
@@ -35,9 +35,9 @@ pub(super) enum WorkspaceCommand {
     Create {
         /// Name of the organisation
         name: String,
-        /// Your name, as others will see it
+        /// Your name, as others will see it [default: from `muster organisation defaults`]
         #[arg(long, value_name = "NAME")]
-        me: String,
+        me: Option<String>,
         /// Name of this device [default: the name of this computer]
         #[arg(long, value_name = "NAME")]
         device: Option<String>,
@@ -60,8 +60,16 @@ pub(super) enum WorkspaceCommand {
         #[arg(long)]
         yes: bool,
     },
-    /// List the organisations on this device
-    List,
+    /// List the organisations on this device, with their ratings and what is due
+    List {
+        /// Also write the dates of actions, routines and reviews to this calendar file (.ics)
+        #[arg(long, value_name = "FILE")]
+        calendar: Option<PathBuf>,
+        /// Overwrite the file if it exists
+        #[arg(long, requires = "calendar")]
+        force: bool,
+    },
+    Defaults(profile::DefaultsCommand),
     /// Show an organisation: its members, assessments and reviews, and the state of synchronisation
     Show {
         /// Name or id [default: the only one]
@@ -143,6 +151,7 @@ impl WorkspaceCommand {
         match self {
             Self::Create { name, me, device, recovery_out } => {
                 let device = device.unwrap_or_else(device_name);
+                let me = profile::own_name(session, me)?;
                 let request = session.node().create_workspace(name.clone(), me, device);
                 let (workspace, code) =
                     request_code(session, request, recovery_out.as_deref()).await?;
@@ -169,7 +178,13 @@ impl WorkspaceCommand {
             Self::Continue { name, recovery_out, yes } => {
                 continue_workspace(session, name, recovery_out.as_deref(), yes.into(), out).await
             }
-            Self::List => list_workspaces(session, out),
+            Self::List { calendar, force } => {
+                if let Some(path) = calendar {
+                    overview::save_calendar(session, &path, force.into(), out)?;
+                }
+                list_workspaces(session, out)
+            }
+            Self::Defaults(command) => command.run(session, out),
             Self::Show { name } => {
                 let synced = session.find_workspace(name.as_deref())?;
                 let synced = safety::finish_backup(session, synced).await;
@@ -382,7 +397,9 @@ fn list_workspaces(session: &CliSession, out: &mut CliOutput) -> Result<(), Fail
         })
         .collect();
     let pending: Vec<_> = node_state.pending_joins.iter().map(folder::pending_json).collect();
-    out.json(json::WorkspaceList { workspaces, unopened, pending_joins: pending })
+    let sites = overview::print_sites(session, out)?;
+    let due = overview::print_due(session, out)?;
+    out.json(json::WorkspaceList { workspaces, due, sites, unopened, pending_joins: pending })
 }
 
 fn workspace_json(synced: &SyncedWorkspace) -> json::ListedWorkspace<'_> {

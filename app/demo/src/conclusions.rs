@@ -23,7 +23,7 @@ use super::{
     DemoError,
     content::{DemoAnswer, DemoPerson, DemoStatement, PEOPLE},
     device::DemoDevice,
-    earlier_reviews,
+    earlier_reviews, follow_up,
     play::{build_answer, find_member, find_node},
 };
 
@@ -110,15 +110,17 @@ struct PlannedAction {
     /// Days until it is due. A negative number marks an action of the previous review that was done on that day.
     due_in_days: i64,
     effort: Grade,
+    cost: Option<&'static str>,
 }
 
-const ACTIONS: [PlannedAction; 7] = [
+const ACTIONS: [PlannedAction; 8] = [
     PlannedAction {
         title: "Separate the pier cameras",
         question: "technology.network",
         owner: JONAS,
         due_in_days: -140,
         effort: Grade::Medium,
+        cost: None,
     },
     PlannedAction {
         title: "Second factor for all staff",
@@ -126,6 +128,7 @@ const ACTIONS: [PlannedAction; 7] = [
         owner: JONAS,
         due_in_days: -45,
         effort: Grade::High,
+        cost: None,
     },
     PlannedAction {
         title: "One page for the board each quarter",
@@ -133,6 +136,7 @@ const ACTIONS: [PlannedAction; 7] = [
         owner: MARA,
         due_in_days: -100,
         effort: Grade::Low,
+        cost: None,
     },
     PlannedAction {
         title: "On-call rota",
@@ -140,6 +144,7 @@ const ACTIONS: [PlannedAction; 7] = [
         owner: PRIYA,
         due_in_days: 60,
         effort: Grade::Medium,
+        cost: Some("18000 EUR"),
     },
     PlannedAction {
         title: "Update the crew's phone numbers",
@@ -147,13 +152,23 @@ const ACTIONS: [PlannedAction; 7] = [
         owner: TOMASZ,
         due_in_days: 60,
         effort: Grade::Low,
+        cost: Some("500 EUR"),
     },
     PlannedAction {
         title: "Plan briefing on the piers",
         question: "processes.incident-response",
         owner: TOMASZ,
-        due_in_days: 150,
+        due_in_days: 79,
         effort: Grade::Low,
+        cost: Some("3000 EUR"),
+    },
+    PlannedAction {
+        title: "Pagers for the night shift",
+        question: "staffing.on-call",
+        owner: PRIYA,
+        due_in_days: 120,
+        effort: Grade::Low,
+        cost: Some("4000 EUR"),
     },
     PlannedAction {
         title: "Alerting service",
@@ -161,6 +176,7 @@ const ACTIONS: [PlannedAction; 7] = [
         owner: JONAS,
         due_in_days: 150,
         effort: Grade::High,
+        cost: Some("22000 EUR"),
     },
 ];
 
@@ -175,6 +191,7 @@ pub(super) async fn record_all(
     set_targets(facilitator, workspace).await?;
     write_judgement(facilitator, workspace).await?;
     plan_actions(facilitator, workspace).await?;
+    follow_up::plan_routines(facilitator, workspace, framework).await?;
     let review = facilitator.review(workspace)?.id;
     facilitator
         .commit(
@@ -249,6 +266,10 @@ async fn write_judgement(
     let mut texts = vec![
         (JudgementKey::Summary, SUMMARY.to_owned()),
         (JudgementKey::PreparedBy, format!("{}, {}", MARA.name, MARA.post)),
+        (
+            JudgementKey::Request,
+            "Approve €18,000 for on-call cover and €22,000 for an alerting service.".to_owned(),
+        ),
         (JudgementKey::Marking, "Confidential".to_owned()),
     ];
     for person in &PEOPLE {
@@ -286,6 +307,7 @@ async fn plan_actions(facilitator: &DemoDevice, workspace: WorkspaceId) -> Resul
             ActionEntry::Owner(Some(ActionAssignee::Member(find_member(&snapshot, action.owner)?))),
             ActionEntry::Due(Some(due)),
             ActionEntry::Effort(Some(action.effort)),
+            ActionEntry::Cost(action.cost.and_then(|it| it.parse().ok())),
         ];
         let planned_in = if due < today { previous } else { review.id };
         if due < today {

@@ -1,4 +1,4 @@
-//! The example workspace: four people of a fictional company hold three reviews on four devices, and plan what to do.
+//! The example workspace: four people of a fictional company hold three reviews on four devices, and follow up their plan.
 //!
 //! Each device is a real node with its own data directory and keys. Three connect on this computer only, and the
 //! fourth takes part through a shared folder.
@@ -7,7 +7,9 @@ mod conclusions;
 mod content;
 mod device;
 mod earlier_reviews;
+mod follow_up;
 mod play;
+mod story_thread;
 
 use std::path::{Path, PathBuf};
 
@@ -91,7 +93,7 @@ pub async fn play_example(
     report_step: &mut dyn FnMut(&str),
 ) -> Result<DemoResult, DemoError> {
     device::create_empty_folder(dir)?;
-    play::play_all(dir, report_step).await
+    story_thread::play(dir, report_step).await
 }
 
 /// Runs the example, and leaves the facilitator's workspace in `data_dir`, for the window.
@@ -108,7 +110,7 @@ pub async fn create_example_workspace(
         .prefix(".example-")
         .tempdir_in(data_dir)
         .map_err(|err| device::folder_error(data_dir, &err))?;
-    let result = play::play_all(temporary.path(), report_step).await?;
+    let result = story_thread::play(temporary.path(), report_step).await?;
     let [founder, ..] = &content::PEOPLE;
     let device = DemoDevice::start(temporary.path(), founder, DemoNetwork::Off).await?;
     // The other members aren't reachable any more.

@@ -1,4 +1,5 @@
-//! The steps of the example: create, invite, answer offline, synchronise in pairs, reveal, conclude, synchronise again.
+//! The steps of the example: create, invite, answer offline, synchronise in pairs, reveal, conclude, synchronise again,
+//! and follow up three months later.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -38,7 +39,8 @@ use super::{
         REVIEW, SCOPE, SHARED_FOLDER,
     },
     device::{DemoDevice, DemoNetwork, create_folder},
-    earlier_reviews,
+    earlier_reviews, follow_up,
+    story_thread::move_clock,
 };
 
 const DAY_MS: u64 = 86_400_000;
@@ -116,13 +118,16 @@ pub(super) async fn play_all(
     dir: &Path,
     report_step: &mut dyn FnMut(&str),
 ) -> Result<DemoResult, DemoError> {
+    move_clock(-follow_up::DAYS_SINCE_REVIEW);
     let started = clock::now();
     let workspace = set_up_workspace(dir, report_step).await?;
     let set_up = clock::now();
     answer_offline(dir, workspace, report_step).await?;
     let answered = clock::now();
-    let exchanges = exchange_in_pairs(dir, workspace, report_step).await?;
+    let mut exchanges = exchange_in_pairs(dir, workspace, report_step).await?;
     let synced = clock::now();
+    move_clock(follow_up::DAYS_SINCE_REVIEW);
+    exchanges.extend(share_progress(dir, workspace, report_step).await?);
     let (mut devices, mut disagreements, mut tier_splits) = (Vec::new(), 0, 0);
     for person in &PEOPLE {
         let device = DemoDevice::start(dir, person, DemoNetwork::Off).await?;
@@ -414,6 +419,26 @@ async fn exchange_in_pairs(
         "{} finds the result in the folder, with the answers that Mara put there",
         tomasz.name
     ));
+    Ok(exchanges)
+}
+
+/// Records the progress of the plan, and passes it on.
+async fn share_progress(
+    dir: &Path,
+    workspace: WorkspaceId,
+    report_step: &mut dyn FnMut(&str),
+) -> Result<Vec<DeviceExchange>, DemoError> {
+    let [mara, jonas, priya, tomasz] = &PEOPLE;
+    let device = DemoDevice::start(dir, mara, DemoNetwork::Loopback).await?;
+    follow_up::record_progress(&device, workspace).await?;
+    report_step("Three months later, Mara records what was done and dropped; one action is late");
+    let mut exchanges = Vec::new();
+    for person in [priya, jonas] {
+        let other = DemoDevice::start(dir, person, DemoNetwork::Loopback).await?;
+        exchanges.push(exchange_pair(other, &device, workspace, report_step).await?);
+    }
+    device.stop().await;
+    DemoDevice::start(dir, tomasz, DemoNetwork::Off).await?.stop().await;
     Ok(exchanges)
 }
 

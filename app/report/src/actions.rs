@@ -7,7 +7,7 @@ mod poam;
 
 use muster_formats::sheet;
 use muster_model::{plan, time::Date};
-use muster_view::text::i18n::Locale;
+use muster_view::{review::dates::site_dates, text::i18n::Locale};
 
 use super::{ReportError, ReportSource, facts::ActionFacts, workbook};
 
@@ -96,7 +96,11 @@ fn write_file(
             let sheet = workbook::WorkbookSheet::of_text("Actions", table_rows(&plan.actions));
             workbook::write_sheets(&plan.title, &[sheet])?
         }
-        PlanFormat::Ics => calendar::write_calendar(&plan.actions, &plan.title).into_bytes(),
+        PlanFormat::Ics => {
+            let last = assessment.and_then(|it| source.workspace.last_review(it));
+            let dates = site_dates(source.workspace, last.unwrap_or(source.review), today);
+            calendar::write_calendar(&plan.actions, &dates, &plan.title).into_bytes()
+        }
         PlanFormat::Poam => poam::write_poam(&plan)?,
     };
     Ok(FinishedPlan { bytes, actions: plan.actions.len() })

@@ -12,6 +12,7 @@ mod people;
 mod record;
 mod result;
 mod sign_off;
+mod sites;
 mod slides;
 mod summary;
 mod update;
@@ -88,6 +89,7 @@ fn compose_section(facts: &ReportFacts, section: ReportSection) -> Vec<Block> {
         ReportSection::Checks => check_table(facts).map(Block::Table).into_iter().collect(),
         ReportSection::Result => result::compose_result(facts),
         ReportSection::Applicability => applicability::compose_applicability(facts),
+        ReportSection::Sites => sites::compose_sites(facts),
         ReportSection::Gaps => gaps::compose_gaps(facts),
         ReportSection::Actions => actions::compose_actions(facts),
         ReportSection::Trend => result::compose_trend(facts),

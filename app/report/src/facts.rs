@@ -25,6 +25,7 @@ use muster_view::{
         brief::{Brief, with_signed_targets},
         plan::PlanView,
         results,
+        site_comparison::SiteComparison,
     },
     text::{i18n::tr, labels, remarks},
 };
@@ -51,6 +52,9 @@ pub(super) struct ReportFacts {
     pub(super) result: Option<ResultFacts>,
     /// The result as a board reads it; `None` in the same cases as `result`.
     pub(super) brief: Option<Brief>,
+    /// The other sites as they are now, whatever was signed.
+    #[serde(skip)]
+    pub(super) sites: Option<SiteComparison>,
     #[serde(skip)]
     pub(super) values: Vec<CountedValue>,
     #[serde(skip)]
@@ -163,6 +167,7 @@ impl ReportFacts {
             result: result
                 .map(|it| ResultFacts { dimensions: it.dimensions.clone(), coverage: it.coverage }),
             brief: result.and_then(|_| Brief::new(workspace, review)),
+            sites: SiteComparison::new(workspace, review),
             values: result.map(|it| values::gather_values(source, it)).unwrap_or_default(),
             participants: participants::list_participants(source),
             irregularities: participants::count_irregularities(source),

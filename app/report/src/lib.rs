@@ -27,6 +27,7 @@ mod markdown;
 pub mod options;
 mod page_codes;
 mod pdf;
+pub mod profile;
 mod record;
 pub mod share;
 pub mod signed_file;
@@ -42,7 +43,7 @@ use muster_model::{
     workspace::{Review, Workspace, visible::Visible},
 };
 
-pub use self::actions::calendar::CalendarReminder;
+pub use self::actions::calendar::{CalendarReminder, write_dates};
 pub use self::{
     counts::ReportCounts,
     document::Document,

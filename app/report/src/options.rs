@@ -29,7 +29,7 @@ impl Default for ReportOptions {
     fn default() -> Self {
         Self {
             extent: ReportExtent::Full,
-            sections: ReportSection::ALL.into_iter().collect(),
+            sections: ReportSection::ALL.into_iter().filter(|it| it.is_default()).collect(),
             empty_sections: EmptySections::default(),
             logo: None,
             template: None,
@@ -53,9 +53,9 @@ impl ReportOptions {
         }
     }
 
-    /// Returns whether the user left sections out.
+    /// Returns whether the user chose other sections than the usual ones.
     pub fn is_partial(&self) -> bool {
-        self.extent == ReportExtent::Summary || self.sections.len() < ReportSection::ALL.len()
+        self.extent == ReportExtent::Summary || self.sections != Self::default().sections
     }
 }
 
@@ -88,6 +88,8 @@ pub enum ReportExtent {
 pub enum ReportSection {
     /// Overview on one page.
     Summary,
+    /// The workspace's sites side by side.
+    Sites,
     /// Every finding with its next step.
     Findings,
     /// Tests and documents by which facilitators rated questions themselves.
@@ -123,8 +125,9 @@ pub enum ReportSection {
 
 impl ReportSection {
     /// Every section, in the order of the report.
-    pub const ALL: [Self; 18] = [
+    pub const ALL: [Self; 19] = [
         Self::Summary,
+        Self::Sites,
         Self::Findings,
         Self::Checks,
         Self::Benchmarks,
@@ -143,6 +146,11 @@ impl ReportSection {
         Self::Method,
         Self::SignOff,
     ];
+
+    /// Returns whether a report has it unless the user chooses. Other sites go on changing after a review is signed.
+    pub fn is_default(self) -> bool {
+        self != Self::Sites
+    }
 
     /// Returns whether only the record has it.
     pub fn is_record_only(self) -> bool {
@@ -165,6 +173,7 @@ impl ReportSection {
             Self::Checks => "checks",
             Self::Applicability => "applicability",
             Self::Result => "result",
+            Self::Sites => "sites",
             Self::Gaps => "gaps",
             Self::Actions => "actions",
             Self::Trend => "trend",
@@ -194,6 +203,7 @@ impl ReportSection {
             Self::Findings => tr!("report-section-findings"),
             Self::Applicability => tr!("report-section-applicability"),
             Self::Result => tr!("report-section-result"),
+            Self::Sites => tr!("sites-side-by-side"),
             Self::Gaps => tr!("report-section-gaps"),
             Self::Actions => tr!("report-section-actions"),
             Self::Trend => tr!("report-section-trend"),
@@ -328,7 +338,10 @@ impl ReportFormat {
     pub fn has_section(self, section: ReportSection) -> bool {
         match self {
             Self::Pdf | Self::Html | Self::Docx | Self::Markdown => true,
-            Self::Xlsx => !matches!(section, ReportSection::Devices | ReportSection::Benchmarks),
+            Self::Xlsx => !matches!(
+                section,
+                ReportSection::Devices | ReportSection::Benchmarks | ReportSection::Sites
+            ),
             Self::Csv => section == ReportSection::Answers,
             Self::Json | Self::Pptx => false,
         }

@@ -20,7 +20,9 @@ use serde::Serialize;
 
 use crate::{
     FinishedReport, IssuerCode, ReportError, ReportExtent, ReportFormat, ReportOptions,
-    ReportSource, make_signed_report, template,
+    ReportSource, make_signed_report,
+    profile::{self, ProfileFile},
+    template,
 };
 
 /// Makes a file about a review.
@@ -31,8 +33,8 @@ pub struct ShareReport {
     pub framework: Arc<Framework>,
     pub options: ReportOptions,
     pub format: ReportFormat,
-    /// Data directory whose template slides use, unless the options have one; `None` for the shipped template.
-    pub template_dir: Option<PathBuf>,
+    /// Data directory whose logo and template are used, unless the options have their own.
+    pub profile_dir: Option<PathBuf>,
     /// The file to write; `None` leaves the content to the caller.
     pub file: Option<PathBuf>,
     pub overwrite: Overwrite,
@@ -100,10 +102,16 @@ impl UseCase for ShareReport {
 
     async fn run(&self, node: &NodeHandle) -> Result<Self::Done, CaseError> {
         let mut options = self.options.clone();
+        let find = |file: ProfileFile| file.find(self.profile_dir.as_deref()?);
+        if options.logo.is_none()
+            && let Some(path) = find(ProfileFile::Logo)
+        {
+            options.logo = Some(profile::read_logo(&path)?);
+        }
         if self.format != ReportFormat::Pptx {
             options.template = None;
         } else if options.template.is_none()
-            && let Some(path) = self.template_dir.as_deref().and_then(template::find_default)
+            && let Some(path) = find(ProfileFile::Template)
         {
             options.template = Some(Arc::new(template::read_template(&path)?));
         }

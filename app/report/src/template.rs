@@ -1,9 +1,6 @@
 //! Reads the user's presentation whose masters and layouts the slides use.
 
-use std::{
-    io,
-    path::{Path, PathBuf},
-};
+use std::{io, path::Path};
 
 use muster_formats::slide_template::SlideTemplate;
 use muster_system::input_files;
@@ -11,13 +8,7 @@ use muster_system::input_files;
 use crate::ReportError;
 
 /// Maximum size of a presentation, in bytes.
-const MAX_BYTES: u64 = 32 << 20;
-
-/// Returns the path of the template for all slides of this device, if there is one.
-pub fn find_default(data_dir: &Path) -> Option<PathBuf> {
-    let path = data_dir.join("template").join("slides.pptx");
-    path.exists().then_some(path)
-}
+pub(crate) const MAX_BYTES: u64 = 32 << 20;
 
 /// Reads a presentation.
 ///

@@ -4,7 +4,8 @@
 //! the workspace. A crosswalk relates the requirements of two frameworks. It is never exchanged.
 //!
 //! The files are in the folder of the workspace for which they were imported. Without any workspace they are in the
-//! data directory; the first workspace that is created adopts them.
+//! data directory; the first workspace that is created adopts them. A framework is offered in other workspaces only if the
+//! user puts it into the [`profile_folder`].
 
 pub mod site_cards;
 
@@ -38,6 +39,44 @@ pub struct FrameworkLibrary {
     pub crosswalks: Vec<Arc<Crosswalk>>,
     /// Files that could not be read, a sentence each.
     pub problems: Vec<String>,
+}
+
+/// Returns the folder for everything that the user chose to share among the workspaces of this device.
+pub fn profile_folder(data_dir: &Path) -> PathBuf {
+    data_dir.join("profile")
+}
+
+/// Returns the folders whose frameworks are offered in the workspace that has `workspace_folder`.
+pub fn roots(data_dir: &Path, workspace_folder: Option<PathBuf>) -> Vec<PathBuf> {
+    [data_dir.to_owned(), profile_folder(data_dir)].into_iter().chain(workspace_folder).collect()
+}
+
+/// Returns whether `framework` is offered in all workspaces.
+pub fn is_shared(data_dir: &Path, framework: &Framework) -> bool {
+    shared_path(data_dir, framework).exists()
+}
+
+/// Offers `framework` in all workspaces.
+pub fn share(data_dir: &Path, framework: &Framework) -> io::Result<()> {
+    save_framework(&profile_folder(data_dir), framework).map(drop)
+}
+
+/// Stops offering `framework` in all workspaces. Those that imported or use it keep their copies.
+pub fn unshare(data_dir: &Path, framework: &Framework) -> io::Result<()> {
+    if is_shared(data_dir, framework) {
+        fs::remove_file(shared_path(data_dir, framework))
+    } else {
+        Ok(())
+    }
+}
+
+fn shared_path(data_dir: &Path, framework: &Framework) -> PathBuf {
+    library_folder(&profile_folder(data_dir)).join(framework_file_name(framework))
+}
+
+fn framework_file_name(framework: &Framework) -> String {
+    let id = file_name_part(framework.pack().id.as_str());
+    format!("{id}-{}.{FRAMEWORK_EXTENSION}", framework.hash().short())
 }
 
 fn library_folder(root: &Path) -> PathBuf {
@@ -80,6 +119,7 @@ fn read_matching(roots: &[PathBuf], is_wanted: impl Fn(&str) -> bool) -> Framewo
         files_in(roots, FRAMEWORK_EXTENSION).into_iter().filter(has_wanted_name).take(MAX_FILES)
     {
         match read_pack(&path) {
+            Ok(copy) if library.frameworks.iter().any(|it| it.hash() == copy.hash()) => {}
             Ok(framework) => library.frameworks.push(Arc::new(framework)),
             Err(why) => library.problems.push(format!("{}: {why}", path.display())),
         }
@@ -118,8 +158,7 @@ fn read_pack(path: &Path) -> Result<Framework, String> {
 
 /// Saves `framework` in `root`, and returns its file. An existing file isn't changed.
 pub fn save_framework(root: &Path, framework: &Framework) -> io::Result<PathBuf> {
-    let id = file_name_part(framework.pack().id.as_str());
-    let name = format!("{id}-{}.{FRAMEWORK_EXTENSION}", framework.hash().short());
+    let name = framework_file_name(framework);
     save_new_file(&library_folder(root), &name, &framework.canonical_bytes())
 }
 

@@ -137,7 +137,7 @@ impl App {
         }
         let node_state = bridge.poll();
         state.leave_missing_page(&node_state);
-        state.open_single_workspace(&node_state);
+        state.open_single_workspace(&node_state, bridge.now());
         Self {
             bridge,
             node_state,
@@ -183,7 +183,7 @@ impl App {
     /// Sets the folder for imported frameworks.
     #[must_use]
     pub fn with_data_dir(mut self, data_dir: PathBuf) -> Self {
-        self.state.data_dir = Some(data_dir);
+        self.state.set_data_dir(data_dir);
         self
     }
 
@@ -269,7 +269,7 @@ impl App {
             self.handle_node_failure(now);
         }
         if was_loading && self.node_state.loading_count == 0 && self.state.screen == Screen::Home {
-            self.state.open_single_workspace(&self.node_state);
+            self.state.open_single_workspace(&self.node_state, self.bridge.now());
         }
         self.state.leave_missing_page(&self.node_state);
         self.follow_workspace();

@@ -58,6 +58,8 @@ pub enum Effect {
     Route(Route),
     /// Opens a workspace.
     Open(WorkspaceId),
+    /// Opens a workspace with the latest review of one of its sites.
+    OpenSite(WorkspaceId, ReviewId),
     /// Shows another review of the workspace.
     ShowReview(ReviewId),
     /// Switches the full screen, with large letters for a projector, on or off.

@@ -1,11 +1,19 @@
-//! Home: every workspace on this device, and those that can't be opened.
+//! Home: everything that is due, a row for each workspace or site on this device, and those that can't be opened.
 
 pub mod data;
+mod due;
+mod sites;
+
+use std::{collections::BTreeMap, path::PathBuf};
 
 use egui::Ui;
-use muster_model::{control::op::RenameTarget, ids::WorkspaceId};
+use muster_model::{ids::WorkspaceId, time::Date};
 use muster_sync::{bundle::Passphrase, node::state::PendingJoin};
-use muster_view::text::{folder, i18n::tr, screen::Screen};
+use muster_system::local_time;
+use muster_view::{
+    review::{dates::weekday, overview::SiteSummary},
+    text::{folder, i18n::tr, labels, refusal, screen::Screen},
+};
 
 use crate::{
     bridge::{
@@ -13,27 +21,30 @@ use crate::{
         safety::UnlockFromKeychain,
     },
     command::Effect,
-    page::PageContext,
+    page::{PageContext, memo::PageMemo},
     route::Route,
-    theme::{self, ColorPair, icon},
+    task::Task,
+    theme::{self, icon},
     widgets::{
         Button,
         dialog::{self, DialogResult},
         feedback, field,
         layout::{self, PageHead},
-        people::{self, PersonBadge},
-        progress, status, text,
+        text,
     },
 };
-use data::{HomePage, WorkspaceCard, WorkspaceStatus};
+use data::{Agenda, HomePage};
 
-/// Open dialogs on Home.
+/// Open dialogs and caches of Home.
 #[derive(Debug, Default)]
 pub struct HomeDraft {
     /// Workspace to remove, while the dialog asks for confirmation.
     removing: Option<WorkspaceId>,
     /// Workspace to unlock, with the passphrase typed so far.
     unlocking: Option<(WorkspaceId, String)>,
+    rows: BTreeMap<WorkspaceId, PageMemo<Date, Vec<SiteSummary>>>,
+    /// The calendar file, while it is being saved.
+    calendar: Task<PathBuf, String>,
 }
 
 /// Goes to Home and asks for confirmation to remove `workspace`.
@@ -46,37 +57,22 @@ pub fn ask_to_remove(cx: &mut PageContext<'_, HomeDraft>, workspace: WorkspaceId
 pub fn ui(
     ui: &mut Ui,
     cx: &mut PageContext<'_, HomeDraft>,
+    agenda: &Agenda,
     draw_restore_button: impl FnOnce(&mut Ui, &mut PageContext<'_, HomeDraft>),
 ) {
-    let home = HomePage::new(cx.node_state, cx.now);
-    let head = PageHead { title: tr!("home-title"), subtitle: tr!("home-about") };
-    let mut effects = Vec::new();
-    let actions = |ui: &mut Ui| {
-        if Button::primary(tr!("home-new")).icon(icon::PLUS).ui(ui).clicked() {
-            effects.push(Effect::Go(Screen::Welcome));
-        }
-        let join = Button::secondary(tr!("home-join")).icon(icon::TICKET);
-        if join.hint(tr!("home-join-hint")).ui(ui).clicked() {
-            effects.push(Effect::Go(Screen::Join));
-        }
-        let frameworks = Button::ghost(tr!("home-frameworks")).icon(icon::LAYERS);
-        if frameworks.hint(tr!("home-frameworks-hint")).ui(ui).clicked() {
-            effects.push(Effect::Go(Screen::Frameworks));
-        }
-    };
-    layout::page(ui, theme::PAGE, &head, actions, |ui| {
+    let (home, today) = (HomePage::new(cx.node_state), local_time::local_day(cx.now));
+    let subtitle = format!("{}, {}", weekday(today), labels::format_day_in_words(today));
+    let head = PageHead { title: tr!("home-title"), subtitle: &subtitle };
+    let mut adds = false;
+    let actions = |ui: &mut Ui| adds = Button::secondary(tr!("home-begin")).ui(ui).clicked();
+    layout::page(ui, theme::WIDE, &head, actions, |ui| {
         if home.reading > 0 {
             feedback::waiting(ui, &tr!("home-reading", n = home.reading));
             text::small(ui, tr!("home-reading-about"));
-        } else if home.is_empty() {
-            let sentence = tr!("home-empty");
-            if layout::empty(ui, icon::FOLDER_OPEN, sentence, Some(tr!("home-begin"))) {
-                cx.push_effect(Effect::Go(Screen::Welcome));
-            }
         }
-        for card in &home.workspaces {
-            draw_workspace(ui, cx, card);
-            ui.add_space(theme::XS);
+        if !cx.node_state.workspaces.is_empty() {
+            due::ui(ui, cx, agenda);
+            sites::ui(ui, cx);
         }
         for request in &cx.node_state.pending_joins {
             draw_pending_join(ui, cx, request);
@@ -97,10 +93,22 @@ pub fn ui(
             }
             ui.add_space(theme::XS);
         }
-        draw_restore_button(ui, cx);
+        ui.horizontal_wrapped(|ui| {
+            for (label, hint, screen) in [
+                (tr!("home-join"), tr!("home-join-hint"), Screen::Join),
+                (tr!("home-frameworks"), tr!("home-frameworks-hint"), Screen::Frameworks),
+            ] {
+                if Button::ghost(label).hint(hint).ui(ui).clicked() {
+                    cx.push_effect(Effect::Go(screen));
+                }
+            }
+            draw_restore_button(ui, cx);
+        });
     });
-    cx.effects.extend(effects);
-    draw_removal_dialog(ui, cx, &home);
+    if adds {
+        cx.push_effect(Effect::Go(Screen::Welcome));
+    }
+    draw_removal_dialog(ui, cx);
     draw_unlock_dialog(ui, cx, &home);
 }
 
@@ -187,19 +195,21 @@ fn draw_unlock_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, home: &H
 }
 
 /// Asks for confirmation to remove a workspace.
-fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, home: &HomePage) {
+fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>) {
     let Some(id) = cx.drafts.removing else { return };
-    let card = home.workspaces.iter().find(|it| it.id == id);
-    if card.is_none() && !cx.node_state.unopened.iter().any(|it| it.id() == Some(id)) {
+    let synced = cx.node_state.workspaces.get(&id);
+    if synced.is_none() && !cx.node_state.unopened.iter().any(|it| it.id() == Some(id)) {
         cx.drafts.removing = None;
         return;
     }
-    let why_not = card.and_then(|it| it.why_not_remove.as_deref());
+    let refused = synced.and_then(|it| muster_demo::may_delete(&it.workspace).err());
+    let reason = refused.map(|it| refusal::headline(&it));
+    let why_not = reason.as_deref();
     let result = dialog::show(ui, tr!("home-remove-dialog"), 460.0, |ui| {
-        if let Some(card) = card {
-            let title = tr!("home-remove-title", name = &card.name);
-            dialog::head(ui, &title, why_not.unwrap_or(&card.loss));
-            if !card.is_example {
+        if let Some(synced) = synced {
+            let title = tr!("home-remove-title", name = &synced.workspace.name);
+            dialog::head(ui, &title, why_not.unwrap_or(&data::describe_loss(synced)));
+            if !muster_demo::is_example(&synced.workspace.name) {
                 text::small(ui, tr!("home-remove-everywhere"));
             }
         } else {
@@ -213,78 +223,5 @@ fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, home: &
     }
     if result != DialogResult::Open {
         cx.drafts.removing = None;
-    }
-}
-
-fn draw_workspace(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, card: &WorkspaceCard) {
-    let read_only = cx.state.read_only.as_deref();
-    let name = tr!("home-open", name = &card.name);
-    let (mut removing, mut renaming) = (false, false);
-    let opened = layout::card_button(ui, &name, |ui| {
-        ui.spacing_mut().item_spacing.y = 6.0;
-        ui.horizontal(|ui| {
-            text::heading(ui, &card.name);
-            ui.with_layout(egui::Layout::right_to_left(egui::Align::Center), |ui| {
-                let (icon, pair) = status_style(ui, card.status);
-                if card.status != WorkspaceStatus::Empty {
-                    status::chip(ui, icon, card.status.label(), pair);
-                }
-                if card.is_example {
-                    status::chip(ui, icon::EYE, tr!("home-example"), theme::colors(ui).info);
-                }
-            });
-        });
-        ui.horizontal(|ui| {
-            text::body(ui, &card.review);
-            if let Some((n, of)) = card.own_progress {
-                ui.add_space(theme::S);
-                ui.scope(|ui| {
-                    ui.set_max_width(220.0);
-                    progress::bar(ui, tr!("home-my-questions"), n, of);
-                });
-            }
-            ui.with_layout(egui::Layout::right_to_left(egui::Align::Center), |ui| {
-                let people: Vec<PersonBadge<'_>> = card
-                    .people
-                    .iter()
-                    .map(|(name, seniority)| PersonBadge { name, seniority: *seniority })
-                    .collect();
-                people::stack(ui, &people, 5);
-            });
-        });
-        if let Some(delivery) = &card.delivery {
-            text::strong(ui, delivery);
-        }
-        let controls = |ui: &mut Ui| {
-            let name = tr!("home-remove-button", name = &card.name);
-            let button = Button::icon_only(icon::TRASH_2, &name).why_not(read_only);
-            removing = button.ui(ui).clicked();
-            let name = tr!("correct-workspace-name", name = &card.name);
-            let button = Button::icon_only(icon::PENCIL, &name).why_not(read_only);
-            renaming = card.can_rename && button.ui(ui).clicked();
-        };
-        let status = format!("{} · {}", card.changed, card.sync_status);
-        layout::row_with_controls(ui, controls, |ui| text::small_line(ui, &status));
-    })
-    .clicked();
-    if removing {
-        cx.drafts.removing = Some(card.id);
-    } else if renaming {
-        cx.route(Route::Rename(card.id, RenameTarget::Workspace, card.name.clone()));
-    } else if opened {
-        cx.push_effect(Effect::Open(card.id));
-    }
-}
-
-fn status_style(ui: &Ui, state: WorkspaceStatus) -> (icon::Icon, ColorPair) {
-    let colors = theme::colors(ui);
-    match state {
-        WorkspaceStatus::Waiting => (icon::CLOCK, colors.warn),
-        WorkspaceStatus::Empty => (icon::CIRCLE_DASHED, colors.info),
-        WorkspaceStatus::Open => (icon::CIRCLE_DOT, colors.selected),
-
-        WorkspaceStatus::Revealed => (icon::EYE, colors.info),
-        WorkspaceStatus::Closed => (icon::LOCK, colors.info),
-        WorkspaceStatus::ReadOnly => (icon::LOCK, colors.warn),
     }
 }

@@ -98,6 +98,8 @@ impl SharedDrafts {
         swap(&mut self.evidence, &mut other.evidence);
         // Each use case knows its workspace.
         swap(&mut self.cases, &mut other.cases);
+        // The user may have shared a framework meanwhile.
+        self.packs.read_again();
     }
 }
 

@@ -69,6 +69,8 @@ pub struct ResultDraft {
     /// The summary or finding that is being written.
     pub(crate) editors: editor::Editors,
     finish: finish::FinishDialog,
+    /// Whether the user has turned down the author line of this device's profile.
+    omits_author: bool,
     /// Order of the dimensions.
     order: RowOrder<dimensions::DimensionColumn>,
     /// Whether all findings are listed.
@@ -222,7 +224,7 @@ fn draw_actions(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevie
         && cx.why_not(Permission::OpenReview).is_none()
         && Button::secondary(tr!("results-next-review")).ui(ui).clicked()
     {
-        cx.push_effect(Effect::Go(Screen::NewReview));
+        cx.route(crate::route::Route::NextReview);
     }
     // A report has no result while other people's answers are hidden, so the next step is to end collecting.
     if workspace.reading(review) == Ok(Reading::Early) {

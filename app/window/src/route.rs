@@ -36,6 +36,8 @@ pub enum Route {
     Remedy(Remedy, ReviewId),
     /// Opens the dialog that clears a member's answers in the review shown.
     ClearAnswers(MemberId),
+    /// Goes to New review, with the site of the review shown.
+    NextReview,
     /// Replaces the recovery code, and shows the new one.
     ReplaceRecoveryCode(WorkspaceId),
     /// Opens the dialog that continues the workspace shown in a new one.

@@ -13,18 +13,20 @@ use std::{path::PathBuf, sync::Arc};
 use muster_model::{
     framework::Framework,
     ids::{NodeId, ReviewId, WorkspaceId},
+    time::Timestamp,
     workspace::{Review, Workspace},
 };
+use muster_report::profile::ProfileText;
 use muster_sync::node::{
     self,
     state::{NodeState, SyncedWorkspace},
 };
-use muster_system::data_location::DataLocation;
-use muster_view::review::navigation;
+use muster_system::{data_location::DataLocation, local_time};
 use muster_view::text::{
     i18n::{Locale, SystemLocale},
     screen::Screen,
 };
+use muster_view::{library, review::navigation};
 
 use crate::state::{settings::WindowSettings, toasts::ToastList, undo::UndoHistory};
 
@@ -116,7 +118,21 @@ impl WindowState {
 
     /// Returns the folders with imported frameworks: one for all workspaces, one for the workspace shown.
     pub fn library_folders(&self) -> Vec<PathBuf> {
-        self.data_dir.clone().into_iter().chain(self.workspace_folder()).collect()
+        let roots = |it| library::roots(it, self.workspace_folder());
+        self.data_dir.as_deref().map(roots).unwrap_or_default()
+    }
+
+    /// Sets the data directory, and takes the user's name from its profile, which the command line shares.
+    pub fn set_data_dir(&mut self, data_dir: PathBuf) {
+        if let Some(name) = ProfileText::Name.read(&data_dir) {
+            self.settings.me = name;
+        }
+        self.data_dir = Some(data_dir);
+    }
+
+    /// Returns the author line of this device's profile; empty if there is none.
+    pub fn read_author(&self) -> String {
+        self.data_dir.as_deref().and_then(|it| ProfileText::Author.read(it)).unwrap_or_default()
     }
 
     /// Returns the current workspace with its sync status.
@@ -223,7 +239,8 @@ impl WindowState {
     }
 
     /// Opens the workspace if this device has exactly one, after all are loaded. Locked workspaces count.
-    pub fn open_single_workspace(&mut self, node_state: &NodeState) {
+    /// Home stays in front if something is due.
+    pub fn open_single_workspace(&mut self, node_state: &NodeState, now: Timestamp) {
         let has_locked = node_state.unopened.iter().any(|it| it.locked.is_some());
         if node_state.loading_count > 0 || has_locked {
             return;
@@ -231,6 +248,10 @@ impl WindowState {
         let mut all = node_state.workspaces.keys();
         if let (Some(only), None) = (all.next(), all.next()) {
             self.open(*only);
+            let today = local_time::local_day(now);
+            if self.workspace(node_state).is_some_and(|it| navigation::starts_on_home(it, today)) {
+                self.go(Screen::Home);
+            }
         }
     }
 
@@ -243,6 +264,15 @@ impl WindowState {
         self.workspace = Some(workspace);
         self.go(Screen::Collect);
         self.seeks_first_page = true;
+    }
+
+    /// Opens a workspace with `review`. If that is the current one, the window goes on following new reviews.
+    pub fn open_site(&mut self, node_state: &NodeState, workspace: WorkspaceId, review: ReviewId) {
+        self.open(workspace);
+        (self.review, self.question) = (None, None);
+        if self.review(node_state).is_some_and(|it| it.id != review) {
+            self.review = Some(review);
+        }
     }
 
     /// Goes to the page with the user's next step, if a workspace was just opened.

@@ -1,7 +1,7 @@
 # Die Seiten, was der Weg dorthin heißt, und alle anderen Befehle der Palette.
 
 command-page-welcome = Willkommen
-command-page-home = Alle Organisationen
+command-page-home = Start
 command-page-join = Beitreten
 command-page-overview = Sammeln
 command-page-new-review = Neuer Durchgang
@@ -18,7 +18,7 @@ command-page-room = Der Raum
 command-page-settings = Einstellungen
 
 command-go-welcome = Organisation anlegen
-command-go-home = Alle Organisationen anzeigen
+command-go-home = Start: Fälliges und alle Organisationen
 command-go-join = Einladung annehmen
 command-go-overview = Antworten sammeln
 command-go-new-review = Neuen Durchgang eröffnen
@@ -81,7 +81,7 @@ command-key-alt = Alt
 # Words that commands are also found by.
 
 command-find-welcome = anfangen, anlegen, neue Organisation, Sicherung wiederherstellen, Backup
-command-find-home = Organisationen, Mandanten, wechseln, umbenennen, löschen
+command-find-home = Organisationen, Mandanten, wechseln, umbenennen, löschen, überfällig, Termine
 command-find-join = Code, Einladung importieren
 command-find-overview = Personen hinzufügen, einladen, Einladung, QR-Code, Kollegin, Dimensionen zuteilen, wer antwortet was, per E-Mail fragen, Erinnerung, Interview, Gast, ohne Muster, Antworten importieren, Stand, Fortschritt, Sammeln beenden, Antworten zeigen, Frist, Mitglieder, Benutzer, Geräte, Person umbenennen, Gerät umbenennen, Rollen, Teams, Person entfernen, eigenes Gerät hinzufügen
 command-find-new-review = Bewertung, beginnen, Runde, Umfrage

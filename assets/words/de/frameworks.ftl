@@ -148,3 +148,4 @@ frameworks-format-tree = Baum
 frameworks-format-layout = Muster-Tabelle
 frameworks-is-folder = { $name } ist ein Ordner
 frameworks-is-folder-remedy = Importieren Sie eine einzelne Datei, etwa eine Fragenliste als CSV oder XLSX; OWASP SAMM ist in Muster bereits enthalten
+frameworks-share = In allen Organisationen auf diesem Gerät anbieten

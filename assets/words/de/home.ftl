@@ -1,13 +1,10 @@
 # Start: alle Arbeitsbereiche auf diesem Gerät.
 
-home-title = Organisationen
-home-about = Jede hat ihre eigenen Mitglieder und Durchgänge. Die Daten bleiben getrennt.
-home-new = Neue Organisation
+home-title = Start
 home-join = Beitreten
 home-join-hint = Mit einer Einladung oder Datei
 home-frameworks = Rahmenwerke
 home-frameworks-hint = Ansehen oder importieren
-home-empty = Auf diesem Gerät gibt es noch keine Organisation. Legen Sie eine an oder treten Sie mit einer Einladung bei.
 home-begin = Organisation anlegen
 home-reading = { $n ->
     [one] Eine Organisation wird geladen …
@@ -34,14 +31,10 @@ home-remove = Entfernen
 home-keep = Abbrechen
 home-remove-button = { $name } von diesem Gerät entfernen
 home-open = { $name } öffnen
-home-example = Beispiel
-home-my-questions = Meine Fragen
 home-no-review = Noch kein Durchgang
-home-changed = Letzte Änderung { $ago }
 home-waiting = Wartet auf die Leitung
 home-open-review = Antworten werden gesammelt
 home-revealed = In Besprechung
-home-closed = Abgeschlossen
 home-read-only = Nur lesen
 home-lost-example = Dies ist das Beispiel. Es enthält keine Daten von Ihnen.
 home-lost-nothing = Andere Mitglieder haben alle Ihre Änderungen. Für einen erneuten Beitritt brauchen Sie eine neue Einladung.
@@ -51,3 +44,57 @@ home-lost-changes = { $n ->
     [one] { $n } Ihrer Änderungen gibt es nur hier; sie wäre endgültig verloren.
    *[other] { $n } Ihrer Änderungen gibt es nur hier; sie wären endgültig verloren.
 }
+home-due = Innerhalb einer Woche fällig
+home-due-count = { $n } fällig
+home-overdue-count = { $n } überfällig
+home-nothing-due = Nichts ist fällig.
+home-next-date = Als Nächstes am { $day }: { $title } ({ $site })
+home-no-dates = Noch hat keine Maßnahme, keine Routine und kein Durchgang einen Termin
+home-calendar = Termine in meinen Kalender übernehmen
+home-calendar-file = termine
+home-calendar-saved = Die Termine stehen in { $path }
+home-calendar-import = Öffnen Sie die Datei mit Ihrem Kalender. Ändern sich Termine, speichern Sie sie erneut.
+home-calendar-owner = Verantwortlich: { $name }
+home-overdue = { $n ->
+    [one] 1 Tag überfällig
+   *[other] { $n } Tage überfällig
+}
+home-today = Heute
+home-weekdays = Montag Dienstag Mittwoch Donnerstag Freitag Samstag Sonntag
+home-asked = gefragt am { $day }
+home-heard = Rückmeldung am { $day }
+home-answers-due = Antworten für { $review }
+home-next-review = Nächster Durchgang der Sicherheitsbewertung
+home-reply = Eine Antwort ist noch zu prüfen
+home-step-check = Antwort prüfen
+home-step-done = Als erledigt markieren
+home-step-ask = Stand erfragen
+home-step-owner = Verantwortung klären
+home-step-answer = Antworten
+home-step-collect = Rücklauf ansehen
+home-step-start = Durchgang beginnen
+home-marked-done = „{ $title }“ ist erledigt
+home-sites = Organisationen und Standorte
+home-column-name = Organisation
+home-column-rating = Einstufung
+home-column-change = Veränderung
+home-column-findings = Offene Feststellungen
+home-more = Mehr zu { $name }
+home-rated = Bewertet im { $month }
+home-estimated = Erste Schätzung, { $month }
+home-drafted = Entwurf, { $month }
+home-not-rated = Noch nicht bewertet
+home-first-review = Erster Durchgang
+home-same-tier = Gleiche Stufe
+home-tier-up = Gestiegen von { $tier }
+home-tier-down = Gefallen von { $tier }
+home-tier-before = Zuvor { $tier }
+home-no-progress = Nicht durch Fortschritt
+home-some-progress = Teils Fortschritt
+home-no-findings = Keine
+home-critical = { $n } kritisch
+home-next-on = Nächster am { $day }
+home-next-was-due = Fällig seit { $day }
+home-replied = Rücklauf: { $n } von { $of }
+home-answered = { $n } von { $of } beantwortet
+home-deadline = Frist: { $day }

@@ -96,3 +96,4 @@ invite-as-observer = mit der Rolle Beobachtung
 invite-as-respondent = mit der Rolle Auskunft
 invite-as-facilitator = mit der Rolle Moderation
 invite-as-owner = mit der Rolle Leitung
+invite-known-guest = { $name } nimmt bereits ohne Muster teil und behält mit dieser Einladung alle Antworten und Maßnahmen.

@@ -1,7 +1,7 @@
 # sites
 
 sites-title = Standorte
-sites-subtitle = Jeder Standort sendet sein Ergebnis als Standortblatt. Hier stehen alle nebeneinander.
+sites-subtitle = Die hier bewerteten Standorte und jene, die ihr Ergebnis als Standortblatt senden.
 sites-none = Es gibt noch keine Standortblätter. Die Standorte brauchen dafür den Code unten.
 sites-add = Standortblatt hinzufügen
 sites-choose = Standortblatt auswählen
@@ -51,3 +51,9 @@ sites-own-no-result = Noch ist in keinem Durchgang mit Antworten das Sammeln bee
 sites-own-review = Ergebnis des Durchgangs „{ $review }“
 sites-own-bad-name = Der Name des Standorts ist zu lang
 sites-own-bad-code = Das ist nicht der Code eines Geräts. Er beginnt mit „age1“
+sites-side-by-side = Standorte im Vergleich
+sites-in-report = Standorte im Bericht vergleichen
+sites-own-reviews = Jeder Standort wurde in einem eigenen Durchgang bewertet. Die übrigen Abschnitte und die Freigaben betreffen nur den Durchgang dieses Berichts.
+sites-left-out = Ohne Ergebnis nach dieser Ausgabe des Rahmenwerks: { $names }.
+sites-unsigned = nicht freigegeben
+sites-estimate = erste Schätzung

@@ -1,7 +1,7 @@
 # The pages, what going there is called, and every other command of the palette.
 
 command-page-welcome = Welcome
-command-page-home = All organisations
+command-page-home = Home
 command-page-join = Join
 command-page-overview = Collect
 command-page-new-review = New review
@@ -18,7 +18,7 @@ command-page-room = The room
 command-page-settings = Settings
 
 command-go-welcome = Add an organisation
-command-go-home = Show all organisations
+command-go-home = Home: what is due, and all organisations
 command-go-join = Accept an invitation
 command-go-overview = Collect answers
 command-go-new-review = Open a new review
@@ -81,7 +81,7 @@ command-key-alt = Alt
 # Words that commands are also found by.
 
 command-find-welcome = start, begin, new organisation, create, restore a backup
-command-find-home = organisations, clients, switch, rename, remove, delete organisation
+command-find-home = organisations, clients, switch, rename, remove, delete organisation, overdue, reminders
 command-find-join = code, import invitation
 command-find-overview = add people, invite, invitation, QR code, colleague, assign dimensions, who answers what, ask by mail, e-mail, reminder, interview, guest, somebody without Muster, import replies, status, progress, end collecting, show answers, deadline, members, users, devices, rename person, rename device, roles, teams, remove person, add my other device
 command-find-new-review = assessment, start, round, survey

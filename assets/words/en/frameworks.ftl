@@ -148,3 +148,4 @@ frameworks-format-tree = tree
 frameworks-format-layout = Muster spreadsheet
 frameworks-is-folder = { $name } is a folder
 frameworks-is-folder-remedy = Import one file, such as a list of questions in CSV or XLSX; OWASP SAMM already comes with Muster
+frameworks-share = Offer in all organisations on this device

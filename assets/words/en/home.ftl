@@ -1,13 +1,10 @@
 # Home: every workspace on this device, and those that can't be opened.
 
-home-title = Organisations
-home-about = Each has its own people and reviews. They share no data.
-home-new = New organisation
+home-title = Home
 home-join = Join
 home-join-hint = With an invitation
 home-frameworks = Frameworks
 home-frameworks-hint = Browse or import frameworks
-home-empty = No organisation on this device yet. Add one, or join one with an invitation.
 home-begin = Add an organisation
 home-reading = { $n ->
     [one] Loading an organisation…
@@ -33,14 +30,10 @@ home-remove = Remove
 home-keep = Cancel
 home-remove-button = Remove { $name } from this device
 home-open = Open { $name }
-home-example = Example
-home-my-questions = My questions
 home-no-review = No review yet
-home-changed = Last change { $ago }
 home-waiting = Waiting for an owner
 home-open-review = Collecting
 home-revealed = Discussing
-home-closed = Finished
 home-read-only = Read-only
 home-lost-example = This is the example. It contains none of your data.
 home-lost-nothing = Other members have all your changes. To rejoin, you need a new invitation.
@@ -50,3 +43,57 @@ home-lost-changes = { $n ->
     [one] { $n } change of yours exists only here and would be lost permanently.
    *[other] { $n } changes of yours exist only here and would be lost permanently.
 }
+home-due = Due within a week
+home-due-count = { $n } due
+home-overdue-count = { $n } overdue
+home-nothing-due = Nothing is due.
+home-next-date = Next, on { $day }: { $title } ({ $site })
+home-no-dates = No action, routine or review has a date yet
+home-calendar = Add the dates to my calendar
+home-calendar-file = dates
+home-calendar-saved = The dates are in { $path }
+home-calendar-import = Open the file with your calendar. It doesn't follow later changes, so save it again when dates move.
+home-calendar-owner = Owner: { $name }
+home-overdue = { $n ->
+    [one] 1 day overdue
+   *[other] { $n } days overdue
+}
+home-today = Today
+home-weekdays = Monday Tuesday Wednesday Thursday Friday Saturday Sunday
+home-asked = asked on { $day }
+home-heard = replied on { $day }
+home-answers-due = Answers for { $review }
+home-next-review = Next security review
+home-reply = A reply is waiting to be checked
+home-step-check = Check reply
+home-step-done = Mark as done
+home-step-ask = Ask for status
+home-step-owner = Choose an owner
+home-step-answer = Answer
+home-step-collect = See who replied
+home-step-start = Start the review
+home-marked-done = “{ $title }” is done
+home-sites = Organisations and sites
+home-column-name = Organisation
+home-column-rating = Rating
+home-column-change = Change
+home-column-findings = Open findings
+home-more = More about { $name }
+home-rated = Rated in { $month }
+home-estimated = First estimate, { $month }
+home-drafted = Draft, { $month }
+home-not-rated = Not rated yet
+home-first-review = No earlier review
+home-same-tier = Same tier
+home-tier-up = Up from { $tier }
+home-tier-down = Down from { $tier }
+home-tier-before = Was { $tier }
+home-no-progress = Not from progress
+home-some-progress = Partly progress
+home-no-findings = None
+home-critical = { $n } critical
+home-next-on = Next on { $day }
+home-next-was-due = Due since { $day }
+home-replied = { $n } of { $of } replied
+home-answered = You answered { $n } of { $of }
+home-deadline = Due { $day }

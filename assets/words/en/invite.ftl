@@ -95,3 +95,4 @@ invite-as-observer = an observer
 invite-as-respondent = a respondent
 invite-as-facilitator = a facilitator
 invite-as-owner = an owner
+invite-known-guest = { $name } already takes part without Muster, and keeps their answers and actions with this invitation.

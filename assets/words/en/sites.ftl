@@ -1,7 +1,7 @@
 # sites
 
 sites-title = Sites
-sites-subtitle = Each site sends a card with its result. Compare the cards side by side here.
+sites-subtitle = The sites that are assessed here, and those that send a card with their result.
 sites-none = There are no cards yet. Send the code below to the sites.
 sites-add = Add a card
 sites-choose = Choose a site card
@@ -51,3 +51,9 @@ sites-own-no-result = Collecting hasn't ended in any review with answers yet, or
 sites-own-review = Result of the review “{ $review }”
 sites-own-bad-name = The name of the site is too long
 sites-own-bad-code = This is not a device code. A code begins with “age1”
+sites-side-by-side = Sites side by side
+sites-in-report = Compare the sites in the report
+sites-own-reviews = Each site was rated in a review of its own. The other sections and the signatures concern only this report's review.
+sites-left-out = Without a result by this edition of the framework: { $names }.
+sites-unsigned = not signed
+sites-estimate = first estimate

@@ -63,7 +63,10 @@ pub(super) fn export_actions(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let format = target.chosen_format()?;
-    if !context.workspace().plans.contains_key(&context.review.assessment) {
+    // A calendar also has the next review.
+    if format != PlanFormat::Ics
+        && !context.workspace().plans.contains_key(&context.review.assessment)
+    {
         let remedy = "Add one with `muster action add TITLE`";
         return Err(Failure::failed("There are no actions yet", remedy));
     }

@@ -235,6 +235,10 @@ fn save_framework(
         out.line(note)?;
     }
     print_next_steps(session, framework, out)?;
+    let name = find::full_name(framework);
+    out.note(format!(
+        "`muster organisation defaults --framework {name}` offers it in all organisations here."
+    ))?;
     Ok(path)
 }
 

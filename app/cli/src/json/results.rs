@@ -129,6 +129,8 @@ pub(crate) struct CardsImported<'a> {
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct SiteList<'a> {
+    /// The sites that are assessed in this organisation, if there are several.
+    pub own: Option<muster_view::review::site_comparison::SiteComparison>,
     pub sites: Vec<SignedCard<'a>>,
     pub problems: &'a [String],
     /// Sentences about cards that claim the same site.

@@ -77,6 +77,9 @@ pub(crate) struct UnopenedFolder<'a> {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct WorkspaceList<'a> {
     pub workspaces: Vec<ListedWorkspace<'a>>,
+    /// Everything that is overdue or due within a week, the earliest first.
+    pub due: Vec<muster_view::review::dates::DatedItem>,
+    pub sites: Vec<muster_view::review::overview::SiteSummary>,
     pub unopened: Vec<UnopenedFolder<'a>>,
     pub pending_joins: Vec<FolderRequest<'a>>,
 }
@@ -134,4 +137,15 @@ pub(crate) struct WaitingErasure {
     pub in_backup: bool,
     /// Time at which this device erases its copy.
     pub erased_at: Option<Timestamp>,
+}
+
+/// The defaults for all organisations on this device. Texts and paths are empty if they aren't set.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct DeviceDefaults {
+    pub me: String,
+    pub prepared_by: String,
+    pub logo: String,
+    pub template: String,
+    pub frameworks: Vec<String>,
 }

@@ -6,6 +6,7 @@ use muster_model::{
     intent::{CloseReview, FinishReview, Reveal},
     workspace::ReviewState,
 };
+use muster_report::profile::{self, ProfileText};
 use muster_view::text::{i18n::tr, labels};
 
 use crate::{
@@ -13,7 +14,7 @@ use crate::{
     failure::Failure,
     json,
     out::CliOutput,
-    session::{CliSession, ReviewContext},
+    session::{CliSession, ReviewContext, confirm_cautions, plan},
 };
 
 /// Shows all answers to all members.
@@ -89,7 +90,17 @@ pub(super) async fn finish_review(
     let context = context.read_early(UserConsent::Given);
     let mut finish = FinishReview::suggested(context.workspace(), &context.review);
     finish.note = note.unwrap_or(finish.note);
-    session.commit(context.workspace(), &finish, consent).await.map_err(warn_of_finality)?;
+    let author = ProfileText::Author.read(session.data_dir()).unwrap_or_default();
+    let naming =
+        Vec::from_iter(profile::name_author(context.workspace(), &context.review, &author));
+    let ending = plan(context.workspace(), &finish)?;
+    confirm_cautions(context.workspace(), ending.cautions(), consent).map_err(warn_of_finality)?;
+    session
+        .commit_confirmed(context.workspace().id, plan(context.workspace(), &naming)?.then(ending))
+        .await?;
+    if !naming.is_empty() {
+        out.line(tr!("brief-prepared-by-name", name = author))?;
+    }
     let context = session.selected_review_preferring(|it| it.id == finish.review)?;
     let review = &context.review;
     if review.state == ReviewState::Closed {

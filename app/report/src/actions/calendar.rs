@@ -1,13 +1,20 @@
-//! Calendar files (RFC 5545), for a plan and for the due day of a request for answers.
+//! Calendar files (RFC 5545): for a plan, for the user's dates in all workspaces, and for a request for answers.
 //!
-//! A plan has a task for each action, and an all-day entry on its due day for calendars without tasks. The file is in
-//! English, whatever the language of the window is.
+//! Each date is an all-day entry with a reminder. Its id stays when it is moved or renamed, so importing the file again
+//! updates the entry. A routine has only its next date, because the one after it depends on the day when it is done. A
+//! plan also has a task for each action, and is in English, whatever the language of the window is.
 //!
 //! Source: RFC 5545, sections 3.6.1 (events) and 3.6.2 (tasks), <https://www.rfc-editor.org/rfc/rfc5545>.
+
+use std::collections::BTreeMap;
 
 use muster_model::{
     plan::{ActionState, Grade},
     time::{Date, Timestamp},
+};
+use muster_view::{
+    review::dates::{DatedItem, DatedSubject},
+    text::i18n::tr,
 };
 
 use crate::facts::ActionFacts;
@@ -15,8 +22,13 @@ use crate::facts::ActionFacts;
 /// Maximum length of a line in bytes, without the line break.
 const MAX_LINE: usize = 75;
 
-/// Writes the calendar of `actions`, called `title`.
-pub(super) fn write_calendar(actions: &[ActionFacts], title: &str) -> String {
+/// Writes a calendar with an entry for each of `dates`.
+pub fn write_dates(dates: &[DatedItem]) -> String {
+    write_calendar(&[], dates, "Muster")
+}
+
+/// Writes the calendar of `actions` and `dates`, called `title`.
+pub(super) fn write_calendar(actions: &[ActionFacts], dates: &[DatedItem], title: &str) -> String {
     let mut out = CalendarLines::default();
     out.write_line("BEGIN", "VCALENDAR");
     out.write_line("VERSION", "2.0");
@@ -25,9 +37,13 @@ pub(super) fn write_calendar(actions: &[ActionFacts], title: &str) -> String {
     out.write_text("X-WR-CALNAME", title);
     for it in actions {
         write_task(&mut out, it);
-        if let Some(due) = it.due.filter(|_| it.closed.is_none()) {
-            write_due_day(&mut out, it, due);
-        }
+    }
+    // A workspace that was continued shares actions with its origin. The one that changed last counts.
+    let mut dates: Vec<&DatedItem> = dates.iter().collect();
+    dates.sort_by_key(|it| it.changed);
+    let by_id: BTreeMap<_, _> = dates.into_iter().map(|it| (entry_id(it), it)).collect();
+    for (id, item) in by_id {
+        write_entry(&mut out, &id, item);
     }
     out.write_line("END", "VCALENDAR");
     out.0
@@ -67,7 +83,7 @@ impl CalendarReminder<'_> {
 fn write_task(out: &mut CalendarLines, action: &ActionFacts) {
     out.write_line("BEGIN", "VTODO");
     out.write_line("UID", &format!("muster-action-{}", action.id));
-    write_dates(out, action);
+    write_change_times(out, action);
     out.write_text("SUMMARY", &action.title);
     write_description(out, action);
     if let Some(due) = action.due {
@@ -95,19 +111,37 @@ fn write_task(out: &mut CalendarLines, action: &ActionFacts) {
     out.write_line("END", "VTODO");
 }
 
-fn write_due_day(out: &mut CalendarLines, action: &ActionFacts, due: Date) {
+fn entry_id(item: &DatedItem) -> String {
+    match item.subject {
+        DatedSubject::Action(id) | DatedSubject::Routine(id) => format!("muster-due-{id}"),
+        DatedSubject::Answers => format!("muster-answers-{}", item.review),
+        DatedSubject::NextReview => format!("muster-review-after-{}", item.review),
+    }
+}
+
+fn write_entry(out: &mut CalendarLines, id: &str, item: &DatedItem) {
+    let summary = format!("{}: {}", item.site, item.title);
     out.write_line("BEGIN", "VEVENT");
-    out.write_line("UID", &format!("muster-due-{}", action.id));
-    write_dates(out, action);
-    out.write_line("DTSTART;VALUE=DATE", &format_day(due));
-    out.write_text("SUMMARY", &format!("Due: {}", action.title));
-    write_description(out, action);
+    out.write_line("UID", id);
+    out.write_line("DTSTAMP", &format_moment(item.changed));
+    out.write_line("SEQUENCE", &item.revision.to_string());
+    out.write_line("DTSTART;VALUE=DATE", &format_day(item.day));
+    out.write_text("SUMMARY", &summary);
+    if !item.owner.is_empty() {
+        out.write_text("DESCRIPTION", &tr!("home-calendar-owner", name = &item.owner));
+    }
     out.write_line("TRANSP", "TRANSPARENT");
+    out.write_line("BEGIN", "VALARM");
+    out.write_line("ACTION", "DISPLAY");
+    // At nine in the morning of the day before.
+    out.write_line("TRIGGER", "-PT15H");
+    out.write_text("DESCRIPTION", &summary);
+    out.write_line("END", "VALARM");
     out.write_line("END", "VEVENT");
 }
 
 /// Writes the dates of creation and change. A calendar keeps the entry with the higher sequence number.
-fn write_dates(out: &mut CalendarLines, action: &ActionFacts) {
+fn write_change_times(out: &mut CalendarLines, action: &ActionFacts) {
     let at = |time: Option<&Timestamp>| format_moment(time.copied().unwrap_or_default());
     let last = action.change_times.iter().max();
     out.write_line("DTSTAMP", &at(last));

@@ -25,7 +25,7 @@ fn long_lines_of_a_calendar_are_folded_and_can_be_unfolded() {
         overdue: false,
         change_times: Vec::new(),
     };
-    let text = calendar::write_calendar(std::slice::from_ref(&action), "Plan");
+    let text = calendar::write_calendar(std::slice::from_ref(&action), &[], "Plan");
     assert!(text.split("\r\n").all(|it| it.len() <= 75), "{text}");
     let lines: Vec<String> = text.replace("\r\n ", "").split("\r\n").map(str::to_owned).collect();
     let title =

@@ -29,6 +29,7 @@ pub(crate) fn compose_record(record: &RecordFacts, options: &ReportOptions) -> D
 fn recorded_section(record: &RecordFacts, section: ReportSection) -> Vec<Block> {
     match section {
         ReportSection::Summary
+        | ReportSection::Sites
         | ReportSection::Findings
         | ReportSection::Checks
         | ReportSection::Benchmarks

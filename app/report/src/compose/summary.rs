@@ -120,7 +120,7 @@ pub(super) fn basis_line(facts: &ReportFacts) -> String {
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }
 
-fn finding_block(it: &BriefFinding) -> FindingBlock {
+pub(super) fn finding_block(it: &BriefFinding) -> FindingBlock {
     FindingBlock {
         severity: it.severity,
         title: it.heading(),

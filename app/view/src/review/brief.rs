@@ -11,6 +11,7 @@ mod findings;
 mod firmness;
 mod headline;
 mod overall;
+mod rating;
 mod reasons;
 mod roadmap;
 mod scores;
@@ -41,6 +42,7 @@ pub use self::{
     firmness::{describe_leaning, describe_leanings, doubts_before_signing},
     headline::describe_headline,
     overall::OverallScore,
+    rating::ShortRating,
     roadmap::{Roadmap, RoadmapPeriod, describe_done_actions, plan_since_signing},
     scores::{ScoreRow, ScoreTable},
     statement::{Essentials, Statement, Trend, to_lines},

@@ -3,9 +3,11 @@
 use muster_model::{
     control::op::Secrecy,
     progress::Progress,
+    time::Date,
     workspace::{Review, ReviewState, Workspace},
 };
 
+use super::dates::{DatedSubject, own_dates};
 use crate::text::screen::Screen;
 
 /// The user's part in a review.
@@ -78,4 +80,21 @@ pub fn own_progress(workspace: &Workspace, review: &Review) -> Progress {
     Progress::count(framework, &review.questions_of(framework, me), |question| {
         answers.and_then(|it| it.get(question)).is_some_and(|it| it.now.answer.is_some())
     })
+}
+
+/// Returns whether the window opens on Home although `workspace` is the only one. It does if something is due that the
+/// first page wouldn't show, unless colleagues wait for the user's answers.
+pub fn starts_on_home(workspace: &Workspace, today: Date) -> bool {
+    let is_awaited = |review: &Review| {
+        review.state == ReviewState::Open
+            && workspace.me.is_some_and(|me| workspace.awaited_members(review).contains(&me))
+    };
+    if UserPart::of(workspace) == UserPart::TakesPart
+        && workspace.current_review().is_some_and(|it| is_awaited(it))
+    {
+        return false;
+    }
+    own_dates([workspace], today)
+        .iter()
+        .any(|it| it.is_due() && it.subject != DatedSubject::Answers)
 }

@@ -3,7 +3,7 @@
 use muster_model::{
     edit::Contact,
     ids::{EnvelopeId, MemberId},
-    intent::{AddGuests, Rename},
+    intent::{AddGuests, CreateTicket, Invitee, Rename},
     names::is_same_name,
     refusal::{NamedItem, Refusal},
     workspace::{Member, Workspace},
@@ -100,4 +100,15 @@ pub fn check_names(workspace: &Workspace, people: &[Contact]) -> Result<(), Case
             Err(Advice::new(tr!("collect-add-taken", names = labels::join_names(names)), "").into())
         }
     }
+}
+
+/// Returns the guest whom `ticket` names in its note, if it is for one respondent. The caller invites a device of that
+/// guest instead, so that they keep their answers and actions.
+pub fn invited_guest(workspace: &Workspace, ticket: &CreateTicket) -> Option<MemberId> {
+    if ticket.invitee != Invitee::DEFAULT || ticket.uses != 1 {
+        return None;
+    }
+    current_members(workspace)
+        .find(|it| it.guest && is_same_name(&it.name, &ticket.note))
+        .map(|it| it.id)
 }

@@ -1,6 +1,7 @@
 //! Performs the effects of the pages and the commands of the window.
 
 use muster_model::intent::EditPlan;
+use muster_report::profile::ProfileText;
 use muster_sync::node::command::{Committed, NetworkMode};
 use muster_view::text::{advice::Advice, i18n::tr, screen::Screen};
 
@@ -12,7 +13,7 @@ use crate::{
     route::Route,
     setup::folders,
     shell::routing,
-    state::{Overlay, toasts::ToastKind, undo::UndoDirection},
+    state::{Overlay, settings::SettingChange, toasts::ToastKind, undo::UndoDirection},
     task::Responder,
     theme::{Appearance, Contrast},
     widgets::{filter, palette::PaletteInput},
@@ -37,6 +38,7 @@ impl App {
             Effect::Go(screen) => self.state.go(screen),
             Effect::Route(route) => self.follow_route(ctx, route),
             Effect::Open(workspace) => self.state.open(workspace),
+            Effect::OpenSite(id, review) => self.state.open_site(&self.node_state, id, review),
             Effect::ShowReview(review) => {
                 self.state.review = Some(review);
                 self.state.question = None;
@@ -73,12 +75,21 @@ impl App {
             Effect::CloseOverlay => self.state.overlay = Overlay::None,
 
             Effect::ChangeSetting(change) => {
-                self.state.settings.change(change);
-                self.save_settings(now);
+                self.change_setting(change, now);
                 // If the language changed, framework texts are translated at the start of the next frame.
                 ctx.request_repaint();
             }
         }
+    }
+
+    fn change_setting(&mut self, change: SettingChange, now: f64) {
+        if let (SettingChange::Names { me, .. }, Some(dir)) = (&change, &self.state.data_dir)
+            && let Err(failure) = ProfileText::Name.write(dir, me)
+        {
+            self.state.toasts.show(ToastKind::Warning, &failure.headline, &failure.remedy, now);
+        }
+        self.state.settings.change(change);
+        self.save_settings(now);
     }
 
     /// Passes `route` to its page, and performs that page's effects at once, so that the next frame shows all of it.

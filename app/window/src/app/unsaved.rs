@@ -4,6 +4,7 @@
 use std::{collections::BTreeMap, thread, time::Duration};
 
 use muster_model::ids::WorkspaceId;
+use muster_view::text::screen::Screen;
 
 use super::App;
 use crate::{
@@ -39,10 +40,17 @@ impl App {
             }
             self.saved_drafts = drafts;
         }
-        let Some(workspace) = self.state.workspace else { return };
-        if self.state.read_only.is_none() && !self.saved_drafts.contains_key(&workspace) {
-            let reading = self.call(ReadDraft { workspace });
-            self.saved_drafts.insert(workspace, SavedDraft::Reading(reading));
+        // Home lists the waiting replies of all workspaces.
+        let wanted: Vec<WorkspaceId> = if self.state.screen == Screen::Home {
+            self.node_state.workspaces.keys().copied().collect()
+        } else {
+            self.state.workspace.into_iter().collect()
+        };
+        for workspace in wanted {
+            if self.state.read_only.is_none() && !self.saved_drafts.contains_key(&workspace) {
+                let reading = self.call(ReadDraft { workspace });
+                self.saved_drafts.insert(workspace, SavedDraft::Reading(reading));
+            }
         }
     }
 

@@ -18,7 +18,7 @@ use muster_view::{
     text::{i18n::tr, labels},
     use_case::{
         Doubt,
-        add_people::{AddPeople, check_names},
+        add_people::{AddPeople, check_names, invited_guest},
     },
 };
 
@@ -155,6 +155,11 @@ fn draw_form(
     {
         text::small(ui, &describe_rights(workspace, &first.terms));
     }
+    if let Ok(Additions::Invitations(wanted)) = &additions {
+        for it in wanted.iter().filter(|it| it.terms.member.is_some()) {
+            text::small(ui, &tr!("invite-known-guest", name = &it.recipient.name));
+        }
+    }
     if let Ok(Additions::Guests(_, doubts)) = &additions {
         cautions::draw_doubts(ui, workspace, &[], doubts);
     }
@@ -253,18 +258,23 @@ fn plan_additions(
         return Err(reason.to_owned());
     }
     let Some(route) = form.route else {
-        check_names(workspace, people).map_err(|err| case_advice(err).headline)?;
         let mut ticket = CreateTicket::suggested(workspace, Invitee::NewMember(form.role));
         ticket.dimensions.retain(|it| !form.left_out.contains(it));
         // Text that isn't a number is refused like no uses.
         (ticket.uses, ticket.valid_ms) =
             (form.uses.trim().parse().unwrap_or(0), form.days * DAY_MS);
+        let ticket_for = |it: &Contact| CreateTicket { note: it.name.clone(), ..ticket.clone() };
+        let mut newcomers = people.to_vec();
+        newcomers.retain(|it| invited_guest(workspace, &ticket_for(it)).is_none());
+        if people.is_empty() || !newcomers.is_empty() {
+            check_names(workspace, &newcomers).map_err(|err| case_advice(err).headline)?;
+        }
         let plan = |person: &Contact| {
-            let terms = plan_ticket(
-                workspace,
-                &CreateTicket { note: person.name.clone(), ..ticket.clone() },
-                cx.now,
-            )?;
+            let mut ticket = ticket_for(person);
+            if let Some(guest) = invited_guest(workspace, &ticket) {
+                ticket.invitee = Invitee::DeviceOf(guest);
+            }
+            let terms = plan_ticket(workspace, &ticket, cx.now)?;
             Ok(WantedInvitation { recipient: person.clone(), terms, replaces: None })
         };
         return people.iter().map(plan).collect::<Result<_, _>>().map(Additions::Invitations);

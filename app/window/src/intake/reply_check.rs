@@ -76,6 +76,20 @@ impl ReplyDraft {
         responses.filter(|it| workspace.reviews.contains_key(&it.review)).cloned().collect()
     }
 
+    /// Returns the replies that can still be recorded in `workspace`.
+    pub(crate) fn waiting(&self, workspace: &Workspace) -> Vec<Arc<ReceivedResponse>> {
+        let mut replies = self.unsaved(workspace);
+        replies.retain(|reply| {
+            let sender = reply.respondent.and_then(|it| workspace.members.get(&it));
+            sender.is_none_or(|it| it.removed.is_none())
+                && workspace
+                    .reviews
+                    .get(&reply.review)
+                    .is_some_and(|it| reply.is_status() || it.state != ReviewState::Closed)
+        });
+        replies
+    }
+
     /// Forgets the replies of erased people.
     pub(crate) fn drop_erased(&mut self, workspace: &Workspace) {
         self.status.retain(|it| !it.is_from_erased(workspace));

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use egui::{Popup, Response, ScrollArea, TextWrapMode, Ui};
 use muster_model::{control::op::RenameTarget, rights::Permission, workspace::Review};
-use muster_view::review::navigation::UserPart;
+use muster_view::review::{navigation::UserPart, overview::site_name};
 use muster_view::text::{i18n::tr, screen::Screen};
 
 use crate::{
@@ -74,8 +74,8 @@ pub fn draw_review_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
             if review.is_imported() {
                 title = tr!("tables-imported", title = title);
             }
-            if let Some(framework) = workspace.framework_of(review).filter(|_| has_several_series) {
-                title = format!("{title} · {}", framework.localized(&framework.pack().title));
+            if has_several_series {
+                title = format!("{title} · {}", site_name(workspace, review.assessment));
             }
             let entry = picker::list_entry(ui, review.id == shown.id, &title);
             if entry.accessible_name(tr!("shell-show-review", title = &title)).clicked() {

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use egui::Ui;
 use muster_report::actions::{self, PlanFormat};
 use muster_system::local_time;
-use muster_view::text::i18n::tr;
+use muster_view::{file_kind::client_file_name, review::overview::site_name, text::i18n::tr};
 
 use super::Drafts;
 use crate::{
@@ -80,6 +80,9 @@ fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, format: PlanFormat) {
     };
     let (synced, review, framework) = (synced.clone(), review.clone(), framework.clone());
     let today = local_time::local_day(cx.now);
+    let site = site_name(&synced.workspace, review.assessment);
+    let name =
+        client_file_name(&[&synced.workspace.name, &site, tr!("plan-title")], format.extension());
     let write = move || {
         let source = muster_report::ReportSource {
             workspace: &synced.workspace,
@@ -92,7 +95,5 @@ fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, format: PlanFormat) {
     };
     let draft = &mut cx.drafts.page.export;
     draft.result = None;
-    // Not translated: the name of a file.
-    let name = format!("plan.{}", format.extension());
     draft.running = files::save_with(ui.ctx(), &name, write);
 }

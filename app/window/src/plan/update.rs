@@ -183,7 +183,7 @@ fn choose_file(ui: &Ui, cx: &mut PageContext<'_, Drafts>, form: &UpdateForm) {
             ..ReportOptions::default()
         },
         format: form.format,
-        template_dir: cx.state.data_dir.clone(),
+        profile_dir: cx.state.data_dir.clone(),
         file: None,
         overwrite: Overwrite::Allowed,
     };

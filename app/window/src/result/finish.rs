@@ -7,6 +7,7 @@ use muster_model::{
     rights::Permission,
     workspace::{Review, ReviewState, Workspace},
 };
+use muster_report::profile;
 use muster_sync::node::command::Committed;
 use muster_view::{
     review::brief::describe_headline,
@@ -121,6 +122,8 @@ fn draw_finishing(
     mut task: Task<Committed>,
 ) -> FinishDialog {
     task.poll();
+    let author = cx.state.read_author();
+    let naming = profile::name_author(shown.workspace, shown.review, &author);
     let (plan, title) =
         (cx.plan(&intent), tr!("results-finish-title", review = &shown.review.title));
     let result = dialog::show(ui, tr!("results-finish-dialog"), 580.0, |ui| {
@@ -133,6 +136,11 @@ fn draw_finishing(
             ui.scope(|ui| draw_checks(ui, cx, shown, &plan, &task));
             ui.add_space(theme::XS);
             let why_not = names::draw_fields(ui, cx);
+            if naming.is_some() {
+                let (label, page) =
+                    (tr!("brief-prepared-by-name", name = &author), &mut cx.drafts.page);
+                page.omits_author ^= field::tick(ui, &label, !page.omits_author).is_some();
+            }
             let (label, hint) = (tr!("results-dialog-note"), tr!("results-dialog-note-hint"));
             field::field(ui, label, hint, &mut intent.note);
             why_not
@@ -147,7 +155,9 @@ fn draw_finishing(
             // Another review that still runs would otherwise take its place.
             cx.push_effect(Effect::ShowReview(intent.review));
             // The note may have changed in this frame.
-            let task = match cx.plan(&renames).and_then(|it| Ok(it.then(cx.plan(&intent)?))) {
+            let naming = Vec::from_iter(naming.filter(|_| !cx.drafts.page.omits_author));
+            let names = cx.plan(&renames).and_then(|it| Ok(it.then(cx.plan(&naming)?)));
+            let task = match names.and_then(|it| Ok(it.then(cx.plan(&intent)?))) {
                 Ok(plan) => cx.commit_task(plan),
                 Err(reason) => Task::Done(Err(Advice::new(reason, ""))),
             };

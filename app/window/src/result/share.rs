@@ -20,7 +20,7 @@ use muster_report::{
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
 use muster_view::{
-    review::brief::plan_since_signing,
+    review::{brief::plan_since_signing, site_comparison},
     text::{
         advice::Advice,
         i18n::{self, Locale, tr},
@@ -39,7 +39,7 @@ use crate::{
     widgets::{
         Button,
         dialog::{self, DialogResult},
-        feedback, layout, text,
+        feedback, field, layout, text,
     },
 };
 use data::{ReportForm, ReportInput};
@@ -197,7 +197,7 @@ fn draw_columns(
 
 fn draw_view(ui: &mut Ui, draft: &mut ShareDraft, input: &ReportInput) {
     if draft.view == Some(ShareView::Options) {
-        return options::ui(ui, draft);
+        return options::ui(ui, draft, input.data_dir.as_deref());
     }
     match draft.contents.latest().filter(|it| it.0.input.review.id == input.review.id) {
         Some((_, contents)) => preview::ui(ui, &contents.page),
@@ -221,6 +221,16 @@ fn draw_buttons(
     let is_writing =
         draft.running_export.is_running() || draft.requested.is_some() || draft.choosing.is_some();
     let why_not = missing_name.or(is_writing.then_some(tr!("report-being-written")));
+    if !site_comparison::has_other_sites(&input.workspace.workspace, &input.review) {
+        draft.options.sections.remove(&ReportSection::Sites);
+    } else if draft.view == Some(ShareView::Preview) {
+        field::tick_in(
+            ui,
+            tr!("sites-in-report"),
+            &mut draft.options.sections,
+            ReportSection::Sites,
+        );
+    }
     if let Some(form) = draw_file_choice(ui, draft, why_not) {
         let naming = names::save_with_task(cx);
         cx.drafts.share.requested = Some((form, naming));
@@ -272,7 +282,8 @@ fn draw_file_choice(
         (Button::secondary(tr!("results-share-slides")), ReportFormat::Pptx, ReportExtent::Full),
     ] {
         if button.wide().hint(data::format_name(format)).why_not(why_not).ui(ui).clicked() {
-            let sections = ReportForm::default().sections;
+            let mut sections = ReportForm::default().sections;
+            sections.extend(options.sections.get(&ReportSection::Sites));
             chosen = Some(ReportForm { format, extent, sections, ..options.clone() });
         }
     }
@@ -322,7 +333,8 @@ impl ShareDraft {
         let key = ContentsKey { input: input.clone(), is_record, locales: [locale, language] };
 
         let extent = if is_record { ReportExtent::Record } else { ReportExtent::Full };
-        let full = ReportOptions { extent, language: locale, ..ReportOptions::default() };
+        let sections = ReportSection::ALL.into();
+        let full = ReportOptions { extent, sections, language: locale, ..ReportOptions::default() };
         let page = ReportOptions { extent: ReportExtent::Summary, language, ..full.clone() };
         let input = input.clone();
         self.contents.update(ui.ctx(), key, move || {
@@ -334,7 +346,10 @@ impl ShareDraft {
 
 /// Asks for the path of the report.
 fn start_export(ui: &Ui, cx: &mut PageContext<'_, Drafts>, form: &ReportForm, input: ReportInput) {
-    let path = files::choose_new_file(ui.ctx(), &form.file_name(&input.review));
+    let path = files::choose_new_file(
+        ui.ctx(),
+        &form.file_name(&input.workspace.workspace, &input.review),
+    );
     cx.drafts.share.result = None;
     cx.drafts.share.choosing = Some((input.into_case(form), path));
 }

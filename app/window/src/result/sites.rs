@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 
 use egui::{CornerRadius, Frame, Margin, ScrollArea, Ui};
 use muster_model::{
+    ids::ReviewId,
     site_card::{CardBuildError, SiteCard, latest_finished},
     workspace::Workspace,
 };
@@ -16,6 +17,7 @@ use muster_sync::{answer_opener::AnswerOpener, identity::SignedStatement};
 use muster_view::{
     file_kind::FileKind,
     library::site_cards::{self, ImportedCards, ReceivedCard, ReceivedCards},
+    review::site_comparison::SiteComparison,
     review::sites::{EditionOverview, SiteRow, SiteScore, summarize_sites},
     text::{advice::Advice, i18n::tr, screen::Screen},
 };
@@ -25,13 +27,13 @@ use crate::{
     bridge::requests::{ReadAnswerOpener, Sign},
     command::Effect,
     files,
-    page::PageContext,
+    page::{PageContext, memo::PageMemo},
     task::Task,
     theme::{self, icon},
     widgets::{
         Button, dialog, feedback, field, focus, form,
         layout::{self, PageHead, section, section_with_actions},
-        text, tier,
+        table, text, tier,
     },
 };
 
@@ -58,6 +60,7 @@ pub struct SitesDraft {
     importing: Task<ImportedCards, String>,
     last_import: ImportedCards,
     form: CardForm,
+    own_sites: PageMemo<ReviewId, Option<SiteComparison>>,
 }
 
 /// The form for the card of this workspace.
@@ -99,6 +102,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     layout::page(ui, theme::WIDE, &head, actions, |ui| {
         feedback::failure(ui, cx.drafts.sites.opener.error());
         draw_last_import(ui, &cx.drafts.sites);
+        draw_own_sites(ui, cx);
         draw_sites(ui, cx, workspace);
         draw_code(ui, cx, workspace);
         draw_export(ui, cx, workspace);
@@ -181,6 +185,26 @@ fn draw_last_import(ui: &mut Ui, draft: &SitesDraft) {
         feedback::note_card(ui, tr!("sites-imported-title"), &lines.join("\n"));
         ui.add_space(theme::S);
     }
+}
+
+/// Draws the sites that are assessed in this workspace.
+fn draw_own_sites(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
+    let Some((synced, review)) = cx.synced_workspace().zip(cx.review()) else { return };
+    let compare = || SiteComparison::new(&synced.workspace, review);
+    let comparison = cx.drafts.sites.own_sites.get_or_compute(synced, review.id, compare);
+    let Some(comparison) = comparison.as_ref() else { return };
+    section(ui, tr!("sites-side-by-side"), |ui| {
+        for rows in comparison.tables() {
+            layout::card(ui, |ui| {
+                let widths = [ui.available_width() / 5.0; 5];
+                for (index, cells) in rows.iter().enumerate() {
+                    let style = if index == 0 { text::strong } else { text::body };
+                    table::row(ui, &widths, |row| cells.iter().for_each(|it| row.text(style, it)));
+                }
+            });
+        }
+        text::optional(ui, text::small, comparison.left_out.as_deref().unwrap_or_default());
+    });
 }
 
 /// Draws a table for each edition of a framework.

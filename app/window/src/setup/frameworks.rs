@@ -10,8 +10,9 @@ use egui::Ui;
 use muster_model::{
     framework::Framework, ids::NodeId, intent::CreateAssessment, rights::Permission,
 };
+use muster_view::library;
 use muster_view::text::{
-    advice::Advice,
+    advice::{Advice, io_message},
     i18n::{self, Locale, tr},
     refusal,
 };
@@ -22,7 +23,7 @@ use crate::{
     page::PageContext,
     theme::{self, icon},
     widgets::{
-        Button, ToggleState, feedback,
+        Button, ToggleState, feedback, field,
         layout::{self, PageHead},
         list, status, text,
     },
@@ -136,6 +137,9 @@ fn draw_card(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, card: &FrameworkCard
         text::small(ui, &card.licence);
         text::optional(ui, text::small, &card.source);
         text::optional(ui, text::small, &card.used_by);
+        if card.origin != FrameworkOrigin::Shipped {
+            draw_sharing(ui, cx, &card.framework);
+        }
         ui.add_space(theme::XS);
         ui.horizontal(|ui| {
             if draw_use_button(ui, &card.title, why_not(cx, &card.framework).as_deref()) {
@@ -152,6 +156,21 @@ fn draw_card(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, card: &FrameworkCard
             }
         });
     });
+}
+
+/// Draws the choice whether the other workspaces on this device are offered `framework`.
+fn draw_sharing(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, framework: &Framework) {
+    let Some(dir) = &cx.state.data_dir else { return };
+    let changed = match field::tick(ui, tr!("frameworks-share"), library::is_shared(dir, framework))
+    {
+        Some(true) => library::share(dir, framework).inspect(|()| cx.shared.packs.read_again()),
+        // The card stays until the library is read again, so a mistaken click can be taken back.
+        Some(false) => library::unshare(dir, framework),
+        None => return,
+    };
+    if let Err(err) = changed {
+        cx.show_failure(Advice::new(tr!("shell-no-change"), io_message(&err)));
+    }
 }
 
 /// Returns the reason why no review can be opened with `framework`, if there is one.

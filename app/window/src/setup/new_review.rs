@@ -111,6 +111,21 @@ pub fn begin_with(cx: &mut PageContext<'_, Drafts>, framework: &Arc<Framework>) 
     cx.push_effect(Effect::Go(Screen::NewReview));
 }
 
+/// Shows the page for the review after the one shown. Among several sites, it chooses that review's.
+pub fn begin_next(cx: &mut PageContext<'_, Drafts>) {
+    let Some(shown) = cx.shown() else { return };
+    let workspace = shown.workspace;
+    let site = workspace.assessments.get(&shown.review.assessment);
+    if let Some(site) = site.map(|it| workspace.latest_in_series(it))
+        && workspace.latest_assessments().len() > 1
+    {
+        let form = cx.drafts.new_review.form(workspace);
+        (form.framework, form.baselines) = (Some(site.framework), None);
+        form.subject = Some(ReviewSubject::Existing(site.id));
+    }
+    cx.push_effect(Effect::Go(Screen::NewReview));
+}
+
 /// Shows the page with all questions chosen for the review after the one shown.
 pub fn begin_with_all_questions(cx: &mut PageContext<'_, Drafts>) {
     let Some(shown) = cx.shown() else { return };

@@ -2,6 +2,7 @@
 
 pub mod data;
 mod licences;
+mod profile;
 mod proxy;
 pub(crate) mod support;
 
@@ -32,6 +33,7 @@ use data::{SettingKind, SettingLine, SettingsPage};
 #[derive(Debug, Default)]
 pub struct SettingsDraft {
     search: String,
+    profile: profile::ProfileDraft,
     /// Names of person and device, as typed; `None` until one of the fields is drawn.
     names: Option<(String, String)>,
     /// Address of a proxy, while the dialog that asks for it is open.
@@ -146,13 +148,13 @@ fn draw_control(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, line: &SettingLin
                 cx.effects.extend([Effect::Open(workspace), Effect::Go(Screen::Exchange)]);
             }
         }
+        SettingKind::Author => profile::draw_author(ui, cx, &line.title),
+        SettingKind::File(file) => profile::draw_file(ui, cx, file, &line.title),
         SettingKind::Proxy => proxy::draw_buttons(ui, cx),
         SettingKind::DataFolder => draw_path(ui, cx, line),
         SettingKind::Reset => {
-            if Button::danger(tr!("settings-reset-button")).icon(icon::ROTATE_CCW).ui(ui).clicked()
-            {
-                cx.drafts.settings.is_resetting = true;
-            }
+            let reset = Button::danger(tr!("settings-reset-button")).icon(icon::ROTATE_CCW);
+            cx.drafts.settings.is_resetting |= reset.ui(ui).clicked();
         }
         SettingKind::Licences => {
             if Button::secondary(tr!("settings-licences-show")).icon(icon::SCALE).ui(ui).clicked() {
@@ -203,6 +205,7 @@ fn draw_text_size(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 
 /// Saves typed names. Called when the field loses the focus, another page is shown, or the window closes.
 pub fn save_and_leave(cx: &mut PageContext<'_, Drafts>) {
+    profile::save_author(cx);
     let Some((me, device)) = cx.drafts.settings.names.take() else { return };
     let (me, device) = (me.trim().to_owned(), device.trim().to_owned());
     if (&me, &device) != (&cx.state.settings.me, &cx.state.settings.device) {

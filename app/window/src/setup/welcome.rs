@@ -3,7 +3,7 @@
 pub(crate) mod restore;
 
 use egui::{Event, Label, RichText, Ui};
-use muster_model::ids::WorkspaceId;
+use muster_model::{ids::WorkspaceId, names::is_same_name};
 use muster_view::{
     text::{i18n::tr, labels::capitalize, screen::Screen},
     use_case::{Outcome, restore::RestoreSummary},
@@ -20,7 +20,7 @@ use crate::{
     page::{PageContext, names},
     task::Task,
     theme,
-    widgets::{Button, feedback, form, layout, text},
+    widgets::{Button, feedback, field, form, layout, text},
 };
 
 pub use restore::RestoreDraft;
@@ -46,6 +46,8 @@ enum Beginning {
 #[derive(Debug, Default)]
 pub struct WelcomeDraft {
     beginning: Beginning,
+    /// Name of a further organisation, as typed.
+    name: String,
     creating: Task<WorkspaceId>,
     /// The new workspace, until the window shows it.
     created: Option<WorkspaceId>,
@@ -96,6 +98,7 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
     let (draft, shown) = (&mut cx.drafts.welcome, cx.state.workspace);
     if let Some(workspace) = draft.creating.take_value() {
         draft.created = Some(workspace);
+        draft.name.clear();
         // The page stays until the review is being opened.
         cx.effects.extend([Effect::Open(workspace), Effect::Go(Screen::Welcome)]);
     } else if draft.created.take().is_some_and(|it| Some(it) == shown) {
@@ -120,6 +123,21 @@ fn draw_main_way(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     ui.add(Label::new(RichText::new(tr!("welcome-about")).size(16.0).weak()));
     ui.add_space(theme::L);
     form::begin(ui, "welcome");
+    if cx.node_state.workspaces.values().any(|it| {
+        !muster_demo::is_example(&it.workspace.name)
+            && Some(it.workspace.id) != cx.drafts.welcome.created
+    }) {
+        let label = tr!("welcome-further-name");
+        text::caption(ui, label);
+        field::bare(
+            ui,
+            label,
+            tr!("welcome-organisation-hint"),
+            WIDTH / 2.0,
+            &mut cx.drafts.welcome.name,
+        );
+        ui.add_space(theme::M);
+    }
     let why_not = cx.state.read_only.as_deref();
     if Button::primary(tr!("welcome-start")).large().why_not(why_not).ui(ui).clicked() {
         begin(cx, Beginning::Alone);
@@ -138,9 +156,13 @@ fn begin(cx: &mut PageContext<'_, Drafts>, beginning: Beginning) {
     if cx.drafts.welcome.creating.is_running() || cx.drafts.welcome.created.is_some() {
         return;
     }
+    let name = cx.drafts.welcome.name.trim().to_owned();
+    if cx.node_state.workspaces.values().any(|it| is_same_name(&it.workspace.name, &name)) {
+        return cx.show_warning(tr!("welcome-organisation-taken"), "");
+    }
     let known = &cx.state.settings.me;
     let request = CreateWorkspace {
-        name: names::unused_placeholder(cx.node_state),
+        name: if name.is_empty() { names::unused_placeholder(cx.node_state) } else { name },
         me: if known.is_empty() { tr!("welcome-me-default") } else { known }.to_owned(),
         device: cx.state.settings.device_name(),
     };

@@ -80,6 +80,10 @@ pub type ShellContext<'a> = PageContext<'a, PageDrafts>;
 
 /// The contexts that the shell passes to the pages.
 impl ShellContext<'_> {
+    pub(crate) fn agenda(&self) -> home::data::Agenda {
+        home::data::Agenda::new(self, |it| self.drafts.intake.replies.waiting(it))
+    }
+
     pub(crate) fn for_home(&mut self) -> PageContext<'_, home::HomeDraft> {
         self.narrow(|it| &mut it.home)
     }

@@ -132,8 +132,11 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
         }
         Screen::Conflicts => conflicts::ui(ui, &mut cx.for_discuss()),
         Screen::Home => {
+            let agenda = cx.agenda();
             let (mut page, setup) = cx.split(|it| (&mut it.home, &mut it.setup));
-            home::ui(ui, &mut page, |ui, cx| restore::draw_button(ui, &mut cx.with(setup)));
+            home::ui(ui, &mut page, &agenda, |ui, cx| {
+                restore::draw_button(ui, &mut cx.with(setup));
+            });
             restore::ui(ui, &mut cx.for_setup());
         }
         Screen::NewReview => new_review::ui(ui, &mut cx.for_setup()),
@@ -183,6 +186,7 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::ReplaceRecoveryCode(workspace) => {
             cx.drafts.recovery_code = cx.call(ReplaceRecoveryCode { workspace });
         }
+        Route::NextReview => new_review::begin_next(&mut cx.for_setup()),
         Route::ContinueWorkspace => continuation::open_dialog(cx),
         Route::ChooseSharedFolder => folders::choose_shared(ctx, &mut cx.for_setup()),
         Route::ChooseJoinRequest => join_file::choose_request(ctx, &mut cx.for_setup()),

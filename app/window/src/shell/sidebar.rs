@@ -3,8 +3,9 @@
 use egui::{Frame, Panel, ScrollArea, TextStyle, Ui};
 use muster_model::{
     progress::Progress,
-    workspace::{Review, ReviewState, Workspace},
+    workspace::{ReviewState, Workspace},
 };
+use muster_system::local_time;
 use muster_view::review::navigation::{self, UserPart};
 use muster_view::text::{i18n::tr, screen::Screen};
 
@@ -29,6 +30,8 @@ pub(super) enum SidebarWidth {
 pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
     let Some(workspace) = cx.workspace() else { return };
     ui.spacing_mut().item_spacing.y = 2.0;
+    draw_item(ui, cx, Screen::Home, Screen::Home.title(), width);
+    ui.add_space(theme::S);
     draw_menus(ui, cx, workspace, width);
     let foot = Panel::bottom("sidebar foot").frame(Frame::new()).show_separator_line(false);
     foot.resizable(false).show(ui, |ui| {
@@ -96,7 +99,7 @@ fn draw_item(
     width: SidebarWidth,
 ) {
     let command = WindowCommand::Go(screen);
-    let badge = cx.workspace().zip(cx.review()).and_then(|(it, review)| badge(screen, it, review));
+    let badge = badge(screen, cx);
     let item = sidebar_item::SidebarItem {
         icon: command.label().icon,
         label,
@@ -115,7 +118,12 @@ fn draw_item(
 }
 
 /// Returns the state of the step that `screen` is about, in a few words.
-fn badge(screen: Screen, workspace: &Workspace, review: &Review) -> Option<String> {
+fn badge(screen: Screen, cx: &ShellContext<'_>) -> Option<String> {
+    if screen == Screen::Home {
+        let n = cx.agenda().count_due();
+        return (n > 0).then(|| tr!("home-due-count", n = n));
+    }
+    let (workspace, review) = cx.workspace().zip(cx.review())?;
     let count = |Progress { answered, total }| {
         (total > 0).then(|| tr!("shell-count", n = answered, of = total))
     };
@@ -128,6 +136,11 @@ fn badge(screen: Screen, workspace: &Workspace, review: &Review) -> Option<Strin
             0 => tr!("shell-step-done").to_owned(),
             n => tr!("shell-step-left", n = n),
         })
+    } else if screen == Screen::Plan {
+        let (plan, today) =
+            (workspace.plans.get(&review.assessment)?, local_time::local_day(cx.now));
+        let n = plan.work().chain(plan.routines()).filter(|it| it.is_overdue(today)).count();
+        (n > 0).then(|| tr!("home-overdue-count", n = n))
     } else {
         None
     }

@@ -1,12 +1,9 @@
 //! People as circles with initials, and as rows.
 
-use egui::{
-    Align, Color32, Layout, Response, Role, Sense, Stroke, TextStyle, Ui, Vec2, WidgetInfo,
-};
-use muster_view::text::i18n::tr;
+use egui::{Align, Color32, Layout, Response, Role, Sense, Stroke, Ui, Vec2, WidgetInfo};
 
 use super::{paint, text};
-use crate::{theme, widgets::to_f32};
+use crate::theme;
 
 /// One person as the window shows them.
 #[derive(Debug, Clone, Copy)]
@@ -73,31 +70,6 @@ pub(super) fn draw_circle(ui: &Ui, rect: egui::Rect, person: PersonBadge<'_>, ed
     ui.painter().circle(rect.center(), radius, pair.fill, Stroke::new(2.0, edge));
     let font = theme::strong_font(rect.width() * 0.34);
     paint::centred(ui.painter(), rect.center(), &initials(person.name), font, pair.ink);
-}
-
-/// People as overlapping circles: at most `max`, and the number of the others.
-pub fn stack(ui: &mut Ui, people: &[PersonBadge<'_>], max: usize) -> Response {
-    let colors = theme::colors(ui);
-    let (size, step): (f32, f32) = (24.0, 20.5);
-    let shown = people.len().min(max);
-    let others = people.len() - shown;
-    let others_text = if others == 0 { String::new() } else { format!("+{others}") };
-    let galley = paint::line(ui, &others_text, TextStyle::Small, f32::INFINITY);
-    let circles_width = if shown == 0 { 0.0 } else { step.mul_add(to_f32(shown - 1), size) };
-    let others_width = if others == 0 { 0.0 } else { galley.size().x + theme::XS };
-    let total = Vec2::new(circles_width + others_width, size);
-    let (rect, response) = ui.allocate_exact_size(total, Sense::hover());
-    for (index, person) in people.iter().take(max).enumerate() {
-        let left = rect.left() + to_f32(index) * step;
-        let circle = egui::Rect::from_min_size(egui::pos2(left, rect.top()), Vec2::splat(size));
-        draw_circle(ui, circle, *person, colors.card);
-    }
-    let at = egui::pos2(rect.left() + circles_width + theme::XS, rect.center().y);
-    paint::start_at(ui.painter(), at, galley, colors.muted);
-    let names: Vec<&str> = people.iter().map(|it| it.name).collect();
-    let names = if names.is_empty() { tr!("widgets-nobody").to_owned() } else { names.join(", ") };
-    response.widget_info(|| WidgetInfo::labeled(Role::Image, true, &names));
-    response.on_hover_text(names)
 }
 
 #[cfg(test)]

@@ -115,7 +115,7 @@ impl<'a> ScoreFormat<'a> {
     }
 
     /// Formats the difference of two scores as they are shown, so that the reader's own subtraction agrees.
-    fn change(&self, before: &Exact, now: &Exact) -> String {
+    pub(super) fn change(&self, before: &Exact, now: &Exact) -> String {
         let difference = &self.rounded(now) - &self.rounded(before);
         with_sign(&difference, self.digits_for(now).max(self.digits_for(before)))
     }

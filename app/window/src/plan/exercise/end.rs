@@ -252,7 +252,11 @@ fn save_record(
     let Some(plan) = context.plan() else { return };
     let write = record_writer(compose_record(context.workspace, plan, exercise));
     let make = move || Ok((write()?, ()));
-    let saving = files::save_with(ui.ctx(), &record_file_name(exercise), make);
+    let name = record_file_name(exercise);
+    let (stem, extension) = name.rsplit_once('.').unwrap_or_default();
+    let name =
+        muster_view::file_kind::client_file_name(&[&context.workspace.name, stem], extension);
+    let saving = files::save_with(ui.ctx(), &name, make);
     cx.drafts.exercise.records.saving = saving;
 }
 

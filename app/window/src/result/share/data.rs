@@ -3,14 +3,21 @@
 use std::{collections::BTreeSet, path::PathBuf, sync::Arc};
 
 use muster_formats::slide_template::SlideTemplate;
-use muster_model::{framework::Framework, workspace::Review};
+use muster_model::{
+    framework::Framework,
+    workspace::{Review, Workspace},
+};
 use muster_report::{
     EmptySections, ReportExtent, ReportFormat, ReportOptions, ReportSection, logo::Logo,
     share::ShareReport,
 };
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::output_files::Overwrite;
-use muster_view::text::i18n::{self, Locale, tr};
+use muster_view::{
+    file_kind::client_file_name,
+    review::overview::site_name,
+    text::i18n::{self, Locale, tr},
+};
 
 /// Options chosen by the user.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -25,6 +32,8 @@ pub struct ReportForm {
     pub logo: Option<(String, Logo)>,
     /// Presentation that supplies the masters and layouts of the slides, with the name of its file.
     pub slide_template: Option<(String, Arc<SlideTemplate>)>,
+    /// Whether the logo and the template of this device's profile are used in the absence of those.
+    pub uses_profile: bool,
     /// Language of the report; `None` for the language of the window.
     pub language: Option<Locale>,
 }
@@ -33,7 +42,15 @@ impl Default for ReportForm {
     fn default() -> Self {
         let ReportOptions { extent, sections, .. } = ReportOptions::default();
         let format = ReportFormat::for_printing();
-        Self { format, extent, sections, logo: None, slide_template: None, language: None }
+        Self {
+            format,
+            extent,
+            sections,
+            logo: None,
+            slide_template: None,
+            uses_profile: true,
+            language: None,
+        }
     }
 }
 
@@ -50,7 +67,8 @@ impl ReportForm {
     pub fn to_report_options(&self) -> ReportOptions {
         let mut sections = ReportOptions::default().sections;
         if self.format.has_sections() {
-            sections.retain(|it| self.sections.contains(it) && self.format.has_section(*it));
+            sections.clone_from(&self.sections);
+            sections.retain(|it| self.format.has_section(*it));
         }
         ReportOptions {
             extent: self.extent,
@@ -75,17 +93,15 @@ impl ReportForm {
     }
 
     /// Returns the default name of the file.
-    pub fn file_name(&self, review: &Review) -> String {
-        let simplify = |it: char| if it.is_alphanumeric() { it.to_ascii_lowercase() } else { '-' };
-        let title: String = review.title.chars().take(40).map(simplify).collect();
-        let title = title.trim_matches('-');
+    pub fn file_name(&self, workspace: &Workspace, review: &Review) -> String {
         let kind = match self.extent {
             ReportExtent::Full => tr!("report-file-full"),
             ReportExtent::Summary => tr!("report-file-summary"),
             ReportExtent::Update(_) => tr!("update-file"),
             ReportExtent::Record => tr!("report-file-record"),
         };
-        format!("{kind}-{title}.{}", self.format.extension())
+        let site = site_name(workspace, review.assessment);
+        client_file_name(&[&workspace.name, &site, kind, &review.title], self.format.extension())
     }
 }
 
@@ -166,7 +182,7 @@ impl ReportInput {
             framework: self.framework,
             options: form.to_report_options(),
             format: form.format,
-            template_dir: self.data_dir,
+            profile_dir: self.data_dir.filter(|_| form.uses_profile),
             file: None,
             overwrite: Overwrite::Allowed,
         }

@@ -1,9 +1,11 @@
 //! The options of a report file, behind “More” in the dialog Share.
 
-use std::sync::Arc;
+use std::{path::Path, sync::Arc};
 
 use egui::Ui;
-use muster_report::{ReportExtent, ReportFormat, ReportSection, logo::Logo, template};
+use muster_report::{
+    ReportExtent, ReportFormat, ReportSection, logo::Logo, profile::ProfileFile, template,
+};
 use muster_view::text::i18n::{Locale, tr};
 
 use super::{
@@ -17,12 +19,18 @@ use crate::{
 };
 
 /// Draws all options.
-pub(super) fn ui(ui: &mut Ui, draft: &mut ShareDraft) {
+pub(super) fn ui(ui: &mut Ui, draft: &mut ShareDraft, data_dir: Option<&Path>) {
     draw_format_choice(ui, &mut draft.options);
     draw_language_choice(ui, &mut draft.options);
     draw_section_choice(ui, draft);
     draw_logo_choice(ui, draft);
     draw_template_choice(ui, draft);
+    if data_dir.is_some_and(|dir| ProfileFile::ALL.iter().any(|it| it.find(dir).is_some())) {
+        let uses_profile = &mut draft.options.uses_profile;
+        *uses_profile ^= field::tick(ui, tr!("settings-profile-use"), *uses_profile).is_some();
+    } else {
+        text::small(ui, tr!("settings-profile-offer"));
+    }
 }
 
 fn draw_format_choice(ui: &mut Ui, options: &mut ReportForm) {
@@ -89,7 +97,7 @@ fn draw_section_choice(ui: &mut Ui, draft: &mut ShareDraft) {
         });
         let empty_sections: Vec<&str> = ReportSection::ALL
             .into_iter()
-            .filter(|it| is_record || !it.is_record_only())
+            .filter(|it| it.is_default() && (is_record || !it.is_record_only()))
             .filter(|it| !outline.iter().any(|at| at.0 == *it))
             .map(ReportSection::title)
             .collect();

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use muster_model::{ids::WorkspaceId, workspace::Workspace};
+use muster_report::profile::ProfileFile;
 use muster_sync::node::state::{NodeState, SyncedWorkspace};
 use muster_view::text::{i18n::tr, labels, network_mode};
 
@@ -24,6 +25,10 @@ pub enum SettingKind {
     Me,
     /// Name of this device, suggested for the next workspace.
     Device,
+    /// Author line for the reviews that the user finishes.
+    Author,
+    /// Logo or template for all reports.
+    File(ProfileFile),
     /// Network mode of a workspace.
     Network(WorkspaceId),
     /// Proxy on the way to relays.
@@ -73,6 +78,7 @@ impl SettingsPage {
         let sections = [
             SettingSection { title: tr!("settings-looks"), lines: appearance_lines() },
             SettingSection { title: tr!("settings-names"), lines: name_lines() },
+            SettingSection { title: tr!("settings-profile"), lines: profile_lines(state) },
             SettingSection { title: tr!("settings-network"), lines: network_lines(node_state) },
             SettingSection {
                 title: tr!("settings-files"),
@@ -119,6 +125,21 @@ fn name_lines() -> Vec<SettingLine> {
         setting_line(SettingKind::Me, tr!("settings-me"), explanation),
         setting_line(SettingKind::Device, tr!("settings-device"), explanation),
     ]
+}
+
+fn profile_lines(state: &WindowState) -> Vec<SettingLine> {
+    if state.data_dir.is_none() {
+        return Vec::new();
+    }
+    lines(&[
+        (SettingKind::Author, tr!("brief-prepared-by"), tr!("settings-profile-author-about")),
+        (SettingKind::File(ProfileFile::Logo), tr!("report-logo"), tr!("report-logo-about")),
+        (
+            SettingKind::File(ProfileFile::Template),
+            tr!("report-template"),
+            tr!("report-template-about"),
+        ),
+    ])
 }
 
 fn network_lines(node_state: &NodeState) -> Vec<SettingLine> {

@@ -1,0 +1,146 @@
+//! The user's name, author line, logo and template, which all workspaces on this device share.
+//!
+//! Each is a file in the data directory. None is exchanged with other devices.
+//!
+//! **Invariant:** a report takes no text from here. The author line is copied into a review before its first signature.
+
+use std::{
+    fs, io,
+    path::{Path, PathBuf},
+};
+
+use muster_model::{
+    intent::WriteJudgement,
+    judgement::JudgementKey,
+    plan::MAX_TITLE,
+    revision::ShownTexts,
+    workspace::{Review, Workspace},
+};
+use muster_system::{input_files, output_files};
+use muster_view::{
+    library,
+    text::{
+        advice::{Advice, io_message},
+        i18n::tr,
+    },
+};
+
+use crate::{logo::Logo, template};
+
+/// A text of the profile.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ProfileText {
+    /// The user's name in a new workspace.
+    Name,
+    /// The line after “Prepared by”.
+    Author,
+}
+
+impl ProfileText {
+    fn path(self, data_dir: &Path) -> PathBuf {
+        library::profile_folder(data_dir).join(match self {
+            Self::Name => "name.txt",
+            Self::Author => "author.txt",
+        })
+    }
+
+    /// Returns the text; `None` if it was never set or can't be read.
+    pub fn read(self, data_dir: &Path) -> Option<String> {
+        let bytes = input_files::read_file(&self.path(data_dir), 64 << 10).ok()?;
+        Some(String::from_utf8(bytes).ok()?.trim().to_owned())
+    }
+
+    /// Stores `text`, which may be empty.
+    pub fn write(self, data_dir: &Path, text: &str) -> Result<(), Advice> {
+        if text.chars().count() > MAX_TITLE {
+            return Err(Advice::new(tr!("settings-profile-too-long", n = MAX_TITLE), ""));
+        }
+        write_file(&self.path(data_dir), text.trim().as_bytes())
+    }
+}
+
+/// A file of the profile.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ProfileFile {
+    Logo,
+    /// The presentation whose design the slides use.
+    Template,
+}
+
+impl ProfileFile {
+    pub const ALL: [Self; 2] = [Self::Logo, Self::Template];
+
+    fn path(self, data_dir: &Path) -> PathBuf {
+        match self {
+            Self::Logo => library::profile_folder(data_dir).join("logo"),
+            // Users of 0.1.0 put it there themselves.
+            Self::Template => data_dir.join("template").join("slides.pptx"),
+        }
+    }
+
+    /// Returns its path, if there is such a file.
+    pub fn find(self, data_dir: &Path) -> Option<PathBuf> {
+        Some(self.path(data_dir)).filter(|it| it.exists())
+    }
+
+    /// Checks that reports can use the file at `source`.
+    pub fn check(self, source: &Path) -> Result<(), Advice> {
+        match self {
+            Self::Logo => read_logo(source).map(drop),
+            Self::Template => template::read_template(source).map(drop).map_err(|it| it.advice()),
+        }
+    }
+
+    /// Stores a copy of `source`. The earlier file stays if reports can't use this one.
+    pub fn store(self, data_dir: &Path, source: &Path) -> Result<(), Advice> {
+        self.check(source)?;
+        write_file(&self.path(data_dir), &read_file(source)?)
+    }
+
+    /// Deletes the copy, if there is one.
+    pub fn remove(self, data_dir: &Path) -> Result<(), Advice> {
+        let Some(path) = self.find(data_dir) else { return Ok(()) };
+        fs::remove_file(&path).map_err(|err| file_error(&path, &err))
+    }
+}
+
+/// Reads a logo.
+pub fn read_logo(path: &Path) -> Result<Logo, Advice> {
+    Logo::new(read_file(path)?).map_err(|_unfit| {
+        let headline = tr!("settings-profile-no-logo", path = path.display().to_string());
+        Advice::new(headline, tr!("settings-profile-no-logo-remedy"))
+    })
+}
+
+/// Returns the intent that names `author` in `review`; `None` if the review has an author or was ever signed.
+pub fn name_author(workspace: &Workspace, review: &Review, author: &str) -> Option<WriteJudgement> {
+    let key = JudgementKey::PreparedBy;
+    let is_signed = workspace.sign_offs.get(&review.id).is_some_and(|it| !it.signatures.is_empty());
+    let is_settled =
+        is_signed || !review.corrections.is_empty() || review.settings.judged_text(&key).is_some();
+    if author.is_empty() || is_settled {
+        return None;
+    }
+    Some(WriteJudgement {
+        review: review.id,
+        texts: vec![(key, author.to_owned())],
+        shown: ShownTexts::new(),
+    })
+}
+
+fn read_file(path: &Path) -> Result<Vec<u8>, Advice> {
+    input_files::read_file(path, template::MAX_BYTES).map_err(|err| file_error(path, &err))
+}
+
+fn write_file(path: &Path, bytes: &[u8]) -> Result<(), Advice> {
+    fs::create_dir_all(path.parent().unwrap_or(path))
+        .and_then(|()| output_files::write_file(path, bytes))
+        .map_err(|err| file_error(path, &err))
+}
+
+fn file_error(path: &Path, err: &io::Error) -> Advice {
+    Advice::new(
+        format!("{}: {}", path.display(), io_message(err)),
+        tr!("settings-profile-file-remedy"),
+    )
+}

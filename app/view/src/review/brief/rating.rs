@@ -1,0 +1,71 @@
+//! The headline of a brief and its change, shortened for the cells of a table.
+
+use muster_model::workspace::{Review, Workspace};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::{Brief, ScoredReview, Statement, Trend, headline};
+use crate::text::i18n::tr;
+
+/// A result in a few words. Texts are empty where there is nothing to say.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, JsonSchema)]
+pub struct ShortRating {
+    /// The tier, or the framework's own sentence if that doesn't state one.
+    pub result: String,
+    pub is_tier: bool,
+    /// The overall score beside a tier.
+    pub score: String,
+    pub is_estimate: bool,
+    /// The change of tier since the previous review.
+    pub change: String,
+    /// The change of the score, with its sign.
+    pub difference: String,
+    /// Says that a higher score isn't all progress.
+    pub reservation: String,
+}
+
+impl ShortRating {
+    /// Shortens `brief`, which is that of `review`. Returns `None` if its headline states no result.
+    pub fn new(workspace: &Workspace, review: &Review, brief: &Brief) -> Option<Self> {
+        let ScoredReview { framework, outcome, .. } = ScoredReview::new(workspace, review)?;
+        let Statement::Headline { result, is_estimate, .. } = &brief.headline else { return None };
+        let (now, earlier) = brief.trend.split_last()?;
+        let tier = now.tier.as_ref().filter(|_| framework.has_tier_headline());
+        let mut rating = Self {
+            result: tier.unwrap_or(result).clone(),
+            is_tier: tier.is_some(),
+            is_estimate: *is_estimate,
+            ..Self::default()
+        };
+        if rating.is_tier && now.value.is_some() {
+            rating.score.clone_from(&now.figure);
+        }
+        let Some(before) = earlier.last() else {
+            return Some(Self { change: tr!("home-first-review").to_owned(), ..rating });
+        };
+        if rating.is_tier && before.tier == now.tier {
+            tr!("home-same-tier").clone_into(&mut rating.change);
+        }
+        if let (Some(old), Some(new), Some(format)) =
+            (&before.value, &now.value, headline::overall_format(framework, outcome))
+        {
+            rating.difference = format.change(old, new);
+        }
+        for statement in &brief.change {
+            if let Statement::TierChange { before, trend, .. } = statement {
+                rating.change = match trend {
+                    Trend::Risen => tr!("home-tier-up", tier = before),
+                    Trend::Fallen => tr!("home-tier-down", tier = before),
+                    Trend::Same | Trend::PartlyRisen | Trend::Higher | Trend::Lower => {
+                        tr!("home-tier-before", tier = before)
+                    }
+                };
+            } else if let Statement::ScoreChange { trend: Trend::Higher, .. } = statement {
+                tr!("home-no-progress").clone_into(&mut rating.reservation);
+            } else if let Statement::ScoreChange { trend: Trend::PartlyRisen, .. } = statement {
+                tr!("home-some-progress").clone_into(&mut rating.reservation);
+            }
+        }
+        Some(rating)
+    }
+}

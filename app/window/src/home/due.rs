@@ -1,0 +1,202 @@
+//! The list on Home of everything that is due, each row with the button that settles it.
+
+use egui::Ui;
+use muster_guests::intake::ReceivedResponse;
+use muster_model::{
+    ids::{ActionId, WorkspaceId},
+    intent::ChangeActions,
+    plan::{ActionEntry, ActionState},
+};
+use muster_system::local_time;
+use muster_view::{
+    file_kind::client_file_name,
+    review::dates::{DatedItem, DueStep, join_parts},
+    text::{advice::Advice, i18n::tr, labels, screen::Screen},
+};
+
+use super::{HomeDraft, data::Agenda};
+use crate::{
+    command::Effect,
+    files,
+    page::PageContext,
+    route::Route,
+    theme::{self, icon},
+    widgets::{Button, layout, list, status, text},
+};
+
+/// Number of rows that are shown at first, so that the organisations stay in sight.
+const MAX_ROWS: usize = 5;
+/// Width of the column with the day.
+const DAY_WIDTH: f32 = 150.0;
+/// Width from which the day is beside the title instead of above it.
+const MIN_WIDTH_FOR_COLUMNS: f32 = 600.0;
+
+/// A row of the list.
+#[derive(Clone, Copy)]
+enum DueRow<'a> {
+    Date(&'a DatedItem),
+    Reply(WorkspaceId, &'a ReceivedResponse),
+}
+
+/// Draws the section.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, agenda: &Agenda) {
+    let mut rows: Vec<_> = agenda.dates.iter().filter(|it| it.is_due()).map(DueRow::Date).collect();
+    let overdue = agenda.dates.iter().filter(|it| it.days < 0).count();
+    rows.splice(overdue..overdue, agenda.replies.iter().map(|it| DueRow::Reply(it.0, &it.1)));
+    let mut saves = false;
+    let calendar = |ui: &mut Ui| {
+        saves = !agenda.dates.is_empty() && Button::link(tr!("home-calendar")).ui(ui).clicked();
+    };
+    layout::section_with_actions(ui, tr!("home-due"), calendar, |ui| {
+        layout::card(ui, |ui| {
+            if rows.is_empty() {
+                text::body(ui, tr!("home-nothing-due"));
+                if let Some(it) = agenda.dates.first() {
+                    text::small(
+                        ui,
+                        &tr!(
+                            "home-next-date",
+                            day = it.describe_day(),
+                            title = &it.title,
+                            site = &it.site
+                        ),
+                    );
+                }
+            }
+            let rows: Vec<_> = rows.into_iter().enumerate().collect();
+            list::shortened(ui, tr!("home-due"), &rows, MAX_ROWS, |ui, it| {
+                draw_row(ui, cx, it.0, it.1);
+            });
+        });
+    });
+    if saves {
+        save_calendar(ui, cx, &agenda.dates);
+    }
+    match cx.drafts.calendar.take() {
+        Some(Ok(path)) => {
+            let headline = tr!("home-calendar-saved", path = path.display().to_string());
+            cx.push_effect(Effect::ShowSavedFile(
+                path,
+                headline,
+                tr!("home-calendar-import").to_owned(),
+            ));
+        }
+        Some(Err(reason)) => cx.show_failure(Advice::new(reason, tr!("invite-another-place"))),
+        None => {}
+    }
+}
+
+fn save_calendar(ui: &Ui, cx: &mut PageContext<'_, HomeDraft>, dates: &[DatedItem]) {
+    let only_site = dates.first().filter(|first| dates.iter().all(|it| it.site == first.site));
+    let owner = only_site.map_or(tr!("shell-muster"), |it| &it.site);
+    // Not translated: a file extension.
+    let name = client_file_name(&[owner, tr!("home-calendar-file")], "ics");
+    cx.drafts.calendar =
+        files::save_bytes(ui.ctx(), &name, muster_report::write_dates(dates).into_bytes());
+}
+
+fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, index: usize, row: DueRow<'_>) {
+    let (title, details, label) = match row {
+        DueRow::Date(it) => (it.title.as_str(), it.details(), it.step.map_or("", DueStep::label)),
+        DueRow::Reply(id, reply) => {
+            let Some(synced) = cx.node_state.workspaces.get(&id) else { return };
+            let sender = reply.respondent.map(|it| labels::member_name(&synced.workspace, it));
+            (
+                tr!("home-reply"),
+                join_parts(&[&synced.workspace.name, &sender.unwrap_or_default()]),
+                tr!("home-step-check"),
+            )
+        }
+    };
+    if index > 0 {
+        layout::rule(ui);
+    }
+    let has_columns = ui.available_width() >= MIN_WIDTH_FOR_COLUMNS;
+    let mut is_pressed = false;
+    let button = |ui: &mut Ui| {
+        let button = if index == 0 {
+            Button::primary(label).ignores_enter()
+        } else {
+            Button::secondary(label)
+        };
+        is_pressed = button.name(&format!("{label}: {title}")).ui(ui).clicked();
+    };
+    ui.spacing_mut().interact_size.y = 36.0;
+    layout::row_with_controls(ui, button, |ui| {
+        if has_columns {
+            let width = draw_day(ui, row);
+            ui.add_space((DAY_WIDTH - width).max(0.0));
+        }
+        layout::stack(ui, 2.0, |ui| {
+            if !has_columns {
+                draw_day(ui, row);
+            }
+            text::strong(ui, title);
+            text::small(ui, &details);
+        });
+    });
+    match row {
+        _ if !is_pressed => {}
+        DueRow::Date(item) => take_step(cx, item),
+        DueRow::Reply(workspace, reply) => {
+            cx.effects.extend([Effect::Open(workspace), Effect::ShowReview(reply.review)]);
+            cx.route(Route::PreviewReplies(vec![reply.clone()], Vec::new()));
+        }
+    }
+}
+
+/// Draws the day, and returns its width.
+fn draw_day(ui: &mut Ui, row: DueRow<'_>) -> f32 {
+    let colors = theme::colors(ui);
+    let chip = match row {
+        DueRow::Date(it) if it.days < 0 => {
+            status::chip(ui, icon::CLOCK, &it.describe_day(), colors.bad)
+        }
+        DueRow::Date(it) => status::chip(ui, icon::CALENDAR, &it.describe_day(), colors.info),
+        DueRow::Reply(..) => status::chip(ui, icon::MAIL, tr!("home-today"), colors.info),
+    };
+    chip.rect.width()
+}
+
+fn take_step(cx: &mut PageContext<'_, HomeDraft>, item: &DatedItem) {
+    let Some(step) = item.step else { return };
+    // Undo and the dialogs work on the workspace shown.
+    cx.push_effect(Effect::OpenSite(item.workspace, item.review));
+    let (screen, route) = match step {
+        DueStep::MarkDone(action) => {
+            mark_done(cx, item, action);
+            (Screen::Home, None)
+        }
+        DueStep::CompleteRoutine(routine) => (Screen::Plan, Some(Route::CompleteRoutine(routine))),
+        DueStep::AskForStatus => (Screen::Plan, Some(Route::AskStatus)),
+        DueStep::ChooseOwner => (Screen::Plan, None),
+        DueStep::Answer => (Screen::Answer, Some(Route::AnswersOf(None))),
+        DueStep::Collect => (Screen::Collect, None),
+        DueStep::StartReview => (Screen::NewReview, Some(Route::NextReview)),
+    };
+    cx.push_effect(Effect::Go(screen));
+    cx.effects.extend(route.map(Effect::Route));
+}
+
+fn mark_done(cx: &mut PageContext<'_, HomeDraft>, item: &DatedItem, action: ActionId) {
+    let Some(synced) = cx.node_state.workspaces.get(&item.workspace) else { return };
+    if let Some(reason) = cx.state.read_only.as_ref().or(synced.sync.read_only.as_ref()) {
+        return cx.show_warning(tr!("shell-no-change"), reason);
+    }
+    let done = ActionEntry::Status(ActionState::Done(local_time::local_day(cx.now)));
+    let change = ChangeActions {
+        assessment: item.assessment,
+        review: Some(item.review),
+        entries: vec![(action, done)],
+    };
+    match cx.plan_in(&synced.workspace, &change) {
+        Ok(plan) => {
+            cx.commit_confirmed(plan);
+            cx.push_effect(Effect::ShowUndoable(
+                tr!("home-marked-done", title = &item.title),
+                String::new(),
+            ));
+        }
+        Err(reason) => cx.show_warning(tr!("shell-no-change"), &reason),
+    }
+}

@@ -1,0 +1,183 @@
+//! The table on Home with a row for each organisation or site.
+
+use egui::{Role, Ui};
+use muster_model::{control::op::RenameTarget, rights::Permission};
+use muster_sync::node::state::SyncedWorkspace;
+use muster_system::local_time;
+use muster_view::{
+    review::{dates::join_parts, overview::SiteSummary},
+    text::{delivery, i18n::tr},
+};
+
+use super::HomeDraft;
+use crate::{
+    command::Effect,
+    page::PageContext,
+    route::Route,
+    state::sync_status,
+    theme::{self, icon},
+    widgets::{Button, layout, picker, popup, status, table, text},
+};
+
+/// Width from which the table also has the change and the findings.
+const MIN_WIDTH_FOR_ALL: f32 = 760.0;
+/// Width of the column with the menu.
+const MENU_WIDTH: f32 = 44.0;
+
+#[derive(Clone, Copy)]
+enum Column {
+    Name,
+    Rating,
+    Change,
+    Findings,
+    Review,
+}
+
+impl Column {
+    /// Returns the columns that fit into `width`, and their widths followed by that of the menu.
+    fn fit(width: f32) -> (Vec<Self>, Vec<f32>) {
+        let shares: &[(Self, f32)] = if width < MIN_WIDTH_FOR_ALL {
+            &[(Self::Name, 0.38), (Self::Rating, 0.32), (Self::Review, 0.3)]
+        } else {
+            &[
+                (Self::Name, 0.24),
+                (Self::Rating, 0.22),
+                (Self::Change, 0.19),
+                (Self::Findings, 0.17),
+                (Self::Review, 0.18),
+            ]
+        };
+        let widths = shares.iter().map(|it| (it.1 * (width - MENU_WIDTH)).floor());
+        (shares.iter().map(|it| it.0).collect(), widths.chain([MENU_WIDTH]).collect())
+    }
+
+    fn title(self) -> &'static str {
+        match self {
+            Self::Name => tr!("home-column-name"),
+            Self::Rating => tr!("home-column-rating"),
+            Self::Change => tr!("home-column-change"),
+            Self::Findings => tr!("home-column-findings"),
+            Self::Review => tr!("reports-review"),
+        }
+    }
+}
+
+/// Draws the section.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>) {
+    let today = local_time::local_day(cx.now);
+    let mut workspaces: Vec<_> = cx.node_state.workspaces.values().collect();
+    workspaces.sort_by_cached_key(|it| it.workspace.name.to_lowercase());
+    cx.drafts.rows.retain(|id, _| cx.node_state.workspaces.contains_key(id));
+    layout::section(ui, tr!("home-sites"), |ui| {
+        let card = layout::card(ui, |ui| {
+            ui.spacing_mut().item_spacing.y = theme::XS;
+            let (columns, widths) = Column::fit(ui.available_width() - 2.0 * theme::S);
+            egui::Frame::new().inner_margin(egui::Margin::symmetric(8, 0)).show(ui, |ui| {
+                table::row(ui, &widths, |row| {
+                    for it in &columns {
+                        row.text(text::caption, it.title());
+                    }
+                });
+            });
+            for synced in workspaces {
+                let memo = cx.drafts.rows.entry(synced.workspace.id).or_default();
+                let sites = memo
+                    .get_or_compute(synced, today, || SiteSummary::all(&synced.workspace, today));
+                for site in sites.iter() {
+                    layout::rule(ui);
+                    ui.push_id((site.workspace, site.review), |ui| draw_row(ui, cx, synced, site));
+                }
+            }
+        });
+        table::set_role(&card.response, Role::Table);
+    });
+}
+
+fn draw_row(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, HomeDraft>,
+    synced: &SyncedWorkspace,
+    site: &SiteSummary,
+) {
+    let review = site.review.and_then(|it| synced.workspace.reviews.get(&it));
+    let sending = review.and_then(|it| delivery::describe_delivery(synced, it, cx.now));
+    let notice = match (&synced.sync.read_only, &sending) {
+        (Some(_), _) => tr!("home-read-only"),
+        (None, Some(it)) => &it.headline,
+        (None, None) => "",
+    };
+    let (columns, widths) = Column::fit(ui.available_width() - 2.0 * theme::S);
+    let row = layout::row_button(ui, &tr!("home-open", name = &site.name), false, |ui| {
+        table::row(ui, &widths, |row| {
+            for column in columns {
+                row.cell(|ui| draw_cell(ui, column, site, notice));
+            }
+            row.cell(|ui| draw_menu(ui, cx, synced, &site.name));
+        });
+    });
+    if row.clicked() {
+        cx.push_effect(match site.review {
+            Some(review) => Effect::OpenSite(site.workspace, review),
+            None => Effect::Open(site.workspace),
+        });
+    }
+}
+
+fn draw_cell(ui: &mut Ui, column: Column, site: &SiteSummary, notice: &str) {
+    match (column, &site.rating) {
+        (Column::Name, _) => {
+            text::strong(ui, &site.name);
+            text::optional(ui, text::small, &site.rated);
+        }
+        (Column::Rating, rating) => {
+            match rating {
+                Some(it) => text::body(ui, &join_parts(&[&it.result, &it.score])),
+                None => text::muted(ui, tr!("home-not-rated")),
+            };
+            text::optional(ui, text::small_line, &site.framework);
+        }
+        (Column::Change, Some(it)) => {
+            text::optional(ui, text::body, &join_parts(&[&it.change, &it.difference]));
+            text::optional(ui, text::small, &it.reservation);
+        }
+        (Column::Findings, Some(_)) => {
+            text::body(ui, &site.findings);
+            if !site.critical.is_empty() {
+                status::chip(ui, icon::CIRCLE_ALERT, &site.critical, theme::colors(ui).bad);
+            }
+        }
+        (Column::Change | Column::Findings, None) => {}
+        (Column::Review, _) => {
+            text::body(ui, &site.stage);
+            text::optional(ui, text::small, &site.deadline);
+            text::optional(ui, text::small, notice);
+        }
+    }
+}
+
+fn draw_menu(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, HomeDraft>,
+    synced: &SyncedWorkspace,
+    site: &str,
+) {
+    let (workspace, name) = (&synced.workspace, tr!("home-more", name = site));
+    let button = Button::icon_only(icon::ELLIPSIS, &name).why_not(cx.state.read_only.as_deref());
+    popup::show(&button.ui(ui), |ui| {
+        if workspace.may(Permission::Rename(RenameTarget::Workspace)).is_ok()
+            && !muster_demo::is_example(&workspace.name)
+            && picker::list_entry(ui, false, &tr!("correct-workspace-name", name = &workspace.name))
+                .clicked()
+        {
+            cx.route(Route::Rename(workspace.id, RenameTarget::Workspace, workspace.name.clone()));
+            ui.close();
+        }
+        if picker::list_entry(ui, false, &tr!("home-remove-button", name = &workspace.name))
+            .clicked()
+        {
+            cx.drafts.removing = Some(workspace.id);
+            ui.close();
+        }
+        text::small(ui, &sync_status::status_line(workspace, &synced.sync, 0, cx.now));
+    });
+}

@@ -1,0 +1,178 @@
+//! Several clients and sites on one device: the consultant's profile, sites side by side, and the dates of all of them.
+
+use std::{collections::BTreeMap, fs};
+
+use muster_view::file_kind::client_file_name;
+use serde_json::json;
+
+use crate::{
+    devices::{Device, FRAMEWORK, start_review},
+    successive_reviews::answer_all,
+};
+
+const LOGO: &[u8] = include_bytes!("../../assets/guides/en/guest.png");
+
+fn write_file(device: &Device, name: &str, bytes: &[u8]) -> String {
+    let path = device.dir.with_file_name(name);
+    fs::write(&path, bytes).unwrap();
+    path.to_str().unwrap().to_owned()
+}
+
+fn report(device: &Device, format: &str, options: &[&str]) -> String {
+    device.ok(&[&["report", "--format", format, "--out", "-"], options].concat())
+}
+
+/// Checks the facilitator's device after `muster demo`, which is too slow to be played for this alone.
+pub(crate) fn check_example_is_between_two_reviews(mara: &Device) {
+    let list = mara.json(&["organisation", "list"]);
+    let due: Vec<_> = list["due"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|it| (it["subject"]["kind"].as_str().unwrap(), it["days"].as_i64().unwrap() < 0))
+        .collect();
+    assert_eq!(due, [("action", true), ("routine", false)]);
+    let days = mara.json(&["review", "next"])["next"][0]["days"].as_i64().unwrap();
+    assert!((85..100).contains(&days), "{days}");
+    assert!(report(mara, "md", &["--summary"]).contains("igned by Mara"));
+}
+
+#[test]
+fn the_author_line_reaches_only_reviews_that_were_never_signed() {
+    let (_temp_dir, ana) = start_review(FRAMEWORK);
+    answer_all(&ana, 2);
+    ana.ok(&["send"]);
+    ana.ok(&["sign", "--yes"]);
+    ana.ok(&["organisation", "defaults", "--prepared-by", "Silva Advisory"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    assert!(!report(&ana, "md", &[]).contains("Silva"));
+
+    ana.ok(&["review", "open", "Second"]);
+    answer_all(&ana, 2);
+    ana.ok(&["review", "finish", "--yes"]);
+    let signed = report(&ana, "md", &[]);
+    assert!(signed.contains("Prepared by Silva Advisory") && !signed.contains("DRAFT"), "{signed}");
+    ana.ok(&["organisation", "defaults", "--prepared-by", "Lind Audit", "--me", "Eva"]);
+    assert_eq!(report(&ana, "md", &[]), signed);
+}
+
+#[test]
+fn the_logo_is_used_until_it_is_removed_and_a_bad_file_changes_nothing() {
+    let (_temp_dir, ana) = start_review(FRAMEWORK);
+    let has_logo = |options: &[&str]| report(&ana, "html", options).contains("data:image/png");
+    let set =
+        ana.json(&["organisation", "defaults", "--logo", &write_file(&ana, "logo.png", LOGO)]);
+    let bad = write_file(&ana, "logo.png", b"no picture");
+    for option in ["--logo", "--template"] {
+        assert_eq!(ana.run(&["organisation", "defaults", "--me", "Eva", option, &bad]).code, 1);
+    }
+    assert_eq!(ana.json(&["organisation", "defaults"]), set);
+    assert!(has_logo(&[]) && !has_logo(&["--plain"]));
+    ana.ok(&["organisation", "defaults", "--no-logo"]);
+    assert!(!has_logo(&[]));
+}
+
+#[test]
+fn a_framework_reaches_another_client_only_while_it_is_shared() {
+    let (_temp_dir, ana) = start_review(FRAMEWORK);
+    let list = write_file(
+        &ana,
+        "house.csv",
+        b"id,question\nA1,Is the gate locked?\nA2,Is there a guard?\n",
+    );
+    ana.ok(&["framework", "import", &list]);
+    assert_eq!(ana.run(&["organisation", "create", "Quay"]).code, 2);
+    ana.ok(&["organisation", "defaults", "--me", "Ana"]);
+    ana.ok(&["organisation", "create", "Quay"]);
+    let offered = || {
+        ["Harbour", "Quay"]
+            .map(|it| ana.run(&["--organisation", it, "framework", "show", "house"]).code == 0)
+    };
+    assert_eq!(offered(), [true, false]);
+    for (option, expected) in [("--framework", [true, true]), ("--no-framework", [true, false])] {
+        ana.ok(&["--organisation", "Harbour", "organisation", "defaults", option, "house"]);
+        assert_eq!(offered(), expected);
+    }
+}
+
+#[test]
+fn two_plants_stand_side_by_side_only_in_the_report_that_asks_for_it() {
+    let (_temp_dir, ana) = start_review(FRAMEWORK);
+    ana.ok(&["assessment", "rename", "Aldorf"]);
+    answer_all(&ana, 4);
+    ana.ok(&["review", "finish", "--yes"]);
+    let signed = report(&ana, "md", &[]);
+    ana.ok(&["assessment", "create", "--title", "Brenna"]);
+    ana.ok(&["review", "open", "Visit", "--assessment", "Brenna"]);
+    answer_all(&ana, 1);
+    let early =
+        ana.run(&["report", "--sites", "--review", "2026 H1", "--format", "md", "--out", "-"]);
+    assert!(early.err.contains("No other site has a result"), "{early:?}");
+    ana.ok(&["review", "finish", "--yes"]);
+
+    assert_eq!(report(&ana, "md", &["--review", "2026 H1"]), signed);
+    let both = report(&ana, "md", &["--review", "2026 H1", "--sites"]);
+    assert!(both.contains("| Aldorf | Brenna |"), "{both}");
+    assert_eq!(both.matches("| 4.0 | 1.0 |").count(), 5, "{both}");
+    assert_eq!(ana.json(&["sites", "list"])["own"]["sites"][1]["name"], json!("Brenna"));
+    let row = &ana.json(&["organisation", "list"])["sites"][1];
+    assert_eq!(
+        (&row["name"], &row["rating"]["score"]),
+        (&json!("Harbour · Brenna"), &json!("1.0"))
+    );
+}
+
+/// Returns day and sequence number of each entry of a calendar, by its id.
+fn entries(calendar: &str) -> BTreeMap<String, (String, usize)> {
+    let read = |entry: &str| {
+        let value = |name| entry.lines().find_map(|it| it.strip_prefix(name)).unwrap().to_owned();
+        (value("UID:"), (value("DTSTART;VALUE=DATE:"), value("SEQUENCE:").parse().unwrap()))
+    };
+    calendar.split("BEGIN:VEVENT").skip(1).map(read).collect()
+}
+
+#[test]
+fn a_moved_date_updates_its_entry_in_the_calendar() {
+    let (temp_dir, ana) = start_review(FRAMEWORK);
+    answer_all(&ana, 2);
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["action", "add", "Lock the gate", "--due", "2090-03-01"]);
+    let file = temp_dir.path().join("dates.ics");
+    let save = || {
+        ana.ok(&["organisation", "list", "--calendar", file.to_str().unwrap(), "--force"]);
+        entries(&fs::read_to_string(&file).unwrap())
+    };
+    let before = save();
+    ana.ok(&["action", "set", "Lock the gate", "--due", "2090-04-01"]);
+    let after = save();
+    assert!(before.keys().eq(after.keys()));
+    let [action, review] = after.values().collect::<Vec<_>>().try_into().unwrap();
+    assert!(action.0 == "20900401" && action.1 > before.values().next().unwrap().1);
+    let next = ana.json(&["review", "next"]);
+    assert_eq!(review.0, next["next"][0]["due"].as_str().unwrap().replace('-', ""));
+    assert_eq!(entries(&ana.ok(&["action", "export", "-", "--format", "ics"])), after);
+    ana.ok(&["action", "close", "Lock the gate"]);
+    assert_eq!(save().len(), 1);
+}
+
+#[test]
+fn inviting_a_guest_by_name_invites_that_guest() {
+    let (_temp_dir, ana) = start_review(FRAMEWORK);
+    ana.ok(&["members", "add", "Dora"]);
+    let is_known = |name| ana.run(&["invite", "--note", name]).err.contains("keeps their answers");
+    assert!(is_known("dora") && !is_known("Ben") && !is_known("Ana"));
+}
+
+#[test]
+fn any_name_of_a_client_gives_a_valid_file_name() {
+    assert_eq!(client_file_name(&["Müller & Söhne", "", "plan"], "csv"), "müller-söhne-plan.csv");
+    for character in ('\0'..'\u{250}').chain(['港', '\u{202e}', '𠀀']) {
+        let long = format!("{character}a").repeat(200);
+        let name = client_file_name(&[&long, &long, "report", &long], "pdf");
+        let stem = name.strip_suffix(".pdf").unwrap();
+        assert!(
+            name.len() < 200 && stem.chars().all(|it| it.is_alphanumeric() || it == '-'),
+            "{name}"
+        );
+    }
+}

@@ -1,0 +1,144 @@
+//! A consultant with several clients and sites: she sets herself up once, and Home tells her what is due.
+
+use std::{fs, path::Path};
+
+use egui::Key;
+
+use super::User;
+use crate::{shows, shows_text};
+
+/// Answers the short form for Northwind, and signs it.
+fn finish_first_client(home: &Path) -> User {
+    let mut mara = User::start(home);
+    mara.click("Find out");
+    mara.answer_all(2);
+    mara.click_each(&["See the result", "Finish review"]);
+    mara.give_names();
+    mara.click_each(&["Sign and finish", "Not now"]);
+    mara
+}
+
+/// Saves the report from the open dialog Share. Returns the name and the content of the file.
+fn save_report(mara: &mut User) -> (String, String) {
+    mara.click_each(&["More formats and options", "HTML"]);
+    let file = mara.save("Save report");
+    (file.file_name().unwrap().to_str().unwrap().to_owned(), fs::read_to_string(file).unwrap())
+}
+
+fn enter(mara: &mut User, cell: &str, text: &str) {
+    mara.click(cell);
+    mara.replace_text(text);
+    mara.window.key_press(Key::Enter);
+    mara.window.run_ok();
+}
+
+#[test]
+fn name_and_logo_are_entered_once_and_leave_a_signed_author_alone() {
+    let home = tempfile::tempdir().unwrap();
+    let logo = home.path().join("logo.png");
+    fs::write(&logo, include_bytes!("../../assets/guides/en/guest.png")).unwrap();
+    let mut mara = finish_first_client(home.path());
+    mara.click("Settings");
+    mara.type_into("Prepared by", "Okonjo Advisory");
+    mara.choose_file("Choose a logo", &logo);
+    mara.sees("Remove: Logo");
+    mara.click_each(&["Result", "Share"]);
+    assert!(!save_report(&mut mara).1.contains("Advisory"));
+
+    let mut mara = mara.return_after(1);
+    mara.click_each(&["Home", "Add an organisation"]);
+    mara.type_into("Name of the new organisation", "Quay & Sons");
+    mara.click("Find out");
+    mara.answer_all(3);
+    mara.click_each(&["See the result", "Finish review"]);
+    mara.sees("Prepared by Okonjo Advisory");
+    mara.click_each(&["Sign and finish", "Not now", "Share"]);
+    let (name, report) = save_report(&mut mara);
+    assert!(name.starts_with("quay-sons-report-"), "{name}");
+    for text in ["Prepared by Okonjo Advisory", "Mara Okonjo", "data:image/png"] {
+        assert!(report.contains(text), "{text}");
+    }
+    assert!(!report.contains("Northwind") && !report.contains("DRAFT"));
+
+    let mut mara = mara.return_after(1);
+    for text in ["Early-Stage · 2.0", "Strategic · 3.0", "First estimate", "Nothing is due."] {
+        mara.sees(text);
+    }
+}
+
+#[test]
+fn two_plants_share_a_report_and_each_has_its_own_next_review() {
+    let home = tempfile::tempdir().unwrap();
+    let mara = finish_first_client(home.path());
+    let first = mara.workspace().current_review().unwrap().assessment;
+    let mut mara = mara.return_after(40);
+    mara.click_each(&["Start the next review", "More", "New assessment"]);
+    mara.type_into("Scope (optional)", "Brenna");
+    mara.click("Start review");
+    mara.answer_all(4);
+    mara.click_each(&[
+        "See the result",
+        "Finish review",
+        "Sign and finish",
+        "Not now",
+        "Share",
+        "Compare the sites in the report",
+    ]);
+    let (name, report) = save_report(&mut mara);
+    assert!(name.starts_with("northwind-brenna-report-"), "{name}");
+    assert!(
+        report.contains("Early-Stage · 2.0 · first estimate") && report.contains("Optimized · 4.0")
+    );
+
+    let mut mara = mara.return_after(150);
+    mara.sees("Open Northwind · Brenna");
+    mara.click_each(&["Start the review", "Start review"]);
+    mara.sees("of 16");
+    assert_eq!(mara.workspace().current_review().unwrap().assessment, first);
+}
+
+#[test]
+fn home_settles_what_is_due_and_a_wrong_click_is_undone() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = finish_first_client(home.path());
+    mara.click("Plan");
+    enter(&mut mara, "Add an action to finding 1", "Lock the gate");
+    enter(&mut mara, "Due: Lock the gate", "in 2 weeks");
+    mara.click_each(&["Add a routine", "Send a test emergency message"]);
+    enter(&mut mara, "Due: Send a test", "in 3 weeks");
+    mara.click("Home");
+    mara.sees("Nothing is due.");
+    let calendar = fs::read_to_string(mara.save("Add the dates to my calendar")).unwrap();
+    for title in ["Lock the gate", "Send a test emergency message", "Next security review"] {
+        assert!(calendar.contains(&format!("SUMMARY:Northwind: {title}")), "{calendar}");
+    }
+
+    let mut mara = mara.return_after(18);
+    mara.sees("days overdue");
+    mara.click("Mark as done: Lock the gate");
+    mara.wait("a list without the action", |it| !shows_text(it, "days overdue"));
+    mara.click_each(&["Undo", "Mark as done: Lock the gate", "Mark as done: Send a test", "Save"]);
+    mara.wait("the closed dialog", |it| !shows(it, "Save"));
+    mara.click("Home");
+    mara.sees("Nothing is due.");
+}
+
+#[test]
+fn an_interviewee_who_is_invited_later_stays_one_person() {
+    let team = super::team::Team::new();
+    let mut mara = team.start("Mara");
+    mara.click_each(&["Assess with others", "Start review", "Add people"]);
+    mara.type_into("Names and mail addresses", "Ben");
+    mara.give_names();
+    mara.click_each(&["Interview", "Add"]);
+    mara.sees("Interview Ben");
+    mara.click("Add people");
+    mara.type_into("Names and mail addresses", "Ben");
+    mara.sees("Ben already takes part without Muster");
+    mara.click("Invite");
+    mara.choose_folder("Through a shared folder", &team.shared_folder());
+    mara.sees("Copy text");
+    let workspace = mara.workspace();
+    let ben = workspace.members.values().find(|it| it.guest).unwrap().id;
+    assert_eq!(workspace.invites.values().map(|it| it.member).collect::<Vec<_>>(), [Some(ben)]);
+}
