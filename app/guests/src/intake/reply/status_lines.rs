@@ -50,7 +50,7 @@ pub(in crate::intake) fn parse_reply(
     // An action's line can look like “On 1 June 2027 at 10:30 Ana wrote:”, so headings are found without it.
     let without_prompts =
         text.lines().zip(characters.split(|it| it.0 == '\n')).map(|(line, all)| {
-            let is_prompt = all.iter().any(|it| matches!(it.1.as_str(), Source::Prompt(_)));
+            let is_prompt = all.iter().any(|it| matches!(it.1, Source::Prompt(_)));
             let shown = if is_prompt { line.replace(':', ";") } else { line.to_owned() };
             shown + "\n"
         });
@@ -103,7 +103,9 @@ fn mark_request(mails: &[StatusMail], lines: &[ReplyLine]) -> Vec<(char, Source)
     let mut parts = Vec::new();
     for mail in mails {
         parts.extend(mail.other_texts().map(|it| (it, Source::Request)));
-        parts.extend(mail.prompts.iter().enumerate().map(|it| (it.1, Source::Prompt(it.0))));
+        parts.extend(
+            mail.prompts.iter().enumerate().map(|it| (it.1.as_str(), Source::Prompt(it.0))),
+        );
     }
     // The longest first, because line 11 may contain line 1.
     parts.sort_by_key(|it| std::cmp::Reverse(it.0.len()));
