@@ -126,7 +126,10 @@ fn edit_cell(window: &mut Harness<'_, App>, name: &str, text: &str, key: egui::K
 fn an_action_is_typed_below_its_finding() {
     let (mut window, fake_node) = open_page(test_review().node_state());
     edit_cell(&mut window, "Add an action to finding 2", "Never mind", egui::Key::Escape);
-    edit_cell(&mut window, "Add an action to finding 1", "Fill the rota", egui::Key::Enter);
+    // With the mouse, whose click must not count as leaving the new field.
+    press(&mut window, "Add an action to finding 1");
+    window.event(egui::Event::Text("Fill the rota".to_owned()));
+    press_key(&mut window, egui::Key::Enter);
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 1, "{requested:?}");
     assert!(
@@ -148,7 +151,8 @@ fn a_dropped_list_of_actions_is_imported_with_the_columns_that_the_user_confirms
     assert!(shows_text(&window, "“late May” doesn’t fit"));
     window.get_by_role_and_label(Role::ComboBox, "Keeper").click();
     window.run();
-    press(&mut window, "Owner");
+    window.get_by_role_and_label(Role::Button, "Owner").click();
+    window.run();
     press(&mut window, "Import");
     let requested = fake_node.requested();
     assert!(
@@ -225,6 +229,15 @@ fn an_ambiguous_amount_or_day_stays_in_its_cell_with_the_reason() {
         assert!(!shows_text(&window, reason), "{text}");
     }
     assert_eq!(fake_node.requested(), NO_REQUESTS);
+}
+
+#[test]
+fn an_action_is_moved_to_a_finding_and_keeps_its_title() {
+    let (mut window, fake_node) = open_page(test_review().node_state());
+    press_anywhere(&mut window, "Status: Rehearse the alarm");
+    press_anywhere(&mut window, "Move to finding 2");
+    let request = &fake_node.requested()[0];
+    assert!(request.contains("AddressedFinding") && !request.contains("Title"), "{request}");
 }
 
 #[test]

@@ -290,17 +290,22 @@ impl<'a, 'b> Rows<'a, 'b> {
     /// Draws the editor of a cell, and saves it when it is left. Returns `false` if the cell isn't being edited.
     fn draw_editor(&mut self, ui: &mut Ui, key: (ActionId, TypedField), name: &str) -> bool {
         let Some(mut edit) = self.edits().remove(&key) else { return false };
-        if !std::mem::replace(&mut edit.was_drawn, true) {
+        let has_appeared = !std::mem::replace(&mut edit.was_drawn, true);
+        if has_appeared {
             cell::focus_editor(ui, &edit.typed);
         }
         let field = cell::editor(ui, name, key.1.hint(), &mut edit.typed);
+        // The click that opened the field was outside of it, and would take its focus away.
+        if has_appeared {
+            cell::focus_editor(ui, &edit.typed);
+        }
         edit.problem.take_if(|_| field.changed());
         if edit.typed != edit.original {
             dialog::mark_unsaved_text(ui);
         }
         let has_focus = ui.memory(|it| it.has_focus(field.id));
         let [is_entered, is_cancelled] = [Key::Enter, Key::Escape]
-            .map(|key| field.lost_focus() && ui.input(|it| it.key_pressed(key)));
+            .map(|key| !has_appeared && field.lost_focus() && ui.input(|it| it.key_pressed(key)));
         let is_new = edit.new_row.is_some();
         if is_cancelled {
             ui.ctx().request_repaint();

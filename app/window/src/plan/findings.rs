@@ -20,7 +20,7 @@ use muster_view::{
 use super::{
     cells::{NewRow, Rows, TypedField, draw_menu},
     form::FormStatus,
-    grid::{self, Column},
+    grid::{self, Column, RowKey},
 };
 use crate::{
     theme::{self, ColorPair},
@@ -50,26 +50,32 @@ impl Rows<'_, '_> {
         grid::table(ui, headings, |ui| {
             if let Some(review) = view.review {
                 for it in &view.findings {
-                    self.draw_finding(ui, review, it);
+                    self.draw_finding(ui, view, review, it);
                 }
             }
             if !view.findings.is_empty() && !view.other_actions.is_empty() {
-                grid::group_row(ui, "other", |ui, column| {
+                grid::group_row(ui, RowKey::OtherActions, |ui, column| {
                     if column == Column::Title {
                         draw_indented(ui, |ui| text::strong(ui, tr!("plan-other-actions")));
                     }
                 });
             }
             for it in &view.other_actions {
-                self.draw_action(ui, it);
+                self.draw_action(ui, view, it);
             }
-            grid::wide_row(ui, "total", |ui| grid::padded(ui, |ui| draw_totals(ui, view)));
+            grid::wide_row(ui, RowKey::Total, |ui| grid::padded(ui, |ui| draw_totals(ui, view)));
         });
     }
 
-    fn draw_finding(&mut self, ui: &mut Ui, review: ReviewId, group: &PlanFinding) {
+    fn draw_finding(
+        &mut self,
+        ui: &mut Ui,
+        view: &PlanView,
+        review: ReviewId,
+        group: &PlanFinding,
+    ) {
         let it = &group.finding;
-        grid::group_row(ui, ("finding", &it.id), |ui, column| {
+        grid::group_row(ui, RowKey::Finding(&it.id), |ui, column| {
             grid::padded(ui, |ui| match column {
                 Column::Title => draw_finding_title(ui, it),
                 Column::State => self.draw_finding_state(ui, review, it),
@@ -87,12 +93,12 @@ impl Rows<'_, '_> {
             is_unplanned.then(|| tr!("brief-next-step-is", text = &it.next_step))
         };
         if let Some(note) = note {
-            grid::wide_row(ui, ("note", &it.id), |ui| {
+            grid::wide_row(ui, RowKey::Note(&it.id), |ui| {
                 draw_indented(ui, |ui| text::muted(ui, &note));
             });
         }
         for action in &group.actions {
-            self.draw_action(ui, action);
+            self.draw_action(ui, view, action);
         }
         self.draw_new_rows(ui, Some(&it.id));
     }
@@ -146,7 +152,7 @@ impl Rows<'_, '_> {
         });
     }
 
-    fn draw_action(&mut self, ui: &mut Ui, row: &PlanAction) {
+    fn draw_action(&mut self, ui: &mut Ui, view: &PlanView, row: &PlanAction) {
         let Some(action) = self.context.action(row.id) else {
             let note = tr!("plan-deleted-since", title = &row.title);
             return grid::wide_row(ui, row.id, |ui| draw_indented(ui, |ui| text::muted(ui, &note)));
@@ -161,7 +167,7 @@ impl Rows<'_, '_> {
             }
             Column::Owner => self.draw_owner(ui, action),
             Column::Due => self.draw_value(ui, action, TypedField::Due),
-            Column::State => self.draw_action_state(ui, action, row),
+            Column::State => self.draw_action_state(ui, view, action, row),
             Column::End => self.draw_value(ui, action, TypedField::Cost),
         });
         self.draw_problems(ui, row.id);
@@ -187,7 +193,13 @@ impl Rows<'_, '_> {
         }
     }
 
-    fn draw_action_state(&mut self, ui: &mut Ui, action: &Action, row: &PlanAction) {
+    fn draw_action_state(
+        &mut self,
+        ui: &mut Ui,
+        view: &PlanView,
+        action: &Action,
+        row: &PlanAction,
+    ) {
         let (colors, today) = (theme::colors(ui), self.context.today);
         let mut lines = vec![row.describe_state(today)];
         if let Some(day) = row.asked.filter(|_| row.awaits_reply()) {
@@ -224,7 +236,30 @@ impl Rows<'_, '_> {
             if self.may_plan && picker::list_entry(ui, false, tr!("plan-take-back")).clicked() {
                 self.set(action, ActionEntry::Removed, tr!("plan-deleted"));
             }
+            if self.may_plan {
+                self.draw_move_entries(ui, view, action);
+            }
         });
+    }
+
+    /// Draws an entry for each open finding to which `action` can be moved.
+    fn draw_move_entries(&mut self, ui: &mut Ui, view: &PlanView, action: &Action) {
+        let others =
+            view.findings.iter().filter(|it| it.actions.iter().all(|it| it.id != action.id));
+        for it in others.map(|it| &it.finding).filter(|it| it.state.is_open()) {
+            let entry = picker::list_entry(ui, false, &tr!("plan-move-to", n = it.number));
+            if entry.on_hover_text(&it.title).clicked() {
+                // Origin and subject are replaced only if they came from the previous finding.
+                let is_link = |field| {
+                    field == ActionField::Finding
+                        || (action.finding.is_some()
+                            && matches!(field, ActionField::Origin | ActionField::Node))
+                };
+                let links = it.action_entries().into_iter().filter(|it| is_link(it.field()));
+                let intent = self.context.change_actions(links.map(|it| (action.id, it)).collect());
+                self.commit(&intent, tr!("plan-moved"), &action.title);
+            }
+        }
     }
 
     pub(super) fn draw_risk_dialog(&mut self, ui: &mut Ui) {

@@ -1,6 +1,7 @@
 //! Frame, rows and columns of the two tables on Plan. In a narrow window a title has a line of its own.
 
 use egui::{Align, AsIdSalt, Color32, Frame, Layout, Margin, Role, Stroke, Ui, Vec2};
+use muster_model::ids::Name;
 
 use crate::{
     theme,
@@ -8,12 +9,12 @@ use crate::{
 };
 
 /// Width from which a row fits on one line.
-const MIN_ONE_LINE: f32 = 800.0;
+const MIN_ONE_LINE: f32 = 880.0;
 /// Width of the number before a finding.
 pub(super) const INDENT: f32 = 22.0;
 /// Columns after the title, with their widths.
 const COLUMNS: [(Column, f32); 4] =
-    [(Column::Owner, 160.0), (Column::Due, 144.0), (Column::State, 190.0), (Column::End, 126.0)];
+    [(Column::Owner, 160.0), (Column::Due, 154.0), (Column::State, 186.0), (Column::End, 126.0)];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum Column {
@@ -23,6 +24,16 @@ pub(super) enum Column {
     State,
     /// The last one, which is aligned at the right.
     End,
+}
+
+/// Key of a row that is no action.
+#[derive(Debug, Clone, Copy, Hash)]
+pub(super) enum RowKey<'a> {
+    Finding(&'a Name),
+    Note(&'a Name),
+    OtherActions,
+    Total,
+    Empty,
 }
 
 /// Draws the frame of a table, its `headings` in the order of the columns, and its `rows`.

@@ -22,7 +22,7 @@ use muster_view::{
 use super::{
     cells::{NewRow, Rows, TypedField, draw_menu},
     data::PlanContext,
-    grid::{self, Column},
+    grid::{self, Column, RowKey},
 };
 use crate::{
     command::Effect,
@@ -48,8 +48,8 @@ pub(super) struct CompletionForm {
 }
 
 impl CompletionForm {
-    pub(super) fn new(routine: ActionId, today: Date) -> Self {
-        Self { routine, day: labels::format_day(today), figure: String::new() }
+    pub(super) fn new(routine: ActionId, day: Date) -> Self {
+        Self { routine, day: labels::format_day(day), figure: String::new() }
     }
 
     fn intent(&self, context: &PlanContext<'_>) -> Result<CompleteRoutine, String> {
@@ -70,7 +70,7 @@ impl CompletionForm {
 impl Rows<'_, '_> {
     pub(super) fn draw_routines(&mut self, ui: &mut Ui, view: &PlanView) {
         ui.add_space(theme::M);
-        layout::keyed(ui, "routines", |ui| {
+        layout::keyed(ui, tr!("plan-routines"), |ui| {
             ui.horizontal(|ui| {
                 text::heading(ui, tr!("plan-routines"));
                 layout::at_right(ui, |ui| self.draw_routine_links(ui));
@@ -85,7 +85,7 @@ impl Rows<'_, '_> {
         ];
         grid::table(ui, headings, |ui| {
             if view.routines.is_empty() {
-                grid::wide_row(ui, "none", |ui| {
+                grid::wide_row(ui, RowKey::Empty, |ui| {
                     grid::padded(ui, |ui| text::muted(ui, tr!("plan-no-routines")));
                 });
             }
@@ -128,16 +128,16 @@ impl Rows<'_, '_> {
 
     fn draw_routine(&mut self, ui: &mut Ui, it: &PlanRoutine) {
         let Some(action) = self.context.action(it.id) else { return };
-        let (today, mut is_opened) = (self.context.today, false);
+        let (today, mut opened_day) = (self.context.today, None);
         grid::row(ui, it.id, |ui, column| match column {
             Column::Title => {
                 ui.horizontal_top(|ui| {
                     ui.add_space(grid::INDENT);
                     let name = tr!("plan-done-of", title = &it.title);
-                    is_opened |= ui
-                        .add_enabled_ui(self.may_plan, |ui| cell::tick(ui, &name, false))
-                        .inner
-                        .clicked();
+                    let tick = ui.add_enabled_ui(self.may_plan, |ui| cell::tick(ui, &name, false));
+                    if tick.inner.clicked() {
+                        opened_day = Some(today);
+                    }
                     self.draw_value(ui, action, TypedField::Title);
                 });
             }
@@ -156,13 +156,15 @@ impl Rows<'_, '_> {
                     &describe_last_time(it, today),
                     theme::colors(ui).muted,
                 );
-                is_opened |= button.is_some_and(|it| it.clicked());
+                if button.is_some_and(|it| it.clicked()) {
+                    opened_day = Some(it.history.last().map_or(today, |it| it.day));
+                }
             }
             Column::End => self.draw_interval(ui, action, it),
         });
         self.draw_problems(ui, it.id);
-        if is_opened {
-            self.cx.drafts.page.completion = Some(CompletionForm::new(it.id, today));
+        if let Some(day) = opened_day {
+            self.cx.drafts.page.completion = Some(CompletionForm::new(it.id, day));
         }
     }
 
@@ -250,7 +252,7 @@ fn describe_last_time(routine: &PlanRoutine, today: Date) -> String {
     let Some(run) = routine.history.last() else { return "–".to_owned() };
     let day = format_near_day(run.day, today);
     match &run.figure {
-        Some(it) => format!("{} ({day})", it.phrase()),
+        Some(it) => format!("{day}: {}", it.phrase()),
         None => day,
     }
 }
