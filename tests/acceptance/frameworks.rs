@@ -128,7 +128,7 @@ fn every_shipped_framework_can_be_assessed_and_explained() {
         nis2: - · 39 of 42 · 0 gates, 0 questions
         nist-csf-2.0: Repeatable · 97 of 106 · 1 gates, 0 questions
         owasp-samm-2: - · 82 of 90 · 0 gates, 0 questions
-        security-engineering: - · 35 of 38 · 1 gates, 3 questions
+        security-engineering: - · 41 of 45 · 1 gates, 4 questions
     "]]
     .assert_eq(&summaries.concat());
 }

@@ -217,7 +217,7 @@ fn scoring_version_1_gives_the_same_figures_for_every_shipped_framework() {
     }
     expect![[r"
         2ae3f03f7c48aaae five-dimensions: strategic, 529/180; 1 × early-stage, 4 × strategic
-        93b9312645c40662 security-engineering: level1, 1; 5 × level1, 1 × level2
+        f5a31a338548288c security-engineering: level1, 1; 5 × level1, 1 × level2
         f39454e88196894c it-security: defined, 169/60; 5 × defined, 1 × developing
         35b9091da639307e nist-csf-2.0: risk-informed, 511/216; 3 × repeatable, 3 × risk-informed
         701172330683d48d cmmc-2-l1: not-met, 1; 6 × open
