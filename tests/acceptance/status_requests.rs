@@ -171,3 +171,25 @@ fn tables_from_jira_and_planner_update_only_what_they_state_clearly() {
     expected[3] = "Door done 2020-03-31";
     assert_eq!(states(&ana), expected);
 }
+
+#[test]
+fn a_ticket_named_after_a_finding_updates_its_only_action() {
+    let (_folder, ana) = plan_with(&[]);
+    ana.ok(&["findings", "plan", "1", "--title", "Name a deputy"]);
+    let table = write_file(&ana, "jira.csv", "Summary,Status\nAccountability for security,Done\n");
+    ana.ok(&["action", "import", &table, "--accept"]);
+    assert_eq!(states(&ana), ["Name a deputy done -"]);
+}
+
+#[test]
+fn an_undelivered_request_no_longer_counts_as_asked() {
+    let (_folder, ana) = plan_with(&["Alarm"]);
+    let request = ask(&ana, "en");
+    ana.ok(&["action", "ask", "--sent"]);
+    let code = request.split_whitespace().last().unwrap();
+    let mail = format!("From: postmaster@example.com\nSubject: Undeliverable: [{code}]\n\ndone\n");
+    ana.ok(&["action", "replies", &write_file(&ana, "returned.eml", &mail)]);
+    let action = &ana.json(&["action", "list"])["plan"]["other_actions"][0];
+    assert_eq!(action["title"], "Alarm");
+    assert!(action["asked"].is_null() && action["heard"].is_null(), "{action}");
+}

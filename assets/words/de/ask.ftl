@@ -12,6 +12,7 @@ ask-purpose =
 ask-time = Sie brauchen dafür { $time }.
 ask-due = Bitte antworten Sie bis { $day }.
 ask-overdue = Übrigens ist laut unserem Plan bei Ihnen Folgendes überfällig. Bitte sagen Sie mir, wie es darum steht.
+ask-overdue-line = Maßnahme „{ $title }“
 ask-how =
     Antworten Sie einfach auf diese Mail und schreiben Sie hinter jeden Doppelpunkt die Nummer einer Stufe, gern mit ein paar
     Worten. Die vollständigen Fragen stehen weiter unten, mit einer Beschreibung jeder Stufe.

@@ -12,6 +12,7 @@ ask-purpose =
 ask-time = You will need { $time }.
 ask-due = Please answer by { $day }.
 ask-overdue = By the way, our plan lists the following work of yours as overdue. Please let me know where it stands.
+ask-overdue-line = Action “{ $title }”
 ask-how =
     Just reply to this mail and put the number of a level after each colon, with a few words if you like. The full questions
     follow below, with a description of each level.

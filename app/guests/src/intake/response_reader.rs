@@ -653,7 +653,7 @@ impl ResponseReader<'_> {
         let senders = workspace.members.values().filter(|it| !it.guest).map(|it| it.name.clone());
         let own_texts: Vec<String> = senders
             .chain(self.context.requests.openings().iter().cloned())
-            .chain(status::request::list_all_titles(workspace))
+            .chain(status::request::list_overdue_lines(workspace))
             .collect();
         let questions = Arc::new(ReviewQuestions {
             framework: Arc::clone(framework),

@@ -5,11 +5,13 @@ use muster_model::{
     framework::Framework,
     ids::{ActionId, AssessmentId},
     names::{is_reserved_name, is_same_name},
-    plan::{Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin},
+    plan::{Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState},
     workspace::{Member, Workspace},
 };
 use muster_sync::node::randomness::new_action_id;
+use muster_system::local_time;
 
+use super::plan::PlanView;
 use crate::text::{advice::headlines::plan_headline, i18n::tr, labels};
 
 /// Treatment of actions and values in a sheet that were removed or replaced since. The sheet may be outdated.
@@ -72,6 +74,7 @@ impl TargetPlan<'_> {
     pub fn compare(&self, rows: &[ActionRow], older: OlderValues) -> Result<PlanChanges, String> {
         let plan = self.workspace.plans.get(&self.assessment);
         let mut changes = PlanChanges::default();
+        let rows = &self.with_action_titles(rows);
         for row in rows {
             let action = row.id.and_then(|it| plan?.actions.get(&it));
             let title = row.entries.iter().find(|it| it.field() == ActionField::Title);
@@ -107,6 +110,28 @@ impl TargetPlan<'_> {
             changes.entries.extend(entries.into_iter().map(|it| (id, it)));
         }
         Ok(changes)
+    }
+
+    /// Returns `rows`, where each that reports progress under the title of a finding has the title of its only action.
+    fn with_action_titles(&self, rows: &[ActionRow]) -> Vec<ActionRow> {
+        let mut rows = rows.to_vec();
+        let reviews = self.workspace.reviews.values().filter(|it| it.assessment == self.assessment);
+        let Some(review) = reviews.max_by_key(|it| it.ordinal) else { return rows };
+        let plan = PlanView::new(self.workspace, review, local_time::today());
+        let is_progress =
+            |it: &ActionEntry| matches!(it, ActionEntry::Status(it) if *it != ActionState::Open);
+        let reports =
+            rows.iter_mut().filter(|it| it.id.is_none() && it.entries.iter().any(is_progress));
+        for entry in reports.flat_map(|it| &mut it.entries) {
+            if let ActionEntry::Title(title) = entry
+                && !plan.actions().any(|it| it.title.eq_ignore_ascii_case(title))
+                && let Some(found) = plan.findings.iter().find(|it| it.finding.title == *title)
+                && let [only] = found.actions.as_slice()
+            {
+                title.clone_from(&only.title);
+            }
+        }
+        rows
     }
 
     /// Takes state and due date from a row of another tool, if the plan has an action with its title. Returns whether it has.

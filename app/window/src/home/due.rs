@@ -1,7 +1,7 @@
 //! The list on Home of everything that is due, each row with the button that settles it.
 
 use egui::Ui;
-use muster_guests::intake::ReceivedResponse;
+use muster_guests::intake::{ReceivedResponse, status::owner_name};
 use muster_model::{
     ids::{ActionId, WorkspaceId},
     intent::ChangeActions,
@@ -100,7 +100,10 @@ fn draw_row(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, index: usize, row:
         DueRow::Date(it) => (it.title.as_str(), it.details(), it.step.map_or("", DueStep::label)),
         DueRow::Reply(id, reply) => {
             let Some(synced) = cx.node_state.workspaces.get(&id) else { return };
-            let sender = reply.respondent.map(|it| labels::member_name(&synced.workspace, it));
+            let sender = match &reply.context.status {
+                Some(it) => Some(owner_name(&synced.workspace, &it.owner)),
+                None => reply.respondent.map(|it| labels::member_name(&synced.workspace, it)),
+            };
             (
                 tr!("home-reply"),
                 join_parts(&[&synced.workspace.name, &sender.unwrap_or_default()]),

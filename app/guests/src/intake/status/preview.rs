@@ -176,6 +176,9 @@ impl Comparison<'_> {
         if line.words.is_empty() && line.typed.is_empty() && line.choice.is_none() {
             return if self.is_prose() && action.is_some_and(|it| !it.is_closed()) {
                 (Open, tr!("status-see-text").to_owned())
+            } else if action.is_some_and(|it| self.is_undelivered(it)) && !self.is_superseded(line)
+            {
+                (Taken, tr!("status-not-asked").to_owned())
             } else {
                 (Skipped, tr!("status-blank").to_owned())
             };
@@ -193,6 +196,9 @@ impl Comparison<'_> {
             None if line.choice.is_none() && self.reply.doubt.is_some() => {
                 (Open, tr!("status-unconfirmed").to_owned())
             }
+            _ if action.is_closed() && !matches!(status, ReportedStatus::Done(..)) => {
+                (Taken, tr!("status-reopens", status = row.describe_status()))
+            }
             _ if *status == ReportedStatus::OnTrack && action.is_overdue(row.sent) => {
                 (Taken, tr!("status-stays-overdue").to_owned())
             }
@@ -205,6 +211,12 @@ impl Comparison<'_> {
         let automatic = [UnreadReason::AutomaticReply, UnreadReason::NotDelivered];
         !self.reply.has_words()
             && !self.response.context.unread.iter().any(|it| automatic.contains(&it.reason))
+    }
+
+    /// Returns whether a mail server returned the request, and no later day has another one about `action`.
+    fn is_undelivered(&self, action: &Action) -> bool {
+        self.response.context.unread.iter().any(|it| it.reason == UnreadReason::NotDelivered)
+            && action.asked.is_some_and(|it| it <= self.response.on)
     }
 
     fn is_recorded(&self, action: &Action, status: &ReportedStatus) -> bool {
@@ -351,7 +363,9 @@ impl EditCase for RecordStatus {
                 }
                 Some(ReportedStatus::Done(day, _)) => state = Some(ActionState::Done(*day)),
                 Some(ReportedStatus::NewDate(due)) => entries.push(ActionEntry::Due(Some(*due))),
-                Some(ReportedStatus::OnTrack) | None => {}
+                Some(ReportedStatus::OnTrack) => {}
+                // The request wasn't delivered.
+                None => (entries, state) = (vec![ActionEntry::Asked(None)], None),
             }
             entries.extend(state.map(ActionEntry::Status));
             changes.entry(assessment).or_default().extend(entries.into_iter().map(|it| (id, it)));

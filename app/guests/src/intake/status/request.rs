@@ -97,17 +97,28 @@ pub(in crate::intake) fn describe_overdue(
     let actions = open_actions(context.workspace, context.review, context.today).into_iter();
     let overdue =
         actions.filter(|it| it.is_assigned_to(Some(member)) && it.is_overdue(context.today));
-    let titles: Vec<String> = overdue.map(|it| tr!("words-quoted", text = &it.title)).collect();
+    let titles: Vec<String> = overdue.map(|it| overdue_line(&it.title)).collect();
     (!titles.is_empty()).then(|| format!("{}\n{}", tr!("ask-overdue"), titles.join("\n")))
 }
 
-/// Returns every title that [`describe_overdue`] may have written, and that a reply may therefore quote.
-pub(in crate::intake) fn list_all_titles(workspace: &Workspace) -> impl Iterator<Item = String> {
+/// Returns the line for an overdue action. It begins with a word, so that a title such as “L2: 3 meetings” isn't an answer.
+fn overdue_line(title: &str) -> String {
+    tr!("ask-overdue-line", title = title)
+}
+
+/// Returns every line that [`describe_overdue`] may have written, and that a reply may therefore quote.
+pub(in crate::intake) fn list_overdue_lines(workspace: &Workspace) -> impl Iterator<Item = String> {
     let actions = workspace.plans.values().flat_map(|it| it.actions.values());
-    actions.flat_map(|it| &it.history).filter_map(|step| {
-        let ActionEntry::Title(title) = &step.written.entry else { return None };
-        Some(title.clone())
-    })
+    actions
+        .flat_map(|it| &it.history)
+        .filter_map(|step| {
+            let ActionEntry::Title(title) = &step.written.entry else { return None };
+            Some(
+                [Locale::English, Locale::German]
+                    .map(|it| i18n::with_locale(it, || overdue_line(title))),
+            )
+        })
+        .flatten()
 }
 
 /// The parts of a request's mail, in one language.
@@ -148,12 +159,10 @@ impl StatusMail {
             let action = find_action(workspace, request.sent.review, asked.id);
             if let Some(figure) = action.and_then(figure_of) {
                 let caption = FigureText::caption_of(figure);
-                let unit = describe_figure("…", figure.unit);
                 let example = describe_figure("12", figure.unit);
                 closing.push(tr!(
                     "status-mail-figure",
                     n = n,
-                    unit = unit,
                     caption = caption,
                     example = example
                 ));
