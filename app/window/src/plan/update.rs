@@ -188,7 +188,12 @@ fn choose_file(ui: &Ui, cx: &mut PageContext<'_, Drafts>, form: &UpdateForm) {
         overwrite: Overwrite::Allowed,
     };
     let name = client_file_name(
-        &[&workspace.name, tr!("update-file"), &today.to_string()],
+        &[
+            &workspace.name,
+            &muster_view::review::overview::site_name(workspace, review.assessment),
+            tr!("update-file"),
+            &today.to_string(),
+        ],
         form.format.extension(),
     );
     cx.drafts.update.choosing = Some((case, files::choose_new_file(ui.ctx(), &name)));
