@@ -80,7 +80,7 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
     mara.replace_text("The gate stands open at night");
     mara.click("Save");
     mara.click("Finish review");
-    mara.click("Sign and finish");
+    mara.click_each(&["Sign and finish", "Not now"]);
     mara.sees("Start the next review");
     let report = save_report(&mut mara);
     let clicks = mara.take_clicks();

@@ -3,6 +3,7 @@
 use std::{fs, path::Path};
 
 use egui::Key;
+use muster_model::judgement::JudgementKey;
 
 use super::User;
 use crate::{shows, shows_text};
@@ -38,7 +39,7 @@ fn name_and_logo_are_entered_once_and_leave_a_signed_author_alone() {
     let logo = home.path().join("logo.png");
     fs::write(&logo, include_bytes!("../../assets/guides/en/guest.png")).unwrap();
     let mut mara = finish_first_client(home.path());
-    mara.click("Settings");
+    mara.click("Open settings");
     mara.type_into("Prepared by", "Okonjo Advisory");
     mara.choose_file("Choose a logo", &logo);
     mara.sees("Remove: Logo");
@@ -51,7 +52,13 @@ fn name_and_logo_are_entered_once_and_leave_a_signed_author_alone() {
     mara.click("Find out");
     mara.answer_all(3);
     mara.click_each(&["See the result", "Finish review"]);
-    mara.sees("Prepared by Okonjo Advisory");
+    for is_named in [true, false] {
+        mara.wait("the author line", |it| {
+            let review = it.state().state().review(it.state().node_state()).unwrap();
+            review.settings.judged_text(&JudgementKey::PreparedBy).is_some() == is_named
+        });
+        mara.click("Prepared by Okonjo Advisory");
+    }
     mara.click_each(&["Sign and finish", "Not now", "Share"]);
     let (name, report) = save_report(&mut mara);
     assert!(name.starts_with("quay-sons-report-"), "{name}");
@@ -87,7 +94,7 @@ fn two_plants_share_a_report_and_each_has_its_own_next_review() {
     let (name, report) = save_report(&mut mara);
     assert!(name.starts_with("northwind-brenna-report-"), "{name}");
     assert!(
-        report.contains("Early-Stage · 2.0 · first estimate") && report.contains("Optimized · 4.0")
+        report.contains("Early-Stage · 2.0 · first estimate") && report.contains("Strategic · 4.0")
     );
 
     let mut mara = mara.return_after(150);

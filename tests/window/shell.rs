@@ -268,13 +268,13 @@ fn the_sidebar_follows_role_and_stage() {
             window.query_all_by_role(Role::Tab).filter_map(|it| it.accesskit_node().label());
         (window.state().state().screen, labels.collect::<Vec<_>>().join(", "))
     };
-    let all = "Collect, Discuss, Result, Plan, My answers".to_owned();
+    let all = "Home, Collect, Discuss, Result, Plan, My answers".to_owned();
     assert_eq!(tabs(Facilitator, ReviewState::Open), (Screen::Collect, all.clone()));
     assert_eq!(tabs(Facilitator, ReviewState::Closed), (Screen::Result, all));
     assert_eq!(tabs(Respondent, ReviewState::Open), (Screen::Answer, String::new()));
     assert_eq!(
         tabs(Respondent, ReviewState::Revealed),
-        (Screen::Result, "My answers, Discuss, Result, Plan".to_owned())
+        (Screen::Result, "Home, My answers, Discuss, Result, Plan".to_owned())
     );
 }
 

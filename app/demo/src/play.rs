@@ -28,7 +28,7 @@ use muster_sync::{
     },
     ticket::Ticket,
 };
-use muster_view::review::defaults;
+use muster_view::{review::defaults, text::labels};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -460,8 +460,9 @@ async fn exchange_pair(
         return Err(DemoError::ExchangeIncomplete(from.name.to_owned(), to.name.to_owned()));
     }
     let (received, sent) = (summary.received, summary.sent);
+    let came = labels::count(received, "change", "changes");
     report_step(&format!(
-        "{} meets {}: {received} changes came, {sent} went, in {duration_ms} ms",
+        "{} meets {}: {came} came, {sent} went, in {duration_ms} ms",
         from.name, to.name
     ));
     Ok(DeviceExchange { from: from.name, to: to.name, received, sent, duration_ms })

@@ -47,7 +47,7 @@ impl ProfileText {
     /// Returns the text; `None` if it was never set or can't be read.
     pub fn read(self, data_dir: &Path) -> Option<String> {
         let bytes = input_files::read_file(&self.path(data_dir), 64 << 10).ok()?;
-        Some(String::from_utf8(bytes).ok()?.trim().to_owned())
+        Some(String::from_utf8(bytes).ok()?.split_whitespace().collect::<Vec<_>>().join(" "))
     }
 
     /// Stores `text`, which may be empty.
@@ -114,18 +114,21 @@ pub fn read_logo(path: &Path) -> Result<Logo, Advice> {
 
 /// Returns the intent that names `author` in `review`; `None` if the review has an author or was ever signed.
 pub fn name_author(workspace: &Workspace, review: &Review, author: &str) -> Option<WriteJudgement> {
-    let key = JudgementKey::PreparedBy;
-    let is_signed = workspace.sign_offs.get(&review.id).is_some_and(|it| !it.signatures.is_empty());
-    let is_settled =
-        is_signed || !review.corrections.is_empty() || review.settings.judged_text(&key).is_some();
-    if author.is_empty() || is_settled {
-        return None;
-    }
-    Some(WriteJudgement {
-        review: review.id,
-        texts: vec![(key, author.to_owned())],
-        shown: ShownTexts::new(),
-    })
+    let has_author = review.settings.judged_text(&JudgementKey::PreparedBy).is_some();
+    (!author.is_empty() && !has_author && !was_signed(workspace, review))
+        .then(|| set_author(review, author))
+}
+
+/// Returns whether `review` has a signature, or is the correction of a finished review.
+pub fn was_signed(workspace: &Workspace, review: &Review) -> bool {
+    !review.corrections.is_empty()
+        || workspace.sign_offs.get(&review.id).is_some_and(|it| !it.signatures.is_empty())
+}
+
+/// Returns the intent that sets the author line of `review`. An empty text removes it.
+pub fn set_author(review: &Review, author: &str) -> WriteJudgement {
+    let texts = vec![(JudgementKey::PreparedBy, author.to_owned())];
+    WriteJudgement { review: review.id, texts, shown: ShownTexts::new() }
 }
 
 fn read_file(path: &Path) -> Result<Vec<u8>, Advice> {

@@ -38,6 +38,7 @@ use muster_view::{
 use crate::{
     command::Effect,
     page::{PageContext, ShownReview, answer_check, memo::PageMemo, rights},
+    route::Route,
     theme::{self, icon},
     widgets::{Button, layout, table::RowOrder, text},
 };
@@ -69,8 +70,7 @@ pub struct ResultDraft {
     /// The summary or finding that is being written.
     pub(crate) editors: editor::Editors,
     finish: finish::FinishDialog,
-    /// Whether the user has turned down the author line of this device's profile.
-    omits_author: bool,
+    author: finish::AuthorOffer,
     /// Order of the dimensions.
     order: RowOrder<dimensions::DimensionColumn>,
     /// Whether all findings are listed.
@@ -224,7 +224,7 @@ fn draw_actions(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevie
         && cx.why_not(Permission::OpenReview).is_none()
         && Button::secondary(tr!("results-next-review")).ui(ui).clicked()
     {
-        cx.route(crate::route::Route::NextReview);
+        cx.route(Route::NextReview);
     }
     // A report has no result while other people's answers are hidden, so the next step is to end collecting.
     if workspace.reading(review) == Ok(Reading::Early) {
@@ -245,5 +245,6 @@ fn draw_actions(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownRevie
 pub(crate) fn begin_finishing(cx: &mut PageContext<'_, Drafts>) {
     if let Some((workspace, review)) = cx.workspace().zip(cx.review()) {
         cx.drafts.page.finish = finish::FinishDialog::new(workspace, review);
+        finish::offer_author(cx);
     }
 }

@@ -19,7 +19,6 @@ widgets-discard-do = Verwerfen
 widgets-discard-not = Weiter schreiben
 widgets-quit = Beenden und Eingaben verwerfen?
 widgets-quit-do = Verwerfen und beenden
-widgets-nobody = noch niemand
 widgets-progress = { $name }: { $n } von { $of }
 widgets-tier = { $tier }, Stufe { $n } von { $of }
 widgets-close-message = Schließen: { $what }

@@ -19,7 +19,6 @@ widgets-discard-do = Discard
 widgets-discard-not = Keep writing
 widgets-quit = Quit and discard what you typed?
 widgets-quit-do = Discard and quit
-widgets-nobody = nobody yet
 widgets-progress = { $name }: { $n } of { $of }
 widgets-tier = { $tier }, tier { $n } of { $of }
 widgets-close-message = Close: { $what }

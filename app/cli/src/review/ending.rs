@@ -91,16 +91,16 @@ pub(super) async fn finish_review(
     let mut finish = FinishReview::suggested(context.workspace(), &context.review);
     finish.note = note.unwrap_or(finish.note);
     let author = ProfileText::Author.read(session.data_dir()).unwrap_or_default();
-    let naming =
-        Vec::from_iter(profile::name_author(context.workspace(), &context.review, &author));
-    let ending = plan(context.workspace(), &finish)?;
+    let mut ending = plan(context.workspace(), &finish)?;
     confirm_cautions(context.workspace(), ending.cautions(), consent).map_err(warn_of_finality)?;
-    session
-        .commit_confirmed(context.workspace().id, plan(context.workspace(), &naming)?.then(ending))
-        .await?;
-    if !naming.is_empty() {
+    if let Some(naming) = profile::name_author(context.workspace(), &context.review, &author) {
+        session.commit(context.workspace(), &naming, consent).await?;
         out.line(tr!("brief-prepared-by-name", name = author))?;
+        // The fingerprint covers the author line.
+        let named = session.selected_review_preferring(|it| it.id == finish.review)?;
+        ending = plan(named.read_early(UserConsent::Given).workspace(), &finish)?;
     }
+    session.commit_confirmed(context.workspace().id, ending).await?;
     let context = session.selected_review_preferring(|it| it.id == finish.review)?;
     let review = &context.review;
     if review.state == ReviewState::Closed {

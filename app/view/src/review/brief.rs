@@ -42,7 +42,7 @@ pub use self::{
     firmness::{describe_leaning, describe_leanings, doubts_before_signing},
     headline::describe_headline,
     overall::OverallScore,
-    rating::ShortRating,
+    rating::{ShortRating, settled_tier},
     roadmap::{Roadmap, RoadmapPeriod, describe_done_actions, plan_since_signing},
     scores::{ScoreRow, ScoreTable},
     statement::{Essentials, Statement, Trend, to_lines},

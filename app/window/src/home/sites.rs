@@ -41,10 +41,10 @@ impl Column {
         } else {
             &[
                 (Self::Name, 0.24),
-                (Self::Rating, 0.22),
+                (Self::Rating, 0.2),
                 (Self::Change, 0.19),
-                (Self::Findings, 0.17),
-                (Self::Review, 0.18),
+                (Self::Findings, 0.16),
+                (Self::Review, 0.21),
             ]
         };
         let widths = shares.iter().map(|it| (it.1 * (width - MENU_WIDTH)).floor());

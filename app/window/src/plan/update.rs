@@ -9,6 +9,7 @@ use muster_sync::node::command::Committed;
 use muster_system::{local_time, output_files::Overwrite};
 use muster_view::{
     file_kind::client_file_name,
+    review::overview::site_name,
     review::update::{BoardUpdate, last_rating},
     text::{
         advice::Advice,
@@ -190,7 +191,7 @@ fn choose_file(ui: &Ui, cx: &mut PageContext<'_, Drafts>, form: &UpdateForm) {
     let name = client_file_name(
         &[
             &workspace.name,
-            &muster_view::review::overview::site_name(workspace, review.assessment),
+            &site_name(workspace, review.assessment),
             tr!("update-file"),
             &today.to_string(),
         ],

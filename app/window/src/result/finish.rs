@@ -4,6 +4,7 @@ use egui::Ui;
 use muster_model::{
     ids::ReviewId,
     intent::{CloseReview, EditPlan, FinishReview, Reveal},
+    judgement::JudgementKey,
     rights::Permission,
     workspace::{Review, ReviewState, Workspace},
 };
@@ -122,8 +123,6 @@ fn draw_finishing(
     mut task: Task<Committed>,
 ) -> FinishDialog {
     task.poll();
-    let author = cx.state.read_author();
-    let naming = profile::name_author(shown.workspace, shown.review, &author);
     let (plan, title) =
         (cx.plan(&intent), tr!("results-finish-title", review = &shown.review.title));
     let result = dialog::show(ui, tr!("results-finish-dialog"), 580.0, |ui| {
@@ -136,17 +135,14 @@ fn draw_finishing(
             ui.scope(|ui| draw_checks(ui, cx, shown, &plan, &task));
             ui.add_space(theme::XS);
             let why_not = names::draw_fields(ui, cx);
-            if naming.is_some() {
-                let (label, page) =
-                    (tr!("brief-prepared-by-name", name = &author), &mut cx.drafts.page);
-                page.omits_author ^= field::tick(ui, &label, !page.omits_author).is_some();
-            }
+            ui.scope(|ui| draw_author(ui, cx, shown));
             let (label, hint) = (tr!("results-dialog-note"), tr!("results-dialog-note-hint"));
             field::field(ui, label, hint, &mut intent.note);
             why_not
         });
         let why_not = plan.as_ref().err().map(String::as_str).or(missing_name);
-        draw_buttons(ui, why_not.or(task.is_running().then_some(tr!("results-finish-running"))))
+        let is_busy = task.is_running() || cx.drafts.page.author.saving.poll().is_running();
+        draw_buttons(ui, why_not.or(is_busy.then_some(tr!("results-finish-running"))))
     });
     match result {
         DialogResult::Open => FinishDialog::Finish(intent, task),
@@ -155,9 +151,7 @@ fn draw_finishing(
             // Another review that still runs would otherwise take its place.
             cx.push_effect(Effect::ShowReview(intent.review));
             // The note may have changed in this frame.
-            let naming = Vec::from_iter(naming.filter(|_| !cx.drafts.page.omits_author));
-            let names = cx.plan(&renames).and_then(|it| Ok(it.then(cx.plan(&naming)?)));
-            let task = match names.and_then(|it| Ok(it.then(cx.plan(&intent)?))) {
+            let task = match cx.plan(&renames).and_then(|it| Ok(it.then(cx.plan(&intent)?))) {
                 Ok(plan) => cx.commit_task(plan),
                 Err(reason) => Task::Done(Err(Advice::new(reason, ""))),
             };
@@ -169,6 +163,46 @@ fn draw_finishing(
         }
         DialogResult::With(Choice::Cancel) | DialogResult::Dismissed => FinishDialog::Closed,
     }
+}
+
+/// The author line of this device's profile. The fingerprint covers it, so it is saved before the user signs.
+#[derive(Debug, Default)]
+pub(super) struct AuthorOffer {
+    text: String,
+    is_declined: bool,
+    saving: Task<Committed>,
+}
+
+/// Names the profile's author in the review shown, unless the user has declined that.
+pub(super) fn offer_author(cx: &mut PageContext<'_, Drafts>) {
+    cx.drafts.page.author.text = cx.state.read_author();
+    let (Some(shown), offer) = (cx.shown(), &cx.drafts.page.author) else { return };
+    if !offer.is_declined
+        && let Some(naming) = profile::name_author(shown.workspace, shown.review, &offer.text)
+        && let Ok(plan) = cx.plan(&naming)
+    {
+        cx.drafts.page.author.saving = cx.commit_task(plan);
+    }
+}
+
+fn draw_author(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, shown: ShownReview<'_>) {
+    let offer = &mut cx.drafts.page.author;
+    let named = shown.review.settings.judged_text(&JudgementKey::PreparedBy);
+    if offer.text.is_empty()
+        || named.is_some_and(|it| it != offer.text)
+        || profile::was_signed(shown.workspace, shown.review)
+    {
+        return;
+    }
+    feedback::failure(ui, offer.saving.error());
+    let label = tr!("brief-prepared-by-name", name = &offer.text);
+    let Some(is_wanted) = field::tick(ui, &label, named.is_some()) else { return };
+    offer.is_declined = !is_wanted;
+    let change = profile::set_author(shown.review, if is_wanted { &offer.text } else { "" });
+    cx.drafts.page.author.saving = match cx.plan(&change) {
+        Ok(plan) => cx.commit_task(plan),
+        Err(reason) => Task::Done(Err(Advice::new(reason, ""))),
+    };
 }
 
 /// Draws the result to sign, and the cautions in one list.

@@ -6,7 +6,10 @@ use muster_model::{
     workspace::{ReviewState, Workspace},
 };
 use muster_system::local_time;
-use muster_view::review::navigation::{self, UserPart};
+use muster_view::review::{
+    brief::settled_tier,
+    navigation::{self, UserPart},
+};
 use muster_view::text::{i18n::tr, screen::Screen};
 
 use super::{drafts::ShellContext, status};
@@ -16,6 +19,9 @@ use crate::{
     theme::{self, icon},
     widgets::{Button, layout, sidebar_item},
 };
+
+/// Longest name of a tier that fits beside a label, in characters.
+const MAX_BADGE: usize = 16;
 
 /// Width of the sidebar: with or without labels.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -136,6 +142,9 @@ fn badge(screen: Screen, cx: &ShellContext<'_>) -> Option<String> {
             0 => tr!("shell-step-done").to_owned(),
             n => tr!("shell-step-left", n = n),
         })
+    } else if screen == Screen::Result {
+        let tier = settled_tier(workspace, review)?;
+        (tier.chars().count() <= MAX_BADGE).then(|| tier.to_owned())
     } else if screen == Screen::Plan {
         let (plan, today) =
             (workspace.plans.get(&review.assessment)?, local_time::local_day(cx.now));

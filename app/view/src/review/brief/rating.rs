@@ -1,6 +1,6 @@
 //! The headline of a brief and its change, shortened for the cells of a table.
 
-use muster_model::workspace::{Review, Workspace};
+use muster_model::workspace::{Review, ReviewState, Workspace};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -68,4 +68,13 @@ impl ShortRating {
         }
         Some(rating)
     }
+}
+
+/// Returns the tier that the headline of `review` states, once collecting has ended.
+pub fn settled_tier<'a>(workspace: &'a Workspace, review: &'a Review) -> Option<&'a str> {
+    let now = ScoredReview::new(workspace, review.shareable().ok()?)?;
+    let tier = now.outcome.tier.as_ref()?;
+    let is_settled = review.state != ReviewState::Open && !review.sealed;
+    (is_settled && now.framework.has_tier_headline() && headline::has_result(now))
+        .then_some(&tier.name)
 }

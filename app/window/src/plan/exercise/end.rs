@@ -20,6 +20,7 @@ use muster_report::{
 };
 use muster_sync::node::command::AttachedFile;
 use muster_view::{
+    file_kind::client_file_name,
     review::exercise::{self, TriedAnswer},
     text::{
         advice::Advice,
@@ -254,8 +255,7 @@ fn save_record(
     let make = move || Ok((write()?, ()));
     let name = record_file_name(exercise);
     let (stem, extension) = name.rsplit_once('.').unwrap_or_default();
-    let name =
-        muster_view::file_kind::client_file_name(&[&context.workspace.name, stem], extension);
+    let name = client_file_name(&[&context.workspace.name, stem], extension);
     let saving = files::save_with(ui.ctx(), &name, make);
     cx.drafts.exercise.records.saving = saving;
 }
