@@ -726,7 +726,7 @@ mod tests {
         let bytes = b"Open items\nID,Task,Deadline,Cost\nT-1,Lock it,2027-01-15,20\n";
         let proposal = propose_layout(bytes, &ActionLayout::default()).unwrap();
         let columns: Vec<String> = proposal.columns.iter().map(|it| it.1.to_owned()).collect();
-        assert_eq!(columns, ["ignore", "title", "due", "ignore"]);
+        assert_eq!(columns, ["ignore", "title", "due", "cost"]);
         let (owner, day) =
             (|it: &str| ActionAssignee::Named(it.to_owned()), "2027-01-15".parse().unwrap());
         let sheet =
@@ -737,6 +737,11 @@ mod tests {
             [ActionEntry::Title("Lock it".to_owned()), ActionEntry::Due(Some(day))]
         );
         assert_eq!(sheet.heading_lines, [1]);
+        assert_eq!(
+            sheet.rows[0].unread,
+            [(ActionField::Cost, "20".to_owned())],
+            "it has no currency"
+        );
     }
 
     #[test]

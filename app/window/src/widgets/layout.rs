@@ -400,6 +400,6 @@ pub fn keyed<R>(
     ui: &mut Ui,
     key: impl egui::AsIdSalt,
     content: impl FnOnce(&mut Ui) -> R,
-) -> egui::InnerResponse<R> {
+) -> InnerResponse<R> {
     ui.scope_builder(UiBuilder::new().scope_id(ui.scope_id().with(key)), content)
 }
