@@ -290,7 +290,9 @@
 }
 
 #for section in data.sections {
-  if not data.one_page { titled(1, if section.id == "summary" { 11pt } else { 16pt }, 26pt, 12pt, true, section.title) }
-  for it in section.blocks { a-block(it) }
-  if section.id == "summary" and not data.one_page { pagebreak(weak: true) }
+  let body = {
+    if not data.one_page { titled(1, if section.id == "summary" { 11pt } else { 16pt }, 26pt, 12pt, true, section.title) }
+    for it in section.blocks { a-block(it) }
+  }
+  if section.id == "summary" and not data.one_page { on-one-page(body); pagebreak(weak: true) } else { body }
 }

@@ -13,6 +13,7 @@ update-but-critical = { $resolved }, aber { $n ->
    *[other] { $n } kritische sind
 } offen
 update-no-actions = es ist keine Maßnahme geplant
+update-nothing-done = noch ist keine Maßnahme erledigt
 update-actions-done = { $n } von { $of } { $of ->
     [one] Maßnahme
    *[other] Maßnahmen
@@ -28,7 +29,7 @@ update-actions-overdue = { $n } von { $of } { $of ->
    *[other] sind
 } überfällig
 update-rating = Letzte Bewertung ({ $review }, { $state }): { $result }
-update-with-score = { $headline }. Der Wert lag bei { $score }.
+update-with-score = { $headline }. Der Gesamtwert lag bei { $score }.
 update-signed = freigegeben am { $day }
 update-partly-signed = Stand { $day }, eine Freigabe steht aus
 update-unsigned = Stand { $day }, nicht freigegeben

@@ -13,6 +13,7 @@ update-but-critical = { $resolved }, but { $n ->
    *[other] { $n } critical ones are
 } open
 update-no-actions = no action is planned
+update-nothing-done = no action is done yet
 update-actions-done = { $n } of { $of } { $of ->
     [one] action
    *[other] actions
@@ -39,7 +40,7 @@ update-next = The next review is due on { $day }.
 update-next-overdue = The next review was due on { $day }.
 update-request-of = The decision we asked for on { $day }
 update-no-request = This update asks for no decision.
-update-footer = States are as reported; this update is no assessment. Actions and figures don't change the rating. Fingerprint of the last review: { $code }
+update-footer = States are as reported; this update is not an assessment. Actions and figures don't change the rating. Fingerprint of the last review: { $code }
 
 # The three totals.
 update-none = None

@@ -28,23 +28,17 @@ fn an_update_claims_only_the_signature_that_the_rating_has() {
     ana.ok(&["answer", "L2", "2", "--for", "Paul"]);
     ana.ok(&["review", "close", "--yes"]);
     let text = update();
-    assert_has(&text, &[", not signed)", "this update is no assessment"]);
+    assert_has(&text, &[", not signed)", "this update is not an assessment"]);
     assert_lacks(&text, &["signed on", "signed by", "Paul", "Özlem"]);
 }
 
 #[test]
 fn the_update_follows_the_plan_while_signed_slides_keep_theirs() {
     let (_folder, ana) = review_with_a_critic();
-    ana.ok(&["findings", "add", "The gate is open", "--severity", "critical"]);
-    ana.ok(&[
-        "findings",
-        "plan",
-        "The gate is open",
-        "--title",
-        "Buy a lock",
-        "--cost",
-        "3000 EUR",
-    ]);
+    ana.ok(&["findings", "change", "1", "--title", "The gate is open"]);
+    assert_has(&export(&ana, "pptx", &[]), &["How firm this is"]);
+    assert_lacks(&export(&ana, "pptx", &[]), &["The decision we ask for", "Plan and cost"]);
+    ana.ok(&["findings", "plan", "1", "--title", "Buy a lock", "--cost", "3000 EUR"]);
     ana.ok(&["findings", "summary", "--decision", "Fund the lock"]);
     ana.ok(&["sign", "--yes"]);
     ana.ok(&["review", "close", "--yes"]);

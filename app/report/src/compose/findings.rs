@@ -29,15 +29,14 @@ fn earlier_findings(brief: &Brief) -> Vec<Block> {
     }
     earlier.sort_by_key(|it| it.number);
     let header = columns(&[
-        (tr!("brief-finding"), 36, CellAlign::Start),
-        (tr!("update-state"), 22, CellAlign::Start),
+        (tr!("brief-finding"), 32, CellAlign::Start),
+        (tr!("update-state"), 26, CellAlign::Start),
         (tr!("update-actions"), 42, CellAlign::Start),
     ]);
     let row = |it: &BriefFinding| {
         let done =
             (!it.done.is_empty()).then(|| tr!("brief-reported-done", names = it.done.join("; ")));
-        let planned =
-            (!it.planned.is_empty()).then(|| tr!("brief-planned", names = it.planned.join("; ")));
+        let planned = (!it.planned.is_empty()).then(|| tr!("slides-planned", n = it.planned.len()));
         let actions =
             done.into_iter().chain(planned).reduce(|done, planned| format!("{done}\n{planned}"));
         cells([

@@ -112,19 +112,27 @@ fn score_slide(facts: &ReportFacts, brief: &Brief) -> Slide {
         .chain(to_lines(change.into_iter().chain(coverage)))
         .chain([brief.note.clone()]);
     let outdated = brief.summary.is_outdated.then(|| tr!("brief-summary-outdated").to_owned());
-    let remarks: [(&str, Vec<String>); 3] = [
-        ("", lead.collect()),
-        (
-            ReportSection::Summary.title(),
-            outdated.into_iter().chain([brief.summary.text.clone()]).collect(),
-        ),
-        (tr!("brief-strengths"), brief.strengths.iter().map(|it| it.title.clone()).collect()),
-    ];
-    let remarks = remarks.into_iter().filter(|it| it.1.iter().any(|it| !it.is_empty()));
-    let remarks =
-        remarks.map(|(heading, lines)| TextColumn { heading: heading.to_owned(), lines }).collect();
+    let column = |heading: &str, lines: Vec<String>| {
+        lines
+            .iter()
+            .any(|it| !it.is_empty())
+            .then(|| TextColumn { heading: heading.to_owned(), lines })
+    };
+    let (mut remarks, mut extras) = (Vec::from_iter(column("", lead.collect())), Vec::new());
+    // Otherwise the doubts stand beside the decision.
+    if brief.request.is_empty() {
+        remarks.extend(column(tr!("brief-firmness"), to_lines(&brief.firmness)));
+    }
+    extras.extend(column(
+        tr!("brief-strengths"),
+        brief.strengths.iter().map(|it| it.title.clone()).collect(),
+    ));
+    let summary = outdated.into_iter().chain([brief.summary.text.clone()]).collect();
+    let place = if brief.summary.is_suggested { &mut extras } else { &mut remarks };
+    place.extend(column(ReportSection::Summary.title(), summary));
     let mut chart = brief.scores.chart();
-    let mut notes = vec![brief.lead()];
+    let mut notes =
+        [vec![brief.lead(), brief.summary.text.clone()], to_lines(&brief.strengths)].concat();
     notes.extend(brief.reasons.iter().chain(chart.rows.iter().map(|it| &it.description)).cloned());
     let figures = brief.featured.iter().filter(|it| !it.figure.is_empty());
     notes.extend(figures.map(|it| format!("{}: {}.", it.title, it.figure)));
@@ -140,6 +148,7 @@ fn score_slide(facts: &ReportFacts, brief: &Brief) -> Slide {
             chart,
             score: brief.overall.text.clone(),
             remarks,
+            extras,
         }),
         footnote: join_filled(&[&basis, &cut], " · "),
         notes,
@@ -160,9 +169,10 @@ fn finding_slide(brief: &Brief) -> Option<Slide> {
             (tr!("brief-response"), it.response.clone())
         },
     };
-    let mut footnote =
+    let earlier =
         to_lines(brief.since.iter().filter(|it| matches!(it, Statement::EarlierFindings { .. })));
-    footnote.extend(summary::describe_further_findings(brief));
+    let footnote: Vec<String> =
+        summary::describe_further_findings(brief).into_iter().chain(earlier).collect();
     let note = |it: &BriefFinding| [vec![it.heading(), it.statement()], it.details()].concat();
     Some(Slide {
         topic: tr!("brief-findings"),
@@ -176,27 +186,22 @@ fn finding_slide(brief: &Brief) -> Option<Slide> {
 }
 
 fn decision_slide(facts: &ReportFacts, brief: &Brief) -> Option<Slide> {
-    if brief.request.is_empty() && brief.firmness.is_empty() {
+    if brief.request.is_empty() {
         return None;
     }
     let mut doubts = to_lines(&brief.firmness);
-    if doubts.is_empty() {
-        doubts.extend(summary::describe_basis(facts));
-    }
+    doubts.extend(summary::describe_basis(facts));
     let (bands, share) = brief.overall.scale().unzip();
-    let title = if brief.request.is_empty() { tr!("brief-firmness") } else { tr!("brief-request") };
-    let [basis, signed] = [summary::describe_basis(facts), summary::describe_signatures(facts)]
-        .map(Option::unwrap_or_default);
     Some(Slide {
         topic: tr!("slides-conclusion"),
-        title: title.to_owned(),
+        title: tr!("brief-request").to_owned(),
         content: SlideContent::Decision(DecisionSlide {
             request: brief.request.clone(),
             bands: bands.unwrap_or_default(),
             score: share.map(|it| (it, brief.overall.text.clone())),
             doubts,
         }),
-        footnote: join_filled(&[&basis, &signed], " · "),
+        footnote: labels::capitalize(&summary::describe_signatures(facts).unwrap_or_default()),
         notes: Vec::new(),
     })
 }

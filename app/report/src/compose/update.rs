@@ -41,19 +41,17 @@ pub(crate) fn compose_update(
         let is_own = byline.starts_with(&format!("{name},"));
         tr!("brief-prepared-by-name", name = if is_own { byline } else { name.as_str() })
     });
+    let subject = if assessment.scope.is_empty() { &assessment.title } else { &assessment.scope };
     let basis = tr!("update-footer", code = &rated.fingerprint);
     Some(Document {
         title: format!("{} · {}", workspace.name, tr!("update-title")),
-        subtitle: join_filled(
-            &[tr!("update-title"), &assessment.title, &shorten(&assessment.scope, MAX_LABEL)],
-            " · ",
-        ),
+        subtitle: join_filled(&[tr!("update-title"), &shorten(subject, MAX_LABEL)], " · "),
         workspace: workspace.name.clone(),
         date: day.to_string(),
         day: labels::format_day_in_words(day),
         draft: None,
         marking: rated.settings.judged_text(&JudgementKey::Marking).unwrap_or_default().to_owned(),
-        facts: vec![super::pair(tr!("reports-as-of"), &labels::format_day_in_words(day))],
+        facts: vec![super::pair(tr!("reports-date"), &labels::format_day_in_words(day))],
         footer: join_filled(&[&author.unwrap_or_default(), &basis], " · "),
         logo: options.logo.clone(),
         one_page: true,

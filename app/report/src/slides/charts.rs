@@ -7,13 +7,13 @@ use muster_view::{
 
 use super::{
     canvas::{
-        Canvas, HEIGHT, Ink,
+        Canvas, HEIGHT, Ink, SlideText,
         TypeSize::{Body, Figure, Lead, Small},
         WIDTH, area,
     },
     deck::{BarKind, ChangeSlide, PlanSlide, ScoreSlide, TimelineRow},
 };
-use crate::document::{ALERT, to_float};
+use crate::document::{ALERT, TextColumn, to_float};
 
 /// Width of the chart of the scores, with its labels.
 const CHART_WIDTH: f32 = 610.0;
@@ -70,13 +70,27 @@ pub(super) fn draw_scores(canvas: &mut Canvas<'_>, slide: &ScoreSlide) {
         &[Figure.text(&slide.score).bold().ink(Ink::Accent)],
     );
     let top = if slide.score.is_empty() { 0.0 } else { 46.0 };
-    let mut texts = Vec::new();
-    for it in &slide.remarks {
-        texts.push(Body.text(&it.heading).bold().below(12.0));
-        let ink = if it.heading.is_empty() { Ink::Text } else { Ink::Muted };
-        texts.extend(it.lines.iter().map(|it| Body.text(it).ink(ink).below(3.0)));
+    let place = area(left, top, WIDTH - left, HEIGHT - top);
+    let mut texts: Vec<SlideText<'_>> = slide.remarks.iter().flat_map(remark_texts).collect();
+    // Reservations about the result must be read whole, even in fine print.
+    let is_small = !place.holds(&texts);
+    if is_small {
+        texts = texts.into_iter().map(SlideText::smaller).collect();
     }
-    canvas.text(area(left, top, WIDTH - left, HEIGHT - top), &texts);
+    for extra in &slide.extras {
+        let more = remark_texts(extra).map(|it| if is_small { it.smaller() } else { it });
+        let longer: Vec<_> = texts.iter().copied().chain(more).collect();
+        if place.holds(&longer) {
+            texts = longer;
+        }
+    }
+    canvas.text(place, &texts);
+}
+
+fn remark_texts(remark: &TextColumn) -> impl Iterator<Item = SlideText<'_>> {
+    let ink = if remark.heading.is_empty() { Ink::Text } else { Ink::Muted };
+    let lines = remark.lines.iter().map(move |it| Body.text(it).ink(ink).below(3.0));
+    [Body.text(&remark.heading).bold().below(12.0)].into_iter().chain(lines)
 }
 
 fn draw_score_chart(canvas: &mut Canvas<'_>, chart: &ScoreChart) {

@@ -55,8 +55,9 @@ pub(crate) enum SlideContent {
 pub(crate) struct ScoreSlide {
     pub chart: ScoreChart,
     pub score: String,
-    /// The most important first, because the last ones may not fit.
     pub remarks: Vec<TextColumn>,
+    /// Further remarks, which are left out if there is no room for them.
+    pub extras: Vec<TextColumn>,
 }
 
 /// Upright bars, and sentences below them.

@@ -4,7 +4,7 @@ use muster_view::text::{i18n::tr, labels};
 
 use super::{
     canvas::{
-        Canvas, HEIGHT, Ink,
+        Canvas, HEIGHT, Ink, SlideArea, SlideText,
         TypeSize::{Body, Figure, Lead, Small, Title},
         WIDTH, area,
     },
@@ -15,13 +15,17 @@ use crate::document::{severity_colors, to_float};
 
 /// Space between two cards, and around the text in one.
 const GAP: f32 = 18.0;
-/// Upper edge of the lower part of a card.
-const SEQUEL: f32 = 228.0;
+/// Possible upper edges of the lower part of the cards, the preferred one first.
+const DIVIDERS: [f32; 7] = [210.0, 191.0, 228.0, 173.0, 247.0, 155.0, 265.0];
 const REQUEST_WIDTH: f32 = 440.0;
 
 pub(super) fn draw_findings(canvas: &mut Canvas<'_>, cards: &[FindingCard]) {
     let slot = (WIDTH + GAP) / to_float(cards.len());
     let width = slot - 3.0 * GAP;
+    let fits = |divider: &f32| {
+        cards.iter().flat_map(|it| card_texts(it, 0.0, width, *divider)).all(|it| it.0.holds(&it.1))
+    };
+    let divider = DIVIDERS.into_iter().find(fits).unwrap_or(DIVIDERS[0]);
     let mut texts = Vec::new();
     for (nth, card) in cards.iter().enumerate() {
         let x = slot * to_float(nth) + GAP;
@@ -38,34 +42,43 @@ pub(super) fn draw_findings(canvas: &mut Canvas<'_>, cards: &[FindingCard]) {
             area(x + 56.0, 38.0, width - 56.0, 16.0).right(),
             &[Small.text(&card.state).ink(Ink::Muted)],
         );
-        let (heading, sequel) = &card.sequel;
-        let end = if sequel.is_empty() { HEIGHT } else { SEQUEL };
-        let upper =
-            [Lead.text(&card.title).bold(), Body.text(&card.text).ink(Ink::Muted).below(6.0)];
-        texts.push((area(x, 62.0, width, end - 66.0), upper));
-        if !sequel.is_empty() {
-            canvas.rule(x, SEQUEL, width);
-            let lower = [Small.text(heading).bold().ink(Ink::Accent), Body.text(sequel).below(3.0)];
-            texts.push((area(x, SEQUEL + 10.0, width, HEIGHT - SEQUEL - 14.0), lower));
+        if !card.sequel.1.is_empty() {
+            canvas.rule(x, divider, width);
         }
+        texts.extend(card_texts(card, x, width, divider));
     }
     canvas.matching_texts(&texts);
 }
 
-pub(super) fn draw_decision(canvas: &mut Canvas<'_>, slide: &DecisionSlide) {
-    let (mut left, mut top) = (0.0, 0.0);
-    if !slide.request.is_empty() {
-        canvas.rect(area(0.0, 0.0, REQUEST_WIDTH, HEIGHT), Ink::Deep);
-        let (first, rest) = slide.request.split_once('\n').unwrap_or((&slide.request, ""));
-        let texts = [Title.text(first).bold(), Lead.text(rest).below(14.0)];
-        canvas.text(
-            area(32.0, 20.0, REQUEST_WIDTH - 64.0, HEIGHT - 40.0).middle(),
-            &texts.map(|it| it.ink(Ink::WHITE)),
-        );
-        (left, top) = (REQUEST_WIDTH + 40.0, 34.0);
-        canvas
-            .text(area(left, 0.0, WIDTH - left, 24.0), &[Lead.text(tr!("brief-firmness")).bold()]);
+/// Returns the text boxes of a card: above and below `divider`, or one if it has no lower part.
+fn card_texts(
+    card: &FindingCard,
+    x: f32,
+    width: f32,
+    divider: f32,
+) -> Vec<(SlideArea, [SlideText<'_>; 2])> {
+    let (heading, sequel) = &card.sequel;
+    let upper = [Lead.text(&card.title).bold(), Body.text(&card.text).ink(Ink::Muted).below(6.0)];
+    if sequel.is_empty() {
+        return vec![(area(x, 62.0, width, HEIGHT - 66.0), upper)];
     }
+    let lower = [Small.text(heading).bold().ink(Ink::Accent), Body.text(sequel).below(3.0)];
+    vec![
+        (area(x, 62.0, width, divider - 66.0), upper),
+        (area(x, divider + 10.0, width, HEIGHT - divider - 14.0), lower),
+    ]
+}
+
+pub(super) fn draw_decision(canvas: &mut Canvas<'_>, slide: &DecisionSlide) {
+    canvas.rect(area(0.0, 0.0, REQUEST_WIDTH, HEIGHT), Ink::Deep);
+    let (first, rest) = slide.request.split_once('\n').unwrap_or((&slide.request, ""));
+    let texts = [Title.text(first).bold(), Lead.text(rest).below(14.0)];
+    canvas.text(
+        area(32.0, 20.0, REQUEST_WIDTH - 64.0, HEIGHT - 40.0).middle(),
+        &texts.map(|it| it.ink(Ink::WHITE)),
+    );
+    let (left, mut top) = (REQUEST_WIDTH + 40.0, 34.0);
+    canvas.text(area(left, 0.0, WIDTH - left, 24.0), &[Lead.text(tr!("brief-firmness")).bold()]);
     let axis = Axis { left, width: WIDTH - left };
     if let Some((share, label)) = &slide.score {
         axis.draw_bands(canvas, &slide.bands, top, 36.0);
@@ -75,12 +88,11 @@ pub(super) fn draw_decision(canvas: &mut Canvas<'_>, slide: &DecisionSlide) {
         top += 78.0;
     }
     let height = ((HEIGHT - top) / to_float(slide.doubts.len())).min(84.0);
-    let size = if slide.request.is_empty() { Lead } else { Body };
     let mut texts = Vec::new();
     for (nth, doubt) in slide.doubts.iter().enumerate() {
         let y = top + height * to_float(nth);
         canvas.rule(left, y, axis.width);
-        texts.push((area(left, y, axis.width, height).middle(), [size.text(doubt)]));
+        texts.push((area(left, y, axis.width, height).middle(), [Body.text(doubt)]));
     }
     canvas.matching_texts(&texts);
 }

@@ -72,7 +72,12 @@ fn cause_chart(brief: &Brief) -> Option<ChangeSlide> {
         let limit = limit.as_ref().filter(|it| range.0 < **it && **it <= range.1)?;
         Some((height(limit), tr!("slides-limit", tier = tier, min = labels::format_figure(limit))))
     });
-    Some(ChangeSlide { bars, limit, text: String::new() })
+    // A limit that was passed without a change of tier would suggest one.
+    Some(ChangeSlide {
+        bars,
+        limit: limit.filter(|_| before.tier != now.tier),
+        text: String::new(),
+    })
 }
 
 fn question_bars(moved: &Statement) -> Option<Vec<ChangeBar>> {

@@ -22,9 +22,9 @@ use crate::{
     document::{CellAlign, CellEmphasis, DocumentCell, Table, shorten},
 };
 
-const MAX_FINDINGS: usize = 6;
+const MAX_FINDINGS: usize = 7;
 /// Number of lines for findings and actions.
-const MAX_LINES: usize = 23;
+const MAX_LINES: usize = 22;
 /// Number of characters in a line of each column, at a cautious estimate.
 const LINE_LENGTHS: [usize; 4] = [44, 16, 18, 24];
 /// Maximum number of characters in a title, and in a name.
@@ -70,7 +70,12 @@ pub(super) fn plan_table(update: &BoardUpdate) -> Option<Table> {
             Reverse((it.finding.state.is_open() || it.decided_on.is_some(), it.finding.severity))
         });
     }
-    let further = findings.split_off(findings.len().min(MAX_FINDINGS));
+    // The row that counts further findings takes the place of one.
+    let further = findings.split_off(if findings.len() > MAX_FINDINGS {
+        MAX_FINDINGS - 1
+    } else {
+        findings.len()
+    });
     let taken: usize = findings.iter().map(|it| count_lines(&finding_row(it))).sum();
     let listed = choose_actions(update, MAX_LINES.saturating_sub(taken));
     let row = |it: &PlanAction| listed.contains(&it.id).then(|| action_row(update, it));
