@@ -162,6 +162,8 @@
     set par(spacing: 7.5pt, leading: 0.5em)
     par(text(size: 9pt, fill: muted, label))
     par(text(size: 15pt, weight: 600, value))
+    // A count stays on one line with the word after it.
+    show regex("\\b\\d+ \\w+"): box
     if caption != "" { par(text(size: 9pt, caption)) }
   })),
 ))

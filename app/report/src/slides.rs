@@ -35,8 +35,8 @@ use super::ReportError;
 const POINT: i64 = 12_700;
 /// Height of the footer with the space above it, in points.
 const FOOTER: f32 = 48.0;
-/// Number of characters that fit into the title of a content slide at the layout's size, and the size of a longer title.
-const LONG_TITLE: (usize, TypeSize) = (100, TypeSize::Lead);
+/// Number of characters that fit into the title of a content slide.
+const LONG_TITLE: usize = 100;
 
 /// Writes the slides of `deck` with the masters and layouts of the user's `own` template, or else of the shipped one.
 ///
@@ -66,7 +66,7 @@ pub(super) fn write_slides(
         let size = (WIDTH, HEIGHT + FOOTER);
         let mut canvas =
             Canvas::new(deck.language, &template.content, content_frame(template), size);
-        canvas.title(&slide.title, LONG_TITLE);
+        canvas.title(&slide.title, TypeSize::Title, LONG_TITLE);
         if own.is_none() {
             let topic = TypeSize::Small.text(slide.topic).bold().ink(Ink::Accent);
             canvas.text(area(0.0, -86.0, WIDTH, 16.0), &[topic]);

@@ -221,11 +221,15 @@ impl<'a> Canvas<'a> {
         [&self.shortened, notes].concat()
     }
 
-    /// Fills in the title. `long` is the number of characters from which it gets a size of its own, and that size.
-    pub(super) fn title(&mut self, text: &str, long: (usize, TypeSize)) {
+    /// Fills in the title. It is set one step below `size` if it has more than `room` characters.
+    ///
+    /// The layout's own size is ignored, because most templates expect a few words and not a sentence.
+    pub(super) fn title(&mut self, text: &str, size: TypeSize, room: usize) {
         let short = shorten(text, MAX_TITLE);
         self.shortened.extend((short != text).then(|| text.to_owned()));
-        let size = (short.chars().count() > long.0).then(|| self.type_size(long.1.points()));
+        let title = size.text(&short);
+        let step = if short.chars().count() > room { title.smaller() } else { title };
+        let size = Some(self.type_size(step.size.points()));
         let text = paragraphs(&short, &TextStyle { size, ..self.layout_style() });
         self.placeholder(self.layout.placeholder(&TITLES), &text);
     }

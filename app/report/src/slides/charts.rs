@@ -78,11 +78,11 @@ pub(super) fn draw_scores(canvas: &mut Canvas<'_>, slide: &ScoreSlide) {
         texts = texts.into_iter().map(SlideText::smaller).collect();
     }
     for extra in &slide.extras {
-        let more = remark_texts(extra).map(|it| if is_small { it.smaller() } else { it });
-        let longer: Vec<_> = texts.iter().copied().chain(more).collect();
-        if place.holds(&longer) {
-            texts = longer;
-        }
+        let large = texts.iter().copied().chain(remark_texts(extra)).collect::<Vec<_>>();
+        let small =
+            texts.iter().copied().chain(remark_texts(extra).map(SlideText::smaller)).collect();
+        let mut choices = [large, small].into_iter().skip(usize::from(is_small));
+        texts = choices.find(|it| place.holds(it)).unwrap_or(texts);
     }
     canvas.text(place, &texts);
 }

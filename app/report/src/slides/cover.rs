@@ -14,19 +14,20 @@ pub(super) const SIZE: (f32, f32) = (960.0, 540.0);
 const MARGIN: f32 = 48.0;
 /// Left edge of the lowest step.
 const STEPS: f32 = 560.0;
-const LONG_TITLE: (usize, TypeSize) = (56, TypeSize::Title);
+/// Number of characters that fit into the title.
+const LONG_TITLE: usize = 56;
 /// Maximum number of characters in the subtitle.
 const MAX_SUBTITLE: usize = 160;
 
 /// Puts all texts into the placeholders of the user's template.
 pub(super) fn fill_placeholders(canvas: &mut Canvas<'_>, deck: &SlideDeck) {
-    canvas.title(&deck.title, LONG_TITLE);
+    canvas.title(&deck.title, TypeSize::Figure, LONG_TITLE);
     let subtitle = shorten(&deck.subtitle, MAX_SUBTITLE);
     canvas.subtitle(&format!("{} · {subtitle}\n{}", deck.organisation, deck.byline.join("\n")));
 }
 
 pub(super) fn draw_cover(canvas: &mut Canvas<'_>, deck: &SlideDeck) {
-    canvas.title(&deck.title, LONG_TITLE);
+    canvas.title(&deck.title, TypeSize::Figure, LONG_TITLE);
     canvas.subtitle(&shorten(&deck.subtitle, MAX_SUBTITLE));
     let name = TypeSize::Lead.text(&deck.organisation).bold().ink(Ink::WHITE);
     canvas.text(area(MARGIN, 44.0, 640.0, 46.0), &[name]);

@@ -98,8 +98,8 @@ pub(super) fn plan_table(update: &BoardUpdate) -> Option<Table> {
     let mut columns = columns(&[
         (tr!("update-finding-and-actions"), 40, CellAlign::Start),
         (tr!("reports-owner"), 16, CellAlign::Start),
-        (tr!("reports-due"), 17, CellAlign::Start),
-        (tr!("update-state"), 22, CellAlign::Start),
+        (tr!("reports-due"), 20, CellAlign::Start),
+        (tr!("update-state"), 21, CellAlign::Start),
         (tr!("update-cost"), 13, CellAlign::End),
     ]);
     match format_sums(&plan.cost()).as_str() {
