@@ -140,7 +140,8 @@ impl fmt::Display for PlanStatement {
         f.write_str(&match self {
             Self::Progress { findings, actions } => describe_progress(*findings, *actions),
             Self::LastRating { review, headline, score, state } => {
-                let result = if headline.contains(score) {
+                let number = score.split(' ').next().unwrap_or_default();
+                let result = if headline.contains(number) {
                     format!("{headline}.")
                 } else {
                     tr!("update-with-score", headline = headline, score = score)
