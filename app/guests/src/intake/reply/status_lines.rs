@@ -112,6 +112,7 @@ fn mark_request(mails: &[StatusMail], lines: &[ReplyLine]) -> Vec<(char, Source)
     for (part, source) in parts {
         let wanted = part.replace(|it: char| !it.is_alphanumeric(), "");
         let ending = part.rsplit(char::is_alphanumeric).next().unwrap_or_default();
+        let first_word = part.split(|it: char| !it.is_alphanumeric()).next().unwrap_or_default();
         for (start, _) in letters.match_indices(&wanted) {
             let Some(&[first, .., last]) = places.get(start..start + wanted.len()) else {
                 continue;
@@ -119,7 +120,9 @@ fn mark_request(mails: &[StatusMail], lines: &[ReplyLine]) -> Vec<(char, Source)
             let behind = characters.iter().skip(last + 1).zip(ending.chars());
             let end = last + behind.take_while(|(found, wanted)| found.0 == *wanted).count();
             let found = characters.get_mut(first..=end).unwrap_or_default();
-            if found.iter().all(|it| it.1 == Source::Sender) {
+            // A “1” at the end of the sender's words and the “2” of the next line aren't the number 12.
+            let is_unbroken = found.iter().zip(first_word.chars()).all(|(it, own)| it.0 == own);
+            if is_unbroken && found.iter().all(|it| it.1 == Source::Sender) {
                 for character in found {
                     character.1 = source;
                 }
