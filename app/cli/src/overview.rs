@@ -21,7 +21,7 @@ fn own_dates(session: &CliSession) -> Vec<DatedItem> {
     )
 }
 
-/// Prints a row for each organisation or site, once one of them has a rating. Returns the rows.
+/// Prints a row for each organisation or site, once one of them has a rating or findings. Returns the rows.
 pub(super) fn print_sites(
     session: &CliSession,
     out: &mut CliOutput,
@@ -33,7 +33,7 @@ pub(super) fn print_sites(
         .flat_map(|it| SiteSummary::all(&it.workspace, today))
         .collect();
     sites.sort_by_cached_key(|it| it.name.to_lowercase());
-    if sites.iter().all(|it| it.rating.is_none()) {
+    if sites.iter().all(|it| it.findings.is_empty()) {
         return Ok(sites);
     }
     let mut rows =

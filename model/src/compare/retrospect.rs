@@ -235,23 +235,32 @@ impl Workspace {
         now: &DatedPlan,
         until: Option<&Review>,
     ) -> ActionTally {
-        ActionTally::new(&self.actions_since(since, now, until), now.day)
+        // Actions that were done before a late correction still belong to the time between the two reviews.
+        let signed = match until {
+            Some(_) => self.first_signed_plan(since),
+            None => self.covering_signature(since).map(|_| self.reported_plan(since)),
+        };
+        ActionTally::new(&self.actions_since(since, signed.as_ref(), now, until), now.day)
     }
 
-    /// Returns the actions that [`Self::tally_since`] counts. One that was signed and then deleted is returned as dropped.
+    /// Returns the plan as it was signed before any correction of `review`; `None` if it isn't signed.
+    pub fn first_signed_plan(&self, review: &Review) -> Option<DatedPlan> {
+        let original = self.sign_offs.get(&review.id)?.earlier.iter().flatten().next();
+        let signature = original.or_else(|| self.covering_signature(review))?;
+        let plan = signature.plan.clone().unwrap_or_else(|| self.latest_plan(review).plan);
+        Some(DatedPlan { plan, day: signature.at.date() })
+    }
+
+    /// Returns the actions that [`Self::tally_since`] counts. One that is in the `signed` plan and was deleted is
+    /// returned as dropped.
     pub fn actions_since(
         &self,
         since: &Review,
+        signed: Option<&DatedPlan>,
         now: &DatedPlan,
         until: Option<&Review>,
     ) -> Vec<Action> {
-        // Actions that were done before a late correction still belong to the time between the two reviews.
-        let original =
-            until.and_then(|_| self.sign_offs.get(&since.id)?.earlier.iter().flatten().next());
-        let signed = match original {
-            Some(it) => Some(it.plan.clone().unwrap_or_else(|| self.latest_plan(since).plan)),
-            None => self.covering_signature(since).map(|_| self.reported_plan(since).plan),
-        };
+        let signed = signed.map(|it| &it.plan);
         let mut actions: BTreeMap<ActionId, Action> = BTreeMap::new();
         // An action that is missing from the plans below was deleted.
         let deleted =
@@ -264,7 +273,12 @@ impl Workspace {
             left_behind.into_iter().flat_map(|it| it.work()).filter(|it| it.is_closed());
         actions.extend(left_behind.chain(now.plan.work()).map(|it| (it.id, it.clone())));
 
-        let was_closed = |it: &Action| match &signed {
+        let was_closed = |it: &Action| match signed {
+            // A table from another tool may bring work that was finished long ago. One day allows for time zones.
+            Some(plan) if !plan.actions.contains_key(&it.id) => it
+                .status
+                .closed_on()
+                .is_some_and(|day| day.days_since_epoch() + 1 < since.as_of.days_since_epoch()),
             // A review counts its own actions, however early they were closed.
             _ if until.is_none() && it.review == Some(since.id) => false,
             Some(plan) => it.is_closed() && plan.actions.get(&it.id).is_some_and(Action::is_closed),

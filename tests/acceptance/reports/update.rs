@@ -74,6 +74,31 @@ fn the_update_follows_the_plan_while_signed_slides_keep_theirs() {
 }
 
 #[test]
+fn neither_a_correction_nor_the_next_review_hides_a_setback() {
+    let (_folder, ana) = review_with_a_critic();
+    let update = || export(&ana, "md", &["--update"]);
+    ana.ok(&["action", "add", "Buy a lock", "--cost", "3000 EUR", "--due", "in 2 weeks"]);
+    ana.ok(&["action", "add", "Hire a guard", "--cost", "6000 EUR"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["action", "set", "Buy a lock", "--due", "in 5 months"]);
+    ana.ok(&["action", "remove", "Hire a guard"]);
+    ana.ok(&["action", "add", "Old ticket"]);
+    ana.ok(&["action", "close", "Old ticket", "--on", "2021-03-01"]);
+    let setbacks = ["postponed after signing", "€9,000 in the signed plan", "0 of 2 done"];
+    assert_has(&update(), &setbacks);
+    ana.ok(&["review", "correct", "--reason", "A typo"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    assert_has(&update(), &setbacks);
+    assert_has(&update(), &["correction signed on"]);
+
+    ana.ok(&["findings", "change", "1", "--state", "resolved"]);
+    ana.ok(&["review", "open", "H2", "--open"]);
+    ana.ok(&["answer", "L2", "2"]);
+    ana.ok(&["findings", "change", "1", "--state", "open"]);
+    assert_lacks(&update(), &["Resolved"]);
+}
+
+#[test]
 fn an_update_needs_a_result_that_all_can_see() {
     let mut sample = SampleReview::new(Secrecy::Blind);
     let workspace = &sample.snapshot(FOUNDER);

@@ -82,14 +82,15 @@ impl SiteSummary {
                 it.localized(&it.pack().title).clone_into(&mut row.framework);
             }
             if let Some(review) = rated {
-                row.add_rating(workspace, review, today);
+                row.add_rating(workspace, review);
+                row.add_findings(&super::update::follow_plan(workspace, review, today));
             }
             rows.push(row);
         }
         if rows.is_empty() { vec![empty] } else { rows }
     }
 
-    fn add_rating(&mut self, workspace: &Workspace, review: &Review, today: Date) {
+    fn add_rating(&mut self, workspace: &Workspace, review: &Review) {
         self.rating =
             Brief::new(workspace, review).and_then(|it| ShortRating::new(workspace, review, &it));
         let Some(rating) = &self.rating else { return };
@@ -105,8 +106,11 @@ impl SiteSummary {
         } else {
             tr!("home-drafted", month = month)
         };
-        let plan = PlanView::new(workspace, review, today);
+    }
+
+    fn add_findings(&mut self, plan: &PlanView) {
         self.findings = match plan.findings.len() {
+            0 if self.rating.is_none() => String::new(),
             0 => tr!("home-no-findings").to_owned(),
             of => tr!("reports-n-of", n = plan.open_findings(), of = of),
         };

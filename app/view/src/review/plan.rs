@@ -107,9 +107,17 @@ impl PlanView {
             |it: &Review| workspace.plans.get(&it.assessment).cloned().unwrap_or_default();
         let rated = rated_review(workspace, review);
         let plan = DatedPlan { plan: plan_of(review), day: today };
+        let signed = rated.and_then(|it| workspace.first_signed_plan(it));
         Self {
             next_review: workspace.next_review(review, today).map(|it| it.due),
-            ..Self::build(workspace, review, rated, &plan, &plan_of(rated.unwrap_or(review)))
+            ..Self::build(
+                workspace,
+                review,
+                rated,
+                signed.as_ref(),
+                &plan,
+                &plan_of(rated.unwrap_or(review)),
+            )
         }
     }
 
@@ -118,13 +126,22 @@ impl PlanView {
         let renamed = workspace.with_names_of(review);
         let workspace = renamed.as_ref().unwrap_or(workspace);
         let rated = is_shared(review).then_some(review);
-        Self::build(
+        let plan = workspace.reported_plan(review);
+        let signed = workspace.covering_signature(review).map(|_| &plan);
+        Self::build(workspace, review, rated, signed, &plan, &ActionPlan::default())
+    }
+
+    /// Builds the plan as it was signed before any correction of `review`.
+    pub(super) fn first_signed(workspace: &Workspace, review: &Review) -> Option<Self> {
+        let plan = workspace.first_signed_plan(review)?;
+        Some(Self::build(
             workspace,
             review,
-            rated,
-            &workspace.reported_plan(review),
+            Some(review),
+            Some(&plan),
+            &plan,
             &ActionPlan::default(),
-        )
+        ))
     }
 
     /// Joins the findings of `rated`, and the verdicts on them in `follow_ups`, with the actions of `plan`.
@@ -132,18 +149,18 @@ impl PlanView {
         workspace: &Workspace,
         review: &Review,
         rated: Option<&Review>,
+        signed: Option<&DatedPlan>,
         plan: &DatedPlan,
         follow_ups: &ActionPlan,
     ) -> Self {
         let mut actions = match rated {
             Some(it) if it.assessment == review.assessment => {
-                workspace.actions_since(it, plan, None)
+                workspace.actions_since(it, signed, plan, None)
             }
             Some(_) | None => plan.plan.work().cloned().collect(),
         };
         actions.sort_by_cached_key(|it| (it.added_at(), it.title.clone(), it.id));
-        let reviewed_on =
-            rated.map(|it| workspace.covering_signature(it).map_or(it.as_of, |it| it.at.date()));
+        let reviewed_on = rated.map(|it| signed.map_or(it.as_of, |it| it.day));
         let describe = |it: Action| PlanAction::new(workspace, it, plan, reviewed_on);
         let mut findings = Vec::new();
         if let Some(rated) = rated {

@@ -66,18 +66,34 @@ pub fn last_rating<'a>(workspace: &'a Workspace, review: &'a Review) -> Option<&
     rated.find(|it| workspace.has_final_findings(it) || it.revision() > 1).or(last)
 }
 
+/// Returns the findings of `rated` with their actions, as of `today`.
+pub(super) fn follow_plan(workspace: &Workspace, rated: &Review, today: Date) -> PlanView {
+    // After a move to another edition, the actions live on in the plan of the newest review.
+    let newest = PlanView::new(workspace, newest_review(workspace, rated), today);
+    if newest.review == Some(rated.id) {
+        return newest;
+    }
+    // A running review can reopen a finding or accept its risk. It resolves none before it is finished.
+    let mut plan = PlanView::new(workspace, rated, today);
+    for PlanFinding { finding, .. } in &mut plan.findings {
+        let later = newest.findings.iter().map(|it| &it.finding).find(|it| it.id == finding.id);
+        if let Some(later) = later.filter(|it| it.state != FindingState::Resolved)
+            && !(later.state.is_open() && finding.state.is_open())
+        {
+            finding.state = later.state;
+        }
+    }
+    plan
+}
+
 impl BoardUpdate {
     /// Builds the update of `today` for the series of `review`; `None` if that has no rating yet.
     pub fn new(workspace: &Workspace, review: &Review, today: Date) -> Option<Self> {
         let (rated, newest) = (last_rating(workspace, review)?, newest_review(workspace, review));
-        // After a move to another edition, the actions live on in the plan of the newest review.
-        let mut plan = PlanView::new(workspace, newest, today);
-        if plan.review != Some(rated.id) {
-            plan = PlanView::new(workspace, rated, today);
-        }
+        let plan = follow_plan(workspace, rated, today);
         let (brief, state) = (Brief::new(workspace, rated)?, rating_state(workspace, rated));
-        let signed =
-            matches!(state, RatingState::Signed(_)).then(|| PlanView::reported(workspace, rated));
+        let signed = PlanView::first_signed(workspace, rated)
+            .filter(|_| matches!(state, RatingState::Signed(_)) || rated.revision() > 1);
         let postponed: BTreeMap<ActionId, Date> = signed
             .iter()
             .flat_map(PlanView::actions)
@@ -133,6 +149,9 @@ fn rating_state(workspace: &Workspace, review: &Review) -> RatingState {
     let sign_off = workspace.sign_offs.get(&review.id);
     let is_complete = sign_off.map(SignOff::progress) == Some(SignOffProgress::Signed);
     match workspace.covering_signature(review) {
+        Some(it) if is_complete && review.revision() > 1 => {
+            RatingState::Corrected { rated: review.as_of, signed: it.at.date() }
+        }
         Some(it) if is_complete => RatingState::Signed(it.at.date()),
         Some(_) => RatingState::PartlySigned(review.as_of),
         None if review.state == ReviewState::Closed => RatingState::Unsigned(review.as_of),
@@ -179,6 +198,12 @@ impl PlanFinding {
                     && self.actions.iter().all(PlanAction::is_dropped) =>
             {
                 tr!("update-unplanned")
+            }
+            FindingState::New | FindingState::StillOpen
+                if self.actions.iter().any(|it| !it.is_dropped())
+                    && !self.actions.iter().any(PlanAction::is_open) =>
+            {
+                tr!("update-actions-finished")
             }
             FindingState::New | FindingState::StillOpen => tr!("plan-stand-open"),
         }

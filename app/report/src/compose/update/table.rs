@@ -78,7 +78,10 @@ pub(super) fn plan_table(update: &BoardUpdate) -> Option<Table> {
     });
     let taken: usize = findings.iter().map(|it| count_lines(&finding_row(it))).sum();
     let listed = choose_actions(update, MAX_LINES.saturating_sub(taken));
-    let row = |it: &PlanAction| listed.contains(&it.id).then(|| action_row(update, it));
+    let in_full: usize =
+        plan.actions().map(|it| count_lines(&action_row(update, it, usize::MAX))).sum();
+    let max_title = if taken + in_full <= MAX_LINES { usize::MAX } else { MAX_TITLE };
+    let row = |it: &PlanAction| listed.contains(&it.id).then(|| action_row(update, it, max_title));
     let mut rows = Vec::new();
     for it in findings {
         rows.push(finding_row(it));
@@ -132,7 +135,7 @@ fn choose_actions(update: &BoardUpdate, mut lines: usize) -> BTreeSet<ActionId> 
         *turn += if group == StateGroup::Overdue { 1 } else { 2 };
     }
     let fit = |it: &PlanAction| {
-        lines = lines.checked_sub(count_lines(&action_row(update, it)))?;
+        lines = lines.checked_sub(count_lines(&action_row(update, it, MAX_TITLE)))?;
         Some(it.id)
     };
     queue.into_values().map_while(fit).collect()
@@ -160,7 +163,7 @@ fn finding_row(it: &PlanFinding) -> Vec<DocumentCell> {
     row
 }
 
-fn action_row(update: &BoardUpdate, it: &PlanAction) -> Vec<DocumentCell> {
+fn action_row(update: &BoardUpdate, it: &PlanAction, max_title: usize) -> Vec<DocumentCell> {
     let near = |day| format_near_day(day, update.plan.day);
     let was = update.postponed.get(&it.id).map(|day| tr!("update-was-due", day = near(*day)));
     let due = join_filled(
@@ -174,7 +177,7 @@ fn action_row(update: &BoardUpdate, it: &PlanAction) -> Vec<DocumentCell> {
     };
     let owner = if it.owner_name.is_empty() { "–" } else { &it.owner_name };
     with_state_and_cost(
-        [shorten(&it.title, MAX_TITLE), shorten(owner, MAX_NAME), due],
+        [shorten(&it.title, max_title), shorten(owner, MAX_NAME), due],
         &state,
         &[it],
     )

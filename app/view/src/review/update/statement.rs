@@ -43,6 +43,11 @@ impl FindingCounts {
 pub enum RatingState {
     /// All requested signatures cover it. The first is of that day.
     Signed(Date),
+    /// A result of one day, whose correction was signed on another.
+    Corrected {
+        rated: Date,
+        signed: Date,
+    },
     /// A result of that day, for which a requested signature is missing.
     PartlySigned(Date),
     /// A finished result of that day, which no signature covers.
@@ -185,6 +190,11 @@ impl fmt::Display for PlanStatement {
 fn describe_rating_state(state: RatingState) -> String {
     match state {
         RatingState::Signed(day) => tr!("update-signed", day = format_day_in_words(day)),
+        RatingState::Corrected { rated, signed } => tr!(
+            "update-corrected",
+            rated = format_day_in_words(rated),
+            signed = format_day_in_words(signed)
+        ),
         RatingState::PartlySigned(day) => {
             tr!("update-partly-signed", day = format_day_in_words(day))
         }
