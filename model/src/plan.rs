@@ -581,15 +581,17 @@ impl Action {
         self.status.closed_on().is_some()
     }
 
-    /// Returns whether the owner's last reply still applies: neither date nor status was changed on a later day.
+    /// Returns whether the owner's last reply still applies: neither date nor status was changed since. A reply that
+    /// moved the date confirms nothing.
     pub fn is_confirmed(&self) -> bool {
-        let changed_on = |field| {
+        let changed_at = |field| {
             let steps = self.history.iter().filter(|it| it.written.entry.field() == field);
-            steps.map(|it| it.written.at.date()).max()
+            steps.map(|it| it.written.at).max()
         };
+        let heard = changed_at(ActionField::Heard);
         self.heard.is_some()
-            && changed_on(ActionField::Heard)
-                >= changed_on(ActionField::Due).max(changed_on(ActionField::Status))
+            && heard > changed_at(ActionField::Due)
+            && heard >= changed_at(ActionField::Status)
     }
 
     /// Returns the time at which it was added, as claimed.

@@ -102,6 +102,14 @@ impl Intent for ChangeActions {
             {
                 return Err(PlanError::RoutineRepeats.into());
             }
+            // A reply from another time zone may be one day ahead.
+            let latest = context.today.days_since_epoch() + 1;
+            if let ActionEntry::Status(state) = &entry
+                && state.closed_on().is_some_and(|it| it.days_since_epoch() > latest)
+                && Action::is_change(action, &entry)
+            {
+                return Err(PlanError::FutureDay.into());
+            }
             entries.extend(self.outdated_by(action, &entry).into_iter().map(|it| (*id, it)));
             let is_conflict = action.is_some_and(|it| it.conflicts.contains_key(&entry.field()));
             if is_conflict || Action::is_change(action, &entry) {

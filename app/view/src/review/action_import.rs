@@ -189,9 +189,9 @@ impl TargetPlan<'_> {
         if entry.field() == ActionField::Owner && before == after {
             return false;
         }
-        let reopens = action.is_closed()
-            && matches!(entry, ActionEntry::Status(it) if it.closed_on().is_none());
-        if older == OlderValues::List && (reopens || action.had_entry(entry)) {
+        let overrules = action.is_closed()
+            && matches!(entry, ActionEntry::Status(it) if it.status_name() != action.status.status_name());
+        if older == OlderValues::List && (overrules || action.had_entry(entry)) {
             changes.older.push(tr!(
                 "plan-import-stays",
                 title = title,

@@ -19,7 +19,10 @@ const STATUSES: Meanings = &[
         "done",
         "complete,completed,closed,resolved,fixed,behoben,implemented,abgeschlossen,umgesetzt,fertig",
     ),
-    ("dropped", "cancelled,canceled,rejected,won t do,won t fix,abgebrochen,abgelehnt"),
+    (
+        "dropped",
+        "cancelled,canceled,rejected,declined,duplicate,duplikat,cannot reproduce,won t do,won t fix,abgebrochen,abgelehnt",
+    ),
 ];
 const GRADES: Meanings = &[
     ("low", "lowest,very low,minor,small,klein,sehr gering,sehr niedrig"),
