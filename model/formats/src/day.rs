@@ -12,6 +12,8 @@ pub fn parse_day(text: &str) -> Option<Date> {
         return Date::new(first.parse().ok()?, second.parse().ok()?, third.parse().ok()?);
     }
     let year = match (third.len(), third.parse::<u16>().ok()?) {
+        // In `27-03-04`, the year may be at either end.
+        (2, _) if text.chars().all(|it| it.is_ascii_digit() || it == '-') => return None,
         (2, year) => 2000 + year,
         (4, year) => year,
         _ => return None,

@@ -30,6 +30,13 @@ pub fn parse_relative_day(text: &str, today: Date) -> Option<Date> {
     }
 }
 
+/// Parses a due date as [`parse_relative_day`] does. Within the next half-year, it needs no year.
+pub fn parse_due_day(text: &str, today: Date) -> Option<Date> {
+    let (year, near) = (today.parts().0, today..=today.plus_months(6)?);
+    let mut with_year = (year..=year + 1).filter_map(|it| parse_day(&format!("{text} {it}")));
+    parse_relative_day(text, today).or_else(|| with_year.find(|it| near.contains(it)))
+}
+
 fn parse_count(text: &str) -> Option<i64> {
     text.parse::<i64>().ok().filter(|it| (0..1000).contains(it))
 }
@@ -75,10 +82,26 @@ mod tests {
 
     #[test]
     fn ambiguous_and_impossible_days_are_rejected() {
-        for text in ["3/4/2027", "31.2.2027", "15.1.", "soon", "", "2027", "15 Foo 2027", "1/2/3/4"]
-        {
+        for text in [
+            "3/4/2027",
+            "27-03-04",
+            "31.2.2027",
+            "15.1.",
+            "soon",
+            "",
+            "2027",
+            "15 Foo 2027",
+            "1/2/3/4",
+        ] {
             assert_eq!(parse_day(text), None, "{text}");
         }
+    }
+
+    #[test]
+    fn only_a_near_due_date_needs_no_year() {
+        let parse = |text| parse_due_day(text, day("2026-12-30"));
+        assert_eq!(["31 Jan", "31.1."].map(parse), [Some(day("2027-01-31")); 2]);
+        assert_eq!(["20 Dec", "3/4", "May"].map(parse), [None; 3]);
     }
 
     #[test]

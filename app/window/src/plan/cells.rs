@@ -12,7 +12,7 @@ use muster_model::{
 };
 use muster_sync::node::randomness::new_action_id;
 use muster_view::text::{
-    day::{format_near_day, parse_relative_day},
+    day::{format_near_day, parse_due_day},
     i18n::tr,
     labels,
     money::{format_money, parse_typed_money},
@@ -102,7 +102,7 @@ impl TypedField {
             (Self::Owner, name) => ActionEntry::Owner(Some(ActionAssignee::Named(name.to_owned()))),
             (Self::Due, "") => ActionEntry::Due(None),
             (Self::Due, text) => ActionEntry::Due(Some(
-                parse_relative_day(text, context.today).ok_or(tr!("words-day-wrong"))?,
+                parse_due_day(text, context.today).ok_or(tr!("words-day-wrong"))?,
             )),
             (Self::Cost, text) => ActionEntry::Cost(parse_typed_money(
                 text,
