@@ -44,7 +44,7 @@ home-lost-changes = { $n ->
     [one] { $n } Ihrer Änderungen gibt es nur hier; sie wäre endgültig verloren.
    *[other] { $n } Ihrer Änderungen gibt es nur hier; sie wären endgültig verloren.
 }
-home-due = Innerhalb einer Woche fällig
+home-due = Überfällig oder binnen einer Woche fällig
 home-due-count = { $n } fällig
 home-overdue-count = { $n } überfällig
 home-nothing-due = Nichts ist fällig.

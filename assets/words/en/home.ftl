@@ -43,7 +43,7 @@ home-lost-changes = { $n ->
     [one] { $n } change of yours exists only here and would be lost permanently.
    *[other] { $n } changes of yours exist only here and would be lost permanently.
 }
-home-due = Due within a week
+home-due = Overdue, or due within a week
 home-due-count = { $n } due
 home-overdue-count = { $n } overdue
 home-nothing-due = Nothing is due.

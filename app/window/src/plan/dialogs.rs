@@ -244,7 +244,9 @@ fn draw_owner(ui: &mut Ui, context: &PlanContext<'_>, form: &mut ActionForm) {
         context.workspace.members.get(&person.id).is_some_and(|it| it.removed.is_none())
     });
     let name = form.owner.map(|it| labels::member_label(context.workspace, it).name);
-    let current = name.unwrap_or_else(|| tr!("plan-owner-nobody").to_owned());
+    let other =
+        if form.named.trim().is_empty() { tr!("plan-owner-nobody") } else { form.named.trim() };
+    let current = name.unwrap_or_else(|| other.to_owned());
     text::caption(ui, tr!("plan-owner"));
     let selection = picker::Selection { value: &mut form.owner, shown: &current };
     picker::select(ui, tr!("plan-owner"), 240.0, selection, || {
