@@ -100,6 +100,13 @@ pub struct ActionCounts {
     pub undated: usize,
 }
 
+/// A plan, and the signed one against which additions and deletions are found.
+#[derive(Clone, Copy)]
+struct Plans<'a> {
+    signed: Option<&'a DatedPlan>,
+    current: &'a DatedPlan,
+}
+
 impl PlanView {
     /// Builds the plan of `today`. While `review` is secret or unanswered, the findings are the previous review's.
     pub fn new(workspace: &Workspace, review: &Review, today: Date) -> Self {
@@ -114,8 +121,7 @@ impl PlanView {
                 workspace,
                 review,
                 rated,
-                signed.as_ref(),
-                &plan,
+                Plans { signed: signed.as_ref(), current: &plan },
                 &plan_of(rated.unwrap_or(review)),
             )
         }
@@ -128,7 +134,13 @@ impl PlanView {
         let rated = is_shared(review).then_some(review);
         let plan = workspace.reported_plan(review);
         let signed = workspace.covering_signature(review).map(|_| &plan);
-        Self::build(workspace, review, rated, signed, &plan, &ActionPlan::default())
+        Self::build(
+            workspace,
+            review,
+            rated,
+            Plans { signed, current: &plan },
+            &ActionPlan::default(),
+        )
     }
 
     /// Builds the plan as it was signed before any correction of `review`.
@@ -138,8 +150,7 @@ impl PlanView {
             workspace,
             review,
             Some(review),
-            Some(&plan),
-            &plan,
+            Plans { signed: Some(&plan), current: &plan },
             &ActionPlan::default(),
         ))
     }
@@ -149,8 +160,7 @@ impl PlanView {
         workspace: &Workspace,
         review: &Review,
         rated: Option<&Review>,
-        signed: Option<&DatedPlan>,
-        plan: &DatedPlan,
+        Plans { signed, current: plan }: Plans<'_>,
         follow_ups: &ActionPlan,
     ) -> Self {
         let mut actions = match rated {
