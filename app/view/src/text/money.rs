@@ -49,9 +49,27 @@ pub fn parse_typed_money(text: &str, default: Option<&Currency>) -> Result<Optio
     if text.is_empty() {
         return Ok(None);
     }
-    Money::parse(text, Some(marks().0), default).map(Some).map_err(|err| match err {
+    // Not translated: amounts are accepted in every language.
+    let plain = text.replace("Euro", "EUR").replace("euros", "EUR").replace("euro", "EUR");
+    let whole = plain.split_once(",-").filter(|it| !it.1.contains(char::is_numeric));
+    let plain = whole.map_or_else(|| plain.clone(), |(number, rest)| format!("{number}{rest}"));
+    Money::parse(&plain, Some(marks().0), default).map(Some).map_err(|err| match err {
         AmountError::Unreadable => tr!("plan-amount-unreadable", text = text),
         AmountError::Ambiguous => tr!("plan-amount-ambiguous", text = text),
         AmountError::NoCurrency => tr!("plan-amount-no-currency", text = text),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_amount_may_have_a_dash_for_its_cents_and_a_word_for_its_currency() {
+        let parse = |text| i18n::with_locale(Locale::German, || parse_typed_money(text, None));
+        for text in ["12.500,- €", "12.500 Euro"] {
+            assert_eq!(parse(text), Ok(Some("12500 EUR".parse().unwrap())), "{text}");
+        }
+        assert!(parse("100,-200 €").is_err());
+    }
 }
