@@ -4,7 +4,7 @@ use std::{fs, path::Path};
 
 use muster_model::time::Date;
 use muster_system::local_time;
-use muster_view::review::plan::PlanView;
+use muster_view::review::{plan::PlanView, update::BoardUpdate};
 
 use super::User;
 use crate::drop_file;
@@ -134,4 +134,24 @@ fn a_reply_that_was_recorded_as_done_by_mistake_is_put_right() {
     mara.click("Record 1 line");
     mara.sees("3 overdue");
     assert_eq!(plan(&mara).counts().done, 0);
+}
+
+#[test]
+fn an_action_that_was_planned_after_signing_counts_as_postponed_too() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = return_to_plan(home.path());
+    let (list, mut dates) = (home.path().join("later.csv"), Vec::new());
+    for _ in 0..2 {
+        mara = mara.return_after(30);
+        let due = in_days(10);
+        fs::write(&list, format!("title,due\nFence the yard,{due}\n")).unwrap();
+        mara.click("Plan");
+        drop_file(&mut mara.window, &list);
+        mara.click("Import");
+        mara.sees("Update for the board");
+        dates.push(due);
+    }
+    let review = mara.workspace().current_review().unwrap();
+    let update = BoardUpdate::new(mara.workspace(), review, in_days(0)).unwrap();
+    assert_eq!(update.postponed.into_values().collect::<Vec<_>>(), dates[..1]);
 }

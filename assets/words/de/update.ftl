@@ -34,6 +34,7 @@ update-signed = freigegeben am { $day }
 update-corrected = Stand { $rated }, Korrektur freigegeben am { $signed }
 update-partly-signed = Stand { $day }, eine Freigabe steht aus
 update-unsigned = Stand { $day }, nicht freigegeben
+update-being-corrected = mit einer noch nicht freigegebenen Korrektur
 update-unfinished = Entwurf, weder abgeschlossen noch freigegeben
 update-not-assessed = Seitdem nicht neu bewertet.
 update-under-way = Der nächste Durchgang, { $title }, läuft.

@@ -34,6 +34,7 @@ update-signed = signed on { $day }
 update-corrected = as of { $rated }, correction signed on { $signed }
 update-partly-signed = as of { $day }, with a signature missing
 update-unsigned = as of { $day }, not signed
+update-being-corrected = with a correction that isn't signed yet
 update-unfinished = a draft, neither finished nor signed
 update-not-assessed = Not assessed since.
 update-under-way = The next review, { $title }, is under way.

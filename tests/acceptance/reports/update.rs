@@ -87,6 +87,7 @@ fn neither_a_correction_nor_the_next_review_hides_a_setback() {
     let setbacks = ["postponed after signing", "€9,000 in the signed plan", "0 of 2 done"];
     assert_has(&update(), &setbacks);
     ana.ok(&["review", "correct", "--reason", "A typo"]);
+    assert_has(&update(), &["with a correction that"]);
     ana.ok(&["review", "finish", "--yes"]);
     assert_has(&update(), &setbacks);
     assert_has(&update(), &["correction signed on"]);

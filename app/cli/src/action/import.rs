@@ -180,7 +180,7 @@ impl PlanSession<'_> {
             .as_ref()
             .map_err(|it| Failure::failed(it, "Nothing was changed; correct the sheet"))?;
         lines.iter().try_for_each(|it| out.line(format!("  {it}")))?;
-        older.iter().try_for_each(|it| out.line(format!("  {it} (--yes restores it)")))?;
+        older.iter().try_for_each(|it| out.line(format!("  {it} (--yes changes it)")))?;
         let non_members = unknown_owners(entries);
         let mut saved = Vec::new();
         if !command.dry_run {

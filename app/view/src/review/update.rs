@@ -9,7 +9,9 @@ use std::collections::BTreeMap;
 use muster_model::{
     findings::FindingState,
     ids::ActionId,
+    judgement::JudgementKey,
     money::CostTotal,
+    plan::{Action, ActionEntry},
     signing::{SignOff, SignOffProgress},
     time::Date,
     workspace::{Review, ReviewState, Workspace},
@@ -32,7 +34,7 @@ pub struct BoardUpdate {
     /// The findings, the actions, and their cost.
     pub totals: [PlanStatement; 3],
     pub plan: PlanView,
-    /// The signed due date of each open action that now has a later one, or none.
+    /// The signed or else first due date of each open action that now has a later one, or none.
     pub postponed: BTreeMap<ActionId, Date>,
     /// Sentences about postponed actions and overdue routines.
     pub delays: Vec<PlanStatement>,
@@ -69,15 +71,17 @@ pub fn last_rating<'a>(workspace: &'a Workspace, review: &'a Review) -> Option<&
 /// Returns the findings of `rated` with their actions, as of `today`.
 pub(super) fn follow_plan(workspace: &Workspace, rated: &Review, today: Date) -> PlanView {
     // After a move to another edition, the actions live on in the plan of the newest review.
-    let newest = PlanView::new(workspace, newest_review(workspace, rated), today);
+    let running = newest_review(workspace, rated);
+    let newest = PlanView::new(workspace, running, today);
     if newest.review == Some(rated.id) {
         return newest;
     }
-    // A running review can reopen a finding or accept its risk. It resolves none before it is finished.
+    // In a running review, a facilitator can reopen a finding or accept its risk. Its answers change nothing yet.
     let mut plan = PlanView::new(workspace, rated, today);
     for PlanFinding { finding, .. } in &mut plan.findings {
         let later = newest.findings.iter().map(|it| &it.finding).find(|it| it.id == finding.id);
         if let Some(later) = later.filter(|it| it.state != FindingState::Resolved)
+            && running.settings.judgement.contains_key(&JudgementKey::Finding(later.id.clone()))
             && !(later.state.is_open() && finding.state.is_open())
         {
             finding.state = later.state;
@@ -94,14 +98,8 @@ impl BoardUpdate {
         let (brief, state) = (Brief::new(workspace, rated)?, rating_state(workspace, rated));
         let signed = PlanView::first_signed(workspace, rated)
             .filter(|_| matches!(state, RatingState::Signed(_)) || rated.revision() > 1);
-        let postponed: BTreeMap<ActionId, Date> = signed
-            .iter()
-            .flat_map(PlanView::actions)
-            .filter_map(|then| {
-                let (now, due) = (plan.actions().find(|it| it.id == then.id)?, then.due?);
-                (now.is_open() && now.due.is_none_or(|it| it > due)).then_some((then.id, due))
-            })
-            .collect();
+        let postponed =
+            signed.as_ref().map(|it| find_postponed(workspace, it, &plan)).unwrap_or_default();
         let mut since = Vec::new();
         if newest.id != rated.id && newest.state != ReviewState::Closed {
             since.push(PlanStatement::UnderWay(newest.title.clone()));
@@ -140,6 +138,30 @@ impl BoardUpdate {
     }
 }
 
+fn find_postponed(
+    workspace: &Workspace,
+    signed: &PlanView,
+    plan: &PlanView,
+) -> BTreeMap<ActionId, Date> {
+    let earlier_due = |now: &PlanAction| {
+        let due = match signed.actions().find(|it| it.id == now.id) {
+            Some(then) => then.due,
+            None => first_due(workspace.plans.get(&plan.assessment)?.actions.get(&now.id)?),
+        }?;
+        now.due.is_none_or(|it| it > due).then_some((now.id, due))
+    };
+    plan.actions().filter(|it| it.is_open()).filter_map(earlier_due).collect()
+}
+
+/// Returns the first due date of `action`. A change on the day on which it was entered counts as a correction.
+fn first_due(action: &Action) -> Option<Date> {
+    let dates = action.history.iter().filter_map(|it| {
+        if let ActionEntry::Due(due) = it.written.entry { Some((it.written.at, due)) } else { None }
+    });
+    let (entered, _) = dates.clone().filter(|it| it.1.is_some()).min()?;
+    dates.filter(|it| it.0.date() == entered.date()).max()?.1
+}
+
 /// Adds up the costs of `actions`.
 pub fn total_cost<'a>(actions: impl IntoIterator<Item = &'a PlanAction>) -> CostTotal {
     CostTotal::new(actions.into_iter().map(|it| it.cost.as_ref()))
@@ -155,6 +177,7 @@ fn rating_state(workspace: &Workspace, review: &Review) -> RatingState {
         Some(it) if is_complete => RatingState::Signed(it.at.date()),
         Some(_) => RatingState::PartlySigned(review.as_of),
         None if review.state == ReviewState::Closed => RatingState::Unsigned(review.as_of),
+        None if review.revision() > 1 => RatingState::BeingCorrected,
         None => RatingState::Unfinished,
     }
 }

@@ -52,6 +52,7 @@ pub enum RatingState {
     PartlySigned(Date),
     /// A finished result of that day, which no signature covers.
     Unsigned(Date),
+    BeingCorrected,
     Unfinished,
 }
 
@@ -199,6 +200,7 @@ fn describe_rating_state(state: RatingState) -> String {
             tr!("update-partly-signed", day = format_day_in_words(day))
         }
         RatingState::Unsigned(day) => tr!("update-unsigned", day = format_day_in_words(day)),
+        RatingState::BeingCorrected => tr!("update-being-corrected").to_owned(),
         RatingState::Unfinished => tr!("update-unfinished").to_owned(),
     }
 }
@@ -264,7 +266,7 @@ fn describe_cost(total: &CostTotal, done: &CostTotal, signed: Option<&CostTotal>
         (false, n) => vec![format_sums(total), tr!("update-without-cost", n = n)],
     };
     if !done.sums.is_empty() {
-        lines.push(tr!("update-cost-done", sum = format_sums(done)));
+        lines.insert(1, tr!("update-cost-done", sum = format_sums(done)));
     }
     if let Some(signed) = signed.filter(|it| !it.sums.is_empty() && it.sums != total.sums) {
         lines.push(tr!("update-cost-signed", sum = format_sums(signed)));
