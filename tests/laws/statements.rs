@@ -21,7 +21,7 @@ use crate::{
     updates::add_up,
 };
 
-/// Number of kinds of [`Statement`].
+/// Number of kinds of [`Statement`] that a series can have. It never changes its edition.
 pub(crate) const KINDS: usize = 29;
 
 /// Reads the number with which a printed figure begins.
@@ -132,6 +132,9 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
                 && shows(old, before.unwrap().score())
                 && is_previous(last)
                 && direction(*trend) == number(new).cmp(&number(old))
+        }
+        Statement::OtherEdition { last } => {
+            is_previous(last) && ledger.framework.hash() != before.unwrap().ledger.framework.hash()
         }
         Statement::QuestionsMoved { higher, lower, of, last } => {
             let earlier = &before.unwrap().ratings;

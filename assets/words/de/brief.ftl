@@ -230,6 +230,7 @@ brief-tier-other = Die Stufe ist { $now }; in { $last } war es { $before }.
 brief-score-other = Der Gesamtwert beträgt { $now }; in { $last } lag er bei { $before }.
 brief-partly-progress = Nur ein Teil des Unterschieds belegt einen Fortschritt.
 brief-no-progress = Der Unterschied belegt keinen Fortschritt.
+brief-other-edition = In { $last } galt eine andere Ausgabe des Rahmenwerks.
 brief-questions-same = { $of ->
     [one] Die eine beide Male bewertete Frage steht
    *[other] Alle { $of } beide Male bewerteten Fragen stehen

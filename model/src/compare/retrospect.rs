@@ -36,6 +36,9 @@ pub struct Retrospect {
     /// Its answers to featured questions that take a number.
     pub figures: BTreeMap<NodeId, Exact>,
     pub causes: Causes,
+    /// Whether the previous review used another edition of the framework.
+    #[serde(default)]
+    pub has_other_edition: bool,
     /// The actions that were open at the previous review or planned since, but not in this one.
     pub actions: ActionTally,
 }
@@ -210,6 +213,7 @@ impl Workspace {
             scores: scores.collect(),
             figures: before.framework.pack().featured.iter().filter_map(figure).collect(),
             causes: Causes::new(before, ComparedAnswers::of(self, review)?),
+            has_other_edition: before.framework.hash() != self.framework_of(review)?.hash(),
             actions: self.tally_since(previous, plan, Some(review)),
         })
     }

@@ -19,7 +19,8 @@ pub(super) fn change_slide(brief: &Brief) -> Option<Slide> {
     let causes = brief.since.iter().filter(|it| matches!(it, Statement::Cause { .. }));
     causes.clone().next()?;
     let moved = brief.since.iter().find(|it| matches!(it, Statement::QuestionsMoved { .. }));
-    let mut sentences = brief.change.iter().chain(moved);
+    let edition = brief.since.iter().find(|it| matches!(it, Statement::OtherEdition { .. }));
+    let mut sentences = brief.change.iter().chain(moved).chain(edition);
     let title = sentences.next()?.to_string();
     let (content, footnote) = if let Some(chart) = cause_chart(brief) {
         (ChangeSlide { text: to_lines(sentences).join(" "), ..chart }, tr!("slides-change-note"))

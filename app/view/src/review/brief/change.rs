@@ -198,13 +198,12 @@ pub(super) fn describe_since(
             |way| causes.questions.values().filter(|it| it.after.cmp(&it.before) == way).count();
         let (higher, lower, of) =
             (count(Ordering::Greater), count(Ordering::Less), causes.compared);
+        let last = source.previous_title();
+        if before.has_other_edition {
+            statements.push(Statement::OtherEdition { last: last.clone() });
+        }
         if of > 0 {
-            statements.push(Statement::QuestionsMoved {
-                higher,
-                lower,
-                of,
-                last: source.previous_title(),
-            });
+            statements.push(Statement::QuestionsMoved { higher, lower, of, last });
         }
         statements.extend(describe_causes(
             source.now.framework,

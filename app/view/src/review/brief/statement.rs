@@ -80,6 +80,10 @@ pub enum Statement {
         last: String,
         trend: Trend,
     },
+    /// The previous review used another edition of the framework.
+    OtherEdition {
+        last: String,
+    },
     /// Numbers of questions that moved, `of` those rated both times.
     QuestionsMoved {
         higher: usize,
@@ -225,6 +229,7 @@ impl fmt::Display for Statement {
             Self::ScoreChange { now, before, last, trend } => {
                 score_change(now, before, last, *trend)
             }
+            Self::OtherEdition { last } => tr!("brief-other-edition", last = last),
             Self::QuestionsMoved { higher: 0, lower: 0, of, last } => {
                 tr!("brief-questions-same", of = *of, last = last)
             }
