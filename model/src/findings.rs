@@ -207,12 +207,14 @@ impl Review {
         }
     }
 
-    /// Returns whether `finding` came from a check that no longer counts, so that only answers speak against it.
+    /// Returns whether `finding` is still open, and came from a check that no longer counts.
     pub fn lacks_repeated_check(&self, finding: &ReviewFinding) -> bool {
         let carried = self.settings.carried(CarriedKey::Finding(finding.id.clone()));
-        carried.is_some_and(|it| {
-            matches!(it.content, CarriedContent::Finding { was_checked: true, .. })
-        }) && finding.content.questions.first().is_some_and(|it| self.check_of(it).is_none())
+        finding.state == FindingState::StillOpen
+            && carried.is_some_and(|it| {
+                matches!(it.content, CarriedContent::Finding { was_checked: true, .. })
+            })
+            && finding.content.questions.first().is_some_and(|it| self.check_of(it).is_none())
     }
 
     /// Returns whether the question of a `carried` finding has reached its goal by a new check, or in the eyes of all

@@ -104,12 +104,21 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
             let failed = essentials.iter().filter(|it| {
                 now.level(&it.id).is_some_and(|level| level < ledger.sufficient(&it.id))
             });
+            let unchecked = essentials.iter().filter(|it| {
+                now.level(&it.id) >= Some(ledger.sufficient(&it.id))
+                    && !ledger.checks.contains_key(&it.id)
+                    && now.brief.open_findings().any(|finding| {
+                        finding.questions.first() == Some(&it.id)
+                            && finding.rating.contains("yet to be repeated")
+                    })
+            });
             let may_hide = !result.contains(&format!("of {} ", now.outcome.coverage.applicable))
                 && 4 * counts.not_applicable < counts.asked();
             *stated
                 == Essentials {
                     failed: failed.count(),
                     unrated: unrated.count(),
+                    unchecked: unchecked.count(),
                     total: essentials.len(),
                 }
                 && *is_estimate

@@ -195,6 +195,11 @@ brief-headline-failed-unrated = { $headline }; { $n } von { $of } Kernthemen { $
     [one] ist
    *[other] sind
 } nicht bewertet
+brief-headline-unchecked = { $headline }; bei { $n } von { $of } Kernthemen steht die Nachprüfung aus
+brief-headline-also-unchecked = { $headline }; bei { $n ->
+    [one] einem
+   *[other] { $n }
+} weiteren steht die Nachprüfung aus
 brief-essentials-unrated = Kernthemen ohne Bewertung: { $names }.
 brief-n-rated = { $n } von { $of } Fragen bewertet
 brief-n-not-applicable = { $n } nicht anwendbar
@@ -306,7 +311,8 @@ brief-consequence-is = Folge: { $text }
 brief-response-is = Stellungnahme des Managements: { $text }
 brief-rated = Bewertung: { $level }.
 brief-rated-short = Bewertung: { $level }; erwartet: { $goal }.
-brief-rated-not-rechecked = Bewertung: { $level }, ungeprüft. Die frühere Prüfung ist noch zu wiederholen.
+brief-rated-unchecked = Bewertung: { $level }, ungeprüft.
+brief-not-rechecked = Die frühere Prüfung ist noch zu wiederholen.
 brief-rated-not-closed = Bewertung: { $level }; die Behebung ist jedoch nicht bestätigt.
 brief-not-rated = In diesem Durchgang nicht bewertet.
 brief-refusal-earlier = diese Feststellung stammt aus einem früheren Durchgang und lässt sich nicht entfernen; markieren Sie sie als behoben oder ihr Risiko als akzeptiert

@@ -198,6 +198,14 @@ brief-headline-failed-unrated = { $headline }; { $n } of { $of } essentials { $n
     [one] is
    *[other] are
 } not rated
+brief-headline-unchecked = { $headline }; { $n } of { $of } essentials { $n ->
+    [one] has
+   *[other] have
+} yet to pass a new check
+brief-headline-also-unchecked = { $headline }; { $n } more { $n ->
+    [one] has
+   *[other] have
+} yet to pass a new check
 brief-essentials-unrated = Essentials without a rating: { $names }.
 brief-n-rated = { $n } of { $of } questions rated
 brief-n-not-applicable = { $n } not applicable
@@ -312,7 +320,8 @@ brief-consequence-is = Consequence: { $text }
 brief-response-is = Management's response: { $text }
 brief-rated = Rating: { $level }.
 brief-rated-short = Rating: { $level }; expected: { $goal }.
-brief-rated-not-rechecked = Rating: { $level }, unchecked. The earlier check has yet to be repeated.
+brief-rated-unchecked = Rating: { $level }, unchecked.
+brief-not-rechecked = The earlier check has yet to be repeated.
 brief-rated-not-closed = Rating: { $level }, but the finding isn't confirmed as resolved.
 brief-not-rated = Not rated in this review.
 brief-refusal-earlier = this finding is from an earlier review, so it can't be removed; mark it as resolved, or its risk as accepted

@@ -244,11 +244,8 @@ pub(super) fn describe_finding(
         let check = source.now.review.check_of(&it.question.id)?;
         Some(BriefCheck::new(source.workspace, framework, it.question, check).describe())
     });
-    let mut rating = match standing {
-        Some(standing) => describe_rating(source.now, standing, it),
-        None if nodes.is_empty() => String::new(),
-        None => tr!("brief-not-rated").to_owned(),
-    };
+    let mut rating =
+        if nodes.is_empty() { String::new() } else { describe_standing(source.now, standing, it) };
     let review = source.now.review;
     let is_observed_earlier = review.has_earlier_observation(it);
     if let Some(check) = check.as_ref().filter(|_| is_observed_earlier)
@@ -283,6 +280,21 @@ pub(super) fn describe_finding(
     }
 }
 
+/// States the rating of a finding's first question, and whether its check has to be repeated.
+fn describe_standing(
+    now: ScoredReview<'_>,
+    standing: Option<&QuestionStanding<'_>>,
+    finding: &ReviewFinding,
+) -> String {
+    let Some(standing) = standing else { return tr!("brief-not-rated").to_owned() };
+    let rating = describe_rating(now, standing, finding);
+    if now.review.lacks_repeated_check(finding) {
+        format!("{rating} {}", tr!("brief-not-rechecked"))
+    } else {
+        rating
+    }
+}
+
 fn describe_rating(
     now: ScoredReview<'_>,
     it: &QuestionStanding<'_>,
@@ -305,8 +317,8 @@ fn describe_rating(
             None => level_label(now.framework, it, it.goal()),
         };
         tr!("brief-rated-short", level = level, goal = goal)
-    } else if finding.state == FindingState::StillOpen && now.review.lacks_repeated_check(finding) {
-        tr!("brief-rated-not-rechecked", level = level)
+    } else if now.review.lacks_repeated_check(finding) {
+        tr!("brief-rated-unchecked", level = level)
     } else if finding.state == FindingState::StillOpen {
         tr!("brief-rated-not-closed", level = level)
     } else {

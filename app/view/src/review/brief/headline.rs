@@ -21,8 +21,9 @@ use crate::{
 
 /// States the result of `review` in the framework's own way, without a full stop; empty if it has none here.
 pub fn describe_headline(workspace: &Workspace, review: &Review) -> String {
-    let headline =
-        |now: ScoredReview<'_>| qualified_headline(now, &review.ranked_questions(now.framework));
+    let headline = |now: ScoredReview<'_>| {
+        qualified_headline(now, &review.standings_for_findings(now.framework))
+    };
     ScoredReview::new(workspace, review).map(|it| headline(it).to_string()).unwrap_or_default()
 }
 
@@ -66,11 +67,27 @@ pub(super) fn qualified_headline(
         essentials: Essentials {
             failed: ranked.iter().filter(|it| it.is_urgent()).count(),
             unrated,
+            unchecked: count_unchecked_essentials(now.review, ranked),
             total: unrated + ranked.iter().filter(|it| it.question.essential).count(),
         },
         is_narrow: measure.is_some_and(|it| it.op == Operator::Mean)
             && now.review.firmness.margin.is_some(),
     }
+}
+
+/// Counts [`Essentials::unchecked`]. Without them, a failed test that expires would read as good news.
+fn count_unchecked_essentials(review: &Review, ranked: &[QuestionStanding<'_>]) -> usize {
+    let mut findings = review.findings_among(ranked);
+    findings.retain(|it| review.lacks_repeated_check(it));
+    ranked
+        .iter()
+        .filter(|it| it.question.essential && !it.is_urgent())
+        .filter(|it| {
+            findings
+                .iter()
+                .any(|finding| finding.content.questions.first() == Some(&it.question.id))
+        })
+        .count()
 }
 
 /// Returns whether the headline has `field`.

@@ -45,6 +45,8 @@ pub struct Essentials {
     pub failed: usize,
     /// Those that are unanswered, not applicable or not asked.
     pub unrated: usize,
+    /// Those that pass on answers alone, while the finding of an earlier check is still open.
+    pub unchecked: usize,
     pub total: usize,
 }
 
@@ -344,7 +346,7 @@ fn qualify(result: &str, not_applicable: usize, essentials: Essentials) -> Strin
         0 => result.to_owned(),
         n => tr!("brief-headline-not-applicable", headline = result, n = n),
     };
-    match (essentials.failed, essentials.unrated, essentials.total) {
+    let headline = match (essentials.failed, essentials.unrated, essentials.total) {
         (0, 0, _) => headline,
         (n, 0, of) => tr!("brief-headline-failed", headline = headline, n = n, of = of),
         (0, n, of) => tr!("brief-headline-unrated", headline = headline, n = n, of = of),
@@ -355,6 +357,13 @@ fn qualify(result: &str, not_applicable: usize, essentials: Essentials) -> Strin
             unrated = unrated,
             of = of
         ),
+    };
+    match (essentials.unchecked, essentials.failed + essentials.unrated) {
+        (0, _) => headline,
+        (n, 0) => {
+            tr!("brief-headline-unchecked", headline = headline, n = n, of = essentials.total)
+        }
+        (n, _) => tr!("brief-headline-also-unchecked", headline = headline, n = n),
     }
 }
 
