@@ -281,7 +281,15 @@ fn the_page_does_not_contradict_itself(now: &Round) {
             now.level(id) >= Some(ledger.sufficient(id)) && !now.falls_short(id),
             "law 4: {id} is weak"
         );
-        let mut subjects = brief.open_findings().flat_map(|it| &it.questions);
+        assert!(
+            brief.open_findings().all(|it| !it.questions.contains(id)),
+            "law 4: {id} is a finding"
+        );
+        // A suggested finding whose question has reached its goal no longer calls that level weak.
+        let weak = brief
+            .open_findings()
+            .filter(|it| it.questions != [it.id.clone()] || now.falls_short(&it.id));
+        let mut subjects = weak.flat_map(|it| &it.questions);
         assert!(
             subjects.all(|it| height(it) < height(id)),
             "law 4: {id} is no better than a finding"

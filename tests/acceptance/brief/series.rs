@@ -95,6 +95,8 @@ fn a_critic_who_leaves_resolves_no_finding() {
         &["Rating: level 4 of 5, but the finding isn't confirmed as resolved."],
     );
     assert_says(&ana.ok(&["xray"]), &["Findings that may be resolved"]);
+    let strengths = brief(&ana)["strengths"].to_string();
+    assert!(strengths.contains("level 4") && !strengths.contains("Backup"), "{strengths}");
     let accept = ["findings", "change", "1", "--state", "risk-accepted"];
     assert!(ana.run(&accept).err.contains("needs management's response"));
     ana.ok(&[&accept[..], &["--response", "Too dear.", "--consequence", "A week without data."]]

@@ -1,6 +1,6 @@
 //! The page for the board, which is also the first page of the full report.
 
-use muster_model::findings::FindingState;
+use muster_model::{findings::FindingState, judgement::Severity};
 use muster_view::{
     charts::scores,
     review::brief::{Brief, BriefCheck, BriefFinding, Roadmap, to_lines},
@@ -63,8 +63,15 @@ pub(super) fn compose_summary(facts: &ReportFacts) -> Vec<Block> {
 }
 
 /// Returns the findings that are open, and then those whose risk was accepted.
+///
+/// There is room for only a few, so one that merely awaits confirmation yields to other open ones, unless it is critical.
 pub(super) fn unresolved_findings(brief: &Brief) -> impl Iterator<Item = &BriefFinding> {
-    brief.findings.iter().filter(|it| it.state != FindingState::Resolved)
+    let mut findings: Vec<_> =
+        brief.findings.iter().filter(|it| it.state != FindingState::Resolved).collect();
+    findings.sort_by_key(|it| {
+        (!it.state.is_open(), it.awaits_confirmation && it.severity != Severity::Critical)
+    });
+    findings.into_iter()
 }
 
 /// Names the findings that the page has no room for, or counts them if they are many.

@@ -55,6 +55,9 @@ pub struct BriefFinding {
     pub planned: Vec<String>,
     /// Titles of those that are done.
     pub done: Vec<String>,
+    /// Whether it is open only because nobody has confirmed the better rating.
+    #[serde(skip)]
+    pub awaits_confirmation: bool,
     /// The level that an action for it aims at.
     #[serde(skip)]
     aim: Option<OptionId>,
@@ -276,8 +279,26 @@ pub(super) fn describe_finding(
                 && it.is_addressed_by(action)
                 && roadmap::is_done_since(action, None)
         }),
+        awaits_confirmation: awaits_confirmation(review, ranked, it),
         aim: standing.and_then(QuestionStanding::next_level).map(|it| it.id.clone()),
     }
+}
+
+/// Returns whether `finding` only says that a question falls short, which it no longer does.
+fn is_past_shortfall(ranked: &[QuestionStanding<'_>], finding: &ReviewFinding) -> bool {
+    let standing = finding.content.questions.first().and_then(|it| find_standing(ranked, it));
+    finding.content.is_mere_shortfall() && standing.is_some_and(|it| !it.falls_short())
+}
+
+fn awaits_confirmation(
+    review: &Review,
+    ranked: &[QuestionStanding<'_>],
+    finding: &ReviewFinding,
+) -> bool {
+    finding.state == FindingState::StillOpen
+        && finding.content.status.is_none()
+        && is_past_shortfall(ranked, finding)
+        && !review.lacks_repeated_check(finding)
 }
 
 /// States the rating of a finding's first question, and whether its check has to be repeated.
@@ -451,13 +472,15 @@ pub(super) fn find_strengths(
     findings: &[ReviewFinding],
 ) -> Vec<Strength> {
     let unresolved = findings.iter().filter(|it| it.state != FindingState::Resolved);
+    let weak = unresolved.clone().filter(|it| !is_past_shortfall(ranked, it));
     let subjects =
-        unresolved.flat_map(|it| &it.content.questions).filter_map(|it| find_standing(ranked, it));
+        weak.flat_map(|it| &it.content.questions).filter_map(|it| find_standing(ranked, it));
     let floor = subjects.map(QuestionStanding::height).max().flatten();
     let describe = |it: &QuestionStanding<'_>| {
         let id = &it.question.id;
         let is_unproven = now.outcome.questions.get(id)?.how.notes.contains(&ValueNote::Unproven);
-        if it.height() <= floor || is_unproven || now.review.is_disputed(it) {
+        let has_finding = unresolved.clone().any(|finding| finding.content.questions.contains(id));
+        if it.height() <= floor || has_finding || is_unproven || now.review.is_disputed(it) {
             return None;
         }
         let title = match now.review.settings.judged(&JudgementKey::Strength(id.clone())) {
