@@ -414,13 +414,14 @@ fn describe_plan(day: Date, tally: &ActionTally) -> String {
 fn plan_covers(with: &[usize], without: &[usize]) -> String {
     let (n, of) = (with.len(), with.len() + without.len());
     let covered = tr!("brief-plan-covers", n = n, of = of);
-    if with.is_empty() || without.is_empty() {
+    // Of more findings the page names only the first, so their numbers would mean nothing.
+    if with.is_empty() || without.is_empty() || of > MAX_LISTED {
         return covered;
     }
-    format!(
-        "{covered} {}",
-        tr!("brief-plan-lacks", n = without.len(), numbers = list_some(without, ", ", MAX_LISTED))
-    )
+    let mut sorted = without.to_vec();
+    sorted.sort_unstable();
+    let numbers = to_lines(&sorted).join(", ");
+    format!("{covered} {}", tr!("brief-plan-lacks", n = without.len(), numbers = numbers))
 }
 
 fn describe_counts(it: QuestionCounts) -> String {
