@@ -3,7 +3,6 @@
 use std::{cmp::Ordering, collections::BTreeSet};
 
 use muster_model::{
-    basis::EvidenceCounts,
     compare::retrospect::ActionTally,
     findings::FindingState,
     framework::{Condition, ConditionLimit, RulePlace},
@@ -212,14 +211,20 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
             unrated.map(|it| ledger.framework.short_title(it)).eq(titles)
         }
         Statement::Imported { file, .. } => ledger.is_imported && file.as_deref() == Some(FILE),
-        Statement::Basis { checkers, earlier, people, evidence, counts: stated } => {
-            (*stated, *evidence) == (counts, count_evidence(now))
+        Statement::Basis { checkers, tested, documents, earlier, people, counts: stated } => {
+            let checked = [CheckMethod::Tested, CheckMethod::Document].map(|method| {
+                count(&|id| {
+                    ledger
+                        .checks
+                        .get(id)
+                        .is_some_and(|it| it.round == ledger.round && it.value.method == method)
+                })
+            });
+            (*stated, [*tested, *documents]) == (counts, checked)
                 && *earlier
                     == count(&|id| ledger.checks.get(id).is_some_and(|it| it.round < ledger.round))
                 && *people == (!ledger.is_imported).then_some(now.outcome.coverage.people)
-                && checkers
-                    .iter()
-                    .eq((evidence.tested + evidence.documents > 0).then_some(FACILITATOR))
+                && checkers.iter().eq((tested + documents > 0).then_some(FACILITATOR))
         }
         Statement::FallingShort { n, of } => {
             (*n, *of) == (count(&|it| now.falls_short(it)), counts.rated)
@@ -295,7 +300,7 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
             };
             (*n, *of) == (count(&is_open), counts.rated)
         }
-        Statement::Claims { n, of } => (*n, *of) == (count_evidence(now).claimed, counts.rated),
+        Statement::Claims { n, of } => (*n, *of) == (count_claims(now), counts.rated),
     }
 }
 
@@ -319,26 +324,12 @@ fn is_tally_of(tally: &ActionTally, ledger: &Ledger, is_counted: impl Fn(&Task) 
     counts == [tally.done.len(), tally.dropped.len(), tally.overdue, tally.open]
 }
 
-fn count_evidence(now: &Round) -> EvidenceCounts {
+fn count_claims(now: &Round) -> usize {
     let ledger = &now.ledger;
-    let checked = |method| {
-        ledger
-            .checks
-            .iter()
-            .filter(|it| now.level(it.0).is_some() && it.1.value.method == method)
-            .count()
-    };
     let unchecked = now.ratings.keys().filter(|it| !ledger.checks.contains_key(*it));
-    let supported = unchecked
-        .clone()
-        .filter(|it| ledger.evidence.contains_key(*it) && !ledger.chosen(it).is_empty())
-        .count();
-    EvidenceCounts {
-        tested: checked(CheckMethod::Tested),
-        documents: checked(CheckMethod::Document),
-        supported,
-        claimed: unchecked.count() - supported,
-    }
+    unchecked
+        .filter(|it| !ledger.evidence.contains_key(*it) || ledger.chosen(it).is_empty())
+        .count()
 }
 
 /// Returns whether the rounded score is `distance` above the one that the pack demands for `tier`.

@@ -264,6 +264,7 @@ brief-cause-recheck = Erneut geprüft
 brief-cause-judgement = Entscheidungen und Prüfungen
 brief-cause-source = Ursache unbekannt, da ein Durchgang importiert wurde
 brief-cause-other = Sonstige Ursachen
+brief-cause-slight = { $cause }, ohne nennenswerte Wirkung auf den Gesamtwert.
 brief-earlier-findings = { $of } frühere { $of ->
     [one] Feststellung
    *[other] Feststellungen
@@ -355,7 +356,10 @@ brief-plan-open-overdue = Stand { $day } { $n ->
    *[other] sind { $n } Maßnahmen offen, davon { $overdue } überfällig
 }.
 brief-reported-done = Als erledigt gemeldet: { $names }
-brief-n-earlier = davon { $n } in einem früheren Durchgang
+brief-basis-earlier = { $basis }; { $n } { $n ->
+    [one] Prüfung
+   *[other] Prüfungen
+} aus einem früheren Durchgang
 brief-plan-cost = Kosten der offenen Maßnahmen: { $sum }.
 brief-plan-cost-partly = Kosten der offenen Maßnahmen: { $sum }; für { $n } fehlt eine Schätzung.
 brief-request = Erbetene Entscheidung

@@ -273,6 +273,7 @@ brief-cause-recheck = Checked again
 brief-cause-judgement = Decisions and checks
 brief-cause-source = Cause unknown, as a review was imported
 brief-cause-other = Other causes
+brief-cause-slight = { $cause }, with little or no effect on the score.
 brief-earlier-findings = { $of } earlier { $of ->
     [one] finding
    *[other] findings
@@ -364,7 +365,10 @@ brief-plan-open-overdue = As of { $day }, { $n ->
    *[other] { $n } actions are open, { $overdue } of them overdue
 }.
 brief-reported-done = Reported as done: { $names }
-brief-n-earlier = { $n } of these in an earlier review
+brief-basis-earlier = { $basis }; { $n } { $n ->
+    [one] check
+   *[other] checks
+} from an earlier review
 brief-plan-cost = Cost of the open actions: { $sum }.
 brief-plan-cost-partly = Cost of the open actions: { $sum }, not counting { $n } without an estimate.
 brief-request = The decision we ask for

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use muster_model::{
     advice::QuestionStanding,
     answer::AnswerValue,
-    basis::EvidenceCounts,
     checks::CheckReason,
     framework::{Framework, Node},
     ids::NodeId,
@@ -135,15 +134,19 @@ pub(super) fn describe_checks(source: &BriefSource<'_>) -> Vec<BriefCheck> {
 }
 
 pub(super) fn describe_basis(source: &BriefSource<'_>) -> Statement {
-    let ScoredReview { review, inputs, outcome, .. } = source.now;
-    let checks = describe_checks(source);
-    let earlier = checks.iter().filter(|it| review.carried_check(&it.question).is_some()).count();
+    let ScoredReview { review, outcome, .. } = source.now;
+    let (earlier, checks): (Vec<_>, Vec<_>) = describe_checks(source)
+        .into_iter()
+        .partition(|it| review.carried_check(&it.question).is_some());
+    let [tested, documents] = [CheckMethod::Tested, CheckMethod::Document]
+        .map(|method| checks.iter().filter(|it| it.method == method).count());
     let checkers: BTreeSet<String> = checks.into_iter().map(|it| it.by).collect();
     Statement::Basis {
         checkers: checkers.into_iter().collect(),
-        earlier,
+        tested,
+        documents,
+        earlier: earlier.len(),
         people: (!review.is_imported()).then_some(outcome.coverage.people),
-        evidence: EvidenceCounts::new(inputs, outcome),
         counts: source.now.counts(),
     }
 }

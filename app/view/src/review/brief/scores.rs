@@ -159,11 +159,14 @@ impl<'a> ScoreFormat<'a> {
     }
 }
 
+/// A difference of zero, as it is printed.
+pub(super) const NO_CHANGE: &str = "±0";
+
 pub(super) fn with_sign(difference: &Exact, digits: u32) -> String {
     let text = i18n::format_decimal(&difference.display(digits));
     match text.strip_prefix('-') {
         Some(size) => format!("−{size}"),
-        None if difference.is_zero() => "±0".to_owned(),
+        None if difference.is_zero() => NO_CHANGE.to_owned(),
         None => format!("+{text}"),
     }
 }

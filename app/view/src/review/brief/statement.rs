@@ -5,7 +5,7 @@
 use std::fmt;
 
 use muster_model::{
-    basis::{EvidenceCounts, QuestionCounts},
+    basis::QuestionCounts,
     compare::{causes::Cause, retrospect::ActionTally},
     money::CostTotal,
     time::Date,
@@ -13,7 +13,7 @@ use muster_model::{
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
-use super::change::cause_label;
+use super::{change::cause_label, scores::NO_CHANGE};
 use crate::text::{i18n::tr, labels, money::format_sums};
 
 /// Maximum number of items that a sentence lists.
@@ -135,13 +135,15 @@ pub enum Statement {
         /// The mean of the file's own scores, if the framework has another scale.
         mean: Option<String>,
     },
-    /// The names of the `checkers`, and the number of `people` who answered; `None` for an import.
+    /// The names of the `checkers` in this review, and the number of `people` who answered; `None` for an import.
     Basis {
         checkers: Vec<String>,
+        /// Numbers of their tests, and of their checks against documents.
+        tested: usize,
+        documents: usize,
         /// Number of checks that were made in an earlier review.
         earlier: usize,
         people: Option<usize>,
-        evidence: EvidenceCounts,
         counts: QuestionCounts,
     },
     /// Number of rated questions that are below their goal.
@@ -247,9 +249,10 @@ impl fmt::Display for Statement {
                     (*higher, tr!("brief-n-higher", n = *higher)),
                     (*lower, tr!("brief-n-lower", n = *lower)),
                 ]);
-                match (cause_label(*cause), amount, moved.as_str()) {
+                match (cause_label(*cause), amount.as_deref(), moved.as_str()) {
                     (label, None, "") => format!("{label}."),
-                    (label, None, moved) => format!("{label}: {moved}."),
+                    (label, Some(NO_CHANGE), "") => tr!("brief-cause-slight", cause = label),
+                    (label, None | Some(NO_CHANGE), moved) => format!("{label}: {moved}."),
                     (label, Some(amount), "") => format!("{label}: {amount}."),
                     (label, Some(amount), moved) => format!("{label}: {amount} ({moved})."),
                 }
@@ -296,10 +299,10 @@ impl fmt::Display for Statement {
                 tr!("brief-imported-file", file = file)
             }
             Self::Imported { file: None, .. } => tr!("brief-imported").to_owned(),
-            Self::Basis { checkers, earlier, people, evidence, counts } => {
+            Self::Basis { checkers, tested, documents, earlier, people, counts } => {
                 format!(
                     "{} · {}",
-                    describe_assessors(checkers, *earlier, *people, *evidence),
+                    describe_assessors(checkers, [*tested, *documents, *earlier], *people),
                     describe_counts(*counts)
                 )
             }
@@ -439,23 +442,25 @@ fn describe_counts(it: QuestionCounts) -> String {
 
 fn describe_assessors(
     checkers: &[String],
-    earlier: usize,
+    [tested, documents, earlier]: [usize; 3],
     people: Option<usize>,
-    it: EvidenceCounts,
 ) -> String {
-    match (checkers, people) {
+    let basis = match (checkers, people) {
         (_, None) => tr!("brief-basis-imported").to_owned(),
         ([], Some(0)) => tr!("brief-basis-no-answers").to_owned(),
         ([], Some(n)) => tr!("brief-basis", n = n),
         (_, Some(n)) => {
             let names: Vec<&str> = checkers.iter().map(String::as_str).collect();
             let parts = join_counts([
-                (it.tested, tr!("brief-n-tested", n = it.tested)),
-                (it.documents, tr!("brief-n-documents", n = it.documents)),
-                (earlier, tr!("brief-n-earlier", n = earlier)),
+                (tested, tr!("brief-n-tested", n = tested)),
+                (documents, tr!("brief-n-documents", n = documents)),
                 (n, tr!("brief-n-people", n = n)),
             ]);
             tr!("brief-basis-assessed", names = labels::join_names(&names), parts = parts)
         }
+    };
+    match earlier {
+        0 => basis,
+        n => tr!("brief-basis-earlier", basis = basis, n = n),
     }
 }
