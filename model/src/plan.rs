@@ -352,8 +352,10 @@ pub enum PlanError {
     NoPlace(NodeId),
     /// The interval of a routine is zero or too long.
     BadInterval,
-    /// The figure doesn't fit its unit, or the routine takes none.
+    /// The figure doesn't fit its unit.
     BadFigure,
+    /// The routine takes no figure.
+    MeasuresNothing,
     /// A routine would be done on a day that hasn't come yet.
     FutureDay,
     /// A routine would be marked as done for good.

@@ -80,6 +80,7 @@ plan-saved-as = Gespeichert als { $path }
 plan-not-saved = Der Maßnahmenplan wurde nicht gespeichert
 
 plan-bad-interval = Eine Routine wiederholt sich alle 1 bis { $n } Monate
+plan-measures-nothing = Für diese Routine nennt diese Ausgabe des Rahmenwerks keinen Messwert
 plan-bad-figure = Dieser Wert passt nicht zu dem, was die Routine misst
 plan-future-day = Dieser Tag liegt in der Zukunft
 plan-routine-repeats = Eine Routine wiederholt sich; erfassen Sie stattdessen den Tag der Durchführung

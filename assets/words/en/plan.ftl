@@ -80,6 +80,7 @@ plan-saved-as = Saved as { $path }
 plan-not-saved = The plan was not saved
 
 plan-bad-interval = A routine repeats every 1 to { $n } months
+plan-measures-nothing = This routine takes no figure, because this edition of the framework names none for it
 plan-bad-figure = This figure doesn't fit what the routine measures
 plan-future-day = That day is in the future
 plan-routine-repeats = A routine repeats, so record the day on which it was done instead

@@ -68,7 +68,7 @@ pub fn carry_over(
     let actions = plan.into_iter().flat_map(|it| it.actions.values());
     for action in actions.filter(|it| it.status.closed_on().is_none()) {
         carry_over.actions = carry_over.actions.saturating_add(1);
-        let (entries, lost_node) = migrate_action(action, &successors);
+        let (entries, lost_node) = migrate_action(action, after, &successors);
         if lost_node {
             carry_over.actions_without_node.push(action.id);
         }
@@ -94,7 +94,11 @@ fn current_settings(settings: &ReviewSettings) -> Vec<Setting> {
 }
 
 /// Returns the fields of `action` for the new version, and whether it lost a node because that has no successor.
-fn migrate_action(action: &Action, successors: &SuccessorNodes<'_>) -> (Vec<ActionEntry>, bool) {
+fn migrate_action(
+    action: &Action,
+    after: &Framework,
+    successors: &SuccessorNodes<'_>,
+) -> (Vec<ActionEntry>, bool) {
     let mut lost_node = false;
     let mut successor = |id: &NodeId| {
         let successor = successors.successor_of_node(id);
@@ -114,6 +118,13 @@ fn migrate_action(action: &Action, successors: &SuccessorNodes<'_>) -> (Vec<Acti
                 | ActionOrigin::Exercise(_)
                 | ActionOrigin::ExerciseFinding(_) => Some(origin.clone()),
             });
+        } else if let ActionEntry::Routine(Some(routine)) = &mut entry
+            && routine.figure.is_none()
+        {
+            // The new version may name a figure for the same activity.
+            let mut offers = after.pack().cadence.iter();
+            let offer = offers.find(|it| it.text.values().any(|text| *text == action.title));
+            routine.figure = offer.and_then(|it| it.figure.clone());
         }
         if has_content(&entry) {
             entries.push(entry);

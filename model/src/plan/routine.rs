@@ -42,11 +42,11 @@ impl Routine {
     }
 
     pub(crate) fn check_figure(&self, value: &Exact) -> Result<(), PlanError> {
-        let fits = self.figure.as_ref().is_some_and(|it| match it.unit {
+        let fits = match self.figure.as_ref().ok_or(PlanError::MeasuresNothing)?.unit {
             FigureUnit::Percent => *value <= Exact::whole(100),
             FigureUnit::Count => *value == value.rounded(0),
             FigureUnit::Minutes | FigureUnit::Hours => true,
-        });
+        };
         if fits && !value.is_negative() { Ok(()) } else { Err(PlanError::BadFigure) }
     }
 }

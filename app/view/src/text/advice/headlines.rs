@@ -114,6 +114,7 @@ pub fn plan_headline(err: &PlanError) -> String {
             tr!("plan-bad-interval", n = usize::from(muster_model::plan::MAX_MONTHS))
         }
         PlanError::BadFigure => tr!("plan-bad-figure").to_owned(),
+        PlanError::MeasuresNothing => tr!("plan-measures-nothing").to_owned(),
         PlanError::FutureDay => tr!("plan-future-day").to_owned(),
         PlanError::RoutineRepeats => tr!("plan-routine-repeats").to_owned(),
         PlanError::NoFinding => tr!("plan-no-finding").to_owned(),
