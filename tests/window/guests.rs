@@ -342,8 +342,11 @@ fn compare_and_agree_say_how_the_answer_of_a_guest_came() {
     let (mut window, _) = open(test_review.node_state());
     open_workspace_on(&mut window, Screen::Discuss);
     press(&mut window, "All questions");
-    let in_panel = "Jonas Weber · mail, recorded by Mara Okafor on ";
-    assert!(shows_text(&window, "Jonas Weber (mail, recorded by Mara Okafor on "), "the cell");
+    let in_panel = "Jonas Weber · mail, recorded by Mara Okafor, given on ";
+    assert!(
+        shows_text(&window, "Jonas Weber (mail, recorded by Mara Okafor, given on "),
+        "the cell"
+    );
     assert!(shows_text(&window, in_panel));
     press(&mut window, "Discuss this question");
     press(&mut window, "Details and comments");

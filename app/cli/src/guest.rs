@@ -44,7 +44,7 @@ pub(super) struct ForGuest {
     /// Channel through which the guest answered [default: interview, or sheet for an import]
     #[arg(long, value_enum, value_name = "ROUTE", requires = "guest")]
     via: Option<RouteArgument>,
-    /// Day on which the guest answered [default: today]
+    /// Day on which the guest answered [default: today, or the day on which a returned sheet was last saved]
     #[arg(long, value_name = "DAY", value_parser = arguments::parse_day, requires = "guest")]
     on: Option<Date>,
 }
@@ -55,6 +55,8 @@ pub(super) struct RecordedGuest {
     pub(super) id: MemberId,
     pub(super) name: String,
     pub(super) source: GuestSource,
+    /// The day that `--on` names.
+    pub(super) on: Option<Date>,
 }
 
 impl ForGuest {
@@ -95,7 +97,7 @@ impl ForGuest {
         let route = self.via.map_or(default_route, AnswerRoute::from);
         let date = self.on.unwrap_or_else(local_time::today);
         let source = GuestSource { guest: member.id, route, date };
-        Ok(Some(RecordedGuest { id: member.id, name: member.name.clone(), source }))
+        Ok(Some(RecordedGuest { id: member.id, name: member.name.clone(), source, on: self.on }))
     }
 }
 

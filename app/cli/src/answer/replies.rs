@@ -161,9 +161,7 @@ fn assign(
         // A sheet says neither when nor how the guest answered, so `--on` and `--via` count.
         if response.route == AnswerRoute::Sheet && !response.is_dated {
             response.route = guest.source.route;
-            if guest.source.date != local_time::today() {
-                response.on = guest.source.date;
-            }
+            response.on = guest.on.unwrap_or(response.on);
         }
     }
     Ok(())
