@@ -630,6 +630,8 @@ pub struct ActionPlan {
     pub actions: BTreeMap<ActionId, Action>,
     /// Records of the time between two reviews.
     pub follow_ups: BTreeMap<FollowUpKey, FollowUpValue>,
+    /// Actions that were done and then deleted, with the day on which they were done.
+    pub done_and_deleted: BTreeMap<ActionId, Date>,
 }
 
 impl ActionPlan {

@@ -30,6 +30,7 @@ plan-asked-on = Gefragt am { $day }
 plan-confirm = Laut Rückmeldung im Plan
 plan-details = Details und Kommentare …
 plan-deleted = Gelöscht
+plan-deleted-done = „{ $title }“ wurde nach der Freigabe gelöscht und zählt weiter als erledigt.
 plan-deleted-since = „{ $title }“ wurde nach der Freigabe gelöscht und zählt als verworfen.
 plan-total = Summe { $sum }
 plan-risk = Risiko akzeptieren

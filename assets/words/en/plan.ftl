@@ -30,6 +30,7 @@ plan-asked-on = Asked on { $day }
 plan-confirm = On track, says its owner
 plan-details = Details and comments…
 plan-deleted = Deleted
+plan-deleted-done = “{ $title }” was deleted after signing, and still counts as done.
 plan-deleted-since = “{ $title }” was deleted after signing, and counts as dropped.
 plan-total = Total { $sum }
 plan-risk = Accept the risk

@@ -257,7 +257,7 @@ impl Workspace {
     }
 
     /// Returns the actions that [`Self::tally_since`] counts. One that is in the `signed` plan and was deleted is
-    /// returned as dropped.
+    /// returned as dropped, unless it was done.
     pub fn actions_since(
         &self,
         since: &Review,
@@ -267,13 +267,17 @@ impl Workspace {
     ) -> Vec<Action> {
         let signed = signed.map(|it| &it.plan);
         let mut actions: BTreeMap<ActionId, Action> = BTreeMap::new();
-        // An action that is missing from the plans below was deleted.
-        let deleted =
-            |it: &Action| (it.id, Action { status: ActionState::Dropped(now.day), ..it.clone() });
-        actions.extend(signed.iter().flat_map(|it| it.work()).map(deleted));
         // Closed actions stay behind when an assessment moves to another edition.
         let has_moved = until.is_some_and(|it| it.assessment != since.assessment);
         let left_behind = self.plans.get(&since.assessment).filter(|_| has_moved);
+        // An action that is missing from the plans below was deleted.
+        let deleted = |it: &Action| {
+            let mut plans = left_behind.into_iter().chain([&now.plan]);
+            let done = plans.find_map(|plan| plan.done_and_deleted.get(&it.id).copied());
+            let status = done.map_or(ActionState::Dropped(now.day), ActionState::Done);
+            (it.id, Action { status, ..it.clone() })
+        };
+        actions.extend(signed.iter().flat_map(|it| it.work()).map(deleted));
         let left_behind =
             left_behind.into_iter().flat_map(|it| it.work()).filter(|it| it.is_closed());
         actions.extend(left_behind.chain(now.plan.work()).map(|it| (it.id, it.clone())));

@@ -183,6 +183,7 @@ fn the_signed_page_keeps_its_plan_and_later_counts_have_their_whole() {
         &["The plan addresses 4 of 5 open findings. No action is open for finding 5."],
     );
     ana.ok(&["action", "set", "First", "--status", "done"]);
+    ana.ok(&["action", "remove", "First"]);
     ana.ok(&["action", "set", "Second", "--status", "dropped"]);
     ana.ok(&["action", "set", "Third", "--due", "2020-01-01"]);
     assert_eq!(report(&ana, &[]), signed);

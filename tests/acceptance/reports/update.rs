@@ -100,6 +100,16 @@ fn neither_a_correction_nor_the_next_review_hides_a_setback() {
 }
 
 #[test]
+fn a_signed_action_that_was_done_stays_done_when_it_is_deleted() {
+    let (_folder, ana) = review_with_a_critic();
+    ana.ok(&["action", "add", "Buy a lock"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["action", "close", "Buy a lock"]);
+    ana.ok(&["action", "remove", "Buy a lock"]);
+    assert_has(&export(&ana, "md", &["--update"]), &["1 of 1 done"]);
+}
+
+#[test]
 fn an_update_needs_a_result_that_all_can_see() {
     let mut sample = SampleReview::new(Secrecy::Blind);
     let workspace = &sample.snapshot(FOUNDER);

@@ -69,7 +69,7 @@ pub struct PlanAction {
     pub heard: Option<Date>,
     /// Day on which it was added, if that was after the day of the review and it wasn't signed.
     pub added: Option<Date>,
-    /// Whether it was signed and then deleted. It counts as dropped, on an unknown day.
+    /// Whether it was signed and then deleted. Unless it was done, it counts as dropped, on an unknown day.
     pub is_deleted: bool,
 }
 

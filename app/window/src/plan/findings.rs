@@ -154,7 +154,11 @@ impl Rows<'_, '_> {
 
     fn draw_action(&mut self, ui: &mut Ui, view: &PlanView, row: &PlanAction) {
         let Some(action) = self.context.action(row.id) else {
-            let note = tr!("plan-deleted-since", title = &row.title);
+            let note = if row.is_dropped() {
+                tr!("plan-deleted-since", title = &row.title)
+            } else {
+                tr!("plan-deleted-done", title = &row.title)
+            };
             return grid::wide_row(ui, row.id, |ui| draw_indented(ui, |ui| text::muted(ui, &note)));
         };
         grid::row(ui, row.id, |ui, column| match column {

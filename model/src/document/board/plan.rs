@@ -14,9 +14,10 @@ use crate::{
     document::{AuthoredValue, PastValue},
     ids::{ActionId, DeviceId, EditId, MemberId},
     plan::{
-        Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionPlan, ActionStep,
-        AuthoredEntry,
+        Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionPlan, ActionState,
+        ActionStep, AuthoredEntry,
     },
+    time::Date,
 };
 
 /// Everything on a board about the fields of one action.
@@ -62,6 +63,12 @@ impl ActionFields {
         }
     }
 
+    /// Returns the day on which the action was done, also if it was removed since.
+    fn done_on(&self) -> Option<Date> {
+        let status = &self.current.get(&ActionField::Status)?.first()?.entry;
+        if let ActionEntry::Status(ActionState::Done(day)) = status { Some(*day) } else { None }
+    }
+
     /// Returns the action called `id`; `None` if it has no title or was removed.
     fn into_action(mut self, id: ActionId) -> Option<Action> {
         // The id of an edit sorts after those of all its ancestors.
@@ -95,6 +102,8 @@ impl Board<'_> {
             }
             fields.entry(*action).or_default().add_field(field, &values, history, member_id_of);
         }
+        let mut done: BTreeMap<ActionId, Date> =
+            fields.iter().filter_map(|(id, it)| Some((*id, it.done_on()?))).collect();
         let actions = fields.into_iter().filter_map(|(id, it)| Some((id, it.into_action(id)?)));
         let mut actions: BTreeMap<ActionId, Action> = actions.collect();
         for (key, comment) in self.comments() {
@@ -105,7 +114,8 @@ impl Board<'_> {
                 action.comments.push(ActionComment { text: comment.value.text, by, at });
             }
         }
-        ActionPlan { actions, follow_ups }
+        done.retain(|id, _| !actions.contains_key(id));
+        ActionPlan { actions, follow_ups, done_and_deleted: done }
     }
 
     /// Returns whether `action` was ever assigned to `member`.
