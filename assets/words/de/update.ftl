@@ -100,6 +100,7 @@ update-awaiting = Zu { $n } { $n ->
     [one] Maßnahme
    *[other] Maßnahmen
 } steht die Antwort auf die Statusanfrage noch aus.
+update-other-totals = Der Zwischenbericht zählt noch ab { $last }, der Plan schon ab { $running }; die Summen können daher abweichen.
 update-request-old = Geschrieben am { $day }. Löschen Sie den Text, wenn darüber entschieden ist.
 update-save = Zwischenbericht speichern…
 update-file = zwischenbericht

@@ -100,6 +100,7 @@ update-awaiting = For { $n } { $n ->
     [one] action
    *[other] actions
 }, the request for status is still unanswered.
+update-other-totals = The update for the board still counts from { $last }, and the plan already from { $running }, so their totals may differ.
 update-request-old = Written on { $day }. Clear it if the board has decided.
 update-save = Save the update…
 update-file = update

@@ -62,7 +62,9 @@ fn the_update_follows_the_plan_while_signed_slides_keep_theirs() {
     );
 
     ana.ok(&["review", "open", "H2", "--open"]);
+    assert_lacks(&ana.ok(&["action", "list"]), &["still counts from"]);
     ana.ok(&["answer", "L2", "2"]);
+    assert_has(&ana.ok(&["action", "list"]), &["from H1, and the plan already from H2"]);
     assert_has(&export(&ana, "md", &["--update"]), &["(H1, signed on ", "H2, is under way"]);
     assert_has(
         &export(&ana, "md", &["--sections", "findings"]),

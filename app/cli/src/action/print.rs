@@ -6,7 +6,7 @@ use muster_model::{
 };
 use muster_system::local_time;
 use muster_view::{
-    review::plan::PlanView,
+    review::{plan::PlanView, update::explain_other_totals},
     text::{
         i18n::tr,
         labels,
@@ -83,6 +83,10 @@ pub(super) fn list_actions(
     }
     if let Some(view) = view.as_ref().filter(|it| it.counts().total() > 0) {
         print_totals(view, out)?;
+        let review = planning.review.as_ref();
+        if let Some(note) = review.and_then(|it| explain_other_totals(planning.workspace(), it)) {
+            out.line(note)?;
+        }
     }
     print_conflicts(planning, &shown, out)?;
     let actions: Vec<_> = shown.iter().map(|it| action_json(planning, it, as_of)).collect();

@@ -251,7 +251,8 @@ fn is_shared(review: &Review) -> bool {
     review.shareable().is_ok_and(|it| !it.sealed && it.result.is_some())
 }
 
-fn rated_review<'a>(workspace: &'a Workspace, review: &'a Review) -> Option<&'a Review> {
+/// Returns the review whose findings the plan of `review` follows.
+pub(super) fn rated_review<'a>(workspace: &'a Workspace, review: &'a Review) -> Option<&'a Review> {
     let own = is_shared(review).then_some(review);
     let is_unanswered = review.state == ReviewState::Open
         && review.inputs.as_ref().is_none_or(|it| it.answers.is_empty());

@@ -20,7 +20,7 @@ use muster_model::{
 pub use self::statement::{FindingCounts, PlanStatement, RatingState};
 use super::{
     brief::Brief,
-    plan::{PlanAction, PlanFinding, PlanView, Progress},
+    plan::{PlanAction, PlanFinding, PlanView, Progress, rated_review},
 };
 use crate::text::i18n::tr;
 
@@ -67,6 +67,13 @@ pub fn last_rating<'a>(workspace: &'a Workspace, review: &'a Review) -> Option<&
     let mut rated = std::iter::successors(last, |it| workspace.previous_result(it));
     // A review that is being corrected was finished before.
     rated.find(|it| workspace.has_final_findings(it) || it.revision() > 1).or(last)
+}
+
+/// Says why the totals of plan and update may differ while the review after the last rating is under way.
+pub fn explain_other_totals(workspace: &Workspace, review: &Review) -> Option<String> {
+    let (last, running) = (last_rating(workspace, review)?, rated_review(workspace, review)?);
+    (last.ordinal < running.ordinal)
+        .then(|| tr!("update-other-totals", last = &last.title, running = &running.title))
 }
 
 /// Returns the findings of `rated` with their actions, as of `today`.

@@ -10,7 +10,7 @@ use muster_system::{local_time, output_files::Overwrite};
 use muster_view::{
     file_kind::client_file_name,
     review::overview::site_name,
-    review::update::{BoardUpdate, last_rating},
+    review::update::{BoardUpdate, explain_other_totals, last_rating},
     text::{
         advice::Advice,
         i18n::{self, Locale, tr},
@@ -111,6 +111,9 @@ fn draw_form(
         text::strong(ui, &update.headline.to_string());
         text::muted(ui, &update.rating.to_string());
     });
+    if let Some(note) = cx.shown().and_then(|it| explain_other_totals(it.workspace, it.review)) {
+        text::muted(ui, &note);
+    }
     let waiting = update.plan.actions().filter(|it| it.awaits_reply()).count();
     if waiting > 0 {
         text::muted(ui, &tr!("update-awaiting", n = waiting));
