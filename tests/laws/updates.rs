@@ -39,6 +39,7 @@ pub(crate) fn check_update(
     let (plan, text) = (&update.plan, format!("{update:?}"));
     assert!(!text.contains(RESPONDENT) && !text.contains(SECRET), "law 8");
     assert_eq!(plan.request.as_ref().map(|it| &it.text), today.request.as_ref());
+    assert_eq!(update.basis, last.brief.basis, "law 7");
     assert_eq!(update.postponed, postponed(last, today), "law 6");
     let has_delays =
         [!update.postponed.is_empty(), today.routines.iter().any(|it| it.due < today.day)];

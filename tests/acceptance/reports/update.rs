@@ -92,7 +92,7 @@ fn neither_a_correction_nor_the_next_review_hides_a_setback() {
     assert_has(&update(), &["with a correction that"]);
     ana.ok(&["review", "finish", "--yes"]);
     assert_has(&update(), &setbacks);
-    assert_has(&update(), &["correction signed on"]);
+    assert_has(&update(), &["correction signed on", "Reason for the correction: A typo"]);
 
     ana.ok(&["findings", "change", "1", "--state", "resolved"]);
     ana.ok(&["review", "open", "H2", "--open"]);

@@ -4,7 +4,7 @@ mod table;
 
 use std::cmp::Reverse;
 
-use muster_model::{judgement::JudgementKey, time::Date};
+use muster_model::{framework::Framework, judgement::JudgementKey, time::Date, workspace::Review};
 use muster_view::{
     review::{
         brief::to_lines,
@@ -43,6 +43,7 @@ pub(crate) fn compose_update(
     });
     let subject = if assessment.scope.is_empty() { &assessment.title } else { &assessment.scope };
     let basis = tr!("update-footer", code = &rated.fingerprint);
+    let origin = describe_origin(&update, rated, workspace.framework_of(rated)?);
     Some(Document {
         title: format!("{} · {}", workspace.name, tr!("update-title")),
         subtitle: join_filled(&[tr!("update-title"), &shorten(subject, MAX_LABEL)], " · "),
@@ -57,12 +58,20 @@ pub(crate) fn compose_update(
         one_page: true,
         sections: vec![DocumentSection {
             section: ReportSection::Summary,
-            blocks: compose_blocks(&update),
+            blocks: compose_blocks(&update, origin),
         }],
     })
 }
 
-fn compose_blocks(update: &BoardUpdate) -> Vec<Block> {
+/// Names the framework and the extent of the `rated` review, and the reason for its last correction.
+fn describe_origin(update: &BoardUpdate, rated: &Review, framework: &Framework) -> String {
+    let title = framework.localized(&framework.pack().title);
+    let basis = tr!("update-basis", framework = title, basis = update.basis.to_string());
+    let reason = rated.corrections.last().map(|it| tr!("update-correction", reason = &it.reason));
+    join_filled(&[&basis, &reason.unwrap_or_default()], " ")
+}
+
+fn compose_blocks(update: &BoardUpdate, origin: String) -> Vec<Block> {
     let plan = &update.plan;
     let rating =
         join_filled(&[&update.rating.to_string(), &to_lines(&update.since).join(" ")], "\n");
@@ -84,6 +93,7 @@ fn compose_blocks(update: &BoardUpdate) -> Vec<Block> {
     let mut out = vec![
         Block::Headline(update.headline.to_string()),
         Block::Text(rating),
+        Block::Aside(origin),
         request,
         Block::Figures(totals.collect()),
     ];

@@ -19,7 +19,7 @@ use muster_model::{
 
 pub use self::statement::{FindingCounts, PlanStatement, RatingState};
 use super::{
-    brief::Brief,
+    brief::{Brief, Statement},
     plan::{PlanAction, PlanFinding, PlanView, Progress, rated_review},
 };
 use crate::text::i18n::tr;
@@ -29,6 +29,8 @@ use crate::text::i18n::tr;
 pub struct BoardUpdate {
     pub headline: PlanStatement,
     pub rating: PlanStatement,
+    /// The kind and extent of the review behind the rating.
+    pub basis: Statement,
     /// Sentences about later reviews.
     pub since: Vec<PlanStatement>,
     /// The findings, the actions, and their cost.
@@ -137,6 +139,7 @@ impl BoardUpdate {
                 },
                 state,
             },
+            basis: brief.basis,
             since,
             totals: [PlanStatement::Findings(findings), PlanStatement::Actions(actions), cost],
             delays: describe_delays(&plan, postponed.len()),
