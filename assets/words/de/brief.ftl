@@ -47,6 +47,7 @@ brief-more-findings = { $n ->
     [one] Es gibt { $n } weitere Feststellung.
    *[other] Es gibt { $n } weitere Feststellungen.
 }
+brief-some-recovered = { $text } Bei { $n } davon reicht die Bewertung inzwischen aus; es fehlt nur die Bestätigung.
 brief-severity-critical = Kritisch
 brief-severity-high = Hoch
 brief-severity-medium = Mittel

@@ -47,6 +47,7 @@ brief-more-findings = { $n ->
     [one] There is { $n } more finding.
    *[other] There are { $n } more findings.
 }
+brief-some-recovered = { $text } For { $n } of them, the rating is now high enough, and only the confirmation is missing.
 brief-severity-critical = Critical
 brief-severity-high = High
 brief-severity-medium = Medium

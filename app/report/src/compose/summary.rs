@@ -80,11 +80,18 @@ pub(super) fn describe_further_findings(brief: &Brief) -> Option<String> {
         .skip(MAX_LISTED)
         .map(|it| mention(it).trim_end_matches('.').to_owned())
         .collect();
-    match titles.len() {
-        0 => None,
-        1..=MAX_LISTED => Some(tr!("brief-further-findings", titles = titles.join("; "))),
-        n => Some(tr!("brief-more-findings", n = n)),
-    }
+    let recovered =
+        unresolved_findings(brief).skip(MAX_LISTED).filter(|it| it.awaits_confirmation).count();
+    let text = match titles.len() {
+        0 => return None,
+        1..=MAX_LISTED => return Some(tr!("brief-further-findings", titles = titles.join("; "))),
+        n => tr!("brief-more-findings", n = n),
+    };
+    Some(if recovered == 0 {
+        text
+    } else {
+        tr!("brief-some-recovered", text = text, n = recovered)
+    })
 }
 
 /// Returns the heading of a finding; for an accepted risk with management's response, if there is room for it.
