@@ -152,7 +152,12 @@ fn a_moved_date_updates_its_entry_in_the_calendar() {
     assert_eq!(review.0, next["next"][0]["due"].as_str().unwrap().replace('-', ""));
     assert_eq!(entries(&ana.ok(&["action", "export", "-", "--format", "ics"])), after);
     ana.ok(&["action", "close", "Lock the gate"]);
-    assert_eq!(save().len(), 1);
+    let closed = save();
+    assert!(closed.keys().eq(after.keys()) && closed.values().next().unwrap().1 > action.1);
+    let text = fs::read_to_string(&file).unwrap();
+    let marks = |entry: &str| (entry.contains("STATUS:CANCELLED"), entry.contains("VALARM"));
+    let found: Vec<_> = text.split("BEGIN:VEVENT").skip(1).map(marks).collect();
+    assert_eq!(found, [(true, false), (false, true)], "{text}");
 }
 
 #[test]

@@ -77,7 +77,9 @@ pub(super) fn save_calendar(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     files::format_of(path, &[("ics", ())])?;
-    let dates = own_dates(session);
+    let node_state = session.node_state();
+    let workspaces = node_state.workspaces.values().map(|it| it.workspace.as_ref());
+    let dates = dates::calendar_dates(workspaces, local_time::today());
     if dates.is_empty() {
         return Err(Failure::failed(
             tr!("home-no-dates"),

@@ -55,6 +55,7 @@ home-calendar-file = termine
 home-calendar-saved = Die Termine stehen in { $path }
 home-calendar-import = Öffnen Sie die Datei mit Ihrem Kalender. Ändern sich Termine, speichern Sie sie erneut.
 home-calendar-owner = Verantwortlich: { $name }
+home-calendar-closed = Nicht mehr fällig · { $title }
 home-overdue = { $n ->
     [one] 1 Tag überfällig
    *[other] { $n } Tage überfällig

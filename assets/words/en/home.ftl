@@ -54,6 +54,7 @@ home-calendar-file = dates
 home-calendar-saved = The dates are in { $path }
 home-calendar-import = Open the file with your calendar. It doesn't follow later changes, so save it again when dates move.
 home-calendar-owner = Owner: { $name }
+home-calendar-closed = No longer due · { $title }
 home-overdue = { $n ->
     [one] 1 day overdue
    *[other] { $n } days overdue

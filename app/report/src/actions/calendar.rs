@@ -4,6 +4,8 @@
 //! updates the entry. A routine has only its next date, because the one after it depends on the day when it is done. A
 //! plan also has a task for each action, and is in English, whatever the language of the window is.
 //!
+//! An import removes nothing that a file leaves out, so the entry of a closed action is written as cancelled.
+//!
 //! Source: RFC 5545, sections 3.6.1 (events) and 3.6.2 (tasks), <https://www.rfc-editor.org/rfc/rfc5545>.
 
 use std::collections::BTreeMap;
@@ -120,7 +122,11 @@ fn entry_id(item: &DatedItem) -> String {
 }
 
 fn write_entry(out: &mut CalendarLines, id: &str, item: &DatedItem) {
-    let summary = format!("{}: {}", item.site, item.title);
+    let mut summary = format!("{}: {}", item.site, item.title);
+    // Some calendars go on showing a cancelled entry.
+    if item.is_closed {
+        summary = tr!("home-calendar-closed", title = &summary);
+    }
     out.write_line("BEGIN", "VEVENT");
     out.write_line("UID", id);
     out.write_line("DTSTAMP", &format_moment(item.changed));
@@ -131,12 +137,16 @@ fn write_entry(out: &mut CalendarLines, id: &str, item: &DatedItem) {
         out.write_text("DESCRIPTION", &tr!("home-calendar-owner", name = &item.owner));
     }
     out.write_line("TRANSP", "TRANSPARENT");
-    out.write_line("BEGIN", "VALARM");
-    out.write_line("ACTION", "DISPLAY");
-    // At nine in the morning of the day before.
-    out.write_line("TRIGGER", "-PT15H");
-    out.write_text("DESCRIPTION", &summary);
-    out.write_line("END", "VALARM");
+    if item.is_closed {
+        out.write_line("STATUS", "CANCELLED");
+    } else {
+        out.write_line("BEGIN", "VALARM");
+        out.write_line("ACTION", "DISPLAY");
+        // At nine in the morning of the day before.
+        out.write_line("TRIGGER", "-PT15H");
+        out.write_text("DESCRIPTION", &summary);
+        out.write_line("END", "VALARM");
+    }
     out.write_line("END", "VEVENT");
 }
 

@@ -79,6 +79,9 @@ pub struct DatedItem {
     pub revision: usize,
     #[serde(skip)]
     pub changed: Timestamp,
+    /// Whether it is done or dropped. Only calendars get such an item, to cancel its entry.
+    #[serde(skip)]
+    pub is_closed: bool,
 }
 
 impl DatedItem {
@@ -103,8 +106,18 @@ impl DatedItem {
     }
 }
 
-/// Returns the user's dates, the earliest first. A facilitator has all dates of a workspace, other members their own.
+/// Returns the user's open dates, the earliest first. A facilitator has all dates of a workspace, other members their own.
 pub fn own_dates<'a>(
+    workspaces: impl IntoIterator<Item = &'a Workspace>,
+    today: Date,
+) -> Vec<DatedItem> {
+    let mut items = calendar_dates(workspaces, today);
+    items.retain(|it| !it.is_closed);
+    items
+}
+
+/// Returns [`own_dates`] together with the closed ones.
+pub fn calendar_dates<'a>(
     workspaces: impl IntoIterator<Item = &'a Workspace>,
     today: Date,
 ) -> Vec<DatedItem> {
@@ -119,7 +132,7 @@ pub fn own_dates<'a>(
     items
 }
 
-/// Returns all dates of the site whose latest review is `review`.
+/// Returns all dates of the site whose latest review is `review`, including closed ones.
 pub fn site_dates(workspace: &Workspace, review: &Review, today: Date) -> Vec<DatedItem> {
     let site = full_site_name(workspace, review.assessment);
     let item = |subject, day: Date, title: &str, step| DatedItem {
@@ -136,11 +149,15 @@ pub fn site_dates(workspace: &Workspace, review: &Review, today: Date) -> Vec<Da
         step,
         revision: workspace.events.len(),
         changed: workspace.events.last().map_or(review.opened, |it| it.at),
+        is_closed: false,
     };
     let mut items = Vec::new();
     let plan = workspace.plans.get(&review.assessment);
-    for action in plan.into_iter().flat_map(|it| it.work().chain(it.routines())) {
-        let Some(day) = action.due.filter(|_| !action.is_closed()) else { continue };
+    let actions = plan.into_iter().flat_map(|plan| {
+        plan.work().chain(plan.actions.values().filter(|it| it.routine.is_some()))
+    });
+    for action in actions {
+        let Some(day) = action.due else { continue };
         let subject =
             if action.routine.is_some() { DatedSubject::Routine } else { DatedSubject::Action };
         items.push(DatedItem {
@@ -152,6 +169,7 @@ pub fn site_dates(workspace: &Workspace, review: &Review, today: Date) -> Vec<Da
             remark: describe_contact(action, today),
             revision: action.history.len(),
             changed: action.history.iter().map(|it| it.written.at).max().unwrap_or_default(),
+            is_closed: action.is_closed(),
             ..item(subject(action.id), day, &action.title, action_step(workspace, action))
         });
     }

@@ -7,7 +7,7 @@ use muster_model::{ids::WorkspaceId, workspace::Workspace};
 use muster_sync::node::state::{NodeState, SyncedWorkspace, UnopenedWorkspace};
 use muster_system::local_time;
 use muster_view::{
-    review::dates::{DatedItem, own_dates},
+    review::dates::{DatedItem, calendar_dates},
     text::i18n::tr,
 };
 
@@ -16,8 +16,10 @@ use crate::page::PageContext;
 /// Everything that the user has to attend to, in all workspaces.
 #[derive(Debug)]
 pub struct Agenda {
-    /// All dates, the earliest first.
+    /// All open dates, the earliest first.
     pub dates: Vec<DatedItem>,
+    /// Dates that the calendar file cancels.
+    pub closed: Vec<DatedItem>,
     /// Replies that wait to be checked.
     pub replies: Vec<(WorkspaceId, Arc<ReceivedResponse>)>,
 }
@@ -38,10 +40,9 @@ impl Agenda {
         let replies = workspaces
             .clone()
             .flat_map(|it| replies_of(it).into_iter().map(|reply| (it.id, reply)));
-        Self {
-            replies: replies.collect(),
-            dates: own_dates(workspaces, local_time::local_day(cx.now)),
-        }
+        let items = calendar_dates(workspaces, local_time::local_day(cx.now));
+        let (closed, dates): (Vec<_>, Vec<_>) = items.into_iter().partition(|it| it.is_closed);
+        Self { dates, closed, replies: replies.collect() }
     }
 
     /// Returns the number of rows that Home lists as due.

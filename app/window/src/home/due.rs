@@ -45,7 +45,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, agenda: &Agen
     rows.splice(overdue..overdue, agenda.replies.iter().map(|it| DueRow::Reply(it.0, &it.1)));
     let mut saves = false;
     let calendar = |ui: &mut Ui| {
-        saves = !agenda.dates.is_empty() && Button::link(tr!("home-calendar")).ui(ui).clicked();
+        let has_dates = !agenda.dates.is_empty() || !agenda.closed.is_empty();
+        saves = has_dates && Button::link(tr!("home-calendar")).ui(ui).clicked();
     };
     layout::section_with_actions(ui, tr!("home-due"), calendar, |ui| {
         layout::card(ui, |ui| {
@@ -70,7 +71,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, agenda: &Agen
         });
     });
     if saves {
-        save_calendar(ui, cx, &agenda.dates);
+        save_calendar(ui, cx, &[agenda.dates.as_slice(), agenda.closed.as_slice()].concat());
     }
     match cx.drafts.calendar.take() {
         Some(Ok(path)) => {
