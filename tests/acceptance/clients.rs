@@ -181,3 +181,15 @@ fn any_name_of_a_client_gives_a_valid_file_name() {
         );
     }
 }
+
+#[test]
+fn a_near_due_date_needs_no_year_on_the_command_line() {
+    let (_temp_dir, ana) = start_review(FRAMEWORK);
+    ana.ok(&["action", "add", "Lock the gate", "--due", "in 2 months"]);
+    let due = || ana.json(&["action", "list"])["actions"][0]["due"].as_str().unwrap().to_owned();
+    let near = due();
+    let parts: Vec<&str> = near.split('-').collect();
+    ana.ok(&["action", "set", "Lock the gate", "--due", "2090-04-01"]);
+    ana.ok(&["action", "set", "Lock the gate", "--due", &format!("{}.{}.", parts[2], parts[1])]);
+    assert_eq!(due(), near);
+}

@@ -65,3 +65,21 @@ fn a_damaged_document_is_rebuilt_and_logged() {
     let log = fs::read_to_string(ana.dir.join("diagnostics.log")).unwrap();
     assert!(log.contains("a stored document is damaged"), "{log}");
 }
+
+#[cfg(unix)]
+#[test]
+fn a_pipe_in_place_of_a_document_is_not_read() {
+    let (_temp_dir, ana) = start_review(FRAMEWORK);
+    ana.ok(&["answer", "S1", "2"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    let result = ana.json(&["result"]);
+    let entries = fs::read_dir(ana.log().with_file_name("documents")).unwrap();
+    let paths: Vec<_> = entries.map(|it| it.unwrap().path()).collect();
+    assert!(!paths.is_empty());
+    for path in paths {
+        fs::remove_file(&path).unwrap();
+        assert!(std::process::Command::new("mkfifo").arg(&path).status().unwrap().success());
+    }
+    fs::remove_file(ana.log().with_file_name("shown")).unwrap();
+    assert_eq!(ana.json(&["result"]), result);
+}

@@ -215,3 +215,16 @@ pub fn node_choices(framework: &Framework) -> Vec<(NodeId, String)> {
     }
     choices
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_near_due_date_needs_no_year() {
+        let today = Date::new(2026, 12, 30).unwrap();
+        let form = ActionForm { due: "31 Jan".to_owned(), ..ActionForm::default() };
+        assert!(!form.has_invalid_due(today));
+        assert!(form.entries(today).contains(&ActionEntry::Due(Date::new(2027, 1, 31))));
+    }
+}
