@@ -67,7 +67,7 @@ fn answers_given_after_the_reveal_are_marked_and_count_only_until_signing() {
         device.sync_with(ana);
     }
     ana.ok(&["review", "accept-late", "Ben"]);
-    assert_all_views_say(ana, "late answers of Ben, sent after collecting had ended");
+    assert_all_views_say(ana, "answers of Ben that were sent or corrected after collecting");
     ana.ok(&["sign", "--yes"]);
     let refused = ana.run(&["review", "accept-late", "Cleo"]);
     assert!(refused.code == 1 && refused.err.contains("is signed"), "{refused:?}");
@@ -147,4 +147,19 @@ fn a_removal_can_take_answers_along_at_once_or_later() {
     assert_eq!(remove("Max", &["--with-answers", "--yes"]).code, 1);
     assert_eq!(people_counted(&ana), json!(2));
     ana.ok(&["verify"]);
+}
+
+#[test]
+fn a_corrected_interview_is_not_called_late() {
+    let (_temp_dir, ana, _code) = crate::restore::lone_consultant();
+    crate::restore::record_guest(&ana, "Dora", 2);
+    ana.ok(&["review", "reveal", "--yes"]);
+    ana.ok(&["answer", "S1", "3", "--for", "Dora"]);
+    ana.ok(&["review", "accept-late", "Dora"]);
+    for text in [ana.record(), ana.ok(&["xray"]), ana.ok(&["history"])] {
+        assert!(
+            text.contains("or corrected") && !text.to_lowercase().contains("late answers"),
+            "{text}"
+        );
+    }
 }
