@@ -177,6 +177,10 @@ fn a_new_card_of_a_renamed_site_replaces_the_old_one() {
     let output = site.run(&["sites", "import", &card("second.card", "Kochi Port"), &other_file]);
     assert_eq!(output.code, 3, "{output:?}");
     assert!(output.err.contains("other.card: "), "{output:?}");
+    let loss = "The card of Kochi gives way to that of Kochi Port";
+    assert!(output.err.contains(loss), "{output:?}");
+    let again = site.ok(&["sites", "import", folder.join("first.card").to_str().unwrap()]);
+    assert!(again.contains(loss), "{again}");
     let sites = site.json(&["sites"])["sites"].take();
     assert_eq!(sites.as_array().unwrap().len(), 1, "{sites}");
     assert_eq!(sites[0]["card"]["site"], "Kochi Port");

@@ -162,7 +162,7 @@ async fn import_cards(
 ) -> Result<(), Failure> {
     let (opener, folder) = card_opener_and_folder(session).await?;
     let cards = site_cards::import_cards(&folder, paths, &opener);
-    let ImportedCards { imported, known, refused, rivals } = cards;
+    let ImportedCards { imported, known, replaced, refused, rivals } = cards;
     if imported.is_empty() && known.is_empty() {
         let headline =
             if refused.is_empty() { "There is no card".to_owned() } else { refused.join("\n") };
@@ -173,6 +173,7 @@ async fn import_cards(
         out.line(format!("{site}: imported. Words to compare with the site: {words}"))?;
     }
     known.iter().try_for_each(|it| out.line(it))?;
+    replaced.iter().try_for_each(|it| out.note(it))?;
     let imported: Vec<_> = imported.iter().map(card_json).collect();
     out.json(json::CardsImported { imported, known: &known, refused: &refused, rivals: &rivals })?;
     if !rivals.is_empty() {

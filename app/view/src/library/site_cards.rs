@@ -22,6 +22,7 @@ use std::{
 
 use muster_model::{
     ids::DeviceId,
+    names::is_same_name,
     site_card::{CardError, SiteCard},
     workspace::Workspace,
 };
@@ -192,6 +193,8 @@ pub struct ImportedCards {
     pub imported: Vec<ReceivedCard>,
     /// Sentences about cards that changed nothing, because the same or a newer one was here.
     pub known: Vec<String>,
+    /// Sentences about cards that gave way to one with another name, which may be another site's.
+    pub replaced: Vec<String>,
     /// Sentences with the reasons why other files were refused.
     pub refused: Vec<String>,
     /// Sentences about the rivals among all cards, if an imported card is one of them.
@@ -243,7 +246,9 @@ fn import_card(
     }
     if let Some(latest) = of_site.iter().find(|it| !new.card.is_newer_than(&it.card)) {
         let (site, date) = (&latest.card.site, labels::format_day(latest.card.result.date));
-        result.known.push(if latest.card.is_newer_than(&new.card) {
+        result.known.push(if !is_same_name(site, &new.card.site) {
+            tr!("sites-gives-way", site = &new.card.site, kept = site)
+        } else if latest.card.is_newer_than(&new.card) {
             tr!("sites-older", site = site, date = date)
         } else {
             tr!("sites-known", site = site, date = date)
@@ -255,6 +260,9 @@ fn import_card(
     // A card from an earlier workspace of the site has another path, so it isn't replaced by the new file.
     for replaced in of_site.iter().filter(|it| card_path(folder, it) != target) {
         remove_card(folder, replaced).map_err(|err| err.to_string())?;
+    }
+    for old in of_site.iter().filter(|it| !is_same_name(&it.card.site, &new.card.site)) {
+        result.replaced.push(tr!("sites-gives-way", site = &old.card.site, kept = &new.card.site));
     }
     stored.retain(|it| !is_replaced(it));
     stored.push(new.clone());

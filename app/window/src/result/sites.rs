@@ -168,9 +168,13 @@ impl SitesDraft {
 }
 
 fn draw_last_import(ui: &mut Ui, draft: &SitesDraft) {
-    let ImportedCards { imported, known, refused, .. } = &draft.last_import;
+    let ImportedCards { imported, known, replaced, refused, .. } = &draft.last_import;
     if !refused.is_empty() {
         feedback::error_card(ui, tr!("sites-refused-title"), &refused.join("\n"), None);
+        ui.add_space(theme::S);
+    }
+    if !replaced.is_empty() {
+        feedback::warning_card(ui, tr!("sites-replaced-title"), &replaced.join("\n"));
         ui.add_space(theme::S);
     }
     if !known.is_empty() {
