@@ -31,14 +31,14 @@ ask-expects-percent = Erwartet: ein Prozentwert von 0 bis 100
 ask-expects-number = Erwartet: eine Zahl
 ask-last-time = Letztes Mal: { $answer }
 ask-member = Bitte beantworten Sie Ihre Fragen in Muster. Falls dieser Durchgang dort fehlt, schicke ich ihn Ihnen gern als Datei.
-ask-promise-open = Alle, die dieser Organisation in Muster jetzt oder später angehören, sehen Ihre Reifegrade mit Ihrem Namen.
+ask-promise-open = Alle, die dieser Organisation in Muster jetzt oder später angehören, sehen Ihre Reifegrade, auch ersetzte, mit Ihrem Namen.
 ask-promise-blind = Bis das Sammeln endet, können nur Moderation und Leitung Ihre Antworten und Kommentare lesen.
 ask-promise-strict = Bis das Sammeln endet, können nur Sie Ihre Antworten und Kommentare lesen.
-ask-promise-then = Danach sehen alle, die dieser Organisation in Muster jetzt oder später angehören, Ihre Reifegrade mit Ihrem Namen.
+ask-promise-then = Danach sehen alle, die dieser Organisation in Muster jetzt oder später angehören, Ihre Reifegrade, auch ersetzte, mit Ihrem Namen.
 ask-promise-comments =
     Ihre Texte können nur die Teilnehmenden, Moderation und Leitung (auch künftige) und von diesen Benannte lesen und exportieren.
 ask-promise-interview =
-    Meine Notizen lesen nur Moderation und Leitung, auch künftige. Ihre Reifegrade werden alle Mitglieder in Muster mit Ihrem
+    Meine Notizen lesen nur Moderation und Leitung, auch künftige. Ihre Reifegrade, auch ersetzte, werden alle Mitglieder in Muster mit Ihrem
     Namen sehen.
 ask-promise-reports =
     Berichte können nennen, wer teilgenommen hat, aber nicht, wer was geantwortet hat. Sie können Ihre Worte ohne Namen zitieren. In einer kleinen Gruppe lässt es sich

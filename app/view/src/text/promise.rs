@@ -44,3 +44,16 @@ pub fn describe_unread_notes(workspace: &Workspace, review: &Review) -> Option<&
     let is_reader = workspace.me.is_some_and(|it| review.note_readers.contains(&it));
     (!is_reader && !review.is_secret()).then(|| tr!("notes-unread"))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_promise_says_that_replaced_levels_stay_readable() {
+        let written = [Secrecy::Open, Secrecy::Blind, Secrecy::Strict].map(describe);
+        for promise in written.into_iter().chain([describe_interview()]) {
+            assert!(promise.contains("even replaced ones"), "{promise}");
+        }
+    }
+}
