@@ -1,7 +1,7 @@
 # IT security for organisations with offices and plants: six dimensions and five levels, in our own words.
 muster_pack: 1
 id: it-security
-version: "1"
+version: "1.1"
 title: {en: "IT security for offices and plants", de: "IT-Sicherheit für Büros und Werke"}
 purpose:
   en: "Shows, site by site, how mature IT security is in an organisation with offices (IT) and production (OT). For heads of IT, plant managers and consultants. Forty questions in six dimensions describe five levels, from ad hoc to optimized. The score of a dimension is the average of its questions, and the overall score is the average of the six dimensions. The maturity level is the one closest to the overall score. Each question is tagged IT, OT or both. Sites without production answer “not applicable” to questions about machines. A question takes about a minute and a half, a dimension about ten minutes."
@@ -72,15 +72,15 @@ ladders:
       - id: developing
         name: {en: "Developing", de: "Im Aufbau"}
         text:
-          en: "First measures exist, mostly in offices. They differ from site to site."
-          de: "Erste Maßnahmen sind vorhanden, vor allem in den Büros. Sie unterscheiden sich je Standort."
+          en: "First measures exist, but they aren't applied consistently."
+          de: "Erste Maßnahmen sind vorhanden, werden aber nicht einheitlich angewendet."
         require:
           - {measure: overall, min: "1.5"}
       - id: defined
         name: {en: "Defined", de: "Definiert"}
         text:
-          en: "Offices and plants follow the same documented rules, and employees know them."
-          de: "Büros und Werke arbeiten nach denselben dokumentierten Regeln, und die Beschäftigten kennen sie."
+          en: "All departments follow the same documented rules, and employees know them."
+          de: "Alle Bereiche arbeiten nach denselben dokumentierten Regeln, und die Beschäftigten kennen sie."
         require:
           - {measure: overall, min: "2.5"}
       - id: managed
@@ -222,8 +222,8 @@ nodes:
     kind: dimension
     text: {en: "Governance", de: "Governance"}
     guidance:
-      en: "Who decides, which rules apply, how security is funded, and whether offices and plants are managed together."
-      de: "Wer entscheidet, welche Regeln gelten, wie IT-Sicherheit finanziert wird und ob Büros und Werke gemeinsam gesteuert werden."
+      en: "Who decides, which rules apply, how security is funded, and whether all sites are managed together."
+      de: "Wer entscheidet, welche Regeln gelten, wie IT-Sicherheit finanziert wird und ob alle Standorte gemeinsam gesteuert werden."
     children:
       - id: governance.mandate
         kind: question
@@ -244,8 +244,8 @@ nodes:
             en: "Asked who is accountable, employees name IT support or a supplier. No one is named for production."
             de: "Auf die Frage nach der verantwortlichen Person nennen Beschäftigte den IT-Support oder einen Dienstleister. Für die Produktion ist niemand benannt."
           level2:
-            en: "One person in IT takes care of security alongside other work. What they may decide isn't written down. Plants make their own arrangements."
-            de: "Eine Person in der IT kümmert sich neben anderen Aufgaben um IT-Sicherheit, ohne schriftlichen Auftrag. Die Werke regeln es jeweils selbst."
+            en: "One person in IT takes care of security alongside other work. What they may decide isn't written down. Each site makes its own arrangements."
+            de: "Eine Person in der IT kümmert sich neben anderen Aufgaben um IT-Sicherheit, ohne schriftlichen Auftrag. Jeder Standort regelt es selbst."
           level3:
             en: "A named person is accountable for the security of office IT and production technology. What they must do and may decide is in writing, they have a deputy, and each site has a contact."
             de: "Eine benannte Person ist für die IT-Sicherheit in Büros und Produktion verantwortlich. Ihre Aufgaben und Befugnisse sind schriftlich festgehalten, sie hat eine Vertretung, und jeder Standort hat eine Ansprechperson."
@@ -257,8 +257,8 @@ nodes:
             de: "Im letzten Jahr wurde geprüft, ob die Person noch die richtigen Aufgaben hat und an die richtige Stelle berichtet, etwa nach einem Vorfall oder einem neuen Standort. Werksleitungen haben eigene Ziele für die IT-Sicherheit."
         recommendation:
           level1:
-            en: "Have top management appoint one person in writing for offices and plants, and announce it at every site."
-            de: "Von der Geschäftsleitung schriftlich eine Person für Büros und Werke benennen lassen und dies an allen Standorten bekannt geben."
+            en: "Have top management appoint one person in writing for the whole organisation, and announce it at every site."
+            de: "Von der Geschäftsleitung schriftlich eine Person für die ganze Organisation benennen lassen und dies an allen Standorten bekannt geben."
           level2:
             en: "Turn the informal role into a written one: say how much working time the person has, what they may decide, and who stands in for them. Name one contact per site."
             de: "Aus der informellen Aufgabe einen schriftlichen Auftrag machen, der Arbeitszeit, Befugnisse und Vertretung regelt. Je Standort eine Ansprechperson benennen."

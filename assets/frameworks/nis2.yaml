@@ -1,7 +1,7 @@
 # NIS2: the articles and deadlines are those of Directive (EU) 2022/2555. All texts are our own wording.
 muster_pack: 1
 id: nis2
-version: "1"
+version: "1.1"
 title: {en: "NIS2 readiness", de: "Vorbereitung auf NIS2"}
 purpose:
   en: "Shows top management how much of what the EU's NIS2 Directive asks for is in place: management duties, the ten security measures and incident reporting. It gives no verdict of compliance and is not legal advice, even at 100%. National law is what binds the organisation, and it may ask for more. The 42 questions take about an hour, and each names its article. Choose the highest level that is fully true; “Proven” requires “In place”. The result is the share of questions at one of these two levels. The levels and their intervals are our own; the deadlines for registration and reporting are the law's."
@@ -17,8 +17,8 @@ headline:
     en: "{met} of {applicable} NIS2 measures are in place"
     de: "{met} von {applicable} NIS2-Maßnahmen sind umgesetzt"
   note:
-    en: "This is a self-assessment, not a verdict of compliance."
-    de: "Dies ist eine Selbsteinschätzung und kein Urteil darüber, ob das Gesetz erfüllt ist."
+    en: "This is not a verdict of compliance."
+    de: "Dies ist kein Urteil darüber, ob das Gesetz erfüllt ist."
 
 scales:
   level:
