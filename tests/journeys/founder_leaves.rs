@@ -156,6 +156,8 @@ fn a_client_takes_over_from_a_consultant_by_file() {
     tom.click("I am new here");
     tom.click("Restore");
     tom.sees("Mara Okonjo is still an owner");
+    tom.sees("Keep your work safe");
+    tom.click("Not now");
     remove(&mut tom, "Mara");
     tom.click("Result");
     tom.click("Start the next review");

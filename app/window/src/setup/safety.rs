@@ -167,9 +167,13 @@ fn apply_choices(cx: &mut PageContext<'_, Drafts>, workspace: WorkspaceId, form:
     }
 }
 
-/// Draws the dialog if it is open.
+/// Draws the dialog if it is open. It opens for a successor, whose device may have the only current copy.
 pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let Some(safety) = shown_safety(cx) else { return };
+    let taken_over = cx.drafts.welcome.taken_over.take_if(|it| *it == safety.synced.workspace.id);
+    if taken_over.is_some() && safety.needs_backup() {
+        open(ui.ctx(), cx);
+    }
     let Some(mut open) = cx.drafts.safety.dialog.take() else { return };
     open.poll();
     if safety.synced.sync.safety.keeps_recovery_code && !open.form.has_code {

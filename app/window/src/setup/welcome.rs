@@ -53,6 +53,8 @@ pub struct WelcomeDraft {
     created: Option<WorkspaceId>,
     /// Restoring of a workspace. It goes on if its dialog is closed.
     restoring: Task<Outcome<RestoreSummary>>,
+    /// The workspace that the user took over, until they are asked for a backup.
+    pub(super) taken_over: Option<WorkspaceId>,
     example: Task<WorkspaceId>,
     /// Latest step of creating the example.
     example_progress: Progress,

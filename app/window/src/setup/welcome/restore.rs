@@ -174,6 +174,8 @@ pub(super) fn finish_restoring(cx: &mut PageContext<'_, Drafts>) {
     if let Some(mut outcome) = cx.drafts.welcome.restoring.take_value() {
         cx.drafts.restore = None;
         cx.push_effect(Effect::Open(outcome.facts.workspace));
+        cx.drafts.welcome.taken_over =
+            outcome.facts.has_taken_over.then_some(outcome.facts.workspace);
         // The earlier device is listed at once where it can be revoked.
         if let Some(me) = outcome.facts.member.filter(|_| !outcome.facts.has_taken_over) {
             cx.route(Route::DevicesOf(me));
