@@ -116,7 +116,7 @@ fn files_named(backup: &str, prefix: &str) -> Vec<PathBuf> {
 
 fn restore(beside: &Device, name: &str, code: &str, backup: &str) -> (Device, CommandOutput) {
     let device = Device::new(beside.dir.with_file_name(name));
-    let output = device.run_with_input(code, &["--offline", "restore", backup]);
+    let output = device.run_with_input(code, &["--offline", "restore", backup, "--me", "Ana"]);
     (device, output)
 }
 

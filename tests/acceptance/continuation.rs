@@ -87,7 +87,11 @@ fn a_respondent_continues_without_the_owner_and_without_any_notes() {
         );
     }
     let bundle = ben.export_bundle("second.muster-bundle");
-    let restored = ben.restore_beside("restored", done["recovery"].as_str().unwrap(), &[&bundle]);
+    let restored = ben.restore_beside(
+        "restored",
+        done["recovery"].as_str().unwrap(),
+        &[&bundle, "--me", "Ben"],
+    );
     assert_eq!(record(&restored)["review"]["fingerprint"], copy["review"]["fingerprint"]);
     ben.ok(&["review", "open", "Next"]);
 }

@@ -214,13 +214,14 @@ impl Device {
     /// Restores `source` on a new device called `name` beside this one.
     pub(crate) fn restore_beside(&self, name: &str, code: &str, source: &[&str]) -> Self {
         let device = Self::new(self.dir.with_file_name(name));
-        let named = ["--device", name];
+        let (named, as_ana) = (["--device", name], ["--me", "Ana"]);
         let output = device.run_with_input(
             code,
             &[
                 &LOOPBACK_ONLY[..],
                 &["restore"][..],
                 if source.contains(&"--take-over") { &[] } else { &named[..] },
+                if source.contains(&"--me") { &[] } else { &as_ana[..] },
                 source,
             ]
             .concat(),

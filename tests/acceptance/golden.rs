@@ -40,7 +40,7 @@ impl Golden {
 
     fn restore(&self, source: &str) -> Device {
         let (device, code) = (self.new_device(), self.path("recovery-code.txt"));
-        offline(&device, &["restore", &self.path(source), "--code", &code]);
+        offline(&device, &["restore", &self.path(source), "--me", "Ana", "--code", &code]);
         device
     }
 

@@ -163,7 +163,7 @@ fn the_recovery_code_restores_an_owner() {
     );
     let address = ben.run(&["--bind", "127.0.0.1", "address"]);
     assert!(address.err.contains("muster restore "), "Ben finds what Ana needs: {address:?}");
-    let restore = ["restore", &online.address, "--device", "new laptop"];
+    let restore = ["restore", &online.address, "--me", "Ana", "--device", "new laptop"];
     let mistyped =
         run_online_with_input(&new_laptop, "0000-0000-0000-0000-0000-0000-0000", &restore);
     assert_eq!(mistyped.code, 1, "{mistyped:?}");

@@ -159,7 +159,7 @@ fn after_a_restore_the_next_step_is_the_question_that_was_next() {
     let answered = old.follow_until("answer S").len();
     assert!(answered > 0);
 
-    new.run(&["restore", &path("backup"), "--code", &path("code")]);
+    new.run(&["restore", &path("backup"), "--me", "Ana", "--code", &path("code")]);
     assert_eq!(new.next, old.next);
     assert_eq!(new.follow_until("result").len(), 16 - answered);
 }

@@ -107,7 +107,8 @@ fn a_restore_describes_the_copy_and_sends_nobody_to_colleagues_who_do_not_exist(
     let bundle = ana.export_bundle("backup.bundle");
     let restore = |name: &str, options: &[&str]| {
         let device = Device::new(ana.dir.with_file_name(name));
-        let output = device.run_with_input(&code, &[options, &["restore", &bundle]].concat());
+        let output =
+            device.run_with_input(&code, &[options, &["restore", &bundle, "--me", "Ana"]].concat());
         assert_eq!(output.code, 0, "{output:?}");
         (device, output)
     };
@@ -182,7 +183,7 @@ fn a_copied_folder_brings_back_answers_that_never_left_it_or_says_that_they_are_
     let (key, aside) = (ana.log().with_file_name("key"), ana.dir.with_file_name("key"));
     fs::rename(&key, &aside).unwrap();
     let keyless = Device::new(ana.dir.with_file_name("two"));
-    let restore = ["--offline", "restore", source[0]];
+    let restore = ["--offline", "restore", source[0], "--me", "Ana"];
     let output = keyless.run_with_input(&code, &restore);
     assert!(output.code == 0 && output.err.contains("up to 2 of the last changes"), "{output:?}");
     fs::rename(&aside, &key).unwrap();
@@ -215,7 +216,7 @@ fn a_restore_that_can_not_work_says_why_and_leaves_nothing() {
         (path("cut.bundle"), &code, "truncated or altered"),
         (path("empty"), &code, "holds no copy of an organisation's data"),
     ] {
-        let output = laptop.run_with_input(code, &["restore", &source]);
+        let output = laptop.run_with_input(code, &["restore", &source, "--me", "Ana"]);
         assert!(output.code == 1 && output.err.contains(reason), "{reason}: {output:?}");
         assert_eq!(laptop.json(&["workspace", "list"])["workspaces"], json!([]));
     }
@@ -291,14 +292,16 @@ fn a_removed_owner_gets_nothing_with_the_old_code_and_an_old_bundle() {
         let online = device.serve();
         intruder.run(&["--bind", "127.0.0.1", "sync", "--for", "2s", "--to", &online.address]);
         let stranger = Device::new(ana.dir.with_file_name("stranger"));
-        let refused = stranger
-            .run_with_input(&old_code, &["--bind", "127.0.0.1", "restore", &online.address]);
+        let refused = stranger.run_with_input(
+            &old_code,
+            &["--bind", "127.0.0.1", "restore", &online.address, "--me", "Ana"],
+        );
         assert!(refused.code == 1 && refused.err.contains("replaced"), "{refused:?}");
     }
     let new_bundle = ana.export_bundle("new.bundle");
     assert_eq!(intruder.run(&["bundle", "import", &new_bundle]).code, 1);
     for source in [new_bundle.as_str(), cleo.dir.to_str().unwrap()] {
-        assert_eq!(intruder.run_with_input(&old_code, &["restore", source]).code, 1);
+        assert_eq!(intruder.run_with_input(&old_code, &["restore", source, "--me", "Ana"]).code, 1);
     }
     assert!(!intruder.record().contains("after the removal"));
     let heir = ana.restore_beside("heir", removal["recovery"].as_str().unwrap(), &[&new_bundle]);
@@ -336,4 +339,13 @@ fn a_conflict_copy_of_the_log_is_merged() {
     assert!(first.err.contains("conflict copy") && first.out.contains("Emil"), "{first:?}");
     assert_guests_speak(&ana, &["Dora", "Emil"]);
     assert_eq!(ana.run(&["members", "list"]).err, "");
+}
+
+#[test]
+fn a_script_without_a_name_does_not_become_the_only_owner() {
+    let (folder, ana, code) = lone_consultant();
+    let laptop = Device::new(folder.path().join("new"));
+    let asked = laptop.run_with_input(&code, &["restore", &ana.export_bundle("backup.bundle")]);
+    assert!(asked.code == 3 && asked.err.contains("--take-over"), "{asked:?}");
+    assert_eq!(laptop.json(&["workspace", "list"])["workspaces"], json!([]));
 }

@@ -208,7 +208,7 @@ fn answers_of_an_owner_count_in_a_strict_review_after_a_restore() {
     ana.sync_with(ben);
     let laptop = Device::new(ana.dir.with_file_name("laptop"));
     let online = ben.serve();
-    let recover = [&LOOPBACK_ONLY[..], &["restore", &online.address]].concat();
+    let recover = [&LOOPBACK_ONLY[..], &["restore", &online.address, "--me", "Ana"]].concat();
     let done = laptop.run_with_input(&std::fs::read_to_string(&code_file).unwrap(), &recover);
     assert_eq!(done.code, 0, "{done:?}");
     drop(online);

@@ -122,7 +122,10 @@ const EXAMPLES: &CommandExamples = &[
                 "Restore from your backup folder on a new computer, and type the recovery code",
                 "muster restore ~/OneDrive",
             ),
-            ("Read the code from its file", "muster restore harbour.muster-bundle --code code.txt"),
+            (
+                "Read the code from its file",
+                "muster restore harbour.muster-bundle --code code.txt --me Ana",
+            ),
         ],
     ),
     (

@@ -42,7 +42,7 @@ pub(super) struct RestoreCommand {
     source: Option<String>,
     #[command(flatten)]
     code: CodeOption,
-    /// Your name. Muster asks for it; a script needs it only if there are several owners
+    /// Your name. Muster asks for it; a script has to give it
     #[arg(long, value_name = "NAME")]
     me: Option<String>,
     /// Become a new owner under your own name, because you succeed the person who gave you the code
@@ -114,6 +114,8 @@ impl RestoreCommand {
                 out.note("Your name:")?;
                 Some(files::read_stdin_line()?)
             }
+            // An empty name matches no owner, so a successor doesn't become their predecessor by default.
+            None if self.source.is_some() => Some(String::new()),
             given => given,
         };
         let request = RestoreRequest { source, code, owner, takes_over: self.take_over, device };
