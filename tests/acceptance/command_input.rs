@@ -124,5 +124,5 @@ fn deleting_needs_an_open_review_or_a_named_assessment() {
     let destroy = ["assessment", "destroy", "--without-export"];
     check_refused(&ana, &destroy, "--assessment");
     let named = [&destroy[..], &["--assessment", "Third"]].concat();
-    check_refused(&ana, &named, "“Third” with 0 reviews would be destroyed");
+    check_refused(&ana, &named, "This destroys “Third” with 0 reviews");
 }

@@ -7,8 +7,8 @@ caution-past-due = Der { $day } liegt in der Vergangenheit
 ## Assessments and reviews
 
 caution-destroys = { $n ->
-    [one] „{ $title }“ mit { $n } Durchgang würde auf jedem Gerät vernichtet
-   *[other] „{ $title }“ mit { $n } Durchgängen würde auf jedem Gerät vernichtet
+    [one] „{ $title }“ mit { $n } Durchgang wird damit auf jedem Gerät vernichtet
+   *[other] „{ $title }“ mit { $n } Durchgängen wird damit auf jedem Gerät vernichtet
 }
 caution-destroys-means = Antworten, Entscheidungen, Ziele, Maßnahmen und Nachweise werden auf diesem Gerät, in seiner Sicherung und in gemeinsamen Ordnern endgültig gelöscht. Andere Geräte verbergen sie und löschen sie nach 14 Tagen, falls die Leitung nicht widerruft; ihre Sicherungen erst nach Zustimmung. Exportierte Dateien bleiben.
 caution-summary-outdated = Das Ergebnis hat sich geändert, seit die Zusammenfassung geschrieben wurde
