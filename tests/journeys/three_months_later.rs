@@ -123,9 +123,19 @@ fn a_reply_that_was_recorded_as_done_by_mistake_is_put_right() {
 
     let mut mara = mara.return_after(1);
     mara.click("Check reply");
+    let done_on = in_days(-9);
+    mara.type_into("New date: Replace shared accounts", &done_on.to_string());
+    mara.sees("Tick the line to confirm");
     mara.click("Done: Replace shared accounts");
     mara.click("Record 1 line");
     mara.sees("1 line is recorded");
+    assert!(
+        mara.workspace()
+            .plans
+            .values()
+            .flat_map(|it| it.work())
+            .any(|it| it.status.closed_on() == Some(done_on))
+    );
     assert_eq!(plan(&mara).counts().done, 1);
     mara.click("Undo");
     mara.sees("4 overdue");

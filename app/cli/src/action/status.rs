@@ -68,7 +68,7 @@ pub(crate) struct RecordReplies {
     /// Saved mails, text files, or folders with them [default: the lines that are still open]
     #[arg(value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// Settle the line whose title begins with ACTION: done, "done, 38 min", "on track", a date, or skip; can be repeated
+    /// Settle the line whose title begins with ACTION: done, "done on 3 May", "done, 38 min", "on track", a date, or skip; can be repeated
     #[arg(long, value_name = "ACTION=STATE")]
     set: Vec<String>,
     /// Accept replies whose sender isn't confirmed

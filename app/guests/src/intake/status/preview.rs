@@ -145,7 +145,10 @@ impl Comparison<'_> {
         let (unit, sent) = (action.and_then(figure_of).map(|it| it.unit), self.response.on);
         let status = match &line.choice {
             Some(StatusChoice::Take(status)) => Some(status.clone()),
-            _ if !line.typed.trim().is_empty() => None,
+            // A day that is too early for a new date is proposed as the day of completion.
+            _ if !line.typed.trim().is_empty() => {
+                ReportedStatus::parse(&format!("done on {}", line.typed), sent, unit)
+            }
             Some(StatusChoice::LeaveOut) | None => ReportedStatus::parse(&line.words, sent, unit),
         };
         let mut row = StatusRow {
@@ -192,6 +195,9 @@ impl Comparison<'_> {
             return (Skipped, tr!("reply-recorded").to_owned());
         }
         match doubt {
+            _ if line.choice.is_none() && !line.typed.trim().is_empty() => {
+                (Open, tr!("status-confirm-day", status = row.describe_status()))
+            }
             Some(doubt) if line.choice.is_none() => (Open, doubt),
             None if line.choice.is_none() && self.reply.doubt.is_some() => {
                 (Open, tr!("status-unconfirmed").to_owned())

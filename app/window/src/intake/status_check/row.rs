@@ -111,6 +111,8 @@ fn draw_state(ui: &mut Ui, row: &StatusRow, line: &mut StatusLine) {
     let hint =
         if row.unit.is_some() { tr!("status-date-or-figure") } else { tr!("status-new-date") };
     let name = format!("{hint}: {}", row.title);
+    let is_done = row.unit.is_none() && matches!(row.status, Some(ReportedStatus::Done(..)));
+    let hint = if is_done { tr!("status-other-day") } else { hint };
     if field::bare(ui, &name, hint, ui.available_width(), &mut line.typed).changed() {
         line.choice = row.parse(&line.typed).map(StatusChoice::Take);
     }
