@@ -148,3 +148,19 @@ fn a_destruction_is_incomplete_while_a_folder_is_missing() {
     let output = ana.run(&["assessment", "destroy", "--without-export", "--yes"]);
     assert!(output.code == 4 && output.err.contains("The content is still in"), "{output:?}");
 }
+
+#[test]
+fn a_code_that_is_made_while_content_is_hidden_comes_with_a_warning() {
+    let Team { ana, ben, .. } = &Team::new(&[]);
+    ana.ok(&["members", "role", "Ben", "owner", "--yes"]);
+    ana.ok(&["answer", "S1", "2", "--note", "No deputy"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    ben.sync_with(ana);
+    ana.ok(&["assessment", "destroy", "--without-export", "--yes"]);
+    ben.sync_with(ana);
+    let warns =
+        || ben.run(&["workspace", "new-recovery-code"]).err.contains("new code doesn't open");
+    assert!(warns());
+    ben.ok(&["erasure", "cancel", "--yes"]);
+    assert!(!warns());
+}

@@ -15,7 +15,13 @@ use muster_sync::{
 };
 use muster_system::{desktop, keychain};
 use muster_view::{
-    text::{delivery, explain, i18n::tr, labels, network_mode, safety::check_code_file, versions},
+    text::{
+        delivery, explain,
+        i18n::tr,
+        labels, network_mode,
+        safety::{check_code_file, warn_of_hidden_notes},
+        versions,
+    },
     use_case::continue_workspace::ContinueWorkspace,
 };
 
@@ -172,6 +178,9 @@ impl WorkspaceCommand {
                 let name = &synced.workspace.name;
                 out.line(format!("“{name}” has a new recovery code; the old one stops working"))?;
                 let recovery = code.print(out)?;
+                if let Some(warning) = warn_of_hidden_notes(&synced) {
+                    out.note(warning)?;
+                }
                 out.json(json::RecoveryCodeCreated { workspace, name, recovery })
             }
             Self::Upgrade { name, yes } => upgrade(session, name.as_deref(), yes.into(), out).await,

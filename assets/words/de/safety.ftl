@@ -77,6 +77,7 @@ safety-label-partly = Sicherung unvollständig
 safety-label-for-owner = Kopie für die Leitung
 safety-code-needed = Die Sicherung von „{ $name }“ in { $path } braucht den aktuellen Wiederherstellungscode; er wurde auf einem anderen Gerät erzeugt und hier noch nicht eingegeben
 safety-code-check = Aktuellen Wiederherstellungscode eingeben
+safety-code-hidden-notes = Eine Löschung steht aus, und der neue Code öffnet die dadurch verborgenen Notizen nicht. Sollen sie bleiben, widerrufen Sie die Löschung, bevor Sie sich auf eine Sicherung verlassen.
 safety-code-check-about = Fragen Sie die Person, die ihn erzeugt hat, und bewahren Sie eine eigene Abschrift auf. Muster prüft den Code und speichert ihn nicht.
 safety-code-check-button = Code prüfen
 safety-partly = Die Sicherung in { $path } stellt „{ $name }“ wieder her, bis auf Antworten in { $reviews }: Der Wiederherstellungscode öffnet sie erst, wenn sie allen gezeigt werden

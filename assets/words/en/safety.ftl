@@ -79,6 +79,7 @@ safety-label-partly = Backup incomplete
 safety-label-for-owner = Copy for an owner
 safety-code-needed = The backup of “{ $name }” in { $path } needs the current recovery code, which was made on another device and hasn't been entered here
 safety-code-check = Enter the current recovery code
+safety-code-hidden-notes = An erasure is waiting, and the new code doesn't open the notes that it hides. If they are to be kept, cancel the erasure before you rely on a backup.
 safety-code-check-about = Ask the owner who made it, and keep your own copy. Muster checks the code and doesn't store it.
 safety-code-check-button = Check the code
 safety-partly = The backup in { $path } brings back “{ $name }” except for answers in { $reviews }, which the recovery code can't open until they are shown to all

@@ -79,11 +79,17 @@ pub(super) async fn approve_device(
 
 /// Prints and returns the `new_code`, if the edit replaced the recovery code.
 pub(super) fn print_new_code(
+    session: &CliSession,
     new_code: Option<String>,
     out: &mut CliOutput,
 ) -> Result<Option<String>, Failure> {
     let Some(text) = new_code else { return Ok(None) };
     out.line("Copies made earlier, such as bundles, still need the old recovery code.")?;
+    if let Ok(synced) = session.synced_workspace()
+        && let Some(warning) = muster_view::text::safety::warn_of_hidden_notes(&synced)
+    {
+        out.note(warning)?;
+    }
     NewCode { text, file: None }.print(out)
 }
 
@@ -101,7 +107,7 @@ pub(super) async fn set_role(
     let committed = session.commit(&synced.workspace, &intent, consent).await?;
     out.line(format!("{} is {} from now on", member.name, labels::role_within(role)))?;
     out.note(tr!("people-role-follows"))?;
-    let recovery = print_new_code(committed.recovery_code, out)?;
+    let recovery = print_new_code(session, committed.recovery_code, out)?;
     out.json(json::RoleSet { member: member.id, role, recovery })
 }
 
@@ -179,7 +185,7 @@ pub(super) async fn remove_member(
             "`muster members remove \"{name}\" --with-answers` takes their answers out."
         ))?;
     }
-    let recovery = print_new_code(new_code, out)?;
+    let recovery = print_new_code(session, new_code, out)?;
     out.json(json::MemberRemoved { removed: id, name, excluded_from, recovery })
 }
 
@@ -203,7 +209,8 @@ pub(super) async fn erase_member(
     if !member.guest && member.removed.is_none() {
         note_folder_access(&before, &member.name, out)?;
     }
-    let (is_complete, recovery) = (outcome.warnings.is_empty(), print_new_code(new_code, out)?);
+    let (is_complete, recovery) =
+        (outcome.warnings.is_empty(), print_new_code(session, new_code, out)?);
     crate::answer::open_replies::drop_erased(session, &session.synced_workspace()?.workspace)
         .await?;
     out.json(json::MemberErased { outcome, recovery })?;
