@@ -20,6 +20,7 @@ use crate::{
     framework::Framework,
     gaps::{Gaps, PlannedAction},
     ids::{ActionId, MemberId, Name, NodeId, OptionId, ReviewId},
+    judgement::FindingStatus,
     money::{Currency, Money},
     time::{Date, Timestamp},
 };
@@ -632,6 +633,8 @@ pub struct ActionPlan {
     pub follow_ups: BTreeMap<FollowUpKey, FollowUpValue>,
     /// Actions that were done and then deleted, with the day on which they were done.
     pub done_and_deleted: BTreeMap<ActionId, Date>,
+    /// State and response of the verdicts that differ from the one that counts, and were given concurrently.
+    pub conflicting_verdicts: BTreeMap<FollowUpKey, Vec<(FindingStatus, String)>>,
 }
 
 impl ActionPlan {

@@ -90,3 +90,29 @@ fn a_cost_returns_from_a_sheet_unless_it_is_ambiguous() {
         );
     }
 }
+
+#[test]
+fn concurrent_verdicts_are_both_shown_until_one_is_chosen() {
+    let Team { ana, ben, .. } = &Team::new(&[]);
+    ana.ok(&["members", "role", "Ben", "facilitator", "--yes"]);
+    ana.ok(&["answer", "L1", "1"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    ben.sync_with(ana);
+    let set =
+        |state| ["--offline", "findings", "change", "L1", "--state", state, "--response", "Agreed"];
+    ana.ok(&set("resolved"));
+    ben.ok(&set("risk-accepted"));
+    ben.sync_with(ana);
+    let notes = || ben.run(&["action", "list"]).err;
+    let shown = notes();
+    assert!(
+        ["not counted", "resolved", "risk accepted"].iter().all(|it| shown.contains(it)),
+        "{shown}"
+    );
+    ben.ok(&set(if shown.contains("not counted: resolved") {
+        "risk-accepted"
+    } else {
+        "resolved"
+    }));
+    assert!(!notes().contains("not counted"));
+}

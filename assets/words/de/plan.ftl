@@ -183,6 +183,7 @@ plan-comment-add = Kommentar hinzufügen
 plan-added = In den Plan aufgenommen
 plan-finding-settled = Diese Feststellung ist behoben, oder ihr Risiko wurde akzeptiert
 plan-finding-settled-remedy = Öffnen Sie sie zuerst wieder oder legen Sie eine eigene Maßnahme an
+plan-finding-conflict = Gleichzeitig ebenfalls erfasst, aber nicht gezählt: { $others }. Wird der Stand der Feststellung erneut gesetzt, ist das geklärt.
 plan-import = Maßnahmen importieren …
 plan-import-title = Maßnahmen importieren
 plan-import-no-title = Wählen Sie die Spalte mit den Titeln.

@@ -183,6 +183,7 @@ plan-comment-add = Add comment
 plan-added = Added to the plan
 plan-finding-settled = This finding is resolved, or its risk is accepted
 plan-finding-settled-remedy = Reopen it first, or add an action of your own
+plan-finding-conflict = Also recorded at the same time, and not counted: { $others }. Setting the finding's state again settles it.
 plan-import = Import actions…
 plan-import-title = Import actions
 plan-import-no-title = Choose the column that holds the titles.

@@ -145,7 +145,9 @@ impl Intent for SetFindingStatus {
         }
         let stored =
             workspace.plans.get(&review.assessment).and_then(|it| it.verdict(review.id, &self.id));
-        if stored.is_some_and(|it| it.status == status && it.response == response) {
+        if stored.is_some_and(|it| it.status == status && it.response == response)
+            && !has_conflict(context, review.assessment, &key)
+        {
             return Ok(EditPlan::default());
         }
         let is_as_reviewed =
@@ -188,7 +190,15 @@ pub(super) fn trim_request(text: &str) -> Result<String, PlanError> {
     }
 }
 
-/// Plans to write `value`, unless it is stored already.
+fn has_conflict(context: &IntentContext<'_>, assessment: AssessmentId, key: &FollowUpKey) -> bool {
+    context
+        .workspace
+        .plans
+        .get(&assessment)
+        .is_some_and(|it| it.conflicting_verdicts.contains_key(key))
+}
+
+/// Plans to write `value`, unless it is the only one stored already.
 fn plan_record(
     context: &IntentContext<'_>,
     assessment: AssessmentId,
@@ -196,7 +206,7 @@ fn plan_record(
     value: Option<FollowUpValue>,
 ) -> EditPlan {
     let stored = context.workspace.plans.get(&assessment).and_then(|it| it.follow_ups.get(&key));
-    if stored == value.as_ref() {
+    if stored == value.as_ref() && !has_conflict(context, assessment, &key) {
         return EditPlan::default();
     }
     EditPlan::new(context, vec![Edit::FollowUp { assessment, entries: vec![(key, value)] }])

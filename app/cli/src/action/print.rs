@@ -89,6 +89,11 @@ pub(super) fn list_actions(
         }
     }
     print_conflicts(planning, &shown, out)?;
+    for group in view.iter().flat_map(|it| &it.findings) {
+        if let Some(conflict) = &group.conflict {
+            out.note(format!("{}. {conflict}", group.finding.heading()))?;
+        }
+    }
     let actions: Vec<_> = shown.iter().map(|it| action_json(planning, it, as_of)).collect();
     out.json(json::ActionList { as_of, actions, all: all.len(), plan: view })
 }

@@ -8,8 +8,9 @@ mod routines;
 use muster_model::{
     compare::retrospect::DatedPlan,
     ids::{ActionId, AssessmentId, ReviewId},
+    judgement::FindingStatus,
     money::{CostTotal, Money},
-    plan::{Action, ActionAssignee, ActionPlan, ActionState, DecisionRequest},
+    plan::{Action, ActionAssignee, ActionPlan, ActionState, DecisionRequest, FollowUpKey},
     time::{Date, Timestamp},
     workspace::{Review, ReviewState, Workspace},
 };
@@ -48,6 +49,9 @@ pub struct PlanFinding {
     pub finding: BriefFinding,
     /// Day on which its state was set, if that was after the review.
     pub decided_on: Option<Date>,
+    /// Sentences about other states that were set concurrently.
+    #[serde(skip)]
+    pub conflict: Option<String>,
     /// In the order in which they were added, so that no edit moves a row.
     pub actions: Vec<PlanAction>,
 }
@@ -175,7 +179,9 @@ impl PlanView {
         let mut findings = Vec::new();
         if let Some(rated) = rated {
             for (listed, finding) in followed_findings(workspace, rated, plan, follow_ups) {
+                let key = FollowUpKey::Verdict(rated.id, listed.id.clone());
                 findings.push(PlanFinding {
+                    conflict: describe_conflict(follow_ups, &key),
                     finding,
                     decided_on: follow_ups.verdict(rated.id, &listed.id).map(|it| it.day),
                     actions: actions
@@ -244,6 +250,24 @@ impl PlanView {
     pub fn without_cost(&self) -> impl Iterator<Item = &PlanAction> + Clone {
         self.actions().filter(|it| !it.is_dropped() && it.cost.is_none())
     }
+}
+
+/// Describes the verdicts at `key` that don't count; `None` if there are none.
+fn describe_conflict(plan: &ActionPlan, key: &FollowUpKey) -> Option<String> {
+    let mut others = Vec::new();
+    for (status, response) in plan.conflicting_verdicts.get(key)? {
+        let state = match status {
+            FindingStatus::Open => tr!("plan-stand-open"),
+            FindingStatus::Resolved => tr!("brief-state-resolved"),
+            FindingStatus::RiskAccepted => tr!("brief-state-accepted"),
+        };
+        others.push(if response.is_empty() {
+            state.to_owned()
+        } else {
+            format!("{state} ({response})")
+        });
+    }
+    Some(tr!("plan-finding-conflict", others = others.join("; ")))
 }
 
 /// Returns whether all members can see the result of `review`.

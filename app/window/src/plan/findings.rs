@@ -78,7 +78,7 @@ impl Rows<'_, '_> {
         grid::group_row(ui, RowKey::Finding(&it.id), |ui, column| {
             grid::padded(ui, |ui| match column {
                 Column::Title => draw_finding_title(ui, it),
-                Column::State => self.draw_finding_state(ui, review, it),
+                Column::State => self.draw_finding_state(ui, review, group),
                 Column::End if self.may_plan && it.state.is_open() => {
                     self.draw_add(ui, review, group);
                 }
@@ -95,6 +95,11 @@ impl Rows<'_, '_> {
         if let Some(note) = note {
             grid::wide_row(ui, RowKey::Note(&it.id), |ui| {
                 draw_indented(ui, |ui| text::muted(ui, &note));
+            });
+        }
+        if let Some(conflict) = &group.conflict {
+            grid::wide_row(ui, RowKey::Conflict(&it.id), |ui| {
+                draw_indented(ui, |ui| text::strong(ui, conflict));
             });
         }
         for action in &group.actions {
@@ -117,7 +122,8 @@ impl Rows<'_, '_> {
         }
     }
 
-    fn draw_finding_state(&mut self, ui: &mut Ui, review: ReviewId, it: &BriefFinding) {
+    fn draw_finding_state(&mut self, ui: &mut Ui, review: ReviewId, group: &PlanFinding) {
+        let it = &group.finding;
         let colors = theme::colors(ui);
         let plain = ColorPair { fill: colors.well, ink: colors.ink };
         let (current, pair) = match it.state {
@@ -145,7 +151,7 @@ impl Rows<'_, '_> {
                 if status == FindingStatus::RiskAccepted {
                     intent.response.clone_from(&it.response);
                     self.cx.drafts.page.risk = Some(RiskForm { title: it.title.clone(), intent });
-                } else if status != current {
+                } else if status != current || group.conflict.is_some() {
                     self.commit(&intent, &label(status), &it.title);
                 }
             }

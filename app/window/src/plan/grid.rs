@@ -31,6 +31,7 @@ pub(super) enum Column {
 pub(super) enum RowKey<'a> {
     Finding(&'a Name),
     Note(&'a Name),
+    Conflict(&'a Name),
     OtherActions,
     Total,
     Empty,

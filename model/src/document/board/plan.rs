@@ -13,9 +13,10 @@ use super::{
 use crate::{
     document::{AuthoredValue, PastValue},
     ids::{ActionId, DeviceId, EditId, MemberId},
+    judgement::FindingStatus,
     plan::{
         Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionPlan, ActionState,
-        ActionStep, AuthoredEntry,
+        ActionStep, AuthoredEntry, FollowUpValue,
     },
     time::Date,
 };
@@ -84,11 +85,16 @@ impl Board<'_> {
     /// belongs.
     pub fn plan(self, member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>) -> ActionPlan {
         let mut fields: BTreeMap<ActionId, ActionFields> = BTreeMap::new();
-        let mut follow_ups = BTreeMap::new();
+        let (mut follow_ups, mut conflicting_verdicts) = (BTreeMap::new(), BTreeMap::new());
         for (key, mut values) in self.entries(None) {
             if let BoardKey::FollowUp(key) = &key
-                && let Some(value) = values.iter().find_map(|it| from_json(&it.value))
+                && let Some(value) =
+                    values.iter().find_map(|it| from_json::<FollowUpValue>(&it.value))
             {
+                let others = other_verdicts(&value, &values);
+                if !others.is_empty() {
+                    conflicting_verdicts.insert(key.clone(), others);
+                }
                 follow_ups.insert(key.clone(), value);
             }
             let BoardKey::Action(action, field) = &key else { continue };
@@ -115,7 +121,7 @@ impl Board<'_> {
             }
         }
         done.retain(|id, _| !actions.contains_key(id));
-        ActionPlan { actions, follow_ups, done_and_deleted: done }
+        ActionPlan { actions, follow_ups, done_and_deleted: done, conflicting_verdicts }
     }
 
     /// Returns whether `action` was ever assigned to `member`.
@@ -137,6 +143,24 @@ impl Board<'_> {
         }
         actions
     }
+}
+
+/// Returns state and response of those `values` that differ from `counted`, if that is a verdict.
+fn other_verdicts(
+    counted: &FollowUpValue,
+    values: &[AuthoredValue<String>],
+) -> Vec<(FindingStatus, String)> {
+    let FollowUpValue::Verdict(counted) = counted else { return Vec::new() };
+    let read = |it: &AuthoredValue<String>| match from_json::<Option<FollowUpValue>>(&it.value)? {
+        Some(FollowUpValue::Verdict(other)) => Some((other.status, other.response)),
+        // Reopening a finding takes its verdict back.
+        None => Some((FindingStatus::Open, String::new())),
+        Some(FollowUpValue::Request(_) | FollowUpValue::Completion { .. }) => None,
+    };
+    let verdicts = values.iter().filter_map(read);
+    verdicts
+        .filter(|(status, response)| *status != counted.status || *response != counted.response)
+        .collect()
 }
 
 /// Removes the values that `is_dropped` selects from the history of an entry, as if they had never been written.
