@@ -24,7 +24,7 @@ overview-late-mine = { $n ->
 }
 overview-late-decision = Too late to count: { $what }
 overview-accept-late = Accept late answers of { $name }
-overview-accept-late-means = They will count in the result, and the record will say that you accepted them late. This can't be undone.
+overview-accept-late-means = They will count in the result, and the record will say that you accepted them after collecting. This can't be undone.
 overview-accept-late-now = Accept
 overview-late = { $n ->
     [one] Changed too late to count: { $n } answer by { $name }

@@ -20,6 +20,7 @@ use muster_view::{
         folder,
         i18n::tr,
         labels,
+        safety::warn_of_hidden_notes,
     },
     use_case::erase_person::ErasePerson,
 };
@@ -86,7 +87,7 @@ pub(super) fn print_new_code(
     let Some(text) = new_code else { return Ok(None) };
     out.line("Copies made earlier, such as bundles, still need the old recovery code.")?;
     if let Ok(synced) = session.synced_workspace()
-        && let Some(warning) = muster_view::text::safety::warn_of_hidden_notes(&synced)
+        && let Some(warning) = warn_of_hidden_notes(&synced)
     {
         out.note(warning)?;
     }

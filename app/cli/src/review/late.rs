@@ -34,7 +34,10 @@ pub(super) async fn accept_late(
     for sentence in remarks::describe_amendments(amendment.copied().as_slice(), &name) {
         out.line(sentence)?;
     }
-    out.line(format!("They count in “{}” now, and reports say that they were late", review.title))?;
+    out.line(format!(
+        "They count in “{}” now, and reports say that they were accepted after collecting",
+        review.title
+    ))?;
     out.json(json::LateAccepted { review: review.id, amendment })
 }
 
