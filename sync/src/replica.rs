@@ -591,6 +591,8 @@ impl Replica {
         let mut workspace = self.state.views.snapshot(&is_readable);
         workspace.warnings.extend(self.warnings());
         workspace.warnings.extend(self.newer_records_warning());
+        let refused_replies = self.refused_reply_warnings(&workspace);
+        workspace.warnings.extend(refused_replies);
         workspace.own_sealed_answers = self.sealed_own_answers();
         workspace.answers_only_on_old_device = self.absent_answers();
         if self.is_provisional() {

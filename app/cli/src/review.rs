@@ -28,7 +28,10 @@ use muster_view::{
         assignment,
         defaults::{self, QuestionSet},
     },
-    text::{explain::describe_alarm, labels, versions},
+    text::{
+        explain::{describe_alarm, describe_warning},
+        labels, versions,
+    },
 };
 
 use super::{
@@ -469,12 +472,15 @@ fn print_people(
     with_words.try_for_each(|it| out.line(format!("{}: “{}”", it.name, it.status.words)))
 }
 
-/// Names the people who are only invited, have gone silent, or have to update.
+/// Names the people who are only invited, have gone silent, or have to send again or to update.
 fn print_missing_people(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Failure> {
     let review = &context.review;
     let invited = context.workspace().invited_people(review);
     if !invited.is_empty() {
         out.line(muster_view::text::members::describe_invited(&invited))?;
+    }
+    for warning in context.workspace().refused_replies() {
+        out.line(labels::capitalize(&describe_warning(warning)))?;
     }
     delivery::describe_silence(&context.synced, review).iter().try_for_each(|it| out.line(it))?;
     if let Some(line) = versions::describe_outdated(&context.synced) {

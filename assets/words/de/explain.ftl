@@ -429,6 +429,7 @@ explain-warning-envelopes-wait = { $n ->
     [one] { $n } Änderung wartet auf frühere desselben Geräts
    *[other] { $n } Änderungen warten auf frühere desselben Geräts
 }
+explain-warning-reply-refused = die Antworten von { $name } zu „{ $review }“ ließen sich nicht übernehmen; bitten Sie { $name }, Muster erneut zu öffnen und mit Ihnen abzugleichen, oder senden Sie einander ein Bündel
 explain-warning-missing-content = { $n ->
     [one] { $n } Eintrag kam ohne seinen Inhalt, obwohl ihn niemand vernichtet hat, der das darf; er wird erneut angefragt
    *[other] { $n } Einträge kamen ohne ihren Inhalt, obwohl ihn niemand vernichtet hat, der das darf; sie werden erneut angefragt

@@ -4,6 +4,7 @@ people-under-way = Ein Abgleich läuft gerade
 people-sync-now = Jetzt abgleichen
 people-backup = Sicherung
 people-status-damage = Beschädigte Daten gefunden
+people-status-reply-refused = Antworten fehlen
 people-status-check-device = Neues Gerät prüfen
 people-status-key-pending = Neuer Schlüssel noch unbestätigt
 people-status-network-problem = Netzproblem

@@ -432,6 +432,7 @@ explain-warning-envelopes-wait = { $n ->
     [one] { $n } change is waiting for earlier ones from its author
    *[other] { $n } changes are waiting for earlier ones from their author
 }
+explain-warning-reply-refused = the answers that { $name } sent for “{ $review }” could not be recorded; ask { $name } to open Muster again and sync with you, or send each other a bundle
 explain-warning-missing-content = { $n ->
     [one] { $n } entry arrived without its content, although no authorised member destroyed it; it is being requested again
    *[other] { $n } entries arrived without their content, although no authorised member destroyed it; they are being requested again

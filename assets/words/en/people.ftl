@@ -4,6 +4,7 @@ people-under-way = A sync is in progress
 people-sync-now = Sync now
 people-backup = Backup
 people-status-damage = Damaged data was found
+people-status-reply-refused = Answers are missing
 people-status-check-device = Check a new device
 people-status-key-pending = New key not confirmed yet
 people-status-network-problem = Network problem

@@ -10,11 +10,11 @@ use muster_model::{
         Claimant, JoinClaim,
         op::{ControlOp, DeviceCard, ReplyClaim, Role},
     },
-    ids::{EnvelopeId, InviteId, MemberId, WorkspaceId},
+    ids::{DeviceId, EnvelopeId, InviteId, MemberId, WorkspaceId},
     refusal::Refusal,
     time::Timestamp,
     words::WordsScope,
-    workspace::ReviewState,
+    workspace::{ReviewState, Workspace, warning::Warning},
 };
 use serde::{Deserialize, Serialize};
 
@@ -34,6 +34,8 @@ use crate::{
 
 /// Name of the local value with the replies that wait.
 const WAITING: &str = "waiting replies";
+/// Name of the local value with each [`RefusedReply`].
+const REFUSED: &str = "refused replies";
 /// Most replies to one invitation that wait.
 const MAX_WAITING: usize = 100;
 /// Largest reply without its attached files, in bytes.
@@ -64,6 +66,14 @@ impl std::fmt::Debug for Reply {
 pub struct OpenedReply {
     pub reply: Reply,
     pub files: Vec<Vec<u8>>,
+}
+
+/// A reply that could not be delivered. Its answers and keys aren't kept, because no erasure would reach them.
+#[derive(Serialize, Deserialize)]
+struct RefusedReply {
+    invite: InviteId,
+    device: DeviceId,
+    claim: ReplyClaim,
 }
 
 fn signed_bytes(workspace: WorkspaceId, content: &[u8]) -> Vec<u8> {
@@ -223,7 +233,10 @@ impl Replica {
                 }
                 match self.deliver_reply(&reply, now) {
                     Ok(()) => wrote = true,
-                    Err(WriteError::Refused(err)) => tracing::warn!(?err, "a reply was refused"),
+                    Err(WriteError::Refused(err)) => {
+                        tracing::warn!(?err, "a reply was refused");
+                        self.note_refused_reply(&reply)?;
+                    }
                     Err(err) => return Err(err),
                 }
             }
@@ -235,6 +248,38 @@ impl Replica {
         }
         self.state.replies_checked_at = Some(self.state.views.operation_count());
         Ok(wrote)
+    }
+
+    fn note_refused_reply(&mut self, reply: &Reply) -> Result<(), WriteError> {
+        let (invite, device) = (reply.invite, reply.card.device);
+        self.in_transaction(|replica| {
+            let mut refused: Vec<RefusedReply> = replica.read_sealed_value(REFUSED)?;
+            refused.retain(|it| it.device != device);
+            refused.push(RefusedReply { invite, device, claim: reply.claim.clone() });
+            replica.write_sealed_value(REFUSED, &refused)
+        })?;
+        // The snapshot gains a warning, even if the log is as it was.
+        self.revision = self.revision.wrapping_add(1);
+        Ok(())
+    }
+
+    /// Returns a warning for each refused reply whose answers are still missing from a running review.
+    pub(super) fn refused_reply_warnings(&mut self, workspace: &Workspace) -> Vec<Warning> {
+        let mut refused: Vec<RefusedReply> =
+            self.read_sealed_value(REFUSED).unwrap_or_else(|err| {
+                tracing::warn!(%err, "the list of refused replies can't be read");
+                Vec::new()
+            });
+        refused.retain(|it| !self.control().is_reply_settled(it.invite, it.device, &it.claim));
+        let to_warning = |reply: &RefusedReply| {
+            let member = workspace.members.get(&MemberId::of_first_device(reply.device))?;
+            let review = workspace.reviews.get(&reply.claim.review)?;
+            (review.state != ReviewState::Closed).then(|| Warning::ReplyRefused {
+                member: member.name.clone(),
+                review: review.title.clone(),
+            })
+        };
+        refused.iter().filter_map(to_warning).collect()
     }
 
     fn can_deliver(&self, reply: &Reply) -> bool {

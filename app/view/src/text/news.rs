@@ -87,6 +87,8 @@ pub fn describe_side_effects(before: &Workspace, current: &Workspace) -> Vec<Str
     let warnings =
         current.warnings.iter().filter(|it| it.concerns_access() && !before.warnings.contains(it));
     sentences.extend(warnings.map(explain::describe_warning));
+    let refused = current.refused_replies().filter(|it| !before.warnings.contains(it));
+    sentences.extend(refused.map(explain::describe_warning));
     if current.may(Invitee::DEFAULT.permission()).is_ok() {
         let joined_devices = |workspace: &Workspace| -> Vec<DeviceId> {
             let invites = workspace.invites.values();

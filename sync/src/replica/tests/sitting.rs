@@ -216,6 +216,35 @@ fn after_the_reveal_a_reply_waits_for_a_facilitator() {
 }
 
 #[test]
+fn a_refused_reply_is_reported_until_its_author_returns_or_the_review_ends() {
+    for returns in [true, false] {
+        let mut it = Invited::new(Secrecy::Blind);
+        let mut ben = it.answered("Ben", 2);
+        let (request, reply) = open(&it.ana, &pack(&mut ben)).unwrap();
+        let mut reply = reply.unwrap();
+        // The proof doesn't cover this claim, so the history refuses it.
+        reply.claim.length += 1;
+        it.ana.answer_join_request(&request, NOW).unwrap();
+        assert!(it.ana.keep_reply(reply).unwrap());
+        it.ana.write_due_operations(NOW).unwrap();
+
+        it.ana = restart(it.ana);
+        let shown = it.ana.snapshot();
+        let review = only_review(&shown).title.clone();
+        assert!(
+            shown.warnings.contains(&Warning::ReplyRefused { member: "Ben".to_owned(), review })
+        );
+        if returns {
+            sync(&mut it.ana, &mut ben);
+            assert_counts(&mut it.ana, member_id(&mut ben), &answer(1, "said:note"));
+        } else {
+            it.commit(Edit::CloseReview(it.review));
+        }
+        assert_eq!(it.ana.snapshot().refused_replies().count(), 0);
+    }
+}
+
+#[test]
 fn a_reply_leaves_a_finished_review_as_it_is() {
     let mut it = Invited::new(Secrecy::Open);
     let mut ben = it.answered("Ben", 2);

@@ -116,6 +116,12 @@ pub fn findings(synced: &SyncedWorkspace, safety: Option<WorkspaceSafety<'_>>) -
             });
         }
     }
+    for warning in workspace.refused_replies() {
+        entries.push(StatusEntry {
+            detail: labels::capitalize(&explain::describe_warning(warning)),
+            ..StatusEntry::new(Urgency::Failure, tr!("people-status-reply-refused"))
+        });
+    }
     for device in marked_devices::devices_to_approve(workspace) {
         entries.push(StatusEntry {
             detail: device.description,
