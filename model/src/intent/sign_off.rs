@@ -83,10 +83,14 @@ impl Intent for SignOff {
         let framework = workspace.framework_of(review).ok_or(Refusal::PackNotHere)?;
         let findings = xray::run_checks(workspace, framework, review, context.today);
         let findings = about(findings, |it| Caution::FindingsAtSigning(review.id, it));
+        let invited = about(workspace.invited_people(review), Caution::StillInvited);
         let doubt = outdated_summary(review).into_iter().chain(doubt_about_result(review));
         let (fingerprint, note) = (review.fingerprint.clone(), note.to_owned());
         let edit = Edit::SignOff { review: review.id, fingerprint, note };
-        Ok(EditPlan::new(context, vec![edit]).with_cautions(doubt).with_cautions(findings))
+        Ok(EditPlan::new(context, vec![edit])
+            .with_cautions(invited)
+            .with_cautions(doubt)
+            .with_cautions(findings))
     }
 }
 
