@@ -3,7 +3,7 @@
 welcome-title = Wie reif ist Ihre Sicherheit?
 welcome-about = Ermitteln Sie Ihre Stufe, sehen Sie, woran es fehlt, und erhalten Sie eine Seite für das Management.
 welcome-stays-here = Alles bleibt auf diesem Computer, bis Sie es teilen.
-welcome-start = Jetzt herausfinden: 16 Fragen, etwa 15 Minuten
+welcome-start = Jetzt herausfinden: 16 Fragen, etwa 20 Minuten
 welcome-other-framework = NIS2, ISO 27001, NIST CSF oder ein anderes Rahmenwerk verwenden
 welcome-others = Gemeinsam bewerten
 welcome-others-about = Mit Kollegen oder beim Kunden, alle für ihren Teil.

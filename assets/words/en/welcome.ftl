@@ -3,7 +3,7 @@
 welcome-title = How mature is your security?
 welcome-about = Find your tier, see what holds it back, and get a page for your board.
 welcome-stays-here = Everything stays on this computer until you share it.
-welcome-start = Find out: 16 questions, about 15 minutes
+welcome-start = Find out: 16 questions, about 20 minutes
 welcome-other-framework = Use NIS2, ISO 27001, NIST CSF or another framework
 welcome-others = Assess with others
 welcome-others-about = Colleagues or a client, each for their own part.

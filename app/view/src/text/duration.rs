@@ -99,6 +99,17 @@ mod tests {
     }
 
     #[test]
+    fn the_first_button_promises_the_estimated_time() {
+        let framework = shipped_framework("five-dimensions").unwrap();
+        let questions = required_questions(&framework, &framework.questions());
+        for locale in [i18n::Locale::English, i18n::Locale::German] {
+            i18n::with_locale(locale, || {
+                assert!(tr!("welcome-start").ends_with(&describe(&framework, &questions[..16])));
+            });
+        }
+    }
+
+    #[test]
     fn the_estimated_duration_matches_the_one_in_the_purpose_of_each_framework() {
         // Minutes for all questions, as the purpose of the framework states them.
         let stated_minutes = [
