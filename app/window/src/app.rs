@@ -282,6 +282,9 @@ impl App {
             self.follow_workspace();
         }
         self.state.choose_first_page(&self.node_state);
+        if dialog::is_any_open(ctx) {
+            self.state.toasts.prolong_undo(now);
+        }
         if let Some(seconds) = self.state.toasts.expire(now) {
             ctx.request_repaint_after(Duration::from_secs_f64(seconds));
         }

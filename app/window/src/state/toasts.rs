@@ -174,6 +174,15 @@ impl ToastList {
         self.visible_ids.retain(|it| *it != id);
     }
 
+    /// Restarts the time of the message that offers to undo, for as long as the user can't reach it.
+    pub fn prolong_undo(&mut self, now: f64) {
+        for message in &mut self.messages {
+            if message.offer == ToastOffer::Undo && self.visible_ids.contains(&message.id) {
+                message.until = Some(now + SHOWN_SECONDS);
+            }
+        }
+    }
+
     /// Hides expired messages. Returns the seconds until the next one expires.
     pub fn expire(&mut self, now: f64) -> Option<f64> {
         let messages = &self.messages;
@@ -201,6 +210,17 @@ mod tests {
         assert_eq!(headlines(&toasts), ["two", "three", "four"]);
         assert_eq!(toasts.all().count(), 4);
         assert_eq!(toasts.unread(), 4);
+    }
+
+    #[test]
+    fn only_the_offer_to_undo_outlasts_a_dialog() {
+        let mut toasts = ToastList::default();
+        toasts.show(ToastKind::Done, "copied", "", 0.0);
+        toasts.show_undoable("recorded", "", 0.0);
+        toasts.prolong_undo(60.0);
+        assert_eq!(toasts.expire(61.0), Some(7.0));
+        assert_eq!(headlines(&toasts), ["recorded"]);
+        assert_eq!(toasts.expire(69.0), None);
     }
 
     #[test]
