@@ -470,6 +470,11 @@ impl Review {
         self.date.is_some_and(|it| it.imported)
     }
 
+    /// Returns whether the result comes from imported scores for whole groups, so that no question has an answer.
+    pub fn rates_groups(&self) -> bool {
+        self.result.as_ref().is_some_and(|it| !it.rated_groups.is_empty())
+    }
+
     /// Returns whether the lane of `member` holds the levels of a table that they imported, and not their opinion.
     pub fn is_source(&self, member: MemberId) -> bool {
         let states = self.lanes.get(&member).into_iter().flat_map(|it| it.answers.values());

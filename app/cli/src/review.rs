@@ -428,7 +428,7 @@ fn print_status(
         out.line(note)?;
     }
     let coverage = review.result.as_ref().map(|it| it.coverage);
-    if let Some(coverage) = coverage {
+    if let Some(coverage) = coverage.filter(|_| !review.rates_groups()) {
         out.line(format!(
             "{} of {} questions have an answer that can be read here",
             coverage.answered, coverage.applicable

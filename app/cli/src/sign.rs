@@ -161,7 +161,9 @@ fn print_signed(
     let (tier, coverage) = (labels::tier(result.tier.as_ref()), &result.coverage);
     out.line(format!("{}: {tier}", review.title))?;
     out.line(format!("Evidence judged as of {}", local_time::judged_on(review)))?;
-    out.line(format!("{} of {} questions answered", coverage.answered, coverage.applicable))?;
+    if !review.rates_groups() {
+        out.line(format!("{} of {} questions answered", coverage.answered, coverage.applicable))?;
+    }
     if let Some(guests) =
         recording::list_guests(review, &|it| labels::member_name(context.workspace(), it))
     {

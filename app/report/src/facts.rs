@@ -89,6 +89,8 @@ pub(super) struct ReportFacts {
 pub(super) struct ResultFacts {
     pub(super) dimensions: Vec<DimensionOutcome>,
     pub(super) coverage: Coverage,
+    /// Whether only whole groups were rated, so that no question has an answer.
+    pub(super) rates_groups: bool,
 }
 
 /// The assessment.
@@ -164,8 +166,11 @@ impl ReportFacts {
             assessment: assessment_facts(workspace, review),
             framework: framework_facts(framework),
             review: review_facts(workspace, review),
-            result: result
-                .map(|it| ResultFacts { dimensions: it.dimensions.clone(), coverage: it.coverage }),
+            result: result.map(|it| ResultFacts {
+                dimensions: it.dimensions.clone(),
+                coverage: it.coverage,
+                rates_groups: review.rates_groups(),
+            }),
             brief: result.and_then(|_| Brief::new(workspace, review)),
             sites: SiteComparison::new(workspace, review),
             values: result.map(|it| values::gather_values(source, it)).unwrap_or_default(),

@@ -186,7 +186,8 @@ results-dialog-note-hint = Optional
 results-dialog-yes = Jetzt freigeben
 
 results-no-tier = keine Stufe bestimmt
-results-subject = { $review }, Nachweise beurteilt zum { $day }: { $tier }, { $n } von { $of } Fragen beantwortet
+results-subject = { $review }, Nachweise beurteilt zum { $day }: { $tier }, { $basis }
+results-subject-answered = { $n } von { $of } Fragen beantwortet
 
 results-xray-more = { $places } und { $n } weitere
 results-xray-nothing = Nichts Auffälliges

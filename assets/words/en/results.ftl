@@ -182,7 +182,8 @@ results-dialog-note-hint = Optional
 results-dialog-yes = Sign now
 
 results-no-tier = no tier determined
-results-subject = { $review }, evidence judged as of { $day }: { $tier }, { $n } of { $of } questions answered
+results-subject = { $review }, evidence judged as of { $day }: { $tier }, { $basis }
+results-subject-answered = { $n } of { $of } questions answered
 
 results-xray-more = { $places } and { $n } more
 results-xray-nothing = Nothing to look at

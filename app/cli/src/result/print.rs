@@ -118,13 +118,13 @@ impl ResultPrinter<'_> {
         }
         let mut rows: Vec<Vec<String>> = vec![header.into_iter().map(str::to_owned).collect()];
         for it in dimensions {
-            let (answered, applicable) = it.answered;
+            let [answered, people] = it.count_cells();
             rows.push(vec![
                 it.title.clone(),
                 it.tier.as_ref().map_or("-", |it| &it.name).to_owned(),
                 it.score.clone(),
-                tr!("results-of", n = answered, of = applicable),
-                it.people.to_string(),
+                answered,
+                people,
                 it.possible_tiers.clone(),
             ]);
         }

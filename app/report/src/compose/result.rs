@@ -41,11 +41,16 @@ fn score_table(facts: &ReportFacts, scores: &ScoreTable) -> Block {
         (tr!("reports-answered"), 16, CellAlign::End),
     ]);
     let dimensions = facts.result.iter().flat_map(|it| &it.dimensions);
+    let rates_groups = facts.result.as_ref().is_some_and(|it| it.rates_groups);
     let row = |row: &ScoreRow| {
         let it = dimensions.clone().find(|it| it.id == row.id)?;
         let tier = it.tier.as_ref().filter(|_| facts.full_framework.has_tier_headline());
         let tier = tier.map_or(&row.tier, |it| &it.name).clone();
-        let answered = tr!("reports-n-of", n = it.answered, of = it.applicable);
+        let answered = if rates_groups {
+            String::new()
+        } else {
+            tr!("reports-n-of", n = it.answered, of = it.applicable)
+        };
         let [now, before, target] = row.texts.clone();
         let now = if now.is_empty() { "–".to_owned() } else { now };
         Some(cells([row.title.clone(), tier, now, before, target, answered]))

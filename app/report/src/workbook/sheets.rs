@@ -160,6 +160,7 @@ fn dimension_sheet(facts: &ReportFacts) -> WorkbookSheet {
         let found = compared.and_then(|all| all.iter().find(|it| &it.id == id));
         SheetCell::score(found.and_then(|it| it.values[1].as_ref()))
     };
+    let rates_groups = facts.result.as_ref().is_some_and(|it| it.rates_groups);
     let all = facts.result.iter().flat_map(|it| &it.dimensions);
     let rows = all.map(|it| {
         [
@@ -169,7 +170,7 @@ fn dimension_sheet(facts: &ReportFacts) -> WorkbookSheet {
             score_before(&it.id),
             SheetCell::score(it.worst.as_ref()),
             SheetCell::score(it.best.as_ref()),
-            SheetCell::count(it.answered),
+            if rates_groups { SheetCell::text("") } else { SheetCell::count(it.answered) },
             SheetCell::count(it.applicable),
         ]
     });

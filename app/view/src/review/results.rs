@@ -139,13 +139,21 @@ pub struct DimensionResult {
     pub tier: Option<TierBadge>,
     /// Tiers that are possible depending on the missing answers, as text; empty if none is missing.
     pub possible_tiers: String,
-    /// Number of answered questions, and of those that apply.
-    pub answered: (usize, usize),
+    /// Number of answered questions, and of those that apply; `None` if only whole groups were rated.
+    pub answered: Option<(usize, usize)>,
     /// Number of people who answered.
     pub people: usize,
 }
 
 impl DimensionResult {
+    /// Returns the table cells with the answered questions and the people.
+    pub fn count_cells(&self) -> [String; 2] {
+        match self.answered {
+            Some((n, of)) => [tr!("results-of", n = n, of = of), self.people.to_string()],
+            None => ["–"; 2].map(str::to_owned),
+        }
+    }
+
     /// Returns its bar.
     pub fn bar(&self) -> ChartBar {
         ChartBar {
@@ -395,7 +403,7 @@ fn dimension_result(it: &DimensionOutcome, outcome: &ReviewOutcome) -> Dimension
         range,
         tier: it.tier.as_ref().map(|tier| TierBadge::new(tier, tiers)),
         possible_tiers: describe_range(possible),
-        answered: (it.answered, it.applicable),
+        answered: outcome.rated_groups.is_empty().then_some((it.answered, it.applicable)),
         people: it.people,
     }
 }

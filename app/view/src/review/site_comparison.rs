@@ -131,7 +131,11 @@ impl ComparedSite {
                 &rating.score,
                 if rating.is_estimate { tr!("sites-estimate") } else { "" },
             ]),
-            tr!("reports-n-of", n = coverage.answered, of = coverage.applicable),
+            if review.rates_groups() {
+                "–".to_owned()
+            } else {
+                tr!("reports-n-of", n = coverage.answered, of = coverage.applicable)
+            },
         ];
         Some(Self { name: name.to_owned(), cells, brief })
     }

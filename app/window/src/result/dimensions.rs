@@ -55,7 +55,7 @@ fn sort_dimensions(dimensions: &mut [&DimensionResult], order: RowOrder<Dimensio
         Some(DimensionColumn::Tier) => {
             order.sort_by_key(dimensions, |it| it.tier.as_ref().map(|tier| tier.rank));
         }
-        Some(DimensionColumn::Answered) => order.sort_by_key(dimensions, |it| Some(it.answered.0)),
+        Some(DimensionColumn::Answered) => order.sort_by_key(dimensions, |it| it.answered),
         Some(DimensionColumn::People) => order.sort_by_key(dimensions, |it| Some(it.people)),
     }
 }
@@ -104,9 +104,9 @@ fn draw_dimension(row: &mut table::TableRow<'_>, dimension: &DimensionResult) {
         }
         draw_possible_tiers(ui, &dimension.possible_tiers);
     });
-    let (answered, total) = dimension.answered;
-    row.text(text::muted, &tr!("results-of", n = answered, of = total));
-    row.text(text::muted, &dimension.people.to_string());
+    for cell in dimension.count_cells() {
+        row.text(text::muted, &cell);
+    }
 }
 
 /// Draws the ends of the scale above the bars. They are the same for all dimensions.

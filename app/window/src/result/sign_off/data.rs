@@ -79,6 +79,11 @@ impl SignOffPanel {
         let tier = review.result.as_ref().and_then(|it| it.tier.as_ref());
         let tier = tier.map_or(tr!("results-no-tier"), |it| it.name.as_str());
         let coverage = review.result.as_ref().map(|it| it.coverage).unwrap_or_default();
+        let basis = if review.rates_groups() {
+            tr!("brief-from-groups").to_owned()
+        } else {
+            tr!("results-subject-answered", n = coverage.answered, of = coverage.applicable)
+        };
         Self {
             earlier: sign_off::describe_earlier_signatures(workspace, review),
             headline: sign_off::describe_progress(sign_off),
@@ -91,8 +96,7 @@ impl SignOffPanel {
                 review = &review.title,
                 day = labels::format_day(local_time::judged_on(review)),
                 tier = tier,
-                n = coverage.answered,
-                of = coverage.applicable,
+                basis = basis,
             ),
             fingerprint: review.fingerprint.clone(),
         }
