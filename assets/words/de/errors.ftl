@@ -90,3 +90,24 @@ errors-import-hint-use-shipped-samm = das Rahmenwerk OWASP SAMM 2 verwenden, das
 errors-import-hint-use-activity-list = die Aktivitäten als CSV- oder XLSX-Liste importieren, eine je Zeile
 errors-import-hint-use-library-yaml = stattdessen die YAML-Datei der Bibliothek importieren
 errors-import-hint-list-supported-formats = Muster liest eigene Pakete, OSCAL-Kataloge, NIST CPRT und CISO-Assistant-Bibliotheken als YAML oder JSON sowie Listen als CSV, XLSX, XLS oder ODS
+
+errors-sheet-row = Zeile { $line }: Sie enthält mehrere Antworten, eine zu lange Zelle oder Text in einer Spalte ohne Überschrift
+errors-sheet-cell = Zeile { $line }: { $column ->
+    [question] Die Frage fehlt, ist unbekannt, ist nicht eindeutig oder wurde schon in einer anderen Zeile beantwortet
+    [level] Die Antwort muss eine Stufe dieser Frage sein; „Trifft nicht zu“ braucht einen Grund
+    [na] „Trifft nicht zu“ ist bei dieser Frage nicht möglich, oder der Grund lässt sich nicht lesen
+    [dont_know] Tragen Sie bei „Weiß nicht“ ein x ein, oder lassen Sie die Zelle leer
+    [text] Die Antwort hat nicht die Form, die diese Frage verlangt: Stufe, Zahl oder Text
+    [date] Schreiben Sie das Datum als JJJJ-MM-TT
+    [basis] Die Grundlage ist unbekannt oder passt nicht zum Datum: Ein Test braucht eines, alles andere hat keines
+    [id] Die ID ist ungültig oder kommt zweimal vor; bei einer neuen Maßnahme bleibt sie leer
+    [title] Die Maßnahme braucht einen Titel
+    [cost] Schreiben Sie die Kosten mit Währung und ohne Tausenderpunkt, etwa 3000 EUR
+    [effort] Der Aufwand muss gering, mittel oder hoch sein
+    [impact] Die Wirkung muss gering, mittel oder hoch sein
+    [status] Der Status ist unbekannt
+    [node] Die ID der Frage oder Dimension ist ungültig
+    [origin] Der Anlass ist unbekannt
+    [origin_of] „Anlass im Einzelnen“ muss die ID einer Frage oder Dimension nennen
+   *[other] Eine Zelle zeigt einen Fehler oder enthält eine Formel ohne Wert
+}

@@ -566,6 +566,7 @@ fn find_rivals(table: &SourceTable, unread: &[SourceTable]) -> Vec<String> {
 
 fn sheet_problem(line: u32, column: &str, text: &str, hint: &str) -> SheetProblem {
     SheetProblem {
+        sheet: None,
         line: line.into(),
         column: column.to_owned(),
         text: text.to_owned(),

@@ -63,6 +63,9 @@ const EXPORTED: &str = "exported";
 /// A problem in a sheet.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, schemars::JsonSchema)]
 pub struct SheetProblem {
+    /// Name of the sheet, if several were read; `text` then names it too.
+    #[serde(skip)]
+    pub sheet: Option<String>,
     /// Line of the file, beginning with 1; 0 for a problem of the whole file.
     pub line: u64,
     /// Name of the column; empty for a problem of the whole line.
@@ -93,13 +96,20 @@ const SEVERAL_RESPONDENTS: &str = "say whose are meant";
 
 impl SheetProblem {
     fn file_problem(text: &str, hint: &str) -> Self {
-        Self { line: 0, column: String::new(), text: text.to_owned(), hint: hint.to_owned() }
+        Self {
+            sheet: None,
+            line: 0,
+            column: String::new(),
+            text: text.to_owned(),
+            hint: hint.to_owned(),
+        }
     }
 
     /// Returns the problem of a file that can't be read as a table.
     pub(super) fn from_import_error(err: &ImportError) -> Self {
         let problem = err.main_problem();
         Self {
+            sheet: None,
             line: problem.line.unwrap_or(0).into(),
             column: String::new(),
             text: problem.what.to_string(),

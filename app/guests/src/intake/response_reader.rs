@@ -23,6 +23,7 @@ use muster_system::{
     input_files::{self, ListingError},
     local_time,
 };
+use muster_view::text::explain::row_problem;
 
 use super::{
     AnswerDoubt, ReceivedAnswer, ReceivedResponse, ResponseContext, UnreadLine, UnreadReason,
@@ -563,7 +564,7 @@ impl ResponseReader<'_> {
                 let line = |text, reason| UnreadLine { text, reason };
                 let columns =
                     read.unread_columns.into_iter().map(|it| line(it, UnreadReason::UnknownColumn));
-                let rows = problems.iter().map(|it| line(it.to_string(), UnreadReason::SheetRow));
+                let rows = problems.iter().map(|it| line(row_problem(it), UnreadReason::SheetRow));
                 let sheets =
                     read.unread_sheets.into_iter().map(|it| line(it, UnreadReason::OtherSheet));
                 response.context.unread = sheets.chain(columns).chain(rows).collect();

@@ -68,6 +68,7 @@ impl AnswerEntry {
     /// Returns the problem if the row and the current answer together are incomplete.
     pub fn applied_to(&self, current: Option<&Answer>) -> Result<Option<Answer>, SheetProblem> {
         let fail = |column: &str, text: &str, hint: &str| SheetProblem {
+            sheet: None,
             line: self.line,
             column: column.to_owned(),
             text: text.to_owned(),

@@ -112,6 +112,7 @@ impl SheetHeader {
             match find_column(name) {
                 Some(column) if positions.insert(column, index).is_none() => {}
                 Some(column) => problems.push(SheetProblem {
+                    sheet: None,
                     line: table.header_line.into(),
                     column: column.to_owned(),
                     text: "the column is there twice".to_owned(),
@@ -121,6 +122,7 @@ impl SheetHeader {
             }
         }
         let fail = |text: &str| SheetProblem {
+            sheet: None,
             line: table.header_line.into(),
             column: String::new(),
             text: text.to_owned(),

@@ -133,7 +133,7 @@ impl<'a> AnswerSheetReader<'a> {
     fn add_problem(&mut self, line: u64, column: &str, text: String, hint: &str) {
         if self.problems.len() < MAX_PROBLEMS {
             let (column, hint) = (column.to_owned(), hint.to_owned());
-            self.problems.push(SheetProblem { line, column, text, hint });
+            self.problems.push(SheetProblem { sheet: None, line, column, text, hint });
         } else {
             self.unreported += 1;
         }
@@ -150,6 +150,7 @@ impl<'a> AnswerSheetReader<'a> {
             if !others.is_empty() {
                 for problem in self.problems.iter_mut().skip(problems_before) {
                     problem.text = format!("in the sheet “{}”, {}", table.name, problem.text);
+                    problem.sheet = Some(table.name.clone());
                 }
             }
         }

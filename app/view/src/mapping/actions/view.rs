@@ -13,7 +13,7 @@ use crate::{
     mapping::{
         CellReading, MappingDoubt, MappingView, Offer, Selector, SelectorState, WordGroup, one_line,
     },
-    text::{i18n::tr, labels},
+    text::{explain, i18n::tr, labels},
     use_case::DoubtKind,
 };
 
@@ -168,7 +168,7 @@ fn add_doubts(file: &ActionFile, view: &mut View) {
         if let Some((line, column)) = cell {
             view.set_reading(line, column, CellReading::Open);
         }
-        let text = labels::capitalize(&problem.to_string());
+        let text = labels::capitalize(&explain::row_problem(problem));
         view.doubts.push(MappingDoubt { cell, ..MappingDoubt::new(DoubtKind::Guess, text) });
     }
     let content = &file.content;

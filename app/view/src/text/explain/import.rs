@@ -2,6 +2,7 @@
 
 use muster_formats::{
     ColumnRole, FrameworkWithWording, ImportFault, ImportHint, ImportProblem, WordingError,
+    sheet::SheetProblem,
 };
 use muster_model::ids::Name;
 
@@ -67,6 +68,22 @@ pub fn import_problem(it: &ImportFault) -> String {
         // The text isn't capitalised, because it may begin with an id or a file name.
         ImportFault::Other(text) => return text.clone(),
     })
+}
+
+/// Describes the problem of a row of answers or actions. A translation says what the column has to hold.
+pub fn row_problem(it: &SheetProblem) -> String {
+    if it.line == 0 {
+        return it.to_string();
+    }
+    let line = match &it.sheet {
+        Some(sheet) => format!("{} ({sheet})", it.line),
+        None => it.line.to_string(),
+    };
+    if it.column.is_empty() {
+        tr_or!("errors-sheet-row", it, line = line)
+    } else {
+        tr_or!("errors-sheet-cell", it, line = line, column = &it.column)
+    }
 }
 
 /// Describes why the texts of a file can't be the wording of a framework.
@@ -147,4 +164,22 @@ pub fn column_roles() -> [(ColumnRole, &'static str); 16] {
         (ColumnRole::Depth, tr!("frameworks-column-depth")),
         (ColumnRole::Keep, tr!("frameworks-column-keep")),
     ]
+}
+
+#[cfg(test)]
+mod tests {
+    use muster_formats::sheet::read_answers;
+    use muster_model::framework::shipped_framework;
+
+    use super::*;
+    use crate::text::i18n::{Locale, with_locale};
+
+    #[test]
+    fn the_problem_of_a_row_is_translated_by_its_column() {
+        let framework = shipped_framework("five-dimensions").unwrap();
+        let problems = read_answers(b"question,level\nS1,2\nS2,99\n", &framework).unwrap_err();
+        let describe = |locale| with_locale(locale, || row_problem(&problems[0]));
+        assert_eq!(describe(Locale::English), problems[0].to_string());
+        assert!(describe(Locale::German).starts_with("Zeile 3: Die Antwort muss eine Stufe"));
+    }
 }
