@@ -1,9 +1,9 @@
-//! The files that version 0.1.0 wrote still open, with the same answers and the same fingerprint.
+//! The files that released versions wrote still open, with the same answers and the same fingerprint.
 //!
 //! A failure here is a fault of the program: never make the data of a released version again. No test depends on the
 //! day or the time zone.
 
-use std::{fs, path::Path};
+use std::{fs, iter, path::Path};
 
 use muster_sync::ticket::Ticket;
 use serde_json::{Value, json};
@@ -11,19 +11,34 @@ use tempfile::TempDir;
 
 use crate::devices::{Device, copy_folder, read_files};
 
-/// A copy of the golden data.
-struct Golden(TempDir);
+const FIRST_VERSION: &str = "0.1.0";
+/// These also have checks, findings, a correction, a routine, an erasure and more kinds of files.
+const LATER_VERSIONS: &[&str] = &["0.2.0"];
+
+/// A copy of the golden data of one version.
+struct Golden {
+    folder: TempDir,
+    version: &'static str,
+}
 
 impl Golden {
-    fn copy() -> Self {
+    fn copy(version: &'static str) -> Self {
         let folder = tempfile::tempdir().unwrap();
-        let original = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/golden/0.1.0");
+        let original = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/golden").join(version);
         copy_folder(&original, folder.path());
-        Self(folder)
+        Self { folder, version }
+    }
+
+    fn all() -> impl Iterator<Item = Self> {
+        iter::once(Self::copy(FIRST_VERSION)).chain(Self::later())
+    }
+
+    fn later() -> impl Iterator<Item = Self> {
+        LATER_VERSIONS.iter().copied().map(Self::copy)
     }
 
     fn path(&self, name: &str) -> String {
-        self.0.path().join(name).to_str().unwrap().to_owned()
+        self.folder.path().join(name).to_str().unwrap().to_owned()
     }
 
     fn text(&self, name: &str) -> String {
@@ -32,6 +47,22 @@ impl Golden {
 
     fn ana(&self) -> Device {
         Device::new(self.path("data"))
+    }
+
+    /// Returns Ana's device, upgraded if its version needs that.
+    fn upgraded_ana(&self) -> Device {
+        let ana = self.ana();
+        let outcome = offline(&ana, &["organisation", "upgrade", "--yes"]);
+        assert_eq!(outcome["upgraded"], self.version == FIRST_VERSION);
+        ana
+    }
+
+    fn issuer_code(&self) -> String {
+        if self.version == FIRST_VERSION {
+            // That version showed no code. `verify.py` computes it.
+            return "86454-48318-36438-85850-18443-73630".to_owned();
+        }
+        self.text("issuer-code.txt")
     }
 
     fn new_device(&self) -> Device {
@@ -48,7 +79,8 @@ impl Golden {
     fn assert_first_review(&self, device: &Device) {
         let verified = offline(device, &["verify"]);
         assert_eq!(verified["ok"], true, "{verified}");
-        assert_eq!(verified["report"]["signatures"], 1, "{verified}");
+        let revisions = if self.version == FIRST_VERSION { 1 } else { 2 };
+        assert_eq!(verified["report"]["signatures"], revisions, "{verified}");
         assert_eq!(verified["warnings"], json!([]));
 
         let result = offline(device, &["result", "--review", "First"]);
@@ -97,91 +129,166 @@ fn answers(device: &Device, review: &str, question: &str) -> Vec<String> {
 
 #[test]
 fn the_data_folder_opens_with_its_plan_and_its_unsent_answer() {
-    let golden = Golden::copy();
-    let ana = golden.ana();
-    golden.assert_first_review(&ana);
-    assert_eq!(answers(&ana, "Second", "S2"), ["Ana level4 in no envelope yet"]);
-    let action = &offline(&ana, &["action", "list"])["actions"][0];
-    assert_eq!([&action["title"], &action["due"]], ["Name a deputy", "2026-06-30"]);
+    for golden in Golden::all() {
+        let ana = golden.ana();
+        golden.assert_first_review(&ana);
+        assert_eq!(answers(&ana, "Second", "S2"), ["Ana level4 in no envelope yet"]);
+        let action = &offline(&ana, &["action", "list"])["actions"][0];
+        assert_eq!([&action["title"], &action["due"]], ["Name a deputy", "2026-06-30"]);
+    }
 }
 
 #[test]
 fn the_shared_folder_restores_the_workspace() {
-    let golden = Golden::copy();
-    golden.assert_first_review(&golden.restore("folder"));
+    for golden in Golden::all() {
+        golden.assert_first_review(&golden.restore("folder"));
+    }
 }
 
 #[test]
 fn the_bundle_restores_the_workspace() {
-    let golden = Golden::copy();
-    golden.assert_first_review(&golden.restore("ben.muster-bundle"));
+    for golden in Golden::all() {
+        golden.assert_first_review(&golden.restore("ben.muster-bundle"));
+    }
 }
 
 #[test]
 fn the_bundle_and_the_replies_bring_their_answers() {
-    let golden = Golden::copy();
-    let ana = golden.ana();
-    offline(&ana, &["bundle", "import", &golden.path("ben.muster-bundle")]);
-    upgrade(&ana);
-    offline(&ana, &["answers", "import", &golden.path("reply.eml")]);
-    assert_eq!(
-        answers(&ana, "Second", "S1"),
-        ["Ben level5 from the bundle", "Jana level3 from the mail"]
-    );
+    for golden in Golden::all() {
+        offline(&golden.ana(), &["bundle", "import", &golden.path("ben.muster-bundle")]);
+        let ana = golden.upgraded_ana();
+        offline(&ana, &["answers", "import", &golden.path("reply.eml")]);
+        assert_eq!(
+            answers(&ana, "Second", "S1"),
+            ["Ben level5 from the bundle", "Jana level3 from the mail"]
+        );
+    }
 }
 
 #[test]
 fn the_ticket_is_read_and_its_request_is_admitted() {
-    let golden = Golden::copy();
-    let (ana, request) = (golden.ana(), golden.path("new.muster-request"));
-    let join = [
-        "--offline",
-        "join",
-        &golden.path("dora.muster-ticket"),
-        "--me",
-        "Emil",
-        "--out",
-        &request,
-    ];
-    let refused = golden.new_device().run(&join);
-    assert!(refused.code == 1 && refused.err.contains("expired on 2026-01-2"), "{refused:?}");
+    for golden in Golden::all() {
+        let request = golden.path("new.muster-request");
+        let join = [
+            "--offline",
+            "join",
+            &golden.path("dora.muster-ticket"),
+            "--me",
+            "Emil",
+            "--out",
+            &request,
+        ];
+        let refused = golden.new_device().run(&join);
+        assert!(refused.code == 1 && refused.err.contains("expired on 2026-01-2"), "{refused:?}");
 
-    upgrade(&ana);
-    // An owner can still accept a request that was made in time.
-    offline(&ana, &["members", "accept", &golden.path("dora.muster-request"), "--yes"]);
-    let ticket: Ticket = golden.text("dora.muster-ticket").parse().unwrap();
-    assert!(ticket.hosts[0].sockets[0].ip().is_loopback());
-    let invites = offline(&ana, &["invite", "--list"]);
-    let invite = items(&invites["invites"]).find(|it| it["note"] == "Dora").unwrap();
-    assert_eq!(invite["id"], ticket.invite_id().to_string());
-    assert_eq!(invite["uses_left"], 0);
+        let ana = golden.upgraded_ana();
+        // An owner can still accept a request that was made in time.
+        offline(&ana, &["members", "accept", &golden.path("dora.muster-request"), "--yes"]);
+        let ticket: Ticket = golden.text("dora.muster-ticket").parse().unwrap();
+        assert!(ticket.hosts[0].sockets[0].ip().is_loopback());
+        let invites = offline(&ana, &["invite", "--list"]);
+        let invite = items(&invites["invites"]).find(|it| it["note"] == "Dora").unwrap();
+        assert_eq!(invite["id"], ticket.invite_id().to_string());
+        assert_eq!(invite["uses_left"], 0);
+    }
 }
 
 #[test]
 fn the_signed_report_verifies_without_a_workspace() {
-    let golden = Golden::copy();
-    // `verify.py` computes this code.
-    let code = "86454-48318-36438-85850-18443-73630";
-    let checked =
-        offline(&golden.new_device(), &["verify", &golden.path("report.json"), "--from", code]);
-    assert_eq!(checked["fingerprint"], golden.text("fingerprint.txt"));
-    assert!(checked["author"].is_string(), "{checked}");
-    assert_eq!(checked["sign_off"][0]["name"], "Ana");
-    assert_eq!(checked["sign_off"][0]["is_current"], true);
+    for golden in Golden::all() {
+        let code = golden.issuer_code();
+        let checked = offline(
+            &golden.new_device(),
+            &["verify", &golden.path("report.json"), "--from", &code],
+        );
+        assert_eq!(checked["fingerprint"], golden.text("fingerprint.txt"));
+        assert!(checked["author"].is_string(), "{checked}");
+        assert_eq!(checked["sign_off"][0]["name"], "Ana");
+        assert_eq!(checked["sign_off"][0]["is_current"], true);
+    }
 }
 
 #[test]
 fn the_site_card_is_imported() {
-    let golden = Golden::copy();
-    let ana = golden.ana();
-    offline(&ana, &["sites", "import", &golden.path("site.muster-card")]);
-    let sites = ana.ok(&["--offline", "sites", "list"]);
-    assert!(sites.contains("Harbour") && sites.contains("Strategic"), "{sites}");
+    for golden in Golden::all() {
+        let ana = golden.ana();
+        offline(&ana, &["sites", "import", &golden.path("site.muster-card")]);
+        let sites = ana.ok(&["--offline", "sites", "list"]);
+        assert!(sites.contains("Harbour") && sites.contains("Strategic"), "{sites}");
+    }
+}
+
+#[test]
+fn the_check_the_finding_the_correction_the_erasure_and_the_routine_are_kept() {
+    for golden in Golden::later() {
+        let ana = golden.ana();
+        let report =
+            ana.ok(&["--offline", "report", "--review", "First", "--format", "md", "--out", "-"]);
+        for words in ["The restore took an hour.", "Seen twice.", "A test had the wrong level."] {
+            assert!(report.contains(words), "{words}: {report}");
+        }
+        let listed = offline(&ana, &["findings", "--review", "First"]);
+        let own = items(&listed["findings"]).find(|it| it["title"] == "The gate is open at night");
+        assert_eq!(own.unwrap()["number"], 6);
+        assert_eq!(answers(&ana, "First", "S4"), ["Ana level3 ", "Former participant level3 "]);
+        let routine = &offline(&ana, &["action", "routine"])["routines"][0];
+        assert_eq!(routine["history"][0]["figure"]["value"], "5 hours");
+        let action = ana.ok(&["--offline", "action", "show", "Repair the gate"]);
+        assert!(action.contains("The part is ordered."), "{action}");
+    }
+}
+
+#[test]
+fn the_backup_restores_the_workspace() {
+    for golden in Golden::later() {
+        golden.assert_first_review(&golden.restore("backup"));
+    }
+}
+
+#[test]
+fn a_successor_takes_over_with_the_file_of_the_handover() {
+    for golden in Golden::later() {
+        let hana = golden.new_device();
+        let [file, code] =
+            ["handover.muster-bundle", "handover-code.txt"].map(|it| golden.path(it));
+        let restored =
+            offline(&hana, &["restore", &file, "--code", &code, "--take-over", "--me", "Hana"]);
+        assert_eq!(restored["role"], "owner");
+        golden.assert_first_review(&hana);
+    }
+}
+
+#[test]
+fn the_form_the_sitting_and_the_status_reply_are_recorded() {
+    for golden in Golden::later() {
+        let ana = golden.upgraded_ana();
+        offline(&ana, &["answers", "import", &golden.path("form.csv")]);
+        assert_eq!(answers(&ana, "Second", "M1"), ["Fay level2 "]);
+        offline(&ana, &["members", "accept", &golden.path("emil.muster-request"), "--yes"]);
+        assert_eq!(answers(&ana, "Second", "S5"), ["Emil level4 from the sitting"]);
+
+        assert_eq!(offline(&ana, &["action", "import", &golden.path("actions.csv")])["same"], 2);
+        offline(&ana, &["action", "replies", &golden.path("status.eml")]);
+        let plan = offline(&ana, &["action", "list", "--all"]);
+        let action = items(&plan["actions"]).find(|it| it["title"] == "Repair the gate");
+        assert_eq!(action.unwrap()["status"], "done");
+    }
+}
+
+#[test]
+fn the_pages_for_the_board_verify_without_a_workspace() {
+    for golden in Golden::later() {
+        let (reader, code) = (golden.new_device(), golden.issuer_code());
+        for page in ["board.pdf", "board.html"] {
+            let checked = offline(&reader, &["verify", &golden.path(page), "--from", &code]);
+            assert_eq!(checked["ok"], true, "{page}");
+        }
+    }
 }
 
 #[test]
 fn a_team_is_read_only_until_an_owner_upgrades_and_two_upgrades_merge() {
-    let golden = Golden::copy();
+    let golden = Golden::copy(FIRST_VERSION);
     let devices = [golden.ana(), golden.restore("ben.muster-bundle")];
     for (device, question) in devices.iter().zip(["L1", "L2"]) {
         let refused = device.run(&["--offline", "answer", question, "2"]);
