@@ -1,16 +1,49 @@
-//! Fuzz target: a bundle file, opened by a member.
+//! Fuzz target: a bundle, a handover or any file of a shared folder. A member reads the input as it is, and as the
+//! content of a bundle, a move notice and a refusal.
 
 #![no_main]
 
-use muster_model::ids::WorkspaceId;
+use std::cell::RefCell;
+
+use muster_fuzz::{NOW, open_replica};
 use muster_sync::{
-    bundle::{self, BundleCover, BundleKeys},
-    identity::Identity,
+    bundle::{self, BundleContent, BundleCover, BundleLock, LockKind},
+    files,
+    folder::{FolderKind, FolderSync},
+    keys,
+    replica::Replica,
 };
 
+thread_local! {
+    static REPLICA: RefCell<Replica> = RefCell::new(open_replica());
+}
+
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    let _cover = BundleCover::parse_cover(bytes);
-    let identity = Identity::from_seed([1; 32]);
-    let keys = BundleKeys { identity: &identity, passphrase: None };
-    let _opened = bundle::open_bundle(bytes, WorkspaceId::from_bytes([9; 32]), keys);
+    REPLICA.with_borrow_mut(|replica| take_in(replica, bytes));
 });
+
+fn take_in(replica: &mut Replica, bytes: &[u8]) {
+    let (workspace, recipient) =
+        (replica.workspace(), replica.identity().device_card("").recipient);
+    let lock_kind = LockKind::Members;
+    let cover = BundleCover { workspace, created: NOW, lock_kind, key: None, is_for_devices: true };
+    // The version and the cover stand both outside and inside. The zero is an empty removal notice.
+    let head = postcard::to_stdvec(&(3_u8, cover)).unwrap();
+    let locked = keys::encrypt_for(&recipient, &[head.as_slice(), bytes].concat()).unwrap();
+    let sealed = [b"MUSTERBUNDLE".to_vec(), head, vec![0], locked].concat();
+
+    let records = [bytes.to_vec()];
+    let content = BundleContent { records: &records, ..BundleContent::default() };
+    let lock = BundleLock::Devices(vec![recipient.as_str()]);
+    let notice = bundle::pack_bundle(workspace, NOW, &lock, content, &[]).unwrap();
+    let moved = [b"MUSTERMOVED\x01".to_vec(), notice].concat();
+    let checksum = blake3::hash(bytes);
+    let refusal = [b"MUSTERREFUSAL\x01".as_slice(), checksum.as_bytes().as_slice(), bytes].concat();
+
+    let read = [bytes.to_vec(), sealed, moved, refusal].into_iter().enumerate();
+    let read = read.map(|(number, it)| (format!("{number}.muster"), Ok(it))).collect();
+    let intake = FolderSync::new(FolderKind::Shared).take_in(replica, read).unwrap();
+    for attached in &intake.attachments {
+        let _file = files::parse_stored_file(attached);
+    }
+}

@@ -1,11 +1,16 @@
-//! Fuzz target: the content of an opened control envelope, and of one that distributes keys.
+//! Fuzz target: the content of an opened control envelope, of one that distributes keys, and of one with words.
 
 #![no_main]
 
-use muster_model::control::op::ControlBody;
+use muster_model::{
+    control::op::ControlBody,
+    ids::{DeviceId, StreamId},
+    words::Text,
+};
 use muster_sync::keys::KeysPayload;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let _body = ControlBody::decode(bytes);
     let _keys = KeysPayload::parse(bytes);
+    let _text = Text::decode(StreamId::from_bytes([6; 16]), DeviceId::from_bytes([1; 32]), bytes);
 });

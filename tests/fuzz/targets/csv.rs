@@ -1,14 +1,19 @@
-//! Fuzz target: a sheet or any other table of answers.
+//! Fuzz target: a sheet, the export of a form, or any other table of answers or actions.
 
 #![no_main]
 
 use std::sync::{Arc, LazyLock};
 
-use muster_model::framework::{self, Framework};
 use muster_formats::{
     SourceFile,
+    actions::{self, ActionLayout},
     answer_table::{TableFile, TableReader},
     sheet,
+};
+use muster_fuzz::NOW;
+use muster_model::{
+    framework::{self, Framework},
+    plan::ActionAssignee,
 };
 
 static FRAMEWORK: LazyLock<Arc<Framework>> =
@@ -19,9 +24,18 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         Ok(sheet) => assert!(sheet.entries.len() <= FRAMEWORK.questions().len()),
         Err(problems) => assert!(!problems.is_empty()),
     }
+    let owner = |name: &str| ActionAssignee::Named(name.to_owned());
+    let mut layout = ActionLayout::default();
+    if let Ok(proposed) = actions::propose_layout(bytes, &layout) {
+        layout.columns = proposed.columns.into_iter().map(str::to_owned).collect();
+    }
+    let _actions = actions::read_actions(bytes, &layout, &owner, NOW.date());
+
     let Ok(file) = TableFile::read(&SourceFile { path: "", bytes }) else { return };
     let reader = TableReader::new(&file, &FRAMEWORK, &[], "Response");
-    let reading = reader.read(&reader.propose(reader.layout_of(0)), &[]);
+    let layouts = reader.find_layouts();
+    let layout = layouts.first().cloned().unwrap_or_else(|| reader.layout_of(file.largest_tab()));
+    let reading = reader.read(&reader.propose(layout), &layouts);
     for (question, answer) in reading.content.answers.values().flatten() {
         assert!(FRAMEWORK.check_answer(question, answer).is_ok());
     }

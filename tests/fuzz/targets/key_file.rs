@@ -2,12 +2,12 @@
 
 #![no_main]
 
-use std::{fs, process};
+use std::fs;
 
 use muster_sync::{bundle::Passphrase, identity::Identity};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    let path = std::env::temp_dir().join(format!("muster-fuzz-{}.key", process::id()));
+    let path = muster_fuzz::scratch_path("key");
     if fs::write(&path, bytes).is_err() {
         return;
     }

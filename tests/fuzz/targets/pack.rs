@@ -5,6 +5,7 @@
 use muster_model::framework::Framework;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
+    let _received = Framework::parse_received(bytes);
     for name in ["pack.yaml", "pack.json"] {
         if let Ok(framework) = Framework::parse(bytes, name) {
             let canonical = framework.canonical_bytes();

@@ -2,13 +2,21 @@
 
 #![no_main]
 
+use std::sync::LazyLock;
+
 use muster_model::ids::{InviteId, WorkspaceId};
 use muster_sync::{bundle::RequestFile, replica::Reply};
 
 const MAGIC: &[u8] = b"MUSTERREQUEST";
 
+static WORKSPACE: LazyLock<WorkspaceId> = LazyLock::new(|| muster_fuzz::open_replica().workspace());
+
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    assert!(Reply::parse(WorkspaceId::from_bytes([1; 32]), bytes).is_none(), "it isn't signed");
+    let _reply = Reply::parse(*WORKSPACE, bytes);
+    assert!(
+        Reply::parse(WorkspaceId::from_bytes([1; 32]), bytes).is_none(),
+        "it isn't signed for it"
+    );
     for bytes in [bytes, &[MAGIC, &[2], bytes].concat(), &[MAGIC, &[3], bytes].concat()] {
         if let Ok(request) = RequestFile::parse(bytes) {
             assert_eq!(request.encode(), bytes);
