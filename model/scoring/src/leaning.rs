@@ -19,35 +19,16 @@ pub fn level_position(framework: &Framework, question: &Node, answer: &Answer) -
     i64::try_from(position).ok()
 }
 
-/// The answers of one person beside those of the others.
-#[derive(Debug, Clone)]
-pub(crate) struct Standing {
-    /// Whole levels by which they answer higher on average, or lower if negative; `None` up to half a level.
-    pub(crate) leaning: Option<Exact>,
-    /// Sum of the levels by which the mean of each question would move without them.
-    pub(crate) influence: Exact,
-}
-
 /// Differences of a person from the mean of the others, times the number of those others, which keeps them whole.
 #[derive(Debug, Default)]
 struct Differences {
     signed: i64,
-    absolute: i64,
     questions: usize,
 }
 
 /// Returns the people who answer more than half a level higher or lower than the others on average, each with that
 /// difference rounded to whole levels. Of two people only the higher one is returned.
 pub fn find_leanings(framework: &Framework, inputs: &ScoringInputs) -> BTreeMap<MemberId, Exact> {
-    let standings = compare_with_others(framework, inputs).into_iter();
-    standings.filter_map(|(member, it)| Some((member, it.leaning?))).collect()
-}
-
-/// Returns the standing of each person who chose a level on a question on which somebody else did too.
-pub(crate) fn compare_with_others(
-    framework: &Framework,
-    inputs: &ScoringInputs,
-) -> BTreeMap<MemberId, Standing> {
     // By person, then by the number of others.
     let mut sums: BTreeMap<MemberId, BTreeMap<i64, Differences>> = BTreeMap::new();
     for question in framework.questions() {
@@ -62,18 +43,16 @@ pub(crate) fn compare_with_others(
         let total: i64 = levels.iter().map(|it| it.1).sum();
         for (member, level) in levels {
             let sum = sums.entry(member).or_default().entry(others).or_default();
-            let difference = level * others - (total - level);
-            sum.signed += difference;
-            sum.absolute += difference.abs();
+            sum.signed += level * others - (total - level);
             sum.questions += 1;
         }
     }
     let people = sums.len();
-    sums.into_iter().map(|(member, it)| (member, standing(&it, people))).collect()
+    sums.into_iter().filter_map(|(member, it)| Some((member, to_leaning(&it, people)?))).collect()
 }
 
-/// Sums up the differences of one of so many `people`.
-fn standing(by_others: &BTreeMap<i64, Differences>, people: usize) -> Standing {
+/// Sums up the differences of one of so many `people` to whole levels; `None` up to half a level.
+fn to_leaning(by_others: &BTreeMap<i64, Differences>, people: usize) -> Option<Exact> {
     let divide = |sum: i64, by: i64| Exact::whole(sum).checked_div(&Exact::whole(by));
     let sum: Exact = by_others.iter().filter_map(|(others, it)| divide(it.signed, *others)).sum();
     let shared: usize = by_others.values().map(|it| it.questions).sum();
@@ -83,7 +62,5 @@ fn standing(by_others: &BTreeMap<i64, Differences>, people: usize) -> Standing {
         sum.checked_div(&Exact::count(shared)).filter(|_| !is_half).map(|it| it.rounded(0));
     let is_told =
         |it: &Exact| shared >= MIN_SHARED && !(it.is_zero() || (people == 2 && it.is_negative()));
-    let moves =
-        by_others.iter().filter_map(|(others, it)| divide(it.absolute, others * (others + 1)));
-    Standing { leaning: levels.filter(is_told), influence: moves.sum() }
+    levels.filter(is_told)
 }

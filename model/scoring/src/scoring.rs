@@ -18,6 +18,7 @@ mod firmness;
 pub(crate) mod flat_framework;
 mod group_scores;
 pub(crate) mod ladder;
+mod leave_one_out;
 pub(crate) mod live;
 pub(crate) mod measure;
 pub(crate) mod measure_inputs;

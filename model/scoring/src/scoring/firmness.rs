@@ -1,19 +1,17 @@
 //! Firmness: how far a tier deserves belief.
 //!
 //! **Invariant:** each statement comes with the inputs that show it, and is true if the review is scored with them. A
-//! statement may be missing although it is true: the search for a narrow margin doesn't try every set of answers, nor the
-//! search for a decisive person every member of a large group.
+//! statement may be missing although it is true: the search for a narrow margin doesn't try every set of answers.
 
-use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
+use std::{cmp::Reverse, collections::BTreeMap};
 
 use serde::Serialize;
 
 use super::{
-    AnswerChange, Exact, ScoringInputs, Tier,
+    AnswerChange, Exact, ScoringInputs, Tier, leave_one_out,
     trial::{Trial, TrialChanges, TrialQuestion},
 };
 use crate::{
-    answer::Answer,
     framework::Framework,
     ids::{MemberId, NodeId},
     leaning,
@@ -23,9 +21,6 @@ use crate::{
 const MAX_MARGIN: usize = 3;
 /// Maximum number of dimensions, the weakest first, whose answers are combined in the search for a margin.
 const MAX_DIMENSIONS: usize = 10;
-/// Maximum number of answers that are scored again to find a decisive person. With 50 questions that is enough to try
-/// each of 40 people; with 356 questions and 50 people, the four most influential.
-const MAX_RESCORED: usize = 80_000;
 
 /// Reasons to doubt a result. The default has none.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
@@ -110,39 +105,18 @@ fn decisive_person(
     inputs: &ScoringInputs,
     tier: &Tier,
 ) -> Option<DecisivePerson> {
-    let standings = leaning::compare_with_others(framework, inputs);
-    let mut people: Vec<_> = standings.iter().collect();
-    people.sort_by(|one, other| other.1.influence.cmp(&one.1.influence));
-    let answers: usize = inputs.answers.values().map(|it| it.len()).sum();
-    people.truncate((MAX_RESCORED / answers.max(1)).max(1));
-    let mut others = inputs.clone();
-    let decisive = people.into_iter().filter_map(|(member, standing)| {
-        let removed = remove_answers(framework, &mut others, *member);
-        let without = Trial::new(framework, &others).and_then(|it| it.tier());
-        for (question, answer) in removed {
-            Arc::make_mut(others.answers.entry(question).or_default()).insert(*member, answer);
-        }
-        let tier = without.filter(|it| it != tier)?;
-        Some(DecisivePerson { member: *member, tier, leaning: standing.leaning.clone() })
+    let mut tiers = leave_one_out::tiers_without(framework, inputs);
+    tiers.retain(|it| it.1 != *tier);
+    if tiers.is_empty() {
+        return None;
+    }
+    let leanings = leaning::find_leanings(framework, inputs);
+    let decisive = tiers.into_iter().map(|(member, tier)| DecisivePerson {
+        member,
+        tier,
+        leaning: leanings.get(&member).cloned(),
     });
     decisive.min_by_key(|it| (it.tier.rank, it.leaning.is_none(), it.member))
-}
-
-/// Removes and returns the answers of `member` to questions on which another person chose a level.
-fn remove_answers(
-    framework: &Framework,
-    inputs: &mut ScoringInputs,
-    member: MemberId,
-) -> Vec<(NodeId, Arc<Answer>)> {
-    let mut removed = Vec::new();
-    for (id, answers) in inputs.answers.iter_mut().filter(|it| it.1.contains_key(&member)) {
-        let Some(question) = framework.node(id) else { continue };
-        let mut of_others = answers.iter().filter(|it| *it.0 != member);
-        if of_others.any(|it| leaning::level_position(framework, question, it.1).is_some()) {
-            removed.extend(Arc::make_mut(answers).remove(&member).map(|it| (id.clone(), it)));
-        }
-    }
-    removed
 }
 
 /// Tries every single answer, then sets of two and three that take the most from the scores of the weakest dimensions.

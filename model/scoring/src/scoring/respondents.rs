@@ -9,11 +9,13 @@
 //! A question with `depends_on` is only *asked* after
 //! certain answers to another question; otherwise it counts as not applicable.
 
+mod classes;
 mod unscored;
 mod voices;
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
+pub(crate) use classes::interchangeable_members;
 pub(crate) use unscored::{open_question, outside_baseline};
 use voices::{AnswerTally, FigureKind, RespondentSet, WeightedVoices, combine_figures};
 
@@ -110,7 +112,11 @@ pub(crate) fn respondents_in(
 }
 
 /// Marks questions as not applicable if they aren't asked because of the answers to other questions.
-fn exclude_unasked(flat: &FlatFramework<'_>, inputs: &ScoringInputs, items: &mut [QuestionItem]) {
+pub(crate) fn exclude_unasked(
+    flat: &FlatFramework<'_>,
+    inputs: &ScoringInputs,
+    items: &mut [QuestionItem],
+) {
     for (index, asked) in asked_states(flat, inputs, items).into_iter().enumerate() {
         let Some(item) = items.get_mut(index) else { continue };
         match asked {
@@ -487,12 +493,18 @@ impl<'a> QuestionContext<'a> {
         }
         let answers = self.answers.into_iter().flat_map(BTreeMap::values);
         let mut claims = answers.filter(|it| matches!(it.value, AnswerValue::Option(_)));
-        claims.any(|it| match proof {
-            ProofKind::Evidence => it.evidence.iter().any(|it| !it.is_blank()),
-            ProofKind::Reason => it.note.trim().chars().count() >= MIN_REASON_CHARS,
-            ProofKind::Documented => it.basis == AnswerBasis::Documented || self.is_tested(it),
-            ProofKind::Tested => self.is_tested(it),
-        })
+        claims.any(|it| self.has_proof(it, proof))
+    }
+
+    fn has_proof(&self, answer: &Answer, proof: ProofKind) -> bool {
+        match proof {
+            ProofKind::Evidence => answer.evidence.iter().any(|it| !it.is_blank()),
+            ProofKind::Reason => answer.note.trim().chars().count() >= MIN_REASON_CHARS,
+            ProofKind::Documented => {
+                answer.basis == AnswerBasis::Documented || self.is_tested(answer)
+            }
+            ProofKind::Tested => self.is_tested(answer),
+        }
     }
 
     /// Returns whether the answer has a test or dated evidence that isn't older than the question allows.

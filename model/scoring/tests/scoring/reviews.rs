@@ -204,6 +204,20 @@ fn the_highest_tier_needs_an_exercise_of_the_last_year() {
 }
 
 #[test]
+fn the_only_one_of_500_people_with_a_record_decides_the_tier() {
+    let person = |number: u128| MemberId::from_bytes(number.to_be_bytes());
+    let mut inputs = no_answers();
+    for question in ["l", "s", "p", "t", "m"] {
+        inputs
+            .answers_mut(id(question))
+            .extend((0..500).map(|it| (person(it), Arc::new(answer("4")))));
+    }
+    inputs.answers_mut(id("p")).insert(person(321), answer("4@2026-11-21").into());
+    let found = Firmness::new(&parse_framework(FIVE), &inputs).person.unwrap();
+    assert_eq!((found.member, found.tier.id.as_str()), (person(321), "strategic"));
+}
+
+#[test]
 fn only_a_dated_record_proves_an_exercise() {
     let score_answer = |answer: Answer| {
         let mut inputs = inputs("a: l=4 s=4 p=4 t=4 m=4");

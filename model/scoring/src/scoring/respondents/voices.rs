@@ -75,7 +75,7 @@ impl RespondentSet {
 
 impl QuestionContext<'_> {
     /// Returns whether it matters which respondent gave an answer.
-    fn depends_on_authors(&self) -> bool {
+    pub(super) fn depends_on_authors(&self) -> bool {
         let rule = &self.flat.pack.respondents;
         rule.by != VoiceUnit::Person || !rule.role_weights.is_empty()
     }

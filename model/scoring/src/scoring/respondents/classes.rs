@@ -1,0 +1,71 @@
+//! Classes of answers to a question that scoring can't tell apart.
+
+use std::collections::BTreeMap;
+
+use super::QuestionContext;
+use crate::{
+    answer::AnswerValue,
+    framework::ProofKind,
+    ids::{MemberId, OptionId},
+    scoring::{ScoringInputs, flat_framework::FlatFramework},
+    time::Date,
+};
+
+/// All properties of an answer and its author on which a tier can depend.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct AnswerClass<'a> {
+    choice: Choice<'a>,
+    /// Role and team of the author, if the framework uses them.
+    groups: Option<[Option<&'a String>; 2]>,
+    /// For each proof that the question may need, whether the answer has it.
+    proofs: Vec<bool>,
+    evidence_days: Vec<Date>,
+}
+
+/// Value of an answer without its words.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Choice<'a> {
+    Option { id: &'a OptionId, counts_as_na: bool },
+    NotApplicable { counts: bool },
+    DontKnow,
+    Open,
+}
+
+/// Groups the respondents of a question with a scale by the class of their answers.
+pub(crate) fn interchangeable_members(
+    flat: &FlatFramework<'_>,
+    inputs: &ScoringInputs,
+    node_index: usize,
+) -> Vec<Vec<MemberId>> {
+    let Some(question) = QuestionContext::new(flat, inputs, node_index) else { return Vec::new() };
+    let (node, scale) = (question.node, question.scale.scale);
+    let uses_groups = question.depends_on_authors() || flat.pack.respondents.self_excluded;
+    let by_tag = scale.options.iter().flat_map(|it| &it.met_if).map(|it| it.needs);
+    let needed: Vec<ProofKind> = by_tag.chain(node.met_needs).collect();
+    let mut classes: BTreeMap<AnswerClass<'_>, Vec<MemberId>> = BTreeMap::new();
+    for (member, answer) in question.answers.into_iter().flatten() {
+        let choice = match &answer.value {
+            AnswerValue::Option(id) => Choice::Option {
+                id,
+                counts_as_na: scale.na_option.as_ref() == Some(id)
+                    && question.na_counts(&answer.note),
+            },
+            AnswerValue::NotApplicable { reason } => {
+                Choice::NotApplicable { counts: question.na_counts(reason) }
+            }
+            AnswerValue::DontKnow => Choice::DontKnow,
+            AnswerValue::Text(_) | AnswerValue::Number(_) => Choice::Open,
+        };
+        let class = AnswerClass {
+            choice,
+            groups: uses_groups.then(|| [inputs.roles.get(member), inputs.teams.get(member)]),
+            proofs: needed.iter().map(|it| question.has_proof(answer, *it)).collect(),
+            evidence_days: node
+                .evidence
+                .as_ref()
+                .map_or_else(Vec::new, |it| answer.record_days(&it.kind)),
+        };
+        classes.entry(class).or_default().push(*member);
+    }
+    classes.into_values().collect()
+}
