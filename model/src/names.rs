@@ -1,5 +1,7 @@
 //! Comparison and cleaning of names and notes that users type.
 
+use std::collections::BTreeMap;
+
 use unicode_normalization::UnicodeNormalization as _;
 
 use crate::refusal::{LONGEST_NAME, NamedItem, Refusal};
@@ -36,22 +38,40 @@ pub fn checked_name(name: &str, what: NamedItem) -> Result<String, Refusal> {
 /// Returns whether two names are the same to a reader: case, invisible characters and the number of spaces make no
 /// difference.
 pub fn is_same_name(one: &str, other: &str) -> bool {
-    let words = |name: &str| {
-        let visible = name.replace(is_invisible, "");
-        visible.split_whitespace().map(str::to_lowercase).collect::<Vec<_>>()
-    };
-    words(one) == words(other)
+    lowercase_words(one) == lowercase_words(other)
+}
+
+fn lowercase_words(name: &str) -> Vec<String> {
+    name.replace(is_invisible, "").split_whitespace().map(str::to_lowercase).collect()
 }
 
 /// Returns whether a reader could take one name for the other, such as “Dora” with a Latin and with a Cyrillic o.
 ///
 /// This covers the usual confusions with Latin letters, not all that Unicode allows.
 pub fn look_alike(one: &str, other: &str) -> bool {
-    let (one, other) = (to_latin(one), to_latin(other));
-    let shape =
-        |name: &str| name.replace(['I', '1', '|'], "l").replace('0', "O").replace("rn", "m");
-    is_same_name(&one, &other)
-        || shape(&one).split_whitespace().eq(shape(&other).split_whitespace())
+    let (one, other) = (appearance(one), appearance(other));
+    one.0 == other.0 || one.1 == other.1
+}
+
+/// Returns for each name the position of the first one that it [looks like](look_alike), which may be its own.
+pub(crate) fn first_lookalikes(names: &[&str]) -> Vec<usize> {
+    let (mut by_words, mut by_shapes) = (BTreeMap::new(), BTreeMap::new());
+    let mut positions = Vec::new();
+    for (position, name) in names.iter().enumerate() {
+        let (words, shapes) = appearance(name);
+        positions.push(usize::min(
+            *by_words.entry(words).or_insert(position),
+            *by_shapes.entry(shapes).or_insert(position),
+        ));
+    }
+    positions
+}
+
+/// Returns the words of `name` in Latin letters: in lower case, and with one letter for all of a similar shape.
+fn appearance(name: &str) -> (Vec<String>, Vec<String>) {
+    let latin = to_latin(name);
+    let shapes = latin.replace(['I', '1', '|'], "l").replace('0', "O").replace("rn", "m");
+    (lowercase_words(&latin), shapes.split_whitespace().map(str::to_owned).collect())
 }
 
 /// Returns `name` with each character replaced by the Latin one that it looks like.
@@ -115,6 +135,17 @@ mod tests {
         }
         for (other, latin) in LOOKALIKES {
             assert_eq!(other.chars().count(), latin.chars().count(), "{other}");
+        }
+    }
+
+    #[test]
+    fn the_first_lookalike_is_the_one_found_by_comparing_all_pairs() {
+        let mut names = ["Emil", "EmiI", "emii", "EMIL", "Arne", "Ame", "ame", "Ben", "B\u{435}n"];
+        for _ in 0..names.len() {
+            names.rotate_left(1);
+            let expected =
+                names.map(|name| names.iter().position(|it| look_alike(it, name)).unwrap());
+            assert_eq!(first_lookalikes(&names), expected, "{names:?}");
         }
     }
 

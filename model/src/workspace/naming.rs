@@ -6,7 +6,7 @@ use super::{Assessment, Member, Review, Workspace};
 use crate::{
     control::op::RenameTarget,
     ids::{AssessmentId, ReviewId},
-    names::{checked_name, is_same_name, look_alike},
+    names::{checked_name, first_lookalikes, is_same_name, look_alike},
     refusal::{NamedItem, Refusal},
 };
 
@@ -69,10 +69,10 @@ impl Workspace {
     pub fn lookalikes(&self, selected: impl Fn(&Member) -> bool) -> Vec<(&Member, &Member)> {
         let mut members: Vec<&Member> = self.members.values().filter(|it| selected(it)).collect();
         members.sort_by_key(|it| it.seniority);
-        let pairs = members.iter().enumerate().filter_map(|(index, later)| {
-            let earlier =
-                members.iter().take(index).find(|it| look_alike(&it.name, &later.name))?;
-            Some((*earlier, *later))
+        let names: Vec<&str> = members.iter().map(|it| it.name.as_str()).collect();
+        let pairs = members.iter().zip(first_lookalikes(&names)).filter_map(|(later, first)| {
+            let earlier = *members.get(first)?;
+            (earlier.id != later.id).then_some((earlier, *later))
         });
         pairs.collect()
     }
