@@ -8,7 +8,7 @@
 //! **Invariant:** a key is passed on only if it opens an entry. Otherwise a facilitator could name any key in an
 //! entry, such as another facilitator's lane key in a strict review, and would be sent a copy.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use data_encoding::BASE64;
 use muster_model::{
@@ -370,13 +370,17 @@ impl Replica {
     fn opened_batches(&self) -> Vec<OpenedBatch> {
         let control = self.control();
         let mut opened = Vec::new();
+        // Finding an exposure reads all members and keys, and most entries share their key and author.
+        let mut exposures: BTreeMap<(KeyId, DeviceId), RequestExposure> = BTreeMap::new();
         for assessment in control.assessments.keys() {
             let Some(board) = self.state.views.board(*assessment) else { continue };
             for (id, entry) in board.sealed_requests() {
                 let Some(key) = self.state.keys.keyring.get(&id) else { continue };
                 let Some(content) = open_entry(key, *assessment, &entry.value) else { continue };
-                let holders = self.receivers_of(id).into_iter().chain([entry.device]);
-                let exposure = holders.map(|it| exposure_to(control, it)).max().unwrap_or_default();
+                let exposure = *exposures.entry((id, entry.device)).or_insert_with(|| {
+                    let holders = self.receivers_of(id).into_iter().chain([entry.device]);
+                    holders.map(|it| exposure_to(control, it)).max().unwrap_or_default()
+                });
                 opened.push(OpenedBatch {
                     batch: RequestBatch::decode(&content),
                     key: key.clone(),
