@@ -3,6 +3,8 @@
 //! They cover events that concern all members, closed reviews whose result changed, admissions that have no effect, and
 //! members who joined too late to answer.
 
+use std::collections::BTreeMap;
+
 use muster_model::{
     control::{fold::RejectReason, history_event::EventKind},
     ids::DeviceId,
@@ -56,8 +58,10 @@ pub fn describe_new_events(before: &Workspace, current: &Workspace) -> Vec<Strin
     if before.events.len() >= current.events.len() {
         return Vec::new();
     }
-    let is_new =
-        |it: &&HistoryLine| it.by != current.me && is_news(it) && !before.events.contains(it);
+    let known: BTreeMap<_, &HistoryLine> = before.events.iter().map(|it| (it.op, it)).collect();
+    let is_new = |it: &&HistoryLine| {
+        it.by != current.me && is_news(it) && known.get(&it.op).copied() != Some(*it)
+    };
     current.events.iter().filter(is_new).map(|it| describe_event(current, it)).collect()
 }
 
