@@ -140,7 +140,7 @@ pub(crate) fn ui(
 }
 
 /// Computes the comparison again if its inputs or the chosen group changed.
-fn update_comparison(draft: &mut GridDraft, review: &Review, framework: &Framework) {
+fn update_comparison(draft: &mut GridDraft, review: &Review, framework: &Arc<Framework>) {
     let names = draft.names();
     let can_choose = |group: &RespondentGroup| {
         let choices = review.inputs.as_deref().map(|it| groups::group_choices(it, names));

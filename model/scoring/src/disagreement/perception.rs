@@ -38,11 +38,9 @@ impl GroupBy {
 
     /// Returns the respondents of each group, by its name.
     pub fn members_by_group(self, inputs: &ScoringInputs) -> BTreeMap<&str, BTreeSet<MemberId>> {
-        let respondents: BTreeSet<&MemberId> =
-            inputs.answers.values().flat_map(|it| it.keys()).collect();
         let mut groups: BTreeMap<&str, BTreeSet<MemberId>> = BTreeMap::new();
         for (member, group) in self.group_names(inputs) {
-            if respondents.contains(member) {
+            if inputs.answers.values().any(|it| it.contains_key(member)) {
                 groups.entry(group).or_default().insert(*member);
             }
         }

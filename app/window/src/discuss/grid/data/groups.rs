@@ -31,15 +31,15 @@ pub struct GroupComparison {
     pub people: Option<BTreeSet<MemberId>>,
     /// Disagreements within the group, the most important first.
     pub disagreements: DerivedValue<Vec<Disagreement>>,
-    /// Differences between teams.
-    pub group_differences: Arc<Vec<GroupPerception>>,
+    /// Differences between every two teams. Only one tab needs them.
+    pub group_differences: DerivedValue<Vec<GroupPerception>>,
 }
 
 impl GroupComparison {
     /// Computes the comparison for `group`, or for all people. Reuses `previous` if nothing changed.
     pub fn new(
         review: &Review,
-        framework: &Framework,
+        framework: &Arc<Framework>,
         group: Option<RespondentGroup>,
         previous: Option<Self>,
     ) -> Option<Self> {
@@ -57,7 +57,8 @@ impl GroupComparison {
         let group_differences = if let Some(previous) = previous.filter(has_same_inputs) {
             previous.group_differences
         } else {
-            Arc::new(group_differences(framework, inputs))
+            let (framework, inputs) = (Arc::clone(framework), Arc::clone(inputs));
+            DerivedValue::new(move || group_differences(&framework, &inputs))
         };
         Some(Self { inputs: Arc::clone(inputs), group, people, disagreements, group_differences })
     }
