@@ -1,6 +1,9 @@
-//! Measures how long a report takes in each format, for a typical review and for a very large one.
+//! Measures how long the view of a result and each report take, for 50 and for 500 people. It prints a table.
 //!
-//! Run it with `cargo bench -p muster --bench report`. It prints a table.
+//! ```sh
+//! cargo build --release --workspace
+//! MUSTER_PDF=$PWD/target/release/muster-pdf cargo bench -p muster --bench report
+//! ```
 #![expect(
     clippy::unwrap_used,
     clippy::print_stdout,
@@ -12,7 +15,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
     fmt::{self, Write as _},
     sync::Arc,
-    time::Instant,
+    time::{Duration, Instant},
 };
 
 use muster_model::{
@@ -33,14 +36,29 @@ use muster_view::review::brief::Brief;
 /// Time at which everything in the test data happens.
 pub(crate) const NOW: Timestamp = Timestamp(1_795_000_000_000);
 
+/// The same questions with 50 people and with ten times as many.
+pub(crate) const SIZES: [ReviewSize; 2] = [
+    ReviewSize { dimensions: 4, questions_per_dimension: 89, people: 50 },
+    ReviewSize { dimensions: 4, questions_per_dimension: 89, people: 500 },
+];
+/// A review with a very long framework.
+pub(crate) const LONG: ReviewSize =
+    ReviewSize { dimensions: 46, questions_per_dimension: 26, people: 50 };
+
 fn main() {
     // `cargo test --benches` runs the program without this argument, only to see whether it starts.
     if !std::env::args().any(|it| it == "--bench") {
         return;
     }
-    measure_brief(ReviewSize { dimensions: 4, questions_per_dimension: 89, people: 50 });
-    measure(ReviewSize { dimensions: 5, questions_per_dimension: 8, people: 5 });
-    measure(ReviewSize { dimensions: 46, questions_per_dimension: 26, people: 50 });
+    assert!(ReportFormat::Pdf.is_available(), "set MUSTER_PDF to the full path of muster-pdf");
+    measure(
+        ReviewSize { dimensions: 5, questions_per_dimension: 8, people: 5 },
+        &[ReportFormat::Pdf],
+    );
+    measure(LONG, &[ReportFormat::Pdf]);
+    for size in SIZES {
+        measure(size, &ReportFormat::ALL);
+    }
 }
 
 /// Size of a generated review.
@@ -58,46 +76,67 @@ impl fmt::Display for ReviewSize {
     }
 }
 
-/// Prints the median time that the brief of a review of this size takes, including the search for reasons to doubt it.
-fn measure_brief(size: ReviewSize) {
-    let framework = Arc::new(framework(size));
-    let workspace = workspace(&framework, size.people);
-    let review = workspace.reviews.values().next().unwrap();
-    let run = |_| {
-        let start = Instant::now();
-        std::hint::black_box(Firmness::new(&framework, review.inputs.as_ref().unwrap()));
-        std::hint::black_box(Brief::new(&workspace, review).unwrap());
-        start.elapsed()
-    };
-    let mut durations: Vec<_> = (0..7).map(run).collect();
-    durations.sort();
-    let median = durations.into_iter().nth(3).unwrap();
-    println!("{size}\n  {:15} {median:7.2?}", "brief");
-}
-
-/// Writes the record or the slides of a review of this size in each format, and prints duration and size.
-fn measure(size: ReviewSize) {
+/// Measures the view of a result of this size, the report as PDF, and the record or the slides in `formats`.
+fn measure(size: ReviewSize, formats: &[ReportFormat]) {
     println!("{size}");
     let framework = Arc::new(framework(size));
     let workspace = workspace(&framework, size.people);
     let review = workspace.reviews.values().next().unwrap();
     let source = ReportSource { workspace: &workspace, review, framework: &framework };
-    for format in ReportFormat::available() {
-        let options = if format == ReportFormat::Pptx {
-            ReportOptions::default()
+    measure_view(source);
+    measure_report(source, "report", &ReportOptions::default(), ReportFormat::Pdf);
+    for format in formats {
+        if *format == ReportFormat::Pptx {
+            measure_report(source, "slides", &ReportOptions::default(), *format);
         } else {
-            ReportOptions::record()
-        };
-        let start = Instant::now();
-        let result = muster_report::make_report(source, &options, format);
-        let (name, duration) = (format.name(), start.elapsed());
-        match result {
-            Ok(report) => {
-                let kib = report.bytes.len() >> 10;
-                println!("  {name:15} {duration:7.2?} {kib:6} KiB, {}", report.counts);
-            }
-            Err(err) => println!("  {name:15} {duration:7.2?} {err}"),
+            measure_report(source, "record", &ReportOptions::record(), *format);
         }
+    }
+}
+
+/// Prints the time that the first view of a result takes. Later views and reports reuse firmness and disagreements.
+fn measure_view(source: ReportSource<'_>) {
+    let ReportSource { workspace, review, framework } = source;
+    let inputs = review.inputs.as_ref().unwrap();
+    let firmness = median_duration(|| Firmness::new(framework, inputs));
+    let disagreements = median_duration(|| disagreement::find_disagreements(framework, inputs));
+    let brief = median_duration(|| Brief::new(workspace, review).unwrap());
+    let (title, total) = ("view of the result", firmness + disagreements + brief);
+    println!(
+        "  {title:32} {total:7.2?}: firmness {firmness:.2?}, disagreements {disagreements:.2?}, brief {brief:.2?}"
+    );
+}
+
+/// Returns the median duration of five calls.
+fn median_duration<T>(work: impl Fn() -> T) -> Duration {
+    let mut durations = [Duration::ZERO; 5];
+    for duration in &mut durations {
+        let start = Instant::now();
+        std::hint::black_box(work());
+        *duration = start.elapsed();
+    }
+    durations.sort_unstable();
+    let [_, _, median, _, _] = durations;
+    median
+}
+
+/// Writes one report, and prints its duration and size.
+fn measure_report(
+    source: ReportSource<'_>,
+    kind: &str,
+    options: &ReportOptions,
+    format: ReportFormat,
+) {
+    let title = format!("{kind}, {}", format.name());
+    let start = Instant::now();
+    let result = muster_report::make_report(source, options, format);
+    let duration = start.elapsed();
+    match result {
+        Ok(report) => {
+            let kib = report.bytes.len() >> 10;
+            println!("  {title:32} {duration:7.2?} {kib:6} KiB, {}", report.counts);
+        }
+        Err(err) => println!("  {title:32} {duration:7.2?} failed: {err:?}"),
     }
 }
 

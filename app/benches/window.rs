@@ -66,9 +66,10 @@ fn main() {
     if !std::env::args().any(|it| it == "--bench") {
         return;
     }
-    measure(ReviewSize { dimensions: 10, questions_per_dimension: 12, people: 50 });
-    measure(ReviewSize { dimensions: 46, questions_per_dimension: 26, people: 50 });
-    measure(ReviewSize { dimensions: 46, questions_per_dimension: 26, people: 200 });
+    for size in report_bench::SIZES {
+        measure(size);
+    }
+    measure(report_bench::LONG);
 }
 
 /// Opens a review of this size, and prints the duration of the first frame and of frames on the main pages.
@@ -81,28 +82,36 @@ fn measure(size: ReviewSize) {
     println!("  {:28} {:7.2?}", "first frame", start.elapsed());
     for screen in [Screen::Collect, Screen::Answer, Screen::Discuss, Screen::Result] {
         window.app.state_mut().go(screen);
-        for _ in 0..5 {
-            window.draw_frame(Vec::new());
-        }
-        let name = screen.title();
-        window.measure_frames(&format!("{name}, idle"), |_| Vec::new());
-        window.measure_frames(&format!("{name}, scrolling"), |frame| {
-            let y = if frame < FRAMES / 2 { -40.0 } else { 40.0 };
-            vec![
-                Event::PointerMoved(Pos2::new(520.0, 420.0)),
-                Event::MouseWheel {
-                    unit: MouseWheelUnit::Point,
-                    delta: Vec2::new(0.0, y),
-                    phase: egui::TouchPhase::Move,
-                    source: egui::MouseWheelSource::Wheel,
-                    modifiers: egui::Modifiers::NONE,
-                },
-            ]
-        });
+        window.measure_page(screen.title());
         if screen == Screen::Answer {
             window.measure_frames("Answer, pressing keys", |frame| vec![arrow_key(frame)]);
+        } else if screen == Screen::Discuss {
+            let Some(click) = window.click(GRID_TAB) else {
+                println!("  {GRID_TAB:28} not measured: there is no such tab");
+                continue;
+            };
+            println!("  {:28} {click:7.2?}", "click on the tab");
+            window.measure_page(GRID_TAB);
         }
     }
+}
+
+/// Label of the tab of Discuss that shows every answer.
+const GRID_TAB: &str = "All questions";
+
+/// Returns the events of a frame while scrolling: first down, then up again.
+fn scroll_events(frame: usize) -> Vec<Event> {
+    let y = if frame < FRAMES / 2 { -40.0 } else { 40.0 };
+    vec![
+        Event::PointerMoved(Pos2::new(520.0, 420.0)),
+        Event::MouseWheel {
+            unit: MouseWheelUnit::Point,
+            delta: Vec2::new(0.0, y),
+            phase: egui::TouchPhase::Move,
+            source: egui::MouseWheelSource::Wheel,
+            modifiers: egui::Modifiers::NONE,
+        },
+    ]
 }
 
 /// Returns the key pressed in a frame: arrow down and arrow up in turn.
@@ -125,8 +134,8 @@ impl Window {
         Self { ctx, app, seconds: 0.0 }
     }
 
-    /// Draws a frame in which `events` happen.
-    fn draw_frame(&mut self, events: Vec<Event>) -> FrameDuration {
+    /// Runs the code of a frame in which `events` happen. Returns its shapes, and the pixels per point.
+    fn lay_out(&mut self, events: Vec<Event>) -> (Vec<egui::epaint::ClippedShape>, f32) {
         self.seconds += 1.0 / 60.0;
         let input = RawInput {
             screen_rect: Some(Rect::from_min_size(Pos2::ZERO, Vec2::new(1280.0, 800.0))),
@@ -134,7 +143,6 @@ impl Window {
             events,
             ..RawInput::default()
         };
-        let start = Instant::now();
         let app = &mut self.app;
         let output = self.ctx.run_ui(input, |ui| {
             app.logic(ui.ctx());
@@ -142,10 +150,40 @@ impl Window {
         });
         let egui::FullOutput { shapes, pixels_per_point, mut textures_delta, .. } = output;
         textures_delta.clear();
+        (shapes, pixels_per_point)
+    }
+
+    /// Draws a frame in which `events` happen.
+    fn draw_frame(&mut self, events: Vec<Event>) -> FrameDuration {
+        let start = Instant::now();
+        let (shapes, pixels_per_point) = self.lay_out(events);
         let layout = start.elapsed();
         let triangles = self.ctx.tessellate(shapes, pixels_per_point);
         assert!(!triangles.is_empty(), "something is drawn");
         FrameDuration { layout, tessellation: start.elapsed().saturating_sub(layout) }
+    }
+
+    /// Clicks on the text `label`, if it is shown. Returns the duration of the frame in which the button is released.
+    fn click(&mut self, label: &str) -> Option<Duration> {
+        let (shapes, _) = self.lay_out(Vec::new());
+        let pos = shapes.iter().find_map(|it| {
+            let egui::Shape::Text(text) = &it.shape else { return None };
+            (text.galley.text() == label).then(|| text.visual_bounding_rect().center())
+        })?;
+        let (button, modifiers) = (egui::PointerButton::Primary, egui::Modifiers::NONE);
+        let event = |pressed| Event::PointerButton { pos, button, pressed, modifiers };
+        self.draw_frame(vec![Event::PointerMoved(pos)]);
+        self.draw_frame(vec![event(true)]);
+        Some(self.draw_frame(vec![event(false)]).total())
+    }
+
+    /// Measures the page that was just chosen: while it opens, while nothing happens, and while scrolling.
+    fn measure_page(&mut self, name: &str) {
+        let opening = (0..5).map(|_| self.draw_frame(Vec::new()).total()).max().unwrap();
+        let title = format!("{name}, opening");
+        println!("  {title:28} longest {opening:7.2?}");
+        self.measure_frames(&format!("{name}, idle"), |_| Vec::new());
+        self.measure_frames(&format!("{name}, scrolling"), scroll_events);
     }
 
     /// Draws frames with the events that `events` returns for each, and prints how long they took.
@@ -154,7 +192,10 @@ impl Window {
             (0..FRAMES).map(|frame| self.draw_frame(events(frame))).collect();
         let layout = median_and_p95(frames.iter().map(|it| it.layout).collect());
         let tessellation = median_and_p95(frames.iter().map(|it| it.tessellation).collect());
-        println!("  {title:28} layout {layout}; tessellation {tessellation}");
+        let longest = frames.iter().map(FrameDuration::total).max().unwrap();
+        println!(
+            "  {title:28} longest {longest:7.2?}; layout {layout}; tessellation {tessellation}"
+        );
     }
 }
 
@@ -167,6 +208,12 @@ struct FrameDuration {
     layout: Duration,
     /// Turning its shapes into triangles.
     tessellation: Duration,
+}
+
+impl FrameDuration {
+    fn total(&self) -> Duration {
+        self.layout + self.tessellation
+    }
 }
 
 /// Returns the median and the 95th percentile of [`FRAMES`] durations.
