@@ -109,11 +109,9 @@ fn facilitators_share_states_and_a_refusal_survives_a_concurrent_reminder() {
 }
 
 #[test]
-fn a_form_has_a_part_and_a_mail_for_each_set_of_questions() {
+fn a_form_has_a_part_for_each_set_of_questions_and_one_mail_for_all() {
     let folder = tempfile::tempdir().unwrap();
     let ana = review_with_guests(folder.path());
-    ana.ok(&["members", "add", "Tom Berg", "--dimensions", "staffing"]);
-    ana.ok(&["ask", "Tom", "--address", "tom@example.com"]);
     assert_eq!(ana.run(&["ask", "--link", LINK]).code, 1, "there is no form yet");
     let word = &archive_files(&write_form(&ana, "microsoft", "docx"))["word/document.xml"];
     assert!(word.contains(">4. [S1] ") && word.contains(">C. 3 = Defined: "), "{word}");
@@ -128,15 +126,13 @@ fn a_form_has_a_part_and_a_mail_for_each_set_of_questions() {
     let written = ana.json(&["ask", "--link", LINK]);
     let mail = fs::read_to_string(written["files"][0]["file"].as_str().unwrap()).unwrap();
     assert!(
-        mail.contains("Bcc: <jana@example.com>, <tom@example.com>") && !mail.contains("To:"),
+        mail.contains("Bcc: <jana@example.com>, <ben@example.com>") && !mail.contains("To:"),
         "{mail}"
     );
     ana.ok(&["ask", "--sent"]);
     let reminder = ana.ok(&["ask", "--text"]);
-    for (part, count) in
-        [("Reminder: ", 2), (LINK, 2), ("stored in LimeSurvey", 2), ("“Part 1", 1), ("“Part 2", 1)]
-    {
-        assert_eq!(reminder.matches(part).count(), count, "{part}: {reminder}");
+    for part in ["Reminder: ", LINK, "): Jana Novak\n", "stored in LimeSurvey"] {
+        assert_eq!(reminder.matches(part).count(), 1, "{part}: {reminder}");
     }
     assert!(ana.ok(&["ask", "Jana", "--by-mail", "--text"]).contains("\nS1 "));
 }

@@ -33,34 +33,19 @@ fn prepare_form(mara: &mut User) -> String {
     fs::read_to_string(mara.save("Save the questions")).unwrap()
 }
 
-struct Mail {
-    addresses: String,
-    text: String,
-}
-
-/// Sends the mails to `n` people from webmail.
-fn send(mara: &mut User, n: usize) -> Vec<Mail> {
+/// Sends the one mail to `n` people from webmail. Returns its addresses and its text.
+fn send(mara: &mut User, n: usize) -> (String, String) {
     mara.click("In the browser");
-    let (mut mails, mut recipients) = (Vec::new(), 0);
-    while recipients < n {
-        mara.window.run_ok();
-        let seen = mara.read();
-        let name = seen.split(" | ").find_map(|it| it.strip_prefix("Copy the text for ")).unwrap();
-        let field = if name.contains(" people") { "addresses for Bcc" } else { "address" };
-        let addresses = mara.copy(&format!("Copy the {field}: {name}"));
-        let text = mara.copy(&format!("Copy the text for {name}"));
-        assert!((0..25).all(|it| !text.contains(&person(it).0)), "{text}");
-        recipients += addresses.split(", ").count();
-        mails.push(Mail { addresses, text });
-    }
-    assert_eq!(recipients, n);
-    mara.click(if mails.len() == 1 { "I have sent this mail" } else { "I have sent these" });
-    mails
+    let addresses = mara.copy("Copy the addresses");
+    assert_eq!(addresses.split(", ").count(), n);
+    let text = mara.copy(&format!("Copy the text for {n} people"));
+    mara.click("I have sent this mail");
+    (addresses, text)
 }
 
-/// Plays the form tool: each of `people` chooses the part that their mail names, and level 2 in every question that is
+/// Plays the form tool: each of `people` chooses the part that `mail` names, and level 2 in every question that is
 /// shown. Writes the export, and returns the number of answers.
-fn export(survey: &str, mails: &[Mail], people: Range<usize>, path: &Path) -> usize {
+fn export(survey: &str, mail: &str, people: Range<usize>, path: &Path) -> usize {
     let rows: Vec<Vec<&str>> = survey.lines().map(|it| it.split('\t').collect()).collect();
     let fields: Vec<_> =
         rows.chunk_by(|_, next| next[0] == "A").filter(|it| it[0][0] == "Q").collect();
@@ -69,9 +54,9 @@ fn export(survey: &str, mails: &[Mail], people: Range<usize>, path: &Path) -> us
     let mut answers = 0;
     for index in people {
         let (name, address) = person(index);
-        let text = &mails.iter().find(|it| it.addresses.contains(&address)).unwrap().text;
-        assert!(text.contains("about 10 minutes"), "{text}");
-        let part = fields[2][1..].iter().find(|it| text.contains(it[4])).unwrap();
+        let line = mail.lines().find(|it| it.contains(&name)).unwrap();
+        assert!(line.contains("about 10 minutes"), "{line}");
+        let part = fields[2].iter().find(|it| line.contains(it[4])).unwrap();
         let mut cells = vec![name.as_str(), &address, part[4]];
         for field in &fields[3..] {
             let is_shown = field[0][3] == "1" || field[0][3].contains(part[2]);
@@ -94,23 +79,22 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     let mut mara = User::start(home.path());
     let survey = prepare_form(&mut mara);
     mara.type_into("Link for respondents", LINK);
-    mara.click("Write the mails");
-    let requests = send(&mut mara, 25);
+    mara.click("Write the mail");
+    let (_, request) = send(&mut mara, 25);
     mara.sees("Asked · ");
 
     let mut mara = mara.return_after(7);
     let file = home.path().join("responses.csv");
-    let answers = export(&survey, &requests, 0..25, &file);
+    let answers = export(&survey, &request, 0..25, &file);
     mara.sees("Asked · 7 days ago");
     drop_file(&mut mara.window, &file);
     mara.click(&format!("Record {answers} answers"));
     mara.click_each(&["Not now", "End collecting", "End now", "Finish review", "Sign and finish"]);
     mara.click("Thank those who answered");
-    let thanks = send(&mut mara, 25).remove(0).text;
+    let (_, thanks) = send(&mut mara, 25);
     assert!(thanks.contains(&mara.tier()) && !thanks.contains("Ida"), "{thanks}");
     // Dropping the file is a step too. A mail program saves two clicks for each mail.
-    assert_eq!(mara.take_clicks() + 1, 22 + 2 * requests.len());
-    assert!(requests.len() <= 7, "people with the same job share a mail");
+    assert_eq!(mara.take_clicks() + 1, 24);
 
     // The same form is used again, and still has the old responses.
     let mut mara = mara.return_after(190);
@@ -128,11 +112,11 @@ fn a_wrong_link_is_put_right_and_only_those_who_can_still_answer_are_reminded() 
     let mut mara = User::start(home.path());
     let survey = prepare_form(&mut mara);
     mara.type_into("Link for respondents", LINK.trim_end_matches('1'));
-    mara.click_each(&["Write the mails", "Change the form or its link"]);
+    mara.click_each(&["Write the mail", "Change the form or its link"]);
     mara.type_into("Link for respondents", "1");
-    mara.click("Write the mails");
-    let requests = send(&mut mara, 25);
-    assert!(requests.iter().all(|it| it.text.contains(LINK)));
+    mara.click("Write the mail");
+    let (_, request) = send(&mut mara, 25);
+    assert!(request.contains(LINK), "{request}");
     mara.click("Set a due date");
     let due = Date::of_days(local_time::today().days_since_epoch() + 14);
     mara.type_into("Due date (optional)", &due.to_string());
@@ -159,17 +143,14 @@ fn a_wrong_link_is_put_right_and_only_those_who_can_still_answer_are_reminded() 
         mara.sees(text);
     }
     let file = home.path().join("responses.csv");
-    let first = export(&survey, &requests, 0..15, &file);
+    let first = export(&survey, &request, 0..15, &file);
     drop_file(&mut mara.window, &file);
     mara.click_each(&[&format!("Record {first} answers"), "Remind 8 people"]);
-    let reminders = send(&mut mara, 8);
-    let is_reminded = |name: &str| reminders.iter().any(|it| it.addresses.contains(name));
-    assert!(is_reminded("Sue.Roth") && !is_reminded("Tom.Roth"));
-    for Mail { text, .. } in &reminders {
-        assert!(text.contains("Answers were due on") && text.contains(LINK), "{text}");
-    }
+    let (addresses, reminder) = send(&mut mara, 8);
+    assert!(addresses.contains("Sue.Roth") && !addresses.contains("Tom.Roth"), "{addresses}");
+    assert!(reminder.contains("Answers were due on") && reminder.contains(LINK), "{reminder}");
     mara.sees("Reminded · ");
-    let rest = export(&survey, &requests, 0..23, &file) - first;
+    let rest = export(&survey, &request, 0..23, &file) - first;
     drop_file(&mut mara.window, &file);
     mara.click(&format!("Record {rest} answers"));
     mara.wait("all replies", |it| {

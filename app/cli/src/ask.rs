@@ -59,7 +59,7 @@ pub(super) struct AskCommand {
     /// Write the guests' questions as a file from which this tool makes a form
     #[arg(long, value_name = "TOOL", group = "task")]
     form: Option<ToolArgument>,
-    /// Link at which people fill in that form; each part gets one mail, and the link is kept for reminders
+    /// Link at which people fill in that form; they get one mail, and the link is kept for reminders
     #[arg(long, value_name = "URL", group = "task")]
     link: Option<String>,
     /// Ask by mail instead of the form

@@ -322,7 +322,7 @@ const EXAMPLES: &CommandExamples = &[
             ("Write an Excel sheet for each guest", "muster ask --sheets sheets"),
             ("Note that you have sent the drafts", "muster ask --sent"),
             ("Write the questions for your company's form", "muster ask --form microsoft"),
-            ("Write the mails with its link", "muster ask --link https://forms.example.com/r/7"),
+            ("Write one mail with its link", "muster ask --link https://forms.example.com/r/7"),
             ("Jana won't answer, so don't remind her", "muster ask Jana --state declined"),
         ],
     ),

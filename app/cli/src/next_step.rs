@@ -190,7 +190,7 @@ fn for_guests(context: &ReviewContext, last: &LastStep) -> Option<NextStep> {
     let (workspace, mut members) = (context.workspace(), context.review.lanes.keys());
     match last {
         LastStep::AddedGuest => Some(step("ask", "writes the mails, once you have added everyone")),
-        LastStep::WroteForm => Some(step("ask --link URL", "writes one mail for each part")),
+        LastStep::WroteForm => Some(step("ask --link URL", "writes one mail for all")),
         LastStep::Asked if members.any(|it| workspace.is_guest(*it)) => Some(step(
             "answers import FOLDER",
             "takes in the replies that you have saved there; for a form, name its export",

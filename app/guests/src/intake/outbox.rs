@@ -17,7 +17,7 @@ use super::{
     mail_draft::MailDraft,
     request::{MissingRespondent, RequestContext, RequestText},
 };
-use crate::form::{find_part, uses_form};
+use crate::form::uses_form;
 
 /// A file that is ready to be written.
 #[derive(Debug, Clone)]
@@ -42,9 +42,24 @@ pub fn compose(
     now: Timestamp,
 ) -> io::Result<Vec<OutgoingFile>> {
     let (mut files, mut names) = (Vec::new(), BTreeSet::new());
+    let (book, review) = (context.requests, context.review.id);
     let (by_form, by_mail): (Vec<_>, Vec<_>) =
-        respondents.iter().partition(|it| uses_form(context.requests, it.member));
-    files.extend(compose_for_form(context, &by_form, &mut names));
+        respondents.iter().partition(|it| uses_form(book, it.member));
+    if let Some(form) = book.form(review) {
+        for letter in [Letter::Request, Letter::Reminder] {
+            let members: Vec<_> = by_form
+                .iter()
+                .filter(|it| it.letter(book, review) == letter)
+                .map(|it| it.member.id)
+                .collect();
+            files.extend(compose_shared(
+                context,
+                &context.write_for_form(form, letter),
+                &members,
+                &mut names,
+            ));
+        }
+    }
     for respondent in by_mail {
         let member = respondent.member;
         let name = unique_name(&member.name, &mut names);
@@ -89,45 +104,17 @@ pub fn compose(
     Ok(files)
 }
 
-/// Composes a mail for each part of the form. One mail for all would have to say who answers which questions.
-fn compose_for_form(
-    context: RequestContext<'_>,
-    respondents: &[&MissingRespondent<'_>],
-    names: &mut BTreeSet<String>,
-) -> Vec<OutgoingFile> {
-    let (book, review) = (context.requests, context.review);
-    let Some(form) = book.form(review.id) else { return Vec::new() };
-    let mut files = Vec::new();
-    for (index, part) in form.parts.iter().enumerate() {
-        let number = (form.parts.len() > 1).then_some(index + 1);
-        for letter in [Letter::Request, Letter::Reminder] {
-            let members: Vec<MemberId> = respondents
-                .iter()
-                .filter(|it| it.letter(book, review.id) == letter)
-                .map(|it| it.member.id)
-                .filter(|it| find_part(form, review, context.framework, *it) == Some(part))
-                .collect();
-            let text = context.write_for_form(form, part, letter);
-            files.extend(compose_shared(context, &text, &members, number, names));
-        }
-    }
-    files
-}
-
 /// Composes the thanks to `members`.
 pub fn compose_thanks(context: RequestContext<'_>, members: &[MemberId]) -> Vec<OutgoingFile> {
     let Some(text) = context.write_thanks() else { return Vec::new() };
-    compose_shared(context, &text, members, None, &mut BTreeSet::new())
+    compose_shared(context, &text, members, &mut BTreeSet::new())
 }
 
 /// Composes one mail for all `members`. Each member without an address gets a draft of their own.
-///
-/// `part` is the number of their part in a form that has several.
 fn compose_shared(
     context: RequestContext<'_>,
     text: &RequestText,
     members: &[MemberId],
-    part: Option<usize>,
     names: &mut BTreeSet<String>,
 ) -> Vec<OutgoingFile> {
     let address_of = |it: &MemberId| context.requests.address(context.review.id, *it);
@@ -135,11 +122,10 @@ fn compose_shared(
         members.iter().partition(|it| address_of(it).is_empty());
     let mut files = Vec::new();
     for members in [known].into_iter().chain(unknown.into_iter().map(|it| vec![it])) {
-        let name = match (members.as_slice(), part) {
-            ([], _) => continue,
-            ([only], _) => labels::member_name(context.workspace, *only),
-            (several, None) => tr!("ask-people", n = several.len()),
-            (several, Some(part)) => tr!("ask-form-people", n = several.len(), part = part),
+        let name = match members.as_slice() {
+            [] => continue,
+            [only] => labels::member_name(context.workspace, *only),
+            several => tr!("ask-people", n = several.len()),
         };
         let address = members.iter().map(address_of).collect::<Vec<_>>().join(", ");
         let draft = MailDraft { name, address, text: text.clone(), sheet: None };

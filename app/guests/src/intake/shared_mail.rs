@@ -1,7 +1,7 @@
 //! Mails that are the same for many people: the link to a form, and the thanks with the result.
 
 use muster_model::{framework::Node, workspace::visible::Visible};
-use muster_sync::request_book::{FormPart, FormRecord, Letter};
+use muster_sync::request_book::{FormRecord, Letter};
 use muster_view::{
     review::brief::{Brief, to_lines},
     text::{
@@ -11,20 +11,15 @@ use muster_view::{
     },
 };
 
-use super::request::{RequestContext, RequestText};
+use super::request::{RequestContext, RequestText, spoken_name};
 use crate::form;
 
 /// Largest number of actions that the thanks name.
 const MAX_ACTIONS: usize = 5;
 
 impl RequestContext<'_> {
-    /// Writes the request or reminder to fill in `part` of `form`.
-    pub(super) fn write_for_form(
-        &self,
-        form: &FormRecord,
-        part: &FormPart,
-        letter: Letter,
-    ) -> RequestText {
+    /// Writes the request or reminder to fill in `form`.
+    pub(super) fn write_for_form(&self, form: &FormRecord, letter: Letter) -> RequestText {
         let subject = tr!("ask-form-subject", title = self.title(), review = &self.review.title);
         let (subject, opening) = if letter == Letter::Request {
             (subject, self.opening())
@@ -34,15 +29,38 @@ impl RequestContext<'_> {
         let link = format!("{}\n{}", tr!("ask-form-here"), form.link);
         let mut paragraphs = vec![tr!("ask-hello-all").to_owned(), opening, link];
         paragraphs.extend(self.describe_due());
-        if form.parts.len() > 1 {
-            paragraphs.push(tr!("ask-form-own-part", title = &part.title));
-        }
-        let questions: Vec<&Node> =
-            part.questions.iter().filter_map(|it| self.framework.node(it)).collect();
-        paragraphs.push(tr!("ask-time", time = duration::describe(self.framework, &questions)));
+        paragraphs.push(self.describe_parts(form));
         paragraphs.push(form::describe_readers(form.tool, self.review));
         paragraphs.push(format!("{}\n{}\n", tr!("ask-thanks"), self.sender()));
         RequestText { subject, body: paragraphs.join("\n\n") }
+    }
+
+    /// Lists the parts with their time and all their people, so that a reminder doesn't tell who is late.
+    fn describe_parts(&self, form: &FormRecord) -> String {
+        let guests =
+            self.workspace.members.values().filter(|it| form::uses_form(self.requests, it));
+        let people: Vec<_> = guests
+            .map(|it| (it, form::find_part(form, self.review, self.framework, it.id)))
+            .collect();
+        let mut lines = vec![tr!("ask-form-parts").to_owned()];
+        for part in &form.parts {
+            let questions: Vec<&Node> =
+                part.questions.iter().filter_map(|it| self.framework.node(it)).collect();
+            let time = duration::describe(self.framework, &questions);
+            if form.parts.len() == 1 {
+                return tr!("ask-time", time = time);
+            }
+            let mut names: Vec<String> = people
+                .iter()
+                .filter(|it| it.1 == Some(part))
+                .map(|it| spoken_name(&it.0.name))
+                .collect();
+            names.sort();
+            if !names.is_empty() {
+                lines.push(format!("- {} ({time}): {}", part.title, names.join(", ")));
+            }
+        }
+        lines.join("\n")
     }
 
     /// Writes the thanks: the result as reports give it, and the actions that are open today.
