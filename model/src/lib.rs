@@ -78,6 +78,7 @@ pub mod rights;
 pub mod signing;
 pub mod site_card;
 pub mod splice;
+pub mod tasks;
 pub mod version;
 pub mod words;
 pub mod workspace;

@@ -508,6 +508,14 @@ impl Review {
             DerivedValue::new(move || disagreement::find_disagreements(&framework, &inputs));
     }
 
+    /// Takes the inputs of `other`, which equal its own, and all that follows from them.
+    fn share_result(&mut self, other: &Self) {
+        self.inputs.clone_from(&other.inputs);
+        self.result.clone_from(&other.result);
+        self.firmness.clone_from(&other.firmness);
+        self.disagreements.clone_from(&other.disagreements);
+    }
+
     /// Returns the questions that are assigned to `member` and asked, in the order of `framework`.
     pub fn questions_of<'a>(
         &self,

@@ -57,6 +57,7 @@ use muster_model::{
         op::{ControlBody, ControlBodyError, ControlEntry, ControlOp, Role},
     },
     ids::{DeviceId, EnvelopeId, KeyId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
+    tasks::TaskRunner,
     words::Text,
     workspace::{
         GuestHistory, QuestionHistory, Workspace,
@@ -111,6 +112,13 @@ const PAGE: usize = 1_000;
 
 /// Fewest records that are worth a second thread.
 const MIN_PARALLEL: usize = 256;
+
+/// Runs the tasks of the model on all cores. A single one wakes no other thread.
+pub(crate) const IN_PARALLEL: TaskRunner = TaskRunner(|tasks| match tasks {
+    [] => {}
+    [task] => task(),
+    several => several.par_iter_mut().for_each(|it| it()),
+});
 
 /// One workspace on this device.
 pub struct Replica {
@@ -182,11 +190,7 @@ impl DerivedState {
         let proofs =
             move |claim: &JoinClaim<'_>| ticket::verify_claim(&*verifier, workspace, claim);
         let mut views = WorkspaceViews::new(workspace, device, Arc::new(proofs));
-        views.set_task_runner(|tasks| match tasks {
-            [] => {}
-            [task] => task(),
-            several => several.par_iter_mut().for_each(|it| it()),
-        });
+        views.set_task_runner(IN_PARALLEL);
         Self {
             last_row: 0,
             index: EnvelopeIndex::default(),

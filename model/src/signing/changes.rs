@@ -1,6 +1,9 @@
 //! Changes of a review since it was signed.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use crate::{
     answer::{Answer, AnswerState},
@@ -117,6 +120,9 @@ fn changed_answers(
 ) -> Vec<ReviewChange> {
     fn counted<'a>(lane: Option<&'a LaneView>, question: &NodeId) -> Vec<&'a Answer> {
         current_answers(lane.and_then(|it| it.counted.get(question)))
+    }
+    if signed.zip(current).is_some_and(|(old, new)| Arc::ptr_eq(&old.counted, &new.counted)) {
+        return Vec::new();
     }
     let lanes = signed.into_iter().chain(current);
     let questions: BTreeSet<&NodeId> = lanes.flat_map(|it| it.counted.keys()).collect();

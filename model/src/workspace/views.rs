@@ -49,12 +49,13 @@ use crate::{
         NodeId, ReviewId, StreamId, WorkspaceId,
     },
     rights::Visibility,
+    tasks::TaskRunner,
     workspace::{GuestHistory, QuestionHistory},
 };
 
 pub use self::{
     confirmation::ReceivedHistory,
-    documents::{DocumentSource, DocumentSummary, RunTasks, Task},
+    documents::{DocumentSource, DocumentSummary},
     late_work::LateEnvelope,
     log_order::LogLink,
 };
@@ -63,6 +64,9 @@ pub(crate) use self::fingerprint::fingerprint_text;
 
 /// Returns whether the holder of the key and the device signed a claim. The cryptography lives elsewhere.
 pub type VerifyClaim = Arc<dyn Fn(&JoinClaim<'_>) -> bool + Send + Sync>;
+
+/// Returns whether this device can read the lane of a member in a review.
+pub type HasLaneKey<'a> = &'a (dyn Fn(ReviewId, MemberId) -> bool + Sync);
 
 /// Decrypted content of one workspace on this device, with caches for building its snapshots. Content may be added in
 /// any order.
@@ -179,9 +183,9 @@ impl WorkspaceViews {
         }
     }
 
-    /// Lets `run_tasks` build several documents in parallel.
-    pub fn set_task_runner(&mut self, run_tasks: RunTasks) {
-        self.documents.set_task_runner(run_tasks);
+    /// Lets `runner` build and read several documents in parallel.
+    pub fn set_task_runner(&mut self, runner: TaskRunner) {
+        self.documents.runner = runner;
     }
 
     /// Adds an operation of the control history, which is folded on next use.

@@ -32,7 +32,7 @@ use crate::{
     files::{FileStore, StoredFiles},
     identity::Identity,
     keys::LocalKey,
-    replica::SavedReviews,
+    replica::{IN_PARALLEL, SavedReviews},
     store::{SqliteStore, StoreError, folder},
 };
 
@@ -161,7 +161,8 @@ impl CachedWorkspace {
         {
             return None;
         }
-        let workspace = Visible::for_user(Arc::new(Workspace::from_bytes(&workspace)?));
+        let workspace =
+            Visible::for_user(Arc::new(Workspace::from_bytes_with(&workspace, IN_PARALLEL)?));
         let mut sync: SyncState = serde_json::from_slice(&sync).ok()?;
         // Erasing needs the log.
         if sync.pending_erasures.iter().any(|it| it.is_due(super::clock::now())) {

@@ -23,15 +23,9 @@ use crate::{
     document::{Board, DocumentKind, EditError, Lane, SharedDocument},
     ids::{AssessmentId, DeviceId, EditId, EnvelopeId, MemberId, ReviewId, StreamId},
     plan::ActionPlan,
+    tasks::TaskRunner,
     workspace::warning::ChangeRefusal,
 };
-
-/// Runs each of several independent tasks once, in any order, and returns when all are done. The model itself has no
-/// threads.
-pub type RunTasks = fn(&mut [Task<'_>]);
-
-/// A task for [`RunTasks`].
-pub type Task<'a> = Box<dyn FnMut() + Send + 'a>;
 
 #[derive(Default)]
 pub(super) struct DocumentStore {
@@ -40,8 +34,7 @@ pub(super) struct DocumentStore {
     streams: BTreeMap<StreamId, DocumentStream>,
     /// Documents that are loaded on demand. They aren't in `streams`.
     stored: BTreeMap<StreamId, StoredDocument>,
-    /// Builds several documents in parallel; without it, one is built after the other.
-    run_tasks: Option<RunTasks>,
+    pub(super) runner: TaskRunner,
 }
 
 /// All changes of one lane or board, and the document that they build.
@@ -256,11 +249,6 @@ impl DocumentStream {
 }
 
 impl DocumentStore {
-    /// Lets `run_tasks` build several documents in parallel.
-    pub(super) fn set_task_runner(&mut self, run_tasks: RunTasks) {
-        self.run_tasks = Some(run_tasks);
-    }
-
     /// Returns whether the current write permissions allow all of `changes`.
     pub(super) fn permits(&self, changes: &[DocumentChange]) -> bool {
         changes.iter().all(|it| self.authority.check_change(it) == WriteVerdict::Allowed)
@@ -451,15 +439,10 @@ impl DocumentStore {
 
     fn apply_pending(&mut self, streams: &BTreeSet<StreamId>) {
         let authority = &self.authority;
-        let mut tasks: Vec<Task<'_>> = Vec::new();
-        for (id, stream) in &mut self.streams {
-            if streams.contains(id) && !stream.left_out.is_empty() {
-                tasks.push(Box::new(move || stream.apply_pending(*id, authority)));
-            }
-        }
-        match self.run_tasks {
-            Some(run_tasks) => run_tasks(&mut tasks),
-            None => tasks.iter_mut().for_each(|it| it()),
-        }
+        let pending = self
+            .streams
+            .iter_mut()
+            .filter(|(id, it)| !it.left_out.is_empty() && streams.contains(id));
+        self.runner.map(pending, |(id, stream)| stream.apply_pending(*id, authority));
     }
 }

@@ -72,7 +72,19 @@ impl CachedLane {
         Self { view: view.clone(), heads, is_incomplete: is_partial, cache_key }
     }
 
-    /// Builds the view of the lane of `member`, or returns `previous` if nothing about it changed.
+    /// Returns whether nothing about the lane has changed since this view was built.
+    pub(super) fn is_current(&self, source: &ReviewSource<'_>, record: &ReviewRecord) -> bool {
+        self.cache_key == LaneCacheKey::new(source, record, self.view.member)
+    }
+
+    /// Returns this view for another copy of the same document, which has `revision`.
+    pub(super) fn for_revision(&self, revision: u64) -> Self {
+        let mut lane = self.clone();
+        lane.cache_key.revision = revision;
+        lane
+    }
+
+    /// Builds the view of the lane of `member`. It shares the answers of `previous` if they are unchanged.
     pub(super) fn new(
         source: &ReviewSource<'_>,
         record: &ReviewRecord,
@@ -80,9 +92,6 @@ impl CachedLane {
         previous: Option<&Self>,
     ) -> Self {
         let cache_key = LaneCacheKey::new(source, record, member);
-        if let Some(previous) = previous.filter(|it| it.cache_key == cache_key) {
-            return previous.clone();
-        }
         let lane_record = cache_key.record.as_deref();
         let is_sealed = cache_key.access == LaneAccess::Sealed;
         let stream = StreamId::lane(record.id, member);

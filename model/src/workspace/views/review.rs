@@ -9,6 +9,7 @@ use std::{
 };
 
 use super::{
+    HasLaneKey,
     documents::DocumentStore,
     fingerprint::{FingerprintInputs, fingerprint_text},
     lane::CachedLane,
@@ -41,8 +42,7 @@ pub(super) struct ReviewSource<'a> {
     pub(super) words: &'a ShownWords,
     pub(super) frameworks: &'a BTreeMap<FrameworkHash, Arc<Framework>>,
     pub(super) me: Option<MemberId>,
-    /// Returns whether this device can read the lane of a member in a review.
-    pub(super) readable: &'a dyn Fn(ReviewId, MemberId) -> bool,
+    pub(super) readable: HasLaneKey<'a>,
 }
 
 impl ReviewSource<'_> {
@@ -256,6 +256,34 @@ impl ReviewCache {
         }
     }
 
+    /// Computes the review `id` as it is in `past`, which has a part of the edits of `documents`. Lanes with the same
+    /// edits aren't read again, and share their answers with this cache. Returns a cache with only that review.
+    pub(super) fn past_review(
+        &self,
+        documents: &DocumentStore,
+        past: &ReviewSource<'_>,
+        id: ReviewId,
+    ) -> Option<(Self, Arc<Review>)> {
+        let record = past.control.reviews.get(&id).filter(|it| it.removed.is_none())?;
+        let (people, current) = (past.documents.counted_members(record), self.reviews.get(&id));
+        let build_lane = |member: &MemberId| {
+            let stream = StreamId::lane(id, *member);
+            let same = current
+                .and_then(|it| it.lanes.get(member))
+                .filter(|_| past.documents.heads(stream) == documents.heads(stream))
+                .map(|it| it.for_revision(past.documents.revision(stream)));
+            (*member, CachedLane::new(past, record, *member, same.as_ref()))
+        };
+        let lanes = people.iter().map(build_lane).collect();
+        let (mut review, _) = build_review(past, record, &lanes, None);
+        if let Some(current) = current.filter(|it| it.review.inputs == review.inputs) {
+            review.share_result(&current.review);
+        }
+        let (review, cache_key) = (Arc::new(review), ReviewCacheKey::new(past, record, &people));
+        let entry = CachedReview { cache_key, lanes, scored: None, review: Arc::clone(&review) };
+        Some((Self { reviews: [(id, entry)].into() }, review))
+    }
+
     /// Returns every review. Only changed ones are computed again.
     pub(super) fn refresh_reviews(
         &mut self,
@@ -269,12 +297,7 @@ impl ReviewCache {
             let entry = match old_cache.remove(id) {
                 Some(entry) if entry.cache_key == cache_key => CachedReview { cache_key, ..entry },
                 previous => {
-                    let build_lane = |it: &MemberId| {
-                        let old_lane = previous.as_ref().and_then(|old| old.lanes.get(it));
-                        (*it, CachedLane::new(source, record, *it, old_lane))
-                    };
-                    let lanes: BTreeMap<MemberId, CachedLane> =
-                        people.iter().map(build_lane).collect();
+                    let lanes = refresh_lanes(source, record, &people, previous.as_ref());
                     let (review, scored) = build_review(source, record, &lanes, previous);
                     CachedReview { cache_key, lanes, scored, review: Arc::new(review) }
                 }
@@ -283,6 +306,25 @@ impl ReviewCache {
         }
         self.reviews.iter().map(|(id, entry)| (*id, Arc::clone(&entry.review))).collect()
     }
+}
+
+/// Returns the lanes of `people`. Only those that changed since `previous` are built.
+fn refresh_lanes(
+    source: &ReviewSource<'_>,
+    record: &ReviewRecord,
+    people: &BTreeSet<MemberId>,
+    previous: Option<&CachedReview>,
+) -> BTreeMap<MemberId, CachedLane> {
+    let (mut lanes, mut changed) = (BTreeMap::new(), Vec::new());
+    for member in people {
+        match previous.and_then(|it| it.lanes.get(member)) {
+            Some(old) if old.is_current(source, record) => drop(lanes.insert(*member, old.clone())),
+            old => changed.push((*member, old)),
+        }
+    }
+    let runner = source.documents.runner;
+    lanes.extend(runner.map(changed, |(it, old)| (it, CachedLane::new(source, record, it, old))));
+    lanes
 }
 
 /// Returns the day on which the age of evidence is judged. Without a reveal it is the day of the last answer that

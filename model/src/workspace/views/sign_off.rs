@@ -11,7 +11,7 @@ use std::{
 };
 
 use super::{
-    WorkspaceViews,
+    HasLaneKey, WorkspaceViews,
     words::{ShownWords, WordStore},
 };
 use crate::{
@@ -76,7 +76,7 @@ impl WorkspaceViews {
     pub(super) fn verify_signatures(
         &mut self,
         shown: &Workspace,
-        readable: &dyn Fn(ReviewId, MemberId) -> bool,
+        readable: HasLaneKey<'_>,
     ) -> BTreeMap<ReviewId, SignOff> {
         let mut old_cache = std::mem::take(&mut self.checked_signatures);
         let mut new_cache: BTreeMap<EnvelopeId, CheckedSignature> = BTreeMap::new();
@@ -131,11 +131,7 @@ impl WorkspaceViews {
     }
 
     /// Fills the cache with the checked signatures of `saved`, a snapshot that was computed from the same envelopes.
-    pub(super) fn restore_signatures(
-        &mut self,
-        saved: &Workspace,
-        readable: &dyn Fn(ReviewId, MemberId) -> bool,
-    ) {
+    pub(super) fn restore_signatures(&mut self, saved: &Workspace, readable: HasLaneKey<'_>) {
         let mut restored = BTreeMap::new();
         for (id, sign_off) in &saved.sign_offs {
             let Some(record) = self.control().reviews.get(id) else { continue };
@@ -158,7 +154,7 @@ impl WorkspaceViews {
         &self,
         record: &ReviewRecord,
         signature: &SignatureRecord,
-        readable: &dyn Fn(ReviewId, MemberId) -> bool,
+        readable: HasLaneKey<'_>,
     ) -> SignatureCacheKey {
         let lanes = signature.state.lanes.iter();
         let lanes = lanes.map(|it| StreamId::lane(record.id, it.member));
@@ -181,7 +177,7 @@ impl WorkspaceViews {
         record: &ReviewRecord,
         signature: &SignatureRecord,
         cache_key: SignatureCacheKey,
-        readable: &dyn Fn(ReviewId, MemberId) -> bool,
+        readable: HasLaneKey<'_>,
     ) -> CheckedSignature {
         let signed = &signature.state;
         let board = StreamId::board(record.assessment);
@@ -194,15 +190,17 @@ impl WorkspaceViews {
         let mut past = self.known_at_operation(signature.op, &heads);
         past.process_pending();
         past.words = WordStore::fixed(cache_key.words.clone());
-        let mut snapshot = past.snapshot_without_signatures(readable);
-        let review = snapshot.reviews.remove(&record.id);
+        let source = past.review_source(readable);
+        let (cache, review) = self.cache.past_review(&self.documents, &source, record.id).unzip();
+        past.cache = cache.unwrap_or_default();
         let status = match &review {
             Some(review) => past.compare_signed(review, signed),
             None => SignatureStatus::Broken(SignedPart::Inputs),
         };
         let review = review.filter(|_| status == SignatureStatus::Holds);
-        let plan =
-            review.is_some().then(|| snapshot.plans.remove(&record.assessment).unwrap_or_default());
+        let plan = review
+            .is_some()
+            .then(|| past.action_plans().remove(&record.assessment).unwrap_or_default());
         CheckedSignature { cache_key, status, review, plan }
     }
 

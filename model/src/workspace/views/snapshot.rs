@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use super::{WorkspaceViews, expired, review, review::ReviewCache, sign_off};
+use super::{HasLaneKey, WorkspaceViews, expired, review, review::ReviewCache, sign_off};
 use crate::{
     control::{
         fold::{ControlState, MarkReason, RejectReason},
@@ -21,7 +21,7 @@ impl WorkspaceViews {
     /// Returns everything that can be shown; `readable` says which lanes' keys are here.
     ///
     /// Only reviews in which something changed since the last time are computed again.
-    pub fn snapshot(&mut self, readable: &dyn Fn(ReviewId, MemberId) -> bool) -> Workspace {
+    pub fn snapshot(&mut self, readable: HasLaneKey<'_>) -> Workspace {
         let mut workspace = self.snapshot_without_signatures(readable);
         workspace.sign_offs = self.verify_signatures(&workspace, readable);
         workspace.warnings.extend(sign_off::broken_signatures(&workspace));
@@ -32,11 +32,7 @@ impl WorkspaceViews {
     /// Restores reviews and checked signatures from `saved` instead of computing them again.
     ///
     /// `saved` must have been computed from the same envelopes.
-    pub fn restore_reviews(
-        &mut self,
-        saved: &Workspace,
-        readable: &dyn Fn(ReviewId, MemberId) -> bool,
-    ) {
+    pub fn restore_reviews(&mut self, saved: &Workspace, readable: HasLaneKey<'_>) {
         self.process_pending();
         let mut cache = ReviewCache::default();
         cache.restore_reviews(&self.review_source(readable), saved);
@@ -47,7 +43,7 @@ impl WorkspaceViews {
     /// Returns everything that reviews are computed from.
     pub(super) fn review_source<'a>(
         &'a self,
-        readable: &'a dyn Fn(ReviewId, MemberId) -> bool,
+        readable: HasLaneKey<'a>,
     ) -> review::ReviewSource<'a> {
         let control = self.control();
         let me = control.devices.get(&self.device).copied();
@@ -62,10 +58,7 @@ impl WorkspaceViews {
         }
     }
 
-    pub(super) fn snapshot_without_signatures(
-        &mut self,
-        readable: &dyn Fn(ReviewId, MemberId) -> bool,
-    ) -> Workspace {
+    fn snapshot_without_signatures(&mut self, readable: HasLaneKey<'_>) -> Workspace {
         self.process_pending();
         let mut cache = std::mem::take(&mut self.cache);
         let control = self.control();
@@ -105,7 +98,7 @@ impl WorkspaceViews {
         workspace
     }
 
-    fn action_plans(&self) -> BTreeMap<AssessmentId, Arc<ActionPlan>> {
+    pub(super) fn action_plans(&self) -> BTreeMap<AssessmentId, Arc<ActionPlan>> {
         let control = self.control();
         let member_id_of = |device: &DeviceId| control.member_id_of(device);
         let assessments = control.assessments.keys();

@@ -17,3 +17,20 @@ fn a_snapshot_is_read_whole_or_not_at_all() {
     }
     assert!(Workspace::from_bytes(&[&bytes[..], &[0]].concat()).is_none());
 }
+
+#[test]
+fn a_signed_review_holds_its_answers_once() {
+    let mut world = sign_off::revealed_world();
+    world.signs("z1", "otto").does("zc fay @2 closes r").agrees("fay", "1");
+    let computed = world.views("ben").snapshot(&has_every_key);
+    let read = Workspace::from_bytes(&computed.to_bytes().unwrap()).unwrap();
+    for shown in [computed, read] {
+        let current = &shown.reviews[&review_id("r")];
+        let signed = shown.sign_offs[&current.id].signatures[0].review.as_ref().unwrap();
+        assert!(current.lanes.values().any(|it| !it.counted.is_empty()));
+        for (member, lane) in &current.lanes {
+            assert!(Arc::ptr_eq(&lane.counted, &signed.lanes[member].counted));
+        }
+        assert!(Arc::ptr_eq(current.result.as_ref().unwrap(), signed.result.as_ref().unwrap()));
+    }
+}

@@ -9,12 +9,7 @@ use expect_test::{Expect, expect};
 use super::*;
 
 #[expect(clippy::needless_pass_by_value, reason = "an expectation is written in the call")]
-fn check(
-    world: &World,
-    who: &str,
-    readable: &dyn Fn(ReviewId, MemberId) -> bool,
-    expected: Expect,
-) {
+fn check(world: &World, who: &str, readable: HasLaneKey<'_>, expected: Expect) {
     expected.assert_eq(&review_text(&world.views(who).snapshot(readable), "r"));
 }
 
@@ -284,7 +279,7 @@ fn equal_answers_have_equal_fingerprints_and_others_do_not() {
     world.answers("ben r restore=3");
     let ben = world.heads("r", "ben");
     reveal(&mut world, &ben, &[]);
-    let code = |world: &World, who: &str, readable: &dyn Fn(ReviewId, MemberId) -> bool| {
+    let code = |world: &World, who: &str, readable: HasLaneKey<'_>| {
         world.views(who).snapshot(readable).reviews[&review_id("r")].fingerprint.clone()
     };
     let one = code(&world, "ana", &has_every_key);
