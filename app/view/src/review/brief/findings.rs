@@ -12,6 +12,7 @@ use muster_model::{
     plan::{Action, ActionEntry, ActionOrigin, AddressedFinding, Grade, MAX_TITLE},
     revision::{ShownTexts, TextField},
     scoring::{QuestionValue, explanation::ValueNote},
+    workspace::Review,
 };
 use schemars::JsonSchema;
 use serde::Serialize;
