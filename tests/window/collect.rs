@@ -107,7 +107,17 @@ fn the_progress_in_sealed_answers_is_hidden() {
     let (window, _) = open_page(test_review.node_state());
     assert_eq!(window.query_all_by_label("Not delivered yet").count(), 3);
     assert!(!shows_text(&window, "Answering · 1 of "));
-    assert!(shows_text(&window, "Answering · "));
+    assert!(shows(&window, "Answered · not sent yet"));
+}
+
+#[test]
+fn a_leader_who_has_answered_everything_is_offered_to_send() {
+    for button in ["Send my answers", "Send: Mara Okafor"] {
+        let (mut window, fake_node) = open_page(answer_everything(blind()).node_state());
+        assert!(!shows_unanswered_questions(&window));
+        press(&mut window, button);
+        assert!(fake_node.requested()[0].contains("Submit"), "{:?}", fake_node.requested());
+    }
 }
 
 #[test]

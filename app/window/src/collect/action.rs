@@ -6,7 +6,7 @@ use muster_model::{
     answer::AnswerRoute,
     control::op::RenameTarget,
     ids::{InviteId, MemberId, NodeId, ReviewId},
-    intent::{AddGuest, Assign, RevokeInvitation, ShareNotes},
+    intent::{AddGuest, Assign, RevokeInvitation, ShareNotes, SubmitAnswers},
     jobs::Job,
     rights::Permission,
     workspace::{Invite, Workspace},
@@ -44,6 +44,8 @@ pub enum CollectAction {
     Go(Screen),
     /// Goes to the questions of this guest, or to the user's own.
     Answer(Option<MemberId>),
+    /// Submits the user's own answers.
+    Submit(ReviewId),
     /// Writes requests or reminders to these members.
     Ask(RequestMedium, Vec<MemberId>),
     ChooseReply,
@@ -165,6 +167,7 @@ pub(super) fn perform(ctx: &Context, cx: &mut PageContext<'_, Drafts>, action: C
             cx.route(Route::AnswersOf(guest));
             cx.effects.extend([Effect::ShowQuestion(None), Effect::Go(Screen::Answer)]);
         }
+        CollectAction::Submit(review) => cx.commit(&SubmitAnswers { review, guest: None }),
         CollectAction::Ask(medium, members) => ask::begin(cx, medium, members),
         CollectAction::ChooseReply => ask::choose_reply(ctx, cx),
         CollectAction::ChooseReplyFolder => ask::choose_reply_folder(ctx, cx),

@@ -273,6 +273,9 @@ fn reminder(rows: &[CollectRow]) -> Option<Offer> {
 /// Returns the step to the user's own questions, unless they are done.
 fn own_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer> {
     rows.iter().find(|it| it.is_me && it.stage.is_missing())?;
+    if row::is_ready_to_submit(context) {
+        return Some(Offer::new(tr!("answer-send"), CollectAction::Submit(context.review.id)));
+    }
     let label = if context.has_user_begun() {
         tr!("collect-answer-on")
     } else {

@@ -203,6 +203,10 @@ fn member_row(
         menu: if is_source { Vec::new() } else { member_menu(context, member) },
     };
     row.step = member_step(context, &row, dimensions);
+    if row.is_me && row.stage.is_missing() && is_ready_to_submit(context) {
+        tr!("collect-ready").clone_into(&mut row.state);
+        row.step = Some(Offer::new(tr!("collect-send"), CollectAction::Submit(review.id)));
+    }
     contact::add_state(context, &mut row);
     row.menu.splice(..0, remaining_questions(context, &row));
     row
@@ -257,6 +261,20 @@ pub(super) fn describe_silence(context: &CollectContext<'_>, member: &Member) ->
     let since =
         Silence { workspace, sync: &synced.sync, now }.member_silent_since(review, member)?;
     Some(tr!("delivery-silent-row", days = now.0.saturating_sub(since.0) / 86_400_000))
+}
+
+/// Returns whether the user leads the review and has answered every question, but hasn't submitted.
+///
+/// Respondents submit on Answer, which tells them how their answers reach a facilitator.
+pub(super) fn is_ready_to_submit(context: &CollectContext<'_>) -> bool {
+    let CollectContext { workspace, review, framework, .. } = *context;
+    let Some(me) = workspace.me else { return false };
+    let questions = questions_for(review, framework, me);
+    let progress = Progress::count(framework, &questions, |it| review.answer_of(me, it).is_some());
+    progress.is_complete()
+        && context.is_collecting()
+        && context.may(Permission::Reveal(review.id))
+        && workspace.awaited_members(review).contains(&me)
 }
 
 fn member_state(
