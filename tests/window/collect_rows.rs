@@ -9,7 +9,7 @@ use egui_kittest::{
 use muster_model::{
     control::{
         fold::{DeviceMark, MarkReason},
-        op::{AuthoredOperation, DeviceCard, Role},
+        op::{AuthoredOperation, DeviceCard, Role, Secrecy},
     },
     ids::{DeviceId, EnvelopeId, InviteId, MemberId},
     workspace::{Invite, JoinRequest, Workspace},
@@ -29,7 +29,9 @@ use muster_window::{app::App, bridge::requests::SyncBeforeRemoval};
 use super::{
     SMALL_SIZES, assert_fits, choose_for,
     fake_node::{self, FakeNode, NO_REQUESTS, NOW, set_own_role},
-    go_to, open, open_sized, open_workspace_on, press, press_anywhere, press_key, reply, shows,
+    go_to,
+    guests::with_guest,
+    open, open_sized, open_workspace_on, press, press_anywhere, press_key, reply, shows,
     shows_text, tab_to,
     test_review::{JONAS, LI_NA, MARA, PEOPLE, person},
 };
@@ -466,4 +468,19 @@ fn a_respondent_reaches_their_devices_from_the_questions() {
     assert!(
         shows(&window, "Revoke Laptop of Mara Okafor") && shows(&window, "Add my other device")
     );
+}
+
+#[test]
+fn a_guest_with_a_valid_invitation_is_left_out_of_the_request_to_all() {
+    for revoked in [false, true] {
+        let mut test_review = with_guest(Secrecy::Open);
+        let member = Some(person(&test_review.workspace, JONAS));
+        let (id, invite) = with_join_request(Role::Respondent).0.invites.pop_first().unwrap();
+        test_review.workspace.invites.insert(id, Invite { member, revoked, ..invite });
+        let (mut window, _) = open_page(test_review.node_state());
+        press(&mut window, "How Jonas Weber answers");
+        press(&mut window, "Mail");
+        assert_eq!(shows_text(&window, "Invited · valid until"), !revoked);
+        assert_eq!(shows(&window, "Ask 1 person"), revoked);
+    }
 }

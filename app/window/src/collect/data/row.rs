@@ -17,7 +17,7 @@ use muster_model::{
 use muster_sync::request_book::AskedMember;
 use muster_view::{
     review::assignment,
-    text::{duration::Workload, i18n::tr, labels, silence::Silence},
+    text::{duration::Workload, i18n::tr, labels, members::why_unusable, silence::Silence},
 };
 
 use super::{CollectContext, contact, roster};
@@ -208,8 +208,22 @@ fn member_row(
         row.step = Some(Offer::new(tr!("collect-send"), CollectAction::Submit(review.id)));
     }
     contact::add_state(context, &mut row);
+    add_invitation(context, &mut row);
     row.menu.splice(..0, remaining_questions(context, &row));
     row
+}
+
+/// Marks a guest who got an invitation instead of the questions, so that the request to all leaves them out.
+fn add_invitation(context: &CollectContext<'_>, row: &mut CollectRow) {
+    let CollectContext { workspace, now, .. } = *context;
+    let mut usable = workspace.invites.values().filter(|it| why_unusable(it, now).is_none());
+    if row.stage == RowStage::NotAsked
+        && let Some(invite) = usable.find(|it| it.member == row.member)
+    {
+        let pending = roster::invitation_row(workspace, invite, now);
+        (row.stage, row.state) = (pending.stage, pending.state);
+        row.menu.extend(pending.menu);
+    }
 }
 
 /// Returns the way that was chosen for a guest, or else the one by which they answered or were asked.
