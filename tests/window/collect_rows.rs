@@ -484,3 +484,15 @@ fn a_guest_with_a_valid_invitation_is_left_out_of_the_request_to_all() {
         assert_eq!(shows(&window, "Ask 1 person"), revoked);
     }
 }
+
+#[test]
+fn a_join_request_tells_the_first_device_of_a_guest_from_a_further_one() {
+    for (is_guest, which) in [(true, "the first"), (false, "another")] {
+        let (mut workspace, _) = with_join_request(Role::Respondent);
+        let jonas = person(&workspace, JONAS);
+        workspace.members.get_mut(&jonas).unwrap().guest = is_guest;
+        workspace.invites.values_mut().next().unwrap().member = Some(jonas);
+        let (window, _) = open_page(node_state(workspace, NetworkMode::Lan, |_| {}));
+        assert!(shows_text(&window, &format!("as {which} device for Jonas Weber")));
+    }
+}

@@ -111,6 +111,7 @@ people-unreachable-loopback = Nur Programme auf diesem Computer erreichen dieses
 people-unreachable-none = Dieses Gerät ist in keinem Netz: kein anderes erreicht es.
 people-unreachable-relay = Das Relay ist nicht verbunden: nur Geräte in diesem Netz erreichen dieses.
 people-wish-unknown = mit einer Einladung, die hier noch nicht bekannt ist
+people-wish-guest = als erstes Gerät von { $name }
 people-wish-device = als weiteres Gerät von { $name }
 people-wish-role = als { $role }, eingeladen von { $by }
 people-wish-late = { $wish }, mit einer Einladung, die am { $day } abgelaufen ist

@@ -111,6 +111,7 @@ people-unreachable-loopback = Only programs on this machine can reach this devic
 people-unreachable-none = This device isn't on a network, so no other device can reach it.
 people-unreachable-relay = The relay isn't connected, so only devices in this network can reach this one.
 people-wish-unknown = with an invitation that this device hasn't received yet
+people-wish-guest = as the first device for { $name }
 people-wish-device = as another device for { $name }
 people-wish-role = as { $role }, invited by { $by }
 people-wish-late = { $wish }, with an invitation that expired on { $day }

@@ -85,6 +85,9 @@ pub fn describe_request(workspace: &Workspace, request: &JoinRequest) -> String 
     let invite = workspace.invites.get(&request.invite);
     let wish = match invite.map(|it| (it.role, it.member, it.by)) {
         None => tr!("people-wish-unknown").to_owned(),
+        Some((_, Some(member), _)) if workspace.is_guest(member) => {
+            tr!("people-wish-guest", name = labels::member_label(workspace, member).name)
+        }
         Some((_, Some(member), _)) => {
             tr!("people-wish-device", name = labels::member_label(workspace, member).name)
         }
