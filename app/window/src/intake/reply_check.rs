@@ -46,6 +46,8 @@ pub struct ReplyDraft {
     history: Task<Arc<GuestHistory>>,
     /// The preview, with the snapshot for which it was computed.
     preview: Option<(Arc<Workspace>, Arc<IntakePreview>)>,
+    /// Number of times that replies were opened. It keys the scroll position, so that each preview starts at the top.
+    times_opened: usize,
     attaches_originals: bool,
     recording: Option<RunningImport>,
     opening: Task<(TempDir, PathBuf), String>,
@@ -225,6 +227,7 @@ pub fn show(
 fn request_history(cx: &mut PageContext<'_, Drafts>) {
     let Some(workspace) = cx.state.workspace else { return };
     cx.drafts.replies.history = cx.call(ReadGuestHistory { workspace });
+    cx.drafts.replies.times_opened += 1;
     cx.drafts.replies.preview = None;
 }
 
@@ -344,7 +347,9 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             }
         });
     };
-    layout::with_footer(ui, cx, content, |ui, cx| draw_footer(ui, cx, &preview));
+    layout::keyed(ui, ("replies", cx.drafts.replies.times_opened), |ui| {
+        layout::with_footer(ui, cx, content, |ui, cx| draw_footer(ui, cx, &preview));
+    });
     if cx.drafts.replies.preview.is_none() {
         ui.ctx().request_repaint();
     }
