@@ -68,7 +68,7 @@ fn name_and_logo_are_entered_once_and_leave_a_signed_author_alone() {
     assert!(!report.contains("Northwind") && !report.contains("DRAFT"));
 
     let mut mara = mara.return_after(1);
-    for text in ["Early-Stage · 2.0", "Strategic · 3.0", "First estimate", "Nothing is due."] {
+    for text in ["Early-Stage · 2.0", "Strategic · 3.0", "Estimate", "Nothing is due."] {
         mara.sees(text);
     }
 }
@@ -93,9 +93,7 @@ fn two_plants_share_a_report_and_each_has_its_own_next_review() {
     ]);
     let (name, report) = save_report(&mut mara);
     assert!(name.starts_with("northwind-brenna-report-"), "{name}");
-    assert!(
-        report.contains("Early-Stage · 2.0 · first estimate") && report.contains("Strategic · 4.0")
-    );
+    assert!(report.contains("Early-Stage · 2.0 · estimate") && report.contains("Strategic · 4.0"));
 
     let mut mara = mara.return_after(150);
     mara.sees("Open Northwind · Brenna");

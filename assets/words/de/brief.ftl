@@ -176,7 +176,7 @@ brief-limited-finding = ein Text einer Feststellung oder Prüfung
 brief-limited-title = ein Titel, Name oder Vermerk
 
 # Qualifications of the headline, and coverage.
-brief-headline-estimate = Erste Einschätzung: { $headline }
+brief-headline-estimate = Schätzung: { $headline }
 brief-headline-not-applicable = { $headline }; { $n ->
     [one] eine Frage wurde
    *[other] { $n } Fragen wurden

@@ -58,4 +58,4 @@ sites-in-report = Standorte im Bericht vergleichen
 sites-own-reviews = Jeder Standort wurde in einem eigenen Durchgang bewertet. Die übrigen Abschnitte und die Freigaben betreffen nur den Durchgang dieses Berichts.
 sites-left-out = Ohne Ergebnis nach dieser Ausgabe des Rahmenwerks: { $names }.
 sites-unsigned = nicht freigegeben
-sites-estimate = erste Schätzung
+sites-estimate = Schätzung

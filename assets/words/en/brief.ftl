@@ -179,7 +179,7 @@ brief-limited-finding = a text of a finding or check
 brief-limited-title = a title, name or mark
 
 # Qualifications of the headline, and coverage.
-brief-headline-estimate = First estimate: { $headline }
+brief-headline-estimate = Estimate: { $headline }
 brief-headline-not-applicable = { $headline }; { $n ->
     [one] one question was
    *[other] { $n } questions were

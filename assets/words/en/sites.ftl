@@ -58,4 +58,4 @@ sites-in-report = Compare the sites in the report
 sites-own-reviews = Each site was rated in a review of its own. The other sections and the signatures concern only this report's review.
 sites-left-out = Without a result by this edition of the framework: { $names }.
 sites-unsigned = not signed
-sites-estimate = first estimate
+sites-estimate = estimate

@@ -251,7 +251,7 @@ fn the_short_form_is_an_estimate_and_ticking_documented_is_no_evidence() {
     assert_says(
         &page(&ana),
         &[
-            "First estimate: ",
+            "Estimate: ",
             "16 of 46 questions rated, 30 not asked.",
             "16 of 16 ratings are without evidence",
         ],
