@@ -99,6 +99,31 @@ impl Workspace {
         names
     }
 
+    /// Returns the dimensions and questions in the invitation of `member`, if they joined during `review` and have no
+    /// assignment in it. An admission assigns them only in open reviews.
+    pub fn missed_assignment(&self, review: &Review, member: MemberId) -> Vec<NodeId> {
+        let (Some(person), Some(framework)) =
+            (self.members.get(&member), self.framework_of(review))
+        else {
+            return Vec::new();
+        };
+        let is_asked = review.assignments.is_empty() || review.assignments.contains_key(&member);
+        if is_asked
+            || person.joined < review.opened
+            || self.may_be_assigned(member, review.secrecy).is_err()
+        {
+            return Vec::new();
+        }
+        let invite = self.invites.values().find(|invite| {
+            invite.member.is_none()
+                && person
+                    .own_devices()
+                    .any(|card| invite.joined.iter().any(|it| it.0 == card.device))
+        });
+        let nodes = invite.into_iter().flat_map(|it| &it.dimensions);
+        nodes.filter(|it| framework.node(it).is_some()).cloned().collect()
+    }
+
     /// Returns the members whose answers are still expected: those who haven't submitted, except guests who have
     /// answered, and the user in a [private](Review::is_private) review. Neither has anything to submit.
     pub fn awaited_members(&self, review: &Review) -> Vec<MemberId> {

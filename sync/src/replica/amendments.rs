@@ -75,6 +75,7 @@ impl Replica {
     }
 
     /// Accepts the late submission of `member`. A guest can't submit, so their late answers are submitted first.
+    /// A member who joined after the reveal is assigned the questions of their invitation.
     pub(super) fn accept_late(
         &mut self,
         review: ReviewId,
@@ -90,6 +91,11 @@ impl Replica {
             ids = self.edit_guest(GuestEdit::Submit { guest: member, review }, now)?;
         }
         ids.push(self.write_op(ControlOp::AcceptLate { review, member }, now)?);
+        let add = snapshot.missed_assignment(shown, member);
+        if !add.is_empty() {
+            let assign = Edit::Assign { review, member, add, remove: Vec::new() };
+            ids.extend(self.write_edit(assign, now)?);
+        }
         Ok(ids)
     }
 

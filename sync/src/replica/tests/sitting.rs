@@ -211,6 +211,7 @@ fn after_the_reveal_a_reply_waits_for_a_facilitator() {
     it.commit(Edit::Accept(ben.identity().device_id()));
     assert!(lane(&mut it.ana, member).counted.is_empty());
     it.commit(Edit::AcceptLate { review, member });
+    assert_eq!(only_review(&it.ana.snapshot()).assignments[&member].len(), 3, "as invited");
     assert_counts(&mut it.ana, member, &answer(1, "said:note"));
     assert_eq!(only_review(&it.ana.snapshot()).amendments[0].kind, AmendmentKind::AcceptedUnaware);
 }
