@@ -318,8 +318,8 @@ fn answers_in_a_request_file_wait_for_a_facilitator_once_collecting_has_ended() 
 
     ana.ok(&["review", "end-collecting", "--yes"]);
     assert_eq!(ana.run(&["members", "accept", &file]).code, 3);
-    assert!(ana.run(&["review", "finish-unsigned"]).err.contains("not joined yet: Ben"));
-    assert!(ana.run(&["sign"]).err.contains("not joined yet: Ben"));
+    assert!(ana.run(&["review", "finish-unsigned"]).err.contains("possibly with answers: Ben"));
+    assert!(ana.run(&["sign"]).err.contains("possibly with answers: Ben"));
     assert!(
         ana.ok(&["members", "accept", &file, "--yes"]).contains("They count once you accept them")
     );

@@ -162,7 +162,7 @@ fn a_forwarded_invitation_is_told_to_the_inviter_and_its_answers_count_when_she_
 
     let mut mara = team.start("Mara");
     mara.click("End collecting");
-    mara.sees("Invited, but not joined yet: Tom");
+    mara.sees("Waiting to be let in, possibly with answers: Tom");
     mara.click_each(&["Cancel", "Accept Tom"]);
     end_collecting(&mut mara);
     assert_eq!(counted(&mara, "Tom"), counted(&mara, "Ben"));

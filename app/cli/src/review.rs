@@ -477,7 +477,7 @@ fn print_missing_people(context: &ReviewContext, out: &mut CliOutput) -> Result<
     let review = &context.review;
     let invited = context.workspace().invited_people(review);
     if !invited.is_empty() {
-        out.line(muster_view::text::members::describe_invited(&invited))?;
+        out.line(muster_view::text::members::describe_invited(context.workspace(), &invited))?;
     }
     for warning in context.workspace().refused_replies() {
         out.line(labels::capitalize(&describe_warning(warning)))?;

@@ -99,6 +99,7 @@ invite-as-owner = mit der Rolle Leitung
 invite-known-guest = { $name } nimmt bereits ohne Muster teil und behält mit dieser Einladung alle Antworten und Maßnahmen.
 invite-until-collected = zum Ende des Sammelns
 invite-while-collecting = Solange gesammelt wird
+invite-awaiting-admission = Beitritt angefragt, möglicherweise mit Antworten: { $names }
 invite-outstanding = Eingeladen, aber noch nicht beigetreten: { $names }
 invite-unnamed = { $n ->
     [one] eine Einladung ohne Namen

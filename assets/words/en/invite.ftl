@@ -98,6 +98,7 @@ invite-as-owner = an owner
 invite-known-guest = { $name } already takes part without Muster, and keeps their answers and actions with this invitation.
 invite-until-collected = collecting ends
 invite-while-collecting = While collecting
+invite-awaiting-admission = Waiting to be let in, possibly with answers: { $names }
 invite-outstanding = Invited, but not joined yet: { $names }
 invite-unnamed = { $n ->
     [one] one invitation without a name

@@ -43,9 +43,10 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         Caution::UnsubmittedAtClosing(it) => {
             unsubmitted(workspace, it, tr!("caution-unsubmitted-closing"))
         }
-        Caution::StillInvited(names) => {
-            Advice::new(super::members::describe_invited(names), tr!("caution-invited-means"))
-        }
+        Caution::StillInvited(names) => Advice::new(
+            super::members::describe_invited(workspace, names),
+            tr!("caution-invited-means"),
+        ),
         Caution::UndecidedAnswers(it) => Advice::new(
             tr!("caution-undecided", names = list_members(workspace, it)),
             tr!("caution-undecided-means"),

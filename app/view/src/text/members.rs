@@ -141,13 +141,29 @@ pub fn describe_expiry(expires: Timestamp, format_time: impl Fn(Timestamp) -> St
     }
 }
 
-/// Names the [invited people](Workspace::invited_people) of a review.
-pub fn describe_invited(names: &[String]) -> String {
+/// Names the [invited people](Workspace::invited_people) of a review, beginning with those who ask to join.
+pub fn describe_invited(workspace: &Workspace, names: &[String]) -> String {
+    let (waiting, absent): (Vec<String>, Vec<String>) = names
+        .iter()
+        .cloned()
+        .partition(|name| workspace.requests.values().any(|it| it.name == *name));
+    let mut sentences = Vec::new();
+    if !waiting.is_empty() {
+        sentences.push(tr!("invite-awaiting-admission", names = list_invited(&waiting)));
+    }
+    if !absent.is_empty() {
+        sentences.push(tr!("invite-outstanding", names = list_invited(&absent)));
+    }
+    sentences.join(". ")
+}
+
+/// Joins `names`, and counts the empty ones.
+fn list_invited(names: &[String]) -> String {
     let mut listed: Vec<&str> =
         names.iter().map(String::as_str).filter(|it| !it.is_empty()).collect();
     let unnamed = tr!("invite-unnamed", n = names.len() - listed.len());
     if listed.len() < names.len() {
         listed.push(&unnamed);
     }
-    tr!("invite-outstanding", names = labels::join_names(&listed))
+    labels::join_names(&listed)
 }
