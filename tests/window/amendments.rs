@@ -2,7 +2,11 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use egui_kittest::Harness;
+use egui::accesskit::Role;
+use egui_kittest::{
+    Harness,
+    kittest::{NodeT as _, Queryable as _},
+};
 use muster_model::{
     control::op::Secrecy,
     time::Timestamp,
@@ -39,6 +43,8 @@ fn a_facilitator_accepts_a_late_submission_on_collect() {
     let mut test_review = TestReview::with_disagreements();
     test_review.review.late_submissions.insert(person(&test_review.workspace, JONAS));
     let (mut window, fake_node) = open_on(test_review, Screen::Collect);
+    let badge = window.get_by_role_and_label(Role::Tab, "Collect").accesskit_node().description();
+    assert_eq!(badge.as_deref(), Some("1 left"));
     press(&mut window, "Count them: Jonas Weber");
     assert_eq!(fake_node.requested(), NO_REQUESTS);
     press(&mut window, "Accept");

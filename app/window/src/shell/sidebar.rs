@@ -136,7 +136,14 @@ fn badge(screen: Screen, cx: &ShellContext<'_>) -> Option<String> {
     if screen == Screen::Answer {
         count(navigation::own_progress(workspace, review))
     } else if screen == Screen::Collect && !workspace.is_alone() {
-        (review.state != ReviewState::Open).then(|| tr!("shell-step-done").to_owned())
+        (review.state != ReviewState::Open).then(|| {
+            let n = review.late_submissions.len() + workspace.invited_people(review).len();
+            if n > 0 && review.can_be_amended() {
+                tr!("shell-step-left", n = n)
+            } else {
+                tr!("shell-step-done").to_owned()
+            }
+        })
     } else if screen == Screen::Discuss && review.state == ReviewState::Revealed {
         Some(match undecided_count(review) {
             0 => tr!("shell-step-done").to_owned(),
