@@ -168,3 +168,13 @@ fn a_forwarded_invitation_is_told_to_the_inviter_and_its_answers_count_when_she_
     assert_eq!(counted(&mara, "Tom"), counted(&mara, "Ben"));
     assert!(!counted(&mara, "Tom").is_empty());
 }
+
+#[test]
+fn the_end_of_collecting_warns_once_of_an_unused_invitation() {
+    let team = Team::new();
+    invite_ben(&team, Way::Folder);
+    let mut mara = team.start("Mara");
+    mara.click("End collecting");
+    mara.sees("Invited, but not joined yet: Ben");
+    assert!(!mara.read().contains("Not all answers are in from Ben"));
+}

@@ -112,7 +112,10 @@ fn draw_participation(
         text::body(ui, &tr!("overview-not-enough", n = n));
     }
     let awaited = cx.workspace().map(|it| it.awaited_members(review)).unwrap_or_default();
-    let others = missing.iter().filter(|row| row.member.is_none_or(|it| !awaited.contains(&it)));
+    let invited = cx.workspace().map(|it| it.invited_people(review)).unwrap_or_default();
+    let others = missing.iter().filter(|row| {
+        row.member.map_or_else(|| !invited.contains(&row.name), |it| !awaited.contains(&it))
+    });
     let names: Vec<&str> = others.map(|it| it.name.as_str()).collect();
     (!names.is_empty())
         .then(|| Advice::new(tr!("collect-missing", names = labels::join_names(&names)), ""))
