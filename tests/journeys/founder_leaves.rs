@@ -74,6 +74,7 @@ fn handed_over_team() -> Team {
     mara.click("Not now");
     sign(&mut mara);
     mara.click("Choose a deputy");
+    mara.sees("and make them an owner");
     mara.click("More for Ben");
     mara.click("Hand over to them");
     mara.click("Hand over now");

@@ -162,6 +162,7 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
             if feedback::notice(ui, tr!("succession-deputy"), Some(tr!("succession-deputy-button")))
             {
                 cx.push_effect(Effect::Go(Screen::Collect));
+                cx.show_warning(tr!("succession-deputy-how"), "");
             }
         });
     }

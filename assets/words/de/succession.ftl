@@ -15,6 +15,7 @@ succession-passes = Wer übernimmt, kann die Notizen aller Interviews lesen
 succession-done = { $name } gehört jetzt zur Leitung. Geben Sie den neuen Wiederherstellungscode weiter
 succession-done-file = Geben Sie eine neue Datei mit allem und, getrennt davon, den neuen Wiederherstellungscode weiter. Beim Wiederherstellen gibt die Person an, dass sie übernimmt
 succession-deputy = Nur Sie gehören zur Leitung. Nehmen Sie eine zweite Person auf, damit es auch ohne Sie weitergeht.
+succession-deputy-how = Öffnen Sie das Menü am Zeilenende einer Person, und nehmen Sie sie mit „Rolle ändern“ in die Leitung auf
 succession-deputy-button = Vertretung wählen
 succession-namesake = { $name } ist schon Mitglied. Ist das ein neues Gerät dieser Person?
 succession-namesake-means = Als dieselbe Person erhält es deren Antworten und Rolle ({ $role }). Sonst zählen sie als zwei.

@@ -15,6 +15,7 @@ succession-passes = Your successor will read the notes of all interviews
 succession-done = { $name } is an owner now. Give them the new recovery code
 succession-done-file = Give your successor a new bundle with everything and, separately, the new recovery code. They restore it, and say that they are taking over
 succession-deputy = You are the only owner. Make a colleague an owner too, so that the reviews can go on without you.
+succession-deputy-how = Open the menu at the end of a colleague's row, choose “Change role”, and make them an owner
 succession-deputy-button = Choose a deputy
 succession-namesake = { $name } is a member already. Is this their new device?
 succession-namesake-means = As the same person, it gets their answers and their role ({ $role }). Otherwise they count as two.
