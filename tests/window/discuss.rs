@@ -12,12 +12,13 @@ use muster_model::{
     control::op::{Role, Secrecy},
     edit::{Agreement, Decision},
     ids::EditId,
+    scoring::Firmness,
     workspace::{
-        QuestionHistory, ReviewState,
+        QuestionHistory, Review, ReviewState,
         decisions::{AgreementStatus, PastAgreement},
     },
 };
-use muster_view::text::screen::Screen;
+use muster_view::{review::discussion::describe_influence, text::screen::Screen};
 use muster_window::{app::App, bridge::requests::History};
 
 use super::{
@@ -395,4 +396,23 @@ fn the_full_screen_shows_one_question_alone() {
     assert!(window.ctx.zoom_factor() > 1.5, "{}", window.ctx.zoom_factor());
     press_key(&mut window, Key::Escape);
     assert!(shows(&window, "Result"));
+}
+
+#[test]
+fn one_of_several_who_answer_alike_is_not_singled_out() {
+    let (framework, mut split) = (framework(), revealed().answer_all(3));
+    for question in framework.questions().into_iter().filter(|it| it.scale.is_some()) {
+        for position in [MARA, JONAS] {
+            split = split.answer(position, question.id.as_str(), level(2));
+        }
+    }
+    let (window, _fake_node) = open_page(split);
+    let app = window.state();
+    let workspace = app.state().workspace(app.node_state()).unwrap();
+    let mut review = Review::clone(workspace.current_review().unwrap());
+    review.firmness = Firmness::new(&framework, review.inputs.as_deref().unwrap()).into();
+    assert_eq!(
+        describe_influence(&review, &framework, &|_| "A colleague".to_owned()),
+        "Without the answers of one person the tier would be Strategic."
+    );
 }

@@ -6,6 +6,7 @@ use muster_model::{
     edit::Decision,
     framework::{Framework, Node},
     ids::{MemberId, NodeId},
+    leaning::find_leanings,
     scoring::{Exact, ScoringInputs},
     workspace::{LaneAccess, Review},
 };
@@ -108,8 +109,7 @@ pub fn is_from_interviews(review: &Review, question: &NodeId) -> bool {
 }
 
 /// Says whose answers decide the tier, or else who answers higher or lower than the others.
-/// `name` returns an empty text for
-/// an anonymous person.
+/// One of several who lean alike isn't singled out. `name` returns an empty text for an anonymous person.
 pub fn describe_influence(
     review: &Review,
     framework: &Framework,
@@ -117,6 +117,11 @@ pub fn describe_influence(
 ) -> String {
     if let Some(person) = &review.firmness.person {
         let (name, tier) = (name(person.member), &person.tier.name);
+        if let (Some(own), Some(inputs)) = (&person.leaning, review.inputs.as_deref())
+            && find_leanings(framework, inputs).values().filter(|it| *it == own).count() > 1
+        {
+            return tr!("agree-without-one", tier = tier);
+        }
         let (name, without) = match name.as_str() {
             "" => (tr!("brief-one-person"), tr!("agree-without-one", tier = tier)),
             name => (name, tr!("agree-without", name = name, tier = tier)),
