@@ -3,7 +3,7 @@
 //! A failure here is a fault of the program: never make the data of a released version again. No test depends on the
 //! day or the time zone.
 
-use std::{fs, iter, path::Path};
+use std::{collections::BTreeMap, fs, iter, path::Path};
 
 use muster_sync::ticket::Ticket;
 use serde_json::{Value, json};
@@ -109,6 +109,12 @@ fn upgrade(device: &Device) {
 
 fn items(list: &Value) -> impl Iterator<Item = &Value> {
     list.as_array().unwrap().iter()
+}
+
+fn finding_numbers(listed: &Value) -> BTreeMap<&str, u64> {
+    items(&listed["findings"])
+        .map(|it| (it["title"].as_str().unwrap(), it["number"].as_u64().unwrap()))
+        .collect()
 }
 
 /// Returns name, option and note of each answer to `question` that counts, sorted.
@@ -228,8 +234,8 @@ fn the_check_the_finding_the_correction_the_erasure_and_the_routine_are_kept() {
             assert!(report.contains(words), "{words}: {report}");
         }
         let listed = offline(&ana, &["findings", "--review", "First"]);
-        let own = items(&listed["findings"]).find(|it| it["title"] == "The gate is open at night");
-        assert_eq!(own.unwrap()["number"], 6);
+        let kept: Value = serde_json::from_str(&golden.text("findings.json")).unwrap();
+        assert_eq!(finding_numbers(&listed), finding_numbers(&kept));
         assert_eq!(answers(&ana, "First", "S4"), ["Ana level3 ", "Former participant level3 "]);
         let routine = &offline(&ana, &["action", "routine"])["routines"][0];
         assert_eq!(routine["history"][0]["figure"]["value"], "5 hours");
