@@ -125,3 +125,19 @@ fn the_result_of_an_import_counts_no_people() {
     assert!(result.contains("3 of the 46 that apply, in an imported review"), "{result}");
     assert!(!result.contains("answered  people"), "{result}");
 }
+
+#[test]
+fn targets_and_notes_follow_the_chosen_period_unless_they_are_named() {
+    let (_folder, ana, path) = start();
+    let headings = "ID,Q1 Score,Q1 Target,Q1 Notes,Q2 Score,Q2 Target,Q2 Notes";
+    fs::write(&path, format!("{headings}\nS1,1,3,Old,2,4,New\nS2,1,3,Old,2,4,New\n")).unwrap();
+    for (columns, unused) in [
+        ("level=B", "E · Q2 Score, F · Q2 Target, G · Q2 Notes"),
+        ("level=E", "B · Q1 Score, C · Q1 Target, D · Q1 Notes"),
+        ("target=C,level=E", "B · Q1 Score, D · Q1 Notes, F · Q2 Target"),
+    ] {
+        let shown =
+            ana.run(&["review", "import", &path, "--date", "2020-03-31", "--columns", columns]);
+        assert!(shown.out.contains(unused), "{shown:?}");
+    }
+}

@@ -138,8 +138,9 @@ impl TableArguments {
             import.choose(choice);
         }
         let mut columns = split_pairs(&self.columns)?;
-        // The column of the questions decides what is proposed for the others.
-        columns.sort_by_key(|it| it.0 != "id");
+        // The column of the questions decides what is proposed for the others, and that of the levels for targets and
+        // notes.
+        columns.sort_by_key(|it| (it.0 != "id", matches!(it.0, "target" | "note")));
         for (meaning, column) in columns {
             set_column(import, meaning, column)?;
         }
@@ -204,6 +205,10 @@ fn set_column(import: &mut TableImport, name: &str, column: &str) -> Result<(), 
                 .ok_or_else(|| unknown("column", column, all))?,
         ),
     };
+    // Targets and notes follow only while the previous column of levels is known.
+    if let ("level", Some(column)) = (name, found) {
+        import.choose(TableChoice::Column(column, meaning.clone()));
+    }
     // The named column takes the place of the proposed ones.
     for (other, proposed) in import.mapping().columns.clone() {
         let is_same = Some(&proposed) == meaning.as_ref()

@@ -87,6 +87,17 @@ impl AnswerTable {
         };
         parts.filter(is_name).collect::<Vec<_>>().join(" ")
     }
+
+    /// Returns the column that is to `new` as `column` is to `old`, whose headings differ in one word. From “Q1 Score” to
+    /// “Q2 Score”, the counterpart of “Q1 Target” is “Q2 Target”.
+    pub fn find_counterpart(&self, column: usize, old: usize, new: usize) -> Option<usize> {
+        let pairs = words(self.heading(old)).zip(words(self.heading(new)));
+        let differences: Vec<(String, String)> = pairs.filter(|it| it.0 != it.1).collect();
+        let [(before, after)] = differences.as_slice() else { return None };
+        let mut wanted: Vec<String> = words(self.heading(column)).collect();
+        wanted.iter_mut().find(|it| **it == *before)?.clone_from(after);
+        self.headings.iter().position(|it| words(it).eq(wanted.iter().cloned()))
+    }
 }
 
 impl TableReader<'_> {

@@ -188,7 +188,23 @@ impl TableImport {
         if meaning == Some(ColumnMeaning::Level(None)) || meaning.is_none() && is_last_rival {
             self.settled.insert(TableDoubt::Columns);
         }
+        if meaning == Some(ColumnMeaning::Level(None)) {
+            self.move_targets_and_notes(column);
+        }
         self.mapping.set_column(column, meaning);
+    }
+
+    /// Takes targets and notes from the same period as the column `level`, if the table has columns for several.
+    fn move_targets_and_notes(&mut self, level: usize) {
+        let Some(old) = self.mapping.columns_of(&ColumnMeaning::Level(None)).next() else { return };
+        for (column, meaning) in self.mapping.columns.clone() {
+            if matches!(meaning, ColumnMeaning::Target | ColumnMeaning::Note(None))
+                && let Some(other) = self.reading.table.find_counterpart(column, old, level)
+            {
+                self.mapping.columns.remove(&column);
+                self.mapping.columns.entry(other).or_insert(meaning);
+            }
+        }
     }
 
     pub(super) fn first_tab(&self) -> usize {
