@@ -141,3 +141,22 @@ fn targets_and_notes_follow_the_chosen_period_unless_they_are_named() {
         assert!(shown.out.contains(unused), "{shown:?}");
     }
 }
+
+#[test]
+fn the_preview_says_when_numbers_between_levels_are_kept() {
+    for (number, is_between) in [(5, false), (6, true)] {
+        let (_folder, ana, path) = start();
+        fs::write(&path, format!("ID,Score\nS1,{number}\nS2,10\n")).unwrap();
+        let shown = ana.ok(&[
+            "review",
+            "import",
+            &path,
+            "--date",
+            "2020-03-31",
+            "--scale",
+            "0-10",
+            "--accept",
+        ]);
+        assert_eq!(shown.contains("Scores use the exact numbers"), is_between, "{shown}");
+    }
+}

@@ -151,6 +151,7 @@ tables-same = { $n ->
     [one] 1 Antwort ist
    *[other] { $n } Antworten sind
 } bereits erfasst.
+tables-exact-numbers = Es zählen die genauen Zahlen, nicht ganze Stufen.
 tables-median = Jede Gruppe erhält den Median der Werte aller Personen.
 tables-form-vouches = Wer geantwortet hat, verbürgt das Formular, nicht Muster.
 tables-resubmitted = mehrfach beantwortet
