@@ -160,3 +160,15 @@ fn the_preview_says_when_numbers_between_levels_are_kept() {
         assert_eq!(shown.contains("Scores use the exact numbers"), is_between, "{shown}");
     }
 }
+
+#[test]
+fn an_export_that_still_has_a_removed_guest_is_asked_about() {
+    let (_folder, ana, path) = start();
+    let rows = "2020-03-01,Ben Adler,Defined\n2020-03-01,Tom Berg,Managed\n";
+    fs::write(&path, format!("Timestamp,Name,S1\n{rows}")).unwrap();
+    ana.ok(&["members", "remove", "Tom Berg", "--yes"]);
+    let asked = ana.run(&["answers", "import", &path, "--yes"]);
+    assert!(asked.code == 3 && asked.err.contains("Removed earlier: Tom Berg."), "{asked:?}");
+    let done = ana.ok(&["answers", "import", &path, "--people", "Tom Berg=skip", "--yes"]);
+    assert!(done.contains("1 answer from Ben Adler"), "{done}");
+}

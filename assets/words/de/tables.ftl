@@ -105,6 +105,7 @@ tables-doubt-wording = Prüfen Sie die Fragen, die für ähnlich formulierte Zei
 tables-doubt-people = Prüfen Sie die Zuordnung: { $names }.
 tables-doubt-new = Wer hier noch unbekannt ist, wird als Gast hinzugefügt: { $names }.
 tables-doubt-members = Ausgelassen, weil Personen mit Muster auf dem eigenen Gerät antworten: { $names }.
+tables-doubt-removed = Bereits entfernt: { $names }. Der Import fügt Namen und Antworten erneut hinzu.
 tables-doubt-old = Vor Beginn dieses Durchgangs gesendet: die Antworten von { $names }.
 tables-leave-out-old = Diese auslassen
 tables-doubt-twice = Mehrfach geantwortet: { $names }. Eine spätere Antwort ersetzt die frühere.

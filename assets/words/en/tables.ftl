@@ -105,6 +105,7 @@ tables-doubt-wording = Check the questions that are proposed for rows with a sim
 tables-doubt-people = Check who is who: { $names }.
 tables-doubt-new = People who aren’t known here are added as guests: { $names }.
 tables-doubt-members = Left out, because people with Muster answer on their own devices: { $names }.
+tables-doubt-removed = Removed earlier: { $names }. The import adds them and their answers again.
 tables-doubt-old = Sent before this review began: the answers of { $names }.
 tables-leave-out-old = Leave these out
 tables-doubt-twice = { $names } answered more than once. A later answer replaces the earlier one.

@@ -6,7 +6,7 @@ use muster_formats::answer_table::{
     AnswerKey, CellEdit, ColumnMeaning, LevelChoice, PersonMatch, QuestionsIn, SkipReason,
     TableAnswer, TableDoubt,
 };
-use muster_model::answer::AnswerValue;
+use muster_model::{answer::AnswerValue, names::is_same_name};
 use muster_system::local_time;
 
 use super::{TableChoice, TableImport, selectors::scale_name};
@@ -79,6 +79,7 @@ impl TableImport {
         }
         let mut all = self.replacement_doubts();
         all.extend(self.old_submissions_doubt());
+        all.extend(self.removed_people_doubt());
         if self.is_framework_guessed {
             let right = Offer::new(tr!("tables-right"), self.framework_choice());
             all.push(doubt(DoubtKind::Guess, tr!("tables-doubt-framework", name = name), [right]));
@@ -225,6 +226,25 @@ impl TableImport {
         let text = tr!("tables-doubt-old", names = list_few(labels.iter().cloned()));
         let offer = Offer::new(tr!("tables-leave-out-old"), TableChoice::LeaveOutPeople(labels));
         Some(doubt(DoubtKind::Loss, text, [offer]))
+    }
+
+    /// Asks about new people with the name of a removed member. Every later export of a form still has their answers.
+    fn removed_people_doubt(&self) -> Option<OfferedDoubt> {
+        self.running_review()?;
+        let members = &self.context.workspace.members;
+        let people = self.reading.people.iter().filter(|person| {
+            person.found == PersonMatch::New
+                && members
+                    .values()
+                    .any(|it| it.removed.is_some() && is_same_name(&it.name, &person.name))
+        });
+        let labels: Vec<String> = people.map(|it| it.label.clone()).collect();
+        if labels.is_empty() {
+            return None;
+        }
+        let text = tr!("tables-doubt-removed", names = list_few(labels.iter().cloned()));
+        let offer = Offer::new(tr!("tables-leave-out"), TableChoice::LeaveOutPeople(labels));
+        Some(doubt(DoubtKind::Guess, text, [offer]))
     }
 
     fn replacement_doubts(&self) -> Vec<OfferedDoubt> {
