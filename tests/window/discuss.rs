@@ -416,3 +416,11 @@ fn one_of_several_who_answer_alike_is_not_singled_out() {
         "Without the answers of one person the tier would be Strategic."
     );
 }
+
+#[test]
+fn the_form_of_a_check_opens_ready_for_typing() {
+    let (mut window, _fake_node) = open_page(disagreement());
+    press(&mut window, "Record a check");
+    window.run_steps(2);
+    assert!(shows(&window, "Save the check") && window.ctx.text_edit_focused());
+}

@@ -38,7 +38,7 @@ use crate::{
     widgets::{
         Button, card,
         dialog::{self, DialogResult},
-        field, layout, picker, table, text,
+        field, form, layout, picker, table, text,
     },
 };
 
@@ -52,6 +52,8 @@ pub struct ChecksDraft {
     pub(super) is_requested: bool,
     /// Whether the form is shown as a dialog, above another page.
     is_dialog: bool,
+    /// Whether the tab's form gets the focus when it is drawn next.
+    needs_focus: bool,
     /// The open form of each review. It stays until its check is on disk, or the user cancels.
     forms: BTreeMap<ReviewId, CheckForm>,
     saving: Option<(ReviewId, Task<Committed>)>,
@@ -129,6 +131,7 @@ pub(super) fn begin(cx: &mut PageContext<'_, Drafts>, review: &Review, question:
     if forms.get(&review.id).is_none_or(|it| it.seen.is_empty()) {
         forms.insert(review.id, form);
     }
+    cx.drafts.page.checks.needs_focus = true;
     cx.drafts.page.tab = super::DiscussTab::Checks;
 }
 
@@ -308,6 +311,9 @@ fn draw_form(
     let (review, plan) = (shown.review.id, form.plan(cx, shown));
     let mut is_cancelled = false;
     let content = |ui: &mut Ui, cx: &mut PageContext<'_, Drafts>| {
+        if std::mem::take(&mut cx.drafts.page.checks.needs_focus) {
+            form::focus_next_field(ui);
+        }
         layout::column(ui, theme::PAGE, |ui| draw_fields(ui, cx, shown, &mut form));
     };
     layout::with_footer(ui, cx, content, |ui, cx| {
