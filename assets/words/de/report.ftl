@@ -96,6 +96,7 @@ report-template = Vorlage
 report-template-choose = Präsentation wählen
 report-template-about = Optional. Die Folien übernehmen Master und Layouts der Vorlage.
 report-section-questions = Alle Fragen
+report-file-revision = fassung { $n }
 report-file-record = akte
 report-record = Akte, nur für Mitglieder
 report-record-save = Akte speichern

@@ -96,6 +96,7 @@ report-template = Template
 report-template-choose = Choose a presentation
 report-template-about = Optional. The slides use its masters and layouts.
 report-section-questions = All questions
+report-file-revision = revision { $n }
 report-file-record = record
 report-record = Record, for members only
 report-record-save = Save record

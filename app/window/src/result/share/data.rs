@@ -101,7 +101,14 @@ impl ReportForm {
             ReportExtent::Record => tr!("report-file-record"),
         };
         let site = site_name(workspace, review.assessment);
-        client_file_name(&[&workspace.name, &site, kind, &review.title], self.format.extension())
+        let revision = match review.corrections.len() {
+            0 => String::new(),
+            corrections => tr!("report-file-revision", n = corrections + 1),
+        };
+        client_file_name(
+            &[&workspace.name, &site, kind, &review.title, &revision],
+            self.format.extension(),
+        )
     }
 }
 
