@@ -270,6 +270,8 @@ fn an_imported_number_gets_no_sentence_and_is_compared_by_question() {
         &page(&ana),
         &["Of 40 questions also rated in 2025 H2, 40 are higher", "no proof of progress"],
     );
+    let full = report(&ana, &[]);
+    assert!(full.contains("| Subject | 2025 H2 | Now |"), "no column of unknown causes: {full}");
     let old = ana.json(&["--review", "2025 H2", "result"])["brief"].clone();
     assert_eq!(
         old["coverage"][0],

@@ -4,7 +4,7 @@ use muster_model::compare::causes::Cause;
 use muster_view::{
     charts::{scores, trend},
     review::{
-        brief::{ScoreRow, ScoreTable, Statement, TrendPoint, to_lines},
+        brief::{Brief, ScoreRow, ScoreTable, Statement, TrendPoint, cause_label, to_lines},
         results::{ConditionResult, RungResult},
     },
     text::i18n::tr,
@@ -132,21 +132,25 @@ pub(super) fn compose_trend(facts: &ReportFacts) -> Vec<Block> {
     out.extend(brief.roadmap.describe_closed().into_iter().map(Block::Text));
     out.extend(brief.trend.iter().any(|it| it.share.is_some()).then(|| trend_chart(&brief.trend)));
     if !brief.moved.is_empty() {
-        let header = columns(&[
-            (tr!("brief-subject"), 40, CellAlign::Start),
-            (tr!("brief-cause"), 44, CellAlign::Start),
-            (&brief.scores.previous_title, 14, CellAlign::End),
-            (tr!("reports-now"), 10, CellAlign::End),
-        ]);
-        let rows = brief
-            .moved
-            .iter()
-            .cloned()
-            .map(|it| cells([it.subject, it.causes, it.before, it.after]));
-        out.push(table("", header, rows.collect()));
+        out.push(moved_table(brief));
         let has_others =
             brief.since.iter().any(|it| matches!(it, Statement::Cause { cause: Cause::Other, .. }));
         out.extend(has_others.then(|| Block::Aside(tr!("brief-moved-unlisted").to_owned())));
     }
     out
+}
+
+/// Lists the questions that moved, with their causes unless all are unknown.
+fn moved_table(brief: &Brief) -> Block {
+    let subject = (tr!("brief-subject"), 40, CellAlign::Start);
+    let before = (brief.scores.previous_title.as_str(), 14, CellAlign::End);
+    let now = (tr!("reports-now"), 10, CellAlign::End);
+    let moved = brief.moved.iter().cloned();
+    if brief.moved.iter().all(|it| it.causes == cause_label(Cause::Source)) {
+        let rows = moved.map(|it| cells([it.subject, it.before, it.after]));
+        return table("", columns(&[subject, before, now]), rows.collect());
+    }
+    let cause = (tr!("brief-cause"), 44, CellAlign::Start);
+    let rows = moved.map(|it| cells([it.subject, it.causes, it.before, it.after]));
+    table("", columns(&[subject, cause, before, now]), rows.collect())
 }
