@@ -338,7 +338,7 @@ fn member_state(
         (RowStage::Unassigned, tr!("collect-no-questions").to_owned())
     } else if let Some(text) = describe_silence(context, member) {
         (RowStage::Waiting, if progress.answered > 0 { counted(&text) } else { text })
-    } else if !is_known {
+    } else if !is_known || (!is_me && !member.guest && progress.answered == 0) {
         (RowStage::Waiting, tr!("collect-not-delivered").to_owned())
     } else if !context.is_collecting()
         && (!context.is_asking() || !is_remote || progress.answered > 0)
