@@ -66,7 +66,7 @@ fn a_device_that_an_owner_admitted_reads_nothing_early_and_the_record_names_it()
         assert_only_counted(ana, counted, &["Ana admitted", "“spare”"]);
     }
     assert!(ana.ok(&["result"]).contains(sentence));
-    assert!(ana.ok(&["xray"]).contains("From a device that another member admitted (1): Ben"));
+    assert!(ana.ok(&["xray"]).contains("From a device admitted on the person’s behalf (1): Ben"));
     assert!(ana.ok(&["history"]).contains("Ana admitted the device “spare” for Ben"));
     assert!(ben.ok(&["workspace", "show"]).contains("in your name, and you haven’t approved it"));
 }

@@ -260,12 +260,12 @@ reports-counted-excluded = { $n ->
    *[other] Die Antworten von { $n } Personen wurden herausgenommen und zählen nicht.
 }
 reports-counted-marked = { $n ->
-    [one] Einträge von { $n } Person stammen möglicherweise von einem Gerät, das ein anderes Mitglied aufgenommen hat.
-   *[other] Einträge von { $n } Personen stammen möglicherweise von einem Gerät, das ein anderes Mitglied aufgenommen hat.
+    [one] Einträge von { $n } Person stammen möglicherweise von einem Gerät, das sie nicht selbst aufgenommen hat.
+   *[other] Einträge von { $n } Personen stammen möglicherweise von einem Gerät, das sie nicht selbst aufgenommen haben.
 }
 reports-counted-signers = { $n ->
-    [one] Die Freigabe von { $n } Person stammt von einem Gerät, das ein anderes Mitglied aufgenommen hat.
-   *[other] Die Freigabe von { $n } Personen stammt von einem Gerät, das ein anderes Mitglied aufgenommen hat.
+    [one] Die Freigabe von { $n } Person stammt von einem Gerät, das sie nicht selbst aufgenommen hat.
+   *[other] Die Freigabe von { $n } Personen stammt von einem Gerät, das sie nicht selbst aufgenommen haben.
 }
 reports-counted-early = { $n ->
     [one] Die Antworten von { $n } Person waren vor dem maßgeblichen Ende des Sammelns lesbar.

@@ -257,12 +257,12 @@ reports-counted-excluded = { $n ->
    *[other] The answers of { $n } people were taken out and don't count.
 }
 reports-counted-marked = { $n ->
-    [one] Entries of { $n } person may have come from a device that another member admitted.
-   *[other] Entries of { $n } people may have come from a device that another member admitted.
+    [one] Entries of { $n } person may have come from a device that was admitted on their behalf.
+   *[other] Entries of { $n } people may have come from a device that was admitted on their behalf.
 }
 reports-counted-signers = { $n ->
-    [one] The signature of { $n } person came from a device that another member admitted.
-   *[other] The signatures of { $n } people came from a device that another member admitted.
+    [one] The signature of { $n } person came from a device that was admitted on their behalf.
+   *[other] The signatures of { $n } people came from a device that was admitted on their behalf.
 }
 reports-counted-early = { $n ->
     [one] The answers of { $n } person could be read before collecting officially ended.
