@@ -282,7 +282,7 @@ fn a_change_of_people_is_not_called_progress() {
     answer_all(&ana, "five-dimensions", "Dev", 3);
     for (output, sentence) in [
         (ana.ok(&["result"]), "Other causes: +1.0 (46 questions higher)."),
-        (ana.ok(&["compare"]), "Other people gave the ratings: +1.0 (46 questions higher)."),
+        (ana.ok(&["compare"]), "A change in who answered: +1.0 (46 questions higher)."),
         (
             report(&ana, &["--sections", "summary,trend"]),
             "Other causes: +1.0 (46 questions higher).",
