@@ -77,13 +77,20 @@ impl Review {
         answers.map(|(member, it)| (*member, it.value.option().cloned())).collect()
     }
 
-    /// Returns the members who answer `question` otherwise than in `earlier`, or for the first time.
+    /// Returns the members who answer `question` otherwise than in `earlier`, or for the first time. There are none if
+    /// all now choose the level that was decided or checked then.
     pub fn changed_since(&self, question: &NodeId, earlier: &ChosenLevels) -> BTreeSet<MemberId> {
         if self.hides_answers() {
             return BTreeSet::new();
         }
-        let current = self.chosen_levels(question).into_iter();
+        let current = self.chosen_levels(question);
+        if let Some(level) = self.standing_level(question)
+            && current.values().all(|it| it.as_ref() == Some(level))
+        {
+            return BTreeSet::new();
+        }
         current
+            .into_iter()
             .filter(|(member, level)| earlier.get(member) != Some(level))
             .map(|it| it.0)
             .collect()

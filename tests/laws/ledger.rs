@@ -127,6 +127,14 @@ impl Ledger {
         self.levels(question).iter().position(|it| it.id == *level)
     }
 
+    /// Returns whether the answers differ from the `old` ones, and don't all confirm the check or decision.
+    pub(crate) fn casts_doubt(&self, question: &NodeId, old: &Answers) -> bool {
+        let decided = self.decisions.get(question).map(|it| it.value);
+        let (level, answers) = (self.checked_level(question).or(decided), &self.answers[question]);
+        answers.values().any(|it| it.level() != level)
+            && answers.iter().any(|it| old.get(it.0).map(|it| it.level()) != Some(it.1.level()))
+    }
+
     /// Returns the answer as a respondent enters it. All call it documented, which proves nothing.
     pub(crate) fn answer(&self, question: &NodeId, said: Said) -> Answer {
         let level = match said {

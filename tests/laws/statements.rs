@@ -282,13 +282,8 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
                     .or(ledger.decisions.get(id).map(|it| (it.round, &it.answers)))
                     .filter(|it| it.0 < ledger.round)
             };
-            let has_changed = |id: &NodeId| {
-                earlier(id).is_some_and(|(_, old)| {
-                    ledger.answers[id]
-                        .iter()
-                        .any(|it| old.get(it.0).map(|it| it.level()) != Some(it.1.level()))
-                })
-            };
+            let has_changed =
+                |id: &NodeId| earlier(id).is_some_and(|(_, old)| ledger.casts_doubt(id, old));
             (*n, *changed, *of)
                 == (count(&|id| earlier(id).is_some()), count(&has_changed), counts.rated)
         }
