@@ -1,7 +1,7 @@
 # CISA Secure by Design Pledge: the seven goals are CISA's, with short names. The questions are our own.
 muster_pack: 1
 id: cisa-secure-by-design
-version: "1"
+version: "1.1"
 title: {en: "CISA Secure by Design Pledge, seven goals"}
 purpose:
   en: "Shows how far a software manufacturer has come on the seven goals of the Secure by Design Pledge. The pledge is voluntary. It covers business software, on premises and in the cloud, and asks for measurable progress within a year that is visible to the public. Product management, development and support should answer together, one product at a time. The 28 questions take about two minutes each, or an hour in total. The result is a percentage per goal and overall. It is not a statement by CISA."
@@ -270,7 +270,7 @@ nodes:
         anchors: *check
         recommendation:
           "no": {en: "Sort last year's security flaws by kind, and find out which kind was the most common."}
-          partly: {en: "Do the same for the products that are still missing."}
+          partly: {en: "Sort last year's security flaws by kind for the remaining products too."}
       - id: classes.chosen
         kind: question
         ref: "3.2"

@@ -1,7 +1,7 @@
 # CNCF cloud native security: the four phases are those of the whitepaper by CNCF TAG Security. The questions are our own.
 muster_pack: 1
 id: cncf-cloud-native
-version: "1"
+version: "1.1"
 title: {en: "CNCF cloud native security, four phases"}
 purpose:
   en: "Shows how well cloud native software is protected throughout its life cycle: develop, distribute, deploy and runtime. For teams that build and run containers, functions and the platforms beneath them. Development, platform and operations should answer together, for one product or platform at a time. “Yes” means that the answer applies everywhere within it. The 49 questions take one to two minutes each, or an hour and a half in total. The result is a percentage per phase and overall."
@@ -225,7 +225,7 @@ nodes:
             anchors: *check
             recommendation:
               "no": {en: "Set up the system so that no change is accepted until a second person has approved it."}
-              partly: {en: "Do the same for the remaining program code, starting with applications that customers use."}
+              partly: {en: "Require a second person's approval for changes to the remaining program code, starting with applications that customers use."}
           - id: develop.code.secrets
             kind: question
             ref: "DV6"
@@ -310,7 +310,7 @@ nodes:
             anchors: *check
             recommendation:
               "no": {en: "Have changes to cloud settings checked automatically before they take effect."}
-              partly: {en: "Do the same for the teams whose cloud settings aren't checked yet."}
+              partly: {en: "Have changes to cloud settings checked automatically in the remaining teams too."}
   - id: distribute
     kind: phase
     ref: "DI"
@@ -361,7 +361,7 @@ nodes:
             anchors: *check
             recommendation:
               "no": {en: "Have the system that makes finished software record, in a way no one can forge, which code each version came from."}
-              partly: {en: "Do the same for the remaining applications, starting with those that customers use."}
+              partly: {en: "Keep a record that no one can forge of which code each version came from, starting with the remaining applications that customers use."}
           - id: distribute.build.gates
             kind: question
             ref: "DI4"
@@ -393,7 +393,7 @@ nodes:
             anchors: *check
             recommendation:
               "no": {en: "Have developers get components only from one internal store, and decide which version of each is used."}
-              partly: {en: "Do the same for the teams that still get components directly from the internet."}
+              partly: {en: "Move the teams that still get components directly from the internet to the internal store."}
           - id: distribute.materials.bill
             kind: question
             ref: "DI6"
@@ -451,7 +451,7 @@ nodes:
             anchors: *check
             recommendation:
               "no": {en: "Have all stored applications checked automatically, and send the results to the people responsible for them."}
-              partly: {en: "Do the same for the places where applications are stored but not checked yet."}
+              partly: {en: "Extend the automatic checks to the remaining places where applications are stored."}
           - id: distribute.artefacts.sign
             kind: question
             ref: "DI10"
@@ -501,7 +501,7 @@ nodes:
             anchors: *check
             recommendation:
               "no": {en: "First, only report applications without a signature. Once you have dealt with those, stop them from starting."}
-              partly: {en: "Do the same in the remaining parts of your cloud, starting with those that hold the most sensitive data."}
+              partly: {en: "Stop applications without a signature in the remaining parts of your cloud, starting with those that hold the most sensitive data."}
           - id: deploy.admission.policy
             kind: question
             ref: "DP2"
@@ -773,7 +773,7 @@ nodes:
             anchors: *check
             recommendation:
               "no": {en: "Block all connections between applications, and then allow only those that are needed."}
-              partly: {en: "Do the same for the remaining applications, and also limit what they can reach on the internet."}
+              partly: {en: "Allow the remaining applications only the connections that they need, including those to the internet."}
           - id: runtime.compute.tenants
             kind: question
             ref: "RT9"
@@ -834,7 +834,7 @@ nodes:
             anchors: *check
             recommendation:
               "no": {en: "Block public folders for the whole cloud account, and approve each exception by name."}
-              partly: {en: "Do the same in the remaining cloud accounts."}
+              partly: {en: "Block public folders in the remaining cloud accounts."}
       - id: runtime.watch
         kind: topic
         text: {en: "Monitoring"}

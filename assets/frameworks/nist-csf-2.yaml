@@ -2799,8 +2799,8 @@ nodes:
                 en: "Define the ten most important security settings for the most common type of system, and apply them."
                 de: "Für die häufigste Art von System die zehn wichtigsten Sicherheitseinstellungen festlegen und anwenden."
               risk-informed:
-                en: "Do the same for the remaining kinds of system, and check a few of them every quarter."
-                de: "Dasselbe für die übrigen Arten von Systemen tun und vierteljährlich einige davon prüfen."
+                en: "Define and apply security settings for the remaining kinds of system, and check a few of them every quarter."
+                de: "Sicherheitseinstellungen für die übrigen Arten von Systemen festlegen, anwenden und vierteljährlich einige davon prüfen."
               repeatable:
                 en: "Have settings checked automatically, and improve the rules after each incident that they didn't prevent."
                 de: "Einstellungen automatisch prüfen lassen und die Vorgaben nach jedem Vorfall verbessern, den sie nicht verhindert haben."
@@ -2976,8 +2976,8 @@ nodes:
                 en: "Have every change to the most important software checked by a second person and automatically for security flaws."
                 de: "Jede Änderung an der wichtigsten Software von einer zweiten Person und automatisch auf Sicherheitslücken prüfen lassen."
               risk-informed:
-                en: "Do the same in all teams and at other companies that develop for you, and decide which flaws stop a new version."
-                de: "Das auch in allen anderen Teams und bei beauftragten Firmen tun und festlegen, welche Lücken eine neue Version aufhalten."
+                en: "Have software changes checked in all teams and at companies that develop for you, and decide which flaws stop a new version."
+                de: "Softwareänderungen in allen Teams und bei beauftragten Firmen prüfen lassen und festlegen, welche Lücken eine neue Version aufhalten."
               repeatable:
                 en: "Find out which kind of flaw is the most common, and prevent it with training or a ready-made solution for all developers."
                 de: "Die häufigste Art von Fehler ermitteln und mit Schulungen oder einer fertigen Lösung für alle Entwickler verhindern."

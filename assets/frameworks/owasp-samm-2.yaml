@@ -1,7 +1,7 @@
 # OWASP SAMM 2: identifiers, names and scoring follow the model. Questions, guidance, levels and advice are our own.
 muster_pack: 1
 id: owasp-samm-2
-version: "1"
+version: "1.1"
 title: {en: "OWASP SAMM 2 (unofficial wording)"}
 purpose:
   en: "Shows how well security is built into software development, from governance to operations. For organisations with several development teams. Five business functions contain fifteen practices, each with two streams. Each stream asks three questions, one per maturity level, and each answer is worth 0, 0.25, 0.5 or 1. The stream score is the sum of its three questions. Practice, function and overall scores are averages, from 0 to 3. SAMM has no tiers. Each question takes about a minute, or an hour and a half in total."
@@ -469,7 +469,7 @@ nodes:
                     all: {en: "All or nearly all the people who develop software have passed a test or hold a certificate, and this includes new and external staff."}
                   recommendation:
                     none: {en: "Write down which security skills two kinds of job require, and who has them."}
-                    some: {en: "Do the same for the largest group that is still missing, and test what people know."}
+                    some: {en: "Write down the security skills required of the largest group that is still missing, and test what people know."}
                     most: {en: "Test what new employees know when they start, and agree training with those who lack something."}
           - id: G-EG-B
             kind: stream
@@ -982,7 +982,7 @@ nodes:
                     all: {en: "All or nearly all your applications are made automatically on a protected system, and exceptions are recorded."}
                   recommendation:
                     none: {en: "Move this work for one application to a protected system, and remove the steps that are done by hand."}
-                    some: {en: "Do the same for the applications at the highest risk that still need steps by hand."}
+                    some: {en: "Have the applications at the highest risk made automatically on a protected system, with no steps by hand."}
                     most: {en: "Set a date for each remaining application, or record the exception."}
                 - id: I-SB-A-3
                   kind: question
@@ -1002,7 +1002,7 @@ nodes:
                   recommendation:
                     none: {en: "Have all new versions checked, and only warn at first. Set a date from which a serious flaw stops the new version."}
                     some: {en: "Let serious flaws stop new versions of the applications at the highest risk."}
-                    most: {en: "Do the same for the remaining applications, and record who allowed an exception."}
+                    most: {en: "Let serious flaws stop new versions of the remaining applications, and record who allowed an exception."}
           - id: I-SB-B
             kind: stream
             ref: I-SB-B
@@ -1064,8 +1064,8 @@ nodes:
                     all: {en: "All or nearly all your applications are protected in this way, and each exception has an end date."}
                   recommendation:
                     none: {en: "Let one team try this first: stop new versions that contain a component with a serious flaw. Then include all teams."}
-                    some: {en: "Do the same for the applications at the highest risk that aren't protected yet."}
-                    most: {en: "Do the same for the remaining applications, and set an end date for every exception."}
+                    some: {en: "Stop new versions of the applications at the highest risk if they contain a component with a serious flaw."}
+                    most: {en: "Stop new versions of any application that contain a component with a serious flaw. Set an end date for every exception."}
       - id: I-SD
         kind: practice
         ref: I-SD
@@ -1113,7 +1113,7 @@ nodes:
                     all: {en: "All or nearly all your applications are deployed automatically, with security checks, in both test and production."}
                   recommendation:
                     none: {en: "Automate the deployment of one application, and add one security check before it."}
-                    some: {en: "Do the same for the applications at the highest risk that lack it."}
+                    some: {en: "Automate the deployment of the applications at the highest risk, with a security check before it."}
                     most: {en: "Set a date for each remaining application, or record the exception."}
                 - id: I-SD-A-3
                   kind: question
@@ -1158,7 +1158,7 @@ nodes:
                   recommendation:
                     none: {en: "Remove such passwords from code and notes, replace them with new ones, and let only a few people read these."}
                     some: {en: "Limit who can read the passwords of the applications at the highest risk."}
-                    most: {en: "Do the same for the remaining applications, and replace passwords that many people have seen."}
+                    most: {en: "Limit who can read the passwords of the remaining applications, and replace passwords that many people have seen."}
                 - id: I-SD-B-2
                   kind: question
                   ref: I-SD-B-2
@@ -1307,8 +1307,8 @@ nodes:
                     all: {en: "All or nearly all your applications have benefited from such measures, and the measures are written down."}
                   recommendation:
                     none: {en: "Choose the most frequent kind of flaw, and prevent it with a ready-made component or an automatic check."}
-                    some: {en: "Do the same for the applications at the highest risk that aren't protected against it yet."}
-                    most: {en: "Do the same for the remaining applications."}
+                    some: {en: "Protect the applications at the highest risk against the most frequent kind of flaw."}
+                    most: {en: "Protect the remaining applications against the most frequent kind of flaw."}
                 - id: I-DM-B-3
                   kind: question
                   ref: I-DM-B-3
@@ -1623,8 +1623,8 @@ nodes:
                     all: {en: "All or nearly all your applications are scanned in this way, and the findings are followed up."}
                   recommendation:
                     none: {en: "Have a tool search your three most important applications, and go through the results with their teams."}
-                    some: {en: "Do the same for the highest-risk applications that aren't scanned yet."}
-                    most: {en: "Do the same for the remaining applications, or record the exception."}
+                    some: {en: "Have a tool search for flaws in the highest-risk applications that aren't scanned yet."}
+                    most: {en: "Have a tool search for flaws in the remaining applications, or record the exception."}
                 - id: V-ST-A-2
                   kind: question
                   ref: V-ST-A-2
@@ -1661,8 +1661,8 @@ nodes:
                     all: {en: "All or nearly all your applications are tested with each change, and someone acts on the results."}
                   recommendation:
                     none: {en: "Have each change to one application tested automatically, and show developers the results at once."}
-                    some: {en: "Do the same for the applications at the highest risk."}
-                    most: {en: "Do the same for the remaining applications, and decide who acts on the results."}
+                    some: {en: "Have each change to the applications at the highest risk tested automatically."}
+                    most: {en: "Have each change to the remaining applications tested automatically, and decide who acts on the results."}
           - id: V-ST-B
             kind: stream
             ref: V-ST-B
@@ -1892,8 +1892,8 @@ nodes:
                     all: {en: "All or nearly all your systems are set up securely, and exceptions are recorded."}
                   recommendation:
                     none: {en: "Use a recognised guide to set up the servers of the application that is easiest to reach from the internet, and note what you changed."}
-                    some: {en: "Do the same for other systems that can be reached from the internet and still have standard settings."}
-                    most: {en: "Do the same for the remaining systems, or write down what protects them instead."}
+                    some: {en: "Use a recognised guide to set up the systems that can be reached from the internet and still have standard settings."}
+                    most: {en: "Use a recognised guide to set up the remaining systems, or write down what protects them instead."}
                 - id: O-EM-A-2
                   kind: question
                   ref: O-EM-A-2

@@ -1,8 +1,8 @@
-//! Tests of the advice in the packs for ISO/IEC 27001 and C2M2.
+//! Tests of the advice in the shipped packs.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_scoring::framework::shipped::shipped_framework;
+use muster_scoring::framework::{shipped::shipped_framework, shipped_frameworks};
 
 /// Maximum length of an action's title, in characters. Advice is suggested as that title.
 const MAX_TITLE: usize = 200;
@@ -34,4 +34,16 @@ fn every_iso_control_has_its_own_advice() {
 #[test]
 fn every_c2m2_practice_has_its_own_advice() {
     check_advice("c2m2-2", ["LI", "NI", "PI"]);
+}
+
+/// A finding shows the advice for one level only.
+#[test]
+fn no_advice_refers_to_that_for_the_level_below() {
+    for framework in shipped_frameworks() {
+        for question in framework.questions() {
+            for advice in question.recommendation.values() {
+                assert!(!framework.localized(advice).starts_with("Do the same"), "{}", question.id);
+            }
+        }
+    }
 }
