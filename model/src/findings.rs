@@ -20,6 +20,7 @@ use crate::{
     },
     plan::{Action, ActionOrigin},
     scoring::ScoringInputs,
+    setting::Setting,
     workspace::Review,
 };
 
@@ -145,13 +146,49 @@ impl Review {
                 findings.insert(place_by_severity(&findings, finding.severity), finding);
             }
         }
-        let (mut number, _) = self.carried_list();
-        for it in findings.iter_mut().filter(|it| it.since.is_none()) {
-            number = number.saturating_add(1);
-            it.number = number;
-        }
+        self.number_new_findings(&mut findings);
         findings.sort_by_key(|it| (!it.state.is_open(), it.state == FindingState::Resolved));
         findings
+    }
+
+    /// Gives each new finding the number that it had in an earlier revision, or else one that was never used.
+    fn number_new_findings(&self, findings: &mut [ReviewFinding]) {
+        let (last_carried, _) = self.carried_list();
+        let mut kept = self.numbers_of_earlier_revisions();
+        // A correction of the previous review may have taken a number since.
+        kept.retain(|_, number| *number > last_carried);
+        let mut last = kept.values().copied().fold(last_carried, usize::max);
+        for it in findings.iter_mut().filter(|it| it.since.is_none()) {
+            it.number = kept.remove(&it.id).unwrap_or_else(|| {
+                last = last.saturating_add(1);
+                last
+            });
+        }
+    }
+
+    /// Returns the number of each finding of an earlier revision, also of those that a correction took out.
+    pub(crate) fn numbers_of_earlier_revisions(&self) -> BTreeMap<Name, usize> {
+        match self.settings.judged(&JudgementKey::FindingNumbers) {
+            Some(JudgementValue::FindingNumbers(numbers)) => numbers.clone(),
+            Some(_) | None => BTreeMap::new(),
+        }
+    }
+
+    /// Returns the setting with which the next revision keeps the numbers of the findings; `None` if there are none.
+    pub fn setting_to_keep_numbers(&self, framework: &Framework) -> Option<Setting> {
+        if self.hides_answers() || self.sealed {
+            return None;
+        }
+        let mut numbers = self.numbers_of_earlier_revisions();
+        for it in self.findings(framework) {
+            numbers.retain(|_, number| *number != it.number);
+            numbers.insert(it.id, it.number);
+        }
+        if numbers.is_empty() {
+            return None;
+        }
+        let value = Some(JudgementValue::FindingNumbers(numbers));
+        Some(Setting::Judgement { key: JudgementKey::FindingNumbers, value })
     }
 
     /// Works out state and severity of a finding. A new one has no number yet.

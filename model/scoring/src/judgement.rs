@@ -58,6 +58,8 @@ pub enum JudgementKey {
     SourceNumbers,
     /// The questions that the imported file marks as out of scope.
     OutOfScope,
+    /// The numbers that findings had in earlier revisions of the review.
+    FindingNumbers,
 }
 
 impl JudgementKey {
@@ -67,6 +69,7 @@ impl JudgementKey {
             Self::Source
             | Self::SourceNumbers
             | Self::OutOfScope
+            | Self::FindingNumbers
             | Self::Origin
             | Self::Request
             | Self::Summary
@@ -111,6 +114,7 @@ pub enum JudgementValue {
     Origin(Box<ReviewOrigin>),
     SourceNumbers(Box<SourceNumbers>),
     Questions(BTreeSet<NodeId>),
+    FindingNumbers(BTreeMap<Name, usize>),
 }
 
 impl JudgementValue {

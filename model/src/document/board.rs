@@ -22,6 +22,7 @@ use crate::{
     compare::retrospect::Retrospect,
     edit::{Agreement, SharedDecision},
     ids::{ActionId, DeviceId, EditId, KeyId, MemberId, NodeId, ReviewId},
+    judgement::JudgementKey,
     plan::{ActionEntry, ActionField, ActionState, FollowUpEntry},
     setting::{Setting, SettingKey},
     time::Timestamp,
@@ -205,6 +206,16 @@ impl Board<'_> {
                 at: it.at,
             };
             page.late = late.map(decision).collect();
+            // A discarded correction leaves these behind, but nobody decided them.
+            page.late.retain(|it| {
+                !matches!(
+                    it.decision,
+                    SharedDecision::Set(Setting::Judgement {
+                        key: JudgementKey::FindingNumbers,
+                        ..
+                    })
+                )
+            });
         }
         for (key, comment) in read_comments(current) {
             if let BoardKey::Comment(of, question, _) = key

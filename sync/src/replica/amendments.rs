@@ -26,6 +26,11 @@ impl Replica {
         let shown = snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?;
         let ids =
             self.write_one(ControlOp::CorrectReview { review, reason, day: shown.as_of }, now)?;
+        if let Some(numbers) =
+            snapshot.framework_of(shown).and_then(|it| shown.setting_to_keep_numbers(it))
+        {
+            self.write_settings(shown.assessment, Some(review), &[numbers], now)?;
+        }
         if snapshot.follows_correction(shown) {
             self.carry_judgement_into(review, now)?;
         }

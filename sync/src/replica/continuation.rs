@@ -399,6 +399,7 @@ impl NewMembers {
             | JudgementValue::Removed
             | JudgementValue::Source { .. }
             | JudgementValue::SourceNumbers(_)
+            | JudgementValue::FindingNumbers(_)
             | JudgementValue::Questions(_)
             | JudgementValue::Quotations(_) => {}
         }

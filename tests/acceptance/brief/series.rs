@@ -66,6 +66,32 @@ fn a_decision_and_its_finding_stand_until_they_are_taken_up_again() {
 }
 
 #[test]
+fn a_correction_keeps_the_numbers_of_findings_and_reuses_none() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
+    let numbers = || -> Vec<u64> {
+        let findings = brief(&ana)["findings"].as_array().unwrap().clone();
+        findings.iter().map(|it| it["number"].as_u64().unwrap()).collect()
+    };
+    let correct = || {
+        ana.ok(&["review", "finish", "--yes"]);
+        ana.ok(&["review", "correct", "--reason", "A slip"]);
+    };
+    decide(&ana, "L2", "2");
+    correct();
+    decide(&ana, "T5", "1");
+    assert_eq!(numbers(), [2, 1]);
+    correct();
+    ana.ok(&["review", "correct", "--discard", "--yes"]);
+    // A late decision would have to be confirmed here.
+    ana.ok(&["review", "correct", "--reason", "Another slip"]);
+    decide(&ana, "T5", "3");
+    assert_eq!(numbers(), [1]);
+    repeat_review(&ana, "H2", &["Ben"]);
+    decide(&ana, "T5", "1");
+    assert_eq!(numbers(), [3, 1]);
+}
+
+#[test]
 fn a_guest_is_shown_the_decision_beside_the_last_answer() {
     let (_temp_dir, ana) = review_with(&[]);
     ana.ok(&["members", "add", "Ben", "--dimensions", "technology"]);

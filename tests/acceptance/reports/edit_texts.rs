@@ -217,6 +217,7 @@ fn setting_texts(setting: &Setting) -> Vec<String> {
                 | JudgementValue::LegacyFinding(_)
                 | JudgementValue::Carried(_)
                 | JudgementValue::SourceNumbers(_)
+                | JudgementValue::FindingNumbers(_)
                 | JudgementValue::Questions(_)
                 | JudgementValue::Origin(_),
             )

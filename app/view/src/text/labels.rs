@@ -523,7 +523,7 @@ pub fn severity(severity: Severity) -> &'static str {
 pub fn judgement_part(key: &JudgementKey) -> &'static str {
     match key {
         JudgementKey::Summary => tr!("brief-part-summary"),
-        JudgementKey::Finding(_) => tr!("brief-part-finding"),
+        JudgementKey::Finding(_) | JudgementKey::FindingNumbers => tr!("brief-part-finding"),
         JudgementKey::Check(_) => tr!("brief-part-check"),
         JudgementKey::Strength(_) => tr!("brief-part-strength"),
         JudgementKey::Quotations(_) => tr!("brief-part-quotations"),
@@ -549,6 +549,7 @@ pub fn describe_judgement(value: Option<&JudgementValue>) -> String {
         Some(
             JudgementValue::Carried(_)
             | JudgementValue::SourceNumbers(_)
+            | JudgementValue::FindingNumbers(_)
             | JudgementValue::Questions(_),
         ) => String::new(),
         Some(it @ (JudgementValue::Finding(_) | JudgementValue::LegacyFinding(_))) => {

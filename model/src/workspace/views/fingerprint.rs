@@ -7,6 +7,7 @@ use serde::Serialize;
 use crate::{
     edit::Agreement,
     ids::{EditId, FrameworkHash, MemberId, NodeId, RungId},
+    judgement::JudgementKey,
     setting::{EffectiveSetting, ReviewSettings},
     time::Date,
     workspace::BoardView,
@@ -42,10 +43,13 @@ impl FingerprintInputs<'_> {
             "muster inputs v1",
             &(self.framework, &self.lanes, agreed, self.as_of, settings, self.teams),
         );
+        let mut judgement = setting_values(judgement);
+        // Merely beginning a correction doesn't change the fingerprint.
+        judgement.retain(|key, _| **key != JudgementKey::FindingNumbers);
         if judgement.is_empty() {
             return scored;
         }
-        hash_value("muster judgement v1", &(scored.as_bytes(), setting_values(judgement)))
+        hash_value("muster judgement v1", &(scored.as_bytes(), judgement))
     }
 }
 
