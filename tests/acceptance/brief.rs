@@ -281,12 +281,9 @@ fn a_change_of_people_is_not_called_progress() {
     answer_all(&ana, "five-dimensions", "Ben", 1);
     answer_all(&ana, "five-dimensions", "Dev", 3);
     for (output, sentence) in [
-        (ana.ok(&["result"]), "Other causes: +1.0 (46 questions higher)."),
+        (ana.ok(&["result"]), "Other causes: +1.0."),
         (ana.ok(&["compare"]), "A change in who answered: +1.0 (46 questions higher)."),
-        (
-            report(&ana, &["--sections", "summary,trend"]),
-            "Other causes: +1.0 (46 questions higher).",
-        ),
+        (report(&ana, &["--sections", "summary,trend"]), "Other causes: +1.0."),
     ] {
         assert!(output.contains(sentence), "{output}");
         assert!(!output.contains("Improved") && !output.contains("has risen"), "{output}");

@@ -180,7 +180,8 @@ fn a_check_outranks_claims_and_decisions_and_the_report_says_what_was_examined()
         &page(&ana),
         &[
             "has risen",
-            "Checked again: +0.1 (1 question higher).",
+            "1 is higher and 0 lower.",
+            "Checked again: +0.1.",
             "1 resolved",
             "Resolved and checked: ",
         ],

@@ -205,12 +205,15 @@ pub(super) fn describe_since(
         if of > 0 {
             statements.push(Statement::QuestionsMoved { higher, lower, of, last });
         }
-        statements.extend(describe_causes(
-            source.now.framework,
-            source.now.outcome,
-            &before.previous,
-            &causes,
-        ));
+        let mut parts =
+            describe_causes(source.now.framework, source.now.outcome, &before.previous, &causes);
+        // A single cause would only repeat those counts.
+        if let [Statement::Cause { higher: up, lower: down, .. }] = parts.as_mut_slice()
+            && (*up, *down) == (higher, lower)
+        {
+            (*up, *down) = (0, 0);
+        }
+        statements.extend(parts);
     }
     let [open, resolved, accepted] =
         [FindingState::StillOpen, FindingState::Resolved, FindingState::RiskAccepted].map(
