@@ -153,13 +153,20 @@ fn draw_statement(
     }
 }
 
-/// Draws the button that adds the finding to the plan, or a link to the plan if it is there.
+/// Draws the button that resolves the finding or adds it to the plan, or a link to the plan if it is there.
 fn draw_action(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
     shown: ShownReview<'_>,
     it: &BriefFinding,
 ) {
+    if it.awaits_confirmation && editor::may_open(cx, shown) {
+        let name = tr!("results-findings-resolve-name", title = &it.title);
+        if Button::secondary(tr!("results-findings-resolve")).name(&name).ui(ui).clicked() {
+            editor::open_as_resolved(ui, cx, shown, it);
+        }
+        return;
+    }
     if !it.planned.is_empty() {
         let name = tr!("brief-planned", names = it.planned.join("; "));
         let link = Button::ghost(tr!("results-findings-planned"))
@@ -174,6 +181,7 @@ fn draw_action(
     let review = shown.review;
     let name = tr!("results-findings-plan-name", title = &it.title);
     if !it.state.is_open()
+        || it.awaits_confirmation
         || cx.why_not(Permission::WriteFindings(review.id)).is_some()
         || !Button::secondary(tr!("results-findings-plan")).name(&name).ui(ui).clicked()
     {
