@@ -42,7 +42,9 @@ fn run_review(team: &Team, level: usize) -> String {
     }
     let mut mara = team.start("Mara");
     mara.wait("all answers", |it| {
-        COLLEAGUES.iter().all(|name| !shows(it, &format!("Remind: {name}")))
+        COLLEAGUES.iter().all(|name| {
+            !shows(it, &format!("Remind: {name}")) && !shows(it, &format!("Ask: {name}"))
+        })
     });
     mara.click("Answer: Mara");
     mara.answer_all(level);
@@ -92,7 +94,7 @@ fn six_people_reach_the_same_signed_tier_through_a_folder_twice() {
     let mut mara = team.start("Mara");
     mara.click("Start the next review");
     mara.click("Start review");
-    mara.sees("Remind: Ana");
+    mara.sees("Ask: Ana");
     drop(mara);
     look_up_the_previous_result(&team);
     assert_eq!(run_review(&team, 3), "Strategic");

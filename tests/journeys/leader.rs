@@ -32,9 +32,8 @@ pub(super) fn write_replies(mara: &User, level: usize) -> TempDir {
     replies
 }
 
-/// Asks the five by mail, and collects the answers of all seven. Returns Mara's window and her clicks so far.
+/// Sends the mails to the five, and collects the answers of all seven. Returns Mara's window and her clicks so far.
 fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
-    mara.click("Ask 5 people");
     for name in BY_MAIL {
         // Each draft has to be opened to be sent.
         mara.sees(&format!("Open {name}.eml"));
@@ -73,7 +72,7 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
 
 /// She has started the review under a title that her company doesn't use.
 fn correct_the_title(mara: &mut User) {
-    mara.sees("Ask 5 people");
+    mara.sees("Ask 6 people");
     mara.click_each(&["Review menu", "Edit review"]);
     mara.replace_text("Second review");
     mara.click("Save");
@@ -106,6 +105,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.type_into("Names and mail addresses", &list.join("\n"));
     mara.click("Mail");
     mara.click("Add");
+    mara.click("Ask 5 people");
     let (mut mara, earlier) = collect(&team, mara, 2);
     mara.click("Finish review");
     mara.click("Sign and finish");
@@ -130,6 +130,9 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.sees("The result appears here with the first answers.");
     mara.click("Collect");
     mara.take_clicks();
+    // This time no invitation tells Ben of the review.
+    mara.click("Ask 6 people");
+    mara.click("Write drafts");
     let (mut mara, earlier) = collect(&team, mara, 3);
     mara.sees("has risen from 2.0 to 3.0");
     assert!(earlier + mara.take_clicks() < clicks, "the second review takes less");

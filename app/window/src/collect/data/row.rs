@@ -202,6 +202,11 @@ fn member_row(
         step: None,
         menu: if is_source { Vec::new() } else { member_menu(context, member) },
     };
+    if row.stage == RowStage::Waiting && !row.is_me && needs_telling(context, member) {
+        row.stage = RowStage::NotAsked;
+        row.state = describe_silence(context, member)
+            .unwrap_or_else(|| tr!("collect-not-asked").to_owned());
+    }
     row.step = member_step(context, &row, dimensions);
     if row.is_me && row.stage.is_missing() && is_ready_to_submit(context) {
         tr!("collect-ready").clone_into(&mut row.state);
@@ -211,6 +216,19 @@ fn member_row(
     add_invitation(context, &mut row);
     row.menu.splice(..0, remaining_questions(context, &row));
     row
+}
+
+/// Returns whether a colleague with Muster may not know of a later review: no invitation or mail led them to it.
+fn needs_telling(context: &CollectContext<'_>, member: &Member) -> bool {
+    let CollectContext { workspace, review, .. } = *context;
+    let lane = review.lanes.get(&member.id).filter(|it| workspace.shows_progress(review, it));
+    !member.guest
+        && member.joined <= review.opened
+        && lane.is_none_or(|it| it.answers.is_empty())
+        && context.is_collecting()
+        && context.may(Permission::Ask(review.id))
+        && workspace.review_before(review).is_some()
+        && contact::status(context, member.id).state.is_unsent()
 }
 
 /// Marks a guest who got an invitation instead of the questions, so that the request to all leaves them out.
@@ -384,7 +402,9 @@ fn member_step(
         Some(AnswerRoute::Interview | AnswerRoute::Room) => {
             Offer::new(tr!("collect-interview"), CollectAction::Answer(Some(member)))
         }
-        Some(_) if row.stage == RowStage::NotAsked => ask(tr!("collect-ask"), RequestMedium::Mails),
+        Some(_) | None if row.stage == RowStage::NotAsked => {
+            ask(tr!("collect-ask"), RequestMedium::Mails)
+        }
         Some(_) | None => ask(tr!("collect-remind"), RequestMedium::Mails),
     })
 }
