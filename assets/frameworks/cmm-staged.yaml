@@ -1,7 +1,7 @@
 # Staged process maturity, based on the CMM: five levels with their process areas. All texts are original.
 muster_pack: 1
 id: cmm-staged
-version: "1"
+version: "1.1"
 title: {en: "Staged process maturity (CMM)"}
 purpose:
   en: "Determines which of five maturity levels an organisation has reached: Initial, Managed, Defined, Quantitatively managed or Optimizing. A level is reached when every process area of that level and of all levels below it is satisfied. A single gap at level 2 therefore keeps an organisation at level 1. The process areas are general and suit security work as well as other work. To use your own list, export this framework, edit it and import it again. Answers should describe actual practice in recent projects and services, not written procedures."
@@ -543,7 +543,7 @@ nodes:
             anchors: *goal
             recommendation:
               "no": {en: "Choose one kind of work. With the people who do it, write down five things that go well and five that don't."}
-              partly: {en: "Repeat this every year, and include kinds of work that were left out."}
+              partly: {en: "Every year, write down what goes well and what doesn't, and include kinds of work that were left out."}
           - id: level-3.process-improvement.2
             kind: question
             ref: process-improvement-2

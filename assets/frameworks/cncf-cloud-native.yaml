@@ -852,7 +852,7 @@ nodes:
             anchors: *check
             recommendation:
               "no": {en: "Use software that notices unusual behaviour in one part of your cloud, and send its alarms to a named person."}
-              partly: {en: "Extend this to the remaining parts of your cloud, and decide who receives the alarms."}
+              partly: {en: "Watch for unusual behaviour in the remaining parts of your cloud, and decide who receives the alarms."}
           - id: runtime.watch.rescan
             kind: question
             ref: "RT14"

@@ -629,7 +629,7 @@ nodes:
                     all: {en: "All or nearly all your applications have such a list, and exceptions are recorded."}
                   recommendation:
                     none: {en: "Spend two hours with the team of one important application, write down how it could be attacked, and plan what to do about it."}
-                    some: {en: "Do this for the applications at the highest risk that have no such list."}
+                    some: {en: "Write down how each of the applications at the highest risk could be attacked, and plan what to do about it."}
                     most: {en: "Set a date for each remaining application, or write down why it isn't needed."}
                 - id: D-TA-B-2
                   kind: question
@@ -797,7 +797,7 @@ nodes:
                     all: {en: "All or nearly all your software suppliers deliver software that has passed the same or equal checks, and exceptions are recorded."}
                   recommendation:
                     none: {en: "Have the software of your largest supplier go through the same security checks as your own."}
-                    some: {en: "Extend this to other important suppliers whose software isn't checked yet."}
+                    some: {en: "Have the software of other important suppliers go through the same security checks as your own."}
                     most: {en: "Agree on equal checks with the remaining suppliers when their contracts are renewed."}
       - id: D-SA
         kind: practice
@@ -1362,7 +1362,7 @@ nodes:
                     all: {en: "All or nearly all your applications have been checked in this way, and the result is recorded."}
                   recommendation:
                     none: {en: "Draw the parts of one application, and go through with its team what protects each of them."}
-                    some: {en: "Do this for the applications at the highest risk that haven't been checked yet."}
+                    some: {en: "Draw the parts of the applications at the highest risk, and check what protects each of them."}
                     most: {en: "Set a date for each remaining application, or write down why no check is needed."}
                 - id: V-AA-A-2
                   kind: question
@@ -1443,8 +1443,8 @@ nodes:
                     all: {en: "All or nearly all your applications have recorded protection against every attack on their list, and it works, or there is a date for it."}
                   recommendation:
                     none: {en: "Take the list of possible attacks on one application. Note what protects it against each, and plan what is missing."}
-                    some: {en: "Do this for the applications at the highest risk."}
-                    most: {en: "Do this for the remaining applications, and set a date for everything that is missing."}
+                    some: {en: "Note what protects the applications at the highest risk against each possible attack."}
+                    most: {en: "Note what protects the remaining applications against each possible attack, and set a date for everything that is missing."}
                 - id: V-AA-B-3
                   kind: question
                   ref: V-AA-B-3
@@ -1554,8 +1554,8 @@ nodes:
                     all: {en: "All or nearly all your applications have been tested with such a tool, and every failure is investigated."}
                   recommendation:
                     none: {en: "Have a tool send meaningless data to one important function overnight, and see whether it fails."}
-                    some: {en: "Do this with the main functions of the applications at the highest risk."}
-                    most: {en: "Do this with the remaining applications, or record the exception."}
+                    some: {en: "Have a tool send meaningless data to the main functions of the applications at the highest risk."}
+                    most: {en: "Have a tool send meaningless data to the remaining applications, or record the exception."}
                 - id: V-RT-B-2
                   kind: question
                   ref: V-RT-B-2
@@ -1573,8 +1573,8 @@ nodes:
                     all: {en: "All or nearly all your applications have been tested for misuse, and the results are recorded."}
                   recommendation:
                     none: {en: "Write down three ways to cheat with your most valuable function, and try them."}
-                    some: {en: "Do this for the applications at the highest risk that haven't been tested for misuse."}
-                    most: {en: "Do this for the main functions of the remaining applications."}
+                    some: {en: "Try ways to cheat with the applications at the highest risk that haven't been tested for misuse."}
+                    most: {en: "Try ways to cheat with the main functions of the remaining applications."}
                 - id: V-RT-B-3
                   kind: question
                   ref: V-RT-B-3
@@ -1723,8 +1723,8 @@ nodes:
                     all: {en: "All or nearly all your applications are developed differently because of test results, and testers help from the planning stage."}
                   recommendation:
                     none: {en: "Go through the latest test report with the team. At which step could each flaw have been avoided?"}
-                    some: {en: "Do this with the teams whose applications are at the highest risk, and agree with each on one change in how it works."}
-                    most: {en: "Do this with the remaining teams, and have testers help from the planning stage."}
+                    some: {en: "Go through test reports with the teams whose applications are at the highest risk. Agree with each on one change in how it works."}
+                    most: {en: "Go through test reports with the remaining teams, and have testers help from the planning stage."}
   - id: O
     kind: function
     ref: O
@@ -2023,8 +2023,8 @@ nodes:
                     all: {en: "For all or nearly all your applications, confidential data is documented and protected accordingly. This includes copies for tests and backups."}
                   recommendation:
                     none: {en: "Find out which data of your most important application is confidential, and search for copies where they don't belong."}
-                    some: {en: "Do this for the applications at the highest risk that aren't covered yet."}
-                    most: {en: "Do this for the remaining applications, including copies for tests and backups."}
+                    some: {en: "Find the confidential data of the applications at the highest risk, and search for copies where they don't belong."}
+                    most: {en: "Find the confidential data of the remaining applications, including copies for tests and backups."}
                 - id: O-OM-A-2
                   kind: question
                   ref: O-OM-A-2
@@ -2123,5 +2123,5 @@ nodes:
                     all: {en: "All or nearly all your systems have a known end date and a planned replacement, and the replacement is budgeted."}
                   recommendation:
                     none: {en: "List until when each component of your most important system gets updates, and plan the first replacement."}
-                    some: {en: "Do this for systems that can be reached from the internet and aren't covered yet."}
-                    most: {en: "Do this for the remaining systems, and include the replacements in the budget."}
+                    some: {en: "For systems that can be reached from the internet, list until when each component gets updates."}
+                    most: {en: "List until when the components of the remaining systems get updates, and include the replacements in the budget."}

@@ -42,7 +42,9 @@ fn no_advice_refers_to_that_for_the_level_below() {
     for framework in shipped_frameworks() {
         for question in framework.questions() {
             for advice in question.recommendation.values() {
-                assert!(!framework.localized(advice).starts_with("Do the same"), "{}", question.id);
+                let text = framework.localized(advice);
+                let openings = ["Do the same", "Do this", "Extend this", "Repeat this"];
+                assert!(!openings.iter().any(|it| text.starts_with(*it)), "{text}");
             }
         }
     }
