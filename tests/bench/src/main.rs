@@ -10,7 +10,7 @@ mod sample;
 mod stacks;
 mod workspace;
 
-use std::{path::Path, process::Command, time::Instant};
+use std::{path::Path, process::Command};
 
 use crate::{
     answers::Size,
@@ -19,10 +19,8 @@ use crate::{
     workspace::TestWorkspace,
 };
 
-/// Number of starts of each kind. Every start has a process of its own.
-const START_RUNS: usize = 7;
-/// Number of times that a new member joins.
-const PAIR_RUNS: usize = 3;
+/// Number of runs of each measurement. Every run has a process of its own.
+const RUNS: usize = 3;
 
 fn main() {
     let args: Vec<String> = std::env::args().skip(1).collect();
@@ -36,6 +34,7 @@ fn main() {
                 "\nA start from the stored documents takes {ratio:.1} times as long as Automerge alone."
             );
             print_muster(Size { reviews: 10, ..one_review });
+            print_muster(Size { people: 500, ..one_review });
         }
         // Each of these runs in a process of its own.
         ["start", data_dir] => println!("{}", muster::measure_start(data_dir.as_ref())),
@@ -43,7 +42,7 @@ fn main() {
         ["pair", data_dir] => println!("{}", muster::measure_pair(data_dir.as_ref())),
         // Creates a data directory, for use with the window.
         ["make", people, reviews, data_dir] => {
-            make_workspace(Size::parse(people, reviews)).install(data_dir.as_ref());
+            TestWorkspace::of_size(Size::parse(people, reviews)).install(data_dir.as_ref());
             println!("{}", muster::measure_start(data_dir.as_ref()));
         }
         ["stacks"] => _ = print_stacks(Size { people: 50, reviews: 1 }),
@@ -63,33 +62,26 @@ fn run_in_child_process<T: std::str::FromStr>(args: &[&str]) -> T {
     })
 }
 
-fn make_workspace(size: Size) -> TestWorkspace {
-    let started_at = Instant::now();
-    let workspace = TestWorkspace::make(size);
-    eprintln!("{size}: created in {:.0} s", started_at.elapsed().as_secs_f64());
-    workspace
-}
-
 /// Prints what a user notices in a workspace of this size. Returns the milliseconds of a start from its stored documents.
 fn print_muster(size: Size) -> f64 {
-    let workspace = make_workspace(size);
+    let workspace = TestWorkspace::of_size(size);
     let folder = tempfile::tempdir().unwrap();
     let path = |run: usize| folder.path().join(run.to_string()).to_str().unwrap().to_owned();
     let start = |run| run_in_child_process::<StartMeasurement>(&["start", &path(run)]);
     // The first start has only the log. The second also has the stored documents, and the third the snapshot.
-    let cold_starts: Vec<StartMeasurement> = (0..START_RUNS)
+    let cold_starts: Vec<StartMeasurement> = (0..RUNS)
         .map(|run| {
             workspace.install(Path::new(&path(run)));
             start(run)
         })
         .collect();
-    let stored_starts: Vec<StartMeasurement> = (0..START_RUNS)
+    let stored_starts: Vec<StartMeasurement> = (0..RUNS)
         .map(|run| {
             workspace.remove_snapshot(Path::new(&path(run)));
             start(run)
         })
         .collect();
-    let cached_starts: Vec<StartMeasurement> = (0..START_RUNS).map(start).collect();
+    let cached_starts: Vec<StartMeasurement> = (0..RUNS).map(start).collect();
 
     println!("\n## {size}\n\n| | median (least–most) |\n|---|---|");
     let print_row = |what: &str, sample: Sample| println!("| {what} | {sample} |");
@@ -105,35 +97,24 @@ fn print_muster(size: Size) -> f64 {
         "memory after a start from the log alone, MB",
         of_starts(&cold_starts, |it| it.memory_open),
     );
-    print_row(
-        "start from the log alone, processor time, ms",
-        of_starts(&cold_starts, |it| it.shown_cpu),
-    );
     print_row("start from the stored documents, ms", of_starts(&stored_starts, |it| it.shown));
     let alone: Vec<AloneMeasurement> =
-        (PAIR_RUNS..START_RUNS).map(|run| run_in_child_process(&["alone", &path(run)])).collect();
+        (0..RUNS).map(|run| run_in_child_process(&["alone", &path(run)])).collect();
     let of_alone = |value: fn(&AloneMeasurement) -> f64| alone.iter().map(value).collect();
     print_row("start until the first answer is on disk, ms", of_alone(|it| it.first));
     print_row("an answer until it is on disk, offline, median, ms", of_alone(|it| it.saved.median));
     print_row("an answer until it is on disk, offline, p99, ms", of_alone(|it| it.saved.p99));
     let pairs: Vec<PairMeasurement> =
-        (0..PAIR_RUNS).map(|run| run_in_child_process(&["pair", &path(run)])).collect();
+        (0..RUNS).map(|run| run_in_child_process(&["pair", &path(run)])).collect();
     let of_pairs = |value: fn(&PairMeasurement) -> f64| pairs.iter().map(value).collect();
     print_row("an answer until it is on disk, median, ms", of_pairs(|it| it.saved.median));
     print_row("an answer until it is on disk, p99, ms", of_pairs(|it| it.saved.p99));
     print_row("an answer until a peer shows it, median, ms", of_pairs(|it| it.seen.median));
     print_row("an answer until a peer shows it, p95, ms", of_pairs(|it| it.seen.p95));
     print_row("a new member joins and sees the result, ms", of_pairs(|it| it.joined));
-    print_row("memory of both devices after the joining, MB", of_pairs(|it| it.memory_joined));
+    print_row("a new member joins and has the questions, ms", of_pairs(|it| it.asked));
     print_row("reconnecting with nothing new, ms", of_pairs(|it| it.reconnected));
-    let [first, second] = workspace.exchange();
-    let megabytes = |bytes: usize| bytes as f64 / 1e6;
-    println!("| first exchange | {:.1} MB, {} messages |", megabytes(first.bytes), first.messages);
-    println!(
-        "| exchange with nothing new | {} bytes, {} messages |",
-        second.bytes, second.messages
-    );
-    println!("| log | {:.1} MB |", megabytes(workspace.log_bytes()));
+    println!("| log | {:.1} MB |", workspace.log_bytes() as f64 / 1e6);
     of_starts(&stored_starts, |it| it.shown).percentile(50)
 }
 

@@ -26,7 +26,7 @@ use crate::{
 };
 
 /// Number of answers that are timed.
-const TIMED_ANSWERS: usize = 1_000;
+const TIMED_ANSWERS: usize = 300;
 /// Number of times that a device goes offline and comes back.
 const RECONNECTIONS: usize = 5;
 
@@ -54,8 +54,6 @@ macro_rules! measurement {
 pub struct StartMeasurement {
     /// Until the result of the current review is there.
     pub shown: f64,
-    /// Processor time until then, of all threads together.
-    pub shown_cpu: f64,
     pub memory_shown: f64,
     /// Until the log is read and work can begin.
     pub open: f64,
@@ -78,8 +76,8 @@ measurement!(AloneMeasurement);
 pub struct PairMeasurement {
     /// From the ticket until the new member sees the same result.
     pub joined: f64,
-    /// Megabytes of the process with both devices at that moment.
-    pub memory_joined: f64,
+    /// From the ticket until the new member has the questions of the current review.
+    pub asked: f64,
     /// From an answer until it is on disk.
     pub saved: Distribution,
     /// From an answer until the other device shows it.
@@ -108,11 +106,6 @@ fn memory_mb() -> f64 {
     let text = std::fs::read_to_string("/proc/self/statm").expect("memory is measured on Linux");
     let pages: f64 = text.split_whitespace().nth(1).unwrap().parse().unwrap();
     pages * 4096.0 / 1e6
-}
-
-/// Returns the processor time that this process has used.
-fn cpu_time() -> Duration {
-    rustix::time::clock_gettime(rustix::time::ClockId::ProcessCPUTime).try_into().unwrap()
 }
 
 fn offline_options(data_dir: &Path) -> NodeOptions {
@@ -146,7 +139,7 @@ pub fn measure_start(data_dir: &Path) -> StartMeasurement {
         let node = node::start_node(offline_options(data_dir)).await.unwrap();
         let workspace = current_workspace(&node).unwrap();
         let review = current_review(&workspace);
-        let (shown, shown_cpu, memory_shown) = (started_at.elapsed(), cpu_time(), memory_mb());
+        let (shown, memory_shown) = (started_at.elapsed(), memory_mb());
         let questions = workspace.framework_of(review).unwrap().questions().len();
         assert!(review.lanes.values().all(|it| it.counted.len() == questions));
         drop(workspace);
@@ -155,7 +148,6 @@ pub fn measure_start(data_dir: &Path) -> StartMeasurement {
         node.stop().await;
         StartMeasurement {
             shown: milliseconds(shown),
-            shown_cpu: milliseconds(shown_cpu),
             memory_shown,
             open: milliseconds(open),
             memory_open,
@@ -201,8 +193,7 @@ pub fn measure_pair(data_dir: &Path) -> PairMeasurement {
         let review = current_review(&workspace).id;
         let pair = Pair { founder, member, workspace: workspace.id, review };
         drop(workspace);
-        let joined = pair.join().await;
-        let memory_joined = memory_mb();
+        let (asked, joined) = pair.join().await;
         let survey = Survey::new();
         let (mut saved, mut seen) = (Vec::new(), Vec::new());
         for number in 0..TIMED_ANSWERS {
@@ -221,7 +212,7 @@ pub fn measure_pair(data_dir: &Path) -> PairMeasurement {
         };
         PairMeasurement {
             joined: milliseconds(joined),
-            memory_joined,
+            asked: milliseconds(asked),
             saved: sample(saved).into(),
             seen: sample(seen).into(),
             reconnected: sample(reconnected).percentile(50),
@@ -238,8 +229,8 @@ struct Pair {
 }
 
 impl Pair {
-    /// Lets the member join and waits until both devices show the same result.
-    async fn join(&self) -> Duration {
+    /// Lets the member join. Returns how long it took until they had the questions, and until they had the same result.
+    async fn join(&self) -> (Duration, Duration) {
         let Self { founder, member, workspace, review } = self;
         let ticket = PlannedInvitation {
             role: Role::Respondent,
@@ -257,13 +248,19 @@ impl Pair {
         let shown = current_workspace(founder).unwrap();
         let fingerprint = &shown.reviews[review].fingerprint;
         let mut state = member.watch_state();
+        let has_questions = |it: &Arc<NodeState>| {
+            let shown = it.workspaces.get(workspace).map(|it| &it.workspace);
+            shown.and_then(|it| it.framework_of(it.reviews.get(review)?)).is_some()
+        };
+        drop(state.wait_for(has_questions).await.unwrap());
+        let asked = started_at.elapsed();
         let is_same = |it: &Arc<NodeState>| {
             let shown = it.workspaces.get(workspace);
             let review = shown.and_then(|it| it.workspace.reviews.get(review));
             review.is_some_and(|it| it.fingerprint == *fingerprint && !it.sealed)
         };
         drop(state.wait_for(is_same).await.unwrap());
-        started_at.elapsed()
+        (asked, started_at.elapsed())
     }
 
     /// Gives one answer; returns how long it took until it was on disk, and until the other device had the new result.

@@ -15,8 +15,6 @@ use muster_sync::{
     store::{EnvelopeStore as _, SqliteStore},
     ticket::Ticket,
 };
-use muster_world::{Interruption, Traffic, exchange};
-use tempfile::TempDir;
 
 use crate::answers::{EDITS_PER_ANSWER, Size, Survey, scatter};
 
@@ -26,7 +24,7 @@ const EDITS_PER_SENDING: usize = 10;
 
 /// Workspace of which only the log of the founder's device is kept.
 pub struct TestWorkspace {
-    folder: TempDir,
+    log: PathBuf,
     id: WorkspaceId,
 }
 
@@ -38,15 +36,28 @@ fn device_identity(person: usize) -> Identity {
 }
 
 impl TestWorkspace {
-    /// Makes a workspace. All reviews but the last one are closed.
-    pub fn make(size: Size) -> Self {
-        let folder = tempfile::tempdir().unwrap();
+    /// Returns a workspace of this size. Making one takes minutes, so it is kept in the folder `workspaces` beside the
+    /// program.
+    pub fn of_size(size: Size) -> Self {
+        let kept = std::env::current_exe().unwrap().with_file_name("workspaces");
+        let folder = kept.join(format!("{}x{}", size.people, size.reviews));
+        let (log, id_file) = (folder.join("log.sqlite"), folder.join("id"));
+        if !id_file.exists() {
+            eprintln!("making {size}");
+            drop(std::fs::remove_dir_all(&folder));
+            std::fs::create_dir_all(&folder).unwrap();
+            std::fs::write(&id_file, Self::write_log(size, &log).to_string()).unwrap();
+        }
+        Self { log, id: std::fs::read_to_string(id_file).unwrap().parse().unwrap() }
+    }
+
+    /// Writes the log of a new workspace. All reviews but the last one are signed and closed.
+    fn write_log(size: Size, log: &Path) -> WorkspaceId {
         let survey = Survey::new();
         let identity = device_identity(0);
         let founding = WorkspaceFounding::prepare(&identity, "Bench", "P0", "laptop", NOW).unwrap();
         let id = founding.workspace;
-        let workspace = Self { folder, id };
-        let store = SqliteStore::open(&workspace.log_path()).unwrap();
+        let store = SqliteStore::open(log).unwrap();
         let mut store = store.with_local_key(identity.local_key());
         store.append_envelopes(&founding.envelopes).unwrap();
         let mut founder = Replica::open(id, identity, Box::new(store)).unwrap();
@@ -74,34 +85,16 @@ impl TestWorkspace {
         }
         reviews.iter().for_each(|it| answer_all(&mut founder, &survey, *it, 0));
         let (_current, earlier) = reviews.split_last().unwrap();
-        for review in earlier {
-            founder.commit_edit(Edit::CloseReview(*review), NOW).unwrap();
+        for &review in earlier {
+            let fingerprint = founder.snapshot().reviews[&review].fingerprint.clone();
+            let sign = Edit::SignOff { review, fingerprint, note: String::new() };
+            founder.commit_edits(vec![sign, Edit::CloseReview(review)], NOW).unwrap();
         }
-        workspace
-    }
-
-    fn log_path(&self) -> PathBuf {
-        self.folder.path().join("log.sqlite")
+        id
     }
 
     pub fn log_bytes(&self) -> usize {
-        std::fs::read(self.log_path()).unwrap().len()
-    }
-
-    /// Lets another member's empty device exchange with the founder's twice; returns what was sent each time, without what
-    /// the network adds.
-    pub fn exchange(&self) -> [Traffic; 2] {
-        let store = SqliteStore::open_existing(&self.log_path()).unwrap();
-        let store = store.with_local_key(device_identity(0).local_key());
-        let mut founder = Replica::open(self.id, device_identity(0), Box::new(store)).unwrap();
-        let store = Box::new(SqliteStore::in_memory().unwrap());
-        let mut member = Replica::open(self.id, device_identity(1), store).unwrap();
-        let traffic = [(); 2].map(|()| exchange(&mut member, &mut founder, Interruption::Never));
-        assert!(
-            member.index().root_digest() == founder.index().root_digest(),
-            "both devices have the same envelopes"
-        );
-        traffic
+        std::fs::read(&self.log).unwrap().len()
     }
 
     /// Deletes the snapshot that the last run left in a data directory.
@@ -114,7 +107,7 @@ impl TestWorkspace {
         let folder = node::workspace_folder(data_dir, self.id);
         std::fs::create_dir_all(&folder).unwrap();
         device_identity(0).save(&folder.join("key")).unwrap();
-        std::fs::copy(self.log_path(), folder.join("log.sqlite")).unwrap();
+        std::fs::copy(&self.log, folder.join("log.sqlite")).unwrap();
     }
 }
 
@@ -168,7 +161,9 @@ fn admit_member(founder: &mut Replica, person: usize) {
         hosts: Vec::new(),
         relay: None,
         folder: None,
-        expires: None, questionnaire: None };
+        expires: None,
+        questionnaire: None,
+    };
     let edit = Edit::Invite {
         invite: ticket.invite_id(),
         role: Role::Respondent,
