@@ -112,7 +112,7 @@ fn print_muster(size: Size) -> f64 {
     print_row("an answer until a peer shows it, median, ms", of_pairs(|it| it.seen.median));
     print_row("an answer until a peer shows it, p95, ms", of_pairs(|it| it.seen.p95));
     print_row("a new member joins and sees the result, ms", of_pairs(|it| it.joined));
-    print_row("a new member joins and has the questions, ms", of_pairs(|it| it.asked));
+    print_row("an invitation until its first question, offline, ms", of_pairs(|it| it.asked));
     print_row("reconnecting with nothing new, ms", of_pairs(|it| it.reconnected));
     println!("| log | {:.1} MB |", workspace.log_bytes() as f64 / 1e6);
     of_starts(&stored_starts, |it| it.shown).percentile(50)

@@ -18,6 +18,7 @@ use muster_sync::node::{
     command::{NetworkMode, NodeOptions},
     state::NodeState,
 };
+use muster_sync::ticket::Ticket;
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -76,7 +77,7 @@ measurement!(AloneMeasurement);
 pub struct PairMeasurement {
     /// From the ticket until the new member sees the same result.
     pub joined: f64,
-    /// From the ticket until the new member has the questions of the current review.
+    /// From the ticket until its holder has the questions, without a connection.
     pub asked: f64,
     /// From an answer until it is on disk.
     pub saved: Distribution,
@@ -220,6 +221,22 @@ pub fn measure_pair(data_dir: &Path) -> PairMeasurement {
     })
 }
 
+/// Opens an invitation as a colleague does who replies by folder or file. Returns the time until she has her questions.
+async fn open_invitation(ticket: Ticket) -> Duration {
+    let folder = tempfile::tempdir().unwrap();
+    let started_at = Instant::now();
+    let node = node::start_node(offline_options(folder.path())).await.unwrap();
+    node.begin_sitting(ticket, "Early".to_owned(), "laptop".to_owned()).await.unwrap();
+    let shown = current_workspace(&node).unwrap();
+    let review = shown.current_review().unwrap();
+    assert!(
+        !review.questions_of(shown.framework_of(review).unwrap(), shown.me.unwrap()).is_empty()
+    );
+    let asked = started_at.elapsed();
+    node.stop().await;
+    asked
+}
+
 /// Two devices on this machine with the same workspace.
 struct Pair {
     founder: NodeHandle,
@@ -235,25 +252,25 @@ impl Pair {
         let ticket = PlannedInvitation {
             role: Role::Respondent,
             member: None,
-            dimensions: Vec::new(),
+            dimensions: Survey::new()
+                .framework
+                .dimensions()
+                .iter()
+                .map(|it| it.id.clone())
+                .collect(),
             uses: 1,
             expires: clock::now().plus_millis(1_000_000),
             auto_admit: true,
             note: String::new(),
         };
         let ticket = founder.make_ticket(*workspace, ticket).await.unwrap();
+        let asked = open_invitation(ticket.clone()).await;
         let started_at = Instant::now();
         let (name, device) = ("New".to_owned(), "laptop".to_owned());
         member.join(ticket, name, device, NetworkMode::Loopback).await.unwrap();
         let shown = current_workspace(founder).unwrap();
         let fingerprint = &shown.reviews[review].fingerprint;
         let mut state = member.watch_state();
-        let has_questions = |it: &Arc<NodeState>| {
-            let shown = it.workspaces.get(workspace).map(|it| &it.workspace);
-            shown.and_then(|it| it.framework_of(it.reviews.get(review)?)).is_some()
-        };
-        drop(state.wait_for(has_questions).await.unwrap());
-        let asked = started_at.elapsed();
         let is_same = |it: &Arc<NodeState>| {
             let shown = it.workspaces.get(workspace);
             let review = shown.and_then(|it| it.workspace.reviews.get(review));
