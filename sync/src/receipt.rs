@@ -40,16 +40,21 @@ impl Holdings {
     /// Lists the envelopes in `index`, and the attached `files`.
     pub fn of<'a>(index: &EnvelopeIndex, files: impl IntoIterator<Item = &'a FileId>) -> Self {
         let files = files.into_iter().map(|it| short_id(it.as_bytes())).collect();
-        let mut holdings = Self { files, ..Self::default() };
+        // Sets are built much faster from complete lists.
+        let (mut buckets, mut envelopes) = (Vec::new(), Vec::new());
         for (prefix, number, digest) in all_buckets(index) {
             let ids = index.ids_in(prefix, number).map(|(id, _)| short_id(id.as_bytes()));
             if u32::try_from(ids.len()).is_ok_and(|it| it >= BUCKET_SIZE) {
-                holdings.buckets.insert((prefix, number, digest));
+                buckets.push((prefix, number, digest));
             } else {
-                holdings.envelopes.extend(ids);
+                envelopes.extend(ids);
             }
         }
-        holdings
+        Self {
+            buckets: BTreeSet::from_iter(buckets),
+            envelopes: BTreeSet::from_iter(envelopes),
+            files,
+        }
     }
 
     /// Returns the envelopes of `index` that aren't listed, control history first.

@@ -159,6 +159,8 @@ struct DerivedState {
     word_keys: WordKeys,
     /// Envelopes whose keys aren't here, by key.
     sealed: BTreeMap<KeyId, Vec<VerifiedEnvelope>>,
+    /// Envelopes for [`Replica::open_words`].
+    pending_words: Vec<VerifiedEnvelope>,
     packs: PackParts,
     /// Rows of the edits of each lane and board, up to `last_row`.
     stream_rows: BTreeMap<StreamId, StreamRecords>,
@@ -200,6 +202,7 @@ impl DerivedState {
             keys: KeyDistribution::new(workspace),
             word_keys: WordKeys::default(),
             sealed: BTreeMap::new(),
+            pending_words: Vec::new(),
             packs: PackParts::default(),
             stream_rows: BTreeMap::new(),
             is_first_pass: false,
@@ -332,6 +335,7 @@ impl Replica {
                     }
                 }
             }
+            self.open_words();
         }
         self.update_unsent(&unsent);
         self.process_pending();
@@ -466,10 +470,34 @@ impl Replica {
         if let EnvelopeKind::Other(_) = kind {
             return self.state.views.add_unknown_envelope(envelope.id(), author);
         }
+        if kind == EnvelopeKind::Words {
+            return self.state.pending_words.push(envelope);
+        }
         match self.state.keys.keyring.get(&key).map(|it| envelope.open_payload(it)) {
             None => self.state.sealed.entry(key).or_default().push(envelope),
             Some(Ok(payload)) => self.apply_payload(&envelope, &payload),
             Some(Err(flaw)) => self.add_warning(&envelope, flaw),
+        }
+    }
+
+    /// Opens the pending envelopes of words, or keeps them until their keys come. They are most of a log, and nothing
+    /// depends on their order, so they are decrypted in parallel.
+    fn open_words(&mut self) {
+        let envelopes = std::mem::take(&mut self.state.pending_words);
+        let keyring = &self.state.keys.keyring;
+        let texts = map_records(&envelopes, |envelope| {
+            let EnvelopeHeader { key, stream, author, .. } = *envelope.header();
+            let payload = envelope.open_payload(keyring.get(&key)?);
+            Some(payload.map(|it| Text::decode(stream, author, &it)))
+        });
+        for (envelope, text) in envelopes.into_iter().zip(texts) {
+            let (id, EnvelopeHeader { key, author, .. }) = (envelope.id(), *envelope.header());
+            match text {
+                None => self.state.sealed.entry(key).or_default().push(envelope),
+                Some(Ok(Some(text))) => self.state.views.add_text(id, Some(key), text),
+                Some(Ok(None)) => self.state.views.add_unknown_envelope(id, author),
+                Some(Err(flaw)) => self.add_warning(&envelope, flaw),
+            }
         }
     }
 
@@ -507,10 +535,6 @@ impl Replica {
                 Ok(payload) => self.add_word_keys(envelope.header(), payload),
                 Err(_) => views.add_unknown_envelope(envelope.id(), author),
             },
-            EnvelopeKind::Words => match Text::decode(envelope.header().stream, author, payload) {
-                Some(text) => views.add_text(envelope.id(), Some(key), text),
-                None => views.add_unknown_envelope(envelope.id(), author),
-            },
             EnvelopeKind::Lane | EnvelopeKind::Board => {
                 let changes = edit_list::decode(envelope, payload);
                 pending_edits.extend(changes.into_iter().map(|it| (kind, it)));
@@ -521,8 +545,8 @@ impl Replica {
                 Ok(ReceivedPack::Incomplete) => {}
                 Err(flaw) => self.add_warning(envelope, flaw.into()),
             },
-            // `open_envelope` has counted it.
-            EnvelopeKind::Other(_) => {}
+            // `open_envelope` has dealt with these.
+            EnvelopeKind::Words | EnvelopeKind::Other(_) => {}
         }
     }
 
@@ -541,6 +565,7 @@ impl Replica {
                 break;
             }
         }
+        self.open_words();
         self.apply_edits();
         if self.state.views.has_pending_texts() {
             self.state.views.process_pending();

@@ -6,6 +6,7 @@
 //! missing here.
 
 use std::{
+    cell::LazyCell,
     collections::{BTreeMap, BTreeSet},
     sync::Arc,
 };
@@ -34,6 +35,8 @@ pub(super) struct CheckedSignature {
     review: Option<Arc<Review>>,
     /// The action plan as it was signed.
     plan: Option<Arc<ActionPlan>>,
+    /// The current review that it was last compared with, and the signature as it is shown beside that.
+    shown: Option<(Arc<Review>, Signature)>,
 }
 
 /// Cache key of a verified signature. A valid signature stays valid until one of its documents is rebuilt, or another
@@ -86,34 +89,43 @@ impl WorkspaceViews {
                 continue;
             }
             let Some(review) = shown.reviews.get(&record.id) else { continue };
-            let current = self.state_to_sign(review);
+            let current = LazyCell::new(|| self.state_to_sign(review));
             let mut check = |signature: &SignatureRecord| {
                 if self.needs_newer_program(record.id) {
                     let status = SignatureStatus::Unchecked(MissingInput::NewerMuster);
                     return build_signature(signature, status, None, review);
                 }
-                if current.as_ref() == Some(&signature.state) {
-                    let status = SignatureStatus::Holds;
-                    return build_signature(signature, status, None, review);
-                }
                 let cache_key = self.signature_cache_key(record, signature, readable);
-                let known = old_cache
+                let mut known = old_cache
                     .remove(&signature.op)
                     .filter(|it| it.cache_key.is_still_valid(it.status, &cache_key));
-                let signed = known.unwrap_or_else(|| {
+                let unchanged = known
+                    .as_mut()
+                    .and_then(|it| it.shown.take())
+                    .filter(|it| Arc::ptr_eq(&it.0, review));
+                if unchanged.is_none() && current.as_ref() == Some(&signature.state) {
+                    return build_signature(signature, SignatureStatus::Holds, None, review);
+                }
+                let mut signed = known.unwrap_or_else(|| {
                     self.recompute_signed(record, signature, cache_key, readable)
                 });
-                let mut shown_signature =
-                    build_signature(signature, signed.status, signed.review.clone(), review);
-                shown_signature.plan.clone_from(&signed.plan);
-                // Targets that no score depends on may be set after the closing. They aren't listed as changes since
-                // the signature.
-                if review.state == ReviewState::Closed && !shown.has_frozen_targets(review) {
-                    let counted = self.review_source(readable).review_settings(record);
-                    shown_signature.remove_later_targets(&counted);
-                }
+                let compare = || {
+                    let mut built =
+                        build_signature(signature, signed.status, signed.review.clone(), review);
+                    built.plan.clone_from(&signed.plan);
+                    // Targets that no score depends on may be set after the closing. They aren't listed as changes since
+                    // the signature.
+                    if review.state == ReviewState::Closed && !shown.has_frozen_targets(review) {
+                        built.remove_later_targets(
+                            &self.review_source(readable).review_settings(record),
+                        );
+                    }
+                    built
+                };
+                let built = unchanged.map_or_else(compare, |it| it.1);
+                signed.shown = Some((Arc::clone(review), built.clone()));
                 new_cache.insert(signature.op, signed);
-                shown_signature
+                built
             };
             let signatures: Vec<_> = latest_signatures(&record.signed).map(&mut check).collect();
             let revisions = record.earlier_revisions.iter();
@@ -144,7 +156,10 @@ impl WorkspaceViews {
                 let cache_key = self.signature_cache_key(record, signature, readable);
                 let (status, review, plan) =
                     (known.status, known.review.clone(), known.plan.clone());
-                restored.insert(known.op, CheckedSignature { cache_key, status, review, plan });
+                restored.insert(
+                    known.op,
+                    CheckedSignature { cache_key, status, review, plan, shown: None },
+                );
             }
         }
         self.checked_signatures = restored;
@@ -187,6 +202,14 @@ impl WorkspaceViews {
             let lane = heads.entry(StreamId::lane(record.id, signed_lane.member)).or_default();
             lane.extend(signed_lane.counted.iter().chain(&signed_lane.seen));
         }
+        // While a newcomer receives the log, this spares computing each signed review after every batch.
+        if cache_key.has_pack
+            && signed.lanes.iter().all(|it| cache_key.readable_lanes.contains(&it.member))
+            && heads.iter().any(|(stream, edits)| !self.have_arrived(*stream, edits))
+        {
+            let status = SignatureStatus::Unchecked(MissingInput::Changes);
+            return CheckedSignature { cache_key, status, review: None, plan: None, shown: None };
+        }
         let mut past = self.known_at_operation(signature.op, &heads);
         past.process_pending();
         past.words = WordStore::fixed(cache_key.words.clone());
@@ -201,7 +224,16 @@ impl WorkspaceViews {
         let plan = review
             .is_some()
             .then(|| past.action_plans().remove(&record.assessment).unwrap_or_default());
-        CheckedSignature { cache_key, status, review, plan }
+        CheckedSignature { cache_key, status, review, plan, shown: None }
+    }
+
+    /// Returns whether `edits` are on this device, whether they count or not.
+    fn have_arrived(&self, stream: StreamId, edits: &BTreeSet<EditId>) -> bool {
+        let heads = self.documents.heads(stream);
+        edits.iter().all(|edit| {
+            heads.contains(edit)
+                || self.documents.changes_of(stream).any(|it| it.edit_id() == Some(*edit))
+        })
     }
 
     fn compare_signed(&self, review: &Review, signed: &SignedState) -> SignatureStatus {

@@ -97,15 +97,17 @@ impl OpenWorkspace {
 
     /// Returns the endpoints of all members' devices but this one.
     pub(super) fn member_endpoints(&self) -> BTreeMap<[u8; 32], DeviceId> {
-        let members = self.workspace.members.values();
-        let others = members
-            .flat_map(Member::own_devices)
-            .filter(|it| it.device != self.replica.identity().device_id());
-        others.map(|it| (it.endpoint, it.device)).collect()
+        self.other_devices().collect()
+    }
+
+    fn other_devices(&self) -> impl Iterator<Item = ([u8; 32], DeviceId)> {
+        let me = self.replica.identity().device_id();
+        let cards = self.workspace.members.values().flat_map(Member::own_devices);
+        cards.filter(move |it| it.device != me).map(|it| (it.endpoint, it.device))
     }
 
     pub(super) fn member_device(&self, endpoint: &[u8; 32]) -> Option<DeviceId> {
-        self.member_endpoints().get(endpoint).copied()
+        self.other_devices().filter(|it| it.0 == *endpoint).last().map(|it| it.1)
     }
 
     pub(super) fn is_member_endpoint(&self, endpoint: &[u8; 32]) -> bool {
