@@ -14,11 +14,11 @@ update-but-critical = { $resolved }, aber { $n ->
 } offen
 update-no-actions = es ist keine Maßnahme geplant
 update-actions-done = { $n } von { $of } { $of ->
-    [one] Maßnahme
-   *[other] Maßnahmen
-} { $n ->
-    [one] ist
-   *[other] sind
+    [one] Maßnahme ist
+   *[other] Maßnahmen { $n ->
+        [one] ist
+       *[other] sind
+    }
 } erledigt
 update-actions-overdue = { $n } von { $of } { $of ->
     [one] Maßnahme

@@ -14,11 +14,11 @@ update-but-critical = { $resolved }, but { $n ->
 } open
 update-no-actions = no action is planned
 update-actions-done = { $n } of { $of } { $of ->
-    [one] action
-   *[other] actions
-} { $n ->
-    [one] is
-   *[other] are
+    [one] action is
+   *[other] actions { $n ->
+        [one] is
+       *[other] are
+    }
 } done
 update-actions-overdue = { $n } of { $of } { $of ->
     [one] action

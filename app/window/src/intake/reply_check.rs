@@ -347,7 +347,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             }
         });
     };
-    layout::keyed(ui, ("replies", cx.drafts.replies.times_opened), |ui| {
+    layout::keyed(ui, cx.drafts.replies.times_opened, |ui| {
         layout::with_footer(ui, cx, content, |ui, cx| draw_footer(ui, cx, &preview));
     });
     if cx.drafts.replies.preview.is_none() {

@@ -105,7 +105,7 @@ impl WorkspaceViews {
         let plans = assessments
             .filter_map(|it| Some((*it, self.documents.action_plan(*it, &member_id_of)?)));
         let plans = plans.map(|(id, plan)| (id, self.words.shown.join_plan(id, plan)));
-        plans.filter(|(_, plan)| !plan.actions.is_empty() || !plan.follow_ups.is_empty()).collect()
+        plans.filter(|(_, plan)| **plan != ActionPlan::default()).collect()
     }
 
     fn collect_warnings(&self, reviews: &BTreeMap<ReviewId, Arc<Review>>) -> Vec<Warning> {
