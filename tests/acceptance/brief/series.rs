@@ -92,6 +92,18 @@ fn a_correction_keeps_the_numbers_of_findings_and_reuses_none() {
 }
 
 #[test]
+fn discarding_a_correction_warns_that_its_checks_reach_the_next_review() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["review", "correct", "--reason", "A slip"]);
+    ana.ok(&["check", "T5", "1", "--tested", "The restore failed"]);
+    assert_says(&ana.run(&["review", "correct", "--discard"]).err, &["count in the next review"]);
+    ana.ok(&["review", "correct", "--discard", "--yes"]);
+    ana.ok(&["review", "open", "H2"]);
+    assert_says(&ana.ok(&["check", "T5"]), &["The restore failed"]);
+}
+
+#[test]
 fn a_guest_is_shown_the_decision_beside_the_last_answer() {
     let (_temp_dir, ana) = review_with(&[]);
     ana.ok(&["members", "add", "Ben", "--dimensions", "technology"]);
