@@ -302,7 +302,7 @@ brief-firm-carried = { $n } von { $of } Bewertungen { $n ->
 brief-firm-carried-changed = { $n } von { $of } Bewertungen { $n ->
     [one] wurde
    *[other] wurden
-} in einem früheren Durchgang entschieden oder geprüft; bei { $changed } haben sich die Antworten seither geändert.
+} in einem früheren Durchgang entschieden oder geprüft; bei { $changed } haben sich die Antworten seither geändert, und nicht alle stimmen mit der Bewertung überein.
 brief-why-not-reached = { $tier } ist nicht erreicht. { $reasons }
 
 # Findings over time.

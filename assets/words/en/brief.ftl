@@ -311,7 +311,7 @@ brief-firm-carried = { $n } of { $of } ratings { $n ->
 brief-firm-carried-changed = { $n } of { $of } ratings { $n ->
     [one] was
    *[other] were
-} decided or checked in an earlier review; the answers to { $changed } have changed since.
+} decided or checked in an earlier review; the answers to { $changed } have changed since, and not all match the rating.
 brief-why-not-reached = { $tier } isn't reached. { $reasons }
 
 # Findings over time.
