@@ -97,12 +97,12 @@ brief-firm-undecided = Bei { $n } von { $of } Fragen liegen die Antworten mindes
 brief-firm-claims = Zu { $n } von { $of } Bewertungen ist weder ein Nachweis noch eine Prüfung erfasst.
 brief-one-person = Eine Person
 brief-leans-higher = { $n ->
-    [one] { $name } antwortet etwa einen Reifegrad höher als die anderen.
-   *[other] { $name } antwortet etwa { $n } Reifegrade höher als die anderen.
+    [one] { $name } antwortet im Schnitt etwa einen Reifegrad höher als die anderen.
+   *[other] { $name } antwortet im Schnitt etwa { $n } Reifegrade höher als die anderen.
 }
 brief-leans-lower = { $n ->
-    [one] { $name } antwortet etwa einen Reifegrad niedriger als die anderen.
-   *[other] { $name } antwortet etwa { $n } Reifegrade niedriger als die anderen.
+    [one] { $name } antwortet im Schnitt etwa einen Reifegrad niedriger als die anderen.
+   *[other] { $name } antwortet im Schnitt etwa { $n } Reifegrade niedriger als die anderen.
 }
 brief-way-higher = Höher
 brief-way-lower = Niedriger

@@ -100,12 +100,12 @@ brief-firm-claims = { $n } of { $of } ratings { $n ->
 } without evidence or a recorded check.
 brief-one-person = One person
 brief-leans-higher = { $n ->
-    [one] { $name } answers about one level higher than the others.
-   *[other] { $name } answers about { $n } levels higher than the others.
+    [one] { $name } answers about one level higher than the others on average.
+   *[other] { $name } answers about { $n } levels higher than the others on average.
 }
 brief-leans-lower = { $n ->
-    [one] { $name } answers about one level lower than the others.
-   *[other] { $name } answers about { $n } levels lower than the others.
+    [one] { $name } answers about one level lower than the others on average.
+   *[other] { $name } answers about { $n } levels lower than the others on average.
 }
 brief-way-higher = Higher
 brief-way-lower = Lower
