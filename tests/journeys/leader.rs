@@ -139,5 +139,5 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     assert!(Some(mara.workspace().current_review().unwrap().as_of) > signed.plus_months(6));
     mara.click("Home");
     mara.sees("Up from Early-Stage · +1.0");
-    mara.sees("Nothing is due.");
+    mara.sees("Nothing is due for you.");
 }

@@ -68,7 +68,7 @@ fn name_and_logo_are_entered_once_and_leave_a_signed_author_alone() {
     assert!(!report.contains("Northwind") && !report.contains("DRAFT"));
 
     let mut mara = mara.return_after(1);
-    for text in ["Early-Stage · 2.0", "Strategic · 3.0", "Estimate", "Nothing is due."] {
+    for text in ["Early-Stage · 2.0", "Strategic · 3.0", "Estimate", "Nothing is due for you."] {
         mara.sees(text);
     }
 }
@@ -112,7 +112,7 @@ fn home_settles_what_is_due_and_a_wrong_click_is_undone() {
     mara.click_each(&["Add a routine", "Send a test emergency message"]);
     enter(&mut mara, "Due: Send a test", "in 3 weeks");
     mara.click("Home");
-    mara.sees("Nothing is due.");
+    mara.sees("Nothing is due for you.");
     let calendar = fs::read_to_string(mara.save("Add the dates to my calendar")).unwrap();
     for title in ["Lock the gate", "Send a test emergency message", "Next security review"] {
         assert!(calendar.contains(&format!("SUMMARY:Northwind: {title}")), "{calendar}");
@@ -125,7 +125,7 @@ fn home_settles_what_is_due_and_a_wrong_click_is_undone() {
     mara.click_each(&["Undo", "Mark as done: Lock the gate", "Mark as done: Send a test", "Save"]);
     mara.wait("the closed dialog", |it| !shows(it, "Save"));
     mara.click("Home");
-    mara.sees("Nothing is due.");
+    mara.sees("Nothing is due for you.");
 }
 
 #[test]
