@@ -278,6 +278,7 @@ brief-n-done = { $n } von { $of } erledigt
 brief-n-dropped = { $n } verworfen
 brief-n-overdue = { $n } überfällig
 brief-n-not-due = { $n } noch nicht fällig
+brief-n-not-overdue = { $n } nicht überfällig
 brief-dropped = Verworfen: { $names }
 brief-plan-on = Maßnahmen, Stand { $day }: { $parts }.
 brief-plan-covers = Der Plan greift { $n } von { $of } offenen { $of ->

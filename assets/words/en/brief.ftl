@@ -287,6 +287,7 @@ brief-n-done = { $n } of { $of } done
 brief-n-dropped = { $n } dropped
 brief-n-overdue = { $n } overdue
 brief-n-not-due = { $n } not yet due
+brief-n-not-overdue = { $n } not overdue
 brief-dropped = Dropped: { $names }
 brief-plan-on = Actions as of { $day }: { $parts }.
 brief-plan-covers = The plan addresses { $n } of { $of } open { $of ->

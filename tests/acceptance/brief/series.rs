@@ -228,7 +228,7 @@ fn the_signed_page_keeps_its_plan_and_later_counts_have_their_whole() {
     ana.ok(&["action", "set", "Second", "--status", "dropped"]);
     ana.ok(&["action", "set", "Third", "--due", "2020-01-01"]);
     assert_eq!(report(&ana, &[]), signed);
-    let counts = "1 of 4 done, 1 dropped, 1 overdue, 1 not yet due.";
+    let counts = "1 of 4 done, 1 dropped, 1 overdue, 1 not overdue.";
     assert_says(&ana.ok(&["result"]), &[counts, "as it was signed on"]);
     ana.ok(&["review", "open", "H2"]);
     assert_says(

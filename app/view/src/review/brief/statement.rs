@@ -398,7 +398,7 @@ fn describe_tally(it: &ActionTally) -> String {
         (it.total(), tr!("brief-n-done", n = it.done.len(), of = it.total())),
         (it.dropped.len(), tr!("brief-n-dropped", n = it.dropped.len())),
         (it.overdue, tr!("brief-n-overdue", n = it.overdue)),
-        (it.open, tr!("brief-n-not-due", n = it.open)),
+        (it.open, tr!("brief-n-not-overdue", n = it.open)),
     ])
 }
 
