@@ -750,12 +750,13 @@ impl SubmitCommand {
             }
             None => ("you", "your ", "Marked as ready".to_owned()),
         };
+        let condition = ReviewContext::counting_condition(context.workspace().is_provisional);
         let and_unassigned = match unassigned {
             0 => String::new(),
             n => {
                 let n = labels::count(n, "answer", "answers");
                 format!(
-                    ", and {n} to questions that aren't assigned to {whom}; they count all the same"
+                    ", and {n} to questions that aren't assigned to {whom}; they count {condition}"
                 )
             }
         };

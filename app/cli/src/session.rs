@@ -236,6 +236,11 @@ impl ReviewContext {
             .then(|| format!("Left out of this review, and so not scored: {}.", names.join(", ")))
     }
 
+    /// Says when an unassigned answer counts. Before admission, a device can't tell which questions the review asks.
+    pub(super) fn counting_condition(is_provisional: bool) -> &'static str {
+        if is_provisional { "only if the review asks the question" } else { "all the same" }
+    }
+
     /// Returns a remark with those of `answered` that aren't assigned to the respondent; `None` if all are.
     pub(super) fn unassigned_note(&self, answered: &[&NodeId]) -> Option<String> {
         const MAX_LISTED: usize = 3;
@@ -249,15 +254,16 @@ impl ReviewContext {
             Some(guest) => (guest.name.as_str(), "the"),
             None => ("you", "your"),
         };
+        let condition = Self::counting_condition(self.workspace().is_provisional);
         match names.as_slice() {
             [] => None,
-            [only] => Some(format!(
-                "{only} isn't assigned to {whom}; {whose} answer counts all the same."
-            )),
+            [only] => {
+                Some(format!("{only} isn't assigned to {whom}; {whose} answer counts {condition}."))
+            }
             several => {
                 let names = join_names(several);
                 Some(format!(
-                    "{names} aren't assigned to {whom}; {whose} answers count all the same."
+                    "{names} aren't assigned to {whom}; {whose} answers count {condition}."
                 ))
             }
         }
@@ -654,5 +660,16 @@ async fn unlock_workspaces(node: &NodeHandle, globals: &GlobalOptions) -> Result
     match last_error {
         Some(err) if opened == 0 => Err(err.into()),
         Some(_) | None => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::ReviewContext;
+
+    #[test]
+    fn unassigned_answers_are_promised_to_count_only_after_admission() {
+        assert!(ReviewContext::counting_condition(true).starts_with("only if"));
+        assert_eq!(ReviewContext::counting_condition(false), "all the same");
     }
 }
