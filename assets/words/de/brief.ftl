@@ -146,7 +146,7 @@ brief-why-it-matters = Woran es sich zeigt
 brief-remedy = Abhilfe
 brief-peers = Veröffentlichte Zahlen
 brief-quotes-are-ours = In diesem Durchgang wurde gesagt:
-brief-our-answer = Unsere Antwort
+brief-our-rating = Unser Wert
 brief-others = Andere Organisationen
 brief-figure-before = { $now }, zuvor { $before } in { $last }
 

@@ -149,7 +149,7 @@ brief-why-it-matters = Where it shows
 brief-remedy = What removes it
 brief-peers = Published figures
 brief-quotes-are-ours = Said in this review:
-brief-our-answer = Our answer
+brief-our-rating = Our rating
 brief-others = Other organisations
 brief-figure-before = { $now }, after { $before } in { $last }
 

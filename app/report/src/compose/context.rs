@@ -26,7 +26,7 @@ pub(super) fn compose_context(facts: &ReportFacts) -> Vec<Block> {
     if !brief.peers.is_empty() {
         let header = columns(&[
             (tr!("brief-subject"), 24, CellAlign::Start),
-            (tr!("brief-our-answer"), 18, CellAlign::Start),
+            (tr!("brief-our-rating"), 18, CellAlign::Start),
             (tr!("brief-others"), 62, CellAlign::Start),
         ]);
         let row = |it: &PeerComparison| {

@@ -169,7 +169,7 @@ fn draw_peers(ui: &mut Ui, brief: &Brief) {
         table::row(ui, &[width * 0.34, width * 0.66], |row| {
             row.cell(|ui| {
                 text::strong(ui, &peer.subject);
-                text::muted(ui, &format!("{}: {}", tr!("brief-our-answer"), peer.own));
+                text::muted(ui, &format!("{}: {}", tr!("brief-our-rating"), peer.own));
             });
             row.text(text::body, &peer.figures.join("\n"));
         });
