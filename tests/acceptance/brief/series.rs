@@ -457,3 +457,14 @@ fn an_import_on_another_scale_states_its_own_mean() {
         &["average 3.5 on a scale from 0 to 10"],
     );
 }
+
+#[test]
+fn a_subject_that_most_do_not_know_is_no_strength() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 4), ("Cleo", 4), ("Dan", 4)]);
+    let best = brief(&ana)["strengths"][0]["question"].clone();
+    for guest in ["Cleo", "Dan"] {
+        ana.ok(&["answer", best.as_str().unwrap(), "--dont-know", "--for", guest]);
+    }
+    let strengths = brief(&ana)["strengths"].clone();
+    assert!(strengths.as_array().unwrap().iter().all(|it| it["question"] != best), "{strengths}");
+}

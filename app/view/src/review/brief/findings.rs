@@ -479,7 +479,11 @@ pub(super) fn find_strengths(
     let floor = subjects.map(QuestionStanding::height).max().flatten();
     let describe = |it: &QuestionStanding<'_>| {
         let id = &it.question.id;
-        let is_unproven = now.outcome.questions.get(id)?.how.notes.contains(&ValueNote::Unproven);
+        let outcome = now.outcome.questions.get(id)?;
+        if outcome.dont_know > outcome.n && now.review.check_of(id).is_none() {
+            return None;
+        }
+        let is_unproven = outcome.how.notes.contains(&ValueNote::Unproven);
         let has_finding = unresolved.clone().any(|finding| finding.content.questions.contains(id));
         if it.height() <= floor || has_finding || is_unproven || now.review.is_disputed(it) {
             return None;
