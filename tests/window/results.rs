@@ -265,3 +265,14 @@ fn a_finding_is_moved_removed_and_added_to_the_plan() {
     assert!(planned.contains("Origin(Some(Finding("), "{planned}");
     assert!(moved.contains("position: 4") && removed.contains("Removed"), "{moved} {removed}");
 }
+
+#[test]
+fn the_editor_of_a_finding_says_that_a_check_keeps_its_text() {
+    let answered = || TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
+    for (test_review, is_checked) in [(answered(), false), (answered().check_all(), true)] {
+        let mut window = open_page(test_review.node_state());
+        window.query_all_by_label_contains("Edit the finding: ").next().unwrap().click_accesskit();
+        window.run();
+        assert_eq!(shows_text(&window, "The check keeps its own text."), is_checked);
+    }
+}

@@ -8,6 +8,7 @@ use muster_model::{
     disagreement,
     framework::{Framework, shipped_frameworks},
     ids::{EditId, MemberId, Name, NodeId, ReviewId},
+    judgement::{Check, CheckMethod},
     scoring::{self, ScoringInputs},
     setting::{AuthoredSetting, EffectiveSetting, TargetLevel},
     time::Timestamp,
@@ -161,6 +162,24 @@ impl TestReview {
         self
     }
 
+    /// Records a test that found level 2 for every question that has levels.
+    pub(super) fn check_all(mut self) -> Self {
+        let mut inputs = ScoringInputs::new(NOW.date());
+        for question in self.framework.questions().into_iter().filter(|it| it.scale.is_some()) {
+            let check = Check {
+                level: "level2".parse().unwrap(),
+                method: CheckMethod::Tested,
+                seen: "It failed.".to_owned(),
+                date: NOW.date(),
+                by: person(&self.workspace, MARA),
+                evidence: Vec::new(),
+            };
+            inputs.checks.insert(question.id.clone(), check);
+        }
+        self.review.inputs = Some(Arc::new(inputs));
+        self
+    }
+
     /// Removes all answers to `question`.
     pub(super) fn clear_answer(mut self, question: &str) -> Self {
         for lane in self.review.lanes.values_mut() {
@@ -173,6 +192,9 @@ impl TestReview {
     /// Scores the review and returns a node state with it.
     pub(super) fn node_state(mut self) -> NodeState {
         let mut inputs = ScoringInputs::new(NOW.date());
+        if let Some(given) = &self.review.inputs {
+            inputs.checks.clone_from(&given.checks);
+        }
         for lane in self.review.lanes.values().filter(|it| it.access != LaneAccess::Sealed) {
             for (question, answer_state) in lane.counted.iter() {
                 if let Some(answer) = &answer_state.now.answer {

@@ -342,6 +342,7 @@ results-hide-strength = Ausblenden: { $title }
 results-show-hidden = Ausgeblendetes zurückholen
 results-findings-consequence = Folge
 results-findings-response = Stellungnahme des Managements
+results-findings-check-stays = Die Prüfung behält ihren eigenen Text. Er lässt sich in „Besprechen“ unter „Prüfungen“ ändern.
 results-findings-state = Stand
 results-findings-open = Offen
 results-findings-resolved = Behoben

@@ -334,6 +334,7 @@ results-hide-strength = Hide: { $title }
 results-show-hidden = Bring back what is hidden
 results-findings-consequence = Consequence
 results-findings-response = Management's response
+results-findings-check-stays = The check keeps its own text. Change that in Discuss, under Checks.
 results-findings-state = State
 results-findings-open = Open
 results-findings-resolved = Resolved

@@ -337,6 +337,8 @@ pub(super) fn draw_if_open(
             draw_strengths(ui, cx, shown, &mut editor, brief);
         } else if place.is_none() {
             draw_question_choice(ui, &mut editor.typed, brief);
+        } else if place.is_some_and(|it| has_check(shown, brief, it)) {
+            text::small(ui, tr!("results-findings-check-stays"));
         }
         // While the input is being saved, the change that arrives is the user's own.
         if !is_saving {
@@ -367,6 +369,12 @@ pub(super) fn draw_if_open(
         open.remove(&review)
     };
     true
+}
+
+/// Returns whether a question behind the finding at `place` was checked.
+fn has_check(shown: ShownReview<'_>, brief: &Brief, place: usize) -> bool {
+    let finding = brief.findings.get(place);
+    finding.is_some_and(|it| it.questions.iter().any(|id| shown.review.check_of(id).is_some()))
 }
 
 fn draw_summary_fields(ui: &mut Ui, fields: &mut Fields) -> Vec<(TextField, Response)> {
