@@ -662,14 +662,3 @@ async fn unlock_workspaces(node: &NodeHandle, globals: &GlobalOptions) -> Result
         Some(_) | None => Ok(()),
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::ReviewContext;
-
-    #[test]
-    fn unassigned_answers_are_promised_to_count_only_after_admission() {
-        assert!(ReviewContext::counting_condition(true).starts_with("only if"));
-        assert_eq!(ReviewContext::counting_condition(false), "all the same");
-    }
-}

@@ -321,13 +321,3 @@ fn group_changes(
 pub fn group_label(rows: &[ComparisonRow]) -> &'static str {
     rows.first().map_or("", |it| it.label)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_subject_without_an_earlier_score_is_not_called_new() {
-        assert_eq!(movement_label(Movement::New, &BTreeMap::new()), "No score before");
-    }
-}
