@@ -10,7 +10,7 @@ use muster_sync::{
     },
     envelope::SealedEnvelope,
     identity::Identity,
-    net::{NetworkEndpoint, PeerConnection},
+    net::{NetError, NetworkEndpoint, PeerConnection},
     node::command::DeviceAddress,
     replica::{JoinAnswer, JoinRequest, Replica},
     store::{EnvelopeStore as _, SqliteStore},
@@ -88,7 +88,12 @@ impl Mallory {
             while let Some(input) = inputs.pop_front() {
                 for action in session.handle(self.replica.index(), Duration::ZERO, input) {
                     match action {
-                        SessionAction::Send(message) => link.send(&message.frame()).await.unwrap(),
+                        SessionAction::Send(message) => match link.send(&message.frame()).await {
+                            Err(NetError::Refused(DisconnectReason::Replaced)) => {
+                                return Box::pin(self.sync(with)).await;
+                            }
+                            sent => sent.unwrap(),
+                        },
                         SessionAction::ReadRecords { ids, budget } => {
                             let (records, looked_up) =
                                 self.replica.read_records(&ids, budget).unwrap();
@@ -114,7 +119,13 @@ impl Mallory {
             if session.is_idle() {
                 break;
             }
-            let Some(frame) = timeout(TIMEOUT, link.recv()).await.unwrap().unwrap() else {
+            let received = match timeout(TIMEOUT, link.recv()).await.unwrap() {
+                Err(NetError::Refused(DisconnectReason::Replaced)) => {
+                    return Box::pin(self.sync(with)).await;
+                }
+                received => received.unwrap(),
+            };
+            let Some(frame) = received else {
                 // The device may have dialled Mallory at the same moment, and kept its own connection.
                 assert_eq!(link.split().1.wait_for_close().await, DisconnectReason::Replaced);
                 return Box::pin(self.sync(with)).await;
@@ -161,6 +172,9 @@ impl Mallory {
                 Err(_silent) => return None,
                 Ok(Ok(Some(_))) => {}
                 Ok(Ok(None)) if receiver.wait_for_close().await == DisconnectReason::Replaced => {
+                    return Box::pin(self.send_frames(to, frames)).await;
+                }
+                Ok(Err(NetError::Refused(DisconnectReason::Replaced))) => {
                     return Box::pin(self.send_frames(to, frames)).await;
                 }
                 Ok(Ok(None)) => return Some("it hung up".to_owned()),
