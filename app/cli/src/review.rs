@@ -750,7 +750,7 @@ impl SubmitCommand {
             }
             None => ("you", "your ", "Marked as ready".to_owned()),
         };
-        let condition = ReviewContext::counting_condition(context.workspace().is_provisional);
+        let condition = context.counting_condition();
         let and_unassigned = match unassigned {
             0 => String::new(),
             n => {

@@ -237,8 +237,12 @@ impl ReviewContext {
     }
 
     /// Says when an unassigned answer counts. Before admission, a device can't tell which questions the review asks.
-    pub(super) fn counting_condition(is_provisional: bool) -> &'static str {
-        if is_provisional { "only if the review asks the question" } else { "all the same" }
+    pub(super) fn counting_condition(&self) -> &'static str {
+        if self.workspace().is_provisional {
+            "only if the review asks the question"
+        } else {
+            "all the same"
+        }
     }
 
     /// Returns a remark with those of `answered` that aren't assigned to the respondent; `None` if all are.
@@ -254,7 +258,7 @@ impl ReviewContext {
             Some(guest) => (guest.name.as_str(), "the"),
             None => ("you", "your"),
         };
-        let condition = Self::counting_condition(self.workspace().is_provisional);
+        let condition = self.counting_condition();
         match names.as_slice() {
             [] => None,
             [only] => {
