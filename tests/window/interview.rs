@@ -162,3 +162,26 @@ fn discuss_shows_a_note_without_a_level_except_on_the_full_screen() {
     press_key(&mut window, Key::F);
     assert!(shows_text(&window, "every pier") && !shows_text(&window, "Don't quote me"));
 }
+
+#[test]
+fn discuss_marks_a_private_note_and_keeps_it_off_the_full_screen() {
+    for is_private in [true, false] {
+        let mut answer = level(2);
+        answer.note.push_str("Don't quote me");
+        let mut test = with_others(Secrecy::Open).answer(JONAS, FIRST, answer);
+        test.review.state = ReviewState::Revealed;
+        let lane = test.review.lanes.get_mut(&person(&test.workspace, JONAS)).unwrap();
+        for states in [&mut lane.answers, &mut lane.counted] {
+            for state in std::sync::Arc::make_mut(states).values_mut() {
+                state.now.is_confidential = is_private;
+            }
+        }
+        let (mut window, _) = open(test.node_state());
+        open_question_on(&mut window, Screen::Discuss, Some(FIRST));
+        assert!(shows_text(&window, "Don't quote me"));
+        assert_eq!(shows_text(&window, "Private note"), is_private);
+        press_key(&mut window, Key::F);
+        assert!(!shows_text(&window, "Private note"));
+        assert_eq!(shows_text(&window, "Don't quote me"), !is_private);
+    }
+}

@@ -2,6 +2,7 @@
 
 notes-note = Notiz
 notes-private = Lesen nur Moderation und Leitung
+notes-private-mark = Vertrauliche Notiz
 notes-shared = Nicht nur für die Moderation
 notes-no-answer = Notiz, aber keine Antwort
 notes-saved = Hier gespeichert, ohne Antwort

@@ -2,6 +2,7 @@
 
 notes-note = Note
 notes-private = Only facilitators and owners read this
+notes-private-mark = Private note
 notes-shared = Not only for facilitators
 notes-no-answer = note, but no answer
 notes-saved = Saved here, without an answer

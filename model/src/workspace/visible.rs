@@ -21,7 +21,7 @@ use crate::{
     scoring,
 };
 
-pub use interviews::{for_respondent, is_from_interview, lacks_words};
+pub use interviews::{for_respondent, has_private_words, is_from_interview, lacks_words};
 
 /// Reason why other people's answers are missing from a review.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -93,6 +93,9 @@ fn draw_words(ui: &mut Ui, answer: &GridAnswer) {
         people::avatar(ui, badge(answer), 24.0);
         layout::stack(ui, 2.0, |ui| {
             prose(ui, &answer.text);
+            if answer.is_private {
+                text::small(ui, tr!("notes-private-mark"));
+            }
             if !answer.note.is_empty() {
                 prose(ui, &answer.note);
             }

@@ -15,6 +15,12 @@ pub fn is_from_interview(version: &AnswerVersion) -> bool {
     version.is_confidential || recording.is_some_and(|it| it.route == AnswerRoute::Interview)
 }
 
+/// Returns whether `version` holds words that only facilitators and owners read.
+pub fn has_private_words(version: &AnswerVersion) -> bool {
+    version.is_confidential
+        && version.answer.as_deref().is_some_and(|it| typed_words(it).next().is_some())
+}
+
 /// Returns whether the text of `value` was erased, or can't be read here.
 pub fn lacks_words(value: &AnswerValue) -> bool {
     matches!(value, AnswerValue::Text(text) | AnswerValue::NotApplicable { reason: text } if text.is_empty())

@@ -29,6 +29,9 @@ pub(super) fn draw_answer(ui: &mut Ui, answer: &GridAnswer) {
         }
         layout::stack(ui, 2.0, |ui| {
             text::strong(ui, &labels::capitalize(&answer.text));
+            if answer.is_private {
+                text::small(ui, tr!("notes-private-mark"));
+            }
             if !answer.note.is_empty() {
                 prose(ui, &answer.note);
             }

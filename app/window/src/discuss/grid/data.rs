@@ -10,7 +10,10 @@ use muster_model::{
     edit::Decision,
     framework::{Framework, Node},
     ids::{MemberId, NodeId, OptionId},
-    workspace::{LaneAccess, LaneView, Review, Workspace, visible::Reading},
+    workspace::{
+        LaneAccess, LaneView, Review, Workspace,
+        visible::{Reading, has_private_words},
+    },
 };
 use muster_view::{
     review::{
@@ -179,6 +182,8 @@ pub struct GridAnswer {
     pub words: String,
     /// The comment; may be empty.
     pub note: String,
+    /// Whether it has words from an interview, which only facilitators and owners read.
+    pub is_private: bool,
     /// Whether it changed after the reveal.
     pub late: bool,
 }
@@ -466,7 +471,9 @@ fn compare_answer(
     names: NameDisplay,
 ) -> Option<GridAnswer> {
     let GridSource { workspace, framework, .. } = source;
-    let Some(answer) = lane.counted.get(&node.id).and_then(|it| it.now.answer.as_ref()) else {
+    let version = lane.counted.get(&node.id).map(|it| &it.now);
+    let Some(answer) = version.and_then(|it| it.answer.as_ref()) else {
+        let is_private = workspace.is_guest(lane.member);
         let written = lane.notes.get(&node.id)?.clone();
         let (text, words) = (tr!("words-no-answer").to_owned(), quote_on_one_line(&written)?);
         return Some(GridAnswer {
@@ -474,8 +481,13 @@ fn compare_answer(
             text,
             basis: tr!("notes-note").to_owned(),
             level: None,
-            words,
+            words: if is_private {
+                format!("{} · {words}", tr!("notes-private-mark"))
+            } else {
+                words
+            },
             note: written,
+            is_private,
             late: false,
         });
     };
@@ -489,13 +501,17 @@ fn compare_answer(
         answer.recording.filter(|_| names == NameDisplay::Shown).and_then(|it| it.changed_by);
     let change =
         changed_by.map(|it| recording::describe_change(&labels::member_name(workspace, it)));
+    let is_private = version.is_some_and(has_private_words);
+    let mark = is_private.then(|| tr!("notes-private-mark").to_owned());
+    let words: Vec<_> = mark.into_iter().chain(change).chain(comment).chain(evidence()).collect();
     Some(GridAnswer {
         level: level.map(|(position, _)| position),
-        words: change.into_iter().chain(comment).chain(evidence()).collect::<Vec<_>>().join(" · "),
+        words: words.join(" · "),
         who,
         text: labels::describe_statement(framework, node, &answer.value),
         basis: basis.join(" · "),
         note: answer.note.clone(),
+        is_private,
         late: lane.late.contains(&node.id),
     })
 }
