@@ -12,6 +12,7 @@ use muster_model::{
     control::op::{Role, Secrecy},
     edit::{Agreement, Decision},
     ids::EditId,
+    leaning::find_leanings,
     scoring::Firmness,
     workspace::{
         QuestionHistory, Review, ReviewState,
@@ -423,4 +424,23 @@ fn the_form_of_a_check_opens_ready_for_typing() {
     press(&mut window, "Record a check");
     window.run_steps(2);
     assert!(shows(&window, "Save the check") && window.ctx.text_edit_focused());
+}
+
+#[test]
+fn a_person_who_matches_most_colleagues_has_no_leaning() {
+    let framework = framework();
+    for outlier in [1, 3] {
+        let mut test =
+            revealed().answer(LI_NA, QUESTION, level(2)).answer(PRIYA, QUESTION, level(2));
+        for question in framework.questions().into_iter().filter(|it| it.scale.is_some()) {
+            let id = question.id.as_str();
+            test = test.answer(MARA, id, level(outlier)).answer(JONAS, id, level(2));
+        }
+        let (window, _fake_node) = open_page(test);
+        let app = window.state();
+        let workspace = app.state().workspace(app.node_state()).unwrap();
+        let inputs = workspace.current_review().unwrap().inputs.as_deref().unwrap();
+        let named: Vec<_> = find_leanings(&framework, inputs).into_keys().collect();
+        assert_eq!(named, [person(workspace, MARA)]);
+    }
 }

@@ -24,10 +24,13 @@ pub fn level_position(framework: &Framework, question: &Node, answer: &Answer) -
 struct Differences {
     signed: i64,
     questions: usize,
+    /// Number of those questions on which most of the others chose the person's level.
+    with_majority: usize,
 }
 
 /// Returns the people who answer more than half a level higher or lower than the others on average, each with that
-/// difference rounded to whole levels. Of two people only the higher one is returned.
+/// difference rounded to whole levels. Of two people only the higher one is returned. A person who usually chooses the
+/// level of most others is left out: their difference comes from an outlier.
 pub fn find_leanings(framework: &Framework, inputs: &ScoringInputs) -> BTreeMap<MemberId, Exact> {
     // By person, then by the number of others.
     let mut sums: BTreeMap<MemberId, BTreeMap<i64, Differences>> = BTreeMap::new();
@@ -41,14 +44,28 @@ pub fn find_leanings(framework: &Framework, inputs: &ScoringInputs) -> BTreeMap<
             .collect();
         let Ok(others @ 1..) = i64::try_from(levels.len().saturating_sub(1)) else { continue };
         let total: i64 = levels.iter().map(|it| it.1).sum();
+        let mut votes: BTreeMap<i64, i64> = BTreeMap::new();
+        for (_, level) in &levels {
+            *votes.entry(*level).or_default() += 1;
+        }
         for (member, level) in levels {
+            let alike = votes.get(&level).map_or(0, |it| it - 1);
             let sum = sums.entry(member).or_default().entry(others).or_default();
             sum.signed += level * others - (total - level);
             sum.questions += 1;
+            sum.with_majority += usize::from(2 * alike > others);
         }
     }
     let people = sums.len();
+    sums.retain(|_, it| !follows_majority(it));
     sums.into_iter().filter_map(|(member, it)| Some((member, to_leaning(&it, people)?))).collect()
+}
+
+/// Returns whether a person agrees with the majority on most questions that at least two others answered.
+fn follows_majority(by_others: &BTreeMap<i64, Differences>) -> bool {
+    let agreeing: usize = by_others.range(2..).map(|it| it.1.with_majority).sum();
+    let questions: usize = by_others.range(2..).map(|it| it.1.questions).sum();
+    2 * agreeing > questions
 }
 
 /// Sums up the differences of one of so many `people` to whole levels; `None` up to half a level.
