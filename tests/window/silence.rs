@@ -4,9 +4,10 @@ use std::sync::Arc;
 
 use egui_kittest::Harness;
 use muster_model::{
-    control::op::{Role, Secrecy},
+    control::op::{AuthoredOperation, Role, Secrecy},
+    ids::{EnvelopeId, InviteId},
     time::Timestamp,
-    workspace::ReviewState,
+    workspace::{Invite, ReviewState},
 };
 use muster_sync::{
     folder::{FileFlaw, FolderKind, FolderNotice, SkippedFile, subfolder_name},
@@ -131,4 +132,37 @@ fn an_emptied_backup_is_announced_and_can_be_kept() {
     go_to(&mut window, Screen::Exchange);
     press_anywhere(&mut window, "Keep this folder");
     assert!(fake_node.requested()[0].contains("kind: Backup, replaces: None"));
+}
+
+/// Records that the device of Jonas was admitted `at` that time.
+pub(super) fn admit_jonas(test: &mut TestReview, at: Timestamp) {
+    let by = person(&test.workspace, MARA);
+    let admission = AuthoredOperation { op: EnvelopeId::from_bytes([9; 32]), at, by };
+    let invite = Invite {
+        id: InviteId::from_bytes([7; 16]),
+        role: Role::Respondent,
+        member: Some(person(&test.workspace, JONAS)),
+        dimensions: Vec::new(),
+        uses_left: 0,
+        expires: at,
+        auto_admit: false,
+        revoked: false,
+        joined: vec![(fake_node::device_id(1, 1), admission)],
+        exceeded: false,
+        note: String::new(),
+        by,
+    };
+    test.workspace.invites.insert(invite.id, invite);
+}
+
+#[test]
+fn the_time_before_a_device_was_admitted_is_no_silence() {
+    for (hours, is_silent) in [(71, false), (72, true)] {
+        let mut test = opened(900);
+        admit_jonas(&mut test, hours_ago(hours));
+        let (window, _) = open_collect(test, |sync| {
+            sync.peers.get_mut(&fake_node::device_id(1, 1)).unwrap().last_seen = None;
+        });
+        assert_eq!(shows_text(&window, "Nothing heard from Jonas Weber"), is_silent);
+    }
 }

@@ -56,7 +56,7 @@ impl Silence<'_> {
     }
 
     /// Returns the time since which nothing has come from `member`, if that is long ago and the user collects their
-    /// answers in `review`. Time before they were asked doesn't count.
+    /// answers in `review`. Time before they were asked, or before their device was admitted, doesn't count.
     pub fn member_silent_since(self, review: &Review, member: &Member) -> Option<Timestamp> {
         if !self.is_awaited(review, member) || peers(self.sync, member).any(|it| it.online) {
             return None;
@@ -64,8 +64,12 @@ impl Silence<'_> {
         let reports = peers(self.sync, member).filter_map(|it| it.last_seen);
         // Answers that a colleague has carried come without a receipt.
         let answers = review.lanes.get(&member.id)?.answers.values().map(|it| it.now.at);
+        let joined = self.workspace.invites.values().flat_map(|it| &it.joined);
+        let admissions = joined
+            .filter(|it| member.own_devices().any(|card| card.device == it.0))
+            .map(|it| it.1.at);
         let mut last = Timestamp::default();
-        for time in reports.chain([review.opened, member.joined]).chain(answers) {
+        for time in reports.chain([review.opened, member.joined]).chain(admissions).chain(answers) {
             if !is_long_ago(time, self.now) {
                 return None;
             }
