@@ -374,7 +374,7 @@ fn concurrent_verified_and_late_submissions_get_a_note_instead_of_an_alarm() {
         it.late.insert("leadership.ownership".parse().unwrap());
     };
     let (window, _) = open_page(revealed_with_lane(late).node_state());
-    assert!(shows(&window, "Changed too late to count: 1 answer by you"));
+    assert!(shows(&window, "Too late to count: 1 answer by you"));
 }
 
 #[test]

@@ -16,7 +16,7 @@ use muster_sync::{
         state::SyncState,
     },
 };
-use muster_view::text::screen::Screen;
+use muster_view::text::{delivery::describe_delivery, screen::Screen};
 use muster_window::app::App;
 
 use super::{
@@ -95,6 +95,21 @@ fn answers_that_wait_in_the_folder_for_three_days_call_for_a_file() {
         for text in ["Jonas Weber hasn't picked up", "Save file for Jonas"] {
             assert_eq!(shows_text(&window, text), is_overdue, "{text}: {hours} {stage:?}");
         }
+    }
+}
+
+#[test]
+fn answers_in_the_folder_may_be_late_while_the_user_is_not_admitted() {
+    for is_provisional in [true, false] {
+        let mut test = opened(1);
+        test.workspace.is_provisional = is_provisional;
+        let (review, facilitator) = (test.review.clone(), person(&test.workspace, JONAS));
+        let mut node_state = test.node_state();
+        let synced = Arc::make_mut(node_state.workspaces.values_mut().next().unwrap());
+        let delivery = Delivery { facilitator, stage: DeliveryStage::InFolder };
+        synced.sync.deliveries.insert(review.id, delivery);
+        let note = describe_delivery(synced, &review, NOW).unwrap();
+        assert_eq!(note.sentence.contains("If collecting has ended"), is_provisional);
     }
 }
 

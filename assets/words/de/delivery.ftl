@@ -12,6 +12,7 @@ delivery-leaving = Die Antworten werden an { $name } gesendet
 delivery-leaving-means = Das geschieht von selbst. Mehr ist nicht zu tun.
 delivery-in-folder = Die Antworten liegen im geteilten Ordner
 delivery-in-folder-means = Mehr ist nicht zu tun: Muster holt sie dort für { $name } ab.
+delivery-in-folder-late = Muster holt sie dort für { $name } ab. Ist das Sammeln schon beendet, zählen sie nur, wenn { $name } sie annimmt.
 delivery-in-file = Die Antworten sind in einer Datei für { $name }
 delivery-in-file-means = Senden Sie die Datei, falls noch nicht geschehen. { $name } kann den Empfang mit einer kleinen Datei bestätigen.
 delivery-delivered = { $name } hat die Antworten

@@ -12,6 +12,7 @@ delivery-leaving = Sending your answers to { $name }
 delivery-leaving-means = This happens by itself. Nothing more is to be done.
 delivery-in-folder = Your answers are in the shared folder
 delivery-in-folder-means = Nothing more is to be done: { $name }'s Muster picks them up there.
+delivery-in-folder-late = { $name }'s Muster picks them up there. If collecting has ended, they count only if { $name } accepts them.
 delivery-in-file = Your answers are in a file for { $name }
 delivery-in-file-means = Send it if you haven't yet. { $name } can confirm it with a small file, which you import.
 delivery-delivered = { $name } has your answers

@@ -19,16 +19,16 @@ overview-alarm-remedy =
     facilitator who ended collecting what happened.
 overview-note-mine = Your own entry: { $note }
 overview-late-mine = { $n ->
-    [one] Changed too late to count: { $n } answer by you
-   *[other] Changed too late to count: { $n } answers by you
+    [one] Too late to count: { $n } answer by you
+   *[other] Too late to count: { $n } answers by you
 }
 overview-late-decision = Too late to count: { $what }
 overview-accept-late = Accept late answers of { $name }
 overview-accept-late-means = They will count in the result, and the record will say that you accepted them after collecting. This can't be undone.
 overview-accept-late-now = Accept
 overview-late = { $n ->
-    [one] Changed too late to count: { $n } answer by { $name }
-   *[other] Changed too late to count: { $n } answers by { $name }
+    [one] Too late to count: { $n } answer by { $name }
+   *[other] Too late to count: { $n } answers by { $name }
 }
 overview-mine-checked = Verified: the answers you sent are the ones counted.
 overview-mine-taken = You didn't send your answers: they count as they had arrived when collecting ended.

@@ -105,16 +105,23 @@ pub fn describe_delivery(
             tr!("delivery-in-file-means", name = name),
             Some(OfferedFile { label: tr!("delivery-save-again").to_owned(), ..offered.clone() }),
         ),
-        DeliveryStage::InFolder => (
-            tr!("delivery-in-folder").to_owned(),
-            tr!("delivery-in-folder-means", name = name),
-            None,
-        ),
+        DeliveryStage::InFolder => {
+            (tr!("delivery-in-folder").to_owned(), describe_pickup(workspace, review, name), None)
+        }
         DeliveryStage::Delivered => {
             (tr!("delivery-delivered", name = name), describe_remainder(review, name), None)
         }
     };
     Some(DeliveryNote { headline, sentence, file })
+}
+
+/// Says what becomes of answers in the shared folder. Before its admission, a device can't tell whether they are late.
+fn describe_pickup(workspace: &Workspace, review: &Review, facilitator: &str) -> String {
+    if workspace.is_provisional || review.state != ReviewState::Open {
+        tr!("delivery-in-folder-late", name = facilitator)
+    } else {
+        tr!("delivery-in-folder-means", name = facilitator)
+    }
 }
 
 /// Says what is left to do after `facilitator` has received the answers.

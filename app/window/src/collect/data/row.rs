@@ -178,7 +178,13 @@ fn member_row(
 ) -> CollectRow {
     let CollectContext { workspace, review, .. } = *context;
     let may_answer = workspace.may_be_assigned(member.id, review.secrecy).is_ok();
-    let nodes = review.assignments.get(&member.id).into_iter().flatten();
+    // A late joiner is assigned the questions of their invitation only when their answers are accepted.
+    let missed = if review.late_submissions.contains(&member.id) {
+        workspace.missed_assignment(review, member.id)
+    } else {
+        Vec::new()
+    };
+    let nodes = review.assignments.get(&member.id).into_iter().flatten().chain(&missed);
     let (assigned, in_words) =
         if may_answer { describe_nodes(context, nodes) } else { Default::default() };
     let route = member.guest.then(|| guest_route(context, member.id));
