@@ -95,7 +95,7 @@ impl UseCase for AddFolder {
         let (name, added) = (&synced.workspace.name, self.path.display().to_string());
         let headline = match kind {
             _ if kind != self.kind => tr!("folder-stays-shared", path = &added),
-            FolderKind::Shared => tr!("folder-added-shared", name = name, path = &added),
+            FolderKind::Shared => tr!("folder-added-shared", path = &added),
             FolderKind::Backup => tr!("folder-added-backup", name = name, path = &added),
         };
         let replaced = done.replaced.iter().map(|(it, _)| it.display().to_string()).collect();
