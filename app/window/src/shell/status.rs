@@ -13,7 +13,7 @@ use crate::{
     widgets::sidebar_item::{self, StatusItem},
 };
 
-/// Draws the status line. It leads to Sync and backup, which has all statements.
+/// Draws the status line. It leads to Sync and backup, which has all statements, or to the recovery code that it asks for.
 pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
     let Some(synced) = cx.synced_workspace() else { return };
     let mut entries =
@@ -33,7 +33,11 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
         narrow: width == SidebarWidth::Narrow,
     };
     if sidebar_item::status(ui, &item).clicked() {
-        cx.push_effect(Effect::Run(command));
+        if entry.text == SafetyFinding::CodeNotWrittenDown.label() {
+            safety::open(ui.ctx(), &mut cx.for_setup());
+        } else {
+            cx.push_effect(Effect::Run(command));
+        }
     }
 }
 
