@@ -96,7 +96,7 @@ fn a_signature_stays_valid_for_the_signed_result_after_an_edit() {
     );
     assert_eq!(signature.status, SignatureStatus::Holds);
     assert_eq!(sign_off(&window).unwrap().progress(), SignOffProgress::Signed);
-    assert!(shows(&window, "Signed by 1 person"));
+    assert!(shows(&window, "Signed by 1 person") && shows(&window, "Signed by Mara"));
 
     answer(&mut window, "level1");
     wait_until(&mut window, |it| {

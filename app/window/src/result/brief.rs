@@ -13,7 +13,7 @@ use muster_view::{
     text::{
         delivery::{self, DeliveryNote},
         i18n::tr,
-        remarks, sign_off,
+        labels, remarks, sign_off,
     },
 };
 
@@ -81,6 +81,14 @@ pub(super) fn ui(
     }
 }
 
+/// Names the members whose signatures are valid.
+fn describe_signers(shown: ShownReview<'_>, signed: &SignOff) -> String {
+    let valid = signed.signatures.iter().filter(|it| it.is_valid());
+    let people: Vec<_> = valid.map(|it| labels::member_label(shown.workspace, it.by)).collect();
+    let names: Vec<&str> = people.iter().map(|it| it.name.as_str()).collect();
+    labels::capitalize(&tr!("brief-signed-by", names = labels::join_names(&names)))
+}
+
 /// Draws the change since last time, and what the reader has to know about the state of the result.
 fn draw_status(
     ui: &mut Ui,
@@ -106,6 +114,9 @@ fn draw_status(
         } else if is_closed {
             status::chip(ui, icon::BADGE_CHECK, tr!("results-finish-done"), colors.good)
                 .on_hover_text(sign_off::describe_progress(signatures));
+        }
+        if let (Some(signed), SignOffProgress::Signed) = (signatures, progress) {
+            status::chip(ui, icon::BADGE_CHECK, &describe_signers(shown, signed), colors.good);
         }
         text::optional(ui, text::muted, &page.brief.lead());
     });

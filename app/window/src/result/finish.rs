@@ -3,7 +3,7 @@
 use egui::Ui;
 use muster_model::{
     ids::ReviewId,
-    intent::{CloseReview, EditPlan, FinishReview, Reveal},
+    intent::{Caution, CloseReview, EditPlan, FinishReview, Reveal},
     judgement::JudgementKey,
     rights::Permission,
     workspace::{Review, ReviewState, Workspace},
@@ -12,7 +12,7 @@ use muster_report::profile;
 use muster_sync::node::command::Committed;
 use muster_view::{
     review::brief::describe_headline,
-    text::{advice::Advice, caution::describe_caution, i18n::tr},
+    text::{advice::Advice, caution::describe_caution, i18n::tr, xray::check_title},
 };
 
 use super::{Drafts, ShownReview};
@@ -228,8 +228,18 @@ fn draw_checks(
         text::muted(ui, tr!("results-finish-fingerprint-later"));
     }
     let moved = task.value().map(|_| Advice::new(tr!("results-finish-result-moved"), ""));
-    let cautions = cautions.iter().map(|it| describe_caution(shown.workspace, it));
+    let cautions = cautions.iter().map(|it| describe_with_titles(shown.workspace, it));
     feedback::warnings(ui, moved.into_iter().chain(cautions));
+}
+
+/// Describes a caution. A headline that counts weak points also names them, because their details may be folded away.
+fn describe_with_titles(workspace: &Workspace, caution: &Caution) -> Advice {
+    let mut advice = describe_caution(workspace, caution);
+    if let Caution::FindingsAtSigning(_, findings) = caution {
+        let titles: Vec<_> = findings.iter().map(|it| check_title(it.check)).collect();
+        advice.headline = format!("{}: {}", advice.headline, titles.join(" · "));
+    }
+    advice
 }
 
 fn draw_buttons(ui: &mut Ui, why_not: Option<&str>) -> Option<Choice> {
