@@ -444,3 +444,17 @@ fn a_person_who_matches_most_colleagues_has_no_leaning() {
         assert_eq!(named, [person(workspace, MARA)]);
     }
 }
+
+#[test]
+fn finishing_warns_of_an_unsaved_check() {
+    for has_text in [true, false] {
+        let (mut window, _fake_node) = open_page(disagreement());
+        press(&mut window, "Record a check");
+        if has_text {
+            type_into(&mut window, "What you saw", "One restore failed");
+        }
+        go_to(&mut window, Screen::Result);
+        press(&mut window, "Finish review");
+        assert_eq!(shows_text(&window, "still editing a check"), has_text);
+    }
+}

@@ -69,6 +69,8 @@ pub struct ResultDraft {
     scrolls_to_detail: bool,
     /// The summary or finding that is being written.
     pub(crate) editors: editor::Editors,
+    /// Whether Discuss has an unsaved check for the review shown. The shell sets it.
+    pub(crate) has_unsaved_check: bool,
     finish: finish::FinishDialog,
     author: finish::AuthorOffer,
     /// Order of the dimensions.

@@ -123,6 +123,8 @@ results-seal-part = { $n ->
 results-seal-part-headline = Ein Teil der Antworten ist versiegelt
 results-seal-early = Als Moderation sehen Sie die Antworten vorab. Behandeln Sie sie bis zum Ende des Sammelns vertraulich.
 results-finish-result-moved = Der Durchgang ist noch nicht abgeschlossen, weil sich das Ergebnis gerade geändert hat: Ein Nachweis ist inzwischen zu alt, oder ein Test von Ihnen geht jetzt anderen Antworten vor. Sehen Sie es sich an und schließen Sie dann erneut ab.
+results-finish-open-check = Sie bearbeiten noch eine Prüfung
+results-finish-open-check-means = Ihre Änderungen zählen nur, wenn Sie die Prüfung vorher speichern.
 results-seal-early-headline = Noch nicht für alle sichtbar
 results-coverage = { $answered } der { $of } gestellten und zutreffenden, von { $n } { $n ->
     [one] Person

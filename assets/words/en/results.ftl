@@ -121,6 +121,8 @@ results-seal-part = { $n ->
 results-seal-part-headline = Some answers are sealed
 results-seal-early = As a facilitator you see answers early. Keep them confidential until collecting ends.
 results-finish-result-moved = The review isn't finished yet, because the result has just changed: some evidence is too old as of today, or a test of yours now outranks other answers. Look at it, then finish again.
+results-finish-open-check = You are still editing a check
+results-finish-open-check-means = Your changes don't count unless you first save it under “Checks” in Discuss.
 results-seal-early-headline = Not shown to all yet
 results-coverage = { $answered } of the { $of } that are asked and apply, by { $n } { $n ->
     [one] person

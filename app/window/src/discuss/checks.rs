@@ -82,6 +82,11 @@ impl ChecksDraft {
         forms.map(|(id, it)| (*id, it.clone())).collect()
     }
 
+    /// Returns whether `review` has an open form with text.
+    pub fn has_unsaved(&self, review: ReviewId) -> bool {
+        self.forms.get(&review).is_some_and(|it| !it.seen.is_empty())
+    }
+
     /// Restores the output of [`Self::unsaved`], except for reviews that have a form already.
     pub fn restore(&mut self, forms: Vec<(ReviewId, CheckForm)>) {
         for (review, form) in forms {

@@ -214,6 +214,13 @@ fn draw_checks(
     task: &Task<Committed>,
 ) {
     feedback::failure(ui, task.error());
+    if cx.drafts.page.has_unsaved_check {
+        feedback::warning_card(
+            ui,
+            tr!("results-finish-open-check"),
+            tr!("results-finish-open-check-means"),
+        );
+    }
     let cautions = match plan {
         Ok(plan) => plan.cautions(),
         Err(reason) => return feedback::warning_card(ui, reason, ""),

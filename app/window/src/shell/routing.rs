@@ -113,7 +113,11 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     match screen {
         Screen::Answer => answer::ui(ui, &mut cx.for_answer()),
         Screen::Discuss => discuss::ui(ui, &mut cx.for_discuss()),
-        Screen::Result => result::ui(ui, &mut cx.for_result()),
+        Screen::Result => {
+            cx.drafts.result.page.has_unsaved_check =
+                cx.review().is_some_and(|it| cx.drafts.discuss.page.checks.has_unsaved(it.id));
+            result::ui(ui, &mut cx.for_result());
+        }
         Screen::Sites => sites::ui(ui, &mut cx.for_result()),
         Screen::Plan => draw_plan(ui, cx),
         Screen::Exercise => exercise::ui(ui, &mut cx.for_plan()),
