@@ -466,3 +466,13 @@ fn a_menu_stays_open_when_a_banner_appears() {
     assert!(shows_text(&window, "Destroyed content is still on"));
     assert!(shows_text(&window, "Change role"));
 }
+
+#[test]
+fn answers_that_were_complete_before_the_first_colleague_joined_need_no_sending() {
+    for (admitted, is_unsent) in [(0, true), (super::fake_node::NOW.0 + 1, false)] {
+        let mut test_review = answer_everything(blind());
+        super::silence::admit_jonas(&mut test_review, muster_model::time::Timestamp(admitted));
+        let (window, _) = open_page(test_review.node_state());
+        assert_eq!(shows(&window, "Answered · not sent yet"), is_unsent);
+    }
+}

@@ -8,9 +8,10 @@ use super::{
 };
 use crate::{
     answer::AnswerState,
-    control::op::Role,
+    control::op::{Role, Secrecy},
     framework::{Framework, Node},
     ids::{MemberId, NodeId},
+    progress::Progress,
 };
 
 /// Answers of one member in a review.
@@ -125,14 +126,40 @@ impl Workspace {
     }
 
     /// Returns the members whose answers are still expected: those who haven't submitted, except guests who have
-    /// answered, and the user in a [private](Review::is_private) review. Neither has anything to submit.
+    /// answered, the user in a [private](Review::is_private) review, and a founder who finished while working alone.
+    /// None of these has anything to submit.
     pub fn awaited_members(&self, review: &Review) -> Vec<MemberId> {
         let has_nothing_to_submit = |lane: &LaneView| {
             (self.is_guest(lane.member) && count_answers(&lane.answers) > 0)
                 || (review.is_private && self.me == Some(lane.member))
+                || self.was_completed_alone(review, lane)
         };
         let unsubmitted = review.lanes.values().filter(|it| it.submitted.is_none());
         unsubmitted.filter(|it| !has_nothing_to_submit(it)).map(|it| it.member).collect()
+    }
+
+    /// Returns whether the founder answered all their questions in `lane` before the first colleague was admitted.
+    /// A strict review is exempt, because its answers count only once they are submitted.
+    fn was_completed_alone(&self, review: &Review, lane: &LaneView) -> bool {
+        let is_founder = self.members.get(&lane.member).is_some_and(|it| it.seniority == 0);
+        if !is_founder || review.secrecy == Secrecy::Strict {
+            return false;
+        }
+        let invites = self.invites.values().filter(|it| it.member != Some(lane.member));
+        let first_admission = invites.flat_map(|it| &it.joined).map(|it| it.1.at).min();
+        let last_answer = lane.answers.values().map(|it| it.now.at).max();
+        if last_answer.zip(first_admission).is_none_or(|(answered, admitted)| answered >= admitted)
+        {
+            return false;
+        }
+        let Some(framework) = self.framework_of(review) else { return false };
+        let mut questions = review.questions(framework);
+        if let Some(nodes) = review.assignments.get(&lane.member) {
+            let assigned = framework.assigned_questions(nodes);
+            questions.retain(|question| assigned.iter().any(|it| it.id == question.id));
+        }
+        Progress::count(framework, &questions, |it| review.answer_of(lane.member, it).is_some())
+            .is_complete()
     }
 
     /// Returns the members whose answers count but can't be read yet, as far as this device knows.
