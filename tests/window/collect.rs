@@ -469,9 +469,9 @@ fn a_menu_stays_open_when_a_banner_appears() {
 
 #[test]
 fn answers_that_were_complete_before_the_first_colleague_joined_need_no_sending() {
-    for (admitted, is_unsent) in [(0, true), (super::fake_node::NOW.0 + 1, false)] {
+    for (admitted, is_unsent) in [(0, true), (NOW.0, false)] {
         let mut test_review = answer_everything(blind());
-        super::silence::admit_jonas(&mut test_review, muster_model::time::Timestamp(admitted));
+        super::silence::admit_jonas(&mut test_review, Timestamp(admitted));
         let (window, _) = open_page(test_review.node_state());
         assert_eq!(shows(&window, "Answered · not sent yet"), is_unsent);
     }

@@ -312,3 +312,16 @@ fn the_delay_of_an_erasure_begins_when_the_user_is_there_and_they_can_decide() {
         assert!(requested.contains(&format!("choice: {choice}")), "{requested}");
     }
 }
+
+#[test]
+fn the_status_that_asks_for_the_code_opens_its_dialog() {
+    let (mut window, _fake_node) = open(lone_user(ReviewState::Closed, |sync| {
+        keep_code(sync);
+        sync.safety.steps_taken.extend([SafetyStep::Dialog]);
+        sync.folders = vec![super::folders::shared_folder()];
+    }));
+    go_to(&mut window, Screen::Collect);
+    assert!(!shows(&window, TITLE));
+    press(&mut window, "Status: Write down the recovery code");
+    assert!(shows(&window, TITLE));
+}

@@ -154,7 +154,7 @@ pub(super) fn admit_jonas(test: &mut TestReview, at: Timestamp) {
     let by = person(&test.workspace, MARA);
     let admission = AuthoredOperation { op: EnvelopeId::from_bytes([9; 32]), at, by };
     let invite = Invite {
-        id: InviteId::from_bytes([7; 16]),
+        id: InviteId::from_bytes([7; 32]),
         role: Role::Respondent,
         member: Some(person(&test.workspace, JONAS)),
         dimensions: Vec::new(),
