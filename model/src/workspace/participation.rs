@@ -153,11 +153,11 @@ impl Workspace {
             return false;
         }
         let Some(framework) = self.framework_of(review) else { return false };
-        let mut questions = review.questions(framework);
-        if let Some(nodes) = review.assignments.get(&lane.member) {
-            let assigned = framework.assigned_questions(nodes);
-            questions.retain(|question| assigned.iter().any(|it| it.id == question.id));
-        }
+        let questions = if review.assignments.is_empty() {
+            review.questions(framework)
+        } else {
+            review.questions_of(framework, lane.member)
+        };
         Progress::count(framework, &questions, |it| review.answer_of(lane.member, it).is_some())
             .is_complete()
     }
