@@ -19,16 +19,16 @@ overview-alarm-remedy =
     anderen Mitglieder und fragen Sie die Moderation, was beim Beenden des Sammelns geschehen ist.
 overview-note-mine = Ihr Eintrag: { $note }
 overview-late-mine = { $n ->
-    [one] Zu spät geändert, zählt nicht: { $n } Ihrer Antworten
-   *[other] Zu spät geändert, zählt nicht: { $n } Ihrer Antworten
+    [one] Zu spät, zählt nicht: { $n } Ihrer Antworten
+   *[other] Zu spät, zählt nicht: { $n } Ihrer Antworten
 }
 overview-late-decision = Zu spät, zählt nicht: { $what }
 overview-accept-late = Verspätete Antworten von { $name } annehmen
 overview-accept-late-means = Sie zählen dann im Ergebnis, und die Akte nennt, wer sie nachträglich angenommen hat. Das lässt sich nicht rückgängig machen.
 overview-accept-late-now = Annehmen
 overview-late = { $n ->
-    [one] Zu spät geändert, zählt nicht: { $n } Antwort von { $name }
-   *[other] Zu spät geändert, zählt nicht: { $n } Antworten von { $name }
+    [one] Zu spät, zählt nicht: { $n } Antwort von { $name }
+   *[other] Zu spät, zählt nicht: { $n } Antworten von { $name }
 }
 overview-mine-checked = Geprüft: Gezählt werden die Antworten, die Sie gesendet haben.
 overview-mine-taken = Nicht gesendet: Ihre Antworten zählen so, wie sie am Ende des Sammelns vorlagen.
