@@ -33,15 +33,15 @@ fn revealed() -> NodeState {
 #[test]
 fn the_content_of_a_report_is_listed_before_it_is_written() {
     let (mut window, fake_node) = open_page(revealed(), DEFAULT_SIZE);
-    wait_for(&mut window, "How figures are calculated");
+    wait_for(&mut window, "Basis and method");
     assert!(shows(&window, "This is still a draft"));
-    let section = window.get_by_label("How figures are calculated");
+    let section = window.get_by_label("Basis and method");
     assert_eq!(section.accesskit_node().toggled(), Some(Toggled::True));
-    press_anywhere(&mut window, "How figures are calculated");
-    let section = window.get_by_label("How figures are calculated");
+    press_anywhere(&mut window, "Basis and method");
+    let section = window.get_by_label("Basis and method");
     assert_eq!(section.accesskit_node().toggled(), Some(Toggled::False));
     press_anywhere(&mut window, "One page for the board");
-    assert!(!shows(&window, "How figures are calculated"));
+    assert!(!shows(&window, "Basis and method"));
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 }
 
@@ -58,7 +58,7 @@ fn while_answers_are_hidden_the_dialog_says_that_the_report_has_own_answers_only
     super::press_key(&mut window, egui::Key::Enter);
     wait_for(&mut window, "Answers are still being collected");
     press(&mut window, "More formats and options");
-    wait_for(&mut window, "How figures are calculated");
+    wait_for(&mut window, "Basis and method");
     assert!(!shows(&window, "Since last time"));
 }
 
@@ -118,7 +118,7 @@ fn only_the_entry_of_the_record_leads_to_answers_with_names() {
 fn the_options_fit_a_small_window() {
     for size in SMALL_SIZES {
         let (mut window, _) = open_page(revealed(), size);
-        wait_for(&mut window, "How figures are calculated");
+        wait_for(&mut window, "Basis and method");
         assert_fits(&window);
     }
 }

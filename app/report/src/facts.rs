@@ -4,6 +4,7 @@
 //! author, signer, checker, owner of an action, or in the list of participants. Everything else is in `record`.
 
 mod actions;
+mod basis;
 mod participants;
 mod signers;
 mod values;
@@ -59,6 +60,9 @@ pub(super) struct ReportFacts {
     pub(super) values: Vec<CountedValue>,
     #[serde(skip)]
     pub(super) participants: Vec<Participant>,
+    /// Sentences on how the ratings came about.
+    #[serde(skip)]
+    pub(super) basis: Vec<String>,
     /// Sentences that count late and excluded answers and marked devices, for the appendix.
     #[serde(skip)]
     pub(super) irregularities: Vec<String>,
@@ -175,6 +179,7 @@ impl ReportFacts {
             sites: SiteComparison::new(workspace, review),
             values: result.map(|it| values::gather_values(source, it)).unwrap_or_default(),
             participants: participants::list_participants(source),
+            basis: basis::describe_basis(source),
             irregularities: participants::count_irregularities(source),
             later_targets: labels::later_targets(framework, review),
             actions: actions::gather_actions(source, &plan),

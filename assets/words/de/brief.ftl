@@ -345,6 +345,7 @@ brief-check-why-conflict = Zwei Prüfungen weichen ab; die niedrigere zählt
 brief-observed-earlier = Früher beobachtet: { $text }
 brief-moved-unlisted = Fragen, die sich aus sonstigen Ursachen verändert haben, sind nicht aufgeführt.
 brief-strength-checked = { $title } ({ $level }, geprüft)
+brief-as-decided = { $text } (laut Entscheidung).
 brief-reported = { $text } (laut Antworten).
 brief-resolved-checked = Behoben und geprüft: { $names }.
 brief-resolved-unchecked = Behoben, ohne Prüfung: { $names }.

@@ -57,7 +57,7 @@ report-section-comments = Kommentare
 report-section-benchmarks = Im Vergleich mit anderen
 report-section-people = Personen
 report-section-devices = Geräte und Einladungen
-report-section-method = Berechnung der Werte
+report-section-method = Grundlage und Methode
 report-section-sign-off = Freigabe
 report-count-parts = { $n ->
     [one] { $n } Teil

@@ -354,6 +354,7 @@ brief-check-why-conflict = Two checks differ; the lower one counts
 brief-observed-earlier = Observed earlier: { $text }
 brief-moved-unlisted = Questions that moved for other causes aren't listed.
 brief-strength-checked = { $title } ({ $level }, checked)
+brief-as-decided = { $text } (as decided).
 brief-reported = { $text } (as answered).
 brief-resolved-checked = Resolved and checked: { $names }.
 brief-resolved-unchecked = Resolved without a check: { $names }.

@@ -57,7 +57,7 @@ report-section-comments = Comments
 report-section-benchmarks = Beside other organisations
 report-section-people = People
 report-section-devices = Devices and invitations
-report-section-method = How figures are calculated
+report-section-method = Basis and method
 report-section-sign-off = Signatures
 report-count-parts = { $n ->
     [one] { $n } part

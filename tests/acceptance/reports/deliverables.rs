@@ -311,6 +311,29 @@ fn the_report_lists_participants_and_every_value_with_its_whole() {
 }
 
 #[test]
+fn the_report_states_its_basis_and_marks_split_and_decided_ratings() {
+    let (folder, ana) = review_with_a_critic();
+    ana.ok(&["answer", "M8", "3", "--for", "Paul", "--via", "interview"]);
+    ana.ok(&["agree", "T3", "1", "--kind", "agreed", "--reason", "seen"]);
+    ana.ok(&["check", "L2", "2", "--tested", "No plan."]);
+    ana.ok(&["check", "L3", "4", "--tested", "All there."]);
+    ana.ok(&["review", "import", &write_table(&folder, 2), "--date", "2020-03-31", "--accept"]);
+    assert_has(
+        &export(&ana, "md", &[]),
+        &[
+            "in interviews: 1 of 79.",
+            "without a check: 1 of 40.",
+            "than someone had answered: 1 of 2.",
+            "not a target that the organisation set",
+            "The earlier review, 2020 H1, was imported",
+            "(as decided).",
+            "**Note**: Answers two levels or more apart; rating set by decision",
+            "| 2.5 | Partial | Answers two levels or more apart |",
+        ],
+    );
+}
+
+#[test]
 fn the_record_describes_the_spread_and_the_origin_of_answers() {
     let (_folder, ana) = review_with_a_critic();
     ana.ok(&["agree", "L1", "3", "--kind", "agreed", "--reason", "seen"]);

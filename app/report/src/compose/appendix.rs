@@ -10,11 +10,15 @@ use crate::{
 
 /// Composes a table for each dimension.
 pub(super) fn compose_values(facts: &ReportFacts) -> Vec<Block> {
-    let header = columns(&[
+    let mut header = columns(&[
         (tr!("reports-question"), 66, CellAlign::Start),
         (tr!("reports-value"), 10, CellAlign::End),
         (tr!("reports-level-reached"), 24, CellAlign::Start),
     ]);
+    let has_remarks = facts.values.iter().any(|it| !it.remark.is_empty());
+    if has_remarks {
+        header.extend(columns(&[(tr!("reports-note"), 28, CellAlign::Start)]));
+    }
     let row = |it: &CountedValue| {
         let number = it.number.as_ref().map_or_else(|| "–".to_owned(), labels::format_figure);
         let mut row = cells([it.title.clone(), number]);
@@ -23,6 +27,7 @@ pub(super) fn compose_values(facts: &ReportFacts) -> Vec<Block> {
             text: describe_level(it),
             position: it.position,
         });
+        row.extend(has_remarks.then(|| DocumentCell::new(it.remark.to_owned())));
         row
     };
     let dimension_table = |values: &[CountedValue]| {

@@ -3,7 +3,7 @@
 use muster_view::{
     review::{
         brief::{Brief, BriefCheck, BriefFinding, Statement, to_lines},
-        plan::{PlanAction, PlanView},
+        plan::PlanAction,
     },
     text::{i18n::tr, labels, money::format_money},
 };
@@ -14,9 +14,7 @@ use crate::document::{Block, CellAlign, FindingSheet};
 pub(super) fn compose_findings(facts: &ReportFacts) -> Vec<Block> {
     let Some(brief) = &facts.brief else { return Vec::new() };
     let mut out = earlier_findings(brief);
-    out.extend(
-        brief.findings.iter().map(|it| Block::Finding(finding_sheet(it, brief, &facts.plan))),
-    );
+    out.extend(brief.findings.iter().map(|it| Block::Finding(finding_sheet(it, brief, facts))));
     out.extend(brief.conflicts.iter().cloned().map(Block::Note));
     out
 }
@@ -60,7 +58,7 @@ fn earlier_findings(brief: &Brief) -> Vec<Block> {
     ]
 }
 
-fn finding_sheet(it: &BriefFinding, brief: &Brief, plan: &PlanView) -> FindingSheet {
+fn finding_sheet(it: &BriefFinding, brief: &Brief, facts: &ReportFacts) -> FindingSheet {
     let checks: Vec<&BriefCheck> =
         brief.checks.iter().filter(|check| it.questions.contains(&check.question)).collect();
     let seen: Vec<String> =
@@ -73,7 +71,8 @@ fn finding_sheet(it: &BriefFinding, brief: &Brief, plan: &PlanView) -> FindingSh
         let cost = action.cost.as_ref().map(format_money).unwrap_or_default();
         join_filled(&[&action.title, &action.owner_name, &due, &cost], " · ")
     };
-    let own = plan
+    let own = facts
+        .plan
         .findings
         .iter()
         .filter(|planned| planned.finding.id == it.id)
@@ -83,8 +82,10 @@ fn finding_sheet(it: &BriefFinding, brief: &Brief, plan: &PlanView) -> FindingSh
     if planned.len() != it.planned.len() {
         planned.clone_from(&it.planned);
     }
+    let value = facts.values.iter().find(|value| it.questions.first() == Some(&value.id));
     let mut fields = vec![
         pair(tr!("brief-observation"), &observation),
+        pair(tr!("reports-note"), value.map_or("", |it| it.remark)),
         pair(tr!("brief-seen"), &seen.join("\n")),
         pair(tr!("brief-consequence"), &it.consequence),
         pair(tr!("brief-next-step"), if it.state.is_open() { &it.next_step } else { "" }),

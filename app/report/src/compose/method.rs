@@ -10,10 +10,11 @@ use crate::{
 
 /// Composes the section of a deliverable.
 pub(super) fn compose_method(facts: &ReportFacts) -> Vec<Block> {
-    vec![
-        Block::Facts(method_facts(facts, &facts.review.secrecy_text)),
-        Block::Text(tr!("reports-method").to_owned()),
-    ]
+    let mut out = Vec::new();
+    out.extend((!facts.basis.is_empty()).then(|| Block::List(facts.basis.clone())));
+    out.push(Block::Facts(method_facts(facts, &facts.review.secrecy_text)));
+    out.push(Block::Text(tr!("reports-method").to_owned()));
+    out
 }
 
 /// Returns the origin of the framework, and the conditions under which it was answered.

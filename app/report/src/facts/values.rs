@@ -33,6 +33,8 @@ pub(crate) struct CountedValue {
     pub position: Option<ScalePosition>,
     /// A facilitator's words for a Statement of Applicability; empty in other frameworks.
     pub justification: String,
+    /// Note on a rating that was decided, or whose answers are far apart; else empty.
+    pub remark: &'static str,
 }
 
 /// Kind of a question's value in the result.
@@ -87,7 +89,7 @@ pub(super) fn gather_values(source: ReportSource<'_>, result: &ReviewOutcome) ->
         Some(CountedValue {
             state,
             number: value.map(|it| framework.as_level_number(&node.id, &it)),
-
+            remark: rating_remark(review, &node.id, outcome),
             position: position.map(|(index, count)| ScalePosition { index, count }),
             justification: if has_statement {
                 justification(review, &node.id).unwrap_or_default()
@@ -125,6 +127,23 @@ fn without_level(
         label,
         position: None,
         justification: String::new(),
+        remark: "",
+    }
+}
+
+/// Says that a rating was decided or hides a split. It names no levels, which in a small group are single answers.
+fn rating_remark(review: &Review, question: &NodeId, outcome: &QuestionOutcome) -> &'static str {
+    if outcome.option.is_none() || review.is_imported() || review.check_of(question).is_some() {
+        return "";
+    }
+    let spread = review.disagreements.iter().find(|it| it.question == *question);
+    let range = spread.and_then(|it| it.range.as_ref());
+    let is_split = range.is_some_and(|(low, high)| high - low >= Exact::whole(2));
+    match (is_split, outcome.how.is_agreed()) {
+        (true, true) => tr!("reports-rating-split-decided"),
+        (true, false) => tr!("reports-rating-split"),
+        (false, true) => tr!("reports-rating-decided"),
+        (false, false) => "",
     }
 }
 

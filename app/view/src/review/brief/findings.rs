@@ -11,7 +11,10 @@ use muster_model::{
     judgement::{JudgementKey, JudgementValue, Severity},
     plan::{Action, ActionEntry, ActionOrigin, AddressedFinding, Grade, MAX_TITLE},
     revision::{ShownTexts, TextField},
-    scoring::{QuestionValue, explanation::ValueNote},
+    scoring::{
+        QuestionValue,
+        explanation::{ValueNote, ValueSource},
+    },
     workspace::Review,
 };
 use schemars::JsonSchema;
@@ -62,6 +65,9 @@ pub struct BriefFinding {
     /// The level that an action for it aims at.
     #[serde(skip)]
     aim: Option<OptionId>,
+    /// Origin of the rating of its first question.
+    #[serde(skip)]
+    rated_by: Option<ValueSource>,
 }
 
 impl BriefFinding {
@@ -112,7 +118,9 @@ impl BriefFinding {
 
     /// Returns the observation and the rating as one paragraph.
     pub fn statement(&self) -> String {
-        let observation = if self.is_reported {
+        let observation = if self.is_reported && self.rated_by == Some(ValueSource::Agreed) {
+            tr!("brief-as-decided", text = self.observation.trim_end_matches('.'))
+        } else if self.is_reported {
             tr!("brief-reported", text = self.observation.trim_end_matches('.'))
         } else {
             with_full_stop(&self.observation)
@@ -258,7 +266,9 @@ pub(super) fn describe_finding(
         rating = format!("{} {rating}", with_full_stop(check));
     }
     let reported = short.and_then(|it| chosen_sentence(source.now, it));
+    let outcome = finding.questions.first().and_then(|it| source.now.outcome.questions.get(it));
     BriefFinding {
+        rated_by: outcome.map(|it| it.how.source),
         is_observed_earlier,
         is_reported: finding.observation.is_empty() && check.is_none() && reported.is_some(),
         id: it.id.clone(),

@@ -1,0 +1,76 @@
+//! The basis of the ratings. It only counts: to name a question that one person answered would give away their answer.
+
+use muster_model::{advice::QuestionStanding, answer::AnswerRoute, workspace::Review};
+use muster_view::text::i18n::tr;
+
+use crate::ReportSource;
+
+/// Says how the ratings came about, and what they are measured against.
+pub(super) fn describe_basis(source: ReportSource<'_>) -> Vec<String> {
+    let review = source.review;
+    let rated = review.ranked_questions(source.framework);
+    let mut out = Vec::new();
+    if !rated.is_empty() {
+        if !review.is_imported() {
+            out.extend(count_interviews(review));
+            out.extend(count_single_answers(review, &rated));
+            out.extend(count_lower_checks(review, &rated));
+        }
+        let expected = if rated.iter().any(|it| it.target().is_some()) {
+            tr!("reports-expected-by-target")
+        } else {
+            tr!("reports-expected-by-default")
+        };
+        out.push(expected.to_owned());
+    }
+    out.extend(describe_earlier_import(source));
+    out
+}
+
+fn count_interviews(review: &Review) -> Option<String> {
+    let states = review.lanes.values().flat_map(|it| it.counted.values());
+    let routes: Vec<Option<AnswerRoute>> = states
+        .filter_map(|it| it.now.answer.as_ref())
+        .map(|answer| answer.recording.map(|it| it.route))
+        .collect();
+    let n = routes.iter().filter(|it| **it == Some(AnswerRoute::Interview)).count();
+    (n > 0).then(|| tr!("reports-from-interviews", n = n, of = routes.len()))
+}
+
+fn count_single_answers(review: &Review, rated: &[QuestionStanding<'_>]) -> Option<String> {
+    let result = review.result.as_ref()?;
+    let n = rated
+        .iter()
+        .filter(|it| review.check_of(&it.question.id).is_none())
+        .filter_map(|it| result.questions.get(&it.question.id))
+        .filter(|it| it.n == 1 && !it.how.is_agreed())
+        .count();
+    (n > 0).then(|| tr!("reports-from-one-person", n = n, of = rated.len()))
+}
+
+fn count_lower_checks(review: &Review, rated: &[QuestionStanding<'_>]) -> Option<String> {
+    let (mut n, mut of) = (0_usize, 0_usize);
+    for it in rated.iter().filter(|it| review.check_of(&it.question.id).is_some()) {
+        let chosen = review.chosen_levels(&it.question.id);
+        let mut positions = chosen.values().flatten().filter_map(|level| it.position_of(level));
+        n += usize::from(positions.any(|answered| answered > it.position().0));
+        of += 1;
+    }
+    (n > 0).then(|| tr!("reports-lower-checks", n = n, of = of))
+}
+
+fn describe_earlier_import(source: ReportSource<'_>) -> Option<String> {
+    let ReportSource { workspace, review, .. } = source;
+    // Looking back is costly.
+    if review.result.is_none() || !workspace.reviews.values().any(|it| it.is_imported()) {
+        return None;
+    }
+    let retrospect = workspace.retrospect(review)?;
+    let previous = &retrospect.previous;
+    let imported = workspace.reviews.get(&previous.review).filter(|it| it.is_imported())?;
+    Some(if imported.rates_groups() {
+        tr!("reports-earlier-groups", review = &previous.title)
+    } else {
+        tr!("reports-earlier-imported", review = &previous.title)
+    })
+}
