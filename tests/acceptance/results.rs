@@ -76,7 +76,7 @@ fn reports_and_the_command_line_list_gaps_in_the_same_order() {
     let (temp_dir, ana) = answered_review();
     let report = || {
         let path = temp_dir.path().join("report.md");
-        ana.ok(&["report", "--out", path.to_str().unwrap(), "--force"]);
+        ana.ok(&["report", "--record", "--out", path.to_str().unwrap(), "--force"]);
         fs::read_to_string(path).unwrap().replace('\\', "")
     };
     ana.ok(&["target", "all", "4"]);

@@ -100,7 +100,7 @@ pub enum ReportSection {
     Result,
     /// Every control with its applicability and status, if the framework asks for that.
     Applicability,
-    /// Every gap with its advice.
+    /// Gaps with their advice.
     Gaps,
     /// Plan of action.
     Actions,

@@ -59,6 +59,7 @@ brief-next-step = Nächster Schritt
 brief-subject = Thema
 brief-next-level = Nächster Reifegrad
 brief-next-step-is = Nächster Schritt: { $text }
+brief-close-gap = Lücke schließen: { $subject }
 brief-next-level-means = Den nächsten Reifegrad anstreben: { $text }
 brief-planned = Geplant: { $names }
 brief-done = Erledigt: { $names }

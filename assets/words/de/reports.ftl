@@ -123,6 +123,7 @@ reports-earlier-groups = Das frühere Ergebnis, { $review }, wurde aus einer Tab
 reports-rating-decided = Bewertung durch Entscheidung festgelegt
 reports-rating-split = Antworten mindestens zwei Reifegrade auseinander
 reports-rating-split-decided = Antworten mindestens zwei Reifegrade auseinander; Bewertung durch Entscheidung festgelegt
+reports-further-steps = Nächste Schritte für weitere Themen, das wichtigste zuerst ({ $n } von { $of }). Jeder Schritt ist ein Reifegrad.
 reports-method = Alle Zahlen werden nach den Regeln des Rahmenwerks exakt aus dem maßgeblichen Wert jeder Frage berechnet. Der Fingerabdruck bezeichnet das Ergebnis in Muster. Er belegt nicht, dass diese Datei unverändert ist.
 reports-answers-changed = Seit der Vereinbarung geändert: die Antwort von { $names }
 reports-n-of = { $n } von { $of }

@@ -59,6 +59,7 @@ brief-next-step = Next step
 brief-subject = Subject
 brief-next-level = Next level
 brief-next-step-is = Next step: { $text }
+brief-close-gap = Close the gap: { $subject }
 brief-next-level-means = Aim for the next level: { $text }
 brief-planned = Planned: { $names }
 brief-done = Done: { $names }

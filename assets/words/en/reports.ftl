@@ -123,6 +123,7 @@ reports-earlier-groups = The earlier review, { $review }, was imported from a ta
 reports-rating-decided = Rating set by decision
 reports-rating-split = Answers two levels or more apart
 reports-rating-split-decided = Answers two levels or more apart; rating set by decision
+reports-further-steps = Next steps for subjects without a finding, the most important first ({ $n } of { $of }). Each step is one level.
 reports-method = Figures are computed exactly, by the framework's rules, from the value that counts for each question. The fingerprint identifies the result in Muster. It doesn't prove that this file is unchanged.
 reports-answers-changed = Changed since it was agreed: the answer of { $names }
 reports-n-of = { $n } of { $of }

@@ -334,6 +334,15 @@ fn the_report_states_its_basis_and_marks_split_and_decided_ratings() {
 }
 
 #[test]
+fn a_long_step_is_printed_once_and_further_steps_are_few() {
+    let (_folder, ana) = review_with_a_critic();
+    ana.ok(&["findings", "plan", "T3"]);
+    let report = export(&ana, "md", &["--sections", "findings,gaps,actions"]);
+    assert_eq!(report.matches("Introduce an alerting service").count(), 1, "{report}");
+    assert_has(&report, &["| Close the gap: Reaching people in danger |", "first (10 of "]);
+}
+
+#[test]
 fn the_record_describes_the_spread_and_the_origin_of_answers() {
     let (_folder, ana) = review_with_a_critic();
     ana.ok(&["agree", "L1", "3", "--kind", "agreed", "--reason", "seen"]);

@@ -16,11 +16,16 @@ use crate::{
     record::{ActionChange, CommentFacts, FieldValue, RecordedAction},
 };
 
-/// Composes the plan: an overview table, then each action with all details.
+/// Composes the plan: an overview table, then the details of each action that is more than the next step of a finding.
 pub(super) fn compose_actions(facts: &ReportFacts) -> Vec<Block> {
     let mut out = overview(&facts.actions, facts.plan_day);
     for (it, number) in facts.actions.iter().zip(1..) {
-        out.extend(action_blocks(it, number, ""));
+        let mut findings = facts.brief.iter().flat_map(|brief| &brief.findings);
+        let is_repeated = !it.description.is_empty()
+            && findings.any(|of| of.state.is_open() && of.next_step == it.description);
+        if !is_repeated {
+            out.extend(action_blocks(it, number, ""));
+        }
     }
     out
 }
@@ -56,7 +61,7 @@ fn overview(actions: &[ActionFacts], day: Date) -> Vec<Block> {
     }
     let header = columns(&[
         ("", 6, CellAlign::End),
-        (tr!("reports-action"), 38, CellAlign::Start),
+        (tr!("reports-action"), 50, CellAlign::Start),
         (tr!("reports-owner"), 18, CellAlign::Start),
         (tr!("reports-due"), 20, CellAlign::Start),
         (tr!("reports-status"), 20, CellAlign::Start),

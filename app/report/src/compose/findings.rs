@@ -82,13 +82,17 @@ fn finding_sheet(it: &BriefFinding, brief: &Brief, facts: &ReportFacts) -> Findi
     if planned.len() != it.planned.len() {
         planned.clone_from(&it.planned);
     }
+    let is_planned = it.planned.iter().any(|title| title == it.next_step.trim_end_matches('.'));
     let value = facts.values.iter().find(|value| it.questions.first() == Some(&value.id));
     let mut fields = vec![
         pair(tr!("brief-observation"), &observation),
         pair(tr!("reports-note"), value.map_or("", |it| it.remark)),
         pair(tr!("brief-seen"), &seen.join("\n")),
         pair(tr!("brief-consequence"), &it.consequence),
-        pair(tr!("brief-next-step"), if it.state.is_open() { &it.next_step } else { "" }),
+        pair(
+            tr!("brief-next-step"),
+            if it.state.is_open() && !is_planned { &it.next_step } else { "" },
+        ),
         pair(tr!("brief-response"), &it.response),
         pair(tr!("brief-field-done"), &it.done.join("\n")),
         pair(tr!("brief-field-planned"), &planned.join("\n")),

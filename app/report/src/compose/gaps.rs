@@ -1,15 +1,34 @@
-//! Section with every gap and its advice.
+//! Section with gaps and their advice.
 
 use muster_view::{review::brief::GapAdvice, text::i18n::tr};
 
 use super::{ReportFacts, cells, columns, table};
 use crate::document::{Block, CellAlign, CellEmphasis, DocumentCell, ScalePosition};
 
+/// Maximum number of gaps in a deliverable.
+const MAX_GAPS: usize = 10;
+
+/// Composes the most important gaps that no finding covers.
 pub(super) fn compose_gaps(facts: &ReportFacts) -> Vec<Block> {
     let Some(brief) = &facts.brief else { return Vec::new() };
+    let mut gaps: Vec<&GapAdvice> = brief.gaps.iter().collect();
+    gaps.retain(|gap| !brief.findings.iter().any(|it| it.questions.contains(&gap.question)));
+    let of = gaps.len();
+    gaps.truncate(MAX_GAPS);
+    gap_blocks(facts, tr!("reports-further-steps", n = gaps.len(), of = of), &gaps)
+}
+
+/// Composes every gap, for the record.
+pub(super) fn recorded_gaps(facts: &ReportFacts) -> Vec<Block> {
+    let Some(brief) = &facts.brief else { return Vec::new() };
+    let gaps: Vec<&GapAdvice> = brief.gaps.iter().collect();
+    gap_blocks(facts, tr!("brief-gaps-lead", n = gaps.len()), &gaps)
+}
+
+fn gap_blocks(facts: &ReportFacts, lead: String, gaps: &[&GapAdvice]) -> Vec<Block> {
     let mut out: Vec<Block> = facts.later_targets.iter().cloned().map(Block::Text).collect();
-    if !brief.gaps.is_empty() {
-        let has_targets = brief.gaps.iter().any(|it| !it.target.is_empty());
+    if !gaps.is_empty() {
+        let has_targets = gaps.iter().any(|it| !it.target.is_empty());
         let mut header = vec![
             (tr!("brief-subject"), 28, CellAlign::Start),
             (tr!("reports-now"), 19, CellAlign::Start),
@@ -28,8 +47,8 @@ pub(super) fn compose_gaps(facts: &ReportFacts) -> Vec<Block> {
             row.extend(cells([describe_advice(it)]));
             row
         };
-        out.push(Block::Text(tr!("brief-gaps-lead", n = brief.gaps.len())));
-        out.push(table("", columns(&header), brief.gaps.iter().map(row).collect()));
+        out.push(Block::Text(lead));
+        out.push(table("", columns(&header), gaps.iter().copied().map(row).collect()));
     }
     out
 }

@@ -4,7 +4,7 @@ use muster_view::text::i18n::tr;
 
 use super::{
     RecordFacts, actions, answers, applicability, compose_section, first_page_facts,
-    frame_sections, method, people, sign_off,
+    frame_sections, gaps, method, people, sign_off,
 };
 use crate::{
     ReportOptions, ReportSection,
@@ -34,12 +34,12 @@ fn recorded_section(record: &RecordFacts, section: ReportSection) -> Vec<Block> 
         | ReportSection::Checks
         | ReportSection::Benchmarks
         | ReportSection::Result
-        | ReportSection::Gaps
         | ReportSection::Trend
         | ReportSection::Questions => compose_section(&record.report, section),
         ReportSection::Applicability => {
             applicability::recorded_applicability(record).map(Block::Table).into_iter().collect()
         }
+        ReportSection::Gaps => gaps::recorded_gaps(&record.report),
         ReportSection::Actions => actions::recorded_actions(record),
         ReportSection::Disagreement => answers::compose_disagreement(record),
         ReportSection::Agreed => answers::compose_agreed(record),

@@ -28,6 +28,8 @@ use crate::{
 
 /// Maximum number of strengths.
 const MAX_STRENGTHS: usize = 3;
+/// Maximum length of a next step that serves as the title of its action.
+const MAX_STEP_TITLE: usize = 90;
 
 /// A finding in words. Texts are empty where there is nothing to say.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
@@ -181,7 +183,11 @@ fn step_entries(subject: &str, next_step: &str, severity: Severity) -> Vec<Actio
     };
     // A step is never cut at a full stop, which may be that of an abbreviation.
     let step = next_step.lines().next().unwrap_or_default().trim_end_matches('.');
-    let title = if (1..=MAX_TITLE).contains(&step.chars().count()) { step } else { subject };
+    let title = if (1..=MAX_STEP_TITLE).contains(&step.chars().count()) {
+        step.to_owned()
+    } else {
+        tr!("brief-close-gap", subject = subject)
+    };
     vec![
         ActionEntry::Title(title.chars().filter(|it| !it.is_control()).take(MAX_TITLE).collect()),
         ActionEntry::Description(next_step.to_owned()),
