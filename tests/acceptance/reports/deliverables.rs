@@ -343,6 +343,19 @@ fn a_long_step_is_printed_once_and_further_steps_are_few() {
 }
 
 #[test]
+fn missing_earlier_scores_are_named_instead_of_drawn() {
+    let (folder, ana) = review_with_a_critic();
+    let path = write_table(&folder, 2);
+    let table = fs::read_to_string(&path).unwrap();
+    fs::write(&path, table.split_once("S1,").unwrap().0).unwrap();
+    ana.ok(&["review", "import", &path, "--date", "2020-03-31", "--accept"]);
+    assert_has(
+        &export(&ana, "md", &["--sections", "result,trend"]),
+        &["2020 H1 has no comparable score for: Staffing;", "no comparable one for 2020 H1."],
+    );
+}
+
+#[test]
 fn the_record_describes_the_spread_and_the_origin_of_answers() {
     let (_folder, ana) = review_with_a_critic();
     ana.ok(&["agree", "L1", "3", "--kind", "agreed", "--reason", "seen"]);

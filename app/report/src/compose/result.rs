@@ -23,11 +23,23 @@ pub(super) fn compose_result(facts: &ReportFacts) -> Vec<Block> {
     if !brief.scores.rows.is_empty() {
         out.push(score_table(facts, &brief.scores));
     }
+    out.extend(explain_blanks(brief).map(Block::Aside));
     for it in &brief.details {
         out.push(Block::Heading(it.title.clone()));
         out.push(Block::Chart(scores::draw_scores(&it.chart(), CHART_WIDTH)));
     }
     out
+}
+
+/// Names the dimensions and groups that have no earlier score, if others have one.
+fn explain_blanks(brief: &Brief) -> Option<String> {
+    let rows = std::iter::once(&brief.scores).chain(&brief.details).flat_map(|it| &it.rows);
+    let (blank, compared): (Vec<&ScoreRow>, Vec<&ScoreRow>) =
+        rows.partition(|it| it.texts[1].is_empty());
+    let names: Vec<&str> = blank.iter().map(|it| it.title.as_str()).collect();
+    let review = &brief.scores.previous_title;
+    (!names.is_empty() && !compared.is_empty())
+        .then(|| tr!("reports-no-earlier-score", review = review, names = names.join("; ")))
 }
 
 /// Returns the table of the dimensions, without the columns that would be empty.
@@ -107,8 +119,16 @@ fn condition_row(rung: &RungResult, condition: &ConditionResult) -> Vec<Document
     ])
 }
 
-/// Returns the chart of the trend.
-fn trend_chart(points: &[TrendPoint]) -> Block {
+/// Returns the chart of the trend, or a sentence in place of a single dot; `None` without any score.
+fn trend_block(points: &[TrendPoint]) -> Option<Block> {
+    let (scored, others): (Vec<&TrendPoint>, Vec<&TrendPoint>) =
+        points.iter().partition(|it| it.share.is_some());
+    if scored.len() < 2 {
+        let review = &scored.first()?.review;
+        let others: Vec<&str> = others.iter().map(|it| it.review.as_str()).collect();
+        let text = tr!("reports-single-score", review = review, others = others.join(", "));
+        return Some(Block::Text(text));
+    }
     let point = |it: &TrendPoint| trend::TrendReview {
         title: it.review.clone(),
         share: it.share,
@@ -118,7 +138,7 @@ fn trend_chart(points: &[TrendPoint]) -> Block {
         },
     };
     let points: Vec<trend::TrendReview> = points.iter().map(point).collect();
-    Block::Chart(trend::draw_trend(tr!("reports-over-reviews"), &points, CHART_WIDTH))
+    Some(Block::Chart(trend::draw_trend(tr!("reports-over-reviews"), &points, CHART_WIDTH)))
 }
 
 /// Composes the section about changes since the previous review.
@@ -130,7 +150,7 @@ pub(super) fn compose_trend(facts: &ReportFacts) -> Vec<Block> {
     out.extend((!brief.change.is_empty()).then(|| Block::Text(to_lines(&brief.change).join(" "))));
     out.extend((!brief.since.is_empty()).then(|| Block::List(to_lines(&brief.since))));
     out.extend(brief.roadmap.describe_closed().into_iter().map(Block::Text));
-    out.extend(brief.trend.iter().any(|it| it.share.is_some()).then(|| trend_chart(&brief.trend)));
+    out.extend(trend_block(&brief.trend));
     if !brief.moved.is_empty() {
         out.push(moved_table(brief));
         let has_others =
