@@ -82,9 +82,10 @@ fn a_correction_replaces_the_signed_result_and_is_no_progress() {
         run(&ana, "answer Q2 2; answer Q2 3; review finish --yes");
         assert_has(
             &ana.report(),
-            &["Revision 2, begun on", "Slip"],
-            &["Draft", "accepted after", &signed],
+            &["Revision 2, begun on", "Slip", &format!("**Replaces**: {signed}")],
+            &["Draft", "accepted after"],
         );
+        assert_eq!(ana.report().matches(signed.as_str()).count(), 1);
         assert_has(&run(&ana, "sign --list"), &["Revision 1: Ana", &signed], &[]);
         assert_eq!(ana.json(&["verify"])["report"]["signatures"], 2);
         run(&ana, "review open Second; answer Q1 3; answer Q2 3");

@@ -175,6 +175,7 @@ pub(super) fn first_page_facts(facts: &ReportFacts, remarks: &[String]) -> Vec<(
     ];
     out.extend(summary::describe_basis(facts).map(|it| pair(tr!("reports-coverage"), &it)));
     out.push(pair(tr!("reports-fingerprint"), &review.fingerprint));
+    out.push(pair(tr!("reports-replaces"), &review.replaced_fingerprint));
     out.extend(remarks.iter().map(|it| pair(tr!("reports-note"), it)));
     out.retain(|it| !it.1.is_empty());
     out

@@ -152,6 +152,9 @@ pub(super) struct ReviewFacts {
     /// Sentences about the original of a copy.
     #[serde(skip)]
     pub(super) origin: Option<String>,
+    /// Fingerprint of the last signed revision before this one; empty if there is none, or it is the same.
+    #[serde(skip)]
+    pub(super) replaced_fingerprint: String,
     /// Sentences about corrections, and about titles that were changed after the review was signed or closed.
     #[serde(skip)]
     pub(super) later_changes: Vec<String>,
@@ -215,12 +218,18 @@ fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFacts {
         imported: review.is_imported(),
         copied_from: review.origin().map(|it| it.workspace.clone()),
         origin: remarks::describe_origin(workspace, review),
+        replaced_fingerprint: replaced_fingerprint(workspace, review).unwrap_or_default(),
         later_changes: [
             remarks::describe_corrections(workspace, review),
             remarks::describe_changed_titles(workspace, review),
         ]
         .concat(),
     }
+}
+
+fn replaced_fingerprint(workspace: &Workspace, review: &Review) -> Option<String> {
+    let last = workspace.sign_offs.get(&review.id)?.earlier.iter().flatten().next_back()?;
+    (last.fingerprint != review.fingerprint).then(|| last.fingerprint.clone())
 }
 
 fn secrecy_text(review: &Review) -> &'static str {

@@ -160,6 +160,7 @@ reports-remark = Wertung
 reports-remark-late = zu spät, zählt nicht: { $what }
 reports-remark-conflict = abweichender Wert von einem anderen Gerät: { $what }
 reports-removed = { $name } (am { $day } von { $by } entfernt)
+reports-replaces = Ersetzt
 reports-review = Durchgang
 reports-conflicting-answer = Abweichende Antwort von einem anderen Gerät derselben Person: { $what }
 reports-role = Rolle

@@ -160,6 +160,7 @@ reports-remark = How it counts
 reports-remark-late = too late to count: { $what }
 reports-remark-conflict = conflicting value from another device: { $what }
 reports-removed = { $name } (removed on { $day } by { $by })
+reports-replaces = Replaces
 reports-review = Review
 reports-conflicting-answer = Conflicting answer from another of this person's devices: { $what }
 reports-role = Role

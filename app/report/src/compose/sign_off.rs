@@ -9,7 +9,7 @@ fn header() -> [(&'static str, u8, CellAlign); 3] {
     [
         (tr!("reports-who"), 22, CellAlign::Start),
         (tr!("reports-signature"), 40, CellAlign::Start),
-        (tr!("reports-fingerprint"), 22, CellAlign::Start),
+        (tr!("reports-fingerprint"), 28, CellAlign::Start),
     ]
 }
 
