@@ -141,13 +141,13 @@ brief-why-needs = Nötig ist: { $condition }.
 brief-why-blocked = { $title }: Für { $tier } fehlen noch { $n }. { $names }.
 
 # Beside other organisations.
-brief-barriers = Was uns bremst
+brief-barriers = Was bremst
 brief-barrier = Hindernis
 brief-why-it-matters = Woran es sich zeigt
 brief-remedy = Abhilfe
 brief-peers = Veröffentlichte Zahlen
 brief-quotes-are-ours = In diesem Durchgang wurde gesagt:
-brief-our-rating = Unser Wert
+brief-our-rating = Eigener Wert
 brief-others = Andere Organisationen
 brief-figure-before = { $now }, zuvor { $before } in { $last }
 

@@ -144,13 +144,13 @@ brief-why-needs = It needs: { $condition }.
 brief-why-blocked = { $title }: { $tier } needs { $n } more. { $names }.
 
 # Beside other organisations.
-brief-barriers = What holds us back
+brief-barriers = Barriers to progress
 brief-barrier = Barrier
 brief-why-it-matters = Where it shows
 brief-remedy = What removes it
 brief-peers = Published figures
 brief-quotes-are-ours = Said in this review:
-brief-our-rating = Our rating
+brief-our-rating = Rating here
 brief-others = Other organisations
 brief-figure-before = { $now }, after { $before } in { $last }
 

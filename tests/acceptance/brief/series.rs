@@ -350,7 +350,7 @@ fn featured_and_published_figures_stand_beside_the_own_answers() {
         &report,
         &["30 %, after 20 % in H1", "| Staffing levels | Partial |", "59 % [2]", "[2] AlertMedia"],
     );
-    assert_says(&report, &["Our rating"]);
+    assert_says(&report, &["Rating here"]);
 }
 
 #[test]

@@ -27,7 +27,7 @@ pub(super) fn compose_values(facts: &ReportFacts) -> Vec<Block> {
             text: describe_level(it),
             position: it.position,
         });
-        row.extend(has_remarks.then(|| DocumentCell::new(it.remark.to_owned())));
+        row.extend(has_remarks.then(|| DocumentCell::new(it.remark)));
         row
     };
     let dimension_table = |values: &[CountedValue]| {

@@ -67,8 +67,15 @@ fn describe_earlier_import(source: ReportSource<'_>) -> Option<String> {
     }
     let retrospect = workspace.retrospect(review)?;
     let previous = &retrospect.previous;
-    let imported = workspace.reviews.get(&previous.review).filter(|it| it.is_imported())?;
-    Some(if imported.rates_groups() {
+    // A review that was imported after the signature isn't the one that is compared.
+    let mut earlier = workspace.previous_result(review)?;
+    while earlier.title != previous.title {
+        earlier = workspace.previous_result(earlier)?;
+    }
+    if !earlier.is_imported() {
+        return None;
+    }
+    Some(if earlier.rates_groups() {
         tr!("reports-earlier-groups", review = &previous.title)
     } else {
         tr!("reports-earlier-imported", review = &previous.title)

@@ -247,10 +247,6 @@ pub(super) fn describe_finding(
     let standing = finding.questions.first().and_then(|it| find_standing(ranked, it));
     // For a question that has reached its goal, Muster's wording would describe a strength.
     let short = standing.filter(|it| it.falls_short());
-    let own_or = |text: &str, suggested: Option<String>| match text {
-        "" => suggested.unwrap_or_default(),
-        text => text.to_owned(),
-    };
     let subject = nodes.first().map(|it| match (framework.short_title(it), standing) {
         // A whole requirement as the title would read as a statement of fact, so its level comes first.
         (text, Some(it)) if !is_short_title(text) => {
@@ -299,6 +295,11 @@ pub(super) fn describe_finding(
         awaits_confirmation: awaits_confirmation(review, ranked, it),
         aim: standing.and_then(QuestionStanding::next_level).map(|it| it.id.clone()),
     }
+}
+
+/// Returns the facilitator's `text`, or else Muster's suggestion.
+fn own_or(text: &str, suggested: Option<String>) -> String {
+    if text.is_empty() { suggested.unwrap_or_default() } else { text.to_owned() }
 }
 
 /// Returns whether `finding` only says that a question falls short, which it no longer does.
