@@ -541,7 +541,7 @@ fn an_action_made_from_a_gap_is_stored_completed_and_undone() {
     // Title, description, impact, origin, question and review.
     assert_eq!(stored.history.len(), 7, "only filled fields: {:?}", stored.history);
 
-    assert_eq!(stored.title, advice.trim_end_matches('.'));
+    assert_eq!(stored.title, "Close the gap: Accountability for security");
     press_anywhere(&mut window, "Done: ");
     wait_until(&mut window, |it| stored_plan(it).actions.values().all(Action::is_closed));
     window.state_mut().push_effect(Effect::Run(WindowCommand::Undo));
