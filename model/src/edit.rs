@@ -297,7 +297,7 @@ pub struct ImportedContent {
     /// Answers by the name of the guest who gave them; `None` for those of the table itself, which are stored in the
     /// user's lane. Unknown guests are added.
     pub answers: BTreeMap<Option<String>, BTreeMap<NodeId, Answer>>,
-    /// Target levels of questions.
+    /// Target levels of questions or groups.
     pub targets: BTreeMap<NodeId, OptionId>,
     /// Name of the file, without its folder.
     pub file: String,

@@ -80,10 +80,18 @@ fn derive_levels(framework: &Framework, content: &mut ImportedContent) {
         true
     });
     for (id, number) in &source.targets {
-        let scale =
-            framework.node(id).filter(|it| it.is_question()).and_then(|it| framework.scale_of(it));
-        if let Some(level) = scale.and_then(|it| source.level_needed(it, number)) {
-            content.targets.insert(id.clone(), level.id.clone());
+        let questions = framework.assigned_questions(&BTreeSet::from([id.clone()]));
+        let levels = questions.into_iter().filter_map(|question| {
+            let level = source.level_needed(framework.scale_of(question)?, number)?;
+            Some((question.id.clone(), level.id.clone()))
+        });
+        let levels: BTreeMap<_, _> = levels.collect();
+        // A group passes its target on to its questions, unless their scales need different levels.
+        let shared = levels.values().next().filter(|first| levels.values().all(|it| it == *first));
+        if let Some(level) = levels.get(id).or(shared) {
+            content.targets.insert(id.clone(), level.clone());
+        } else {
+            content.targets.extend(levels);
         }
     }
 }
@@ -122,7 +130,9 @@ mod tests {
     use super::*;
     use crate::{
         control::op::Role,
+        imported::SourceNumbers,
         intent::tests::{ASSESSMENT, TODAY, TestWorkspace},
+        scoring::Exact,
         workspace::ReviewState,
     };
 
@@ -135,6 +145,27 @@ mod tests {
             title: "2025".to_owned(),
             day: *TODAY,
             content: ImportedContent { answers, ..ImportedContent::default() },
+        }
+    }
+
+    #[test]
+    fn the_target_of_a_group_becomes_a_setting_that_later_reviews_inherit() {
+        let it = TestWorkspace::new(Role::Owner).with_review(Secrecy::Blind, ReviewState::Open);
+        let of_group = |n| BTreeMap::from([("leadership".parse().unwrap(), Exact::count(n))]);
+        for target in 1..=5 {
+            let mut review = import(&[]);
+            review.content.numbers = Some(SourceNumbers {
+                low: Exact::count(1),
+                high: Exact::count(5),
+                scores: of_group(2),
+                targets: of_group(target),
+            });
+            let plan = it.plan(&review).unwrap();
+            let [Edit::OpenPastReview { imported: Some(content), .. }] = plan.edits() else {
+                panic!("{plan:?}");
+            };
+            let set = content.targets.iter().map(|(node, level)| format!("{node} {level}"));
+            assert_eq!(set.collect::<Vec<_>>(), [format!("leadership level{target}")]);
         }
     }
 
