@@ -103,6 +103,7 @@ tables-doubt-no-scale = Zu welcher Skala gehören die Zahlen?
 tables-doubt-levels = Prüfen Sie die Stufen, die für die Wörter der Tabelle vorgeschlagen sind.
 tables-doubt-wording = Prüfen Sie die Fragen, die für ähnlich formulierte Zeilen vorgeschlagen sind.
 tables-doubt-people = Prüfen Sie die Zuordnung: { $names }.
+tables-doubt-missing = Die Tabelle hat keinen Wert für { $names }. Eine Dimension, der ein Teil fehlt, erhält unter Umständen keinen Wert.
 tables-doubt-new = Wer hier noch unbekannt ist, wird als Gast hinzugefügt: { $names }.
 tables-doubt-members = Ausgelassen, weil Personen mit Muster auf dem eigenen Gerät antworten: { $names }.
 tables-doubt-removed = Bereits entfernt: { $names }. Der Import fügt Namen und Antworten erneut hinzu.

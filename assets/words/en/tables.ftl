@@ -103,6 +103,7 @@ tables-doubt-no-scale = Which scale are the numbers on?
 tables-doubt-levels = Check the levels that are proposed for the table’s words.
 tables-doubt-wording = Check the questions that are proposed for rows with a similar wording.
 tables-doubt-people = Check who is who: { $names }.
+tables-doubt-missing = The table has no score for { $names }. A dimension with a missing part may get no score.
 tables-doubt-new = People who aren’t known here are added as guests: { $names }.
 tables-doubt-members = Left out, because people with Muster answer on their own devices: { $names }.
 tables-doubt-removed = Removed earlier: { $names }. The import adds them and their answers again.

@@ -6,12 +6,13 @@ use muster_formats::answer_table::{
     AnswerKey, CellEdit, ColumnMeaning, LevelChoice, PersonMatch, QuestionsIn, SkipReason,
     TableAnswer, TableDoubt,
 };
-use muster_model::{answer::AnswerValue, names::is_same_name};
+use muster_model::{answer::AnswerValue, framework::Node, names::is_same_name};
 use muster_system::local_time;
 
 use super::{TableChoice, TableImport, selectors::scale_name};
 use crate::{
     mapping::{MappingDoubt, MappingView, Offer, one_line},
+    review::questions_below,
     text::i18n::tr,
     use_case::{Doubt, DoubtKind},
 };
@@ -94,7 +95,34 @@ impl TableImport {
                 [],
             ));
         }
+        all.extend(self.missing_groups_doubt());
         all
+    }
+
+    /// Names the groups that a table of groups leaves without a score.
+    fn missing_groups_doubt(&self) -> Option<OfferedDoubt> {
+        if !self.mapping.layout.rates_groups || self.obstacle().is_some() {
+            return None;
+        }
+        let content = &self.reading.content;
+        let scores = &content.numbers.as_ref()?.scores;
+        let mut missing = Vec::new();
+        let mut to_visit: Vec<&Node> = self.framework.dimensions().iter().rev().collect();
+        while let Some(node) = to_visit.pop() {
+            if scores.contains_key(&node.id) || content.out_of_scope.contains(&node.id) {
+                continue;
+            }
+            if node.children.iter().any(|it| !it.children.is_empty()) {
+                to_visit.extend(node.children.iter().rev());
+            } else if !questions_below(node).is_empty() {
+                missing.push(self.question_name(&node.id));
+            }
+        }
+        if missing.is_empty() {
+            return None;
+        }
+        let names = list_few(missing);
+        Some(doubt(DoubtKind::Note, tr!("tables-doubt-missing", names = &names), []))
     }
 
     fn describe_doubt(&self, subject: TableDoubt) -> Vec<OfferedDoubt> {
