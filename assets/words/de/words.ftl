@@ -137,8 +137,8 @@ words-origin-exercise = Übung
 words-only-english = Diese Einzelheiten gibt es nur auf Englisch
 words-day-hint = Datum
 words-day-past-examples = Zum Beispiel 15.1.2025 oder 15. Januar 2025
-words-day-examples = Zum Beispiel 15.1.2027, 15. Januar 2027 oder in 2 Wochen
-words-day-wrong = Ungültiges Datum. Beispiel: 15.1.2027
+words-day-examples = Zum Beispiel 15.1.{ $year }, 15. Januar { $year } oder in 2 Wochen
+words-day-wrong = Ungültiges Datum. Format: TT.MM.JJJJ oder JJJJ-MM-TT
 
 words-span-days = { $n ->
     [one] { $n } Tag

@@ -100,8 +100,8 @@ words-origin-exercise = Tabletop exercise
 words-only-english = These details are in English
 words-day-hint = Date
 words-day-past-examples = For example 15.1.2025 or 15 Jan 2025
-words-day-examples = For example 15.1.2027, 15 Jan 2027 or in 2 weeks
-words-day-wrong = This is not a valid date. Enter a day, month and year, such as 15 Jan 2026
+words-day-examples = For example 15.1.{ $year }, 15 Jan { $year } or in 2 weeks
+words-day-wrong = This is not a valid date. Write it as DD.MM.YYYY or YYYY-MM-DD
 
 words-span-days = { $n ->
     [one] { $n } day

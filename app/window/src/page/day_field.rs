@@ -16,7 +16,9 @@ use crate::{
 /// Draws the field for a due date. A line below it shows the day that was understood, an error, or examples. The line is always
 /// drawn, so that the layout doesn't shift.
 pub fn draw_field(ui: &mut Ui, label: &str, typed: &mut String, today: Date) -> Response {
-    draw_with_examples(ui, label, typed, |it| parse_due_day(it, today), tr!("words-day-examples"))
+    let (year, ..) = today.parts();
+    let examples = tr!("words-day-examples", year = year.saturating_add(1).to_string());
+    draw_with_examples(ui, label, typed, |it| parse_due_day(it, today), &examples)
 }
 
 /// Draws the field as [`draw_field`] does, with examples of days in the past.
