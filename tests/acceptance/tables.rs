@@ -63,6 +63,22 @@ fn a_growing_export_adds_only_what_is_new_and_leaves_corrections_alone() {
 }
 
 #[test]
+fn an_older_row_of_the_same_day_replaces_nothing_and_a_match_is_confirmed_once() {
+    let (_folder, ana, path) = start();
+    for (time, answer, expected) in [
+        ("11:11:40", "Managed", "level4"),
+        ("11:11:25", "Partial", "level4"),
+        ("12:30:00 AM", "Partial", "level4"),
+        ("1:05 PM", "Defined", "level3"),
+    ] {
+        fs::write(&path, format!("Timestamp,Name,S1\n2020-03-01 {time},Ben,{answer}\n")).unwrap();
+        ana.ok(&["answers", "import", &path, "--accept"]);
+        assert_eq!(level(&ana, "Ben Adler"), expected, "{time}");
+    }
+    assert!(!ana.ok(&["answers", "import", &path]).contains("who is who"));
+}
+
+#[test]
 fn the_level_of_a_word_holds_in_upper_and_lower_case() {
     let (_folder, ana, path) = start();
     fs::write(&path, "ID,Ben Adler,Tom Berg\nS1,green,Green\nS2,red,red\n").unwrap();

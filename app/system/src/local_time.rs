@@ -28,6 +28,16 @@ pub fn judged_on(review: &Review) -> Date {
     judged_in(&TimeZone::system(), review.as_of, moments)
 }
 
+/// Returns the moment at which the user's clock shows `time` (hour, minute, second) on `day`; `None` if it is no time.
+pub fn moment_on(day: Date, time: [i8; 3]) -> Option<Timestamp> {
+    let (year, month, day) = day.parts();
+    let (year, month, day) = (year.try_into().ok()?, month.try_into().ok()?, day.try_into().ok()?);
+    let [hour, minute, second] = time;
+    let local = DateTime::new(year, month, day, hour, minute, second, 0).ok()?;
+    let moment = TimeZone::system().to_timestamp(local).ok()?;
+    u64::try_from(moment.as_millisecond()).ok().map(Timestamp)
+}
+
 /// Formats `at` to the minute: `2026-11-21 08:18`.
 pub fn format_minute(at: Timestamp) -> String {
     minute_in(&TimeZone::system(), at)

@@ -33,6 +33,8 @@ pub(super) struct Entry<'a> {
     /// The person as the table names them.
     contact: Contact,
     pub(super) day: Option<Date>,
+    /// Hour, minute and second of the submission.
+    time: Option<[i8; 3]>,
     /// The name under which the answer is recorded.
     pub(super) person: Option<String>,
     pub(super) words: String,
@@ -164,11 +166,11 @@ impl<'a> EntryReader<'a> {
             } else {
                 (needs_time && time.is_none()).then_some(SkipReason::Unfinished)
             };
-            let day = time.and_then(|it| crate::parse_day(it.split([' ', 'T']).next()?));
             let base = Entry {
                 place: self.place(*tab, row, &contact.name),
                 contact,
-                day,
+                day: time.and_then(|it| crate::parse_day(it.split([' ', 'T']).next()?)),
+                time: time.and_then(form::parse_time),
                 skipped,
                 ..Entry::default()
             };
@@ -379,7 +381,7 @@ impl<'a> EntryReader<'a> {
                 entry.person = Some(entry.contact.name.clone()).filter(|it| !it.is_empty());
                 continue;
             };
-            person.day = person.day.max(entry.day);
+            (person.day, person.time) = (person.day, person.time).max((entry.day, entry.time));
             entry.person = Some(person.name.clone()).filter(|it| !it.is_empty());
             entry.skipped = match person.found {
                 PersonMatch::LeftOut => Some(SkipReason::Unticked),

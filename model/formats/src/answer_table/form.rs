@@ -149,3 +149,16 @@ impl TableReader<'_> {
         meanings
     }
 }
+
+/// Returns the hour, minute and second that follow the day: `2026-03-21T21:09:00`, `3/21/26 9:09 PM`.
+pub(super) fn parse_time(text: &str) -> Option<[i8; 3]> {
+    let (_, time) = text.split_once([' ', 'T'])?;
+    let clock = time.trim().split(|it: char| !it.is_ascii_digit() && it != ':').next()?;
+    let mut parts = clock.split(':').map(|it| it.parse::<i8>().ok());
+    let hour = match parts.next()?? {
+        12 if has_word(time, "am vorm") => 0,
+        hour @ 1..=11 if has_word(time, "pm nachm") => hour.saturating_add(12),
+        hour => hour,
+    };
+    Some([hour, parts.next()??, parts.next().unwrap_or(Some(0))?])
+}

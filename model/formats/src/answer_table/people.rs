@@ -33,6 +33,8 @@ pub struct TablePerson {
     pub found: PersonMatch,
     /// Day of their last submission of a form.
     pub day: Option<Date>,
+    /// Hour, minute and second of that submission, in the form's time zone.
+    pub time: Option<[i8; 3]>,
 }
 
 /// Relation of a person of the table to the members.
@@ -152,7 +154,7 @@ impl TableReader<'_> {
             {
                 found = PersonMatch::NotRecordable;
             }
-            people.push(TablePerson { label, address, name, found, day: None });
+            people.push(TablePerson { label, address, name, found, day: None, time: None });
         }
         people
     }

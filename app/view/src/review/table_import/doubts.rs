@@ -140,16 +140,7 @@ impl TableImport {
             TableDoubt::Scale => self.scale_doubt(),
             TableDoubt::Words => doubt(DoubtKind::Guess, tr!("tables-doubt-levels"), right),
             TableDoubt::Wording => doubt(DoubtKind::Guess, tr!("tables-doubt-wording"), right),
-            TableDoubt::LikelyPeople => {
-                let pairs = people(PersonMatch::Likely).map(|it| {
-                    format!(
-                        "{} → {}",
-                        if it.label == it.name { &it.address } else { &it.label },
-                        it.name
-                    )
-                });
-                doubt(DoubtKind::Guess, tr!("tables-doubt-people", names = list_few(pairs)), right)
-            }
+            TableDoubt::LikelyPeople => return Vec::from_iter(self.likely_people_doubt()),
             TableDoubt::NewPeople if self.mapping.layout.rates_groups => {
                 doubt(DoubtKind::Guess, tr!("tables-median"), right)
             }
@@ -218,6 +209,22 @@ impl TableImport {
             tr!("tables-doubt-column", name = name, others = others),
             offers.chain([people]),
         )
+    }
+
+    /// Asks about uncertain matches, unless an earlier import has recorded their answers.
+    fn likely_people_doubt(&self) -> Option<OfferedDoubt> {
+        let is_recorded = |name: &str| {
+            let mut all = self.changes.iter();
+            all.any(|it| it.contact.name == name && it.answers.is_empty() && it.kept == 0)
+        };
+        let people = self.reading.people.iter();
+        let open = people.filter(|it| it.found == PersonMatch::Likely && !is_recorded(&it.name));
+        let names = list_few(open.map(|it| {
+            format!("{} → {}", if it.label == it.name { &it.address } else { &it.label }, it.name)
+        }));
+        let right = Offer::new(tr!("tables-right"), TableChoice::Confirm(TableDoubt::LikelyPeople));
+        (!names.is_empty())
+            .then(|| doubt(DoubtKind::Guess, tr!("tables-doubt-people", names = &names), [right]))
     }
 
     /// Asks about second submissions, unless an earlier import has recorded them.

@@ -10,9 +10,10 @@ use muster_model::{
     intent::{Assign, GuestSource, ImportGuest, ImportReplies, RecordAnswers, SheetOrigin},
     names::is_same_name,
     progress::Progress,
-    time::Date,
+    time::{Date, Timestamp},
     workspace::{Review, ReviewState},
 };
+use muster_system::local_time;
 
 use super::TableImport;
 
@@ -23,6 +24,8 @@ pub(super) struct PersonChanges {
     /// `None` for a new guest.
     member: Option<MemberId>,
     day: Option<Date>,
+    /// Time of their last submission of a form.
+    sent: Option<Timestamp>,
     pub(super) answers: Vec<AnswerChange>,
     /// Number of recorded answers that stay, although the table differs.
     pub(super) kept: usize,
@@ -95,6 +98,7 @@ impl TableImport {
                 address,
             },
             member: member.map(|it| it.id),
+            sent: rows.clone().filter_map(|it| local_time::moment_on(it.day?, it.time?)).max(),
             day: rows.filter_map(|it| it.day).max().or(self.given.map(|it| it.1)),
             ..PersonChanges::default()
         }
@@ -115,6 +119,7 @@ impl TableImport {
                 it.route != self.route()
                     || it.changed_by.is_some()
                     || person.day.is_some_and(|day| it.date > day)
+                    || person.sent.is_some_and(|sent| it.sent > Some(sent))
             };
             let after = match before {
                 Some(it)
@@ -163,7 +168,7 @@ impl TableImport {
                     route,
                     by,
                     date,
-                    sent: None,
+                    sent: person.sent.filter(|_| person.day == Some(date)),
                     changed_by: change.is_overruled.then_some(by),
                 };
                 (
