@@ -430,6 +430,7 @@ explain-warning-envelopes-wait = { $n ->
    *[other] { $n } Änderungen warten auf frühere desselben Geräts
 }
 explain-warning-reply-refused = die Antworten von { $name } zu „{ $review }“ ließen sich nicht übernehmen; bitten Sie { $name }, Muster erneut zu öffnen und mit Ihnen abzugleichen, oder senden Sie einander ein Bündel
+explain-warning-refusals-lost = die Liste der nicht übernommenen Antworten ist unlesbar; bitten Sie Eingeladene, deren Antworten fehlen, erneut mit Ihnen abzugleichen
 explain-warning-missing-content = { $n ->
     [one] { $n } Eintrag kam ohne seinen Inhalt, obwohl ihn niemand vernichtet hat, der das darf; er wird erneut angefragt
    *[other] { $n } Einträge kamen ohne ihren Inhalt, obwohl ihn niemand vernichtet hat, der das darf; sie werden erneut angefragt

@@ -433,6 +433,7 @@ explain-warning-envelopes-wait = { $n ->
    *[other] { $n } changes are waiting for earlier ones from their author
 }
 explain-warning-reply-refused = the answers that { $name } sent for “{ $review }” could not be recorded; ask { $name } to open Muster again and sync with you, or send each other a bundle
+explain-warning-refusals-lost = the list of replies that could not be recorded is unreadable; ask invited people whose answers are missing to sync with you again
 explain-warning-missing-content = { $n ->
     [one] { $n } entry arrived without its content, although no authorised member destroyed it; it is being requested again
    *[other] { $n } entries arrived without their content, although no authorised member destroyed it; they are being requested again

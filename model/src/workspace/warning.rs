@@ -105,6 +105,8 @@ pub enum Warning {
         /// Title of the review.
         review: String,
     },
+    /// The list behind [`Self::ReplyRefused`] can't be read, so a running review may lack answers.
+    RefusalsLost,
 }
 
 /// Work that one member wrote or recorded without knowing of a removal or demotion.
@@ -135,7 +137,8 @@ impl super::Workspace {
 
     /// Returns the warnings about answers that arrived, but could not be recorded.
     pub fn refused_replies(&self) -> impl Iterator<Item = &Warning> {
-        self.warnings.iter().filter(|it| matches!(it, Warning::ReplyRefused { .. }))
+        let all = self.warnings.iter();
+        all.filter(|it| matches!(it, Warning::ReplyRefused { .. } | Warning::RefusalsLost))
     }
 
     /// Returns whether changes are here whose predecessors haven't arrived.

@@ -225,6 +225,10 @@ impl Replica {
         if self.state.replies_checked_at == Some(self.state.views.operation_count()) {
             return Ok(false);
         }
+        // A damaged list says nothing about later reviews.
+        if !self.has_running_review() && self.read_refused_replies()?.is_none() {
+            self.in_transaction(|it| it.write_sealed_value(REFUSED, &Vec::<RefusedReply>::new()))?;
+        }
         let mut wrote = false;
         for reply in self.read_sealed_value::<Vec<Reply>>(WAITING)? {
             if !self.is_settled(&reply) {
@@ -263,13 +267,25 @@ impl Replica {
         Ok(())
     }
 
+    /// Reads the list of refused replies; `None` if it is damaged.
+    fn read_refused_replies(&mut self) -> Result<Option<Vec<RefusedReply>>, StoreError> {
+        let Some(sealed) = self.store.read_local_value(REFUSED)? else {
+            return Ok(Some(Vec::new()));
+        };
+        let bytes = self.own_identity.local_key().open_local_value(REFUSED, &sealed);
+        Ok(bytes.and_then(|it| decode_exact(&it)))
+    }
+
+    fn has_running_review(&self) -> bool {
+        let mut reviews = self.control().reviews.values();
+        reviews.any(|it| it.removed.is_none() && it.state != ReviewState::Closed)
+    }
+
     /// Returns a warning for each refused reply whose answers are still missing from a running review.
     pub(super) fn refused_reply_warnings(&mut self, workspace: &Workspace) -> Vec<Warning> {
-        let mut refused: Vec<RefusedReply> =
-            self.read_sealed_value(REFUSED).unwrap_or_else(|err| {
-                tracing::warn!(%err, "the list of refused replies can't be read");
-                Vec::new()
-            });
+        let Ok(Some(mut refused)) = self.read_refused_replies() else {
+            return Vec::from_iter(self.has_running_review().then_some(Warning::RefusalsLost));
+        };
         refused.retain(|it| !self.control().is_reply_settled(it.invite, it.device, &it.claim));
         let to_warning = |reply: &RefusedReply| {
             let member = workspace.members.get(&MemberId::of_first_device(reply.device))?;

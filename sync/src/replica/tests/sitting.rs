@@ -246,6 +246,16 @@ fn a_refused_reply_is_reported_until_its_author_returns_or_the_review_ends() {
 }
 
 #[test]
+fn a_damaged_list_of_refused_replies_is_reported_until_the_review_ends() {
+    let mut it = Invited::new(Secrecy::Open);
+    it.ana.set_local_value("refused replies", b"damaged").unwrap();
+    it.ana = restart(it.ana);
+    assert!(it.ana.snapshot().refused_replies().eq([&Warning::RefusalsLost]));
+    it.commit(Edit::CloseReview(it.review));
+    assert_eq!(it.ana.snapshot().refused_replies().count(), 0);
+}
+
+#[test]
 fn a_reply_leaves_a_finished_review_as_it_is() {
     let mut it = Invited::new(Secrecy::Open);
     let mut ben = it.answered("Ben", 2);
