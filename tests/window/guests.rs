@@ -416,6 +416,20 @@ fn an_earlier_review_with_unknown_questions_leads_to_their_import() {
 }
 
 #[test]
+fn waiting_replies_can_be_opened_together() {
+    let (mut window, _) = open(with_guest(Secrecy::Blind).node_state());
+    open_workspace_on(&mut window, Screen::Collect);
+    for text in ["S2 roughly 2", "S3 roughly 3"] {
+        window.event(egui::Event::Paste(text.to_owned()));
+        give_to_jonas(&mut window, "Pasted text");
+        press(&mut window, "Later");
+    }
+    press(&mut window, "Open all 2 replies");
+    wait_for(&mut window, "“roughly 2”");
+    wait_for(&mut window, "“roughly 3”");
+}
+
+#[test]
 fn a_reply_opens_at_its_top() {
     let (mut window, _) = open(with_guest(Secrecy::Blind).node_state());
     open_workspace_on(&mut window, Screen::Collect);

@@ -72,3 +72,4 @@ reply-nothing-ticked = Keine Antwort ist ausgewählt
 reply-waiting = noch nicht erfasst
 reply-check = Prüfen
 reply-check-of = Prüfen: { $title }
+reply-open-all = Alle { $n } Nachrichten öffnen

@@ -72,3 +72,4 @@ reply-nothing-ticked = No answer is ticked
 reply-waiting = not recorded yet
 reply-check = Check
 reply-check-of = Check: { $title }
+reply-open-all = Open all { $n } replies

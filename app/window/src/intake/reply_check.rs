@@ -281,6 +281,8 @@ pub(crate) fn draw_waiting(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let mut is_opened = false;
     layout::callout(ui, theme::colors(ui).warn, icon::MAIL, |ui| {
         ui.spacing_mut().interact_size.y = 20.0;
+        let n = listed.len();
+        let opens_all = n > 1 && Button::link(&tr!("reply-open-all", n = n)).ui(ui).clicked();
         for kept in listed {
             let answers = &kept.response.answers;
             let open =
@@ -295,6 +297,7 @@ pub(crate) fn draw_waiting(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
                 text::body(ui, &format!("{title}: {state}"));
                 let name = tr!("reply-check-of", title = &title);
                 kept.is_shown = Button::link(tr!("reply-check")).name(&name).ui(ui).clicked();
+                kept.is_shown |= opens_all;
                 is_opened |= kept.is_shown;
             });
         }
