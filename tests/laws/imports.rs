@@ -145,6 +145,11 @@ fn scores_for_groups_give_a_result_and_a_trend_but_no_progress() {
         brief.lead()
     );
 
+    let mut without_targets = table(framework.questions(), || (5, 6));
+    without_targets.numbers.as_mut().unwrap().targets.clear();
+    let (_, below) = import(&framework, vec![groups.clone(), without_targets]);
+    assert_eq!(below, 101, "questions inherit the targets of their categories");
+
     let (later, below) = import(&framework, vec![groups, table(framework.questions(), || (5, 6))]);
     assert_eq!(later.trend.iter().map(|it| &it.figure).collect::<Vec<_>>(), ["2.2", "2.5"]);
     assert_eq!(later.scores.rows[0].texts, ["2.5", "2.2", "2.8"]);
