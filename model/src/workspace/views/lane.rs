@@ -14,9 +14,10 @@ use crate::{
     answer::{Answer, AnswerState},
     control::fold::{LaneRecord, ReviewRecord},
     document::Lane,
-    ids::{EditId, MemberId, NodeId, ReviewId, StreamId},
+    ids::{DeviceId, EditId, MemberId, NodeId, ReviewId, StreamId},
     map_diff,
     rights::Visibility,
+    time::Timestamp,
     words::AnswerWords,
     workspace::{LaneAccess, LaneView, ReviewAlarm},
 };
@@ -28,7 +29,30 @@ pub(super) struct CachedLane {
     pub(super) heads: Vec<EditId>,
     /// Whether some answers that count can't be read here.
     pub(super) is_incomplete: bool,
+    pub(super) summary: AnswerSummary,
     cache_key: LaneCacheKey,
+}
+
+/// Facts about the counted answers of a lane. They spare reading every lane when one of them changes.
+#[derive(Debug, Clone)]
+pub(super) struct AnswerSummary {
+    pub(super) last_answered: Option<Timestamp>,
+    /// Devices that took an answer back.
+    pub(super) withdrawn_on: BTreeSet<DeviceId>,
+    /// Questions for which the member's devices chose different levels.
+    pub(super) conflicts: Vec<NodeId>,
+}
+
+impl AnswerSummary {
+    fn of(lane: &LaneView) -> Self {
+        let withdrawn = lane.counted.values().filter(|it| it.now.answer.is_none());
+        let conflicts = lane.counted.iter().filter(|(_, it)| it.is_level_conflict());
+        Self {
+            last_answered: lane.counted.values().map(|it| it.now.at).max(),
+            withdrawn_on: withdrawn.filter_map(|it| it.now.device).collect(),
+            conflicts: conflicts.map(|(question, _)| question.clone()).collect(),
+        }
+    }
 }
 
 /// Cache key of a lane's view: equal keys mean equal views.
@@ -69,7 +93,8 @@ impl CachedLane {
         let cache_key = LaneCacheKey::new(source, record, view.member);
         let PresentEdits { heads, is_partial } =
             counted_edits(source, record, view.member, cache_key.access);
-        Self { view: view.clone(), heads, is_incomplete: is_partial, cache_key }
+        let summary = AnswerSummary::of(view);
+        Self { view: view.clone(), heads, is_incomplete: is_partial, summary, cache_key }
     }
 
     /// Returns whether nothing about the lane has changed since this view was built.
@@ -131,7 +156,7 @@ impl CachedLane {
             late: late_questions,
             alarm: lane_record.and_then(|it| it.alarm).or(not_received).or(unreadable),
         };
-        Self { view, heads, is_incomplete, cache_key }
+        Self { summary: AnswerSummary::of(&view), view, heads, is_incomplete, cache_key }
     }
 }
 

@@ -333,8 +333,7 @@ fn as_of(record: &ReviewRecord, lanes: &BTreeMap<MemberId, CachedLane>) -> Date 
     if record.reveal.is_some() || record.date.is_some() {
         return record.as_of;
     }
-    let answers = lanes.values().flat_map(|it| it.view.counted.values());
-    let last_answered = answers.map(|it| it.now.at).max();
+    let last_answered = lanes.values().filter_map(|it| it.summary.last_answered).max();
     last_answered.map_or(record.as_of, |it| record.as_of.max(it.date()))
 }
 
@@ -364,12 +363,6 @@ fn review_framework<'a>(
         return None;
     }
     source.frameworks.get(&source.control.assessments.get(&record.assessment)?.framework)
-}
-
-/// Returns the devices that took a counted answer back.
-fn withdrawing_devices(cached: &BTreeMap<MemberId, CachedLane>) -> BTreeSet<DeviceId> {
-    let counted = cached.values().flat_map(|it| it.view.counted.values());
-    counted.filter(|it| it.now.answer.is_none()).filter_map(|it| it.now.device).collect()
 }
 
 /// Computes a review. Parts that didn't change since `previous` are reused.
@@ -406,7 +399,7 @@ fn build_review(
         corrections: record.earlier_revisions.iter().map(|it| it.correction.clone()).collect(),
         opened_early: record.opened_early.clone(),
         withheld: None,
-        withdrawn_on: withdrawing_devices(cached),
+        withdrawn_on: cached.values().flat_map(|it| &it.summary.withdrawn_on).copied().collect(),
         fixed_names: record.fixed_names.clone(),
         inputs: None,
         result: None,
@@ -419,7 +412,9 @@ fn build_review(
     review.board.add_carried_decisions(&counted);
     let scored = framework.map(|framework| {
         let old_review = previous.as_ref().map(|it| it.review.as_ref());
-        let inputs = Arc::new(scoring_inputs(source, framework, record, &review, old_review));
+        let mut inputs = scoring_inputs(source, framework, record, &review, old_review);
+        inputs.conflicts.extend(cached.values().flat_map(|it| &it.summary.conflicts).cloned());
+        let inputs = Arc::new(inputs);
         let old_score = previous.and_then(|it| it.scored);
         let scored = ScoredReview::update_or_score(framework, &inputs, old_score);
         review.set_result(framework, inputs, Arc::clone(scored.outcome()));
@@ -503,9 +498,6 @@ fn scoring_inputs(
     let mut lanes = review.lanes.clone();
     lanes.retain(|_, it| !has_only_notes(it));
     let readable = || lanes.values().filter(|it| it.access != LaneAccess::Sealed);
-    let conflicts = readable().flat_map(|it| it.counted.iter());
-    let conflicts =
-        conflicts.filter(|(_, it)| it.is_level_conflict()).map(|(question, _)| question);
     let role = |it: &LaneView| {
         let (role, _) = role_and_team(source.control, record, it.member)?;
         let original = review.origin().and_then(|origin| origin.roles.get(&it.member));
@@ -517,7 +509,7 @@ fn scoring_inputs(
         checks: review.counting_checks(framework),
         agreed: agreed.collect(),
         roles: readable().filter_map(role).collect(),
-        conflicts: conflicts.chain(review.board.conflicts.keys()).cloned().collect(),
+        conflicts: review.board.conflicts.keys().cloned().collect(),
         assigned: assigned.unwrap_or_else(find_assigned),
         facts: settings.facts().into_iter().map(|(id, it)| (id.into(), it)).collect(),
         teams: source.member_teams(framework, record, &lanes),
