@@ -204,10 +204,11 @@ impl WorkspaceViews {
         }
         // While a newcomer receives the log, this spares computing each signed review after every batch.
         if cache_key.has_pack
-            && signed.lanes.iter().all(|it| cache_key.readable_lanes.contains(&it.member))
             && heads.iter().any(|(stream, edits)| !self.have_arrived(*stream, edits))
         {
-            let status = SignatureStatus::Unchecked(MissingInput::Changes);
+            let has_keys = signed.lanes.iter().all(|it| readable(record.id, it.member));
+            let missing = if has_keys { MissingInput::Changes } else { MissingInput::Key };
+            let status = SignatureStatus::Unchecked(missing);
             return CheckedSignature { cache_key, status, review: None, plan: None, shown: None };
         }
         let mut past = self.known_at_operation(signature.op, &heads);
