@@ -519,3 +519,4 @@ explain-review-corrected = { $who } hat begonnen, den Durchgang „{ $title }“
 explain-unknown-review-corrected = { $who } hat begonnen, einen unbekannten Durchgang zu berichtigen
 explain-rejected-not-closed = die Berichtigung geht nicht vom gültigen abgeschlossenen Ergebnis aus
 explain-delivered-reply = { $who } hat die Antworten erhalten, die { $name } zu { $review } gesendet hat
+explain-mark-first = { $by } hat den Gast { $name } zu Muster eingeladen; das Gerät „{ $device }“ kam am { $day } hinzu

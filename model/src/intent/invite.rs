@@ -230,7 +230,10 @@ mod tests {
 
     use super::*;
     use crate::{
-        control::op::Secrecy,
+        control::{
+            fold::{DeviceMark, MarkReason},
+            op::Secrecy,
+        },
         intent::tests::{NOW, REVIEW, TODAY, TestWorkspace, member},
     };
 
@@ -263,6 +266,23 @@ mod tests {
         assert_eq!(planned(Invitee::DeviceOf(member(0))), (0, 1));
         for uses in [0, 1_001] {
             assert_eq!(plan(Role::Owner, Invitee::DEFAULT, uses), Err(Refusal::BadUses));
+        }
+    }
+
+    #[test]
+    fn a_first_device_is_doubted_once_another_is_admitted_in_the_same_name() {
+        let it = TestWorkspace::new(Role::Owner).with_member("Gus", Role::Respondent);
+        let mut workspace = it.with_review(Secrecy::Blind, ReviewState::Open).0;
+        let card = workspace.members[&member(1)].devices[0].clone();
+        Arc::make_mut(workspace.reviews.get_mut(&REVIEW).unwrap()).withdrawn_on.insert(card.device);
+        for (device, is_first, uses) in
+            [(card.device, true, 0), (DeviceId::from_bytes([9; 32]), false, 1)]
+        {
+            let mut mark =
+                DeviceMark::new(member(1), &card, MarkReason::AdmittedBy(member(0)), NOW);
+            mark.is_first = is_first;
+            workspace.marks.insert(device, mark);
+            assert_eq!(workspace.marked_devices_in(&workspace.reviews[&REVIEW]).len(), uses);
         }
     }
 

@@ -36,8 +36,18 @@ impl Workspace {
         self.marks.get(&answer.device?)
     }
 
+    /// Returns whether `mark` is on a former guest's first device, and no other was admitted in their name. If one was,
+    /// either may be the false one: an admission can be backdated.
+    pub fn is_uncontested(&self, mark: &DeviceMark) -> bool {
+        let mut marks = self.marks.values().filter(|it| it.member == mark.member);
+        mark.is_first && marks.all(|it| it.is_first || it.other_holder().is_none())
+    }
+
     /// Returns the uses in `review` of marked devices that another member could hold. Answers that can't be read here
     /// aren't found.
+    ///
+    /// Of an [uncontested](Self::is_uncontested) device only signatures are listed: its inviter could record any answer
+    /// for the guest anyway, but couldn't sign for them.
     pub fn marked_devices_in<'a>(&'a self, review: &'a Review) -> Vec<MarkedDeviceUse<'a>> {
         let mut uses = Vec::new();
         for (device, mark) in self.marks.iter().filter(|(_, it)| it.other_holder().is_some()) {
@@ -60,8 +70,12 @@ impl Workspace {
                     decisions.any(|(by, at)| *by == Some(mark.member) && *at >= mark.at),
                 ),
             ];
+            let is_doubted = !self.is_uncontested(mark);
             uses.extend(
-                kinds.into_iter().filter(|it| it.1).map(|(kind, _)| MarkedDeviceUse { mark, kind }),
+                kinds
+                    .into_iter()
+                    .filter(|it| it.1 && (is_doubted || it.0 == MarkedUseKind::Signed))
+                    .map(|(kind, _)| MarkedDeviceUse { mark, kind }),
             );
         }
         uses

@@ -76,6 +76,9 @@ pub fn describe_admission(mark: &DeviceMark, name: NameOfMember<'_>) -> String {
     let (device, member) = (&mark.device_name, name(mark.member));
     let day = labels::format_day(local_time::local_day(mark.at));
     match (mark.reason, mark.other_holder()) {
+        (MarkReason::AdmittedBy(by), _) if mark.is_first => {
+            tr!("explain-mark-first", by = name(by), device = device, name = member, day = day)
+        }
         (MarkReason::AdmittedBy(by), _) => {
             tr!("explain-mark-admitted", by = name(by), device = device, name = member, day = day)
         }

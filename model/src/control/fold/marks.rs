@@ -27,6 +27,8 @@ pub struct DeviceMark {
     pub reason: MarkReason,
     /// Time of the admission, as claimed.
     pub at: Timestamp,
+    /// Whether it is the first device of a former guest, or inherited the mark of that one. It changes no rights or keys.
+    pub is_first: bool,
     /// The device that was marked first. Devices that it invited inherit its mark, and are in the same hands.
     pub(super) origin: DeviceId,
 }
@@ -44,7 +46,7 @@ impl DeviceMark {
     /// Marks the device of `card` as the origin of a mark. Its name is reduced to one line.
     pub fn new(member: MemberId, card: &DeviceCard, reason: MarkReason, at: Timestamp) -> Self {
         let device_name = super::rules::single_line(&card.name);
-        Self { member, device_name, reason, at, origin: card.device }
+        Self { member, device_name, reason, at, is_first: false, origin: card.device }
     }
 
     /// Returns the other member who could be using the device. `None` if the member restored it with their own code.
@@ -72,10 +74,18 @@ impl ControlState {
         let mark = |reason| DeviceMark::new(member, card, reason, at);
         let inviting_member = self.user_of(&inviter)?;
         if inviting_member != member {
-            return Some(mark(MarkReason::AdmittedBy(inviting_member)));
+            let is_first = self
+                .members
+                .get(&member)
+                .is_some_and(|it| it.guest && it.removed.is_none() && it.role <= Role::Respondent);
+            return Some(DeviceMark { is_first, ..mark(MarkReason::AdmittedBy(inviting_member)) });
         }
         let inherited = self.marks.get(&inviter)?;
-        Some(DeviceMark { origin: inherited.origin, ..mark(inherited.reason) })
+        Some(DeviceMark {
+            is_first: inherited.is_first,
+            origin: inherited.origin,
+            ..mark(inherited.reason)
+        })
     }
 
     /// Returns the member who holds the keys of a current or former `device`: for a stand-in device, its recorder.

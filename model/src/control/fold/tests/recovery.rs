@@ -174,3 +174,18 @@ fn the_keys_of_a_strict_review_reach_only_devices_that_the_member_holds() {
     assert_eq!(readers(Secrecy::Strict, "z"), "ben phone z");
     assert_eq!(readers(Secrecy::Blind, "ben"), "ana ben bo cy fay phone recovery x y z");
 }
+
+#[test]
+fn only_a_guest_without_a_higher_role_gets_a_first_device() {
+    for (is_guest, role, is_first) in [
+        (true, Role::Respondent, true),
+        (false, Role::Respondent, false),
+        (true, Role::Owner, false),
+    ] {
+        let mut control = fold(FURTHER_DEVICES);
+        let ben = control.members.get_mut(&member("ben")).unwrap();
+        (ben.guest, ben.role) = (is_guest, role);
+        let mark = control.mark_for(member("ben"), &card("new"), device("ana"), Timestamp(0));
+        assert_eq!(mark.unwrap().is_first, is_first);
+    }
+}
