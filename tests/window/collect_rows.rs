@@ -478,8 +478,11 @@ fn a_guest_with_a_valid_invitation_is_left_out_of_the_request_to_all() {
         let (id, invite) = with_join_request(Role::Respondent).0.invites.pop_first().unwrap();
         test_review.workspace.invites.insert(id, Invite { member, revoked, ..invite });
         let (mut window, _) = open_page(test_review.node_state());
-        press(&mut window, "How Jonas Weber answers");
-        press(&mut window, "Mail");
+        assert_eq!(shows(&window, "Interview: Jonas Weber"), revoked);
+        if revoked {
+            press(&mut window, "How Jonas Weber answers");
+            press(&mut window, "Mail");
+        }
         assert_eq!(shows_text(&window, "Invited · valid until"), !revoked);
         assert_eq!(shows(&window, "Ask 1 person"), revoked);
     }

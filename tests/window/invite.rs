@@ -187,6 +187,7 @@ fn an_invitation_says_what_is_asked_where_to_get_muster_and_how_answers_travel()
     let parts = [
         "Hello Tom,",
         "Mara Okafor asks for your view on security at Northwind Hospitals: ",
+        "This is for the review “",
         "Please answer by 15 December 2026.",
         "If you don't have it",
         "encrypted over the network",

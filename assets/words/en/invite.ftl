@@ -110,3 +110,5 @@ invite-letter-command-answer = On the command line: muster join INVITATION --me 
 invite-secret-answers = Send it only to its recipient. Their answers come back in a file, which you drop on this window.
 invite-second-sitting-strict = This strict review needs a second sitting: its questions appear only after the admission.
 invite-second-sitting = This invitation needs a second sitting: its questions appear only after the admission.
+invite-letter-review = This is for the review “{ $title }”.
+invite-can-guest = Anyone with this invitation can ask to join as { $name }, until { $day }. You compare six words before you accept.

@@ -37,7 +37,13 @@ impl Invitee {
 
     /// Returns whether they join as a respondent while a review collects answers.
     pub fn is_asked_now(self, workspace: &Workspace) -> bool {
-        self == Self::DEFAULT && workspace.reviews.values().any(|it| it.state == ReviewState::Open)
+        let is_respondent = match self {
+            Self::NewMember(role) => role == Role::Respondent,
+            Self::DeviceOf(id) => {
+                workspace.members.get(&id).is_some_and(|it| it.guest && it.role == Role::Respondent)
+            }
+        };
+        is_respondent && workspace.reviews.values().any(|it| it.state == ReviewState::Open)
     }
 
     /// Returns whether a ticket can assign dimensions to them. A further device keeps those of its member.
@@ -283,6 +289,20 @@ mod tests {
             mark.is_first = is_first;
             workspace.marks.insert(device, mark);
             assert_eq!(workspace.marked_devices_in(&workspace.reviews[&REVIEW]).len(), uses);
+        }
+    }
+
+    #[test]
+    fn a_guests_invitation_lasts_while_collecting_and_still_needs_a_decision() {
+        for is_guest in [false, true] {
+            let it = TestWorkspace::new(Role::Owner).with_member("Gus", Role::Respondent);
+            let mut workspace = it.with_review(Secrecy::Blind, ReviewState::Open).0;
+            workspace.members.get_mut(&member(1)).unwrap().guest = is_guest;
+            let context = IntentContext { workspace: &workspace, now: NOW, today: *TODAY };
+            let ticket = CreateTicket::suggested(&workspace, Invitee::DeviceOf(member(1)));
+            let terms = ticket.plan(&context).unwrap();
+            assert_eq!(terms.expires == Invite::WHILE_COLLECTING, is_guest);
+            assert!(!terms.auto_admit);
         }
     }
 

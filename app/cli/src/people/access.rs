@@ -293,11 +293,15 @@ pub(super) async fn reinvite_member(
     } else {
         out.line(&text)?;
     }
-    out.note(format!(
+    if member.guest {
+        out.note(tr!("people-back-words", name = name))?;
+    } else {
+        out.note(format!(
         "Whoever has this invitation can ask to be {name} on a new device. Compare the words before you accept, and \
          revoke the devices that are lost. {}",
         tr!("people-back-marked", name = name)
     ))?;
+    }
     if ticket.folder.is_some() {
         out.note(explain_route(&ticket, ""))?;
     }

@@ -35,7 +35,13 @@ impl InvitationText {
     /// Describes how to join `workspace` with `ticket`.
     pub fn new(workspace: &Workspace, ticket: &Ticket) -> Self {
         let invite = workspace.invites.get(&ticket.invite_id());
-        let opening = if invite.is_some_and(|it| it.member.is_some()) {
+        let member = invite.and_then(|it| it.member);
+        let is_for_guest = member.is_some_and(|it| workspace.is_guest(it));
+        let request = invite.and_then(|it| describe_request(workspace, it));
+        let opening = if is_for_guest && let Some(text) = &request {
+            // Their ticket has no questionnaire that would say this.
+            format!("{text} {}", tr!("invite-second-sitting"))
+        } else if member.is_some() && !is_for_guest {
             tr!("invite-letter-device", workspace = &workspace.name)
         } else {
             tr!("invite-letter-member", workspace = &workspace.name)
@@ -67,9 +73,8 @@ impl InvitationText {
             None if ticket.hosts.is_empty() => tr!("invite-letter-by-file").to_owned(),
             None => tr!("invite-letter-by-network").to_owned(),
         };
-        let request = invite.and_then(|it| describe_request(workspace, it));
         let paragraphs = vec![
-            request.unwrap_or_else(|| opening.clone()),
+            request.filter(|_| !is_for_guest).unwrap_or_else(|| opening.clone()),
             format!("{} {travel}", tr!("invite-letter-get")),
             format!("{open}\n{way}"),
             secret.clone(),
@@ -161,24 +166,29 @@ pub fn greeted_name(letter: &str) -> Option<&str> {
     })
 }
 
-/// Says what a new respondent is asked in the open review, by when, and who reads the answers.
+/// Says what a new respondent or a guest is asked in the open review, by when, and who reads the answers.
 fn describe_request(workspace: &Workspace, invite: &Invite) -> Option<String> {
     let review = workspace.current_review()?;
     if review.state != ReviewState::Open
-        || invite.member.is_some()
+        || invite.member.is_some_and(|it| !workspace.is_guest(it))
         || !Invitee::NewMember(invite.role).takes_dimensions()
     {
         return None;
     }
     let framework = workspace.framework_of(review)?;
-    let questions = review.questions_for_invited(framework, invite);
+    let questions = match invite.member {
+        Some(guest) if !review.assignments.is_empty() => review.questions_of(framework, guest),
+        Some(_) | None => review.questions_for_invited(framework, invite),
+    };
     let n = required_questions(framework, &questions).len();
     if n == 0 {
         return None;
     }
     let name = labels::member_label(workspace, invite.by).name;
-    let mut sentences =
-        vec![tr!("invite-letter-asks", name = name, workspace = &workspace.name, n = n)];
+    let mut sentences = vec![
+        tr!("invite-letter-asks", name = name, workspace = &workspace.name, n = n),
+        tr!("invite-letter-review", title = &review.title),
+    ];
     sentences.extend(review.due.map(|it| tr!("ask-due", day = labels::format_day_in_words(it))));
     sentences.push(promise::describe(review.secrecy));
     Some(sentences.join(" "))

@@ -116,9 +116,14 @@ pub(crate) fn send_again(cx: &mut PageContext<'_, Drafts>, id: InviteId) {
         dimensions: invite.dimensions.clone(),
         uses: invite.uses_left,
         note: invite.note.clone(),
-        ..CreateTicket::suggested(workspace, Invitee::NewMember(invite.role))
+        ..CreateTicket::suggested(
+            workspace,
+            invite.member.map_or(Invitee::NewMember(invite.role), Invitee::DeviceOf),
+        )
     };
-    let recipient = Contact { name: invite.note.clone(), address: cx.drafts.invite.address_of(id) };
+    let guest = invite.member.and_then(|it| workspace.members.get(&it));
+    let name = guest.map_or(&invite.note, |it| &it.name).clone();
+    let recipient = Contact { name, address: cx.drafts.invite.address_of(id) };
     match data::plan_ticket(workspace, &ticket, cx.now) {
         Ok(terms) => begin(cx, vec![WantedInvitation { recipient, terms, replaces: Some(id) }]),
         Err(reason) => cx.show_failure(Advice::new(reason, "")),

@@ -241,12 +241,19 @@ fn needs_telling(context: &CollectContext<'_>, member: &Member) -> bool {
 fn add_invitation(context: &CollectContext<'_>, row: &mut CollectRow) {
     let CollectContext { workspace, now, .. } = *context;
     let mut usable = workspace.invites.values().filter(|it| why_unusable(it, now).is_none());
-    if row.stage == RowStage::NotAsked
+    let is_guest = row.route.is_some();
+    let is_awaited = is_guest && row.stage == RowStage::Waiting && context.is_collecting();
+    if (row.stage == RowStage::NotAsked || is_awaited)
         && let Some(invite) = usable.find(|it| it.member == row.member)
     {
         let pending = roster::invitation_row(workspace, invite, now);
         (row.stage, row.state) = (pending.stage, pending.state);
         row.menu.extend(pending.menu);
+        if is_guest {
+            // Their earlier way returns when the invitation is withdrawn.
+            (row.route, row.step) = (None, pending.step);
+            row.routes.clear();
+        }
     }
 }
 

@@ -85,6 +85,9 @@ pub fn describe_rights(workspace: &Workspace, invitation: &PlannedInvitation) ->
     });
     if let Some(member) = invitation.member {
         let name = labels::member_label(workspace, member).name;
+        if workspace.is_guest(member) {
+            return tr!("invite-can-guest", name = name, day = day);
+        }
         return tr!("invite-can-my-device", name = name, day = day);
     }
     member_sentence(invitation, &dimension_titles(workspace, &invitation.dimensions), &day)

@@ -236,8 +236,7 @@ impl MemberDialogTexts {
 
     fn for_new_device(member: &Member) -> Self {
         let (name, button) = (&member.name, tr!("people-back-button"));
-        let mut details =
-            vec![tr!("people-back-words", name = name), tr!("people-back-once").to_owned()];
+        let mut details = vec![tr!("people-back-words", name = name)];
         if member.guest {
             let title = tr!("people-take-over-title", name = name);
             return Self {
@@ -245,6 +244,7 @@ impl MemberDialogTexts {
                 ..Self::plain(title, &tr!("people-take-over-means", name = name), button)
             };
         }
+        details.push(tr!("people-back-once").to_owned());
         details.push(tr!("people-back-marked", name = name));
         let n = member.devices.len();
         let warning =
