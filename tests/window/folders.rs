@@ -423,3 +423,15 @@ fn folders_fit_a_small_window_in_german() {
     assert!(shows(&window, "Ordner „Security review“ wählen"));
     assert_fits(&window);
 }
+
+#[test]
+fn an_admission_after_a_restart_opens_the_new_organisation_and_not_the_old() {
+    let named = |n, name| (fake_node::workspace(n, name, &["Ben"]), NetworkMode::Off);
+    let mut before = fake_node::node_state(vec![named(2, "Old")]);
+    before.pending_joins = waiting(None, None).pending_joins;
+    let (mut window, node) = open(before);
+    window.run();
+    node.set_node_state(fake_node::node_state(vec![named(1, "New"), named(2, "Old")]));
+    window.run();
+    assert_eq!(window.state().state().workspace, Some(fake_node::workspace_id(1)));
+}

@@ -239,10 +239,14 @@ impl WindowState {
     }
 
     /// Opens the workspace if this device has exactly one, after all are loaded. Locked workspaces count.
-    /// Home stays in front if something is due.
+    /// Home stays in front if something is due, or the user waits to join another workspace.
     pub fn open_single_workspace(&mut self, node_state: &NodeState, now: Timestamp) {
         let has_locked = node_state.unopened.iter().any(|it| it.locked.is_some());
-        if node_state.loading_count > 0 || has_locked {
+        let joins_another = node_state
+            .pending_joins
+            .iter()
+            .any(|it| !node_state.workspaces.contains_key(&it.workspace));
+        if node_state.loading_count > 0 || has_locked || joins_another {
             return;
         }
         let mut all = node_state.workspaces.keys();
