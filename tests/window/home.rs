@@ -1,6 +1,11 @@
 //! Tests of the page Home: the workspaces on this device.
 
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
+use muster_model::{
+    control::op::{Role, Secrecy},
+    time::Timestamp,
+    workspace::ReviewState,
+};
 use muster_sync::node::{command::NetworkMode, state::NodeState};
 use muster_view::text::screen::Screen;
 
@@ -140,4 +145,23 @@ fn the_example_can_be_removed_without_a_loss() {
     press(&mut window, "More about Example: Saltmere Ferries");
     press(&mut window, "Remove Example: Saltmere Ferries from this device");
     assert!(shows(&window, "This is the example. It contains none of your data."));
+}
+
+#[test]
+fn a_respondent_is_told_of_an_overdue_review_instead_of_nothing_being_due() {
+    for (held, is_overdue) in [(fake_node::NOW, false), (Timestamp(1_600_000_000_000), true)] {
+        let mut workspace = fake_node::workspace(1, "Acme", &["Lena", "Tariq"]);
+        fake_node::open_review(&mut workspace, "First", Secrecy::Open, ReviewState::Closed);
+        fake_node::set_own_role(&mut workspace, Role::Respondent);
+        for review in workspace.reviews.values_mut() {
+            std::sync::Arc::make_mut(review).as_of = held.date();
+        }
+        let other = fake_node::workspace(2, "City Library", &["Lena"]);
+        let (window, _) = open(fake_node::node_state(vec![
+            (workspace, NetworkMode::Off),
+            (other, NetworkMode::Off),
+        ]));
+        assert_eq!(super::shows_text(&window, "The next review of Acme is overdue"), is_overdue);
+        assert_eq!(shows(&window, "Nothing is due for you."), !is_overdue);
+    }
 }

@@ -132,6 +132,14 @@ pub fn calendar_dates<'a>(
     items
 }
 
+/// Returns whether the next review of a site is overdue, and the user can't start it.
+pub fn awaits_next_review(workspace: &Workspace, today: Date) -> bool {
+    !workspace.is_facilitating()
+        && last_reviews(workspace)
+            .into_iter()
+            .any(|it| next_review_day(workspace, it, today).is_some_and(|day| day < today))
+}
+
 /// Returns all dates of the site whose latest review is `review`, including closed ones.
 pub fn site_dates(workspace: &Workspace, review: &Review, today: Date) -> Vec<DatedItem> {
     let site = full_site_name(workspace, review.assessment);

@@ -20,6 +20,8 @@ use super::{advice::Advice, folder, i18n::tr, labels, members::peers};
 
 /// Time without a receipt after which Muster no longer assumes that changes travel. It is longer than a weekend.
 const MAX_SILENCE_MS: u64 = 3 * 24 * 3_600_000;
+/// Time without a sign of a member after which they may have gone. It is longer than a holiday.
+const MAX_ABSENCE_MS: u64 = 30 * 24 * 3_600_000;
 
 fn is_long_ago(then: Timestamp, now: Timestamp) -> bool {
     now.0.saturating_sub(then.0) >= MAX_SILENCE_MS
@@ -76,6 +78,22 @@ impl Silence<'_> {
             last = last.max(time);
         }
         Some(last)
+    }
+
+    /// Returns whether the user can't lead a review, and nothing has come for a month from anybody who can.
+    pub fn is_leaderless(self) -> bool {
+        let is_recent = |then: Timestamp| self.now.0.saturating_sub(then.0) < MAX_ABSENCE_MS;
+        let is_active = |member: &Member| {
+            peers(self.sync, member).any(|it| it.online || it.last_seen.is_some_and(is_recent))
+                || self
+                    .workspace
+                    .events
+                    .iter()
+                    .any(|it| it.by == Some(member.id) && is_recent(it.at))
+        };
+        let mut members = self.workspace.members.values();
+        !self.workspace.is_facilitating()
+            && !members.any(|it| self.is_colleague(it) && is_facilitator(it) && is_active(it))
     }
 
     /// Returns [`Self::member_silent_since`] for all members.

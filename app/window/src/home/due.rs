@@ -10,8 +10,8 @@ use muster_model::{
 use muster_system::local_time;
 use muster_view::{
     file_kind::client_file_name,
-    review::dates::{DatedItem, DueStep, join_parts},
-    text::{advice::Advice, i18n::tr, labels, screen::Screen},
+    review::dates::{DatedItem, DueStep, awaits_next_review, join_parts},
+    text::{advice::Advice, i18n::tr, labels, screen::Screen, silence::Silence},
 };
 
 use super::{HomeDraft, data::Agenda};
@@ -50,7 +50,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, agenda: &Agen
     };
     layout::section_with_actions(ui, tr!("home-due"), calendar, |ui| {
         layout::card(ui, |ui| {
-            if rows.is_empty() {
+            let is_waiting = draw_awaited_reviews(ui, cx);
+            if rows.is_empty() && !is_waiting {
                 text::body(ui, tr!("home-nothing-due"));
                 if let Some(it) = agenda.dates.first() {
                     text::small(
@@ -85,6 +86,26 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, agenda: &Agen
         Some(Err(reason)) => cx.show_failure(Advice::new(reason, tr!("invite-another-place"))),
         None => {}
     }
+}
+
+/// Names the overdue reviews that others have to start, with the way out if they are gone. Returns whether there are any.
+fn draw_awaited_reviews(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>) -> bool {
+    let (today, all) = (local_time::local_day(cx.now), &cx.node_state.workspaces);
+    let waiting: Vec<_> =
+        all.values().filter(|it| awaits_next_review(&it.workspace, today)).collect();
+    for synced in &waiting {
+        let workspace = &synced.workspace;
+        text::body(ui, &tr!("home-review-awaited", name = &workspace.name));
+        let silence = Silence { workspace, sync: &synced.sync, now: cx.now };
+        if silence.is_leaderless() && !workspace.continuation().reviews.is_empty() {
+            text::small(ui, tr!("home-leaderless"));
+            if Button::link(tr!("continue-offer")).ui(ui).clicked() {
+                cx.effects.extend([Effect::Open(workspace.id), Effect::Go(Screen::Home)]);
+                cx.route(Route::ContinueWorkspace);
+            }
+        }
+    }
+    !waiting.is_empty()
 }
 
 fn save_calendar(ui: &Ui, cx: &mut PageContext<'_, HomeDraft>, dates: &[DatedItem]) {
