@@ -520,3 +520,4 @@ explain-unknown-review-corrected = { $who } hat begonnen, einen unbekannten Durc
 explain-rejected-not-closed = die Berichtigung geht nicht vom gültigen abgeschlossenen Ergebnis aus
 explain-delivered-reply = { $who } hat die Antworten erhalten, die { $name } zu { $review } gesendet hat
 explain-mark-first = { $by } hat den Gast { $name } zu Muster eingeladen; das Gerät „{ $device }“ kam am { $day } hinzu
+explain-dated = { $event } (am { $day })

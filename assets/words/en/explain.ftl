@@ -527,3 +527,4 @@ explain-unknown-review-corrected = { $who } began to correct an unknown review
 explain-rejected-not-closed = the correction doesn’t start from the finished result that counts
 explain-delivered-reply = { $who } received the answers that { $name } sent for { $review }
 explain-mark-first = { $by } invited the guest { $name } to Muster; the device “{ $device }” joined on { $day }
+explain-dated = { $event } on { $day }

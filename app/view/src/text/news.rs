@@ -13,7 +13,7 @@ use muster_model::{
     workspace::{HistoryLine, Review, ReviewState, Workspace},
 };
 
-use crate::text::{explain, i18n::tr, labels};
+use crate::text::{explain, i18n::tr, labels, silence::format_day_of};
 
 /// Returns whether `event` is announced to every member. A revocation is announced only if it names another member as
 /// the device's user.
@@ -62,7 +62,16 @@ pub fn describe_new_events(before: &Workspace, current: &Workspace) -> Vec<Strin
     let is_new = |it: &&HistoryLine| {
         it.by != current.me && is_news(it) && known.get(&it.op).copied() != Some(*it)
     };
-    current.events.iter().filter(is_new).map(|it| describe_event(current, it)).collect()
+    let describe = |it: &HistoryLine| {
+        let event = describe_event(current, it);
+        // A restore may arrive months later, and would look like a break-in of today.
+        if matches!(it.what.kind, EventKind::Recovered(_)) {
+            tr!("explain-dated", event = event, day = format_day_of(it.at))
+        } else {
+            event
+        }
+    };
+    current.events.iter().filter(is_new).map(describe).collect()
 }
 
 /// Describes an event, and calls its author by their present name: a review is often started before its owner has one.
