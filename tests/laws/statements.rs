@@ -98,19 +98,19 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
     let mut essentials = ledger.scored_questions();
     essentials.retain(|it| it.essential);
     let unrated = essentials.iter().filter(|it| now.level(&it.id).is_none());
+    let failed = essentials
+        .iter()
+        .filter(|it| now.level(&it.id).is_some_and(|level| level < ledger.sufficient(&it.id)));
+    let unchecked = essentials.iter().filter(|it| {
+        now.level(&it.id) >= Some(ledger.sufficient(&it.id))
+            && !ledger.checks.contains_key(&it.id)
+            && now.brief.open_findings().any(|finding| {
+                finding.questions.first() == Some(&it.id)
+                    && finding.rating.contains("yet to be repeated")
+            })
+    });
     match statement {
         Statement::Headline { result, is_estimate, not_applicable, essentials: stated, .. } => {
-            let failed = essentials.iter().filter(|it| {
-                now.level(&it.id).is_some_and(|level| level < ledger.sufficient(&it.id))
-            });
-            let unchecked = essentials.iter().filter(|it| {
-                now.level(&it.id) >= Some(ledger.sufficient(&it.id))
-                    && !ledger.checks.contains_key(&it.id)
-                    && now.brief.open_findings().any(|finding| {
-                        finding.questions.first() == Some(&it.id)
-                            && finding.rating.contains("yet to be repeated")
-                    })
-            });
             let may_hide = !result.contains(&format!("of {} ", now.outcome.coverage.applicable))
                 && 4 * counts.not_applicable < counts.asked();
             *stated
@@ -207,8 +207,10 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
                 ledger.scored_questions().into_iter().filter(|it| ledger.left_out.contains(&it.id));
             left_out.map(|it| ledger.framework.short_title(it)).eq(titles)
         }
-        Statement::EssentialsUnrated(titles) => {
-            unrated.map(|it| ledger.framework.short_title(it)).eq(titles)
+        Statement::NamedEssentials { failed: low, unrated: missing, unchecked: waiting } => {
+            has_same_titles(low, failed.map(|it| ledger.framework.short_title(it)))
+                && unrated.map(|it| ledger.framework.short_title(it)).eq(missing)
+                && has_same_titles(waiting, unchecked.map(|it| ledger.framework.short_title(it)))
         }
         Statement::Imported { file, .. } => ledger.is_imported && file.as_deref() == Some(FILE),
         Statement::Basis { checkers, tested, documents, earlier, people, counts: stated } => {
@@ -297,6 +299,10 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
         }
         Statement::Claims { n, of } => (*n, *of) == (count_claims(now), counts.rated),
     }
+}
+
+fn has_same_titles<'a>(stated: &'a [String], expected: impl Iterator<Item = &'a str>) -> bool {
+    stated.iter().map(String::as_str).collect::<BTreeSet<_>>() == expected.collect::<BTreeSet<_>>()
 }
 
 fn direction(trend: Trend) -> Ordering {

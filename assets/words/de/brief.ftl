@@ -202,6 +202,9 @@ brief-headline-also-unchecked = { $headline }; bei { $n ->
     [one] einem
    *[other] { $n }
 } weiteren steht die Nachprüfung aus
+brief-essentials-are = Kernthemen sind die Themen mit dem höchsten Vorrang.
+brief-essentials-failed = Davon als unzureichend bewertet: { $names }.
+brief-essentials-unchecked = Kernthemen mit ausstehender Nachprüfung: { $names }.
 brief-essentials-unrated = Kernthemen ohne Bewertung: { $names }.
 brief-n-rated = { $n } von { $of } Fragen bewertet
 brief-n-not-applicable = { $n } nicht anwendbar

@@ -68,7 +68,8 @@ fn describe_origin(update: &BoardUpdate, rated: &Review, framework: &Framework) 
     let title = framework.localized(&framework.pack().title);
     let basis = tr!("update-basis", framework = title, basis = update.basis.to_string());
     let reason = rated.corrections.last().map(|it| tr!("update-correction", reason = &it.reason));
-    join_filled(&[&basis, &reason.unwrap_or_default()], " ")
+    let essentials = update.essentials.as_ref().map(ToString::to_string);
+    join_filled(&[&basis, &essentials.unwrap_or_default(), &reason.unwrap_or_default()], " ")
 }
 
 fn compose_blocks(update: &BoardUpdate, origin: String) -> Vec<Block> {

@@ -68,7 +68,7 @@ pub struct Brief {
     pub headline: Statement,
     /// The score and the change since last time, that of the tier first.
     pub change: Vec<Statement>,
-    /// The questions without a rating, and the origin of imported ratings.
+    /// The origin of imported ratings, the questions without a rating, and the essentials that qualify the headline.
     pub coverage: Vec<Statement>,
     /// The kind of assessment and its extent, without a full stop.
     pub basis: Statement,

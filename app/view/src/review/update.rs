@@ -33,6 +33,8 @@ pub struct BoardUpdate {
     pub basis: Statement,
     /// Sentences about later reviews.
     pub since: Vec<PlanStatement>,
+    /// Names the essentials that the headline of the rating counts.
+    pub essentials: Option<Statement>,
     /// The findings, the actions, and their cost.
     pub totals: [PlanStatement; 3],
     pub plan: PlanView,
@@ -140,6 +142,10 @@ impl BoardUpdate {
                 state,
             },
             basis: brief.basis,
+            essentials: brief
+                .coverage
+                .into_iter()
+                .find(|it| matches!(it, Statement::NamedEssentials { .. })),
             since,
             totals: [PlanStatement::Findings(findings), PlanStatement::Actions(actions), cost],
             delays: describe_delays(&plan, postponed.len()),

@@ -15,7 +15,7 @@ use muster_model::{
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::{BriefSource, ScoredReview, Statement};
+use super::{BriefSource, ScoredReview, Statement, headline};
 use crate::{
     review::source_numbers,
     text::{i18n::tr, labels},
@@ -187,10 +187,21 @@ pub(super) fn describe_coverage(
     if !titles.is_empty() {
         statements.push(Statement::LeftOut(titles));
     }
-    let unrated = unrated_essentials(now, ranked);
-    if !unrated.is_empty() {
-        let titles = unrated.into_iter().map(|it| now.framework.short_title(it).to_owned());
-        statements.push(Statement::EssentialsUnrated(titles.collect()));
+    let failed: Vec<&Node> =
+        ranked.iter().filter(|it| it.is_urgent()).map(|it| it.question).collect();
+    let lists = [
+        failed,
+        unrated_essentials(now, ranked),
+        headline::unchecked_essentials(now.review, ranked),
+    ];
+    if lists.iter().any(|it| !it.is_empty()) {
+        let [failed, unrated, unchecked] = lists.map(|questions| {
+            questions
+                .into_iter()
+                .map(|it| now.framework.short_title(it).to_owned())
+                .collect::<Vec<_>>()
+        });
+        statements.push(Statement::NamedEssentials { failed, unrated, unchecked });
     }
     statements
 }

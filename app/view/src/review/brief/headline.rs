@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use muster_model::{
     advice::QuestionStanding,
     basis::QuestionCounts,
-    framework::{Framework, HeadlineField, Operator},
+    framework::{Framework, HeadlineField, Node, Operator},
     scoring::{QuestionValue, ReviewOutcome},
     workspace::{Review, Workspace},
 };
@@ -67,7 +67,7 @@ pub(super) fn qualified_headline(
         essentials: Essentials {
             failed: ranked.iter().filter(|it| it.is_urgent()).count(),
             unrated,
-            unchecked: count_unchecked_essentials(now.review, ranked),
+            unchecked: unchecked_essentials(now.review, ranked).len(),
             total: unrated + ranked.iter().filter(|it| it.question.essential).count(),
         },
         is_narrow: measure.is_some_and(|it| it.op == Operator::Mean)
@@ -75,8 +75,11 @@ pub(super) fn qualified_headline(
     }
 }
 
-/// Counts [`Essentials::unchecked`]. Without them, a failed test that expires would read as good news.
-fn count_unchecked_essentials(review: &Review, ranked: &[QuestionStanding<'_>]) -> usize {
+/// Returns the questions of [`Essentials::unchecked`]. Without them, a failed test that expires would read as good news.
+pub(super) fn unchecked_essentials<'a>(
+    review: &Review,
+    ranked: &[QuestionStanding<'a>],
+) -> Vec<&'a Node> {
     let mut findings = review.findings_among(ranked);
     findings.retain(|it| review.lacks_repeated_check(it));
     ranked
@@ -87,7 +90,8 @@ fn count_unchecked_essentials(review: &Review, ranked: &[QuestionStanding<'_>]) 
                 .iter()
                 .any(|finding| finding.content.questions.first() == Some(&it.question.id))
         })
-        .count()
+        .map(|it| it.question)
+        .collect()
 }
 
 /// Returns whether the headline has `field`.

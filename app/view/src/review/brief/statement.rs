@@ -126,8 +126,12 @@ pub enum Statement {
     Coverage(QuestionCounts),
     /// Titles of the questions that were left out.
     LeftOut(Vec<String>),
-    /// Titles of the essential questions without a rating.
-    EssentialsUnrated(Vec<String>),
+    /// Titles of the essential questions that [`Essentials`] counts, after an explanation of the term.
+    NamedEssentials {
+        failed: Vec<String>,
+        unrated: Vec<String>,
+        unchecked: Vec<String>,
+    },
     /// The name of the imported file and the ends of its scale, as far as they are known.
     Imported {
         file: Option<String>,
@@ -286,8 +290,8 @@ impl fmt::Display for Statement {
             Self::LeftOut(titles) => {
                 tr!("brief-left-out", names = list_some(titles, "; ", MAX_RESOLVED))
             }
-            Self::EssentialsUnrated(titles) => {
-                tr!("brief-essentials-unrated", names = list_some(titles, "; ", MAX_LISTED))
+            Self::NamedEssentials { failed, unrated, unchecked } => {
+                name_essentials(failed, unrated, unchecked)
             }
             Self::Imported { file: Some(file), scale: Some((low, high)), mean: Some(mean) } => {
                 tr!("brief-imported-converted", file = file, low = low, high = high, mean = mean)
@@ -368,6 +372,21 @@ fn qualify(result: &str, not_applicable: usize, essentials: Essentials) -> Strin
         }
         (n, _) => tr!("brief-headline-also-unchecked", headline = headline, n = n),
     }
+}
+
+fn name_essentials(failed: &[String], unrated: &[String], unchecked: &[String]) -> String {
+    let list = |titles: &[String]| list_some(titles, "; ", MAX_LISTED);
+    let mut sentences = vec![tr!("brief-essentials-are").to_owned()];
+    if !failed.is_empty() {
+        sentences.push(tr!("brief-essentials-failed", names = list(failed)));
+    }
+    if !unrated.is_empty() {
+        sentences.push(tr!("brief-essentials-unrated", names = list(unrated)));
+    }
+    if !unchecked.is_empty() {
+        sentences.push(tr!("brief-essentials-unchecked", names = list(unchecked)));
+    }
+    sentences.join(" ")
 }
 
 fn tier_change(now: &str, before: &str, last: &str, trend: Trend) -> String {
