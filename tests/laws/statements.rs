@@ -21,7 +21,7 @@ use crate::{
 };
 
 /// Number of kinds of [`Statement`] that a series can have. It never changes its edition.
-pub(crate) const KINDS: usize = 29;
+pub(crate) const KINDS: usize = 30;
 
 /// Reads the number with which a printed figure begins.
 pub(crate) fn number(text: &str) -> Exact {
@@ -57,7 +57,7 @@ pub(crate) fn check_all(now: &Round, before: Option<&Round>) -> BTreeSet<String>
         &it.firmness,
     ];
     let mut kinds = BTreeSet::new();
-    for statement in lists.into_iter().flatten().chain([&it.headline, &it.basis]) {
+    for statement in lists.into_iter().flatten().chain([&it.headline, &it.basis]).chain(&it.risen) {
         assert!(is_true(statement, now, before), "law 6: {statement} {statement:?}");
         kinds.insert(kind_of(statement));
     }
@@ -151,6 +151,19 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
             [*higher, *lower, of - higher - lower]
                 == [Ordering::Greater, Ordering::Less, Ordering::Equal].map(moved)
                 && is_previous(last)
+        }
+        Statement::Moved { titles, n, is_higher } => {
+            let earlier = &before.unwrap().ratings;
+            let way = if *is_higher { Ordering::Greater } else { Ordering::Less };
+            let has_moved =
+                |id: &NodeId| earlier.get(id).is_some_and(|it| now.ratings[id].cmp(it) == way);
+            let listed = now.brief.moved.iter().filter(|it| has_moved(&it.question));
+            let listed: Vec<&str> = listed
+                .map(|it| {
+                    ledger.framework.short_title(ledger.framework.node(&it.question).unwrap())
+                })
+                .collect();
+            *n == count(&has_moved) && titles.iter().all(|it| listed.contains(&it.as_str()))
         }
         // Law 2 checks the causes question by question, and that they add up.
         Statement::Cause { higher, lower, .. } => {

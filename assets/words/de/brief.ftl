@@ -252,6 +252,8 @@ brief-questions-moved = Von { $of } auch in { $last } bewerteten { $of ->
     [one] liegt
    *[other] liegen
 } { $higher } höher und { $lower } niedriger.
+brief-moved-higher = Höher bewertet: { $names }.
+brief-moved-lower = Niedriger bewertet: { $names }.
 brief-n-higher = { $n } { $n ->
     [one] Frage
    *[other] Fragen

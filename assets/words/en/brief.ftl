@@ -261,6 +261,8 @@ brief-questions-moved = Of { $of } { $of ->
     [one] is
    *[other] are
 } higher and { $lower } lower.
+brief-moved-higher = Rated higher: { $names }.
+brief-moved-lower = Rated lower: { $names }.
 brief-n-higher = { $n } { $n ->
     [one] question
    *[other] questions

@@ -271,6 +271,16 @@ fn a_lost_tier_is_said_first_and_failed_essentials_qualify_the_headline() {
 }
 
 #[test]
+fn subjects_that_fell_are_named_and_essentials_come_first() {
+    let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
+    repeat_review(&ana, "H2", &["Ben"]);
+    for question in ["L1", "L2", "L3", "T5"] {
+        ana.ok(&["answer", question, "2", "--for", "Ben"]);
+    }
+    assert_says(&page(&ana), &["Rated lower: Backup and restore; ", "; and 1 more."]);
+}
+
+#[test]
 fn questions_that_do_not_apply_stand_beside_the_count() {
     let (_temp_dir, ana) = start_review("nis2");
     answer_all(&ana, "nis2", "me", 2);

@@ -168,7 +168,7 @@ fn draw_legend(canvas: &mut Canvas<'_>, chart: &ScoreChart, mut x: f32) {
 }
 
 pub(super) fn draw_change(canvas: &mut Canvas<'_>, slide: &ChangeSlide) {
-    let bottom = HEIGHT - 108.0;
+    let bottom = HEIGHT - 148.0;
     let y = |share: f32| bottom - (bottom - 46.0) * share;
     if let Some((share, label)) = &slide.limit {
         canvas.rect(area(0.0, 0.0, WIDTH, y(*share)), Ink::Tint(7));
@@ -201,7 +201,7 @@ pub(super) fn draw_change(canvas: &mut Canvas<'_>, slide: &ChangeSlide) {
     }
     canvas.rect(area(0.0, bottom, WIDTH, 0.8), Ink::Muted);
     canvas.matching_texts(&labels);
-    canvas.text(area(0.0, HEIGHT - 42.0, WIDTH, 46.0).middle(), &[Body.text(&slide.text)]);
+    canvas.text(area(0.0, HEIGHT - 82.0, WIDTH, 86.0).middle(), &[Body.text(&slide.text)]);
 }
 
 pub(super) fn draw_plan(canvas: &mut Canvas<'_>, slide: &PlanSlide) {

@@ -17,7 +17,7 @@ mod roadmap;
 mod scores;
 mod statement;
 
-use std::{borrow::Cow, sync::Arc};
+use std::{borrow::Cow, cmp::Ordering, sync::Arc};
 
 use muster_model::{
     advice::QuestionStanding,
@@ -90,6 +90,9 @@ pub struct Brief {
     pub strengths: Vec<Strength>,
     /// The causes of the change, and the fate of earlier findings and actions.
     pub since: Vec<Statement>,
+    /// Names questions that are rated higher than last time. The page has room only for the lower ones, in `since`.
+    #[serde(skip)]
+    pub risen: Option<Statement>,
     /// Questions that are rated otherwise than last time, in the order of the framework.
     pub moved: Vec<MovedSubject>,
     /// Earlier reviews and this one, oldest first.
@@ -232,6 +235,7 @@ impl Brief {
             roadmap: roadmap::build_roadmap(&source, &listed),
             strengths: findings::find_strengths(now, &ranked, &listed),
             since: change::describe_since(&source, &findings),
+            risen: change::describe_moved(&source, Ordering::Greater),
             moved: change::moved_subjects(&source),
             trend: change::trend_points(&source),
             checks: examination::describe_checks(&source),

@@ -22,10 +22,13 @@ pub(super) fn change_slide(brief: &Brief) -> Option<Slide> {
     let edition = brief.since.iter().find(|it| matches!(it, Statement::OtherEdition { .. }));
     let mut sentences = brief.change.iter().chain(moved).chain(edition);
     let title = sentences.next()?.to_string();
+    let lower = brief.since.iter().find(|it| matches!(it, Statement::Moved { .. }));
+    let sentences = sentences.chain(lower);
     let (content, footnote) = if let Some(chart) = cause_chart(brief) {
-        (ChangeSlide { text: to_lines(sentences).join(" "), ..chart }, tr!("slides-change-note"))
+        let text = to_lines(sentences.chain(&brief.risen)).join(" ");
+        (ChangeSlide { text, ..chart }, tr!("slides-change-note"))
     } else {
-        let text = to_lines(sentences.chain(causes)).join(" ");
+        let text = to_lines(sentences.chain(causes).chain(&brief.risen)).join(" ");
         (ChangeSlide { bars: question_bars(moved?)?, limit: None, text }, "")
     };
     Some(Slide {

@@ -17,10 +17,13 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{
-    BriefFinding, BriefSource, ScoredReview, Statement, Trend, headline,
+    BriefFinding, BriefSource, ScoredReview, Statement, Trend, headline, is_short_title,
     scores::{ScoreFormat, with_sign},
 };
 use crate::text::{i18n::tr, labels};
+
+/// Maximum number of moved questions that a sentence names.
+const MAX_NAMED: usize = 3;
 
 /// A question that is rated otherwise than last time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
@@ -204,6 +207,7 @@ pub(super) fn describe_since(
         }
         if of > 0 {
             statements.push(Statement::QuestionsMoved { higher, lower, of, last });
+            statements.extend(describe_moved(source, Ordering::Less));
         }
         let mut parts =
             describe_causes(source.now.framework, source.now.outcome, &before.previous, &causes);
@@ -243,13 +247,37 @@ pub(super) fn describe_since(
     statements
 }
 
+/// Question by question, “other causes” would spell out the answers of a person who came or went.
+fn may_be_named(moved: &MovedQuestion) -> bool {
+    !moved.parts.contains_key(&Cause::Other)
+}
+
+/// Names the first questions that moved in `direction`; `None` if there is none to name.
+pub(super) fn describe_moved(source: &BriefSource<'_>, direction: Ordering) -> Option<Statement> {
+    let framework = source.now.framework;
+    let mut moved = source.before.as_ref()?.causes.clone().for_readers().questions;
+    moved.retain(|_, it| it.after.cmp(&it.before) == direction);
+    let mut questions = framework.questions();
+    questions.retain(|it| moved.get(&it.id).is_some_and(may_be_named));
+    questions.sort_by_key(|it| !it.essential);
+    let titles: Vec<String> = questions
+        .into_iter()
+        .map(|it| framework.short_title(it).to_owned())
+        .filter(|it| is_short_title(it))
+        .take(MAX_NAMED)
+        .collect();
+    if titles.is_empty() {
+        return None;
+    }
+    Some(Statement::Moved { titles, n: moved.len(), is_higher: direction.is_gt() })
+}
+
 pub(super) fn moved_subjects(source: &BriefSource<'_>) -> Vec<MovedSubject> {
     let Some(before) = &source.before else { return Vec::new() };
     let (framework, causes) = (source.now.framework, before.causes.clone().for_readers());
     let describe = |question: &Node| {
         let moved = causes.questions.get(&question.id).filter(|it| it.before != it.after)?;
-        // Question by question, these causes would spell out the answers of a person who came or went.
-        if moved.parts.contains_key(&Cause::Other) {
+        if !may_be_named(moved) {
             return None;
         }
         Some(MovedSubject {

@@ -93,6 +93,12 @@ pub enum Statement {
         of: usize,
         last: String,
     },
+    /// Titles of some of the `n` questions that moved one way, essential ones first.
+    Moved {
+        titles: Vec<String>,
+        n: usize,
+        is_higher: bool,
+    },
     /// A cause with its part of the score's change, and the numbers of questions that it moved.
     Cause {
         cause: Cause,
@@ -248,6 +254,7 @@ impl fmt::Display for Statement {
                 of = *of,
                 last = last
             ),
+            Self::Moved { titles, n, is_higher } => name_moved(titles, *n, *is_higher),
             Self::Cause { cause, amount, higher, lower } => {
                 let moved = join_counts([
                     (*higher, tr!("brief-n-higher", n = *higher)),
@@ -387,6 +394,18 @@ fn name_essentials(failed: &[String], unrated: &[String], unchecked: &[String]) 
         sentences.push(tr!("brief-essentials-unchecked", names = list(unchecked)));
     }
     sentences.join(" ")
+}
+
+fn name_moved(titles: &[String], total: usize, is_higher: bool) -> String {
+    let names = match total.saturating_sub(titles.len()) {
+        0 => titles.join("; "),
+        n => tr!("brief-and-more", names = titles.join("; "), n = n),
+    };
+    if is_higher {
+        tr!("brief-moved-higher", names = names)
+    } else {
+        tr!("brief-moved-lower", names = names)
+    }
 }
 
 fn tier_change(now: &str, before: &str, last: &str, trend: Trend) -> String {
