@@ -2,7 +2,7 @@
 slides-scores = Wo wir stehen
 slides-some-dimensions = das Diagramm zeigt die ersten { $n } von { $of } Dimensionen
 slides-change = Was sich geändert hat und warum
-slides-change-note = Als Fortschritt zählen nur höhere Antworten derselben Personen oder eine erneute Prüfung. Die Achse zeigt nur einen Ausschnitt der Skala.
+slides-change-note = Als Fortschritt zählen nur höhere Antworten derselben Personen oder eine erneute Prüfung.
 slides-limit = { $tier } erfordert mindestens { $min }
 slides-unchanged = Unverändert
 slides-open = { $n ->

@@ -2,7 +2,7 @@
 slides-scores = Where we stand
 slides-some-dimensions = the chart shows the first { $n } of { $of } dimensions
 slides-change = What changed and why
-slides-change-note = Only higher answers of the same people, or a repeated check, count as progress. The axis shows only part of the scale.
+slides-change-note = Only higher answers of the same people, or a repeated check, count as progress.
 slides-limit = { $tier } needs at least { $min }
 slides-unchanged = Unchanged
 slides-open = { $n ->

@@ -155,6 +155,13 @@ fn score_slide(facts: &ReportFacts, brief: &Brief) -> Slide {
     }
 }
 
+/// Names the earlier findings that were resolved without a check.
+fn resolved_without_check(brief: &Brief) -> Option<String> {
+    let found =
+        brief.since.iter().find(|it| matches!(it, Statement::Resolved { is_checked: false, .. }));
+    found.map(ToString::to_string)
+}
+
 fn finding_slide(brief: &Brief) -> Option<Slide> {
     summary::unresolved_findings(brief).next()?;
     let card = |it: &BriefFinding| FindingCard {
@@ -171,8 +178,11 @@ fn finding_slide(brief: &Brief) -> Option<Slide> {
     };
     let earlier =
         to_lines(brief.since.iter().filter(|it| matches!(it, Statement::EarlierFindings { .. })));
-    let footnote: Vec<String> =
-        summary::describe_further_findings(brief).into_iter().chain(earlier).collect();
+    let footnote: Vec<String> = summary::describe_further_findings(brief)
+        .into_iter()
+        .chain(earlier)
+        .chain(resolved_without_check(brief))
+        .collect();
     let note = |it: &BriefFinding| [vec![it.heading(), it.statement()], it.details()].concat();
     Some(Slide {
         topic: tr!("brief-findings"),

@@ -5,14 +5,12 @@ use muster_view::{
     text::{i18n::tr, labels},
 };
 
+use super::resolved_without_check;
 use crate::{
     compose::join_filled,
     document::to_float,
     slides::deck::{BarKind, ChangeBar, ChangeSlide, Slide, SlideContent},
 };
-
-/// Height of the lowest score in the chart, as a share of the highest one's.
-const LOWEST: f32 = 0.25;
 
 /// Composes the slide; `None` if nothing has changed.
 pub(super) fn change_slide(brief: &Brief) -> Option<Slide> {
@@ -35,18 +33,17 @@ pub(super) fn change_slide(brief: &Brief) -> Option<Slide> {
         topic: tr!("slides-change"),
         title: title.trim_end_matches('.').to_owned(),
         content: SlideContent::Change(content),
-        footnote: footnote.to_owned(),
+        footnote: join_filled(&[footnote, &resolved_without_check(brief).unwrap_or_default()], " "),
         notes: [to_lines(&brief.since), brief.roadmap.describe_closed()].concat(),
     })
 }
 
-/// Leads from the previous score to this one, cause by cause; `None` without two scores.
+/// Leads from the previous score to this one, cause by cause; `None` without two scores on a scale with ends.
 fn cause_chart(brief: &Brief) -> Option<ChangeSlide> {
     let [.., before, now] = brief.trend.as_slice() else { return None };
     let steps = &brief.overall.steps;
     let range = (steps.iter().min()?.clone(), steps.iter().max()?.clone());
-    let height =
-        |it| LOWEST + (1.0 - LOWEST) * labels::share_of_range(it, Some(&range)).unwrap_or(0.5);
+    let height = |it| brief.overall.bar_height(it);
     let total = |it: &TrendPoint, to| ChangeBar {
         label: join_filled(&[&it.review, it.tier.as_deref().unwrap_or_default()], "\n"),
         figure: it.figure.clone(),
@@ -54,7 +51,7 @@ fn cause_chart(brief: &Brief) -> Option<ChangeSlide> {
         to,
         kind: BarKind::Total,
     };
-    let mut bars = vec![total(before, height(steps.first()?))];
+    let mut bars = vec![total(before, height(steps.first()?)?)];
     let mut spans = steps.iter().zip(steps.iter().skip(1));
     for it in &brief.since {
         let Statement::Cause { cause, amount, .. } = it else { continue };
@@ -62,8 +59,8 @@ fn cause_chart(brief: &Brief) -> Option<ChangeSlide> {
         bars.push(ChangeBar {
             label: cause_label(*cause).to_owned(),
             figure: amount.clone()?,
-            from: height(from),
-            to: height(to),
+            from: height(from)?,
+            to: height(to)?,
             kind: if cause.is_progress() && to > from {
                 BarKind::Progress
             } else {
@@ -71,10 +68,10 @@ fn cause_chart(brief: &Brief) -> Option<ChangeSlide> {
             },
         });
     }
-    bars.push(total(now, height(steps.last()?)));
+    bars.push(total(now, height(steps.last()?)?));
     let limit = brief.overall.tiers.iter().rev().find_map(|(tier, limit)| {
         let limit = limit.as_ref().filter(|it| range.0 < **it && **it <= range.1)?;
-        Some((height(limit), tr!("slides-limit", tier = tier, min = labels::format_figure(limit))))
+        Some((height(limit)?, tr!("slides-limit", tier = tier, min = labels::format_figure(limit))))
     });
     // A limit that was passed without a change of tier would suggest one.
     Some(ChangeSlide {

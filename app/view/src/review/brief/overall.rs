@@ -55,6 +55,15 @@ impl OverallScore {
         overall
     }
 
+    /// Returns the height of a bar for `score`, from 0 to 1; `None` if the scale has no ends.
+    ///
+    /// The axis has the whole scale and zero, so that a small change looks small.
+    pub fn bar_height(&self, score: &Exact) -> Option<f32> {
+        let (low, high) = self.range.clone()?;
+        let axis = (low.min(Exact::zero()), high);
+        Some(labels::share_of_range(score, Some(&axis))?.clamp(0.0, 1.0))
+    }
+
     /// Returns the start and name of each tier, and the position of the score, as shares of the scale.
     ///
     /// Returns `None` unless the score alone leads to the tier that is reached, because the picture would show another.
@@ -72,5 +81,19 @@ impl OverallScore {
             .zip(&self.tiers)
             .map(|(limit, tier)| Some((share(limit)?, tier.0.clone())));
         bands.collect::<Option<_>>().zip(share(value))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn bars_are_in_proportion_to_their_scores() {
+        let range = Some((Exact::whole(1), Exact::whole(5)));
+        let overall = OverallScore { range, ..OverallScore::default() };
+        for (score, height) in [(1, 0.2), (2, 0.4), (5, 1.0)] {
+            assert!((overall.bar_height(&Exact::whole(score)).unwrap() - height).abs() < 0.001);
+        }
     }
 }
