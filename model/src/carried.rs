@@ -77,19 +77,20 @@ impl Review {
         answers.map(|(member, it)| (*member, it.value.option().cloned())).collect()
     }
 
+    /// Returns whether `question` has answers, and all choose the level of its earlier check or decision.
+    pub fn confirms_standing_level(&self, question: &NodeId) -> bool {
+        let Some(level) = self.standing_level(question) else { return false };
+        let current = self.chosen_levels(question);
+        !current.is_empty() && current.values().all(|it| it.as_ref() == Some(level))
+    }
+
     /// Returns the members who answer `question` otherwise than in `earlier`, or for the first time. There are none if
     /// all now choose the level that was decided or checked then.
     pub fn changed_since(&self, question: &NodeId, earlier: &ChosenLevels) -> BTreeSet<MemberId> {
-        if self.hides_answers() {
+        if self.hides_answers() || self.confirms_standing_level(question) {
             return BTreeSet::new();
         }
-        let current = self.chosen_levels(question);
-        if let Some(level) = self.standing_level(question)
-            && current.values().all(|it| it.as_ref() == Some(level))
-        {
-            return BTreeSet::new();
-        }
-        current
+        self.chosen_levels(question)
             .into_iter()
             .filter(|(member, level)| earlier.get(member) != Some(level))
             .map(|it| it.0)

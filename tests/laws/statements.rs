@@ -293,8 +293,13 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
         Statement::CarriedOver { n, changed, of } => {
             let earlier = |id: &NodeId| {
                 let check = ledger.checks.get(id).map(|it| (it.round, &it.answers));
+                let answers = &ledger.answers[id];
+                let decision = ledger.decisions.get(id).filter(|decided| {
+                    answers.is_empty()
+                        || answers.values().any(|it| it.level() != Some(decided.value))
+                });
                 check
-                    .or(ledger.decisions.get(id).map(|it| (it.round, &it.answers)))
+                    .or(decision.map(|it| (it.round, &it.answers)))
                     .filter(|it| it.0 < ledger.round)
             };
             let has_changed =

@@ -52,6 +52,7 @@ fn a_decision_and_its_finding_stand_until_they_are_taken_up_again() {
     assert!(!asks().contains("agreement-outdated"));
     ana.ok(&["answer", "T5", "1", "--for", "Ben"]);
     assert!(!asks().contains("agreement-outdated"), "the answer confirms the decision");
+    assert!(!page(&ana).contains("in an earlier review"));
     ana.ok(&["answer", "T5", "5", "--for", "Ben"]);
     ana.ok(&["agree", "T5", "--kind", "left-open"]);
     assert_says(&asks(), &["agreement-outdated"]);

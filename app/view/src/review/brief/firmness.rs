@@ -97,6 +97,8 @@ fn count_carried(now: ScoredReview<'_>) -> (usize, usize) {
     for (id, it) in now.outcome.questions.iter().filter(|it| it.1.option.is_some()) {
         let carried = match review.check_of(id) {
             Some(_) => review.carried_check(id),
+            // The rating no longer rests on the decision.
+            None if review.confirms_standing_level(id) => None,
             None => review.carried_decision(id).filter(|_| it.how.is_agreed()),
         };
         let Some(carried) = carried else { continue };
