@@ -20,8 +20,8 @@ use crate::{
     updates::add_up,
 };
 
-/// Number of kinds of [`Statement`] that a series can have. It never changes its edition.
-pub(crate) const KINDS: usize = 30;
+/// Number of kinds of [`Statement`] that a series can have. It never changes its edition or workspace.
+pub(crate) const KINDS: usize = 31;
 
 /// Reads the number with which a printed figure begins.
 pub(crate) fn number(text: &str) -> Exact {
@@ -143,6 +143,10 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
         }
         Statement::OtherEdition { last } => {
             is_previous(last) && ledger.framework.hash() != before.unwrap().ledger.framework.hash()
+        }
+        Statement::FollowsCopy { .. } => false,
+        Statement::FewerPeople { now: new, before: old } => {
+            new < old && [*new, *old] == [now, before.unwrap()].map(|it| it.outcome.coverage.people)
         }
         Statement::QuestionsMoved { higher, lower, of, last } => {
             let earlier = &before.unwrap().ratings;

@@ -241,6 +241,8 @@ brief-score-other = Der Gesamtwert beträgt { $now }; in { $last } lag er bei { 
 brief-partly-progress = Nur ein Teil des Unterschieds belegt einen Fortschritt.
 brief-no-progress = Der Unterschied belegt keinen Fortschritt.
 brief-other-edition = In { $last } galt eine andere Ausgabe des Rahmenwerks.
+brief-follows-copy = Verglichen wird mit einer Kopie von { $last }.
+brief-fewer-people = Weniger Personen haben geantwortet: { $now } statt { $before }.
 brief-questions-same = { $of ->
     [one] Die eine beide Male bewertete Frage steht
    *[other] Alle { $of } beide Male bewerteten Fragen stehen

@@ -250,6 +250,8 @@ brief-score-other = The score is { $now }; in { $last } it was { $before }.
 brief-partly-progress = Only part of the difference shows progress.
 brief-no-progress = The difference is no proof of progress.
 brief-other-edition = { $last } used another edition of the framework.
+brief-follows-copy = The comparison is with a copy of { $last }.
+brief-fewer-people = Fewer people answered: { $now }, down from { $before }.
 brief-questions-same = { $of ->
     [one] The one question rated both times stands
    *[other] All { $of } questions rated both times stand

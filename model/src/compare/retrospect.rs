@@ -39,6 +39,12 @@ pub struct Retrospect {
     /// Whether the previous review used another edition of the framework.
     #[serde(default)]
     pub has_other_edition: bool,
+    /// Number of people who answered in the previous review; 0 if that is unknown.
+    #[serde(default)]
+    pub people: usize,
+    /// Whether the previous review is a copy from another workspace, and this one isn't.
+    #[serde(default)]
+    pub follows_copy: bool,
     /// The actions that were open at the previous review or planned since, but not in this one.
     pub actions: ActionTally,
 }
@@ -214,6 +220,8 @@ impl Workspace {
             figures: before.framework.pack().featured.iter().filter_map(figure).collect(),
             causes: Causes::new(before, ComparedAnswers::of(self, review)?),
             has_other_edition: before.framework.hash() != self.framework_of(review)?.hash(),
+            people: if previous.is_imported() { 0 } else { before.outcome.coverage.people },
+            follows_copy: previous.origin().is_some() && review.origin().is_none(),
             actions: self.tally_since(previous, plan, Some(review)),
         })
     }

@@ -135,7 +135,10 @@ fn a_critic_who_leaves_resolves_no_finding() {
     repeat_review(&ana, "H2", &["Ben"]);
     assert_says(
         &page(&ana),
-        &["Rating: level 4 of 5, but the finding isn't confirmed as resolved."],
+        &[
+            "Rating: level 4 of 5, but the finding isn't confirmed as resolved.",
+            "Fewer people answered: 1, down from 2.",
+        ],
     );
     assert_says(&ana.ok(&["xray"]), &["Findings that may be resolved"]);
     let strengths = brief(&ana)["strengths"].to_string();

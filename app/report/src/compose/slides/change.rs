@@ -17,8 +17,15 @@ pub(super) fn change_slide(brief: &Brief) -> Option<Slide> {
     let causes = brief.since.iter().filter(|it| matches!(it, Statement::Cause { .. }));
     causes.clone().next()?;
     let moved = brief.since.iter().find(|it| matches!(it, Statement::QuestionsMoved { .. }));
-    let edition = brief.since.iter().find(|it| matches!(it, Statement::OtherEdition { .. }));
-    let mut sentences = brief.change.iter().chain(moved).chain(edition);
+    let basis = brief.since.iter().filter(|it| {
+        matches!(
+            it,
+            Statement::OtherEdition { .. }
+                | Statement::FollowsCopy { .. }
+                | Statement::FewerPeople { .. }
+        )
+    });
+    let mut sentences = brief.change.iter().chain(moved).chain(basis);
     let title = sentences.next()?.to_string();
     let lower = brief.since.iter().find(|it| matches!(it, Statement::Moved { .. }));
     let sentences = sentences.chain(lower);

@@ -5,7 +5,7 @@ use std::cmp::Ordering;
 use muster_model::{
     compare::{
         causes::{Cause, Causes, MovedQuestion},
-        retrospect::PastResult,
+        retrospect::{PastResult, Retrospect},
     },
     findings::FindingState,
     framework::{Framework, HeadlineField, Node, RulePlace},
@@ -190,6 +190,21 @@ pub fn describe_causes(
     causes.parts.keys().map(state).collect()
 }
 
+/// States the differences between the two reviews that limit their comparison.
+fn describe_other_basis(source: &BriefSource<'_>, before: &Retrospect) -> Vec<Statement> {
+    let (now, mut statements) = (source.now.outcome.coverage.people, Vec::new());
+    if before.has_other_edition {
+        statements.push(Statement::OtherEdition { last: source.previous_title() });
+    }
+    if before.follows_copy {
+        statements.push(Statement::FollowsCopy { last: source.previous_title() });
+    }
+    if now < before.people && !source.now.review.is_imported() {
+        statements.push(Statement::FewerPeople { now, before: before.people });
+    }
+    statements
+}
+
 pub(super) fn describe_since(
     source: &BriefSource<'_>,
     findings: &[BriefFinding],
@@ -202,9 +217,7 @@ pub(super) fn describe_since(
         let (higher, lower, of) =
             (count(Ordering::Greater), count(Ordering::Less), causes.compared);
         let last = source.previous_title();
-        if before.has_other_edition {
-            statements.push(Statement::OtherEdition { last: last.clone() });
-        }
+        statements.extend(describe_other_basis(source, before));
         if of > 0 {
             statements.push(Statement::QuestionsMoved { higher, lower, of, last });
             statements.extend(describe_moved(source, Ordering::Less));

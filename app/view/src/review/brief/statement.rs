@@ -86,6 +86,15 @@ pub enum Statement {
     OtherEdition {
         last: String,
     },
+    /// The previous review is a copy from another workspace.
+    FollowsCopy {
+        last: String,
+    },
+    /// Numbers of the people who answered, if they are fewer than last time.
+    FewerPeople {
+        now: usize,
+        before: usize,
+    },
     /// Numbers of questions that moved, `of` those rated both times.
     QuestionsMoved {
         higher: usize,
@@ -244,6 +253,10 @@ impl fmt::Display for Statement {
                 score_change(now, before, last, *trend)
             }
             Self::OtherEdition { last } => tr!("brief-other-edition", last = last),
+            Self::FollowsCopy { last } => tr!("brief-follows-copy", last = last),
+            Self::FewerPeople { now, before } => {
+                tr!("brief-fewer-people", now = *now, before = *before)
+            }
             Self::QuestionsMoved { higher: 0, lower: 0, of, last } => {
                 tr!("brief-questions-same", of = *of, last = last)
             }
