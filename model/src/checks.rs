@@ -160,6 +160,12 @@ impl Review {
         self.ranked_questions(framework).iter().filter_map(to_check).collect()
     }
 
+    /// Returns whether more people don't know the answer to `question` than rated it, and no check settles it.
+    pub fn is_mostly_unknown(&self, question: &NodeId) -> bool {
+        let outcome = self.result.as_ref().and_then(|it| it.questions.get(question));
+        outcome.is_some_and(|it| it.dont_know > it.n) && self.check_of(question).is_none()
+    }
+
     /// Returns whether a rating is in dispute. A check settles all doubts but a later test.
     pub fn is_disputed(&self, it: &QuestionStanding<'_>) -> bool {
         let id = &it.question.id;

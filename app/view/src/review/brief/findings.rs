@@ -497,7 +497,7 @@ pub(super) fn find_strengths(
     let describe = |it: &QuestionStanding<'_>| {
         let id = &it.question.id;
         let outcome = now.outcome.questions.get(id)?;
-        if outcome.dont_know > outcome.n && now.review.check_of(id).is_none() {
+        if now.review.is_mostly_unknown(id) {
             return None;
         }
         let is_unproven = outcome.how.notes.contains(&ValueNote::Unproven);
