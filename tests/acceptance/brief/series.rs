@@ -310,6 +310,7 @@ fn the_short_form_is_an_estimate_and_ticking_documented_is_no_evidence() {
         &[
             "Estimate: ",
             "16 of 46 questions rated, 30 not asked.",
+            "30 not asked (Short form)",
             "16 of 16 ratings are without evidence",
         ],
     );

@@ -251,13 +251,14 @@ impl ResultsPage {
         let pack = framework.pack();
         let title = framework.localized(&pack.title);
         let version = tr!("results-version", version = &pack.version);
-        let baselines = describe_baselines(review, framework);
+        let selection = name_baselines(review, framework);
+        let baselines = describe_baselines(review, framework, &selection);
         let parts = [review.title.as_str(), &scope, title, &version, &baselines];
         let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
         let sealed_notice = seal_notice(workspace, review);
         let result =
             review.result.as_deref().map(|it| ReviewResult::new(workspace, review, framework, it));
-        Self { subtitle: parts.join(" · "), selection: baselines, sealed_notice, result }
+        Self { subtitle: parts.join(" · "), selection, sealed_notice, result }
     }
 }
 
@@ -484,21 +485,25 @@ fn figure_trace(it: &MeasureOutcome, framework: &Framework) -> FigureTrace {
     }
 }
 
-/// Describes the baselines that limit the assessment; empty if there are none.
-fn describe_baselines(review: &Review, framework: &Framework) -> String {
+/// Names the baselines that limit the assessment; empty if there are none.
+fn name_baselines(review: &Review, framework: &Framework) -> String {
     let names = review.settings.baselines();
-    if names.is_empty() {
-        return String::new();
-    }
     let title = |id: &Name| {
         let found =
             framework.pack().baselines.get(id).map_or("", |it| framework.localized(&it.title));
         if found.is_empty() { id.to_string() } else { found.to_owned() }
     };
-    let titles: Vec<String> = names.iter().map(title).collect();
+    names.iter().map(title).collect::<Vec<_>>().join(" + ")
+}
+
+/// Adds the number of questions to the `names` of the baselines; empty if there are none.
+fn describe_baselines(review: &Review, framework: &Framework, names: &str) -> String {
+    if names.is_empty() {
+        return String::new();
+    }
     let [asked, all] = [review.questions(framework), framework.questions()]
         .map(|it| required_questions(framework, &it).len());
-    tr!("results-narrowed", names = titles.join(" + "), n = asked, of = all)
+    tr!("results-narrowed", names = names, n = asked, of = all)
 }
 
 /// Returns the questions of the review that have levels and no answer.
