@@ -155,7 +155,7 @@ pub(super) struct ReviewFacts {
     /// Fingerprint of the last signed revision before this one; empty if there is none, or it is the same.
     #[serde(skip)]
     pub(super) replaced_fingerprint: String,
-    /// Sentences about corrections, and about titles that were changed after the review was signed or closed.
+    /// Sentences about late answers, corrections, and titles that were changed after the review was signed or closed.
     #[serde(skip)]
     pub(super) later_changes: Vec<String>,
 }
@@ -200,6 +200,8 @@ impl ReportFacts {
 fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFacts {
     let is_conclusive = !review.sealed;
     let judged = |key| review.settings.judged_text(&key).unwrap_or_default();
+    let late = local_time::late_answer_day(review)
+        .map(|day| tr!("brief-late-answers", day = labels::format_day(day)));
     ReviewFacts {
         prepared_by: judged(JudgementKey::PreparedBy).to_owned(),
         marking: judged(JudgementKey::Marking).to_owned(),
@@ -220,6 +222,7 @@ fn review_facts(workspace: &Workspace, review: &Review) -> ReviewFacts {
         origin: remarks::describe_origin(workspace, review),
         replaced_fingerprint: replaced_fingerprint(workspace, review).unwrap_or_default(),
         later_changes: [
+            Vec::from_iter(late),
             remarks::describe_corrections(workspace, review),
             remarks::describe_changed_titles(workspace, review),
         ]

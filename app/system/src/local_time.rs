@@ -38,6 +38,25 @@ pub fn moment_on(day: Date, time: [i8; 3]) -> Option<Timestamp> {
     u64::try_from(moment.as_millisecond()).ok().map(Timestamp)
 }
 
+/// Returns the day of the last answer that counts, if that is after [`judged_on`]. A review that was given its date,
+/// such as an imported one, has none.
+pub fn late_answer_day(review: &Review) -> Option<Date> {
+    if review.date.is_some() {
+        return None;
+    }
+    let answered = review.lanes.values().flat_map(|it| it.counted.values()).map(|it| it.now.at);
+    last_day_after(&TimeZone::system(), judged_on(review), answered)
+}
+
+fn last_day_after(
+    zone: &TimeZone,
+    day: Date,
+    moments: impl Iterator<Item = Timestamp>,
+) -> Option<Date> {
+    let last = day_in(zone, moments.max()?);
+    (last > day).then_some(last)
+}
+
 /// Formats `at` to the minute: `2026-11-21 08:18`.
 pub fn format_minute(at: Timestamp) -> String {
     minute_in(&TimeZone::system(), at)
@@ -86,6 +105,13 @@ mod tests {
         assert_eq!(shown(-8), "2026-12-21 20:42");
         assert_eq!(day_in(&zone(-8), evening).to_string(), "2026-12-21");
         assert_eq!(day_in(&zone(13), evening).to_string(), "2026-12-22");
+    }
+
+    #[test]
+    fn only_an_answer_of_a_later_day_is_late() {
+        let (first, next) = (Timestamp(1_797_828_120_000), Timestamp(1_797_914_520_000));
+        let late = |day| last_day_after(&TimeZone::UTC, day, [next, first].into_iter());
+        assert_eq!([first.date(), next.date()].map(late), [Some(next.date()), None]);
     }
 
     #[test]

@@ -23,6 +23,7 @@ brief-score-rose = Der Gesamtwert ist seit { $last } von { $before } auf { $now 
 brief-score-fell = Der Gesamtwert ist seit { $last } von { $before } auf { $now } gesunken.
 brief-extremes = Am höchsten ist der Wert in der Dimension { $highest }, am niedrigsten in der Dimension { $lowest }.
 brief-summary-outdated = Das Ergebnis hat sich geändert, seit diese Zusammenfassung geschrieben wurde.
+brief-late-answers = Das Ergebnis enthält spätere Antworten, die letzte vom { $day }.
 brief-prepared-by = Erstellt von
 brief-prepared-by-name = Erstellt von { $name }
 brief-basis = Selbsteinschätzung durch { $n } { $n ->

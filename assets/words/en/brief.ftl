@@ -23,6 +23,7 @@ brief-score-rose = The score has risen from { $before } to { $now } since { $las
 brief-score-fell = The score has fallen from { $before } to { $now } since { $last }.
 brief-extremes = The score is highest in { $highest } and lowest in { $lowest }.
 brief-summary-outdated = The result has changed since this summary was written.
+brief-late-answers = The result includes later answers, the last from { $day }.
 brief-prepared-by = Prepared by
 brief-prepared-by-name = Prepared by { $name }
 brief-basis = Self-assessment by { $n } { $n ->
