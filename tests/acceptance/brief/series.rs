@@ -3,7 +3,10 @@
 use std::fs;
 
 use super::{answer_all, brief, finding_titles, report, review_with};
-use crate::devices::{Device, start_review};
+use crate::{
+    devices::{Device, start_review},
+    reports::deliverables::export,
+};
 
 fn page(ana: &Device) -> String {
     report(ana, &["--summary"])
@@ -62,6 +65,10 @@ fn a_decision_and_its_finding_stand_until_they_are_taken_up_again() {
     assert_says(
         &page(&ana),
         &["The same people answered differently", "1 earlier finding: 1 resolved."],
+    );
+    assert_says(
+        &export(&ana, "pptx", &[]),
+        &["as progress. Resolved without a check: Backup", "Rated higher: Backup"],
     );
     repeat_review(&ana, "H3", &["Ben"]);
     decide(&ana, "L2", "1");

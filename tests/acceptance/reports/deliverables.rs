@@ -15,7 +15,7 @@ use super::{FOUNDER, SECOND, SampleReview, Secrecy, archive_files, full_review, 
 use crate::devices::{Device, start_review};
 
 /// Returns the text of a file that `device` writes with `options`.
-pub(super) fn export(device: &Device, extension: &str, options: &[&str]) -> String {
+pub(crate) fn export(device: &Device, extension: &str, options: &[&str]) -> String {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join(format!("file.{extension}"));
     device.ok(&[&["--offline", "report", "--out", path.to_str().unwrap()], options].concat());
