@@ -13,7 +13,7 @@ languages: [en]
 
 headline:
   text:
-    en: "Our products meet {score} % of the Secure by Design checklist"
+    en: "The products meet {score} % of the Secure by Design checklist"
 
 scales:
   check:

@@ -13,7 +13,7 @@ languages: [en]
 
 headline:
   text:
-    en: "Our processes are at maturity level “{tier}”"
+    en: "The processes are at maturity level “{tier}”"
 
 scales:
   # These process areas exist in every organisation, so “not applicable” isn't available.

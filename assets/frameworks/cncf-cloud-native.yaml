@@ -13,7 +13,7 @@ languages: [en]
 
 headline:
   text:
-    en: "We meet {score} % of the cloud native security checklist"
+    en: "{score} % of the cloud native security checklist is met"
 
 scales:
   check:

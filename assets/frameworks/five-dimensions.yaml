@@ -14,8 +14,8 @@ languages: [en, de]
 
 headline:
   text:
-    en: "Our security programme is rated {tier}"
-    de: "Unser Sicherheitsprogramm steht auf der Stufe {tier}"
+    en: "The security programme is rated {tier}"
+    de: "Das Sicherheitsprogramm steht auf der Stufe {tier}"
 featured: [staffing.preparing-share, leadership.night]
 
 scales:

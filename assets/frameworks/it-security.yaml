@@ -14,8 +14,8 @@ languages: [en, de]
 
 headline:
   text:
-    en: "Our IT security is rated {tier}"
-    de: "Unsere IT-Sicherheit steht auf der Stufe {tier}"
+    en: "IT security is rated {tier}"
+    de: "Die IT-Sicherheit steht auf der Stufe {tier}"
 
 scales:
   level:

@@ -15,8 +15,8 @@ languages: [en, de]
 
 headline:
   text:
-    en: "Our cybersecurity scores {score} of {max} and is rated {tier}"
-    de: "Unsere Cybersicherheit erreicht {score} von {max} und damit die Stufe {tier}"
+    en: "Cybersecurity scores {score} of {max} and is rated {tier}"
+    de: "Die Cybersicherheit erreicht {score} von {max} und damit die Stufe {tier}"
 
 scales:
   tier:

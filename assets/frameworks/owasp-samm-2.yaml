@@ -13,7 +13,7 @@ languages: [en]
 
 headline:
   text:
-    en: "Our software assurance scores {score} of {max}"
+    en: "Software assurance scores {score} of {max}"
 
 # Seven scales with the same four values. SAMM has no “not applicable”.
 scales:

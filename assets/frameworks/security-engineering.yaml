@@ -14,8 +14,8 @@ languages: [en, de]
 
 headline:
   text:
-    en: "Our security engineering is at {tier}"
-    de: "Unser Security Engineering steht auf {tier}"
+    en: "Security engineering is at {tier}"
+    de: "Das Security Engineering steht auf {tier}"
 
 scales:
   level:

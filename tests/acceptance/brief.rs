@@ -64,7 +64,7 @@ fn each_kind_of_framework_has_its_own_headline() {
             "0 % of the applicable controls are implemented; 8 of 8 essentials fall short",
         ),
         ("nis2", 2, "42 of 42 NIS2 measures are in place"),
-        ("owasp-samm-2", 2, "Our software assurance scores 1.5 of 3"),
+        ("owasp-samm-2", 2, "Software assurance scores 1.5 of 3"),
     ] {
         let (_temp_dir, ana) = start_review(framework);
         assert!(brief(&ana)["headline"].as_str().unwrap().starts_with("No result"));
@@ -263,7 +263,7 @@ fn a_decision_of_the_facilitator_that_changes_the_tier_is_named() {
     let brief = brief(&ana);
     assert_eq!(
         brief["headline"],
-        "Our security programme is rated Strategic, but\u{a0}only\u{a0}just"
+        "The security programme is rated Strategic, but\u{a0}only\u{a0}just"
     );
     assert_eq!(brief["firmness"][0], "The score is only 0.2 above the limit for Strategic.");
     assert_eq!(

@@ -1,5 +1,5 @@
 # The brief: a result as a board reads it.
-brief-headline-tier = Unser Ergebnis lautet { $tier }
+brief-headline-tier = Das Ergebnis lautet { $tier }
 brief-headline-score = Der Gesamtwert beträgt { $score } von { $max }
 brief-headline-number = Der Gesamtwert beträgt { $score }
 brief-headline-percent = Der Gesamtwert beträgt { $score } %

@@ -1,5 +1,5 @@
 # The slides for the board.
-slides-scores = Wo wir stehen
+slides-scores = Der aktuelle Stand
 slides-some-dimensions = das Diagramm zeigt die ersten { $n } von { $of } Dimensionen
 slides-change = Was sich geändert hat und warum
 slides-change-note = Als Fortschritt zählen nur höhere Antworten derselben Personen oder eine erneute Prüfung.

@@ -1,5 +1,5 @@
 # The brief: a result as a board reads it.
-brief-headline-tier = Our result is { $tier }
+brief-headline-tier = The result is { $tier }
 brief-headline-score = The overall score is { $score } of { $max }
 brief-headline-number = The overall score is { $score }
 brief-headline-percent = The overall score is { $score } %

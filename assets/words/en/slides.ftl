@@ -1,5 +1,5 @@
 # The slides for the board.
-slides-scores = Where we stand
+slides-scores = Where things stand
 slides-some-dimensions = the chart shows the first { $n } of { $of } dimensions
 slides-change = What changed and why
 slides-change-note = Only higher answers of the same people, or a repeated check, count as progress.
