@@ -283,6 +283,8 @@ fn review(framework: &Framework, assessment: AssessmentId, people: u16) -> Revie
             answers.extend(answer_state.now.answer.clone().map(|it| (lane.member, it)));
         }
     }
+    let dimensions: BTreeSet<NodeId> =
+        framework.dimensions().iter().map(|it| it.id.clone()).collect();
     Review {
         id: ReviewId::from_bytes([3; 16]),
         assessment,
@@ -295,7 +297,7 @@ fn review(framework: &Framework, assessment: AssessmentId, people: u16) -> Revie
         date: None,
         ordinal: 0,
         as_of: NOW.date(),
-        assignments: BTreeMap::new(),
+        assignments: lanes.keys().map(|it| (*it, dimensions.clone())).collect(),
         settings: muster_model::setting::ReviewSettings::default(),
         sealed: false,
         inputs_hash: "00".repeat(32),
@@ -314,6 +316,6 @@ fn review(framework: &Framework, assessment: AssessmentId, people: u16) -> Revie
         disagreements: disagreement::find_disagreements(framework, &inputs).into(),
         firmness: Firmness::new(framework, &inputs).into(),
         inputs: Some(Arc::new(inputs)),
-        note_readers: BTreeSet::new(),
+        note_readers: BTreeSet::from([member_id(0)]),
     }
 }

@@ -83,6 +83,7 @@ fn measure(size: ReviewSize) {
     for screen in [Screen::Collect, Screen::Answer, Screen::Discuss, Screen::Result] {
         window.app.state_mut().go(screen);
         window.measure_page(screen.title());
+        assert_eq!(window.app.state().screen, screen, "another page was measured");
         if screen == Screen::Answer {
             window.measure_frames("Answer, pressing keys", |frame| vec![arrow_key(frame)]);
         } else if screen == Screen::Discuss {
@@ -236,8 +237,6 @@ fn node_state(size: ReviewSize) -> NodeState {
         .map(|(id, it)| {
             let mut review = Review::clone(&it);
             review.state = ReviewState::Revealed;
-            let dimensions = framework.dimensions().iter().map(|it| it.id.clone()).collect();
-            review.assignments.insert(me, dimensions);
             review.lanes.get_mut(&me).unwrap().access = LaneAccess::Mine;
             (id, Arc::new(review))
         })
