@@ -206,16 +206,10 @@ impl Board<'_> {
                 at: it.at,
             };
             page.late = late.map(decision).collect();
-            // A discarded correction leaves these behind, but nobody decided them.
-            page.late.retain(|it| {
-                !matches!(
-                    it.decision,
-                    SharedDecision::Set(Setting::Judgement {
-                        key: JudgementKey::FindingNumbers,
-                        ..
-                    })
-                )
-            });
+        }
+        if !page.late.is_empty() {
+            let at_closing = self.settings(Some(review), heads);
+            page.late.retain(|it| !decides_nothing(&it.decision, review, &at_closing));
         }
         for (key, comment) in read_comments(current) {
             if let BoardKey::Comment(of, question, _) = key
@@ -226,6 +220,26 @@ impl Board<'_> {
             }
         }
         page
+    }
+
+    /// Returns `heads` and the edits that changed a setting of `review` after them, but before the claimed time `until`.
+    pub(crate) fn heads_until(
+        self,
+        review: ReviewId,
+        heads: &[EditId],
+        until: Timestamp,
+    ) -> Vec<EditId> {
+        let mut edits: BTreeSet<EditId> = heads.iter().copied().collect();
+        for (key, values) in self.entries(None) {
+            let text = key.to_text();
+            if matches!(key, BoardKey::Setting(Some(of), _) | BoardKey::Field(of, ..) if of == review)
+                && values != self.0.values(&text, Some(heads))
+            {
+                let written = self.0.history(&text, None).into_iter().map(|it| it.written);
+                edits.extend(written.filter(|it| it.at < until).map(|it| it.edit));
+            }
+        }
+        edits.into_iter().collect()
     }
 
     /// Returns the questions with an agreed answer, or one that was taken back, by review.
@@ -346,6 +360,18 @@ fn read_comments(entries: BoardEntries) -> Vec<(BoardKey, AuthoredValue<StoredCo
     }
     comments.sort_by_key(|(_, it)| (it.value.sort_key, it.at, it.edit));
     comments
+}
+
+/// Returns whether `late` only keeps the numbers of findings, or puts a check or finding back as it was at the closing.
+/// A discarded correction leaves both behind.
+fn decides_nothing(late: &SharedDecision, review: ReviewId, at_closing: &SettingsPage) -> bool {
+    let SharedDecision::Set(setting @ Setting::Judgement { key, value }) = late else {
+        return false;
+    };
+    let before = at_closing.get(&(Some(review), setting.key())).and_then(|it| it.first());
+    let is_unchanged = before.map_or(value.is_none(), |it| it.value == *setting);
+    *key == JudgementKey::FindingNumbers
+        || (is_unchanged && matches!(key, JudgementKey::Check(_) | JudgementKey::Finding(_)))
 }
 
 /// Returns the decisions about `review` that are in the `current` entries and were written after the `earlier` ones.

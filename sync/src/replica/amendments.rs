@@ -3,6 +3,7 @@
 
 use muster_model::{
     control::{fold::RejectReason, op::ControlOp},
+    document::BoardEdit,
     edit::{Edit, GuestEdit},
     ids::{MemberId, ReviewId},
     refusal::Refusal,
@@ -11,6 +12,7 @@ use muster_model::{
 
 use super::{
     Replica,
+    judgement::MAX_SETTINGS,
     write::{WriteResult, refuse_edit},
 };
 
@@ -35,6 +37,20 @@ impl Replica {
             self.carry_judgement_into(review, now)?;
         }
         Ok(ids)
+    }
+
+    /// Gives up the correction of `review`, and takes back what the next review would get from it.
+    pub(super) fn discard_correction(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
+        let assessment = self.snapshot().reviews.get(&review).ok_or(Refusal::NoReview)?.assessment;
+        let settings = self.state.views.settings_before_correction(review).unwrap_or_default();
+        let edits: Vec<BoardEdit> = settings
+            .into_iter()
+            .map(|setting| BoardEdit::Set { review: Some(review), setting })
+            .collect();
+        for part in edits.chunks(MAX_SETTINGS) {
+            self.write_board(assessment, part, now)?;
+        }
+        self.write_one(ControlOp::DiscardCorrection { review }, now)
     }
 
     /// Lets the user's own answers or those of `guest` count, if they facilitate the correction of `review`.

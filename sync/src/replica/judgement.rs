@@ -34,6 +34,7 @@ pub(super) fn judged_review(edit: &Edit) -> Option<ReviewId> {
     | Edit::Finish { review, .. }
     | Edit::Reveal(review)
     | Edit::CloseReview(review)
+    | Edit::DiscardCorrection(review)
     | Edit::RemoveReview(review)
     | Edit::RestoreReview(review)) = edit
     else {

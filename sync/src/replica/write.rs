@@ -227,9 +227,7 @@ impl Replica {
             }
             Edit::Rename { of, to } => self.correct_name(of, &to, now),
             Edit::SetDue { review, due } => self.write_one(Op::SetDue { review, due }, now),
-            Edit::DiscardCorrection(review) => {
-                self.write_one(Op::DiscardCorrection { review }, now)
-            }
+            Edit::DiscardCorrection(review) => self.discard_correction(review, now),
             Edit::CorrectReview { review, reason } => self.correct_review(review, reason, now),
             Edit::RemoveReview(review) => self.write_one(Op::RemoveReview { review }, now),
             Edit::RestoreReview(review) => self.restore_review(review, now),

@@ -5,6 +5,7 @@ use std::fs;
 use super::{answer_all, brief, finding_titles, report, review_with};
 use crate::{
     devices::{Device, start_review},
+    removals::send_bundle,
     reports::deliverables::export,
 };
 
@@ -102,15 +103,33 @@ fn a_correction_keeps_the_numbers_of_findings_and_reuses_none() {
 }
 
 #[test]
-fn discarding_a_correction_warns_that_its_checks_reach_the_next_review() {
+fn a_discarded_correction_leaves_the_next_review_as_it_was() {
     let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
+    let phone = ana.add_phone();
     ana.ok(&["review", "finish", "--yes"]);
-    ana.ok(&["review", "correct", "--reason", "A slip"]);
-    ana.ok(&["check", "T5", "1", "--tested", "The restore failed"]);
-    assert_says(&ana.run(&["review", "correct", "--discard"]).err, &["count in the next review"]);
-    ana.ok(&["review", "correct", "--discard", "--yes"]);
-    ana.ok(&["review", "open", "H2"]);
-    assert_says(&ana.ok(&["check", "T5"]), &["The restore failed"]);
+    // The phone hasn't heard of the signature.
+    phone.ok(&["--offline", "check", "T5", "2", "--tested", "The restore was slow"]);
+    phone.ok(&["--offline", "findings", "add", "The gate is open"]);
+    send_bundle(&phone, &ana);
+    ana.ok(&["--offline", "review", "open", "H2"]);
+    let run =
+        |review: &str, args: &[&str]| ana.ok(&[&["--offline", "--review", review], args].concat());
+    let next_review = || {
+        let commands: [&[&str]; 4] =
+            [&["check", "T5"], &["check", "L2"], &["findings"], &["target", "list"]];
+        commands.map(|it| run("H2", it)).concat()
+    };
+    let before = next_review();
+    assert_says(&before, &["The restore was slow", "The gate is open"]);
+
+    run("H1", &["review", "correct", "--reason", "A slip", "--yes"]);
+    run("H1", &["check", "T5", "1", "--tested", "The restore failed"]);
+    run("H1", &["check", "L2", "1", "--document", "No budget"]);
+    run("H1", &["findings", "add", "No night cover"]);
+    run("H1", &["target", "staffing", "4"]);
+    assert_says(&next_review(), &["The restore failed", "No budget", "No night cover"]);
+    run("H1", &["review", "correct", "--discard", "--yes"]);
+    assert_eq!(next_review(), before);
 }
 
 #[test]

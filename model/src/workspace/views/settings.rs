@@ -5,16 +5,66 @@
 
 use std::collections::BTreeSet;
 
+use super::WorkspaceViews;
 use crate::{
     control::fold::{ControlState, ReviewRecord},
     document::{AuthoredValue, SettingsPage},
     ids::{AssessmentId, Name, ReviewId},
+    judgement::JudgementKey,
     setting::{AuthoredSetting, EffectiveSetting, ReviewSettings, Setting, SettingKey},
 };
 
 /// Scopes in which to look for a setting, in this order: the review itself, earlier reviews from the latest to the
 /// first, and `None` for settings made before the first review.
 pub(super) type SettingScopes = Vec<Option<ReviewId>>;
+
+impl WorkspaceViews {
+    /// Returns the settings that take back what the correction of the review `id` would pass on to the next review.
+    /// `None` if it isn't being corrected, or its board is incomplete.
+    pub fn settings_before_correction(&self, id: ReviewId) -> Option<Vec<Setting>> {
+        let control = self.control();
+        let record =
+            control.review(id).filter(|it| it.closing.is_none() && it.signed.is_empty())?;
+        let ended = record.earlier_revisions.last()?;
+        let board =
+            self.board(record.assessment).filter(|it| it.0.has_edits(&ended.closing.board))?;
+        let heads = board.heads_until(id, &ended.closing.board, ended.correction.at);
+        let before = board.settings(Some(id), Some(heads.as_slice()));
+        let current = board.settings(Some(id), None);
+        let scopes = setting_scopes(control, record.assessment, Some(id));
+        let mut settings = Vec::new();
+        for ((scope, key), values) in &current {
+            if *scope != Some(id) || !reaches_next_review(key) {
+                continue;
+            }
+            let own = before.get(&(*scope, key.clone()));
+            let mut earlier_scopes = scopes.iter().filter(|it| *it != scope);
+            let inherited = earlier_scopes.find_map(|it| current.get(&(*it, key.clone())));
+            let old = own.or(inherited).and_then(|it| it.first());
+            let old = old.map_or_else(|| cleared(key.clone()), |it| it.value.clone());
+            if own != Some(values) && values.iter().any(|it| it.value != old) {
+                settings.push(old);
+            }
+        }
+        Some(settings)
+    }
+}
+
+/// Returns whether the next review takes over a value under `key` that came after the closing. The author line is left
+/// out, because it passes only to the member who wrote it.
+fn reaches_next_review(key: &SettingKey) -> bool {
+    matches!(key, SettingKey::Judgement(JudgementKey::Check(_) | JudgementKey::Finding(_)))
+        || (key.is_inherited() && *key != SettingKey::Judgement(JudgementKey::PreparedBy))
+}
+
+fn cleared(key: SettingKey) -> Setting {
+    match key {
+        SettingKey::Target(node) => Setting::Target { node, target_level: None },
+        SettingKey::Baselines => Setting::Baselines(BTreeSet::new()),
+        SettingKey::Fact(id) => Setting::Fact { id, number: None },
+        SettingKey::Judgement(key) => Setting::Judgement { key, value: None },
+    }
+}
 
 /// Returns the scopes that apply to `review`; those of the next review of `assessment`, if it is `None`.
 ///
