@@ -29,8 +29,9 @@ struct Differences {
 }
 
 /// Returns the people who answer more than half a level higher or lower than the others on average, each with that
-/// difference rounded to whole levels. Of two people only the higher one is returned. A person who usually chooses the
-/// level of most others is left out: their difference comes from an outlier.
+/// difference rounded to whole levels. Of two people only the higher one is returned.
+///
+/// A person who usually chooses the level of most others is left out: their difference comes from an outlier.
 pub fn find_leanings(framework: &Framework, inputs: &ScoringInputs) -> BTreeMap<MemberId, Exact> {
     // By person, then by the number of others.
     let mut sums: BTreeMap<MemberId, BTreeMap<i64, Differences>> = BTreeMap::new();

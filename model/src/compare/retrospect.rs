@@ -45,8 +45,18 @@ pub struct Retrospect {
     /// Whether the previous review is a copy from another workspace, and this one isn't.
     #[serde(default)]
     pub follows_copy: bool,
+    /// Set if the previous review was imported from a table.
+    #[serde(default)]
+    pub imported: Option<ImportedScores>,
     /// The actions that were open at the previous review or planned since, but not in this one.
     pub actions: ActionTally,
+}
+
+/// The parts of a framework that an imported table has scores for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ImportedScores {
+    Questions,
+    Groups,
 }
 
 /// The overall result of a review. Tier and score are `None` if too few questions were rated.
@@ -222,6 +232,13 @@ impl Workspace {
             has_other_edition: before.framework.hash() != self.framework_of(review)?.hash(),
             people: if previous.is_imported() { 0 } else { before.outcome.coverage.people },
             follows_copy: previous.origin().is_some() && review.origin().is_none(),
+            imported: previous.is_imported().then(|| {
+                if previous.rates_groups() {
+                    ImportedScores::Groups
+                } else {
+                    ImportedScores::Questions
+                }
+            }),
             actions: self.tally_since(previous, plan, Some(review)),
         })
     }

@@ -1,6 +1,9 @@
 //! The basis of the ratings. It only counts: to name a question that one person answered would give away their answer.
 
-use muster_model::{advice::QuestionStanding, answer::AnswerRoute, workspace::Review};
+use muster_model::{
+    advice::QuestionStanding, answer::AnswerRoute, compare::retrospect::ImportedScores,
+    workspace::Review,
+};
 use muster_view::text::i18n::tr;
 
 use crate::ReportSource;
@@ -61,23 +64,11 @@ fn count_lower_checks(review: &Review, rated: &[QuestionStanding<'_>]) -> Option
 
 fn describe_earlier_import(source: ReportSource<'_>) -> Option<String> {
     let ReportSource { workspace, review, .. } = source;
-    // Looking back is costly.
-    if review.result.is_none() || !workspace.reviews.values().any(|it| it.is_imported()) {
-        return None;
-    }
+    review.result.as_ref()?;
     let retrospect = workspace.retrospect(review)?;
-    let previous = &retrospect.previous;
-    // A review that was imported after the signature isn't the one that is compared.
-    let mut earlier = workspace.previous_result(review)?;
-    while earlier.title != previous.title {
-        earlier = workspace.previous_result(earlier)?;
-    }
-    if !earlier.is_imported() {
-        return None;
-    }
-    Some(if earlier.rates_groups() {
-        tr!("reports-earlier-groups", review = &previous.title)
-    } else {
-        tr!("reports-earlier-imported", review = &previous.title)
+    let title = &retrospect.previous.title;
+    Some(match retrospect.imported? {
+        ImportedScores::Groups => tr!("reports-earlier-groups", review = title),
+        ImportedScores::Questions => tr!("reports-earlier-imported", review = title),
     })
 }

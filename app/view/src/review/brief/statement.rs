@@ -267,7 +267,12 @@ impl fmt::Display for Statement {
                 of = *of,
                 last = last
             ),
-            Self::Moved { titles, n, is_higher } => name_moved(titles, *n, *is_higher),
+            Self::Moved { titles, n, is_higher: true } => {
+                tr!("brief-moved-higher", names = name_some(titles, *n))
+            }
+            Self::Moved { titles, n, is_higher: false } => {
+                tr!("brief-moved-lower", names = name_some(titles, *n))
+            }
             Self::Cause { cause, amount, higher, lower } => {
                 let moved = join_counts([
                     (*higher, tr!("brief-n-higher", n = *higher)),
@@ -409,15 +414,10 @@ fn name_essentials(failed: &[String], unrated: &[String], unchecked: &[String]) 
     sentences.join(" ")
 }
 
-fn name_moved(titles: &[String], total: usize, is_higher: bool) -> String {
-    let names = match total.saturating_sub(titles.len()) {
+fn name_some(titles: &[String], total: usize) -> String {
+    match total.saturating_sub(titles.len()) {
         0 => titles.join("; "),
         n => tr!("brief-and-more", names = titles.join("; "), n = n),
-    };
-    if is_higher {
-        tr!("brief-moved-higher", names = names)
-    } else {
-        tr!("brief-moved-lower", names = names)
     }
 }
 
