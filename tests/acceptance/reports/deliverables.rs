@@ -327,8 +327,17 @@ fn the_report_states_its_basis_and_marks_split_and_decided_ratings() {
             "not a target that the organisation set",
             "The earlier review, 2020 H1, was imported",
             "(as decided).",
+        ],
+    );
+    assert_lacks(&export(&ana, "md", &[]), &["Answers two levels or more apart"]);
+    ana.ok(&["members", "add", "Vera", "--dimensions", "all"]);
+    ana.ok(&["answer", "T3", "1", "--for", "Vera"]);
+    ana.ok(&["answer", "L4", "2", "--for", "Vera"]);
+    assert_has(
+        &export(&ana, "md", &[]),
+        &[
             "**Note**: Answers two levels or more apart; rating set by decision",
-            "| 2.5 | Partial | Answers two levels or more apart |",
+            "| 2 | Partial | Answers two levels or more apart |",
         ],
     );
 }

@@ -137,7 +137,8 @@ fn rating_remark(review: &Review, question: &NodeId, outcome: &QuestionOutcome) 
         return "";
     }
     let spread = review.disagreements.iter().find(|it| it.question == *question);
-    let range = spread.and_then(|it| it.range.as_ref());
+    // With two answers, the mark and the rating would give away both.
+    let range = spread.filter(|it| it.n > 2).and_then(|it| it.range.as_ref());
     let is_split = range.is_some_and(|(low, high)| high - low >= Exact::whole(2));
     match (is_split, outcome.how.is_agreed()) {
         (true, true) => tr!("reports-rating-split-decided"),
