@@ -63,6 +63,9 @@ pub(super) struct ReportFacts {
     /// Sentences on how the ratings came about.
     #[serde(skip)]
     pub(super) basis: Vec<String>,
+    /// Those of them that the summary repeats below its scores.
+    #[serde(skip)]
+    pub(super) caveats: Vec<String>,
     /// Sentences that count late and excluded answers and marked devices, for the appendix.
     #[serde(skip)]
     pub(super) irregularities: Vec<String>,
@@ -183,6 +186,7 @@ impl ReportFacts {
             values: result.map(|it| values::gather_values(source, it)).unwrap_or_default(),
             participants: participants::list_participants(source),
             basis: basis::describe_basis(source),
+            caveats: basis::describe_caveats(source),
             irregularities: participants::count_irregularities(source),
             later_targets: labels::later_targets(framework, review),
             actions: actions::gather_actions(source, &plan),

@@ -329,6 +329,7 @@ fn the_report_states_its_basis_and_marks_split_and_decided_ratings() {
             "(as decided).",
         ],
     );
+    assert_has(&export(&ana, "md", &["--summary"]), &["than someone had answered: 1 of 2."]);
     assert_lacks(&export(&ana, "md", &[]), &["Answers two levels or more apart"]);
     ana.ok(&["members", "add", "Vera", "--dimensions", "all"]);
     ana.ok(&["answer", "T3", "1", "--for", "Vera"]);

@@ -46,6 +46,7 @@ pub(super) fn compose_summary(facts: &ReportFacts) -> Vec<Block> {
     }
     if !brief.scores.rows.is_empty() {
         out.push(Block::Chart(scores::draw_scores(&brief.scores.chart(), CHART_WIDTH)));
+        out.extend((!facts.caveats.is_empty()).then(|| Block::Aside(facts.caveats.join(" "))));
     }
     if unresolved_findings(brief).next().is_some() {
         let first = unresolved_findings(brief).take(MAX_LISTED);

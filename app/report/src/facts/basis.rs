@@ -30,6 +30,18 @@ pub(super) fn describe_basis(source: ReportSource<'_>) -> Vec<String> {
     out
 }
 
+/// Returns the sentences without which the summary's scores would mislead.
+pub(super) fn describe_caveats(source: ReportSource<'_>) -> Vec<String> {
+    let ReportSource { workspace, review, .. } = source;
+    let mut out = Vec::new();
+    out.extend(count_lower_checks(review, &review.ranked_questions(source.framework)));
+    let imported = workspace.retrospect(review).and_then(|it| it.imported);
+    if matches!(imported, Some(ImportedScores::Groups)) {
+        out.extend(describe_earlier_import(source));
+    }
+    out
+}
+
 fn count_interviews(review: &Review) -> Option<String> {
     let states = review.lanes.values().flat_map(|it| it.counted.values());
     let routes: Vec<Option<AnswerRoute>> = states
