@@ -209,7 +209,7 @@ brief-headline-also-unchecked = { $headline }; { $n } more { $n ->
     [one] has
    *[other] have
 } yet to pass a new check
-brief-essentials-are = Essentials are the subjects that the framework puts first.
+brief-essentials-are = Essentials are the subjects with the highest priority.
 brief-essentials-failed = Those found to fall short: { $names }.
 brief-essentials-unchecked = Essentials awaiting a new check: { $names }.
 brief-essentials-unrated = Essentials without a rating: { $names }.

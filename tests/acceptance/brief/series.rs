@@ -42,7 +42,7 @@ fn a_decision_and_its_finding_stand_until_they_are_taken_up_again() {
         &page(&ana),
         &[
             "as it was in H1",
-            "Essentials are the subjects that the framework puts first.",
+            "Essentials are the subjects with the highest priority.",
             "Those found to fall short: Backup and restore.",
             "1. Backup and restore (still open since H1)",
             "1 earlier finding: 1 still open.",
