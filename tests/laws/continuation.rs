@@ -32,6 +32,7 @@ pub(crate) fn check_copy(world: &mut World, now: Timestamp) {
         it.device(FACILITATOR).replica.commit_edit(open, now.plus_millis(2)).unwrap();
         it.snapshot(FACILITATOR)
     });
+    assert_eq!(old.is_continued_in(&new), !old.continuation().reviews.is_empty());
     for original in old.reviews.values() {
         let copy = new.reviews.values().find(|it| it.title == original.title).unwrap();
         for (one, other) in describe(&old, original, now).iter().zip(&describe(&new, copy, now)) {

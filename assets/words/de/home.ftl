@@ -100,4 +100,4 @@ home-replied = Rücklauf: { $n } von { $of }
 home-answered = { $n } von { $of } beantwortet
 home-deadline = Frist: { $day }
 home-review-awaited = Der nächste Durchgang von { $name } ist überfällig. Die Leitung oder die Moderation muss ihn beginnen.
-home-leaderless = Dieses Gerät hat seit einem Monat nichts von ihnen gehört. Falls sie ausgeschieden sind, können Sie ohne sie weitermachen.
+home-leaderless = Dieses Gerät hat seit mindestens einem Monat nichts von ihnen gehört. Falls sie ausgeschieden sind, können Sie ohne sie weitermachen.

@@ -99,4 +99,4 @@ home-replied = { $n } of { $of } replied
 home-answered = You answered { $n } of { $of }
 home-deadline = Due { $day }
 home-review-awaited = The next review of { $name } is overdue. An owner or facilitator has to start it.
-home-leaderless = This device hasn't heard from any of them for a month. If they have left, you can go on without them.
+home-leaderless = This device hasn't heard from any of them for at least a month. If they have left, you can go on without them.

@@ -59,6 +59,13 @@ impl Workspace {
         taken
     }
 
+    /// Returns whether `other` has a copy of the latest review that can be taken along from here.
+    pub fn is_continued_in(&self, other: &Self) -> bool {
+        let Some(latest) = self.continuation().reviews.pop() else { return false };
+        let mut origins = other.reviews.values().filter_map(|it| it.origin());
+        self.id != other.id && origins.any(|it| it.fingerprint == latest.fingerprint)
+    }
+
     /// Returns the origin for a copy of `review`, with this workspace's member ids. A copy passes its own origin on,
     /// unless it was signed here.
     pub fn origin_for_copy(&self, review: &Review) -> Option<ReviewOrigin> {

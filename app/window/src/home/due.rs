@@ -91,8 +91,11 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>, agenda: &Agen
 /// Names the overdue reviews that others have to start, with the way out if they are gone. Returns whether there are any.
 fn draw_awaited_reviews(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>) -> bool {
     let (today, all) = (local_time::local_day(cx.now), &cx.node_state.workspaces);
-    let waiting: Vec<_> =
-        all.values().filter(|it| awaits_next_review(&it.workspace, today)).collect();
+    let waiting: Vec<_> = all
+        .values()
+        .filter(|it| awaits_next_review(&it.workspace, today))
+        .filter(|old| !all.values().any(|new| old.workspace.is_continued_in(&new.workspace)))
+        .collect();
     for synced in &waiting {
         let workspace = &synced.workspace;
         text::body(ui, &tr!("home-review-awaited", name = &workspace.name));
