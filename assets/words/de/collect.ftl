@@ -77,6 +77,7 @@ collect-invited = { $n ->
     [one] Eingeladen · gilt bis { $day }
    *[other] { $n } können bis { $day } beitreten
 }
+collect-invited-plain = Eingeladen
 collect-invitation-expired = Einladung abgelaufen
 collect-invitation-withdrawn = Einladung zurückgezogen
 collect-count = { $state } · { $answered } von { $total }

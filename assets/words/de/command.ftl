@@ -18,7 +18,7 @@ command-page-room = Der Raum
 command-page-settings = Einstellungen
 
 command-go-welcome = Organisation anlegen
-command-go-home = Start: Fälliges und alle Organisationen
+command-go-home = Start: alle Organisationen
 command-go-join = Einladung annehmen
 command-go-overview = Antworten sammeln
 command-go-new-review = Neuen Durchgang eröffnen

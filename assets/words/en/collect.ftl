@@ -77,6 +77,7 @@ collect-invited = { $n ->
     [one] Invited · valid until { $day }
    *[other] { $n } can join until { $day }
 }
+collect-invited-plain = Invited
 collect-invitation-expired = Invitation expired
 collect-invitation-withdrawn = Invitation withdrawn
 collect-count = { $state } · { $answered } of { $total }

@@ -18,7 +18,7 @@ command-page-room = The room
 command-page-settings = Settings
 
 command-go-welcome = Add an organisation
-command-go-home = Home: what is due, and all organisations
+command-go-home = Home: all organisations
 command-go-join = Accept an invitation
 command-go-overview = Collect answers
 command-go-new-review = Open a new review

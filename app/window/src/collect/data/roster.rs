@@ -82,6 +82,8 @@ pub(super) fn invitation_row(workspace: &Workspace, invite: &Invite, now: Timest
         (RowStage::Outside, tr!("collect-invitation-withdrawn").to_owned())
     } else if invite.expires <= now {
         (RowStage::NotAsked, tr!("collect-invitation-expired").to_owned())
+    } else if invite.expires == Invite::WHILE_COLLECTING && invite.uses_left == 1 {
+        (RowStage::Invited, tr!("collect-invited-plain").to_owned())
     } else {
         let day = muster_view::text::members::describe_expiry(invite.expires, |it| {
             labels::format_day(local_time::local_day(it))
