@@ -265,6 +265,7 @@ brief-questions-moved = Of { $of } { $of ->
    *[other] are
 } higher and { $lower } lower.
 brief-moved-higher = Rated higher: { $names }.
+brief-moved-levels = { $title }, from level { $before } to { $after }
 brief-moved-lower = Rated lower: { $names }.
 brief-n-higher = { $n } { $n ->
     [one] question

@@ -304,7 +304,9 @@ fn a_lost_tier_is_said_first_and_failed_essentials_qualify_the_headline() {
 fn subjects_that_fell_are_named_and_essentials_come_first() {
     let (_temp_dir, ana) = review_with(&[("Ben", 3)]);
     repeat_review(&ana, "H2", &["Ben"]);
-    for question in ["L1", "L2", "L3", "T5"] {
+    ana.ok(&["answer", "T5", "2", "--for", "Ben"]);
+    assert_says(&page(&ana), &["Rated lower: Backup and restore, from level ", " to 2."]);
+    for question in ["L1", "L2", "L3"] {
         ana.ok(&["answer", question, "2", "--for", "Ben"]);
     }
     assert_says(&page(&ana), &["Rated lower: Backup and restore; ", "; and 1 more."]);

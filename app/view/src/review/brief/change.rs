@@ -273,7 +273,7 @@ pub(super) fn describe_moved(source: &BriefSource<'_>, direction: Ordering) -> O
     let mut questions = framework.questions();
     questions.retain(|it| moved.get(&it.id).is_some_and(may_be_named));
     questions.sort_by_key(|it| !it.essential);
-    let titles: Vec<String> = questions
+    let mut titles: Vec<String> = questions
         .into_iter()
         .map(|it| framework.short_title(it).to_owned())
         .filter(|it| is_short_title(it))
@@ -281,6 +281,16 @@ pub(super) fn describe_moved(source: &BriefSource<'_>, direction: Ordering) -> O
         .collect();
     if titles.is_empty() {
         return None;
+    }
+    // The page has room for the levels of one subject only.
+    if direction.is_lt() && moved.len() == 1 {
+        for (title, it) in titles.iter_mut().zip(moved.values()) {
+            let (before, after) =
+                (labels::format_figure(&it.before), labels::format_figure(&it.after));
+            let text =
+                tr!("brief-moved-levels", title = title.as_str(), before = before, after = after);
+            *title = text;
+        }
     }
     Some(Statement::Moved { titles, n: moved.len(), is_higher: direction.is_gt() })
 }
