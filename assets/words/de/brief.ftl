@@ -256,7 +256,7 @@ brief-questions-moved = Von { $of } auch in { $last } bewerteten { $of ->
    *[other] liegen
 } { $higher } höher und { $lower } niedriger.
 brief-moved-higher = Höher bewertet: { $names }.
-brief-moved-levels = { $title }, von Stufe { $before } auf { $after }
+brief-moved-levels = { $title }, von Reifegrad { $before } auf { $after }
 brief-moved-lower = Niedriger bewertet: { $names }.
 brief-n-higher = { $n } { $n ->
     [one] Frage
