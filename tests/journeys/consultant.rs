@@ -93,7 +93,7 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
         assert!(report.contains(text), "{text}");
     }
     assert!(
-        report.contains("Assessed by Mara Okonjo: 1 tested")
+        report.contains("Assessed by Mara Okonjo: 1 subject tested")
             && report.contains("five different owners")
     );
     for text in ["DRAFT", NOTE, "another client"] {

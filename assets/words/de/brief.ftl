@@ -218,7 +218,10 @@ brief-imported-converted = Die Bewertungen wurden aus „{ $file }“ importiert
 brief-basis-imported = Importierter Durchgang
 brief-basis-no-answers = Ohne Antworten von Befragten
 brief-basis-assessed = Geprüft von { $names }: { $parts }
-brief-n-tested = { $n } getestet
+brief-n-tested = { $n } { $n ->
+    [one] Thema
+   *[other] Themen
+} getestet
 brief-n-documents = { $n } anhand von Dokumenten
 brief-n-people = Antworten von { $n } { $n ->
     [one] Person

@@ -224,7 +224,10 @@ brief-imported-converted = The ratings were imported from “{ $file }”, where
 brief-basis-imported = Imported review
 brief-basis-no-answers = Without answers from respondents
 brief-basis-assessed = Assessed by { $names }: { $parts }
-brief-n-tested = { $n } tested
+brief-n-tested = { $n } { $n ->
+    [one] subject
+   *[other] subjects
+} tested
 brief-n-documents = { $n } checked against documents
 brief-n-people = answers from { $n } { $n ->
     [one] person

@@ -207,7 +207,7 @@ fn a_check_outranks_claims_and_decisions_and_the_report_says_what_was_examined()
     assert_eq!(finding_titles(&ana), ["Backup and restore"]);
     assert_says(
         &page(&ana),
-        &["Assessed by Ana: 1 tested, 1 checked against documents", "The restore failed."],
+        &["Assessed by Ana: 1 subject tested, 1 checked against documents", "The restore failed."],
     );
     assert_says(&report(&ana, &[]), &["What was examined", "Minutes of the board.", "restore.log"]);
     for day in ["2001-01-01", "2999-01-01"] {

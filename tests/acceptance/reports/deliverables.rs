@@ -323,17 +323,19 @@ fn the_report_states_its_basis_and_marks_split_and_decided_ratings() {
         &[
             "in interviews: 1 of 79.",
             "without a check: 1 of 40.",
-            "than someone had answered: 1 of 2.",
             "not a target that the organisation set",
             "The earlier review, 2020 H1, was imported",
             "(as decided).",
         ],
     );
-    assert_has(&export(&ana, "md", &["--summary"]), &["than someone had answered: 1 of 2."]);
-    assert_lacks(&export(&ana, "md", &[]), &["Answers two levels or more apart"]);
+    assert_lacks(
+        &export(&ana, "md", &[]),
+        &["Answers two levels or more apart", "than someone had"],
+    );
     ana.ok(&["members", "add", "Vera", "--dimensions", "all"]);
     ana.ok(&["answer", "T3", "1", "--for", "Vera"]);
     ana.ok(&["answer", "L4", "2", "--for", "Vera"]);
+    assert_has(&export(&ana, "md", &["--summary"]), &["than someone had answered: 1 of 2."]);
     assert_has(
         &export(&ana, "md", &[]),
         &[

@@ -110,6 +110,7 @@ fn score_slide(facts: &ReportFacts, brief: &Brief) -> Slide {
     let lead = sealed
         .into_iter()
         .chain(to_lines(change.into_iter().chain(coverage)))
+        .chain(facts.caveats.iter().cloned())
         .chain([brief.note.clone()]);
     let outdated = brief.summary.is_outdated.then(|| tr!("brief-summary-outdated").to_owned());
     let column = |heading: &str, lines: Vec<String>| {

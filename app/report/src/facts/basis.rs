@@ -64,6 +64,8 @@ fn count_single_answers(review: &Review, rated: &[QuestionStanding<'_>]) -> Opti
 }
 
 fn count_lower_checks(review: &Review, rated: &[QuestionStanding<'_>]) -> Option<String> {
+    // The report names the checked subjects and the participants. Among one or two, this count would point at a person.
+    review.result.as_ref().filter(|it| it.coverage.people > 2)?;
     let (mut n, mut of) = (0_usize, 0_usize);
     for it in rated.iter().filter(|it| review.check_of(&it.question.id).is_some()) {
         let chosen = review.chosen_levels(&it.question.id);
