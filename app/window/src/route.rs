@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use muster_guests::intake::ReceivedResponse;
 use muster_model::{
     control::op::RenameTarget,
-    ids::{ActionId, MemberId, NodeId, ReviewId, WorkspaceId},
+    ids::{ActionId, FrameworkHash, MemberId, NodeId, ReviewId, WorkspaceId},
     plan::ActionOrigin,
 };
 
@@ -53,7 +53,7 @@ pub enum Route {
     /// Saves a bundle with the changes that a member lacks, or else with all.
     SaveBundleFor(Option<MemberId>),
     /// Asks for a table with an earlier review, and previews it.
-    ChooseEarlierReview,
+    ChooseEarlierReview(Option<FrameworkHash>),
     /// Passes a file to the page that reads files with its extension.
     ReadFile(PathBuf),
     /// Reads a table of answers: an earlier review or a reply.

@@ -95,6 +95,7 @@ frameworks-found-groups = { $n ->
 frameworks-found = Erkannt: { $what }
 frameworks-copyright-none = Copyright: in der Quelle nicht genannt; zuerst klären, ob die Nutzung erlaubt ist
 frameworks-copyright = Copyright: { $copyright }
+frameworks-no-ratings = Dieser Schritt übernimmt keine Bewertungen. Dafür abbrechen, eine Organisation anlegen und „Früheren Durchgang importieren“ wählen.
 frameworks-writing = Wird geschrieben
 frameworks-keep = Auf diesem Gerät aufbewahren
 frameworks-doubt-left-out = Zeilen, die ausgelassen würden: { $rows } von { $total }

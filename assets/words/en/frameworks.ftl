@@ -95,6 +95,7 @@ frameworks-found-groups = { $n ->
 frameworks-found = Found: { $what }
 frameworks-copyright-none = Copyright: not stated in the source; make sure that you may use it
 frameworks-copyright = Copyright: { $copyright }
+frameworks-no-ratings = This step takes no ratings. For those, cancel, create an organisation and choose “Import an earlier review”.
 frameworks-writing = Saving the framework
 frameworks-keep = Keep on this device
 frameworks-doubt-left-out = Rows that would be left out: { $rows } of { $total }

@@ -6,7 +6,11 @@ use std::{path::PathBuf, sync::Arc};
 use egui::{Context, Ui};
 use muster_formats::SourceFile;
 use muster_guests::intake;
-use muster_model::{ids::ReviewId, time::Date, workspace::Workspace};
+use muster_model::{
+    ids::{FrameworkHash, ReviewId},
+    time::Date,
+    workspace::Workspace,
+};
 use muster_system::local_time;
 use muster_view::{
     review::{
@@ -70,10 +74,12 @@ impl AnswerTableDraft {
     }
 }
 
-/// Returns a function that reads a file in the background. The table may become answers in `review`.
+/// Returns a function that reads a file in the background. The table may become answers in `review`. The
+/// framework `chosen` is tried first.
 fn table_reader(
     cx: &mut PageContext<'_, Drafts>,
     review: Option<ReviewId>,
+    chosen: Option<FrameworkHash>,
 ) -> Option<impl FnOnce(&SourceFile<'_>) -> Result<TableImport, String> + use<>> {
     let workspace: Arc<Workspace> = Arc::clone(&cx.synced_workspace()?.workspace);
     let (preferred, library) = (cx.review().map(|it| it.assessment), cx.state.library_folders());
@@ -82,17 +88,17 @@ fn table_reader(
     let data_dir = cx.state.data_dir.clone();
     Some(move |source: &SourceFile<'_>| {
         let requests = requests.wait().map_err(|it| it.headline)?;
-        TableImport::open(
-            source,
-            frameworks,
-            TableContext { workspace, requests, review, data_dir },
-        )
+        let context = TableContext { workspace, requests, review, data_dir };
+        let Some(chosen) = chosen else { return TableImport::open(source, frameworks, context) };
+        let mut frameworks: Vec<_> = frameworks.collect();
+        frameworks.sort_by_key(|it| it.hash() != chosen);
+        TableImport::open(source, frameworks, context)
     })
 }
 
-/// Lets the user choose the file of an earlier review, and shows it.
-pub fn choose_file(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
-    let Some(read) = table_reader(cx, None) else { return };
+/// Lets the user choose the file of an earlier review, and shows it. The framework `chosen` is tried first.
+pub fn choose_file(ctx: &Context, cx: &mut PageContext<'_, Drafts>, chosen: Option<FrameworkHash>) {
+    let Some(read) = table_reader(cx, None, chosen) else { return };
     cx.drafts.answer_table.reading = files::open_with(ctx, tr!("tables-title"), |path| {
         let bytes = files::read_small_file(path)?.bytes;
         let table = read(&SourceFile { path: &path.to_string_lossy(), bytes: &bytes })?;
@@ -103,7 +109,7 @@ pub fn choose_file(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
 /// Shows a dropped table of another tool. Any other file is passed on as a reply.
 pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
     let review = cx.review().map(|it| it.id);
-    let Some(read) = table_reader(cx, review) else { return };
+    let Some(read) = table_reader(cx, review, None) else { return };
     cx.drafts.answer_table.reading = Task::spawn(ctx.clone(), move || {
         let file = files::read_small_file(&path).ok().filter(|_| !intake::is_reply(&path));
         let table = file.and_then(|file| {
@@ -117,7 +123,7 @@ pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathB
 /// Opens the page for a file that was read, and closes it once the table is imported.
 pub fn finish_tasks(ctx: &Context, cx: &mut PageContext<'_, Drafts>) {
     if std::mem::take(&mut cx.drafts.answer_table.is_requested) {
-        choose_file(ctx, cx);
+        choose_file(ctx, cx, None);
     }
     match cx.drafts.answer_table.reading.take() {
         None => {}

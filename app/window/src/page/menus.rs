@@ -86,7 +86,7 @@ pub fn draw_review_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
             draw_divider(ui);
             draw_command(ui, cx, WindowCommand::Go(Screen::NewReview));
             if picker::list_entry(ui, false, tr!("tables-title")).clicked() {
-                cx.route(Route::ChooseEarlierReview);
+                cx.route(Route::ChooseEarlierReview(None));
             }
         } else {
             draw_continuation(ui, cx);

@@ -119,7 +119,7 @@ pub(super) fn draw_history(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             && rights::may_import_review(cx)
             && Button::ghost(tr!("tables-title")).ui(ui).clicked()
         {
-            cx.route(Route::ChooseEarlierReview);
+            cx.route(Route::ChooseEarlierReview(None));
         }
     });
     if cx.drafts.page.detail == Some(Detail::History) {

@@ -242,7 +242,8 @@ fn draw_footer(
         form.shows_more = !form.shows_more;
     }
     if rights::may_import_review(cx) && Button::ghost(tr!("tables-title")).ui(ui).clicked() {
-        cx.route(Route::ChooseEarlierReview);
+        let chosen = cx.drafts.new_review.form(workspace).framework;
+        cx.route(Route::ChooseEarlierReview(chosen));
     }
     if is_opening {
         feedback::waiting(ui, tr!("new-review-being-opened"));

@@ -202,7 +202,7 @@ pub fn follow(ctx: &egui::Context, cx: &mut ShellContext<'_>, route: Route) {
         Route::RestoreLocked(path) => restore::open_for_locked(&mut cx.for_setup(), path),
         Route::ChooseBundle => bundles::choose_bundle(ctx, &mut cx.for_setup()),
         Route::SaveBundleFor(recipient) => bundles::save_for(&mut cx.for_setup(), recipient),
-        Route::ChooseEarlierReview => answer_table::choose_file(ctx, &mut cx.for_intake()),
+        Route::ChooseEarlierReview(it) => answer_table::choose_file(ctx, &mut cx.for_intake(), it),
         Route::ReadFile(path) => dropped_files::open_file(ctx, cx, path),
         Route::ReadTable(path) => dropped_files::read_answers(ctx, cx, path),
         Route::Thank => {
