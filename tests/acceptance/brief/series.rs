@@ -309,7 +309,10 @@ fn subjects_that_fell_are_named_and_essentials_come_first() {
     for question in ["L1", "L2", "L3"] {
         ana.ok(&["answer", question, "2", "--for", "Ben"]);
     }
-    assert_says(&page(&ana), &["Rated lower: Backup and restore; ", "; and 1 more."]);
+    assert_says(&page(&ana), &["Rated lower: Backup and restore; "]);
+    assert!(!page(&ana).contains("and 1 more"));
+    ana.ok(&["answer", "S2", "2", "--for", "Ben"]);
+    assert_says(&page(&ana), &["Rated lower: ", "; and 2 more."]);
 }
 
 #[test]

@@ -22,7 +22,7 @@ use super::{
 };
 use crate::text::{i18n::tr, labels};
 
-/// Maximum number of moved questions that a sentence names.
+/// Maximum number of moved questions that a sentence names before it counts the others.
 const MAX_NAMED: usize = 3;
 
 /// A question that is rated otherwise than last time.
@@ -277,7 +277,7 @@ pub(super) fn describe_moved(source: &BriefSource<'_>, direction: Ordering) -> O
         .into_iter()
         .map(|it| framework.short_title(it).to_owned())
         .filter(|it| is_short_title(it))
-        .take(MAX_NAMED)
+        .take(if moved.len() == MAX_NAMED + 1 { moved.len() } else { MAX_NAMED })
         .collect();
     if titles.is_empty() {
         return None;

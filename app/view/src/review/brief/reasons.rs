@@ -10,7 +10,7 @@ use muster_model::{
     },
 };
 
-use super::{ScoredReview, headline};
+use super::{ScoredReview, headline, list_some};
 use crate::text::{
     explain,
     i18n::tr,
@@ -105,12 +105,9 @@ fn describe_next_levels(now: ScoredReview<'_>) -> Vec<String> {
 }
 
 fn name_questions(framework: &Framework, ids: &[NodeId]) -> String {
-    let nodes = ids.iter().take(MAX_NAMED).filter_map(|it| framework.node(it));
-    let names = nodes.map(|it| framework.short_title(it)).collect::<Vec<_>>().join("; ");
-    match ids.len().saturating_sub(MAX_NAMED) {
-        0 => names,
-        n => tr!("brief-and-more", names = names, n = n),
-    }
+    let nodes = ids.iter().filter_map(|it| framework.node(it));
+    let titles: Vec<_> = nodes.map(|it| framework.short_title(it)).collect();
+    list_some(&titles, "; ", MAX_NAMED)
 }
 
 /// Describes a condition that holds, if its figures tell a reader something.

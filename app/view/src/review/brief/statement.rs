@@ -364,8 +364,9 @@ pub(crate) fn join_counts<const N: usize>(parts: [(usize, String); N]) -> String
     parts.into_iter().filter(|it| it.0 > 0).map(|it| it.1).collect::<Vec<_>>().join(", ")
 }
 
-/// Lists the first `items`, and counts the others.
+/// Lists the first `items`, and counts the others. A single other one is named too.
 pub(crate) fn list_some<T: ToString>(items: &[T], separator: &str, most: usize) -> String {
+    let most = if items.len() == most + 1 { items.len() } else { most };
     let names = to_lines(items.iter().take(most)).join(separator);
     match items.len().saturating_sub(most) {
         0 => names,
