@@ -1,7 +1,7 @@
 # Einladen: für wen, das Ticket, offene Einladungen.
 
 invite-saved = Die Einladung liegt in { $path }
-invite-saved-about = Wer die Datei hat, kann damit beitreten
+invite-saved-about = Die Datei nur an Eingeladene weitergeben
 invite-another-place = Wählen Sie einen anderen Speicherort
 invite-way-question = Auf welchem Weg sollen die Antworten kommen?
 invite-way-folder = Über einen geteilten Ordner

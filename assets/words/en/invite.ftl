@@ -1,7 +1,7 @@
 # Invite: for whom, the ticket, invitations that stand.
 
 invite-saved = Invitation saved to { $path }
-invite-saved-about = Anyone with this file can join
+invite-saved-about = Give this file only to those you invite
 invite-another-place = Choose another location
 invite-way-question = How should answers travel?
 invite-way-folder = Through a shared folder
