@@ -228,8 +228,12 @@ fn member_row(
 fn needs_telling(context: &CollectContext<'_>, member: &Member) -> bool {
     let CollectContext { workspace, review, .. } = *context;
     let lane = review.lanes.get(&member.id).filter(|it| workspace.shows_progress(review, it));
+    // A former guest was a member before their first device joined.
+    let first_device = member.own_devices().next().map(|it| it.device);
+    let mut admissions = workspace.invites.values().flat_map(|it| &it.joined);
     !member.guest
         && member.joined <= review.opened
+        && !admissions.any(|(device, op)| Some(*device) == first_device && op.at > review.opened)
         && lane.is_none_or(|it| it.answers.is_empty())
         && context.is_collecting()
         && context.may(Permission::Ask(review.id))
