@@ -159,6 +159,14 @@ fn an_invited_person_is_named_and_answers_with_a_file_attached_while_the_inviter
 }
 
 #[test]
+fn a_waiting_request_leads_to_no_step_in_another_organisation() {
+    let (old, new) = (SharedWorkspace::new(), SharedWorkspace::new());
+    let ticket = new.ana.ok(&["invite", "--role", "observer"]);
+    let output = old.ana.run(&["join", ticket.trim(), "--me", "Sam", "--folder", &new.folder]);
+    assert!(output.code == 0 && !output.err.contains("Next:"), "{output:?}");
+}
+
+#[test]
 fn answers_to_a_revoked_invitation_are_not_called_sent_and_go_with_the_next_one() {
     let shared = SharedWorkspace::new();
     let (ana, fay) = (&shared.ana, shared.device("fay"));

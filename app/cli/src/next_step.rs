@@ -114,6 +114,14 @@ fn find_step(session: &CliSession, last: &LastStep) -> Option<NextStep> {
         return (*last == LastStep::Joined)
             .then(|| step("review status", "leads to your questions once you are let in"));
     };
+    let state = session.node_state();
+    if *last == LastStep::Joined
+        && !state.pending_joins.is_empty()
+        && state.pending_joins.iter().all(|it| it.workspace != synced.workspace.id)
+    {
+        // The request waits, and any step would be about another workspace.
+        return None;
+    }
     if synced.workspace.me.is_some() && synced.workspace.check_version().is_err() {
         return None;
     }
