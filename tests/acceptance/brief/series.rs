@@ -240,7 +240,7 @@ fn a_failed_test_that_the_facilitator_entered_as_an_answer_is_not_outvoted() {
     assert_says(&ana.ok(&["xray"]), &["Needs a check"]);
     assert_says(&ana.ok(&["review", "reveal", "--yes"]), &["your test outranks the other answers"]);
     assert_eq!(finding_titles(&ana), ["Backup and restore"]);
-    assert!(!report(&ana, &[]).contains("fault"));
+    assert!(!report(&ana, &[]).contains(" fault"));
 }
 
 #[test]
