@@ -214,13 +214,6 @@ fn draw_checks(
     task: &Task<Committed>,
 ) {
     feedback::failure(ui, task.error());
-    if cx.drafts.page.has_unsaved_check {
-        feedback::warning_card(
-            ui,
-            tr!("results-finish-open-check"),
-            tr!("results-finish-open-check-means"),
-        );
-    }
     let cautions = match plan {
         Ok(plan) => plan.cautions(),
         Err(reason) => return feedback::warning_card(ui, reason, ""),
@@ -236,7 +229,10 @@ fn draw_checks(
     }
     let moved = task.value().map(|_| Advice::new(tr!("results-finish-result-moved"), ""));
     let cautions = cautions.iter().map(|it| describe_with_titles(shown.workspace, it));
-    feedback::warnings(ui, moved.into_iter().chain(cautions));
+    let unsaved = cx.drafts.page.has_unsaved_check.then(|| {
+        Advice::new(tr!("results-finish-open-check"), tr!("results-finish-open-check-means"))
+    });
+    feedback::warnings(ui, moved.into_iter().chain(unsaved).chain(cautions));
 }
 
 /// Describes a caution. A headline that counts weak points also names them, because their details may be folded away.
