@@ -185,7 +185,8 @@ impl World {
 
     /// Returns the snapshot of the device called `name`.
     pub fn snapshot(&mut self, name: &str) -> Workspace {
-        self.device(name).replica.snapshot()
+        let Device { replica, disk_fault, .. } = self.device(name);
+        disk_fault.without_faults(|| replica.snapshot())
     }
 
     /// Advances the time by a second and returns it.
