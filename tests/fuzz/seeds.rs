@@ -8,6 +8,8 @@ use std::{
     path::PathBuf,
 };
 
+// The libraries call its counters for coverage, so it has to be linked.
+use libfuzzer_sys as _;
 use muster_fuzz::{golden_path, open_replica};
 use muster_sync::{
     answer_opener::AnswerOpener,
