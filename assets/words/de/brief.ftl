@@ -357,6 +357,7 @@ brief-refusal-check-superseded = zu dieser Frage gibt es eine jüngere Prüfung 
 brief-check-why-conflict = Zwei Prüfungen weichen ab; die niedrigere zählt
 brief-observed-earlier = Früher beobachtet: { $text }
 brief-moved-unlisted = Fragen, die sich aus sonstigen Ursachen verändert haben, sind nicht aufgeführt.
+brief-strength-unchecked = nicht geprüft
 brief-strength-checked = { $title } ({ $level }, geprüft)
 brief-as-decided = { $text } (laut Entscheidung).
 brief-reported = { $text } (laut Antworten).

@@ -117,7 +117,7 @@ reports-from-interviews = In Interviews erfasste Antworten: { $n } von { $of }.
 reports-from-one-person = Bewertungen, die ohne Prüfung auf der Antwort einer einzigen Person beruhen: { $n } von { $of }.
 reports-lower-checks = Prüfungen, die einen niedrigeren Reifegrad ergaben, als jemand angegeben hatte: { $n } von { $of }. Es zählt der Reifegrad der Prüfung.
 reports-expected-by-default = Der erwartete Reifegrad ist die Vorgabe von Muster für dieses Rahmenwerk, kein Ziel der Organisation.
-reports-expected-by-target = Der erwartete Reifegrad ist das gesetzte Ziel, sonst die Vorgabe von Muster für dieses Rahmenwerk. Bei einem Kernthema liegt er nie unter dieser Vorgabe.
+reports-expected-by-target = Der erwartete Reifegrad ist das gesetzte Ziel, sonst die Vorgabe von Muster für dieses Rahmenwerk. Bei einem Kernthema liegt er nie unter dieser Vorgabe. Das Ziel einer Dimension ist ihr Wert, wenn alle Ziele erreicht sind; Themen ohne Ziel zählen mit ihrer jetzigen Bewertung.
 reports-earlier-imported = Das frühere Ergebnis, { $review }, wurde aus einer Tabelle importiert.
 reports-earlier-groups = Das frühere Ergebnis, { $review }, wurde aus einer Tabelle importiert, die ganze Gruppen von Fragen bewertet. Ein Unterschied kann allein an der Methode liegen.
 reports-rating-decided = Bewertung durch Entscheidung festgelegt
@@ -174,10 +174,10 @@ reports-sealed =
        *[other] Auf dem Gerät, das diesen Bericht erstellt hat, waren die Antworten von { $n } Personen nicht lesbar.
     }
 reports-secrecy-blind =
-    blind: Wer antwortete, sah die Antworten der anderen erst nach dem Ende des Sammelns; Moderation und Leitung konnten sie
+    blind: Wer antwortete, sah die Antworten der anderen während des Sammelns nicht; Moderation und Leitung konnten sie
     vorher lesen
 reports-secrecy-blind-named =
-    blind: Wer antwortete, sah die Antworten der anderen erst nach dem Ende des Sammelns; Moderation und Leitung konnten sie
+    blind: Wer antwortete, sah die Antworten der anderen während des Sammelns nicht; Moderation und Leitung konnten sie
     vorher lesen ({ $names })
 reports-secrecy-open = offen: Mitglieder konnten jede Antwort jederzeit lesen
 reports-secrecy-strict = streng blind: vor dem Ende des Sammelns konnte niemand die Antworten der anderen sehen, auch Moderation und Leitung nicht

@@ -366,6 +366,7 @@ brief-refusal-check-superseded = this question has a more recent check from an e
 brief-check-why-conflict = Two checks differ; the lower one counts
 brief-observed-earlier = Observed earlier: { $text }
 brief-moved-unlisted = Questions that moved for other causes aren't listed.
+brief-strength-unchecked = not checked
 brief-strength-checked = { $title } ({ $level }, checked)
 brief-as-decided = { $text } (as decided).
 brief-reported = { $text } (as answered).

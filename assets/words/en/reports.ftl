@@ -115,9 +115,9 @@ reports-margin = Margin
 reports-median = Median
 reports-from-interviews = Answers recorded in interviews: { $n } of { $of }.
 reports-from-one-person = Ratings that rest on a single person's answer, without a check: { $n } of { $of }.
-reports-lower-checks = Checks that found a lower level than someone had answered: { $n } of { $of }. The level of the check counts.
+reports-lower-checks = Checks that found a lower level than someone had answered: { $n } of { $of }. The ratings follow the checks.
 reports-expected-by-default = The expected level is Muster's default for this framework, not a target that the organisation set.
-reports-expected-by-target = The expected level is the target set for this review, or else Muster's default for this framework. For an essential, it is never below that default.
+reports-expected-by-target = The expected level is the target set for this review, or else Muster's default for this framework. For an essential, it is never below that default. A dimension's target is its score once all targets are met; subjects without one count as they are rated now.
 reports-earlier-imported = The earlier review, { $review }, was imported from a table.
 reports-earlier-groups = The earlier review, { $review }, was imported from a table that scores whole groups of questions. A difference may come from the method alone.
 reports-rating-decided = Rating set by decision
@@ -173,9 +173,9 @@ reports-sealed =
         [one] The answers of { $n } person couldn't be read on the device that created this report.
        *[other] The answers of { $n } people couldn't be read on the device that created this report.
     }
-reports-secrecy-blind = blind: respondents could not see each other's answers until collecting ended; facilitators and owners could
+reports-secrecy-blind = blind: while answers were collected, respondents could not see each other's; facilitators and owners could
 reports-secrecy-blind-named =
-    blind: respondents could not see each other's answers until collecting ended; facilitators and owners could ({ $names })
+    blind: while answers were collected, respondents could not see each other's; facilitators and owners could ({ $names })
 reports-secrecy-open = open: members could read every answer at any time
 reports-secrecy-strict = strictly blind: nobody, not even facilitators and owners, could see other people's answers until collecting ended
 reports-secrecy-strict-broken = strictly blind, but some answers could be read before collecting officially ended

@@ -332,17 +332,27 @@ fn the_report_states_its_basis_and_marks_split_and_decided_ratings() {
         &export(&ana, "md", &[]),
         &["Answers two levels or more apart", "than someone had"],
     );
-    ana.ok(&["members", "add", "Vera", "--dimensions", "all"]);
-    ana.ok(&["answer", "T3", "1", "--for", "Vera"]);
-    ana.ok(&["answer", "L4", "2", "--for", "Vera"]);
+    // A lone critic leaves no mark, however many others answer.
+    for name in ["Vera", "Wim", "Xenia", "Yusuf"] {
+        ana.ok(&["members", "add", name, "--dimensions", "all"]);
+        ana.ok(&["answer", "L4", "4", "--for", name]);
+        assert_lacks(&export(&ana, "md", &[]), &["Answers two levels or more apart"]);
+    }
     assert_has(&export(&ana, "md", &["--summary"]), &["than someone had answered: 1 of 2."]);
-    assert_has(
-        &export(&ana, "md", &[]),
-        &[
-            "**Note**: Answers two levels or more apart; rating set by decision",
-            "| 2 | Partial | Answers two levels or more apart |",
-        ],
-    );
+    for name in ["Vera", "Wim"] {
+        ana.ok(&["answer", "L4", "1", "--for", name]);
+    }
+    assert_has(&export(&ana, "md", &[]), &["Answers two levels or more apart"]);
+}
+
+#[test]
+fn beside_checked_subjects_a_strength_says_that_it_was_not_checked() {
+    let (_folder, ana) = review_with_a_critic();
+    ana.ok(&["answer", "M8", "5"]);
+    ana.ok(&["answer", "M8", "5", "--for", "Paul"]);
+    assert_lacks(&export(&ana, "md", &["--summary"]), &["not checked)"]);
+    ana.ok(&["check", "L2", "2", "--tested", "No plan."]);
+    assert_has(&export(&ana, "md", &["--summary"]), &["(level 5 of 5, not checked)"]);
 }
 
 #[test]

@@ -6,7 +6,7 @@ mod plan;
 
 use muster_view::{
     review::{
-        brief::{Brief, BriefFinding, Statement, to_lines},
+        brief::{Brief, BriefFinding, Statement, Strength, to_lines},
         update::PlanStatement,
     },
     text::{
@@ -126,7 +126,7 @@ fn score_slide(facts: &ReportFacts, brief: &Brief) -> Slide {
     }
     extras.extend(column(
         tr!("brief-strengths"),
-        brief.strengths.iter().map(|it| it.title.clone()).collect(),
+        brief.strengths.iter().map(Strength::short_text).collect(),
     ));
     let summary = outdated.into_iter().chain([brief.summary.text.clone()]).collect();
     let place = if brief.summary.is_suggested { &mut extras } else { &mut remarks };

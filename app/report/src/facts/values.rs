@@ -137,9 +137,9 @@ fn rating_remark(review: &Review, question: &NodeId, outcome: &QuestionOutcome) 
         return "";
     }
     let spread = review.disagreements.iter().find(|it| it.question == *question);
-    // With two answers, the mark and the rating would give away both.
-    let range = spread.filter(|it| it.n > 2).and_then(|it| it.range.as_ref());
-    let is_split = range.is_some_and(|(low, high)| high - low >= Exact::whole(2));
+    // From six answers on, the quartiles ignore the lowest and the highest. So the mark never points at a lone critic.
+    let iqr = spread.filter(|it| it.n >= 6).and_then(|it| it.iqr.as_ref());
+    let is_split = iqr.is_some_and(|it| *it >= Exact::whole(2));
     match (is_split, outcome.how.is_agreed()) {
         (true, true) => tr!("reports-rating-split-decided"),
         (true, false) => tr!("reports-rating-split"),

@@ -161,6 +161,20 @@ pub struct Strength {
     pub level: String,
     /// Whether the level is that of a check.
     pub is_checked: bool,
+    /// Whether other subjects were checked and this one wasn't, so that a reader might take it for checked too.
+    #[serde(skip)]
+    lacks_check: bool,
+}
+
+impl Strength {
+    /// Returns its text without the level.
+    pub fn short_text(&self) -> String {
+        if self.lacks_check {
+            format!("{} ({})", self.title, tr!("brief-strength-unchecked"))
+        } else {
+            self.title.clone()
+        }
+    }
 }
 
 impl fmt::Display for Strength {
@@ -168,6 +182,8 @@ impl fmt::Display for Strength {
         let Self { title, level, .. } = self;
         if self.is_checked {
             f.write_str(&tr!("brief-strength-checked", title = title, level = level))
+        } else if self.lacks_check {
+            write!(f, "{title} ({level}, {})", tr!("brief-strength-unchecked"))
         } else {
             write!(f, "{title} ({level})")
         }
@@ -494,6 +510,7 @@ pub(super) fn find_strengths(
     let subjects =
         weak.flat_map(|it| &it.content.questions).filter_map(|it| find_standing(ranked, it));
     let floor = subjects.map(QuestionStanding::height).max().flatten();
+    let has_checks = ranked.iter().any(|it| now.review.check_of(&it.question.id).is_some());
     let describe = |it: &QuestionStanding<'_>| {
         let id = &it.question.id;
         let outcome = now.outcome.questions.get(id)?;
@@ -510,11 +527,13 @@ pub(super) fn find_strengths(
             Some(_) => return None,
             None => Some(now.framework.short_title(it.question)).filter(|it| is_short_title(it))?,
         };
+        let is_checked = now.review.check_of(id).is_some();
         Some(Strength {
             question: id.clone(),
             title: title.to_owned(),
             level: describe_level(now, it),
-            is_checked: now.review.check_of(id).is_some(),
+            is_checked,
+            lacks_check: has_checks && !is_checked,
         })
     };
     let mut best = advice::strengths(ranked);

@@ -133,14 +133,12 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 }
 
 fn draw_table(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let (why_not, has_workspace) = (why_not(cx), cx.workspace().is_some());
+    let why_not = why_not(cx);
     let draft = &mut cx.drafts.frameworks.import;
     let Some(page) = &mut draft.table else { return };
     let is_storing = draft.storing.is_running().then_some(tr!("frameworks-writing"));
     let end = page.ui(ui, why_not.or(is_storing), |ui| {
-        if !has_workspace {
-            text::muted(ui, tr!("frameworks-no-ratings"));
-        }
+        text::muted(ui, tr!("frameworks-no-ratings"));
         if let Some(sentence) = &draft.problem {
             feedback::error_card(
                 ui,
