@@ -162,12 +162,20 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
             let has_moved =
                 |id: &NodeId| earlier.get(id).is_some_and(|it| now.ratings[id].cmp(it) == way);
             let listed = now.brief.moved.iter().filter(|it| has_moved(&it.question));
-            let listed: Vec<&str> = listed
+            let listed: Vec<String> = listed
                 .map(|it| {
-                    ledger.framework.short_title(ledger.framework.node(&it.question).unwrap())
+                    let id = &it.question;
+                    let title = ledger.framework.short_title(ledger.framework.node(id).unwrap());
+                    assert!(is_level_of(&it.before, before.unwrap(), id), "law 6: {it:?}");
+                    assert!(is_level_of(&it.after, now, id), "law 6: {it:?}");
+                    if *n == 1 && !is_higher {
+                        format!("{title}, from level {} to {}", it.before, it.after)
+                    } else {
+                        title.to_owned()
+                    }
                 })
                 .collect();
-            *n == count(&has_moved) && titles.iter().all(|it| listed.contains(&it.as_str()))
+            *n == count(&has_moved) && titles.iter().all(|it| listed.contains(it))
         }
         // Law 2 checks the causes question by question, and that they add up.
         Statement::Cause { higher, lower, .. } => {
@@ -321,6 +329,16 @@ fn is_true(statement: &Statement, now: &Round, before: Option<&Round>) -> bool {
         }
         Statement::Claims { n, of } => (*n, *of) == (count_claims(now), counts.rated),
     }
+}
+
+/// Returns whether `text` is the number of the level that `question` has, or a fraction beside it.
+fn is_level_of(text: &str, round: &Round, question: &NodeId) -> bool {
+    let framework = &round.ledger.framework;
+    let scale = framework.scale_of(framework.node(question).unwrap()).unwrap();
+    let levels = round.ledger.levels(question);
+    let level = scale.level_number(&levels[round.ratings[question].0].id).unwrap();
+    let (stated, level, one) = (number(text), Exact::count(level), Exact::count(1));
+    &level - &one < stated && stated < &level + &one
 }
 
 fn has_same_titles<'a>(stated: &'a [String], expected: impl Iterator<Item = &'a str>) -> bool {
