@@ -294,7 +294,12 @@
 #for section in data.sections {
   let body = {
     if not data.one_page { titled(1, if section.id == "summary" { 11pt } else { 16pt }, 26pt, 12pt, true, section.title) }
-    for it in section.blocks { a-block(it) }
+    let kinds = ("heading", ..section.blocks.map(it => it.kind), "heading")
+    for (n, it) in section.blocks.enumerate() {
+      // A heading and its short introduction stay on the page of what they introduce.
+      let introduces = it.kind in ("text", "aside") and it.text.len() < 400 and kinds.at(n) == "heading" and kinds.at(n + 2) != "heading"
+      if introduces { block(sticky: true, a-block(it)) } else { a-block(it) }
+    }
   }
   if section.id == "summary" and not data.one_page { on-one-page(body); pagebreak(weak: true) } else { body }
 }

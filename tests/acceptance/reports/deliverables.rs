@@ -321,6 +321,7 @@ fn the_report_states_its_basis_and_marks_split_and_decided_ratings() {
     assert_has(
         &export(&ana, "md", &[]),
         &[
+            "Of several answers to a question, the median counts, unless",
             "in interviews: 1 of 79.",
             "without a check: 1 of 40.",
             "not a target that the organisation set",

@@ -1,7 +1,10 @@
 //! The basis of the ratings. It only counts: to name a question that one person answered would give away their answer.
 
 use muster_model::{
-    advice::QuestionStanding, answer::AnswerRoute, compare::retrospect::ImportedScores,
+    advice::QuestionStanding,
+    answer::AnswerRoute,
+    compare::retrospect::ImportedScores,
+    framework::{CombineMethod, RespondentRules, VoiceUnit},
     workspace::Review,
 };
 use muster_view::text::i18n::tr;
@@ -15,6 +18,7 @@ pub(super) fn describe_basis(source: ReportSource<'_>) -> Vec<String> {
     let mut out = Vec::new();
     if !rated.is_empty() {
         if !review.is_imported() {
+            out.extend(describe_combining(review, &source.framework.pack().respondents));
             out.extend(count_interviews(review));
             out.extend(count_single_answers(review, &rated));
             out.extend(count_lower_checks(review, &rated));
@@ -40,6 +44,21 @@ pub(super) fn describe_caveats(source: ReportSource<'_>) -> Vec<String> {
         out.extend(describe_earlier_import(source));
     }
     out
+}
+
+/// Names the statistic that makes one rating of several answers; `None` if that alone wouldn't explain the ratings.
+fn describe_combining(review: &Review, rules: &RespondentRules) -> Option<String> {
+    let counts_all_alike =
+        rules.by == VoiceUnit::Person && rules.role_weights.is_empty() && !rules.self_excluded;
+    let has_several = review.result.as_ref()?.questions.values().any(|it| it.n > 1);
+    let method = match rules.combine {
+        CombineMethod::Median => "median",
+        CombineMethod::Mean => "mean",
+        CombineMethod::Min => "min",
+        CombineMethod::Max => "max",
+        CombineMethod::Mode => "mode",
+    };
+    (counts_all_alike && has_several).then(|| tr!("reports-combining", method = method))
 }
 
 fn count_interviews(review: &Review) -> Option<String> {
