@@ -113,13 +113,12 @@ reports-lowest = Niedrigster Wert
 reports-map-legend = { $people }. ? heißt „weiß nicht“, N heißt „nicht anwendbar“.
 reports-margin = Abstand
 reports-median = Median
-reports-combining = Von mehreren Antworten auf eine Frage zählt { $method ->
-   *[median] der Median
-    [mean] der Mittelwert
-    [min] die niedrigste
-    [max] die höchste
-    [mode] die häufigste
-}, sofern keine Entscheidung oder Prüfung vorgeht.
+reports-combining = Von mehreren Antworten auf eine Frage zählt { $method }, sofern keine Entscheidung oder Prüfung vorgeht.
+reports-combining-median = der Median
+reports-combining-mean = der Mittelwert
+reports-combining-min = die niedrigste
+reports-combining-max = die höchste
+reports-combining-mode = die häufigste
 reports-from-interviews = In Interviews erfasste Antworten: { $n } von { $of }.
 reports-from-one-person = Bewertungen, die ohne Prüfung auf der Antwort einer einzigen Person beruhen: { $n } von { $of }.
 reports-lower-checks = Prüfungen, die einen niedrigeren Reifegrad ergaben, als jemand angegeben hatte: { $n } von { $of }. Es zählt der Reifegrad der Prüfung.

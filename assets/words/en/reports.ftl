@@ -113,13 +113,12 @@ reports-lowest = Lowest
 reports-map-legend = { $people }. ? is “don't know”, N is “not applicable”.
 reports-margin = Margin
 reports-median = Median
-reports-combining = Of several answers to a question, { $method ->
-   *[median] the median
-    [mean] the mean
-    [min] the lowest
-    [max] the highest
-    [mode] the most frequent
-} counts, unless a decision or a check replaces it.
+reports-combining = Of several answers to a question, { $method } counts, unless a decision or a check replaces it.
+reports-combining-median = the median
+reports-combining-mean = the mean
+reports-combining-min = the lowest
+reports-combining-max = the highest
+reports-combining-mode = the most frequent
 reports-from-interviews = Answers recorded in interviews: { $n } of { $of }.
 reports-from-one-person = Ratings that rest on a single person's answer, without a check: { $n } of { $of }.
 reports-lower-checks = Checks that found a lower level than someone had answered: { $n } of { $of }. The ratings follow the checks.

@@ -52,11 +52,11 @@ fn describe_combining(review: &Review, rules: &RespondentRules) -> Option<String
         rules.by == VoiceUnit::Person && rules.role_weights.is_empty() && !rules.self_excluded;
     let has_several = review.result.as_ref()?.questions.values().any(|it| it.n > 1);
     let method = match rules.combine {
-        CombineMethod::Median => "median",
-        CombineMethod::Mean => "mean",
-        CombineMethod::Min => "min",
-        CombineMethod::Max => "max",
-        CombineMethod::Mode => "mode",
+        CombineMethod::Median => tr!("reports-combining-median"),
+        CombineMethod::Mean => tr!("reports-combining-mean"),
+        CombineMethod::Min => tr!("reports-combining-min"),
+        CombineMethod::Max => tr!("reports-combining-max"),
+        CombineMethod::Mode => tr!("reports-combining-mode"),
     };
     (counts_all_alike && has_several).then(|| tr!("reports-combining", method = method))
 }
