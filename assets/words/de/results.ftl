@@ -72,8 +72,8 @@ results-tier = Stufe
 results-unknown = Noch nicht bestimmt
 results-too-few = Es fehlen noch Antworten.
 results-agreed = { $n ->
-    [one] { $n } vereinbarte Antwort zählt statt des Medians
-   *[other] { $n } vereinbarte Antworten zählen statt des Medians
+    [one] { $n } vereinbarte Antwort zählt statt der einzelnen Antworten
+   *[other] { $n } vereinbarte Antworten zählen statt der einzelnen Antworten
 }
 results-fingerprint = Fingerabdruck
 results-fingerprint-means = Wer diesen Code sieht, hat dieselben Antworten, Ziele und Feststellungen, dieselbe Zusammenfassung und dasselbe Ergebnis.

@@ -72,8 +72,8 @@ results-tier = Tier
 results-unknown = Not determined yet
 results-too-few = More answers are needed.
 results-agreed = { $n ->
-    [one] { $n } agreed answer counts in place of the median
-   *[other] { $n } agreed answers count in place of the median
+    [one] { $n } agreed answer counts in place of the individual answers
+   *[other] { $n } agreed answers count in place of the individual answers
 }
 results-fingerprint = Fingerprint
 results-fingerprint-means = Everyone who sees this code has the same answers, targets, summary, findings and result.

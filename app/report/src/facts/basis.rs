@@ -4,7 +4,7 @@ use muster_model::{
     advice::QuestionStanding,
     answer::AnswerRoute,
     compare::retrospect::ImportedScores,
-    framework::{CombineMethod, RespondentRules, VoiceUnit},
+    framework::{AgreedAnswerRule, CombineMethod, RespondentRules, VoiceUnit},
     workspace::Review,
 };
 use muster_view::text::i18n::tr;
@@ -50,6 +50,7 @@ pub(super) fn describe_caveats(source: ReportSource<'_>) -> Vec<String> {
 fn describe_combining(review: &Review, rules: &RespondentRules) -> Option<String> {
     let counts_all_alike =
         rules.by == VoiceUnit::Person && rules.role_weights.is_empty() && !rules.self_excluded;
+    let decisions_count = rules.agreed == AgreedAnswerRule::Overrides;
     let has_several = review.result.as_ref()?.questions.values().any(|it| it.n > 1);
     let method = match rules.combine {
         CombineMethod::Median => tr!("reports-combining-median"),
@@ -58,7 +59,8 @@ fn describe_combining(review: &Review, rules: &RespondentRules) -> Option<String
         CombineMethod::Max => tr!("reports-combining-max"),
         CombineMethod::Mode => tr!("reports-combining-mode"),
     };
-    (counts_all_alike && has_several).then(|| tr!("reports-combining", method = method))
+    (counts_all_alike && decisions_count && has_several)
+        .then(|| tr!("reports-combining", method = method))
 }
 
 fn count_interviews(review: &Review) -> Option<String> {
