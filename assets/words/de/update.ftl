@@ -43,7 +43,7 @@ update-next = Der nächste Durchgang ist am { $day } fällig.
 update-next-overdue = Der nächste Durchgang war am { $day } fällig.
 update-request-of = Am { $day } erbetene Entscheidung
 update-no-request = Dieser Zwischenbericht bittet um keine Entscheidung.
-update-footer = Die Angaben beruhen auf Meldungen, nicht auf einer Prüfung. Maßnahmen und Messwerte ändern die Bewertung nicht. Fingerabdruck des letzten Durchgangs: { $code }
+update-footer = Die Angaben beruhen auf Meldungen, nicht auf einer Prüfung. Maßnahmen und Messwerte ändern die Bewertung nicht. Nach jedem Durchgang wird neu gezählt. Fingerabdruck des letzten Durchgangs: { $code }
 
 # The three totals.
 update-none = Keine

@@ -43,7 +43,7 @@ update-next = The next review is due on { $day }.
 update-next-overdue = The next review was due on { $day }.
 update-request-of = The decision we asked for on { $day }
 update-no-request = This update asks for no decision.
-update-footer = States are as reported; this update is not an assessment. Actions and figures don't change the rating. Fingerprint of the last review: { $code }
+update-footer = States are as reported; this update is not an assessment. Actions and figures don't change the rating. Totals start anew with each review. Fingerprint of the last review: { $code }
 
 # The three totals.
 update-none = None

@@ -33,6 +33,21 @@ fn an_update_claims_only_the_signature_that_the_rating_has() {
 }
 
 #[test]
+fn an_update_says_that_its_totals_start_anew_with_each_review() {
+    let (_folder, ana) = review_with_a_critic();
+    let update = || export(&ana, "md", &["--update"]);
+    ana.ok(&["action", "add", "Buy locks"]);
+    ana.ok(&["action", "add", "Train guards"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    ana.ok(&["action", "done", "Buy locks"]);
+    assert_has(&update(), &["1 of 2 done"]);
+    ana.ok(&["review", "open", "H2", "--open"]);
+    ana.ok(&["answer", "L1", "2", "--for", "Paul"]);
+    ana.ok(&["review", "finish", "--yes"]);
+    assert_has(&update(), &["0 of 1 done", "Totals start anew with each review."]);
+}
+
+#[test]
 fn the_update_follows_the_plan_while_signed_slides_keep_theirs() {
     let (_folder, ana) = review_with_a_critic();
     ana.ok(&["findings", "change", "1", "--title", "The gate is open"]);
