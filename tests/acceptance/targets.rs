@@ -91,6 +91,32 @@ nodes:
 "#;
 
 #[test]
+fn the_report_names_the_way_of_combining_answers_only_if_that_explains_the_ratings() {
+    for (rules, named) in [
+        ("combine: mean", Some("the mean")),
+        ("combine: min", Some("the lowest")),
+        ("combine: max", Some("the highest")),
+        ("combine: mode", Some("the most frequent")),
+        ("combine: median, agreed: none", None),
+    ] {
+        let temp_dir = tempfile::tempdir().unwrap();
+        let pack = temp_dir.path().join("counts.yaml");
+        std::fs::write(&pack, FACTS_PACK.replace("combine: median, by: team", rules)).unwrap();
+        let ana = Device::new(temp_dir.path().join("ana"));
+        ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
+        ana.ok(&["assessment", "create", "--framework", pack.to_str().unwrap(), "--title", "A"]);
+        ana.ok(&["review", "open", "H1", "--open", "--assign", "Ana=all"]);
+        ana.ok(&["members", "add", "Ben", "--dimensions", "all"]);
+        ana.ok(&["answer", "q", "high"]);
+        ana.ok(&["answer", "q", "low", "--for", "Ben"]);
+        let report = ana.report();
+        let sentence = report.split_once("Of several answers to a question, ");
+        let method = sentence.map(|(_, rest)| rest.split_once(" counts").unwrap().0);
+        assert_eq!(method, named, "{rules}");
+    }
+}
+
+#[test]
 fn facts_and_teams_change_the_result_on_every_device() {
     let temp_dir = tempfile::tempdir().unwrap();
     let pack = temp_dir.path().join("counts.yaml");

@@ -39,7 +39,7 @@ fn an_update_says_that_its_totals_start_anew_with_each_review() {
     ana.ok(&["action", "add", "Buy locks"]);
     ana.ok(&["action", "add", "Train guards"]);
     ana.ok(&["review", "finish", "--yes"]);
-    ana.ok(&["action", "done", "Buy locks"]);
+    ana.ok(&["action", "set", "Buy locks", "--status", "done"]);
     assert_has(&update(), &["1 of 2 done"]);
     ana.ok(&["review", "open", "H2", "--open"]);
     ana.ok(&["answer", "L1", "2", "--for", "Paul"]);
