@@ -8,8 +8,7 @@
     <magic priority="60">
       <match type="string" offset="0" value="# An invitation to join an organisation in Muster"/>
       <match type="string" offset="0" value="# A ticket to join a Muster workspace"/>
-      <match type="string" offset="0" value="muster1"/>
-      <match type="string" offset="0" value="muster2"/>
+      <match type="string" offset="0" value="muster3"/>
     </magic>
     <glob pattern="*.muster-ticket"/>
   </mime-type>

@@ -227,8 +227,6 @@ pub enum Edit {
     ChooseSide(Option<EnvelopeId>),
     /// Renews an invitation whose author was removed, so that it stays valid.
     RenewInvite(InviteId),
-    /// Raises the workspace to the version of this program.
-    Upgrade,
     /// Changes which members are asked to sign off a review.
     AskToSign {
         review: ReviewId,
@@ -430,7 +428,6 @@ pub struct Agreement {
     /// Members who disagree, with their statements.
     pub dissent: Vec<(MemberId, String)>,
     /// The members' answers it was based on: member, and edit that wrote the answer. Empty if they weren't recorded.
-    #[serde(default)]
     pub based_on: Vec<(MemberId, EditId)>,
 }
 

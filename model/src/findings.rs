@@ -67,7 +67,7 @@ impl ReviewFinding {
         if let Some(link) = &action.finding {
             return link.id == self.id;
         }
-        // Version 0.1.0 linked them by the title.
+        // An imported action names its finding only by the title.
         action.node.as_ref().is_some_and(|it| self.content.questions.contains(it))
             || matches!(&action.origin, Some(ActionOrigin::Finding(it)) if *it == self.content.title)
     }
@@ -297,15 +297,6 @@ impl Review {
 
     /// Returns the candidates that weren't turned down, or have become worse or failed a check since.
     fn suggested_questions<'a>(&self, ranked: &[QuestionStanding<'a>]) -> Vec<&'a NodeId> {
-        // A list that was chosen with version 0.1.0 is complete.
-        if self
-            .settings
-            .judgement
-            .values()
-            .any(|it| matches!(it.now.value, Some(JudgementValue::LegacyFinding(_))))
-        {
-            return Vec::new();
-        }
         let (_, dismissed) = self.carried_list();
         let is_new = |it: &&QuestionStanding<'_>| {
             let is_checked = self.check_of(&it.question.id).is_some()

@@ -40,7 +40,6 @@ mod set_due;
 mod sign_off;
 mod submit_answers;
 mod succession;
-mod upgrade;
 
 #[cfg(test)]
 mod tests;
@@ -84,7 +83,6 @@ pub use self::{
     sign_off::{AskToSign, SignOff},
     submit_answers::SubmitAnswers,
     succession::{AcceptNewDevice, HandOver},
-    upgrade::Upgrade,
 };
 use crate::{
     edit::Edit,
@@ -115,7 +113,7 @@ pub trait Intent {
     ///
     /// - [`Refusal::NotAdmitted`], [`Refusal::MemberRemoved`] or [`Refusal::DeviceRevoked`] if this device isn't a
     ///   member's
-    /// - [`Refusal::NeedsUpgrade`] or [`Refusal::NeedsNewerMuster`] if the data has another version than this program
+    /// - [`Refusal::NeedsNewerMuster`] if this program can't read the framework of the review
     /// - [`Refusal::RoleTooLow`] with the permission that the user lacks
     /// - [`Refusal::NoReview`], [`Refusal::NoAssessment`] or [`Refusal::Void`] for an id that the snapshot doesn't have
     /// - [`Refusal::PackNotHere`] if the intent needs a framework that hasn't reached this device

@@ -53,8 +53,6 @@ pub enum Refusal {
     StrictHasNoGuests,
     /// The answer has no words that this device could withdraw.
     NothingToWithdraw,
-    /// Version 0.1.0 stored the words together with the level.
-    WordsInLevel,
     /// The member was erased, so new words would be erased too.
     MemberErased,
     NotAGuest {
@@ -80,15 +78,13 @@ pub enum Refusal {
     /// The member has no answers in a review that is neither signed nor closed.
     NothingToExclude,
     PackNotHere,
-    /// The workspace has an older version, until an owner upgrades it.
-    NeedsUpgrade,
     /// Owners contradict each other, and the user hasn't chosen a side.
     Undecided,
     /// There is no such side of a dispute, or the user is no member on it.
     NoSuchSide,
     /// Late work may hold notes of interviews, so an owner decides on it before a handover.
     LateWorkWaits,
-    /// The workspace, review or pack has a version that this program lacks.
+    /// Only a newer program can read the pack.
     NeedsNewerMuster,
     BadPack {
         problems: usize,

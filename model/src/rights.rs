@@ -123,8 +123,6 @@ pub enum Permission {
     UseRecoveryCode,
     /// Replacing the recovery code by a new one.
     ReplaceRecoveryCode,
-    /// Raising the workspace to the version of this program.
-    Upgrade,
 
     // Targets, actions and exercises.
     /// Setting targets from this review on; `None` before the first review.
@@ -162,7 +160,7 @@ impl Workspace {
     )]
     pub fn may(&self, permission: Permission) -> Result<(), Refusal> {
         let role = self.current_role()?;
-        self.check_version_for(permission)?;
+        self.check_readable_for(permission)?;
         if self.is_provisional
             && !matches!(
                 permission,
@@ -258,8 +256,7 @@ impl Workspace {
             Permission::RevokeInvitation(invite) => self.may_revoke_invitation(invite),
             Permission::DecideWork
             | Permission::RenewInvitation
-            | Permission::ReplaceRecoveryCode
-            | Permission::Upgrade => at_least(Role::Owner),
+            | Permission::ReplaceRecoveryCode => at_least(Role::Owner),
             Permission::DecideRequest(device) => self.may_decide_request(device),
             Permission::ApproveDevice(device) => self.may_approve_device(device),
             Permission::RevokeDevice(device) => self.may_revoke_device(device),

@@ -1,20 +1,16 @@
-//! Versions of the data, and the rule for everything that this program can't read.
+//! The format of the data, and the rule for everything that this program can't read.
 //!
-//! Only an owner's *upgrade* raises the version of a workspace. A review has the version of the upgrades that its
-//! opening had seen. So unreadable data is one of two things:
+//! Logs, bundles, request files, tickets and connections name their format, and any other is refused as a whole.
+//! Unreadable content that arrives nevertheless never changes a tier silently:
 //!
-//! - **Newer**: an upgrade names a version that this program lacks. The device then writes nothing, and has results only
-//!   for the reviews that were closed before. A pack that can't be read has the same effect on its own reviews.
-//! - **Invalid**: no upgrade allows it. Every version leaves it out, so it blocks nothing.
-//!
-//! Both are counted, with the name of their author.
+//! - A pack may need a newer program. Its reviews have no result, and aren't revealed, signed or closed.
+//! - Anything else is invalid. Every device leaves it out and names its author, so it blocks nothing.
 
-use std::collections::BTreeSet;
+use std::{cmp::Ordering, collections::BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    control::op::Role,
     edit::Edit,
     ids::{AssessmentId, FrameworkHash, ReviewId},
     intent::Caution,
@@ -23,76 +19,35 @@ use crate::{
     workspace::{Review, Workspace, warning::Warning},
 };
 
-/// The formats and the scoring that a program knows, or that data needs. The default is [`Self::FIRST`], which named
-/// no version.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Version {
-    /// Rises with every new operation, kind of envelope, or content of a lane or board.
-    pub format: u32,
-    /// Rises whenever the same inputs get another figure. Earlier reviews keep the earlier scoring.
-    pub scoring: u32,
+/// The only format that this program reads and writes. It rises in a release that changes what is stored or exchanged,
+/// or gives the same inputs another figure.
+pub const FORMAT: u8 = 3;
+
+/// The age of data that doesn't have this program's [`FORMAT`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum OtherFormat {
+    Older,
+    Newer,
 }
 
-impl Version {
-    /// Muster 0.1.0.
-    pub const FIRST: Self = Self { format: 1, scoring: 1 };
-    /// This program.
-    pub const CURRENT: Self = Self { format: 2, scoring: 1 };
-
-    /// Returns whether a program of this version reads data of the version `needed`.
-    pub fn supports(self, needed: Self) -> bool {
-        self.join(needed) == self
-    }
-
-    /// Returns the lowest version that supports both.
-    #[must_use]
-    pub fn join(self, other: Self) -> Self {
-        Self { format: self.format.max(other.format), scoring: self.scoring.max(other.scoring) }
-    }
-
-    /// Checks that this program may write to a workspace of this version. It only writes its own formats.
-    ///
-    /// # Errors
-    ///
-    /// [`Refusal::NeedsUpgrade`] for an older version, and [`Refusal::NeedsNewerMuster`] for a newer one.
-    pub fn check_writable(self) -> Result<(), Refusal> {
-        if self == Self::CURRENT {
-            Ok(())
-        } else if Self::CURRENT.supports(self) {
-            Err(Refusal::NeedsUpgrade)
-        } else {
-            Err(Refusal::NeedsNewerMuster)
+impl OtherFormat {
+    /// Compares the version number of a file with the one that this program writes; `None` if they are equal.
+    pub fn compare(found: u8, own: u8) -> Option<Self> {
+        match found.cmp(&own) {
+            Ordering::Less => Some(Self::Older),
+            Ordering::Equal => None,
+            Ordering::Greater => Some(Self::Newer),
         }
     }
 }
 
-impl Default for Version {
-    fn default() -> Self {
-        Self::FIRST
-    }
-}
-
-/// The version of a workspace and its consequences. The default is that of a new workspace.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+/// The parts of a workspace that need a newer program.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Compatibility {
-    pub version: Version,
     /// Reviews that need a newer program. They have no result and no fingerprint.
     pub newer_reviews: BTreeSet<ReviewId>,
     /// Packs that are here, but need a newer program.
     pub newer_packs: BTreeSet<FrameworkHash>,
-    /// Whether a review of 0.1.0 exists. Every newcomer can read its notes once it is revealed.
-    pub has_legacy_notes: bool,
-}
-
-impl Default for Compatibility {
-    fn default() -> Self {
-        Self {
-            version: Version::CURRENT,
-            newer_reviews: BTreeSet::new(),
-            newer_packs: BTreeSet::new(),
-            has_legacy_notes: false,
-        }
-    }
 }
 
 /// The part of a workspace to which unreadable data belongs.
@@ -109,31 +64,13 @@ pub enum UnreadableScope {
 /// Entries of one author that this program can't read, or only in part.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Unreadable {
-    /// Name of the author; `None` for records in a newer format, whose signature can't be verified.
-    pub by: Option<String>,
+    /// Name of the author.
+    pub by: String,
     pub scope: UnreadableScope,
     pub count: usize,
-    /// Whether a newer program may read them. Otherwise they are invalid.
-    pub is_newer: bool,
 }
 
 impl Workspace {
-    /// Checks that the version allows changes. The only device of a workspace upgrades it with its first change.
-    ///
-    /// # Errors
-    ///
-    /// Those of [`Version::check_writable`].
-    pub fn check_version(&self) -> Result<(), Refusal> {
-        match self.compatibility.version.check_writable() {
-            Err(Refusal::NeedsUpgrade)
-                if self.is_only_on_this_device() && self.my_role() == Some(Role::Owner) =>
-            {
-                Ok(())
-            }
-            checked => checked,
-        }
-    }
-
     /// Checks that this program can compute the result of `review`.
     ///
     /// # Errors
@@ -175,11 +112,7 @@ impl Workspace {
         unreadable.into_iter().cloned().map(Caution::Unreadable).collect()
     }
 
-    pub(crate) fn check_version_for(&self, permission: Permission) -> Result<(), Refusal> {
-        // The recovery code makes an owner, without whom there is no upgrade.
-        if matches!(permission, Permission::Upgrade | Permission::UseRecoveryCode) {
-            return Ok(());
-        }
+    pub(crate) fn check_readable_for(&self, permission: Permission) -> Result<(), Refusal> {
         if let Permission::Reveal(review)
         | Permission::SignOff(review)
         | Permission::CloseReview(review)
@@ -190,7 +123,7 @@ impl Workspace {
         {
             self.check_readable(review)?;
         }
-        self.check_version()
+        Ok(())
     }
 }
 

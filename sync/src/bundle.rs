@@ -28,7 +28,7 @@ use age::secrecy::SecretString;
 use muster_model::{
     ids::{KeyId, WorkspaceId},
     time::Timestamp,
-    version::Version,
+    version::{FORMAT, OtherFormat},
 };
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
@@ -43,9 +43,8 @@ use crate::{
 
 /// First bytes of a bundle.
 pub(crate) const MAGIC: &[u8; 12] = b"MUSTERBUNDLE";
-const VERSION: u8 = 3;
-/// Version of the files of Muster 0.1.0.
-const FIRST_VERSION: u8 = 2;
+/// Version of bundles and request files. It is one ahead of the format.
+const VERSION: u8 = FORMAT + 1;
 /// Largest content, in bytes: four thousand of the largest envelopes, or some millions of ordinary ones.
 pub const MAX_CONTENT: u64 = 1 << 30;
 /// Maximum size of a bundle in bytes: the largest content and the overhead of its encryption.
@@ -63,12 +62,7 @@ const WORK_FACTOR: u8 = 17;
 pub enum BundleError {
     /// The file doesn't begin like a file of the expected kind.
     NotABundle,
-    /// Only a newer Muster reads the format version `found`.
-    Newer {
-        found: u8,
-    },
-    /// It has a format from before the first release.
-    Older,
+    OtherFormat(OtherFormat),
     Damaged,
     TooLarge,
     /// It is encrypted for other devices.
@@ -200,30 +194,27 @@ impl BundleCover {
     /// Checks by its first 13 bytes whether a file is a bundle that this version reads, so that other files aren’t read
     /// completely.
     pub fn check_start(first: &[u8]) -> Result<(), BundleError> {
-        strip_header(first, MAGIC, VERSION).map(drop)
+        strip_header(first, MAGIC).map(drop)
     }
 
     /// Reads the cover of a bundle, and returns the locked rest.
     ///
     /// # Errors
     ///
-    /// [`BundleError::NotABundle`] for another kind of file, [`BundleError::Newer`] or [`BundleError::Older`] for
+    /// [`BundleError::NotABundle`] for another kind of file, [`BundleError::OtherFormat`] for
     /// another version of the format, and otherwise [`BundleError::Damaged`].
     pub fn parse_cover(bytes: &[u8]) -> Result<(Self, &[u8]), BundleError> {
-        postcard::take_from_bytes(strip_header(bytes, MAGIC, VERSION)?)
-            .ok()
-            .ok_or(BundleError::Damaged)
+        postcard::take_from_bytes(strip_header(bytes, MAGIC)?).ok().ok_or(BundleError::Damaged)
     }
 }
 
-/// Returns the rest of a file after `magic` and a version up to `newest`.
-fn strip_header<'a>(bytes: &'a [u8], magic: &[u8], newest: u8) -> Result<&'a [u8], BundleError> {
+/// Returns the rest of a file after `magic` and the version.
+fn strip_header<'a>(bytes: &'a [u8], magic: &[u8]) -> Result<&'a [u8], BundleError> {
     let rest = bytes.strip_prefix(magic).ok_or(BundleError::NotABundle)?;
-    match rest.split_first() {
-        Some((&found, _)) if found > newest => Err(BundleError::Newer { found }),
-        Some((FIRST_VERSION.., rest)) => Ok(rest),
-        Some((1, _)) => Err(BundleError::Older),
-        Some(_) | None => Err(BundleError::Damaged),
+    let (found, rest) = rest.split_first().filter(|it| *it.0 > 0).ok_or(BundleError::Damaged)?;
+    match OtherFormat::compare(*found, VERSION) {
+        Some(other) => Err(BundleError::OtherFormat(other)),
+        None => Ok(rest),
     }
 }
 
@@ -351,21 +342,9 @@ pub fn open_bundle(
         AgeFileError::Damaged => BundleError::Damaged,
         AgeFileError::TooLong => BundleError::TooLarge,
     })?;
-    let opened = if bytes.get(MAGIC.len()) == Some(&FIRST_VERSION) {
-        decode_first_version(content)
-    } else {
-        content.strip_prefix(&[VERSION]).and_then(decode_exact)
-    };
+    let opened = content.strip_prefix(&[VERSION]).and_then(decode_exact);
     let is_genuine = |it: &OpenedBundle| {
         it.cover == cover && it.receipt.as_ref().is_none_or(|it| it.is_valid(workspace))
     };
     opened.filter(is_genuine).ok_or(BundleError::Damaged)
-}
-
-/// Decodes the content of a bundle of 0.1.0. If it ends with a receipt, that lacks its last field.
-fn decode_first_version(mut content: Zeroizing<Vec<u8>>) -> Option<OpenedBundle> {
-    decode_exact(&content).or_else(|| {
-        content.extend(postcard::to_stdvec(&Version::FIRST).ok()?);
-        decode_exact(&content)
-    })
 }

@@ -340,7 +340,6 @@ pub struct KeysPayload {
 }
 
 impl KeysPayload {
-    /// Version 1 has the same layout. The number keeps new keys from Muster 0.1.0.
     const VERSION: u8 = 2;
 
     /// Returns the bytes: a version byte, then postcard.
@@ -351,7 +350,7 @@ impl KeysPayload {
     /// Reads the bytes. Nothing may follow.
     pub fn parse(bytes: &[u8]) -> Result<Self, EnvelopeFlaw> {
         match bytes.split_first() {
-            Some((1..=Self::VERSION, rest)) => {
+            Some((&Self::VERSION, rest)) => {
                 decode_exact(rest).ok_or(EnvelopeFlaw::DamagedKeyPayload)
             }
             Some((&found, _)) if found > Self::VERSION => {

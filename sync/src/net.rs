@@ -49,11 +49,11 @@ use crate::{
 };
 
 /// Name (ALPN) of the protocol between members.
-const SYNC_PROTOCOL: &[u8] = b"muster/sync/2";
+const SYNC_PROTOCOL: &[u8] = b"muster/sync/3";
 /// Name (ALPN) of the protocol for join requests.
-const JOIN_PROTOCOL: &[u8] = b"muster/join/2";
+const JOIN_PROTOCOL: &[u8] = b"muster/join/3";
 /// Name (ALPN) of the protocol with which a new member shows its admission to a device that doesn't know it yet.
-const INTRODUCTION_PROTOCOL: &[u8] = b"muster/introduction/2";
+const INTRODUCTION_PROTOCOL: &[u8] = b"muster/introduction/3";
 /// Longest introduction, in bytes.
 pub const MAX_INTRODUCTION: usize = 2 * 1024 * 1024;
 /// Longest request to join and longest reply.

@@ -10,7 +10,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_model::{
     ids::{DeviceId, EnvelopeId, FileId, KeyId, WorkspaceId},
     time::Timestamp,
-    version::Version,
 };
 use serde::{Deserialize, Serialize};
 
@@ -152,9 +151,6 @@ pub struct Receipt {
     pub holdings: Holdings,
     #[serde(with = "serde_bytes")]
     signature: Vec<u8>,
-    /// Version of the program. Receipts of 0.1.0 end before this field.
-    #[serde(default)]
-    pub version: Version,
 }
 
 impl Receipt {
@@ -166,14 +162,8 @@ impl Receipt {
         key: Option<KeyId>,
         holdings: Holdings,
     ) -> Self {
-        let unsigned = Self {
-            device: signer.device_id(),
-            written,
-            key,
-            holdings,
-            signature: Vec::new(),
-            version: Version::CURRENT,
-        };
+        let unsigned =
+            Self { device: signer.device_id(), written, key, holdings, signature: Vec::new() };
         Self { signature: signer.sign_digest(&unsigned.digest(workspace)).to_vec(), ..unsigned }
     }
 
@@ -201,12 +191,7 @@ impl Receipt {
 
     /// Returns a hash of everything but the time. A receipt with the same hash as an earlier one tells nothing new.
     pub(crate) fn content_hash(&self) -> [u8; 32] {
-        let listed = (self.device, self.key, &self.holdings);
-        let content = if self.version == Version::FIRST {
-            postcard::to_stdvec(&listed)
-        } else {
-            postcard::to_stdvec(&(listed, self.version))
-        };
+        let content = postcard::to_stdvec(&(self.device, self.key, &self.holdings));
         *blake3::hash(&content.unwrap_or_default()).as_bytes()
     }
 
@@ -282,7 +267,6 @@ mod tests {
         assert!(!receipt.is_valid(WorkspaceId::from_bytes([5; 32])));
         let holdings = Holdings::of(&index_of(log(1)), []);
         assert!(!Receipt { holdings, ..receipt.clone() }.is_valid(workspace));
-        assert!(!Receipt { version: Version::FIRST, ..receipt.clone() }.is_valid(workspace));
         assert!(!Receipt { written: Timestamp(6), ..receipt }.is_valid(workspace));
     }
 }

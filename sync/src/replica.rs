@@ -37,7 +37,6 @@ mod sitting;
 mod stored_documents;
 mod submission;
 mod unsent;
-mod upgrade;
 mod verification;
 mod word_keys;
 mod words;
@@ -508,10 +507,7 @@ impl Replica {
         match kind {
             EnvelopeKind::Control => match ControlBody::decode(payload) {
                 // Members pass on the keys that the history names, so only a holder of a key may name it.
-                Ok(ControlBody {
-                    op: ControlOp::ChangeKey { key: named } | ControlOp::Upgrade { key: named, .. },
-                    ..
-                }) if named != key => {
+                Ok(ControlBody { op: ControlOp::ChangeKey { key: named }, .. }) if named != key => {
                     self.add_warning(envelope, EnvelopeFlaw::UnreadableOperation);
                 }
                 Ok(body) => {
@@ -619,7 +615,6 @@ impl Replica {
         let is_readable = self.lanes_with_keys();
         let mut workspace = self.state.views.snapshot(&is_readable);
         workspace.warnings.extend(self.warnings());
-        workspace.warnings.extend(self.newer_records_warning());
         let refused_replies = self.refused_reply_warnings(&workspace);
         workspace.warnings.extend(refused_replies);
         workspace.own_sealed_answers = self.sealed_own_answers();

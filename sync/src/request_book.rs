@@ -120,10 +120,8 @@ pub struct RequestSettings {
 pub struct RequestNote {
     pub review: ReviewId,
     pub member: MemberId,
-    /// Way in which a guest is to answer from now on, if it was chosen.
-    pub route: Option<AnswerRoute>,
-    /// Time at which Muster 0.1.0 wrote a request. Later versions write a [`ContactNote`].
-    pub sent: Option<Timestamp>,
+    /// Way in which a guest is to answer from now on.
+    pub route: AnswerRoute,
 }
 
 impl AskedMember {
@@ -134,7 +132,7 @@ impl AskedMember {
 
     /// Returns the note about the member's route, if one was chosen.
     pub fn to_note(&self, review: ReviewId) -> Option<RequestNote> {
-        Some(RequestNote { review, member: self.member, route: Some(self.route?), sent: None })
+        Some(RequestNote { review, member: self.member, route: self.route? })
     }
 }
 
@@ -278,7 +276,7 @@ impl RequestBook {
 
     /// Returns the way that was last chosen for `guest`, in any review.
     pub fn route(&self, guest: MemberId) -> Option<AnswerRoute> {
-        self.notes.iter().rev().filter(|it| it.member == guest).find_map(|it| it.route)
+        self.notes.iter().rfind(|it| it.member == guest).map(|it| it.route)
     }
 
     /// Returns the form that was last written for `review`.

@@ -24,6 +24,7 @@ pub mod lock;
 mod sqlite;
 
 pub use lock::FileLock;
+pub(crate) use sqlite::find_other_format;
 #[cfg(test)]
 pub(crate) use sqlite::run_sql;
 pub use sqlite::{SalvagedLog, SqliteStore, read_log_files, salvage_log};

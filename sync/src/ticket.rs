@@ -17,6 +17,7 @@ use muster_model::{
     control::op::DeviceCard,
     ids::{InviteId, WorkspaceId},
     time::Timestamp,
+    version::{FORMAT, OtherFormat},
 };
 use serde::{Deserialize, Serialize};
 
@@ -48,8 +49,7 @@ pub enum TicketError {
     TooLong,
     /// The text begins like a ticket, but is cut off or mistyped.
     Damaged,
-    /// Only a newer Muster reads its format.
-    Newer,
+    OtherFormat(OtherFormat),
 }
 
 /// An invitation. Its holder can ask to join, so debug output doesn't contain it.
@@ -165,14 +165,12 @@ impl fmt::Debug for Ticket {
 
 /// Text before the version of a ticket.
 const PREFIX: &str = "muster";
-/// Version 1 has the same layout. The number tells the holder of Muster 0.1.0 to update before joining.
-const VERSION: u8 = 2;
 const CHECKSUM_LENGTH: usize = 4;
 
 impl fmt::Display for Ticket {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let text = BASE32_NOPAD.encode(&self.to_bytes()).to_ascii_lowercase();
-        write!(f, "{PREFIX}{VERSION}{text}")
+        write!(f, "{PREFIX}{FORMAT}{text}")
     }
 }
 
@@ -183,7 +181,7 @@ impl FromStr for Ticket {
     ///
     /// # Errors
     ///
-    /// [`TicketError::Damaged`] or [`TicketError::Newer`] if the text begins like a ticket, but can't be read. The
+    /// [`TicketError::Damaged`] or [`TicketError::OtherFormat`] if the text begins like a ticket, but can't be read. The
     /// other errors mean that it is something else. An expired ticket is read like any other.
     fn from_str(text: &str) -> Result<Self, TicketError> {
         if text.len() > Self::MAX_TEXT {
@@ -200,16 +198,13 @@ impl FromStr for Ticket {
             let web = text.contains("://") || text.starts_with("www.");
             return Err(if web { TicketError::WebAddress } else { TicketError::NotATicket });
         };
-        match rest.split_at_checked(1) {
-            Some(("1" | "2", rest)) => {
-                let decoded = BASE32_NOPAD.decode(rest.to_ascii_uppercase().as_bytes());
-                let ticket = decoded.ok().and_then(|it| Self::from_bytes(&it));
-                ticket.ok_or(TicketError::Damaged)
-            }
-            Some(("3" | "4" | "5" | "6" | "7" | "8" | "9", _)) => Err(TicketError::Newer),
-            Some(_) => Err(TicketError::NotATicket),
-            None => Err(TicketError::Damaged),
+        let (digit, rest) = rest.split_at_checked(1).ok_or(TicketError::Damaged)?;
+        let Ok(found @ 1..) = digit.parse::<u8>() else { return Err(TicketError::NotATicket) };
+        if let Some(other) = OtherFormat::compare(found, FORMAT) {
+            return Err(TicketError::OtherFormat(other));
         }
+        let decoded = BASE32_NOPAD.decode(rest.to_ascii_uppercase().as_bytes());
+        decoded.ok().and_then(|it| Self::from_bytes(&it)).ok_or(TicketError::Damaged)
     }
 }
 

@@ -8,10 +8,7 @@
 
 mod disconnect_reason;
 
-use muster_model::{
-    ids::{EnvelopeId, FileId},
-    version::Version,
-};
+use muster_model::ids::{EnvelopeId, FileId};
 use serde::{Deserialize, Serialize};
 
 pub use self::disconnect_reason::DisconnectReason;
@@ -38,8 +35,6 @@ pub enum SyncMessage {
         /// Group of the sender's own device.
         device: DevicePrefix,
         state: ReplicaState,
-        /// Version of the sender's program.
-        version: Version,
     },
     /// Groups of the sender, one summary each.
     Summary(Vec<GroupSummary>),

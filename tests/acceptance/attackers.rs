@@ -13,7 +13,6 @@ use muster_model::{
     edit::Edit,
     ids::{EnvelopeId, ReviewId, WorkspaceId},
     intent::{EditPlan, PlannedInvitation},
-    version::Version,
     workspace::{Workspace, warning::Warning},
 };
 use muster_sync::{
@@ -241,11 +240,8 @@ async fn a_stranger_can_neither_connect_nor_learn_anything_nor_send_unlimited_re
     net.add_address(&ana_address);
     let connect_as_stranger = async {
         let mut link = net.connect(&ana_address).await?;
-        let hello = SyncMessage::Hello {
-            version: Version::CURRENT,
-            device: DevicePrefix([1; 8]),
-            state: ReplicaState::default(),
-        };
+        let hello =
+            SyncMessage::Hello { device: DevicePrefix([1; 8]), state: ReplicaState::default() };
         link.send(&hello.frame()).await?;
         link.recv().await
     };
@@ -395,7 +391,7 @@ async fn protocol_violations_end_the_connection_early() {
     let mallory = scene.mallory().await;
     let ana_address = scene.ana.address().await;
     let device = DevicePrefix::of_device(&mallory.identity.device_id());
-    let hello = |state| SyncMessage::Hello { version: Version::CURRENT, device, state }.frame();
+    let hello = |state| SyncMessage::Hello { device, state }.frame();
     let mut rng = SeededRng::new(4);
     let junk = SyncMessage::Gossip(rng.bytes(40)).frame();
     let data = SyncMessage::Data {

@@ -14,10 +14,10 @@ use crate::devices::Device;
 #[test]
 fn files_of_newer_versions_are_refused_with_an_explanation() {
     let check = |refused: String, expected: Expect| expected.assert_eq(&refused);
-    let ticket = "muster3abc".parse::<Ticket>().unwrap_err();
+    let ticket = "muster4abc".parse::<Ticket>().unwrap_err();
     check(
         advice::on_ticket(ticket).headline,
-        expect!["The invitation was made by a newer version of Muster"],
+        expect!["This invitation is from a newer version of Muster, so update Muster to open it"],
     );
     assert_eq!(KeysPayload::parse(&[3]).map(drop), Err(EnvelopeFlaw::NewerKeyPayloadFormat(3)));
     let pack = Framework::parse(b"muster_pack: 2\nid: x\n", "pack.yaml").map(drop).unwrap_err();
@@ -51,13 +51,12 @@ fn files_of_newer_versions_are_refused_with_an_explanation() {
     fs::write(&key, text).unwrap();
     let mut bytes = fs::read(&log).unwrap();
     // The format is the `user_version` in the header of the database file.
-    bytes[63] = 7;
+    bytes[63] += 1;
     fs::write(&log, &bytes).unwrap();
     check(
         device.run(&["result"]).err,
         expect![[r"
-        muster: The only organisation here can't be opened: the log was made by another version of Muster (format 7).
-        `muster doctor` says more.
+        muster: An organisation on this device is from a newer version of Muster, so update Muster to open it.
     "]],
     );
     assert_eq!(fs::read(&log).unwrap(), bytes, "and is left as it is");
@@ -78,7 +77,7 @@ fn records_of_newer_versions_are_refused_with_an_explanation() {
 fn every_format_has_a_test_that_fixes_its_bytes() {
     let tests = [
         ("sync/src/envelope/tests.rs", "the_encoding_is_stable"),
-        ("sync/src/wire/tests.rs", "the_bytes_of_version_2_stay_as_they_are"),
+        ("sync/src/wire/tests.rs", "the_bytes_of_messages_stay_as_they_are"),
         ("sync/src/ticket/tests.rs", "the_text_format_of_a_ticket_is_stable"),
         ("sync/src/keys/tests.rs", "the_encoding_of_sealed_keys_is_stable"),
         ("sync/src/identity/tests.rs", "the_keys_derived_from_a_seed_are_stable"),

@@ -1,9 +1,10 @@
-//! The files that released versions wrote still open, with the same answers and the same fingerprint.
+//! The files that released versions wrote still open, with the same answers and the same fingerprint. Those of
+//! 0.2.0, from before the formats were frozen, are refused.
 //!
 //! A failure here is a fault of the program: never make the data of a released version again. No test depends on the
 //! day or the time zone.
 
-use std::{collections::BTreeMap, fs, iter, path::Path};
+use std::{collections::BTreeMap, fs, path::Path};
 
 use muster_sync::ticket::Ticket;
 use serde_json::{Value, json};
@@ -11,30 +12,23 @@ use tempfile::TempDir;
 
 use crate::devices::{Device, copy_folder, read_files};
 
-const FIRST_VERSION: &str = "0.1.0";
-/// These also have checks, findings, a correction, a routine, an erasure and more kinds of files.
-const LATER_VERSIONS: &[&str] = &["0.2.0"];
+const VERSIONS: &[&str] = &["0.3.0"];
 
 /// A copy of the golden data of one version.
 struct Golden {
     folder: TempDir,
-    version: &'static str,
 }
 
 impl Golden {
-    fn copy(version: &'static str) -> Self {
+    fn copy(version: &str) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let original = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/golden").join(version);
         copy_folder(&original, folder.path());
-        Self { folder, version }
+        Self { folder }
     }
 
     fn all() -> impl Iterator<Item = Self> {
-        iter::once(Self::copy(FIRST_VERSION)).chain(Self::later())
-    }
-
-    fn later() -> impl Iterator<Item = Self> {
-        LATER_VERSIONS.iter().copied().map(Self::copy)
+        VERSIONS.iter().copied().map(Self::copy)
     }
 
     fn path(&self, name: &str) -> String {
@@ -47,22 +41,6 @@ impl Golden {
 
     fn ana(&self) -> Device {
         Device::new(self.path("data"))
-    }
-
-    /// Returns Ana's device, upgraded if its version needs that.
-    fn upgraded_ana(&self) -> Device {
-        let ana = self.ana();
-        let outcome = offline(&ana, &["organisation", "upgrade", "--yes"]);
-        assert_eq!(outcome["upgraded"], self.version == FIRST_VERSION);
-        ana
-    }
-
-    fn issuer_code(&self) -> String {
-        if self.version == FIRST_VERSION {
-            // That version showed no code. `verify.py` computes it.
-            return "86454-48318-36438-85850-18443-73630".to_owned();
-        }
-        self.text("issuer-code.txt")
     }
 
     fn new_device(&self) -> Device {
@@ -79,8 +57,7 @@ impl Golden {
     fn assert_first_review(&self, device: &Device) {
         let verified = offline(device, &["verify"]);
         assert_eq!(verified["ok"], true, "{verified}");
-        let revisions = if self.version == FIRST_VERSION { 1 } else { 2 };
-        assert_eq!(verified["report"]["signatures"], revisions, "{verified}");
+        assert_eq!(verified["report"]["signatures"], 2, "{verified}");
         assert_eq!(verified["warnings"], json!([]));
 
         let result = offline(device, &["result", "--review", "First"]);
@@ -101,10 +78,6 @@ impl Golden {
 
 fn offline(device: &Device, args: &[&str]) -> Value {
     device.json(&[&["--offline"], args].concat())
-}
-
-fn upgrade(device: &Device) {
-    assert_eq!(offline(device, &["organisation", "upgrade", "--yes"])["upgraded"], true);
 }
 
 fn items(list: &Value) -> impl Iterator<Item = &Value> {
@@ -161,8 +134,8 @@ fn the_bundle_restores_the_workspace() {
 #[test]
 fn the_bundle_and_the_replies_bring_their_answers() {
     for golden in Golden::all() {
-        offline(&golden.ana(), &["bundle", "import", &golden.path("ben.muster-bundle")]);
-        let ana = golden.upgraded_ana();
+        let ana = golden.ana();
+        offline(&ana, &["bundle", "import", &golden.path("ben.muster-bundle")]);
         offline(&ana, &["answers", "import", &golden.path("reply.eml")]);
         assert_eq!(
             answers(&ana, "Second", "S1"),
@@ -187,7 +160,7 @@ fn the_ticket_is_read_and_its_request_is_admitted() {
         let refused = golden.new_device().run(&join);
         assert!(refused.code == 1 && refused.err.contains("expired on 2026-01-2"), "{refused:?}");
 
-        let ana = golden.upgraded_ana();
+        let ana = golden.ana();
         // An owner can still accept a request that was made in time.
         offline(&ana, &["members", "accept", &golden.path("dora.muster-request"), "--yes"]);
         let ticket: Ticket = golden.text("dora.muster-ticket").parse().unwrap();
@@ -202,7 +175,7 @@ fn the_ticket_is_read_and_its_request_is_admitted() {
 #[test]
 fn the_signed_report_verifies_without_a_workspace() {
     for golden in Golden::all() {
-        let code = golden.issuer_code();
+        let code = golden.text("issuer-code.txt");
         let checked = offline(
             &golden.new_device(),
             &["verify", &golden.path("report.json"), "--from", &code],
@@ -215,18 +188,8 @@ fn the_signed_report_verifies_without_a_workspace() {
 }
 
 #[test]
-fn the_site_card_is_imported() {
-    for golden in Golden::all() {
-        let ana = golden.ana();
-        offline(&ana, &["sites", "import", &golden.path("site.muster-card")]);
-        let sites = ana.ok(&["--offline", "sites", "list"]);
-        assert!(sites.contains("Harbour") && sites.contains("Strategic"), "{sites}");
-    }
-}
-
-#[test]
 fn the_check_the_finding_the_correction_the_erasure_and_the_routine_are_kept() {
-    for golden in Golden::later() {
+    for golden in Golden::all() {
         let ana = golden.ana();
         let report =
             ana.ok(&["--offline", "report", "--review", "First", "--format", "md", "--out", "-"]);
@@ -246,14 +209,14 @@ fn the_check_the_finding_the_correction_the_erasure_and_the_routine_are_kept() {
 
 #[test]
 fn the_backup_restores_the_workspace() {
-    for golden in Golden::later() {
+    for golden in Golden::all() {
         golden.assert_first_review(&golden.restore("backup"));
     }
 }
 
 #[test]
 fn a_successor_takes_over_with_the_file_of_the_handover() {
-    for golden in Golden::later() {
+    for golden in Golden::all() {
         let hana = golden.new_device();
         let [file, code] =
             ["handover.muster-bundle", "handover-code.txt"].map(|it| golden.path(it));
@@ -266,8 +229,8 @@ fn a_successor_takes_over_with_the_file_of_the_handover() {
 
 #[test]
 fn the_form_the_sitting_and_the_status_reply_are_recorded() {
-    for golden in Golden::later() {
-        let ana = golden.upgraded_ana();
+    for golden in Golden::all() {
+        let ana = golden.ana();
         offline(&ana, &["answers", "import", &golden.path("form.csv")]);
         assert_eq!(answers(&ana, "Second", "M1"), ["Fay level2 "]);
         offline(&ana, &["members", "accept", &golden.path("emil.muster-request"), "--yes"]);
@@ -283,8 +246,8 @@ fn the_form_the_sitting_and_the_status_reply_are_recorded() {
 
 #[test]
 fn the_pages_for_the_board_verify_without_a_workspace() {
-    for golden in Golden::later() {
-        let (reader, code) = (golden.new_device(), golden.issuer_code());
+    for golden in Golden::all() {
+        let (reader, code) = (golden.new_device(), golden.text("issuer-code.txt"));
         for page in ["board.pdf", "board.html"] {
             let checked = offline(&reader, &["verify", &golden.path(page), "--from", &code]);
             assert_eq!(checked["ok"], true, "{page}");
@@ -293,28 +256,46 @@ fn the_pages_for_the_board_verify_without_a_workspace() {
 }
 
 #[test]
-fn a_team_is_read_only_until_an_owner_upgrades_and_two_upgrades_merge() {
-    let golden = Golden::copy(FIRST_VERSION);
-    let devices = [golden.ana(), golden.restore("ben.muster-bundle")];
-    for (device, question) in devices.iter().zip(["L1", "L2"]) {
-        let refused = device.run(&["--offline", "answer", question, "2"]);
-        assert!(refused.code == 1 && refused.err.contains("organisation upgrade"), "{refused:?}");
-        assert_eq!(device.run(&["--offline", "organisation", "upgrade"]).code, 3);
-        upgrade(device);
-        offline(device, &["answer", question, "2"]);
+fn older_data_is_refused_in_one_sentence_and_stays_as_it_was() {
+    let old = Golden::copy("0.2.0");
+    let all_files = || -> BTreeMap<_, _> {
+        let files = read_files(old.folder.path()).into_iter();
+        files.filter(|(path, _)| !path.ends_with("diagnostics.log")).collect()
+    };
+    let (before, ana) = (all_files(), old.ana());
+    let assert_refused = |args: &[&str], what: &str| {
+        let output = ana.run(&[&["--offline"], args].concat());
+        let reason = "is from an older version of Muster and can't be opened with this one";
+        assert_eq!(
+            (output.code, output.err),
+            (1, format!("muster: {what} {reason}.\n")),
+            "{args:?}"
+        );
+    };
+    assert_refused(&["result"], "An organisation on this device");
+    assert_refused(&["join", &old.path("dora.muster-ticket"), "--me", "Dora"], "This invitation");
+    let (code, bundle) = (old.path("recovery-code.txt"), old.path("ben.muster-bundle"));
+    for folder in ["data", "backup", "folder"] {
+        assert_refused(&["restore", &old.path(folder), "--code", &code], "This folder");
     }
-    for (turn, (from, to)) in [(1, 0), (0, 1), (1, 0)].into_iter().enumerate() {
-        let file = golden.path(&format!("{turn}.muster-bundle"));
-        offline(&devices[from], &["bundle", "export", &file]);
-        offline(&devices[to], &["bundle", "import", &file]);
+    assert_refused(&["restore", &bundle, "--code", &code], "This file");
+    assert!(all_files() == before, "{:#?}", all_files().keys());
+
+    // A new organisation beside the old one is the only one, and only `doctor` mentions the other.
+    offline(&ana, &["organisation", "create", "Harbour", "--me", "Ana"]);
+    for command in ["show", "list"] {
+        let output = ana.run(&["--offline", "organisation", command]);
+        assert!(output.code == 0 && !format!("{output:?}").contains("older version"), "{output:?}");
     }
-    for device in &devices {
-        assert_eq!(offline(device, &["organisation", "upgrade"])["upgraded"], false);
-        for question in ["L1", "L2"] {
-            assert_eq!(answers(device, "Second", question), ["Ana level2 "]);
-        }
-        assert_eq!(offline(device, &["verify"])["report"]["signatures"], 1);
+    assert!(ana.run(&["--offline", "doctor"]).out.contains("older version"));
+    assert_refused(&["bundle", "import", &bundle], "This file");
+    for request in ["dora.muster-request", "emil.muster-request"] {
+        assert_refused(&["members", "accept", &old.path(request)], "This file");
     }
-    let status = devices[0].ok(&["--offline", "review", "status"]);
-    assert!(status.contains("Last seen with an older Muster: Ben."), "{status}");
+    offline(&ana, &["folder", "add", &old.path("folder")]);
+    let mut after = all_files();
+    // The id of the old workspace.
+    after
+        .retain(|path, _| before.contains_key(path) || path.to_str().unwrap().contains("d5bfedb5"));
+    assert!(after == before, "{:#?}", after.keys());
 }

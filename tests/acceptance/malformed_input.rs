@@ -11,7 +11,6 @@ use muster_model::{
     framework::Framework,
     ids::{DeviceId, EnvelopeId, NodeId, ReviewId, StreamId, WorkspaceId},
     time::Timestamp,
-    version::Version,
 };
 use muster_sync::{
     bundle::{self, BundleCover, BundleKeys, BundleLock},
@@ -98,7 +97,7 @@ fn malformed_tickets_are_refused() {
     // The text encodes bytes with a checksum: the bytes are altered, and the checksum is corrected.
     let decode_bytes = |text: &[u8]| base32.decode(&text[7..].to_ascii_uppercase()).unwrap();
     let valid: Vec<Vec<u8>> = tickets().iter().map(|it| decode_bytes(it)).collect();
-    let to_text = |bytes: &[u8]| format!("muster2{}", base32.encode(bytes)).to_ascii_lowercase();
+    let to_text = |bytes: &[u8]| format!("muster3{}", base32.encode(bytes)).to_ascii_lowercase();
     let fix_checksum = |mut bytes: Vec<u8>| {
         bytes.truncate(bytes.len().saturating_sub(4));
         let check = blake3::hash(&bytes);
@@ -136,7 +135,7 @@ fn messages() -> Vec<Vec<u8>> {
     let records = vec![vec![5; 40], vec![6; 3]];
     let group = |prefix| GroupSummary { prefix, digest: Digest([4; 12]) };
     let all = [
-        SyncMessage::Hello { version: Version::CURRENT, device: prefix, state },
+        SyncMessage::Hello { device: prefix, state },
         SyncMessage::Summary(vec![group(prefix), group(DevicePrefix([2; 8]))]),
         SyncMessage::Buckets { groups: Vec::new(), part: MessagePart::Last },
         SyncMessage::Have { control: vec![id], rest: vec![id, id], part: MessagePart::More },

@@ -14,7 +14,7 @@ pub const NOW: Timestamp = Timestamp(1_768_557_600_000);
 
 /// Returns the path of a golden file.
 pub fn golden_path(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../golden/0.2.0").join(name)
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../golden/0.3.0").join(name)
 }
 
 /// Returns a path for a temporary file of this process.

@@ -122,13 +122,13 @@ def verify_chains(workspace, records):
 
 def open_bundle(bundle, identity):
     """Returns the workspace, the records, and the short ids that the signed receipt lists."""
-    require(bundle[:13] in (b"MUSTERBUNDLE\x02", b"MUSTERBUNDLE\x03"), "this is no bundle of version 2 or 3")
+    require(bundle[:13] == b"MUSTERBUNDLE\x04", "this is no bundle of format 3")
     outer = Postcard(bundle[13:])
     workspace, *_ = outer.bytes(), outer.uint(), outer.uint(), outer.optional(outer.bytes), outer.uint()
     cover = bundle[13 : 13 + outer.tell()]
     outer.bytes()  # The notice.
     inner = Postcard(pyrage.decrypt(outer.read(), [identity]))
-    require(bundle[12] == 2 or inner.uint() == 3, "the versions differ")
+    require(inner.uint() == 4, "the versions differ")
     require(inner.read(len(cover)) == cover, "the covers differ")
     records, _files = inner.list(inner.bytes), inner.list(inner.bytes)
 
@@ -138,8 +138,9 @@ def open_bundle(bundle, identity):
     require(inner.uint() == 0, "golden data has no full bucket")
     listed, _files = inner.list(lambda: inner.read(8)), inner.list(lambda: inner.read(8))
     fields = inner.getvalue()[start : inner.tell()]
-    signature, version = inner.bytes(), inner.read()
-    content = H(b"\x20" + device + fields + version)
+    signature = inner.bytes()
+    require(not inner.read(), "bytes follow the receipt")
+    content = H(b"\x20" + device + fields)
     digest = D("muster receipt v1", workspace + written.to_bytes(8, "big") + content)
     check_signature(device, digest, signature, "the receipt")
     return workspace, records, listed

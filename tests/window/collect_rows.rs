@@ -294,7 +294,6 @@ fn revoking_a_device_advises_a_sync_only_if_a_third_device_exists() {
         let workspace = fake_node::workspace(1, "Northwind Hospitals", people);
         let offline = |member: &muster_model::workspace::Member| {
             let peer = muster_sync::node::state::PeerDevice {
-                version: None,
                 has_current_key: true,
                 member: member.id,
                 online: false,

@@ -472,7 +472,6 @@ pub(super) fn sync_state(workspace: &Workspace, mode: NetworkMode) -> SyncState 
     for member in workspace.members.values().filter(|it| Some(it.id) != workspace.me) {
         let is_second = member.seniority == 1;
         let peer = PeerDevice {
-            version: None,
             has_current_key: true,
             member: member.id,
             online: is_second && mode != NetworkMode::Off,

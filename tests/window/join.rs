@@ -162,11 +162,11 @@ fn an_invalid_ticket_is_explained_without_a_request_to_the_node() {
     for (text, sentence) in [
         (
             "please let me in",
-            "This is not an invitation; an invitation's code begins with “muster2”",
+            "This is not an invitation; an invitation's code begins with “muster3”",
         ),
         (
-            "https://example.org/muster2abc",
-            "This is a web address, not an invitation; an invitation's code begins with “muster2”",
+            "https://example.org/muster3abc",
+            "This is a web address, not an invitation; an invitation's code begins with “muster3”",
         ),
         (incomplete.as_str(), "The invitation is incomplete or mistyped"),
         (without_hosts.as_str(), "This invitation works by file"),

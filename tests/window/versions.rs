@@ -1,17 +1,20 @@
-//! Data and devices of other versions.
+//! Data of other versions.
 
-use std::sync::Arc;
+use std::{fs, path::Path};
 
+use egui::{Event, Key, Modifiers};
+use egui_kittest::kittest::Queryable as _;
 use muster_model::{
-    control::op::{Role, Secrecy},
-    version::{Unreadable, UnreadableScope, Version},
+    control::op::Secrecy,
+    version::{Unreadable, UnreadableScope},
     workspace::{ReviewState, warning::Warning},
 };
-use muster_view::text::screen::Screen;
+use muster_sync::node::command::NodeOptions;
+use muster_view::text::{advice::english_refusal, screen::Screen};
 
 use super::{
-    fake_node::set_own_role, go_to, open, open_workspace_on, press, shows, shows_text,
-    test_review::TestReview,
+    drop_file, go_to, open, open_with_node, open_workspace_on, press, press_key, shows_text,
+    test_review::TestReview, type_into, wait_for, wait_until,
 };
 
 fn review() -> TestReview {
@@ -19,32 +22,63 @@ fn review() -> TestReview {
 }
 
 #[test]
-fn an_owner_sees_who_has_to_update_and_upgrades_after_a_warning() {
-    let mut it = review();
-    it.workspace.compatibility.version = Version::FIRST;
-    let mut state = it.node_state();
-    let synced = Arc::make_mut(state.workspaces.values_mut().next().unwrap());
-    let peer = synced.sync.peers.values_mut().next().unwrap();
-    peer.version = Some(Version::FIRST);
-    let outdated = format!("older Muster: {}.", synced.workspace.members[&peer.member].name);
-    let (mut window, node) = open(state);
-    open_workspace_on(&mut window, Screen::Collect);
-    assert!(shows_text(&window, &outdated));
-    press(&mut window, "Upgrade…");
-    let is_written = || node.requested().iter().any(|it| it.contains("edit: Upgrade"));
-    assert!(shows_text(&window, "all members need this version") && !is_written());
-    press(&mut window, "Go on anyway");
-    assert!(is_written(), "{:?}", node.requested());
-}
+fn older_data_is_refused_in_one_sentence_and_the_user_starts_afresh() {
+    let old = Path::new(env!("CARGO_MANIFEST_DIR")).join("../golden/0.2.0");
+    let original = fs::read_dir(old.join("data/workspaces")).unwrap().next().unwrap().unwrap();
+    let data_dir = tempfile::tempdir().unwrap();
+    let copy = data_dir.path().join("workspaces").join(original.file_name());
+    let files = ["key", "log.sqlite"]
+        .map(|it| (copy.join(it), fs::read(original.path().join(it)).unwrap()));
+    fs::create_dir_all(&copy).unwrap();
+    for (path, bytes) in &files {
+        fs::write(path, bytes).unwrap();
+    }
+    let refusal = |what: &str| format!("{what} is from an older version of Muster");
+    let start = || {
+        let mut window = open_with_node(NodeOptions {
+            data_dir: data_dir.path().to_owned(),
+            mode: None,
+            network: false,
+            describe_refusal: english_refusal,
+        });
+        wait_until(&mut window, |it| shows_text(it, &refusal("An organisation on this device")));
+        window
+    };
 
-#[test]
-fn a_respondent_waits_for_the_upgrade() {
-    let mut it = review();
-    it.workspace.compatibility.version = Version::FIRST;
-    set_own_role(&mut it.workspace, Role::Respondent);
-    let (mut window, _node) = open(it.node_state());
-    open_workspace_on(&mut window, Screen::Answer);
-    assert!(shows_text(&window, "until an owner updates") && !shows(&window, "Upgrade…"));
+    for (file, what) in [
+        ("ben.muster-bundle", "This file"),
+        ("dora.muster-request", "This file"),
+        ("dora.muster-ticket", "This invitation"),
+    ] {
+        let mut window = start();
+        drop_file(&mut window, &old.join(file));
+        wait_until(&mut window, |it| shows_text(it, &refusal(what)));
+    }
+
+    let mut window = start();
+    muster_window::files::ask_in_window(&window.ctx);
+    press(&mut window, "Restore a backup");
+    window.get_by_label("Choose a backup or shared folder").click();
+    wait_for(&mut window, "Folder path");
+    window.key_press_modifiers(Modifiers::COMMAND, Key::A);
+    window.event(Event::Text(old.join("backup").display().to_string()));
+    window.run_steps(2);
+    press_key(&mut window, Key::Enter);
+    wait_until(&mut window, |it| !shows_text(it, "Folder path") && shows_text(it, "0.2.0"));
+    let code = fs::read_to_string(old.join("recovery-code.txt")).unwrap();
+    type_into(&mut window, "Recovery code", code.lines().find(|it| !it.starts_with('#')).unwrap());
+    window.get_by_label("Restore").click();
+    wait_until(&mut window, |it| shows_text(it, &refusal("This folder")));
+    drop(window);
+
+    let mut window = start();
+    window.get_by_label("Find out: 16 questions, about 20 minutes").click();
+    wait_until(&mut window, |it| it.state().state().screen == Screen::Answer);
+    go_to(&mut window, Screen::Home);
+    assert!(!shows_text(&window, "can't be opened"));
+    drop(window);
+    assert_eq!(fs::read_dir(&copy).unwrap().count(), files.len());
+    assert!(files.iter().all(|(path, bytes)| fs::read(path).unwrap() == *bytes));
 }
 
 #[test]
@@ -68,13 +102,8 @@ fn no_page_takes_a_newer_review_for_one_that_has_not_arrived() {
 #[test]
 fn the_result_names_invalid_entries() {
     let mut it = review();
-    let (by, scope) = (Some("Ben".to_owned()), UnreadableScope::Review(it.review.id));
-    it.workspace.warnings.push(Warning::Unreadable(Unreadable {
-        by,
-        scope,
-        count: 46,
-        is_newer: false,
-    }));
+    let (by, scope) = ("Ben".to_owned(), UnreadableScope::Review(it.review.id));
+    it.workspace.warnings.push(Warning::Unreadable(Unreadable { by, scope, count: 46 }));
     let (mut window, _node) = open(it.node_state());
     open_workspace_on(&mut window, Screen::Result);
     assert!(shows_text(&window, "46 entries by Ben have invalid content"));

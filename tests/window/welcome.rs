@@ -48,7 +48,7 @@ fn a_second_workspace_gets_the_known_name_and_a_placeholder_of_its_own() {
 
 #[test]
 fn a_pasted_invitation_opens_join() {
-    let invitation = format!("Please answer.\n\nmuster1{}", "abcd".repeat(20));
+    let invitation = format!("Please answer.\n\nmuster3{}", "abcd".repeat(20));
     let (mut window, fake_node) = open(NodeState::default());
     window.event(egui::Event::Paste(invitation.clone()));
     window.run();

@@ -50,10 +50,6 @@ const EXAMPLES: &CommandExamples = &[
         )],
     ),
     (
-        "organisation upgrade",
-        &[("Go on working after an update of Muster", "muster organisation upgrade --yes")],
-    ),
-    (
         "organisation new-recovery-code",
         &[(
             "Replace a lost recovery code",

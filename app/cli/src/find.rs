@@ -87,6 +87,18 @@ fn named_workspace(node_state: &NodeState, wanted: &str) -> Result<Arc<SyncedWor
     }
 }
 
+fn no_workspace(node_state: &NodeState) -> Failure {
+    match node_state.other_formats.first() {
+        Some((_, format)) => {
+            Failure::failed(muster_view::text::versions::describe_other_workspace(*format), "")
+        }
+        None => Failure::failed(
+            "There is no organisation here yet",
+            "Create one with `muster organisation create NAME --me NAME`, or `muster join INVITATION`",
+        ),
+    }
+}
+
 fn only_workspace(node_state: &NodeState) -> Result<Arc<SyncedWorkspace>, Failure> {
     let all: Vec<&Arc<SyncedWorkspace>> = node_state.workspaces.values().collect();
     let locked = locked_workspaces(node_state);
@@ -106,10 +118,7 @@ fn only_workspace(node_state: &NodeState) -> Result<Arc<SyncedWorkspace>, Failur
             ),
             None => match node_state.pending_joins.iter().max_by_key(|it| it.asked) {
                 Some(pending) => Failure::Failed(super::folder::explain_pending(pending)),
-                None => Failure::failed(
-                    "There is no organisation here yet",
-                    "Create one with `muster organisation create NAME --me NAME`, or `muster join INVITATION`",
-                ),
+                None => no_workspace(node_state),
             },
         }),
         ([only], []) => Ok(Arc::clone(only)),

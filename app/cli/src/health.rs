@@ -371,12 +371,11 @@ fn check_clock(workspace: &Workspace) -> Option<HealthFinding> {
     )
 }
 
-/// Returns a failure if the workspace or one of its reviews has another version than this program.
+/// Returns a failure if a review needs a newer program.
 fn check_version(workspace: &Workspace) -> Option<HealthFinding> {
-    let of_workspace = versions::VersionNotice::new(workspace).map(|it| it.text.to_owned());
-    let of_review =
+    let newer =
         workspace.reviews.values().find_map(|it| versions::describe_newer_review(workspace, it));
-    let text = of_workspace.or(of_review.map(|it| it.headline))?;
+    let text = newer?.headline;
     Some(bad_finding("workspace", format!("“{}”: {text}", workspace.name)))
 }
 
@@ -424,6 +423,10 @@ fn check_workspaces(session: &CliSession) -> Vec<HealthFinding> {
         findings.extend(check_clock(&synced.workspace));
     }
     findings.extend(folders::check_folders(&node_state));
+    for (path, format) in &node_state.other_formats {
+        let sentence = versions::describe_other_workspace(*format);
+        findings.push(good_finding("workspace", format!("{sentence}: {}", path.display())));
+    }
     for unopened in &node_state.unopened {
         let text = format!("{}: {}", unopened.path.display(), unopened.sentence);
         let locked = unopened.locked.is_some();

@@ -111,7 +111,7 @@ pub(super) struct InviteCommand {
     #[arg(long, conflicts_with_all = ["revoke", "own_device", "qr", "out"])]
     list: bool,
     /// Revoke an invitation, by its id or the beginning of it
-    #[arg(long, alias = "take-back", value_name = "ID", conflicts_with_all = ["own_device", "qr", "out"])]
+    #[arg(long,  value_name = "ID", conflicts_with_all = ["own_device", "qr", "out"])]
     revoke: Option<String>,
 }
 

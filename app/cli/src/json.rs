@@ -162,7 +162,6 @@ outputs! {
     KeyProtected: "organisation protect";
     WorkspaceRemoved: "organisation remove";
     WorkspaceRenamed<'_>: "organisation rename";
-    WorkspaceUpgraded: "organisation upgrade";
     Outcome<WorkspaceContinued>: "organisation continue";
     WorkspaceDetails<'_>: "organisation show";
     Outcome<ReportSaved>: "report";

@@ -561,8 +561,8 @@ async fn run_in_session(
     {
         out.note(notice)?;
     }
-    if !matches!(command, DataCommand::Workspace(workspace::WorkspaceCommand::Upgrade { .. })) {
-        session.version_notices().iter().try_for_each(|it| out.note(it))?;
+    if let Some(notice) = session.unreadable_notice() {
+        out.note(notice)?;
     }
     let state_before = command.receives_changes().then(|| session.node_state());
     // `send` says itself where the answers are.

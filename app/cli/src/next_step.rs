@@ -122,9 +122,6 @@ fn find_step(session: &CliSession, last: &LastStep) -> Option<NextStep> {
         // The request waits, and any step would be about another workspace.
         return None;
     }
-    if synced.workspace.me.is_some() && synced.workspace.check_version().is_err() {
-        return None;
-    }
     if synced.workspace.reviews.is_empty() {
         return first_review(&synced.workspace);
     }

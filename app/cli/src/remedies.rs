@@ -15,7 +15,6 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
     Some(match refusal {
         Refusal::Undecided | Refusal::NoSuchSide => "`muster members dispute` lists the sides",
         Refusal::LateWorkWaits => "Use `muster members accept-work`",
-        Refusal::NeedsUpgrade => "An owner runs `muster organisation upgrade`",
         Refusal::NeedsNewerMuster => "Update Muster on this device",
         Refusal::ReviewClosed => {
             "`muster review correct --reason TEXT` corrects it; `muster review open TITLE` opens the next one"

@@ -97,7 +97,7 @@ pub(super) struct ReportCommand {
     #[arg(long, value_name = "FILE")]
     template: Option<PathBuf>,
     /// Leave out the logo and the template of this device
-    #[arg(long, alias = "without-template")]
+    #[arg(long)]
     plain: bool,
     /// Add the organisation's other sites, side by side: its assessments with the same framework
     #[arg(long, conflicts_with_all = ["summary", "record", "update"])]

@@ -30,7 +30,7 @@ use muster_view::{
     },
     text::{
         explain::{describe_alarm, describe_warning},
-        labels, versions,
+        labels,
     },
 };
 
@@ -123,7 +123,6 @@ pub(super) enum ReviewCommand {
     /// The revision starts from the finished result, keeps its date, and takes its place in comparisons. Change what was
     /// wrong, then use `muster review finish`. Answers that you correct count at once, and others when you accept them.
     /// Earlier signatures stay on record.
-    #[command(alias = "reopen")]
     Correct {
         /// Title or id [default: the latest one]
         #[arg(value_name = "REVIEW")]
@@ -445,7 +444,6 @@ fn print_status(
         questions,
         sealed: review.sealed,
         invited: context.workspace().invited_people(review),
-        must_update: versions::outdated_members(&context.synced),
         late_submissions: &review.late_submissions,
         amendments: &review.amendments,
         delivery: delivery::to_json(&context.synced, review),
@@ -483,9 +481,6 @@ fn print_missing_people(context: &ReviewContext, out: &mut CliOutput) -> Result<
         out.line(labels::capitalize(&describe_warning(warning)))?;
     }
     delivery::describe_silence(&context.synced, review).iter().try_for_each(|it| out.line(it))?;
-    if let Some(line) = versions::describe_outdated(&context.synced) {
-        out.line(line)?;
-    }
     Ok(())
 }
 
@@ -694,7 +689,7 @@ fn note_open_questions(context: &ReviewContext, out: &mut CliOutput) -> Result<(
 #[derive(Debug, clap::Args)]
 pub(super) struct SubmitCommand {
     /// Send even if two of your devices have different answers
-    #[arg(long, alias = "anyway")]
+    #[arg(long)]
     yes: bool,
     /// Mark the answers of a guest, who doesn't use Muster, as ready
     #[arg(long = "for", value_name = "NAME")]

@@ -32,11 +32,7 @@ use muster_sync::node::{
 };
 use muster_system::{keychain, local_time};
 use muster_view::text::labels::{self, join_names};
-use muster_view::text::{
-    advice::Advice,
-    caution::describe_caution,
-    versions::{self, VersionNotice},
-};
+use muster_view::text::{advice::Advice, caution::describe_caution, versions};
 use tokio::sync::broadcast::error::RecvError;
 
 use super::{
@@ -369,18 +365,11 @@ impl CliSession {
         ))
     }
 
-    /// Returns remarks if the workspace has another version, or the chosen review has unreadable entries.
-    pub(super) fn version_notices(&self) -> Vec<String> {
-        let Ok(synced) = self.synced_workspace() else { return Vec::new() };
-        let workspace = &synced.workspace;
-        let notice = VersionNotice::new(workspace).map(|it| {
-            let command =
-                if it.offers_upgrade { " `muster organisation upgrade` does that." } else { "" };
-            format!("{}{command}", it.text)
-        });
-        let review = find::review(workspace, self.review_name.as_deref()).ok();
-        let unreadable = review.and_then(|it| versions::describe_unreadable_in(workspace, &it));
-        notice.into_iter().chain(unreadable).collect()
+    /// Returns a remark if the chosen review has unreadable entries.
+    pub(super) fn unreadable_notice(&self) -> Option<String> {
+        let synced = self.synced_workspace().ok()?;
+        let review = find::review(&synced.workspace, self.review_name.as_deref()).ok()?;
+        versions::describe_unreadable_in(&synced.workspace, &review)
     }
 
     /// Returns the data directory.

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
-use muster_model::{ids::WorkspaceId, intent::Upgrade, rights::Permission};
+use muster_model::{ids::WorkspaceId, rights::Permission};
 use muster_sync::{
     bundle::Passphrase,
     identity::RecoverySecret,
@@ -93,17 +93,6 @@ pub(super) enum WorkspaceCommand {
         #[arg(value_name = "NAME")]
         name: String,
     },
-    /// Upgrade an organisation that an older Muster created
-    ///
-    /// An owner does this once; until then the organisation is read-only in this version. Devices with an older Muster
-    /// receive nothing new until they are updated. What people enter there is kept, and signatures stay valid.
-    Upgrade {
-        /// Name or id [default: the only one]
-        name: Option<String>,
-        /// Upgrade without asking
-        #[arg(long)]
-        yes: bool,
-    },
     /// Replace the recovery code, for example if it was lost or seen by others
     ///
     /// For owners only. The old code stops working on every device that has received the new one. A thief with an
@@ -183,7 +172,6 @@ impl WorkspaceCommand {
                 }
                 out.json(json::RecoveryCodeCreated { workspace, name, recovery })
             }
-            Self::Upgrade { name, yes } => upgrade(session, name.as_deref(), yes.into(), out).await,
             Self::Continue { name, recovery_out, yes } => {
                 continue_workspace(session, name, recovery_out.as_deref(), yes.into(), out).await
             }
@@ -236,27 +224,6 @@ async fn continue_workspace(
     }
     out.note("Choose it with --organisation NAME. `muster members reinvite NAME` invites a guest with their earlier answers.")?;
     out.json(outcome)
-}
-
-async fn upgrade(
-    session: &CliSession,
-    name: Option<&str>,
-    consent: UserConsent,
-    out: &mut CliOutput,
-) -> Result<(), Failure> {
-    let synced = session.find_workspace(name)?;
-    let workspace = &synced.workspace;
-    let upgraded = workspace.compatibility.version.check_writable().is_err();
-    if upgraded {
-        session.commit(workspace, &Upgrade, consent).await?;
-        out.line(format!("Upgraded “{}”", workspace.name))?;
-    } else {
-        out.line(format!("“{}” needs no upgrade", workspace.name))?;
-    }
-    if let Some(line) = versions::describe_outdated(&synced) {
-        out.line(line)?;
-    }
-    out.json(json::WorkspaceUpgraded { workspace: workspace.id, upgraded })
 }
 
 /// A new recovery code. It is shown only once.
@@ -376,6 +343,8 @@ fn list_workspaces(session: &CliSession, out: &mut CliOutput) -> Result<(), Fail
         out.table(&rows)?;
     } else if let Some(pending) = node_state.pending_joins.first().map(folder::explain_pending) {
         out.line(format!("{}.\n{}.", pending.headline, pending.remedy))?;
+    } else if let Some((_, format)) = node_state.other_formats.first() {
+        out.line(format!("{}.", versions::describe_other_workspace(*format)))?;
     } else if node_state.unopened.is_empty() {
         out.line("There is no organisation here yet.")?;
     }

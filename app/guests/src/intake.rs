@@ -90,7 +90,6 @@ pub struct ResponseContext {
     /// Present if it replies to a request for the status of actions. It has no answers then.
     pub status: Option<status::StatusReply>,
     /// States that a mail without answers suggests.
-    #[serde(default)]
     pub notices: Vec<notice::Notice>,
     /// Parts that weren't read.
     pub unread: Vec<UnreadLine>,

@@ -73,7 +73,6 @@ impl ProfileFile {
     fn path(self, data_dir: &Path) -> PathBuf {
         match self {
             Self::Logo => library::profile_folder(data_dir).join("logo"),
-            // Users of 0.1.0 put it there themselves.
             Self::Template => data_dir.join("template").join("slides.pptx"),
         }
     }

@@ -27,7 +27,7 @@ use muster_sync::{
 };
 use muster_view::{
     review::navigation::UserPart,
-    text::{advice::Advice, i18n::tr, screen::Screen, silence::Silence, versions},
+    text::{i18n::tr, screen::Screen, silence::Silence},
 };
 
 use crate::{
@@ -159,7 +159,9 @@ pub fn ui(
         join_requests::ui(ui, cx, &page.requests);
         answer_check::draw_lost_changes(ui, cx, &page.lost);
         let silence = Silence { workspace: &synced.workspace, sync: &synced.sync, now };
-        draw_warnings(ui, synced, silence.describe_unreadable(review));
+        if let Some(advice) = silence.describe_unreadable(review) {
+            feedback::warning_card(ui, &advice.headline, &advice.remedy);
+        }
         answer_check::draw_alarms(ui, &page.answer_check);
         draw_waiting_replies(ui, cx);
         let is_long = page.rows.len() > people_table::MAX_WITHOUT_FILTER;
@@ -191,16 +193,6 @@ pub fn ui(
     ending::ui(ui, cx, &page);
     questions::draw_dialog(ui, cx);
     member_actions::ui(ui, cx);
-}
-
-/// Names the members who have to update, and those whose answers can't be read.
-fn draw_warnings(ui: &mut Ui, synced: &SyncedWorkspace, unreadable: Option<Advice>) {
-    if let Some(sentences) = versions::describe_outdated(synced) {
-        feedback::warning_card(ui, &sentences, "");
-    }
-    if let Some(advice) = unreadable {
-        feedback::warning_card(ui, &advice.headline, &advice.remedy);
-    }
 }
 
 /// Shows the requests that the node has saved, or its failure.

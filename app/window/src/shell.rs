@@ -20,9 +20,7 @@ mod versions;
 
 use egui::{Frame, Id, Margin, Panel, Rect, Stroke, Ui, UiBuilder, Vec2};
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::text::{
-    explain, i18n::tr, labels, screen::Screen, unfinished, versions::VersionNotice,
-};
+use muster_view::text::{explain, i18n::tr, labels, screen::Screen, unfinished};
 
 use self::drafts::ShellContext;
 use crate::{
@@ -139,8 +137,6 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         panel.show(ui, |ui| feedback::alert(ui, &unfinished::step_notice(step), None));
     } else if let Some(text) = synced.and_then(|it| describe_device_removal(it)) {
         panel.show(ui, |ui| feedback::banner(ui, &text, None));
-    } else if let Some(notice) = synced.and_then(|it| VersionNotice::new(&it.workspace)) {
-        panel.show(ui, |ui| versions::draw_banner(ui, cx, notice));
     } else if let Some(folder) = synced.and_then(|it| folders::folder_to_warn_of(it))
         // Sync and backup shows the problem in its list of folders.
         && cx.state.screen != Screen::Exchange

@@ -19,7 +19,7 @@ advice-request-refused-remedy = Erstellen Sie eine neue Einladung, wenn die Pers
 advice-network-off-remedy = Schalten Sie es mit `muster network lan` ein, oder für einen einzelnen Abgleich mit `muster sync --once`
 advice-other-version =
     Auf dem einladenden Gerät läuft eine inkompatible Version von Muster
-advice-other-version-remedy = Verwenden Sie auf beiden Geräten dieselbe Version; neuere Versionen können ältere Daten öffnen
+advice-other-version-remedy = Verwenden Sie auf beiden Geräten dieselbe Version
 advice-no-relay-remedy =
     Legen Sie eines mit `muster network relay https://relay.example.org` fest; ergänzen Sie `--token -`, falls es ein Token verlangt
 advice-network-broken-remedy = Ihre Arbeit ist auf diesem Gerät gespeichert und wird abgeglichen, sobald das Netz wieder verfügbar ist
@@ -34,7 +34,6 @@ advice-stopped-remedy = Starten Sie Muster neu
 advice-bundle-foreign = Wählen Sie ein Bündel, das mit Muster erstellt wurde
 advice-newer-muster = Verwenden Sie eine neuere Version von Muster
 advice-bundle-damaged = Kopieren Sie die Datei erneut oder bitten Sie um eine neue
-advice-bundle-older = Bitten Sie um eine neue Datei, die mit dieser Version erstellt wurde
 advice-bundle-too-large = Erstellen Sie ein Bündel nur mit den fehlenden Änderungen: `muster bundle export DATEI --for NAME`
 advice-bundle-not-for-us = Ist dieses Gerät erst kürzlich beigetreten, bitten Sie um ein neues Bündel. Andernfalls wurde es vielleicht gesperrt: Fragen Sie die Leitung
 advice-restore-no-copy = In diesem Ordner liegen keine Daten einer Organisation
@@ -102,7 +101,7 @@ advice-key-not-protected-remedy = Die Datei ist unverändert. Bitte melden Sie d
 advice-key-taken-remedy = Wählen Sie mit --data-dir einen anderen Datenordner
 advice-key-io-remedy = Prüfen Sie, wem der Datenordner gehört und ob sein Laufwerk in Ordnung ist
 
-advice-ticket-whole = Kopieren Sie den ganzen Einladungscode: ein Wort, das mit muster2 beginnt
+advice-ticket-whole = Kopieren Sie den ganzen Einladungscode: ein Wort, das mit muster3 beginnt
 advice-ticket-web = Öffnen Sie die Adresse im Browser und kopieren Sie die Einladung von dort
 advice-ticket-damaged = Kopieren Sie die ganze Einladung erneut oder fordern Sie sie als Datei an
 advice-address-whole = Kopieren Sie die ganze Zeile, die `muster address` auf dem anderen Gerät ausgibt
@@ -183,8 +182,6 @@ advice-demo-unfinished = { $one } und { $other } haben den Abgleich nicht abgesc
 advice-demo-place = { $path } lässt sich nicht verwenden: { $why }
 
 advice-headline-bundle-foreign = Das ist kein Muster-Bündel
-advice-headline-bundle-newer = Die Datei stammt von einer neueren Version von Muster (Format { $found })
-advice-headline-bundle-older = Die Datei stammt von einer früheren Version von Muster, deren Dateien diese nicht lesen kann
 advice-headline-bundle-damaged = Die Datei ist unvollständig oder wurde verändert
 advice-headline-bundle-too-large = Die Datei überschreitet die maximale Größe eines Bündels
 advice-headline-bundle-not-for-us = Das Bündel ist nicht für dieses Gerät bestimmt
@@ -197,11 +194,10 @@ advice-headline-bundle-other-workspace = Die Datei gehört zu einer anderen Orga
 advice-headline-bundle-not-sealed = Das Bündel ließ sich nicht versiegeln; auf Englisch: { $why }
 
 advice-headline-ticket-empty = Dieser Text enthält keinen Einladungscode
-advice-headline-ticket-web-address = Das ist eine Webadresse, kein Einladungscode; Einladungscodes beginnen mit „muster2“
-advice-headline-ticket-foreign = Das ist kein Einladungscode; Einladungscodes beginnen mit „muster2“
+advice-headline-ticket-web-address = Das ist eine Webadresse, kein Einladungscode; Einladungscodes beginnen mit „muster3“
+advice-headline-ticket-foreign = Das ist kein Einladungscode; Einladungscodes beginnen mit „muster3“
 advice-headline-ticket-too-long = Das ist zu lang für einen Einladungscode
 advice-headline-ticket-damaged = Der Einladungscode ist unvollständig oder enthält einen Tippfehler
-advice-headline-ticket-newer = Die Einladung stammt von einer neueren Version von Muster
 
 advice-headline-address-shape = Eine Adresse sieht aus wie ENDPOINT@IP:PORT, so gibt `muster address` sie aus
 advice-headline-address-endpoint = Der Teil vor dem @ ist kein Schlüssel eines Geräts mit 64 hexadezimalen Ziffern

@@ -294,7 +294,6 @@ explain-refusal-strict-has-no-guests = ein streng blinder Durchgang hat keine G�
 explain-refusal-not-a-guest = { $name } antwortet mit Muster: nur Antworten von Gästen werden von anderen erfasst
 explain-refusal-guest-role = ein Gast antwortet nur: andere Rollen brauchen Muster auf einem eigenen Gerät
 explain-refusal-member-erased = diese Person wurde gelöscht, daher lassen sich keine Texte von ihr speichern
-explain-refusal-words-in-level = Muster 0.1 hat eine Fassung dieser Notiz mit ihrer Stufe gespeichert, daher lässt sich die Notiz nicht löschen
 explain-refusal-nothing-to-withdraw = diese Antwort hat keine Notiz, die Sie zurückziehen können
 explain-refusal-not-admitted = dieses Gerät wurde noch nicht in die Organisation aufgenommen
 explain-refusal-member-removed = Sie wurden aus dieser Organisation entfernt: Vorhandene Daten bleiben lesbar, neue lassen sich nicht hinzufügen

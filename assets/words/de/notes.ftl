@@ -55,7 +55,6 @@ notes-erase-button = Endgültig löschen
 notes-erases = Notizen, Kommentare, Begründungen, offene Antworten, Dateien und Mailadresse von { $name } werden endgültig gelöscht
 notes-erases-remains = Es bleiben: Reifegrade und Zahlen; der Name im Verlauf; die Funktion; Feststellungen, Entscheidungen und Zitate; Kopien auf entfernten Geräten und in nicht verbundenen oder fremden Sicherungen; exportierte Dateien. Andere Geräte behalten 14 Tage eine verborgene Kopie; so lange kann die Leitung widerrufen.
 notes-erases-quotes = Diese Zitate der Person bleiben, ohne Namen: { $quotes }
-notes-erases-legacy = Mit Muster 0.1.0 geschriebene Texte werden nur verborgen
 notes-erased = Auf diesem Gerät gelöscht. Die Person heißt jetzt „{ $name }“
 notes-erased-partly = Die Texte der Person sind noch nicht vollständig gelöscht
 notes-former = Ehemaliges Mitglied

@@ -18,7 +18,7 @@ advice-ticket-refused-remedy = Ask for a new invitation
 advice-request-refused-remedy = To let them join, create a new invitation for them
 advice-network-off-remedy = Switch it on with `muster network lan`, or for one exchange with `muster sync --once`
 advice-other-version = The device that created the invitation runs an incompatible version of Muster
-advice-other-version-remedy = Use the same version on both devices; newer versions can open older data
+advice-other-version-remedy = Use the same version on both devices
 advice-no-relay-remedy =
     Set one with `muster network relay https://relay.example.org`; add `--token -` if it requires a token
 advice-network-broken-remedy = Your work is saved on this device and will sync when the network is back
@@ -31,7 +31,6 @@ advice-stopped-remedy = Start it again
 advice-bundle-foreign = Choose a bundle that was created with Muster
 advice-newer-muster = Use a newer version of Muster
 advice-bundle-damaged = Copy the file again, or ask for a new one
-advice-bundle-older = Ask for a new file, made with this version
 advice-bundle-too-large = Write a bundle with only the missing changes: `muster bundle export FILE --for NAME`
 advice-bundle-not-for-us = If this device joined only recently, ask for a new bundle. If it was a member before, it may have been revoked: ask an owner
 advice-restore-no-copy = This folder holds no copy of an organisation's data
@@ -98,7 +97,7 @@ advice-key-not-protected-remedy = The file is unchanged. Please report this
 advice-key-taken-remedy = Choose another data directory with --data-dir
 advice-key-io-remedy = Check who owns the data directory, and check the disk for errors
 
-advice-ticket-whole = Copy the invitation's whole code: one word that begins with muster2
+advice-ticket-whole = Copy the invitation's whole code: one word that begins with muster3
 advice-ticket-web = Open the address in a browser and copy the invitation from there
 advice-ticket-damaged = Copy the whole invitation again, or ask for it as a file
 advice-address-whole = Copy the whole line that `muster address` prints on the other device
@@ -176,8 +175,6 @@ advice-demo-unfinished = { $one } and { $other } did not finish syncing
 advice-demo-place = { $path } can't be used: { $why }
 
 advice-headline-bundle-foreign = This is not a Muster bundle
-advice-headline-bundle-newer = The file was made by a newer version of Muster (format { $found })
-advice-headline-bundle-older = The file was made by an earlier version of Muster, whose files this one can't read
 advice-headline-bundle-damaged = The file was truncated or altered
 advice-headline-bundle-too-large = The file exceeds the size limit for bundles
 advice-headline-bundle-not-for-us = The bundle was not made for this device
@@ -191,11 +188,10 @@ advice-headline-bundle-other-workspace = The file belongs to another organisatio
 advice-headline-bundle-not-sealed = The bundle could not be sealed: { $why }
 
 advice-headline-ticket-empty = There is no invitation in this text
-advice-headline-ticket-web-address = This is a web address, not an invitation; an invitation's code begins with “muster2”
-advice-headline-ticket-foreign = This is not an invitation; an invitation's code begins with “muster2”
+advice-headline-ticket-web-address = This is a web address, not an invitation; an invitation's code begins with “muster3”
+advice-headline-ticket-foreign = This is not an invitation; an invitation's code begins with “muster3”
 advice-headline-ticket-too-long = This is too long for an invitation
 advice-headline-ticket-damaged = The invitation is incomplete or mistyped
-advice-headline-ticket-newer = The invitation was made by a newer version of Muster
 
 advice-headline-address-shape = An address looks like ENDPOINT@IP:PORT, as `muster address` prints it
 advice-headline-address-endpoint = The part before the @ is not a device's key of 64 hexadecimal digits

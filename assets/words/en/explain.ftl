@@ -292,7 +292,6 @@ explain-refusal-strict-has-no-guests =
 explain-refusal-not-a-guest = { $name } answers with Muster: only guests’ answers can be recorded by others
 explain-refusal-guest-role = guests can only answer: other roles need Muster on their own device
 explain-refusal-member-erased = this person was erased, so no words of theirs can be stored
-explain-refusal-words-in-level = Muster 0.1 stored a version of this note with its level, so the note can't be erased
 explain-refusal-nothing-to-withdraw = this answer has no note that you can withdraw
 explain-refusal-not-admitted = this device has not been admitted to the organisation yet
 explain-refusal-member-removed =

@@ -55,7 +55,6 @@ notes-erase-button = Erase forever
 notes-erases = The notes, comments, reasons, open answers, files and mail address of { $name } are erased for good
 notes-erases-remains = What remains: their levels and figures; their name in the history; their job title; findings, decisions and quotes; copies on removed devices and in disconnected or other people's backups; exported files. Other devices keep a hidden copy for 14 days, in which an owner can cancel.
 notes-erases-quotes = These quotes of theirs stay, without a name: { $quotes }
-notes-erases-legacy = Words that were written with Muster 0.1.0 are only hidden
 notes-erased = Erased on this device. The person is now shown as “{ $name }”
 notes-erased-partly = The person's words are not completely erased yet
 notes-former = Former participant

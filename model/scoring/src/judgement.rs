@@ -96,8 +96,6 @@ pub enum JudgementValue {
         /// The [`result_mark`] of the result that it was written about.
         about: String,
     },
-    #[serde(rename = "finding")]
-    LegacyFinding(LegacyFinding),
     /// A part that was taken out. It is kept so that Muster's suggestion doesn't return.
     Removed,
     Source {
@@ -106,7 +104,6 @@ pub enum JudgementValue {
         /// Lowest and highest value of the file's own scale.
         scale: Option<(String, String)>,
     },
-    #[serde(rename = "tracked-finding")]
     Finding(Finding),
     Check(Check),
     Quotations(Vec<String>),
@@ -118,21 +115,8 @@ pub enum JudgementValue {
 }
 
 impl JudgementValue {
-    /// Returns the finding that it holds, in either format.
+    /// Returns the finding that it holds.
     pub fn to_finding(&self) -> Option<Finding> {
-        if let Self::LegacyFinding(it) = self {
-            let LegacyFinding { position, questions, title, observation, next_step, severity } =
-                it.clone();
-            return Some(Finding {
-                position,
-                questions,
-                title,
-                observation,
-                next_step,
-                severity,
-                ..Finding::default()
-            });
-        }
         if let Self::Finding(it) = self { Some(it.clone()) } else { None }
     }
 }
@@ -263,17 +247,6 @@ pub enum CarriedContent {
         /// Questions that were turned down as findings, with the position of their level at the time.
         dismissed: BTreeMap<NodeId, usize>,
     },
-}
-
-/// A finding as version 0.1.0 stored it. It is only read.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct LegacyFinding {
-    position: usize,
-    questions: Vec<NodeId>,
-    title: String,
-    observation: String,
-    next_step: String,
-    severity: Option<Severity>,
 }
 
 /// A finding. Where a text is empty or the severity is `None`, Muster's suggestion for the first question applies.

@@ -37,16 +37,12 @@ pub struct Retrospect {
     pub figures: BTreeMap<NodeId, Exact>,
     pub causes: Causes,
     /// Whether the previous review used another edition of the framework.
-    #[serde(default)]
     pub has_other_edition: bool,
     /// Number of people who answered in the previous review; 0 if that is unknown.
-    #[serde(default)]
     pub people: usize,
     /// Whether the previous review is a copy from another workspace, and this one isn't.
-    #[serde(default)]
     pub follows_copy: bool,
     /// Set if the previous review was imported from a table.
-    #[serde(default)]
     pub imported: Option<ImportedScores>,
     /// The actions that were open at the previous review or planned since, but not in this one.
     pub actions: ActionTally,
@@ -164,7 +160,7 @@ impl Workspace {
             {
                 return Some(Arc::clone(stored));
             }
-            // It is outdated, there was nothing to store, or the signer was no facilitator or had version 0.1.0.
+            // It is outdated, there was nothing to store, or the signer was no facilitator.
             let before = self.events.iter().take_while(|it| it.op != signature.op);
             let known: BTreeSet<ReviewId> = before.map(|it| ReviewId::of_op(it.op)).collect();
             earlier.retain(|it| known.contains(&it.id));

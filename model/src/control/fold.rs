@@ -33,7 +33,6 @@ mod revisions;
 mod revocations;
 mod rules;
 mod state;
-mod upgrades;
 mod words;
 
 #[cfg(test)]
@@ -128,7 +127,6 @@ pub fn fold_history(
         let mut control = settle_history(entries, past, read);
         let Some(recovery) = recoveries::next_to_release(&control, past) else {
             control.find_early_openings(entries, past);
-            control.find_newer_reviews(past);
             control.hide_erased_names();
             control.expire_lasting_invites();
             return control;
@@ -249,9 +247,7 @@ fn settle_revocations(
 ) -> (ControlState, Revocations) {
     loop {
         let (control, effective_revocations) = read(&revocations);
-        match revocations
-            .next_reading(effective_revocations, control.upgrades.iter().map(|it| it.op).collect())
-        {
+        match revocations.next_reading(effective_revocations) {
             Some(next) => revocations = next,
             None => return (control, revocations),
         }
@@ -284,7 +280,6 @@ fn read_operations(
     let control_keys: BTreeSet<KeyId> = control.control_keys.iter().copied().collect();
     // A key that a rejected operation named is authorised after all if a valid one named it too.
     control.unauthorised_keys.retain(|it| !control_keys.contains(it));
-    control.find_confirmed_logs(context.past);
     control.update_needs_new_key(context.past);
     control.find_unreadable_answers();
     control.update_waiting_recoveries(context.past);

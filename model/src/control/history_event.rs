@@ -153,8 +153,6 @@ pub enum EventKind {
     DiscardedCorrection(Option<String>),
     /// Named the relay at which members' devices meet.
     SetRelay,
-    /// Raised the version of the workspace.
-    Upgraded,
     /// An operation that only a newer version of Muster knows.
     Newer,
     /// Imported the answers of a table into a review.

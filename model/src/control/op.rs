@@ -21,7 +21,6 @@ use crate::{
         NodeId, ReviewId, RungId,
     },
     time::{Date, Timestamp},
-    version::Version,
 };
 
 /// A signed operation of the control history, with the data of its envelope.
@@ -40,7 +39,7 @@ impl ControlEntry {
     /// Returns the control key that this operation introduces. The first operation introduces the one that it is sealed
     /// with.
     pub(super) fn named_key(&self) -> Option<KeyId> {
-        if let ControlOp::ChangeKey { key } | ControlOp::Upgrade { key, .. } = &self.body.op {
+        if let ControlOp::ChangeKey { key } = &self.body.op {
             return Some(*key);
         }
         self.sealing_key.filter(|_| matches!(self.body.op, ControlOp::Genesis { .. }))
@@ -438,13 +437,13 @@ pub enum ControlOp {
         /// Public keys of the new recovery code.
         recovery: DeviceCard,
     },
-    /// Confirms envelopes that the author had received before learning of a removal, demotion, reveal or closing.
+    /// Confirms submissions that the author had received before learning of a reveal or closing.
     ///
-    /// These envelopes count, although the author of that operation hadn't received them. The parents of the
+    /// They count, although the author of that operation hadn't received them. The parents of the
     /// confirmation are the heads of the history from before that operation arrived.
     ConfirmLogs {
-        /// Ends of the logs as they had arrived.
-        logs: Vec<LogCutoff>,
+        /// Devices that submitted, for the history.
+        devices: Vec<DeviceId>,
     },
     /// Lets the answers count that a member submitted too late for the reveal, as far as the author had seen them.
     AcceptLate { review: ReviewId, member: MemberId },
@@ -464,8 +463,6 @@ pub enum ControlOp {
         /// Access token, if the relay needs one.
         token: Option<String>,
     },
-    /// Raises the version of the workspace, and names a new control key like [`Self::ChangeKey`].
-    Upgrade { version: Version, key: KeyId },
     /// Lets a member read the words of a review like those who took part.
     ShareWords { review: ReviewId, reader: MemberId },
     /// Erases envelopes with words of `member` on every device. It has no effect on any other envelope that it names.

@@ -28,8 +28,6 @@ use crate::{
 };
 
 /// One respondent's answers in one review: a document with one entry per question, which holds its [level](Answer::to_level).
-///
-/// Version 0.1.0 stored whole answers there.
 #[derive(Debug, Clone, Copy)]
 pub struct Lane<'a>(pub &'a SharedDocument);
 

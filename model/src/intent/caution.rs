@@ -153,8 +153,6 @@ pub enum Caution {
     },
     /// Some changes are known to be missing here. Those of the removed devices won't count when they arrive.
     ChangesMissing,
-    /// Devices with an older program receive nothing until they are updated.
-    Upgrades,
     /// The result leaves out entries that can't be read.
     Unreadable(Unreadable),
     /// The device is revoked for good.

@@ -119,7 +119,7 @@ impl CreateTicket {
         let (role, member, uses, auto_admit) = match self.invitee {
             Invitee::NewMember(role) => {
                 let is_low_risk = self.uses == 1 && role <= Role::Respondent;
-                (role, None, self.uses, is_low_risk && !workspace.compatibility.has_legacy_notes)
+                (role, None, self.uses, is_low_risk)
             }
             Invitee::DeviceOf(id) => {
                 (workspace.known_member(id)?.role, Some(id), 1, workspace.me == Some(id))

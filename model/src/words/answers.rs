@@ -27,8 +27,6 @@ const MAX_CONCURRENT: usize = 16;
 pub struct AnswerWords {
     /// Their own words, and the notes of interviews.
     pub(crate) streams: [Texts; 2],
-    /// Whether the respondent was erased. Words that version 0.1.0 stored with the levels are then hidden.
-    pub(crate) is_erased: bool,
 }
 
 impl AnswerWords {
@@ -212,8 +210,7 @@ impl AnswerWords {
     /// Returns `version` with a text for each of [`FIELDS`]. Evidence counts only if its kind and date are the level's.
     fn join(&self, version: &AnswerVersion, texts: [Option<&Text>; 3]) -> AnswerVersion {
         let Some(stored) = &version.answer else { return version.clone() };
-        let level =
-            if self.is_erased { Arc::new(stored.with_placeholders()) } else { Arc::clone(stored) };
+        let level = Arc::clone(stored);
         let mut answer = Answer::clone(&level);
         answer.clear_placeholders();
         let [note, value, evidence] = texts;

@@ -13,12 +13,12 @@ use muster_model::{
 
 use crate::{
     control_entries::control_entries,
-    history::{self, HistoryEntry},
+    history::{self, HistoryEntry, Operation},
     naive,
     summary::Summary,
 };
 
-/// Default number of seeds, each of which gives three histories.
+/// Default number of seeds, each of which gives four histories.
 const SEEDS: u64 = 300;
 
 /// Stands in for the signature check. A valid proof is `ok` for a ticket, and the id of the code for a recovery code.
@@ -66,9 +66,13 @@ fn minimize(mut entries: Vec<HistoryEntry>) -> Vec<HistoryEntry> {
 fn both_implementations_have_the_same_result() {
     let seeds = std::env::var("MUSTER_CASES").ok().and_then(|it| it.parse().ok()).unwrap_or(SEEDS);
     for seed in 0..seeds {
-        for entries in
-            [history::random_history, history::submission_history, history::recovery_history]
-                .map(|it| it(seed))
+        for entries in [
+            history::random_history,
+            history::submission_history,
+            history::recovery_history,
+            history::revocation_history,
+        ]
+        .map(|it| it(seed))
         {
             if results_match(&entries) {
                 continue;
@@ -152,6 +156,24 @@ impl Coverage {
         self.add("refused confirmations", refused.count());
     }
 
+    fn add_revocations(&mut self, mut entries: Vec<HistoryEntry>) {
+        let has_effect = |control: &ControlState, entry: &HistoryEntry| {
+            control.log.iter().any(|it| it.op == entry.id && it.reject_reason.is_none())
+        };
+        let control = fold(&entries);
+        let admitted = entries.iter().filter(|it| matches!(it.operation, Operation::AdmitAs(..)));
+        self.add("admitted as a member's", admitted.filter(|it| has_effect(&control, it)).count());
+        for entry in &mut entries {
+            if let Operation::DecideWork(_, late, _) = &mut entry.operation {
+                late.clear();
+            }
+        }
+        let undecided = fold(&entries);
+        let kept =
+            entries.iter().filter(|it| has_effect(&control, it) && !has_effect(&undecided, it));
+        self.add("accepted work", kept.count());
+    }
+
     fn add_submissions(&mut self, control: &ControlState) {
         let lanes = || control.reviews.values().flat_map(|it| it.lanes.values());
         let submitted = lanes().filter(|it| !it.submissions.is_empty());
@@ -171,6 +193,7 @@ fn every_situation_occurs_in_the_random_histories() {
         coverage.add_members(&control);
         coverage.add_reviews(&control);
         coverage.add_submissions(&fold(&history::submission_history(seed)));
+        coverage.add_revocations(history::revocation_history(seed));
         coverage.add_recoveries(&fold(&history::recovery_history(seed)));
     }
     for (situation, count) in coverage.0 {

@@ -99,8 +99,14 @@ fn control_op(entries: &[HistoryEntry], entry: &HistoryEntry) -> ControlOp {
         Operation::Revoke(number, heads) => {
             ControlOp::Revoke { cutoff: LogCutoff { device: device(*number), heads: ids(heads) } }
         }
-        Operation::ConfirmLogs(logs) => {
-            ControlOp::ConfirmLogs { logs: logs.iter().map(cutoff).collect() }
+        Operation::ConfirmLogs => ControlOp::ConfirmLogs { devices: Vec::new() },
+        Operation::DecideWork(who, late, decision) => ControlOp::DecideWork {
+            device: device(*who),
+            envelopes: ids(late),
+            decision: *decision,
+        },
+        Operation::AdmitAs(new, who) => {
+            ControlOp::AdmitAs { device: device(*new), member: person(*who) }
         }
         Operation::Recover(who, number, owner) => {
             // A proof names the code, so that it is valid for this one only.

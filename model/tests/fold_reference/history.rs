@@ -4,7 +4,7 @@
 //! functions `device`, `person`, `ticket` … return their real ids.
 
 use muster_model::{
-    control::op::{Role, Secrecy},
+    control::op::{Role, Secrecy, WorkDecision},
     ids::{DeviceId, EditId, EnvelopeId, InviteId, KeyId, MemberId, NodeId},
     time::Date,
 };
@@ -72,8 +72,12 @@ pub(crate) enum Operation {
     Remove(Device, Cutoffs),
     /// Revokes a device, of which these last operations count.
     Revoke(Device, Vec<OpIndex>),
-    /// Confirms that operations of removed devices had arrived.
-    ConfirmLogs(Cutoffs),
+    /// Confirms that the submissions which its author knew had arrived.
+    ConfirmLogs,
+    /// Accepts or declines operations of a device that its revocation hadn't seen.
+    DecideWork(Device, Vec<OpIndex>, WorkDecision),
+    /// Admits a waiting device as a further one of a person.
+    AdmitAs(Device, Device),
     /// Admits a device with a recovery code, `None` if it has none, for a person.
     Recover(Device, Option<CodeNumber>, Device),
     /// Confirms a recovery whose code was replaced.
@@ -328,10 +332,7 @@ pub(crate) fn submission_history(seed: u64) -> Vec<HistoryEntry> {
             2 => (2, Operation::Sign(review)),
             3 => ([1, SECOND][random.below(2)], lane_key(random.byte(2), device)),
             4 if random.once_in(4) => (0, Operation::Revoke(device, Vec::new())),
-            5 if random.once_in(4) => {
-                let confirmed = branches[random.below(branches.len())];
-                (4, Operation::ConfirmLogs(vec![(device, vec![confirmed])]))
-            }
+            5 => ([3, 4, 4][random.below(3)], Operation::ConfirmLogs),
             6..=8 => {
                 ([0, 1, 4][random.below(3)], Operation::AcceptLate(review, [1, 3][random.below(2)]))
             }
@@ -369,6 +370,8 @@ pub(crate) fn recovery_history(seed: u64) -> Vec<HistoryEntry> {
         let is_recovery = |it: &OpIndex| matches!(entries[*it].operation, Operation::Recover(..));
         let recoveries: Vec<OpIndex> = (0..entries.len()).filter(is_recovery).collect();
         let operation = match random.below(14) {
+            // The device takes over as a new owner.
+            0 if random.once_in(2) => Operation::Recover(new, Some(0), new),
             0..=2 => Operation::Recover(new, Some(u8::from(random.once_in(4))), person),
             3 | 4 => Operation::ReplaceRecovery(1),
             5..=7 if !recoveries.is_empty() => {
@@ -391,6 +394,53 @@ pub(crate) fn recovery_history(seed: u64) -> Vec<HistoryEntry> {
             _ => Operation::ApproveDevice(new),
         };
         let id = EnvelopeId::from_bytes(id_bytes(&format!("recovery {seed}"), entries.len()));
+        branches[branch] = entries.len();
+        entries.push(HistoryEntry { id, by, parents, at: 0, operation });
+    }
+    entries
+}
+
+/// Returns a history that is mostly about revocations. Three owners take rights from each other and from a facilitator,
+/// change the key, and decide on the work that was done meanwhile.
+pub(crate) fn revocation_history(seed: u64) -> Vec<HistoryEntry> {
+    /// Three owners, a facilitator, and a device that may be admitted.
+    const ACTORS: [Device; 5] = [0, 2, 4, 1, PEOPLE];
+    let mut random = RandomNumbers::new(seed.rotate_left(16) ^ 2);
+    let mut entries = begin_history(seed, &mut random);
+    let review = entries.len() - 1;
+    let mut branches = [review; 3];
+    for _ in 0..10 + random.below(24) {
+        let branch = random.below(branches.len());
+        let mut parents = vec![branches[branch]];
+        if random.once_in(4) {
+            parents.push(branches[random.below(branches.len())]);
+        }
+        let [mut by, target] = [(); 2].map(|()| ACTORS[random.below(ACTORS.len())]);
+        let operation = match random.below(24) {
+            0 => Operation::Remove(target, Vec::new()),
+            1 => Operation::Revoke(target, Vec::new()),
+            2 | 3 => Operation::SetRole(target, ROLES[random.below(4)], Vec::new()),
+            4..=7 => {
+                if random.once_in(2) {
+                    // The rights of this owner are rarely taken.
+                    by = 7;
+                }
+                let late = (review..entries.len())
+                    .filter(|it| entries[*it].by == target && !random.once_in(4))
+                    .collect();
+                let decision =
+                    if random.once_in(4) { WorkDecision::Decline } else { WorkDecision::Accept };
+                Operation::DecideWork(target, late, decision)
+            }
+            8..=10 => Operation::ChangeKey(random.byte(9)),
+            11 => Operation::Request { device: PEOPLE, ticket: 0, is_proven: true },
+            12 => Operation::AdmitAs(PEOPLE, target),
+            13 => Operation::ConfirmLogs,
+            14 => Operation::Submit { review, heads: random.byte(8), keeps_earlier: false },
+            15 => Operation::Reveal(review, Vec::new()),
+            _ => random_operation(&mut random, &entries, review),
+        };
+        let id = EnvelopeId::from_bytes(id_bytes(&format!("revocation {seed}"), entries.len()));
         branches[branch] = entries.len();
         entries.push(HistoryEntry { id, by, parents, at: 0, operation });
     }
@@ -476,7 +526,7 @@ fn random_operation(
             let owner = if random.once_in(4) { who } else { 0 };
             Operation::Recover(device, is_proven.then(|| random.byte(3)), owner)
         }
-        22 if random.once_in(2) => Operation::ConfirmLogs(random_cutoffs(random, entries)),
+        22 if random.once_in(2) => Operation::ConfirmLogs,
         22 => Operation::CreateAssessment,
         23 => Operation::OpenReview(
             random.below(entries.len()),
@@ -559,7 +609,9 @@ pub(crate) fn without_operation(
             Operation::SetRole(who, role, it) => Operation::SetRole(who, role, cutoffs(&it)),
             Operation::Remove(who, it) => Operation::Remove(who, cutoffs(&it)),
             Operation::Revoke(who, it) => Operation::Revoke(who, new_indexes(&it)),
-            Operation::ConfirmLogs(it) => Operation::ConfirmLogs(cutoffs(&it)),
+            Operation::DecideWork(who, it, decision) => {
+                Operation::DecideWork(who, new_indexes(&it), decision)
+            }
             Operation::OpenReview(index, secrecy, people) => {
                 Operation::OpenReview(new_index(index)?, secrecy, people)
             }
@@ -603,6 +655,8 @@ pub(crate) fn without_operation(
             | Operation::Request { .. }
             | Operation::Admit { .. }
             | Operation::Refuse(_)
+            | Operation::ConfirmLogs
+            | Operation::AdmitAs(..)
             | Operation::Recover(..)
             | Operation::ApproveDevice(_)
             | Operation::ReplaceRecovery(_)

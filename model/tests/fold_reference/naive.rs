@@ -62,20 +62,28 @@ struct Assumptions {
     suspended: BTreeSet<OpIndex>,
 }
 
-/// Evidence that other members had received an operation before they knew of a revocation. Such an operation counts;
+/// Reasons for an operation to count although a revocation, reveal or closing hadn't seen it;
 /// `control/fold/receipts.rs` explains the rule.
 #[derive(Debug, Clone, Default)]
 struct Receipts {
     /// All reveals and closings.
     conclusions: Vec<Conclusion>,
-    /// Pairs of a revocation, reveal or closing, and a concurrent confirmation that is read before it.
-    confirmed: BTreeSet<(OpIndex, OpIndex)>,
+    /// Pairs of an operation and a concurrent one that is read before it: a revocation and accepted work, or a reveal or
+    /// closing and a confirmation.
+    waits_for: BTreeSet<(OpIndex, OpIndex)>,
+    /// Operations of revoked authors that an owner accepted.
+    accepted: BTreeSet<OpIndex>,
 }
 
 impl Receipts {
-    /// Returns the confirmations that are read before an operation although its author didn't know them.
+    /// Returns the operations that are read before one whose author didn't know them.
+    fn read_before(&self, index: OpIndex) -> impl Iterator<Item = OpIndex> {
+        self.waits_for.iter().filter(move |(later, _)| *later == index).map(|(_, it)| *it)
+    }
+
+    /// Returns the confirmations of a reveal or closing. One that was accepted as late work vouches for nothing.
     fn confirmations_before(&self, index: OpIndex) -> impl Iterator<Item = OpIndex> {
-        self.confirmed.iter().filter(move |(later, _)| *later == index).map(|(_, it)| *it)
+        self.read_before(index).filter(|it| !self.accepted.contains(it))
     }
 }
 
@@ -95,7 +103,7 @@ struct EffectiveClosing {
     also_counting: Vec<OpIndex>,
 }
 
-/// A confirmation of logs, with its author.
+/// A confirmation of a recovery, with its author.
 #[derive(Debug, Clone, Copy)]
 struct Confirmation {
     index: OpIndex,
@@ -111,8 +119,8 @@ pub(crate) struct Person {
     /// The operation that removed them, and the person who did.
     pub(crate) removed: Option<(OpIndex, Device)>,
     pub(crate) first_role: Role,
-    /// Later roles, each with the last operations that were written under the previous role.
-    pub(crate) later_roles: Vec<(Role, Cutoffs)>,
+    /// Later roles, each with its operation and the last operations that were written under the previous role.
+    pub(crate) later_roles: Vec<(OpIndex, Role, Cutoffs)>,
     /// Current teams, each with the operation that set it, in the order of reading. Several were set concurrently.
     pub(crate) teams: Vec<(OpIndex, u8)>,
 }
@@ -227,7 +235,11 @@ pub(crate) struct ReferenceFold<'a> {
     closings: Vec<Conclusion>,
     reveals: Vec<Conclusion>,
     /// Confirmations in the order in which they were read.
-    confirmations: Vec<Confirmation>,
+    confirmations: Vec<OpIndex>,
+    /// Late operations that an owner accepted, each after the device that the decision names.
+    accepted_work: BTreeSet<(Device, OpIndex)>,
+    /// Revocations whose author took the target for an owner.
+    ousters: Vec<OpIndex>,
     /// Destroyed assessments with their reviews.
     pub(crate) destroyed: BTreeMap<OpIndex, Vec<OpIndex>>,
     pub(crate) control_keys: Vec<KeyNumber>,
@@ -279,7 +291,7 @@ pub(crate) fn read<'a>(
 /// Folds the history in three steps.
 ///
 /// 1. Settle the revocations without any receipts.
-/// 2. Find the receipts. If they include confirmations, settle the revocations again.
+/// 2. Find the receipts. If they change the order, settle the revocations again.
 /// 3. Choose the closings that take effect, and read once more with them. Then do the same for void amendments.
 fn read_in_steps<'a>(
     entries: &'a [HistoryEntry],
@@ -288,7 +300,7 @@ fn read_in_steps<'a>(
 ) -> ReferenceFold<'a> {
     let first = settle_revocations(entries, causal_pasts, assumed);
     let receipts = first.find_receipts();
-    if receipts.confirmed.is_empty() {
+    if receipts.waits_for.is_empty() {
         return first.read_again(receipts);
     }
     let assumed = Assumptions { receipts: receipts.clone(), ..first.assumed };
@@ -350,6 +362,8 @@ impl<'a> ReferenceFold<'a> {
             closings: Vec::new(),
             reveals: Vec::new(),
             confirmations: Vec::new(),
+            accepted_work: BTreeSet::new(),
+            ousters: Vec::new(),
             destroyed: BTreeMap::new(),
             control_keys: Vec::new(),
             relay: None,
@@ -380,13 +394,12 @@ impl<'a> ReferenceFold<'a> {
         Self::read_with(self.entries, self.causal_pasts, assumed)
     }
 
-    /// Returns the operation to be read next: parents and confirmations come first, then the most senior member, then
+    /// Returns the operation to be read next: parents and receipts come first, then the most senior member, then
     /// the smallest id.
     fn next(&self, unread: &BTreeSet<OpIndex>) -> Option<OpIndex> {
         let ready = unread.iter().copied().filter(|index| {
             let parents = self.entries[*index].parents.iter().copied();
-            let confirmations = self.assumed.receipts.confirmations_before(*index);
-            parents.chain(confirmations).all(|it| !unread.contains(&it))
+            parents.chain(self.assumed.receipts.read_before(*index)).all(|it| !unread.contains(&it))
         });
         ready.min_by_key(|index| {
             let entry = &self.entries[*index];
@@ -434,10 +447,7 @@ impl<'a> ReferenceFold<'a> {
             Operation::ApproveDevice(device) => self.approve_device(index, author, device),
             Operation::ChangeKey(key) => {
                 author.require(Role::Facilitator)?;
-                if !self.control_keys.contains(&key) {
-                    self.control_keys.push(key);
-                    self.key_change = Some(index);
-                }
+                self.change_key(index, key);
                 Some(())
             }
             operation @ (Operation::Invite { .. }
@@ -445,11 +455,13 @@ impl<'a> ReferenceFold<'a> {
             | Operation::RenewInvite(_)
             | Operation::Request { .. }
             | Operation::Admit { .. }
+            | Operation::AdmitAs(..)
             | Operation::Refuse(_)) => self.apply_to_joining(index, author, operation),
             operation @ (Operation::SetRole(..)
             | Operation::Remove(..)
             | Operation::Revoke(..)
-            | Operation::ConfirmLogs(_)
+            | Operation::ConfirmLogs
+            | Operation::DecideWork(..)
             | Operation::SetTeam(..)) => self.apply_to_rights(index, author, operation),
             operation @ (Operation::Rename(..)
             | Operation::SetDue(..)

@@ -155,7 +155,7 @@ impl Summary {
             removed_by: it.removed.map(|(_, by)| by),
             role: it.role,
             first_role: it.first_role,
-            later_roles: it.later_roles.clone(),
+            later_roles: it.later_roles.iter().map(|(_, role, it)| (*role, it.clone())).collect(),
             teams: it.teams.iter().map(|(index, team)| (*index, history::team(*team))).collect(),
         };
         let summarize_review = |at: OpIndex, it: &Review| ReviewSummary {

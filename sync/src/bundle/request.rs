@@ -1,8 +1,7 @@
 //! Request files, which carry a join request to a member when there is no network connection.
 //!
 //! ```text
-//! bytes  = "MUSTERREQUEST" | 2 | workspace:32 | sealed
-//!        / "MUSTERREQUEST" | 3 | workspace:32 | length of sealed:2 | sealed | bundle with a reply
+//! bytes  = "MUSTERREQUEST" | ver:1 | workspace:32 | length of sealed:2 | sealed | bundle with a reply, or nothing
 //! sealed = nonce:24 | XChaCha20-Poly1305(join request, aad = workspace)
 //! ```
 //!
@@ -11,13 +10,13 @@
 
 use muster_model::ids::{InviteId, WorkspaceId};
 
-use super::{BundleError, FIRST_VERSION, strip_header};
+use super::{BundleError, VERSION, strip_header};
 use crate::{keys::ContentKey, replica::JoinRequest};
 
 /// First bytes of a request file.
 const MAGIC: &[u8; 13] = b"MUSTERREQUEST";
-/// Version of a file with a reply.
-const REPLY_VERSION: u8 = 3;
+/// Largest sealed request, in bytes. One with the longest names takes a quarter of it.
+const MAX_SEALED: u16 = 8 << 10;
 
 /// An encrypted join request. Only the id of the workspace is readable.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,8 +29,6 @@ pub struct RequestFile {
 }
 
 impl RequestFile {
-    /// Largest request file without a reply, in bytes. One with the longest names takes a quarter of it.
-    pub const MAX: u64 = 8 << 10;
     /// Largest request file with a reply and its attached files, in bytes.
     pub const MAX_WITH_REPLY: u64 = 64 << 20;
 
@@ -59,46 +56,31 @@ impl RequestFile {
 
     /// Returns the bytes of the file: magic, version, workspace id and encrypted request.
     pub fn encode(&self) -> Vec<u8> {
-        let Some(reply) = &self.reply else {
-            return [MAGIC.as_slice(), &[FIRST_VERSION], self.workspace.as_bytes(), &self.sealed]
-                .concat();
-        };
+        let reply = self.reply.as_deref().unwrap_or_default();
         let length = u16::try_from(self.sealed.len()).unwrap_or(u16::MAX).to_be_bytes();
-        [
-            MAGIC.as_slice(),
-            &[REPLY_VERSION],
-            self.workspace.as_bytes(),
-            &length,
-            &self.sealed,
-            reply,
-        ]
-        .concat()
+        [MAGIC.as_slice(), &[VERSION], self.workspace.as_bytes(), &length, &self.sealed, reply]
+            .concat()
     }
 
     /// Reads a file without decrypting it.
     ///
     /// # Errors
     ///
-    /// [`BundleError::NotABundle`] if it isn't a request file, [`BundleError::Newer`] or [`BundleError::Older`] for
+    /// [`BundleError::NotABundle`] if it isn't a request file, [`BundleError::OtherFormat`] for
     /// another version of the format, [`BundleError::TooLarge`] above its limit, and otherwise
     /// [`BundleError::Damaged`].
     pub fn parse(bytes: &[u8]) -> Result<Self, BundleError> {
-        let rest = strip_header(bytes, MAGIC, REPLY_VERSION)?;
-        let has_reply = bytes.get(MAGIC.len()) == Some(&REPLY_VERSION);
-        let limit = if has_reply { Self::MAX_WITH_REPLY } else { Self::MAX };
-        if u64::try_from(bytes.len()).is_ok_and(|it| it > limit) {
+        let rest = strip_header(bytes, MAGIC)?;
+        let (workspace, rest) = rest.split_first_chunk().ok_or(BundleError::Damaged)?;
+        let (length, rest) = rest.split_first_chunk().ok_or(BundleError::Damaged)?;
+        let length = u16::from_be_bytes(*length);
+        if length > MAX_SEALED
+            || u64::try_from(bytes.len()).is_ok_and(|it| it > Self::MAX_WITH_REPLY)
+        {
             return Err(BundleError::TooLarge);
         }
-        let (workspace, rest) = rest.split_first_chunk().ok_or(BundleError::Damaged)?;
-        let (sealed, reply) = if has_reply {
-            let (length, rest) = rest.split_first_chunk().ok_or(BundleError::Damaged)?;
-            let (sealed, reply) = rest
-                .split_at_checked(u16::from_be_bytes(*length).into())
-                .ok_or(BundleError::Damaged)?;
-            (sealed, Some(reply.to_vec()))
-        } else {
-            (rest, None)
-        };
+        let (sealed, reply) = rest.split_at_checked(length.into()).ok_or(BundleError::Damaged)?;
+        let reply = (!reply.is_empty()).then(|| reply.to_vec());
         // The nonce and the tag alone take 40 bytes.
         if sealed.len() <= 40 {
             return Err(BundleError::Damaged);

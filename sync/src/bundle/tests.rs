@@ -138,7 +138,7 @@ fn every_wrong_file_is_refused_with_its_reason() {
     let error_text = |bytes: &[u8]| format!("{:?}", open_as(bytes, &ana()).unwrap_err());
     let newer = {
         let mut newer = bytes.clone();
-        newer[12] = 4;
+        newer[12] += 1;
         newer
     };
     let errors = [
@@ -155,8 +155,8 @@ fn every_wrong_file_is_refused_with_its_reason() {
         NotABundle
         Damaged
         NotABundle
-        Newer { found: 4 }
-        Older
+        OtherFormat(Newer)
+        OtherFormat(Older)
         Damaged
         Damaged
         Damaged

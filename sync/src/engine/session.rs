@@ -28,10 +28,7 @@ mod round;
 
 use std::time::Duration;
 
-use muster_model::{
-    ids::{DeviceId, EnvelopeId},
-    version::Version,
-};
+use muster_model::ids::{DeviceId, EnvelopeId};
 
 use self::{
     record_requests::RecordRequests,
@@ -118,8 +115,6 @@ pub struct PeerProgress {
     pub has_everything: bool,
     /// Number of envelopes written by this device that the peer lacks.
     pub lacks: u32,
-    /// Version of the peer's program.
-    pub version: Version,
 }
 
 /// Reason for a disconnection.
@@ -149,7 +144,6 @@ pub struct SyncSession {
     own_group: DevicePrefix,
     /// Group of the peer's own envelopes, once it said hello.
     peer_group: Option<DevicePrefix>,
-    peer_version: Version,
     /// Last reported state of the peer.
     peer_state: Option<ReplicaState>,
     /// Number of envelopes written by this device that the peer has; `None` until the peer has reported it.
@@ -175,7 +169,6 @@ impl SyncSession {
         Self {
             own_group: DevicePrefix::of_device(device),
             peer_group: None,
-            peer_version: Version::FIRST,
             peer_state: None,
             own_count_at_peer: None,
             reported_progress: None,
@@ -228,11 +221,7 @@ impl SyncSession {
         let has_everything = self.peer_state?.root == index.root_digest();
         let own_count = index.count_in(self.own_group);
         let own_count_at_peer = if has_everything { own_count } else { self.own_count_at_peer? };
-        Some(PeerProgress {
-            has_everything,
-            lacks: own_count.saturating_sub(own_count_at_peer),
-            version: self.peer_version,
-        })
+        Some(PeerProgress { has_everything, lacks: own_count.saturating_sub(own_count_at_peer) })
     }
 
     fn process_input(
@@ -289,8 +278,7 @@ impl SyncSession {
         out: &mut Vec<SessionAction>,
     ) -> Result<(), ProtocolViolation> {
         match message {
-            SyncMessage::Hello { device, state, version } => {
-                self.peer_version = version;
+            SyncMessage::Hello { device, state } => {
                 if *self.peer_group.get_or_insert(device) != device {
                     return Err(ProtocolViolation::Unexpected("it changed its device"));
                 }
@@ -346,11 +334,7 @@ impl SyncSession {
     fn begin_round(&mut self, index: &EnvelopeIndex, out: &mut Vec<SessionAction>) {
         if self.is_between_rounds() {
             let state = self.replica_state(index);
-            out.push(SessionAction::Send(SyncMessage::Hello {
-                device: self.own_group,
-                state,
-                version: Version::CURRENT,
-            }));
+            out.push(SessionAction::Send(SyncMessage::Hello { device: self.own_group, state }));
             self.round = SyncRound::HelloSent { root: state.root };
         }
     }

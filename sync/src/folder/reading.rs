@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::{
-    ids::DeviceId, refusal::Refusal, time::Timestamp, workspace::warning::EnvelopeFlaw,
+    ids::DeviceId, refusal::Refusal, time::Timestamp, version::OtherFormat,
+    workspace::warning::EnvelopeFlaw,
 };
 
 use super::{
@@ -299,7 +300,7 @@ fn open_file(replica: &Replica, bytes: &[u8]) -> Result<OpenedFile, FileFlaw> {
 }
 
 pub(super) fn flaw_of(err: &BundleError) -> FileFlaw {
-    if matches!(err, BundleError::Newer { .. }) {
+    if *err == BundleError::OtherFormat(OtherFormat::Newer) {
         FileFlaw::Newer
     } else if *err == BundleError::NotForUs {
         FileFlaw::NoKey

@@ -86,7 +86,7 @@ async fn an_unknown_device_can_not_sync() {
 async fn a_device_with_another_version_of_the_protocol_is_told_so() {
     let (ann, bob) = ann_and_bob().await;
     let target = ann.endpoint_addr(&bob.address()).unwrap();
-    let refused = ann.endpoint.connect(target, b"muster/sync/1").await.map_err(connect_error);
+    let refused = ann.endpoint.connect(target, b"muster/sync/2").await.map_err(connect_error);
     let Err(NetError::Refused(reason)) = refused else { panic!("{refused:?}") };
     assert_eq!(reason, DisconnectReason::OtherVersion);
 }

@@ -16,9 +16,9 @@ mod request_files;
 mod restore;
 mod safety;
 
-use std::{collections::BTreeMap, sync::Arc, time::Duration};
+use std::{collections::BTreeMap, path::PathBuf, sync::Arc, time::Duration};
 
-use muster_model::{ids::WorkspaceId, time::Timestamp};
+use muster_model::{ids::WorkspaceId, time::Timestamp, version::OtherFormat};
 use tokio::{
     sync::{broadcast, mpsc, watch},
     task::JoinSet,
@@ -60,6 +60,7 @@ pub(super) struct NodeActor {
     /// Cached snapshots of the workspaces whose logs aren't read yet.
     cached_workspaces: BTreeMap<WorkspaceId, CachedWorkspace>,
     failed_to_open: Vec<UnopenedWorkspace>,
+    other_formats: Vec<(PathBuf, OtherFormat)>,
     /// Failed deletions of key copies and mail drafts. Open workspaces keep their other unfinished steps.
     unfinished: Vec<UnfinishedStep>,
     /// Requests to join that wait in shared folders.
@@ -84,7 +85,11 @@ impl NodeActor {
         events: broadcast::Sender<NodeEvent>,
     ) -> Result<Self, CommandError> {
         let (messages, message_receiver) = mpsc::channel(1024);
+        let dirs = WorkspaceDir::list_all(&options.data_dir).unwrap_or_default();
+        let other_formats =
+            dirs.iter().filter_map(|it| Some((it.folder().to_owned(), it.other_format()?)));
         let mut actor = Self {
+            other_formats: other_formats.collect(),
             proxy: ProxyUrl::read_setting(&options.data_dir),
             context: NodeContext { options, started: Instant::now(), messages, events },
             open_workspaces: BTreeMap::new(),
@@ -118,7 +123,7 @@ impl NodeActor {
 
     fn workspace_dirs(&self) -> Result<Vec<WorkspaceDir>, CommandError> {
         let path = &self.context.options.data_dir;
-        WorkspaceDir::list_all(path)
+        WorkspaceDir::list_readable(path)
             .map_err(|source| CommandError::DataDir { path: path.clone(), source })
     }
 
@@ -288,6 +293,7 @@ impl NodeActor {
         let state = NodeState {
             workspaces,
             unopened: self.failed_to_open.clone(),
+            other_formats: self.other_formats.clone(),
             proxy: self.proxy.clone(),
             loading_count: self.loading_count,
             pending_joins: self.pending_joins(),

@@ -453,7 +453,9 @@ impl NodeHandle {
             match restored {
                 // One folder may hold the backups of several workspaces.
                 Err(CommandError::Restore(RestoreError::NoCopy)) => {}
-                Err(CommandError::Restore(RestoreError::WrongCode)) => {
+                Err(CommandError::Restore(
+                    RestoreError::WrongCode | RestoreError::OtherFormat(_),
+                )) => {
                     result = result.or(Some(restored));
                 }
                 Err(CommandError::Folder(FolderError::Incomplete(_))) => result = Some(restored),

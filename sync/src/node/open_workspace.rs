@@ -31,7 +31,6 @@ use std::{
 use muster_model::{
     ids::{DeviceId, EnvelopeId, FileId, KeyId, WorkspaceId},
     time::Timestamp,
-    version::Version,
     workspace::{Workspace, visible::Visible},
 };
 use serde::{Deserialize, Serialize};
@@ -120,8 +119,6 @@ struct LastSeen {
     own_envelopes: u64,
     /// The control key here when the peer last had everything.
     key: Option<KeyId>,
-    #[serde(default)]
-    version: Version,
 }
 
 #[derive(Debug)]

@@ -9,7 +9,7 @@ use std::{
 use muster_model::{
     ids::{DeviceId, FileId, MemberId, ReviewId, WorkspaceId},
     time::Timestamp,
-    version::Version,
+    version::OtherFormat,
     workspace::{Review, visible::Visible},
 };
 
@@ -34,6 +34,8 @@ pub struct NodeState {
     pub workspaces: BTreeMap<WorkspaceId, Arc<SyncedWorkspace>>,
     /// Workspaces that failed to open: they are damaged, or locked with a passphrase.
     pub unopened: Vec<UnopenedWorkspace>,
+    /// Folders of workspaces in another format, as found at the start. The node never opens or changes them.
+    pub other_formats: Vec<(PathBuf, OtherFormat)>,
     /// The user's setting for the proxy on the way to relays; `None` leaves it to the environment.
     pub proxy: Option<ProxyUrl>,
     /// Number of workspaces that can't be shown yet, because their logs are still being read.
@@ -78,6 +80,7 @@ impl NodeState {
             && pairs.all(|(a, b)| Arc::ptr_eq(a, b))
             && self.proxy == previous.proxy
             && self.unopened == previous.unopened
+            && self.other_formats == previous.other_formats
             && self.loading_count == previous.loading_count
             && self.pending_joins == previous.pending_joins
             && self.unfinished == previous.unfinished
@@ -275,8 +278,6 @@ pub struct PeerDevice {
     /// Whether it is known to have the key that replaced an earlier one after a removal. Until it has, a removed
     /// member with access to the shared folder can read what it writes.
     pub has_current_key: bool,
-    /// Version of its program, by its last greeting or receipt; `None` without either.
-    pub version: Option<Version>,
     /// Transport while it is connected.
     pub transport: Option<Transport>,
     /// Reason that the peer gave when it last refused or closed a connection, unless that was routine (leaving, or

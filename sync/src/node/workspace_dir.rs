@@ -6,7 +6,7 @@ use std::{
     time::{Duration, UNIX_EPOCH},
 };
 
-use muster_model::{ids::WorkspaceId, time::Timestamp};
+use muster_model::{ids::WorkspaceId, time::Timestamp, version::OtherFormat};
 
 use super::unfinished::{StepKind, UnfinishedStep};
 use crate::store::{self, SalvagedLog, disk, folder};
@@ -43,6 +43,17 @@ impl WorkspaceDir {
         }
         dirs.sort_by_key(|it| it.workspace);
         Ok(dirs)
+    }
+
+    /// Like [`Self::list_all`], without the workspaces in another format.
+    pub(super) fn list_readable(data_dir: &Path) -> io::Result<Vec<Self>> {
+        let mut dirs = Self::list_all(data_dir)?;
+        dirs.retain(|it| it.other_format().is_none());
+        Ok(dirs)
+    }
+
+    pub(super) fn other_format(&self) -> Option<OtherFormat> {
+        store::find_other_format(&self.log_path())
     }
 
     /// Returns the workspaces in `path`: a data directory, its folder `workspaces`, or the folder of one workspace.
@@ -107,7 +118,7 @@ impl WorkspaceDir {
         // This folder is `workspaces/ID` in the data directory.
         let Some(data_dir) = self.folder.ancestors().nth(2) else { return Ok(()) };
         let (imported, own) = (data_dir.join("frameworks"), self.folder.join("frameworks"));
-        let is_first = fs::read_dir(data_dir.join("workspaces"))?.count() == 1;
+        let is_first = Self::list_readable(data_dir)?.len() == 1;
         if is_first && imported.is_dir() && !own.exists() {
             disk::rename(imported, own)?;
         }

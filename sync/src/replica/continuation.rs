@@ -198,7 +198,6 @@ impl Copier<'_> {
             let mut levels = Vec::new();
             for (question, state) in lane.counted.iter() {
                 let Some(answer) = state.now.scored() else { continue };
-                // Answers of version 0.1.0 hold their words.
                 let mut level = answer.to_level(&framework, question);
                 if let Some(it) = &mut level.recording {
                     it.by = self.people.id(it.by);
@@ -394,7 +393,6 @@ impl NewMembers {
             }
             JudgementValue::Text(_)
             | JudgementValue::Summary { .. }
-            | JudgementValue::LegacyFinding(_)
             | JudgementValue::Finding(_)
             | JudgementValue::Removed
             | JudgementValue::Source { .. }

@@ -1,7 +1,7 @@
 //! Creation of a workspace: its first envelopes, before there is a replica.
 //!
 //! There are three: the *genesis* operation, whose envelope id becomes the workspace's id; the first control key,
-//! encrypted for the founder's device and the recovery code; and the upgrade that names this key and the version.
+//! encrypted for the founder's device and the recovery code; and the operation that names this key.
 
 use muster_model::{
     control::op::{ControlBody, ControlOp},
@@ -9,7 +9,6 @@ use muster_model::{
     names::checked_name,
     refusal::NamedItem,
     time::Timestamp,
-    version::Version,
 };
 
 use super::{
@@ -90,7 +89,7 @@ impl WorkspaceFounding {
             &keys_stream_key(workspace),
             &keys.encode(),
         )?;
-        let op = ControlOp::Upgrade { version: Version::CURRENT, key: key.id() };
+        let op = ControlOp::ChangeKey { key: key.id() };
         let key_op = ControlBody { parents: vec![genesis.id()], at: now, op };
         let key_op = writer.next_envelope(kind, stream, &key, &key_op.encode())?;
         Ok(Self { workspace, envelopes: vec![genesis, keys, key_op], recovery: recovery.to_text() })

@@ -33,8 +33,8 @@ use crate::{
     encoding::decode_exact,
     keys::{ContentKey, KeysPayload},
     request_book::{
-        AskedMember, AskedOwner, ContactEntry, ContactEvent, ContactNote, FormRecord, Letter,
-        RequestBook, RequestExposure, RequestNote, RequestSettings, SentRequest, StatusRequest,
+        AskedMember, AskedOwner, ContactEntry, ContactEvent, ContactNote, FormRecord, RequestBook,
+        RequestExposure, RequestNote, RequestSettings, SentRequest, StatusRequest,
     },
 };
 
@@ -47,48 +47,9 @@ struct RequestBatch {
     notes: Vec<RequestNote>,
     /// The facilitator's opening for all later requests; an empty one restores the default.
     opening: Option<String>,
-    /// Encoded behind the other fields, and only if there are any. So entries of 0.1.0 stay readable.
-    #[serde(skip)]
     status: Vec<StatusRequest>,
-    /// Encoded with `form` behind `status`, and only if one of the two is there.
-    #[serde(skip)]
     contacts: Vec<ContactNote>,
-    #[serde(skip)]
     form: Option<FormRecord>,
-}
-
-impl RequestBatch {
-    fn encode(&self) -> Vec<u8> {
-        if !self.contacts.is_empty() || self.form.is_some() {
-            postcard::to_stdvec(&(self, &self.status, &self.contacts, &self.form))
-                .unwrap_or_default()
-        } else if self.status.is_empty() {
-            postcard::to_stdvec(self).unwrap_or_default()
-        } else {
-            postcard::to_stdvec(&(self, &self.status)).unwrap_or_default()
-        }
-    }
-
-    fn decode(content: &[u8]) -> Option<Self> {
-        decode_exact(content)
-            .or_else(|| {
-                let (batch, status): (Self, Vec<StatusRequest>) = decode_exact(content)?;
-                (!status.is_empty()).then_some(Self { status, ..batch })
-            })
-            .or_else(|| {
-                let (batch, status, contacts, form): (Self, _, _, _) = decode_exact(content)?;
-                Some(Self { status, contacts, form, ..batch })
-            })
-    }
-
-    /// Takes out the notes on contacts. A request that Muster 0.1.0 wrote may or may not have been sent.
-    fn take_contacts(&mut self) -> Vec<ContactNote> {
-        let written = self.notes.iter().filter_map(|it| {
-            let entry = ContactEntry::new(ContactEvent::Opened(Letter::Request), it.sent?);
-            Some(ContactNote { id: entry.at.0, review: it.review, member: it.member, entry })
-        });
-        written.chain(self.contacts.drain(..)).collect()
-    }
 }
 
 /// An entry that this device could open.
@@ -108,11 +69,11 @@ impl Replica {
         let (mut contacts, mut forms) = (Vec::new(), Vec::new());
         for OpenedBatch { batch, exposure, .. } in self.opened_batches() {
             // Unreadable entries come first. They matter until a member is asked again.
-            let Some(mut batch) = batch else {
+            let Some(batch) = batch else {
                 has_unreadable = true;
                 continue;
             };
-            contacts.extend(batch.take_contacts());
+            contacts.extend(batch.contacts);
             has_unreadable &= contacts.is_empty();
             forms.extend(batch.form);
             openings.extend(batch.opening);
@@ -127,8 +88,7 @@ impl Replica {
             self.control().review(request.review).is_some()
                 && request.member.is_none_or(|it| !self.control().words.erased.contains(&it))
         };
-        // Muster 0.1.0 kept the key of its web pages as a request without a member.
-        requests.retain(|it| it.member.is_some() && is_kept(it));
+        requests.retain(is_kept);
         status.retain(|it| is_kept(&it.sent));
         for request in &mut requests {
             let stream = request.member.map(|it| WordsScope::Confidential(request.review).of(it));
@@ -174,7 +134,7 @@ impl Replica {
         let batch =
             RequestBatch { opening, form: settings.form, ..self.new_batch(review, asked, now)? };
         self.in_transaction(|it| {
-            it.require_current_version(now)?;
+            it.require_chosen_side()?;
             it.write_batch(review, batch, now)
         })?;
         Ok(self.request_book())
@@ -203,7 +163,7 @@ impl Replica {
         }
         let batch = RequestBatch { status, ..self.new_batch(review, &members, now)? };
         self.in_transaction(|it| {
-            it.require_current_version(now)?;
+            it.require_chosen_side()?;
             it.write_batch(review, batch, now)
         })?;
         Ok(self.request_book())
@@ -309,7 +269,7 @@ impl Replica {
             Some(own) => own.key.clone(),
             None => self.create_request_key()?,
         };
-        let content = RequestBatch { sort_key, ..batch }.encode();
+        let content = postcard::to_stdvec(&RequestBatch { sort_key, ..batch }).unwrap_or_default();
         let sealed = key.seal(self.crypto.random_bytes()?, &batch_context(assessment), &content);
         let edit = BoardEdit::Requests { key: key.id(), sealed: BASE64.encode(&sealed) };
         self.write_board(assessment, &[edit], now)?;
@@ -382,7 +342,7 @@ impl Replica {
                     holders.map(|it| exposure_to(control, it)).max().unwrap_or_default()
                 });
                 opened.push(OpenedBatch {
-                    batch: RequestBatch::decode(&content),
+                    batch: decode_exact(&content),
                     key: key.clone(),
                     author: entry.device,
                     exposure,

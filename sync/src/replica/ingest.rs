@@ -49,7 +49,6 @@ impl Replica {
                 Ok(id)
             }));
         }
-        self.note_newer_records(records, &results)?;
         self.store.append_envelopes(&to_store)?;
         if !replacements.is_empty() {
             self.store.replace_envelopes(&replacements)?;

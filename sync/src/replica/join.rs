@@ -281,13 +281,7 @@ impl Replica {
     /// made it for a device of their own, and it hasn't expired.
     fn admits_immediately(&self, invite: &Invite, now: Timestamp) -> bool {
         let is_own_device = invite.member == Some(invite.by) && invite.member == self.me();
-        let control = self.control();
-        // A forwarded ticket would open the notes of 0.1.0.
-        let is_automatic = invite.auto_admit && !control.has_legacy_notes();
-        now < invite.expires
-            && invite.uses_left > 0
-            && (is_automatic || is_own_device)
-            && control.version().check_writable().is_ok()
+        now < invite.expires && invite.uses_left > 0 && (invite.auto_admit || is_own_device)
     }
 
     fn invite_preview(&self, invite: &Invite, card: &DeviceCard, now: Timestamp) -> InvitePreview {

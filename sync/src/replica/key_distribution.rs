@@ -26,7 +26,6 @@ use muster_model::{
     },
     ids::{DeviceId, KeyId, MemberId, ReviewId, WorkspaceId},
     time::Timestamp,
-    version::Version,
     workspace::{ReviewState, views::WorkspaceViews},
 };
 
@@ -344,10 +343,7 @@ impl Replica {
     /// answers that were given before an admission.
     pub fn write_due_operations(&mut self, now: Timestamp) -> Result<bool, WriteError> {
         self.commit_applied_heads()?;
-        if !Version::CURRENT.supports(self.control().version())
-            || self.control().is_undecided()
-            || self.is_provisional()
-        {
+        if self.control().is_undecided() || self.is_provisional() {
             return Ok(false);
         }
         self.seal_for_cut_off_stand_ins()?;

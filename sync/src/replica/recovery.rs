@@ -18,6 +18,7 @@ use muster_model::{
     names::is_same_name,
     refusal::Refusal,
     time::Timestamp,
+    version::OtherFormat,
     workspace::Member,
 };
 use serde::{Deserialize, Serialize};
@@ -63,6 +64,7 @@ pub enum CodeAccess {
 pub enum RestoreError {
     /// The folder holds no workspace.
     NoCopy,
+    OtherFormat(OtherFormat),
     /// The bundle holds only the changes that one device lacked.
     Incomplete,
     /// The code belongs to another workspace, or is older or newer than the copy.

@@ -173,11 +173,10 @@ impl Replica {
         if let Some(key) = self.last_received.key
             && !devices.is_empty()
         {
-            let logs =
-                devices.into_iter().map(|device| LogCutoff { device, heads: Vec::new() }).collect();
+            let devices = devices.into_iter().collect();
             let parents = self.last_received.history.parents.clone();
             match self.in_transaction(|it| {
-                it.write_op_after(parents, key, ControlOp::ConfirmLogs { logs }, now)
+                it.write_op_after(parents, key, ControlOp::ConfirmLogs { devices }, now)
             }) {
                 Ok(_) => wrote = true,
                 // This device wasn't allowed to confirm anything yet when it received the submissions.
@@ -259,22 +258,18 @@ impl Replica {
         if !self.must_renew_key() {
             return Ok(Vec::new());
         }
-        self.replace_key(|key| ControlOp::ChangeKey { key }, now)
+        self.replace_key(now)
     }
 
     /// Writes a copy of a new control key for each device, links to the older keys, and the operation that names it.
-    pub(super) fn replace_key(
-        &mut self,
-        naming_op: fn(KeyId) -> ControlOp,
-        now: Timestamp,
-    ) -> WriteResult {
+    pub(super) fn replace_key(&mut self, now: Timestamp) -> WriteResult {
         let key = ContentKey::from_bytes(self.crypto.random_bytes()?);
         let wraps = wrap_key_with_id(&*self.crypto, &key, self.control().cards_for_keys());
         let links = link_keys(&*self.crypto, &key, &self.unlinked_keys(None))?;
         let id = self.state.keys.keyring.insert(key);
         let keys = self.write_keys(&KeysPayload { wraps, links })?;
         // The operation is encrypted with the new key, so only devices that have the key can read it.
-        let change_op = self.write_op_under(id, naming_op(id), now)?;
+        let change_op = self.write_op_under(id, ControlOp::ChangeKey { key: id }, now)?;
         Ok(vec![keys, change_op])
     }
 

@@ -14,7 +14,6 @@ use muster_model::{
     ids::{AssessmentId, DeviceId, EnvelopeId, InviteId, MemberId, NodeId, ReviewId, StreamId},
     refusal::Refusal,
     time::Timestamp,
-    version::Version,
     words::{WordsEdit, WordsScope},
     workspace::{Invite, ReviewState},
 };
@@ -102,10 +101,7 @@ impl Sitting {
         let operations = vec![
             ControlOp::Genesis { workspace, member: inviter, card: host, recovery, nonce: [0; 16] },
             // Nothing is sealed with this key.
-            ControlOp::Upgrade {
-                version: Version::CURRENT,
-                key: keys_stream_key(self.request.workspace).id(),
-            },
+            ControlOp::ChangeKey { key: keys_stream_key(self.request.workspace).id() },
             creation,
             ControlOp::OpenReview {
                 assessment,

@@ -235,15 +235,6 @@ impl Replica {
     ) -> WriteResult {
         let (control, views) = (self.control(), &self.state.views);
         let is_guest = control.members.get(&member).is_some_and(|it| it.guest);
-        let levels =
-            views.lane(review, member).map(|it| it.history(question, None)).unwrap_or_default();
-        if levels
-            .iter()
-            .filter_map(|it| it.value.answer.as_deref())
-            .any(|it| it.with_placeholders() != *it)
-        {
-            return refuse_edit(Refusal::WordsInLevel);
-        }
         let mut texts = Vec::new();
         for (envelope, text) in views.received_texts() {
             let of_review = match text.stream.scope {

@@ -107,7 +107,13 @@ impl Replica {
         self.in_transaction(|it| {
             let mut envelopes = Vec::new();
             for edit in edits {
-                it.require_version_for(&edit, now)?;
+                if edit.concluded_review().is_some_and(|id| it.state.views.needs_newer_program(id))
+                {
+                    return refuse_edit(Refusal::NeedsNewerMuster);
+                }
+                if !matches!(edit, Edit::ChooseSide(_)) {
+                    it.require_chosen_side()?;
+                }
                 let judged = judged_review(&edit);
                 envelopes.extend(it.write_edit(edit, now)?);
                 if let Some(review) = judged {
@@ -241,7 +247,6 @@ impl Replica {
             Edit::AcceptAs(device, member) => self.admit_waiting_as(device, member, now),
             Edit::EraseInterviews => self.erase_interviews(now),
             Edit::ReplaceRecoveryCode => self.write_code_to_show(now),
-            Edit::Upgrade => self.write_upgrade(now),
             Edit::RenewInvite(invite) => self.write_one(Op::RenewInvite { invite }, now),
             Edit::AskToSign { review, add, remove } => {
                 self.write_one(Op::AskToSign { review, add, remove }, now)

@@ -42,7 +42,7 @@ fn check_parsed(text: &str, expect: &Expect) {
 fn the_text_format_of_a_ticket_is_stable() {
     let text = format!("{}\n{}\n", ticket(), ticket().invite_id());
     expect![[r"
-        muster2eadqobyha4dqobyha4dqobyha4dqobyha4dqobyha4dqobyha4dqocijbeeqscijbeeqscijbeeqscibambqgaydambqgaydambqgaydambqgaydambqgaydambqgaydambqeagavaarjbbzah7iaaaaaaaaaaaaaaaaaaaaaaayioiaaaaadafa6hblcng3zoyr4
+        muster3eadqobyha4dqobyha4dqobyha4dqobyha4dqobyha4dqobyha4dqocijbeeqscijbeeqscijbeeqscibambqgaydambqgaydambqgaydambqgaydambqgaydambqgaydambqeagavaarjbbzah7iaaaaaaaaaaaaaaaaaaaaaaayioiaaaaadafa6hblcng3zoyr4
         1e1f7874bc9a28caa514f8063cf56be08df3e7ff3251b7aa7631fd8cc551b001
     "]].assert_eq(&text);
     assert_eq!(ticket().to_string().parse(), Ok(ticket()));
@@ -86,9 +86,10 @@ fn text_other_than_a_ticket_is_identified() {
     check_parsed("hello", &expect!["NotATicket"]);
     check_parsed("mustard", &expect!["NotATicket"]);
     check_parsed("muster", &expect!["Damaged"]);
-    check_parsed("muster2", &expect!["Damaged"]);
-    check_parsed("muster2ééé", &expect!["Damaged"]);
-    check_parsed("muster3abc", &expect!["Newer"]);
+    check_parsed("muster3", &expect!["Damaged"]);
+    check_parsed("muster3ééé", &expect!["Damaged"]);
+    check_parsed("muster4abc", &expect!["OtherFormat(Newer)"]);
+    check_parsed("muster2abc", &expect!["OtherFormat(Older)"]);
     check_parsed(&"a".repeat(Ticket::MAX_TEXT + 1), &expect!["TooLong"]);
 }
 
@@ -328,12 +329,12 @@ proptest! {
     fn hostile_texts_are_refused(text in "\\PC{0,80}", bytes in prop::collection::vec(any::<u8>(), 0..300)) {
         prop_assert!(text.parse::<Ticket>().is_err());
         prop_assert!(text.parse::<DeviceAddress>().is_err());
-        let prefixed = ["muster2", text.as_str()].concat();
+        let prefixed = ["muster3", text.as_str()].concat();
         prop_assert!(prefixed.parse::<Ticket>().is_err());
         let checksum = blake3::hash(&bytes);
         let framed = [bytes.as_slice(), &checksum.as_bytes()[..4]].concat();
         let text = BASE32_NOPAD.encode(&framed);
-        if let Ok(ticket) = format!("muster2{text}").parse::<Ticket>() {
+        if let Ok(ticket) = format!("muster3{text}").parse::<Ticket>() {
             prop_assert_eq!(ticket.to_bytes(), framed);
         }
     }

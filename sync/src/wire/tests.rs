@@ -21,11 +21,7 @@ fn examples() -> Vec<SyncMessage> {
         digests: vec![(0, Digest([4; 12])), (200, Digest([5; 12]))],
     };
     vec![
-        SyncMessage::Hello {
-            version: Version::CURRENT,
-            device: DevicePrefix([9; 8]),
-            state: state(),
-        },
+        SyncMessage::Hello { device: DevicePrefix([9; 8]), state: state() },
         SyncMessage::Summary(vec![group_summary]),
         SyncMessage::Buckets { groups: vec![group], part: MessagePart::Last },
         SyncMessage::Have { control: vec![id(6)], rest: vec![id(7)], part: MessagePart::More },
@@ -77,7 +73,7 @@ fn check_frame(message: &SyncMessage, expected: &Expect) {
 }
 
 #[test]
-fn the_bytes_of_version_2_stay_as_they_are() {
+fn the_bytes_of_messages_stay_as_they_are() {
     let [hello, summary, buckets, have, want, data, push, ack, done, gossip] =
         examples().try_into().unwrap();
     check_frame(

@@ -10,7 +10,6 @@ use muster_model::{
     ids::{MemberId, ReviewId},
     intent::PlannedInvitation,
     time::Timestamp,
-    version::Version,
     words::WordsEdit,
     workspace::{LaneAccess, LaneView, Workspace, warning::Warning},
 };
@@ -108,7 +107,6 @@ async fn a_removed_member_is_refused_and_cannot_read_later_records() {
     scene.ben.sync_with(&scene.ana).await;
 
     let hello = SyncMessage::Hello {
-        version: Version::CURRENT,
         device: DevicePrefix::of_device(&mallory.identity.device_id()),
         state: ReplicaState::default(),
     };

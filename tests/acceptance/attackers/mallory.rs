@@ -2,7 +2,7 @@
 
 use std::{collections::VecDeque, time::Duration};
 
-use muster_model::{ids::EnvelopeId, version::Version};
+use muster_model::ids::EnvelopeId;
 use muster_sync::{
     engine::{
         index::DevicePrefix,
@@ -140,14 +140,7 @@ impl Mallory {
         let state =
             ReplicaState { root: self.replica.index().root_digest(), ..ReplicaState::default() };
         let push = SyncMessage::Push { records: records.to_vec(), state };
-        self.send_frames(
-            to,
-            &[
-                SyncMessage::Hello { version: Version::CURRENT, device, state }.frame(),
-                push.frame(),
-            ],
-        )
-        .await
+        self.send_frames(to, &[SyncMessage::Hello { device, state }.frame(), push.frame()]).await
     }
 
     /// Sends frames. Returns the reason if the peer closed the connection.

@@ -92,7 +92,6 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         | Edit::ReplaceRecoveryCode
         | Edit::DecideWork { .. }
         | Edit::ChooseSide(_)
-        | Edit::Upgrade
         | Edit::RenewInvite(_) => Vec::new(),
     }
 }
@@ -214,7 +213,6 @@ fn setting_texts(setting: &Setting) -> Vec<String> {
             Some(JudgementValue::Quotations(texts)) => texts.clone(),
             Some(
                 JudgementValue::Removed
-                | JudgementValue::LegacyFinding(_)
                 | JudgementValue::Carried(_)
                 | JudgementValue::SourceNumbers(_)
                 | JudgementValue::FindingNumbers(_)

@@ -176,7 +176,7 @@ fn an_erasure_reaches_a_misfiled_note_and_names_the_quotes_that_stay() {
     }
     let asked = ana.run(&["members", "erase", "Sue"]).err;
     assert_has(&asked, &["okapi"]);
-    assert_lacks(&asked, &["zebra", "0.1.0"]);
+    assert_lacks(&asked, &["zebra"]);
     run(&ana, "members erase Sue --yes");
     let history = run(&ana, "history --question L1");
     assert_has(&history, &["walnut"]);

@@ -28,7 +28,7 @@ fn take_in(replica: &mut Replica, bytes: &[u8]) {
     let lock_kind = LockKind::Members;
     let cover = BundleCover { workspace, created: NOW, lock_kind, key: None, is_for_devices: true };
     // The version and the cover stand both outside and inside. The zero is an empty removal notice.
-    let head = postcard::to_stdvec(&(3_u8, cover)).unwrap();
+    let head = postcard::to_stdvec(&(4_u8, cover)).unwrap();
     let locked = keys::encrypt_for(&recipient, &[head.as_slice(), bytes].concat()).unwrap();
     let sealed = [b"MUSTERBUNDLE".to_vec(), head, vec![0], locked].concat();
 

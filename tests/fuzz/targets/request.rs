@@ -17,7 +17,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         Reply::parse(WorkspaceId::from_bytes([1; 32]), bytes).is_none(),
         "it isn't signed for it"
     );
-    for bytes in [bytes, &[MAGIC, &[2], bytes].concat(), &[MAGIC, &[3], bytes].concat()] {
+    for bytes in [bytes, &[MAGIC, &[4], bytes].concat()] {
         if let Ok(request) = RequestFile::parse(bytes) {
             assert_eq!(request.encode(), bytes);
             assert!(

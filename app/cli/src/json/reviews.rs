@@ -104,8 +104,6 @@ pub(crate) struct ReviewStatus<'a> {
     pub coverage: Option<Coverage>,
     /// Whether this device can't read some answers.
     pub sealed: bool,
-    /// Members with a device that was last seen with an older Muster.
-    pub must_update: BTreeSet<MemberId>,
     /// Names of the invited people who haven't joined yet; empty for an invitation without a name.
     pub invited: Vec<String>,
     pub late_submissions: &'a BTreeSet<MemberId>,

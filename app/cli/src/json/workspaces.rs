@@ -10,15 +10,6 @@ use serde::Serialize;
 
 use super::{FolderRequest, ListedFolder};
 
-/// An organisation that has the version of this program.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct WorkspaceUpgraded {
-    pub workspace: WorkspaceId,
-    /// `false` if it had that version already.
-    pub upgraded: bool,
-}
-
 /// A new name of the organisation.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]

@@ -20,6 +20,7 @@ use super::{
     explain,
     i18n::{in_english, tr, tr_or},
     labels::{self, capitalize},
+    versions::describe_other_format,
 };
 
 /// Explanation of an error for the user.
@@ -130,8 +131,7 @@ pub fn english_error(err: &CommandError) -> String {
 pub fn on_bundle(err: &BundleError) -> Advice {
     let remedy = match err {
         BundleError::NotABundle => tr!("advice-bundle-foreign"),
-        BundleError::Newer { .. } => tr!("advice-newer-muster"),
-        BundleError::Older => tr!("advice-bundle-older"),
+        BundleError::OtherFormat(_) => "",
         BundleError::Damaged => tr!("advice-bundle-damaged"),
         BundleError::TooLarge => tr!("advice-bundle-too-large"),
         BundleError::NotForUs => {
@@ -151,6 +151,9 @@ pub fn on_bundle(err: &BundleError) -> Advice {
 /// Explains why nothing was restored.
 fn on_restore(err: &RestoreError) -> Advice {
     match err {
+        RestoreError::OtherFormat(it) => {
+            Advice::new(describe_other_format(tr!("versions-copy"), *it), "")
+        }
         RestoreError::NoCopy => {
             Advice::new(tr!("advice-restore-no-copy"), tr!("advice-restore-no-copy-remedy"))
         }
@@ -268,7 +271,7 @@ pub fn on_ticket(err: TicketError) -> Advice {
         }
         TicketError::WebAddress => tr!("advice-ticket-web"),
         TicketError::Damaged => tr!("advice-ticket-damaged"),
-        TicketError::Newer => tr!("advice-newer-muster"),
+        TicketError::OtherFormat(_) => "",
     };
     Advice::new(headlines::ticket_headline(err), remedy)
 }

@@ -21,9 +21,6 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         Caution::Clock(doubt) => {
             Advice::new(remarks::describe_clock(*doubt), tr!("explain-clock-remedy"))
         }
-        Caution::Upgrades => {
-            Advice::new(tr!("versions-upgrade-caution"), tr!("versions-upgrade-means"))
-        }
         Caution::Unreadable(it) => Advice::new(versions::describe_unreadable(it), ""),
         Caution::PastDue(day) => {
             Advice::new(tr!("caution-past-due", day = labels::format_day(*day)), "")

@@ -552,8 +552,7 @@ pub fn describe_judgement(value: Option<&JudgementValue>) -> String {
             | JudgementValue::FindingNumbers(_)
             | JudgementValue::Questions(_),
         ) => String::new(),
-        Some(it @ (JudgementValue::Finding(_) | JudgementValue::LegacyFinding(_))) => {
-            let it = it.to_finding().unwrap_or_default();
+        Some(JudgementValue::Finding(it)) => {
             let texts =
                 [it.title.as_str(), &it.observation, &it.consequence, &it.next_step, &it.response];
             let status = match it.status {

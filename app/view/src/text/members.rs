@@ -68,16 +68,9 @@ pub fn describe_online(transport: Option<Transport>) -> String {
 /// Warns of the interview notes that a new member can read once `request` is accepted; `None` if there are none.
 pub fn describe_readable_notes(workspace: &Workspace, request: &JoinRequest) -> Option<String> {
     let invite = workspace.invites.get(&request.invite).filter(|it| it.member.is_none())?;
-    if workspace.has_interview_notes_for(invite.role) {
-        return Some(format!(
-            "{}.",
-            tr!("notes-reads-interviews", name = workspace.requester_name(request))
-        ));
-    }
-    workspace
-        .compatibility
-        .has_legacy_notes
-        .then(|| tr!("versions-newcomer-reads-notes").to_owned())
+    workspace.has_interview_notes_for(invite.role).then(|| {
+        format!("{}.", tr!("notes-reads-interviews", name = workspace.requester_name(request)))
+    })
 }
 
 /// Describes the invitation behind a request to join: `as a respondent, invited by Ana`.

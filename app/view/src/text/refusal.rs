@@ -41,7 +41,6 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::StrictHasNoGuests => tr!("explain-refusal-strict-has-no-guests"),
         Refusal::NotAGuest { name } => return tr!("explain-refusal-not-a-guest", name = name),
         Refusal::NothingToWithdraw => tr!("explain-refusal-nothing-to-withdraw"),
-        Refusal::WordsInLevel => tr!("explain-refusal-words-in-level"),
         Refusal::MemberErased => tr!("explain-refusal-member-erased"),
         Refusal::GuestRole => tr!("explain-refusal-guest-role"),
         Refusal::NotAdmitted => tr!("explain-refusal-not-admitted"),
@@ -61,7 +60,6 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::Undecided => tr!("removals-refusal-undecided"),
         Refusal::LateWorkWaits => tr!("removals-refusal-late-work"),
         Refusal::NoSuchSide => tr!("removals-refusal-no-side"),
-        Refusal::NeedsUpgrade => tr!("versions-needs-upgrade"),
         Refusal::NeedsNewerMuster => tr!("versions-needs-newer"),
         Refusal::PackNotHere => tr!("explain-refusal-pack-not-here"),
         Refusal::BadPack { problems, first } => return describe_invalid_pack(*problems, first),
@@ -206,7 +204,6 @@ fn describe_role_needed(permission: Permission) -> &'static str {
         Permission::SetTeam => tr!("rights-set-team"),
         Permission::InviteDevice(_)
         | Permission::RenewInvitation
-        | Permission::Upgrade
         | Permission::DecideWork
         | Permission::ApproveDevice(_)
         | Permission::RevokeDevice(_)

@@ -71,9 +71,6 @@ impl UseCase for ContinueWorkspace {
     fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
         let old = context.within(self.from).seen()?;
         old.me.ok_or(Refusal::NotAdmitted)?;
-        if old.check_version() == Err(Refusal::NeedsNewerMuster) {
-            return Err(Refusal::NeedsNewerMuster.into());
-        }
         let left_behind = ReviewLeftBehind::all(old);
         let mut losses: Vec<String> = left_behind.iter().map(ReviewLeftBehind::describe).collect();
         if left_behind.len() == old.reviews.len() && count_actions(old) == 0 {

@@ -35,11 +35,8 @@ impl UseCase for ErasePerson {
         let plan = context.plan(&EraseMember(self.0))?;
         let limits = folder::describe_destruction_limits(&context.synced()?.sync);
         let workspace = &context.synced()?.workspace;
-        let legacy =
-            workspace.compatibility.has_legacy_notes.then(|| tr!("notes-erases-legacy").to_owned());
-        let notes = [describe_quotes(workspace, self.0), legacy, limits.map(str::to_owned)]
-            .into_iter()
-            .flatten();
+        let notes =
+            [describe_quotes(workspace, self.0), limits.map(str::to_owned)].into_iter().flatten();
         Ok(Preview { plan, doubts: notes.map(|it| Doubt::note(it, "")).collect() })
     }
 

@@ -184,11 +184,18 @@ pub fn describe_relay(ticket: &Ticket, mode: NetworkMode) -> Option<String> {
 pub fn parse_ticket(text: &str) -> Result<Ticket, Advice> {
     let whole_text: Result<Ticket, TicketError> = text.parse();
     let ticket = whole_text.or_else(|err| {
-        let mut words = text.split_whitespace().take(MAX_WORDS);
+        let words = text.split_whitespace().take(MAX_WORDS).map(|it| it.trim_matches(QUOTES));
         // Mail programs may break the ticket into several lines.
-        let mut paragraphs = text.split("\n\n").take(MAX_WORDS);
-        let word = words.find_map(|it| it.trim_matches(QUOTES).parse().ok());
-        word.or_else(|| paragraphs.find_map(|it| it.parse().ok())).ok_or(err)
+        let paragraphs = text.split("\n\n").take(MAX_WORDS);
+        let mut reason = err;
+        for part in words.chain(paragraphs) {
+            match part.parse() {
+                Ok(ticket) => return Ok(ticket),
+                Err(other @ TicketError::OtherFormat(_)) => reason = other,
+                Err(_) => {}
+            }
+        }
+        Err(reason)
     });
     ticket.map_err(advice::on_ticket)
 }

@@ -57,15 +57,11 @@ struct Fields {
     /// The question behind a new finding.
     question: Option<NodeId>,
     /// Consequence and management's response.
-    #[serde(default)]
     further_texts: [String; 2],
-    #[serde(default)]
     status: Option<FindingStatus>,
     /// The decision that is asked for, beside the summary.
-    #[serde(default)]
     request: String,
     /// The wording of each strength, beside the summary.
-    #[serde(default)]
     strengths: BTreeMap<NodeId, String>,
 }
 

@@ -5,7 +5,7 @@ pub(crate) mod restore;
 use egui::{Event, Label, RichText, Ui};
 use muster_model::{ids::WorkspaceId, names::is_same_name};
 use muster_view::{
-    text::{i18n::tr, labels::capitalize, screen::Screen},
+    text::{i18n::tr, labels::capitalize, screen::Screen, versions},
     use_case::{Outcome, restore::RestoreSummary},
 };
 
@@ -123,6 +123,12 @@ fn draw_main_way(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let ink = theme::colors(ui).ink;
     ui.add(Label::new(RichText::new(tr!("welcome-title")).text_style(theme::display()).color(ink)));
     ui.add(Label::new(RichText::new(tr!("welcome-about")).size(16.0).weak()));
+    if cx.node_state.workspaces.is_empty()
+        && let Some((_, format)) = cx.node_state.other_formats.first()
+    {
+        ui.add_space(theme::M);
+        ui.label(format!("{}.", versions::describe_other_workspace(*format)));
+    }
     ui.add_space(theme::L);
     form::begin(ui, "welcome");
     if cx.node_state.workspaces.values().any(|it| {

@@ -1,25 +1,13 @@
-//! Notices about data of another version, above a page or in its place.
+//! Notices about data that this version can't read, above a page or in its place.
 
 use egui::{Frame, Panel, Ui};
-use muster_model::intent::Upgrade;
-use muster_view::text::{
-    i18n::tr,
-    screen::Screen,
-    versions::{self, VersionNotice},
-};
+use muster_view::text::{screen::Screen, versions};
 
 use super::drafts::ShellContext;
 use crate::{
     theme,
     widgets::{feedback, layout, text},
 };
-
-/// Draws the reason why the workspace is read-only, with the button that upgrades it.
-pub(super) fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>, notice: VersionNotice) {
-    if feedback::banner(ui, notice.text, notice.offers_upgrade.then(|| tr!("versions-upgrade"))) {
-        cx.commit(&Upgrade);
-    }
-}
 
 /// Names the unreadable entries of the review shown. No other banner takes their place.
 pub(super) fn draw_unreadable(ui: &mut Ui, cx: &ShellContext<'_>) {

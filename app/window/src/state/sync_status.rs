@@ -321,7 +321,6 @@ mod tests {
         for (at, letter) in (1_u8..).zip(peers.chars()) {
             let device = DeviceId::from_bytes([at; 32]);
             let peer = PeerDevice {
-                version: None,
                 has_current_key: true,
                 member: MemberId::of_first_device(device),
                 online: letter == 'o' || letter == 'e',

@@ -258,7 +258,6 @@ impl UndoHistory {
             | Edit::ReplaceRecoveryCode
             | Edit::DecideWork { .. }
             | Edit::ChooseSide(_)
-            | Edit::Upgrade
             | Edit::Finish { .. }
             | Edit::SignOff { .. } => return None,
         })

@@ -9,7 +9,7 @@ use super::{
 use crate::{
     control::{
         history_event::{EventKind, HistoryEvent, InviteDescription, NameSummary, RenamedItem},
-        op::{ControlEntry, ControlOp as Op, DeviceCard, LogCutoff, RenameTarget},
+        op::{ControlEntry, ControlOp as Op, DeviceCard, RenameTarget},
     },
     ids::{AssessmentId, DeviceId, InviteId, MemberId, NodeId, ReviewId},
 };
@@ -65,11 +65,8 @@ impl EventDescriber<'_> {
             Op::Refuse { device } => EventKind::Refused(self.name_in_request(*device)),
             Op::CreateAssessment { title, .. } => EventKind::BeganAssessment(single_line(title)),
             Op::OpenReview { title, .. } => EventKind::OpenedReview(single_line(title)),
-            Op::ChangeKey { .. } | Op::Upgrade { .. } if self.control.control_keys.is_empty() => {
-                EventKind::SetKey
-            }
+            Op::ChangeKey { .. } if self.control.control_keys.is_empty() => EventKind::SetKey,
             Op::ChangeKey { .. } => EventKind::ChangedKey,
-            Op::Upgrade { .. } => EventKind::Upgraded,
             Op::SetRole { member, role, .. } => {
                 EventKind::ChangedRole(self.member_name(*member), *role)
             }
@@ -100,7 +97,7 @@ impl EventDescriber<'_> {
             Op::ConfirmRecovery { .. } => EventKind::ConfirmedRecovery,
             Op::ApproveDevice { device } => EventKind::ApprovedDevice(self.device_name(*device)),
             Op::ReplaceRecovery { .. } => EventKind::ReplacedRecoveryCode,
-            Op::ConfirmLogs { logs } => self.describe_confirmation(logs),
+            Op::ConfirmLogs { devices } => self.describe_confirmation(devices),
             Op::CancelErasure { .. } => EventKind::CancelledErasure,
             Op::Destroy { assessment } => EventKind::Destroyed(self.assessment_title(*assessment)),
             Op::Rename { of, to } => self.describe_rename(*of, to),
@@ -235,8 +232,8 @@ impl EventDescriber<'_> {
         EventKind::Recovered(self.control.members.get(member).map(|it| it.name.clone()))
     }
 
-    fn describe_confirmation(&self, logs: &[LogCutoff]) -> EventKind {
-        let member_ids = logs.iter().filter_map(|it| self.control.member_id_of(&it.device));
+    fn describe_confirmation(&self, devices: &[DeviceId]) -> EventKind {
+        let member_ids = devices.iter().filter_map(|it| self.control.member_id_of(it));
         let member_ids: BTreeSet<MemberId> = member_ids.collect();
         let members: Vec<MemberId> = member_ids.into_iter().collect();
         EventKind::ConfirmedChanges(self.member_names(&members))

@@ -27,7 +27,6 @@ use crate::{
         op::{ControlEntry, ControlOp},
     },
     ids::{DeviceId, EnvelopeId},
-    version::Version,
 };
 
 type Entries = BTreeMap<EnvelopeId, ControlEntry>;
@@ -85,7 +84,6 @@ struct Ouster {
     targets: BTreeSet<DeviceId>,
     /// Devices that keep them.
     owners: BTreeSet<DeviceId>,
-    version: Version,
 }
 
 impl Standpoint {
@@ -244,9 +242,9 @@ impl<'a> Trial<'a> {
         is_concurrent(void.id)
             && others.any(|line| {
                 (line.device == void.author || is_protected && self.past.includes(line.op, void.id))
-                    && self.ouster(line.op).is_some_and(|it| {
-                        it.targets.contains(&revocation.author) && it.version != Version::FIRST
-                    })
+                    && self
+                        .ouster(line.op)
+                        .is_some_and(|it| it.targets.contains(&revocation.author))
             })
     }
 
@@ -263,12 +261,8 @@ impl<'a> Trial<'a> {
     /// Returns whether the void `op` is an ouster whose work no other one does in `state`.
     fn is_undone(&self, state: &ControlState, op: EnvelopeId, why: RejectReason) -> bool {
         let Some(ouster) = self.ouster(op) else { return false };
-        let is_settled = if self.applied.contains(&op) {
-            !self.applied_state.ousters.contains_key(&op)
-        } else {
-            // Version 0.1.0 decided duels by seniority.
-            ouster.version == Version::FIRST && state.predates_upgrade(&self.past, op)
-        };
+        let is_settled =
+            self.applied.contains(&op) && !self.applied_state.ousters.contains_key(&op);
         let replaces = |(other, kind): (&EnvelopeId, &RevocationKind)| {
             let covers = |device: &DeviceId| {
                 state.member_id_of(device).is_some_and(|it| kind.applies_to(*device, it))
@@ -302,7 +296,6 @@ impl<'a> Trial<'a> {
                 kind,
                 targets: demoted.map(|(device, _)| device).chain(removed).copied().collect(),
                 owners: owners.map(|(device, _)| *device).collect(),
-                version: state.version(),
             })
         };
         self.standpoint.ousters.get(&op)?.get_or_init(find).clone()

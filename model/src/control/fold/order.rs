@@ -1,7 +1,7 @@
 //! Deterministic order in which all devices read the operations.
 //!
-//! An operation is read after its parents. A revocation, reveal or closing also waits for its *confirmations*:
-//! operations by which other members state what they had received before they knew of it (see
+//! An operation is read after its parents. A revocation also waits for accepted late work, and a reveal or closing for
+//! its *confirmations*, by which facilitators state what they had received before they knew of it (see
 //! [`receipts`](crate::control::fold::receipts)).
 //!
 //! If several operations are ready, the one by the most senior member comes first. For the same member, the smallest id

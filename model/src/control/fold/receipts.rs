@@ -4,11 +4,8 @@
 //! *late work* looks the same, so it counts only when an owner accepts it with [`ControlOp::DecideWork`]. The revocation
 //! is then read after the accepted operations. These never change rights or destroy anything.
 //!
-//! In version 0.1.0, a facilitator's device that had applied such operations wrote a *confirmation* by itself: a
-//! [`ControlOp::ConfirmLogs`], whose ancestors count as if the revocation had seen them. That still holds for the
-//! confirmations that the upgrade has seen, except for a new recovery code and for taking rights from the revoking member.
-//!
-//! Reveals and closings still use confirmations. If Cleo confirms submissions that Ana hadn't received when she revealed
+//! Reveals and closings wait for *confirmations* ([`ControlOp::ConfirmLogs`]).
+//! If Cleo confirms submissions that Ana hadn't received when she revealed
 //! or closed the review, these submissions count as in time. There are two exceptions, which protect a signed result
 //! that lacks these submissions: a member other than Ana signed it, or it was both signed and closed.
 //!
@@ -21,37 +18,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
     causal_index::CausalIndex,
-    revocations::{Revocation, RevocationKind, Revocations},
+    revocations::Revocations,
     state::{ControlState, ReviewRecord, SignatureRecord},
 };
 use crate::{
-    control::op::{AuthoredOperation, ControlEntry, ControlOp, LogCutoff, ReplyClaim, Role},
-    ids::{EnvelopeId, MemberId, ReviewId},
+    control::op::{AuthoredOperation, ControlEntry, ControlOp, ReplyClaim},
+    ids::{EnvelopeId, ReviewId},
 };
-
-/// A confirmation that took effect.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct LogConfirmation {
-    pub(super) op: EnvelopeId,
-    pub(super) by: MemberId,
-    /// Role of the author at that point.
-    pub(super) role: Role,
-    /// For each confirmed device, the last envelopes that the author had received.
-    pub(super) logs: Vec<LogCutoff>,
-}
-
-impl LogConfirmation {
-    /// Returns whether this confirmation names a device that `revocation` affects.
-    fn is_about(&self, control: &ControlState, revocation: &Revocation) -> bool {
-        // Demoted members don't confirm their own operations.
-        let is_own = matches!(revocation.kind, RevocationKind::Role(it, _) if it == self.by);
-        let is_target = |log: &LogCutoff| {
-            let member = control.member_id_of(&log.device);
-            member.is_some_and(|it| revocation.kind.applies_to(log.device, it))
-        };
-        !is_own && self.logs.iter().any(is_target)
-    }
-}
 
 /// Operations that prove what had arrived before a revocation was known.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -75,19 +48,17 @@ impl Receipts {
         let mut receipts = Self::default();
         let read: BTreeSet<EnvelopeId> = control.log.iter().map(|it| it.op).collect();
         for (id, revocation) in revocations.iter() {
-            let about = control.confirmations.iter().filter(|it| it.is_about(control, revocation));
-            let early = about.map(|it| it.op).filter(|it| control.predates_upgrade(past, *it));
             let targets = control.decided_work.keys().filter(|device| {
                 control
                     .member_id_of(device)
                     .is_some_and(|it| revocation.kind.applies_to(**device, it))
             });
-            let accepted: Vec<EnvelopeId> = targets
+            let accepted: BTreeSet<EnvelopeId> = targets
                 .flat_map(|it| control.accepted_work(*it))
                 .filter(|it| read.contains(it))
                 .collect();
             receipts.accepted.extend(&accepted);
-            receipts.add_confirmations(past, id, early.chain(accepted).collect());
+            receipts.add_confirmations(past, id, accepted);
         }
         for (review, ops) in &control.review_ops {
             let reveals_and_closings =
@@ -100,10 +71,7 @@ impl Receipts {
             else {
                 continue;
             };
-            // Only facilitators and owners can confirm that a submission was in time. Otherwise respondents could
-            // submit after the reveal and confirm that themselves.
-            let trusted = control.confirmations.iter().filter(|it| it.role >= Role::Facilitator);
-            let missed = trusted.map(|it| it.op).filter(|it| {
+            let missed = control.confirmations.iter().copied().filter(|it| {
                 has_missed_submission(review, past, conclusion.op, *it)
                     && !is_signed_without(review, &ops.closings, past, &conclusion, *it)
             });

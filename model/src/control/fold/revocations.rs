@@ -54,8 +54,6 @@ impl RevocationKind {
 #[derive(Debug, Default)]
 pub(super) struct Revocations {
     applied: BTreeMap<EnvelopeId, Revocation>,
-    /// Upgrades that had effect in the previous reading.
-    pub(super) upgrades: Vec<EnvelopeId>,
     /// Readings left in which revocations may still be added.
     readings_left: usize,
 }
@@ -72,11 +70,7 @@ impl Revocations {
 
     /// Returns the same revocations with `readings_left` reset, to settle them again once receipts are known.
     pub(super) fn restart(&self, entries: &BTreeMap<EnvelopeId, ControlEntry>) -> Self {
-        Self {
-            applied: self.applied.clone(),
-            upgrades: self.upgrades.clone(),
-            ..Self::initial(entries)
-        }
+        Self { applied: self.applied.clone(), ..Self::initial(entries) }
     }
 
     /// Returns the revocations for the next reading, given those that had effect in this one; `None` if they are the
@@ -84,21 +78,17 @@ impl Revocations {
     ///
     /// Hostile revocations can switch each other on and off forever. Once `readings_left` is used up, revocations are
     /// therefore only dropped, never added, so that the loop ends.
-    pub(super) fn next_reading(
-        &self,
-        effective: BTreeMap<EnvelopeId, Revocation>,
-        upgrades: Vec<EnvelopeId>,
-    ) -> Option<Self> {
-        if effective == self.applied && (effective.is_empty() || upgrades == self.upgrades) {
+    pub(super) fn next_reading(&self, effective: BTreeMap<EnvelopeId, Revocation>) -> Option<Self> {
+        if effective == self.applied {
             return None;
         }
         let Some(readings_left) = self.readings_left.checked_sub(1) else {
             let mut applied = self.applied.clone();
             applied.retain(|id, _| effective.contains_key(id));
             let is_settled = applied.len() == self.applied.len();
-            return (!is_settled).then_some(Self { applied, upgrades, readings_left: 0 });
+            return (!is_settled).then_some(Self { applied, readings_left: 0 });
         };
-        Some(Self { applied: effective, upgrades, readings_left })
+        Some(Self { applied: effective, readings_left })
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = (EnvelopeId, &Revocation)> {

@@ -24,13 +24,11 @@ use super::{
     FoldContext,
     revocations::{AuthorRank, Revocation, RevocationKind},
     state::ControlState,
-    upgrades::UpgradeRecord,
 };
 use crate::{
     control::op::{AuthoredOperation, ControlEntry, ControlOp, Role},
-    ids::{DeviceId, EnvelopeId, KeyId, MemberId},
+    ids::{DeviceId, EnvelopeId, MemberId},
     time::Timestamp,
-    version::Version,
 };
 
 /// Reason why an operation has no effect. The sentences are the messages `explain-rejected-…` in `assets/words`.
@@ -254,22 +252,10 @@ impl PendingOperation<'_> {
                 self.decide_work(author?, *device, envelopes, *decision)
             }
             ControlOp::ChooseSide { against } => author.map(|_| self.refuse_claims(against)),
-            ControlOp::ConfirmLogs { logs } => self.confirm_logs(author?, logs),
+            ControlOp::ConfirmLogs { .. } => self.confirm_logs(author?),
             ControlOp::SetRelay { url, token } => self.set_relay(author?, url, token.as_deref()),
-            ControlOp::Upgrade { version, key } => self.upgrade(author?, *version, *key),
             ControlOp::Newer => author.and(Err(RejectReason::Newer)),
         }
-    }
-
-    fn upgrade(
-        &mut self,
-        author: OperationAuthor,
-        version: Version,
-        key: KeyId,
-    ) -> Result<(), RejectReason> {
-        author.require_owner()?;
-        self.control.upgrades.push(UpgradeRecord { op: self.id, version, key });
-        self.change_key(author, key)
     }
 
     /// Returns the author with the role that counts for this operation.
@@ -284,7 +270,7 @@ impl PendingOperation<'_> {
         let mut role = member.role;
         for (id, revocation) in self.context.revocations.iter() {
             if !revocation.kind.applies_to(device, member.id)
-                || self.counts_as_before(id, revocation)
+                || self.counts_as_before(id)
                 || self.withstands_revocation(id, revocation)
             {
                 continue;
@@ -326,29 +312,15 @@ impl PendingOperation<'_> {
         self.context.past.includes(later, earlier)
     }
 
-    /// Returns whether the rules of 0.1.0 apply to this operation against revocations.
-    fn predates_upgrade(&self) -> bool {
-        self.context.revocations.upgrades.iter().all(|it| self.follows_from(*it, self.id))
-    }
-
     fn is_concurrent_with(&self, other: EnvelopeId) -> bool {
         !self.follows_from(self.id, other) && !self.follows_from(other, self.id)
     }
 
-    /// Returns whether this operation counts as written before the revocation `id`: the revoking member had seen it, an
-    /// owner accepted it, or another member confirmed it.
-    ///
-    /// A confirmation doesn't help a new recovery code, or an operation that takes rights from the revoking member.
-    /// Otherwise the thief of a device could shut out the owner who revokes that device.
-    fn counts_as_before(&self, id: EnvelopeId, revocation: &Revocation) -> bool {
-        let is_confirmed = || {
-            let mut confirmations = self.context.receipts.confirmations_before(id);
-            confirmations.any(|it| self.follows_from(it, self.id))
-        };
-        let is_recovery_code = matches!(self.entry.body.op, ControlOp::ReplaceRecovery { .. });
+    /// Returns whether this operation counts as written before the revocation `id`: the revoking member had seen it, or an
+    /// owner accepted it.
+    fn counts_as_before(&self, id: EnvelopeId) -> bool {
         self.follows_from(id, self.id)
             || (self.context.receipts.is_accepted(self.id, id) && self.is_work())
-            || (!is_recovery_code && !self.takes_rights_from(revocation.rank) && is_confirmed())
     }
 
     /// Returns whether this operation takes rights from the member with `rank`. Seniority is unique, so it identifies
@@ -377,7 +349,7 @@ impl PendingOperation<'_> {
     }
 
     /// Returns whether this operation prevails over the revocation `id`. That is the case if this operation is a
-    /// concurrent revocation too, and its author is more senior. Since the upgrade, it must also revoke the author of `id`.
+    /// concurrent revocation of the author of `id`, and its own author is more senior.
     fn withstands_revocation(&self, id: EnvelopeId, revocation: &Revocation) -> bool {
         let is_mutual = if let ControlOp::Revoke { cutoff } = &self.entry.body.op {
             self.control
@@ -388,7 +360,7 @@ impl PendingOperation<'_> {
             self.takes_rights_from(revocation.rank)
         };
         self.takes_rights_away()
-            && (self.predates_upgrade() || is_mutual)
+            && is_mutual
             && self.is_concurrent_with(id)
             && self.author_rank().is_some_and(|own| (own, self.id) < (revocation.rank, id))
     }

@@ -17,11 +17,9 @@ use crate::{
             disputes::Dispute,
             invitations::LastingInvite,
             marks::DeviceMark,
-            receipts::LogConfirmation,
             recoveries::{RecoveryCode, RecoveryConfirmation, WaitingRecovery},
             revocations::RevocationKind,
             rules::RejectReason,
-            upgrades::UpgradeRecord,
             words::WordsRecord,
         },
         op::{
@@ -33,7 +31,6 @@ use crate::{
         AssessmentId, DeviceId, EditId, EnvelopeId, InviteId, KeyId, MemberId, NodeId, ReviewId,
     },
     time::{Date, Timestamp},
-    version::Version,
     workspace::{
         Assessment, HistoryLine, Invite, JoinRequest, Member, ReviewAlarm, ReviewState,
         amendments::Amendment, corrections::Correction, fixed_names::FixedNames,
@@ -62,8 +59,6 @@ pub struct ControlState {
     pub(crate) late_operations: BTreeSet<EnvelopeId>,
     /// For each device: its late envelopes that an owner decided on, and whether they count.
     pub(crate) decided_work: BTreeMap<DeviceId, BTreeMap<EnvelopeId, WorkDecision>>,
-    /// Logs that were confirmed before the upgrade.
-    pub(super) confirmed_logs: Vec<LogCutoff>,
     /// Everyone who ever joined, including guests and removed members.
     pub members: BTreeMap<MemberId, Member>,
     /// Current devices, with their members.
@@ -98,7 +93,6 @@ pub struct ControlState {
     pub needs_new_key: bool,
     /// The relay at which members' devices meet: the last that was named, in the order of the history.
     pub relay: Option<WorkspaceRelay>,
-    pub(super) upgrades: Vec<UpgradeRecord>,
     /// Every operation read, in the order of the history.
     pub log: Vec<HistoryLine>,
     /// Operations without descendants: the parents of the next one.
@@ -120,7 +114,7 @@ pub struct ControlState {
     pub(super) key_change: Option<EnvelopeId>,
     /// Statements of what members had received before they knew of a revocation (see `receipts`), in the order of the
     /// history.
-    pub(super) confirmations: Vec<LogConfirmation>,
+    pub(super) confirmations: Vec<EnvelopeId>,
     /// Refused devices, which stay refused under the same invitation.
     pub(super) refused: BTreeSet<(InviteId, DeviceId)>,
     /// Operations about each review.
@@ -199,10 +193,6 @@ pub struct ReviewRecord {
     pub id: ReviewId,
     pub assessment: AssessmentId,
     pub title: String,
-    /// Version of the workspace at the opening. It decides the scoring for good.
-    pub version: Version,
-    /// Whether an upgrade that this program doesn't support came before the closing.
-    pub needs_newer_program: bool,
     /// Visibility of answers before the reveal.
     pub secrecy: Secrecy,
     pub state: ReviewState,
@@ -424,12 +414,6 @@ impl ControlState {
         let effective = heads().filter(|it| it.reject_reason.is_none());
         let rejected = heads().filter(|it| it.reject_reason.is_some());
         effective.chain(rejected).map(|it| it.op).take(Self::MAX_PARENTS).collect()
-    }
-
-    /// Returns the last envelopes of `device` that version 0.1.0 confirmed against its removal. These and
-    /// all earlier ones count.
-    pub fn confirmed_heads(&self, device: DeviceId) -> Vec<EnvelopeId> {
-        LogCutoff::heads_of(&self.confirmed_logs, device)
     }
 
     /// Returns the late envelopes of `device` that an owner accepted.

@@ -21,7 +21,7 @@ use crate::{
         history_event::{EventKind, HistoryEvent},
         op::{
             ControlBody, ControlEntry, ControlOp, CountedHeads, DeviceCard, LogCutoff,
-            RenameTarget, RevealedLane, Role, Secrecy, SignedState, WrappedKey,
+            RenameTarget, RevealedLane, Role, Secrecy, SignedState, WorkDecision, WrappedKey,
         },
     },
     ids::{
@@ -49,7 +49,8 @@ const DAY: u64 = 86_400_000;
 /// - `uninvites INVITATION`, `renews INVITATION`, `asks-for DEVICE INVITATION`, `admits DEVICE INVITATION`, `refuses DEVICE`
 /// - `recovers DEVICE [with CODE] [as MEMBER]`, by default as Ana; `replaces-code CODE`, `rekeys KEY`
 /// - `vouches RECOVERY` confirms a recovery with a replaced code; `approves DEVICE` removes a mark
-/// - `confirms DEVICE LAST_OPERATION…`: the author had received these operations before they knew of a revocation
+/// - `confirms DEVICE`: the author had its submissions before they knew of a reveal or closing
+/// - `keeps DEVICE OPERATION…` accepts late work
 ///
 /// Assessments and reviews, each called by the label of the operation that began it:
 /// - `begins TITLE`, `opens ASSESSMENT open|blind|strict [MEMBER=QUESTIONS…]`, `assigns REVIEW MEMBER ADDED [REMOVED]`
@@ -312,10 +313,12 @@ fn parse_operation(author: &str, verb: &str, words: &[&str]) -> ControlOp {
                 heads: words[1..].iter().map(|it| op(it)).collect(),
             },
         },
-        "confirms" => {
-            let heads = words[1..].iter().map(|it| op(it)).collect();
-            ControlOp::ConfirmLogs { logs: vec![LogCutoff { device: device(words[0]), heads }] }
-        }
+        "confirms" => ControlOp::ConfirmLogs { devices: vec![device(words[0])] },
+        "keeps" => ControlOp::DecideWork {
+            device: device(words[0]),
+            envelopes: words[1..].iter().map(|it| op(it)).collect(),
+            decision: WorkDecision::Accept,
+        },
         "renews" => ControlOp::RenewInvite { invite: invite(words[0]) },
         "recovers" => parse_recovery(words),
         "replaces-code" => ControlOp::ReplaceRecovery { recovery: card(words[0]) },

@@ -101,14 +101,10 @@ fn rights_ops() -> Vec<ControlOp> {
         ControlOp::Recover { card: card(), owner: member, proof: vec![1, 2] },
         ControlOp::SetTeam { member, team: "IT".to_owned() },
         ControlOp::ReplaceRecovery { recovery: recovery_card() },
-        ControlOp::ConfirmLogs { logs: vec![cutoff] },
+        ControlOp::ConfirmLogs { devices: vec![card().device] },
         ControlOp::ApproveDevice { device: card().device },
         ControlOp::ConfirmRecovery { recovery: EnvelopeId::from_bytes([0x4d; 32]) },
         ControlOp::SetRelay { url: "r".to_owned(), token: Some("t".to_owned()) },
-        ControlOp::Upgrade {
-            version: Version { format: 2, scoring: 1 },
-            key: KeyId::from_bytes([0x6b; 32]),
-        },
     ]
 }
 

@@ -1,6 +1,6 @@
 //! The summary and the findings on a board, stored field by field.
 //!
-//! The key of such a *part* holds either a whole setting (a removal, or a value of version 0.1.0) or a [`FieldBase`]. Each
+//! The key of such a *part* holds either a whole setting (such as a removal) or a [`FieldBase`]. Each
 //! field that was changed has a key of its own, which overrides the base. So two people who begin with the same
 //! suggested or carried finding write equal bases, and different fields.
 //!
@@ -332,7 +332,7 @@ impl Part<'_> {
 fn assemble(part: &JudgementKey, base: &Fields, changed: Fields) -> Option<JudgementValue> {
     let mut fields = base.clone();
     fields.extend(changed);
-    let variant = if *part == JudgementKey::Summary { "summary" } else { "tracked-finding" };
+    let variant = if *part == JudgementKey::Summary { "summary" } else { "finding" };
     serde_json::from_value(json!({ variant: fields })).ok()
 }
 

@@ -68,10 +68,11 @@ pub(super) fn write(
     edit
 }
 
-/// Writes the finding as version 0.1.0 does.
+/// Writes the finding as one value.
 fn write_whole(board: &mut SharedDocument, observation: &str) -> DocumentEdit {
     let value = serde_json::json!({ "finding": {
         "position": 0, "questions": [], "title": "", "observation": observation, "next_step": "", "severity": null,
+        "consequence": "", "response": "", "status": null,
     } });
     let setting = Setting::Judgement { key: key(), value: serde_json::from_value(value).unwrap() };
     let edits = [BoardEdit::Set { review: Some(REVIEW), setting }];
@@ -143,14 +144,14 @@ fn values_that_can_not_merge_are_a_conflict_until_it_is_settled() {
     let rated = |severity| revision(&board, |it| it.severity = Some(severity));
     let removal = Revision { after: Some(JudgementValue::Removed), ..mine() };
     let other_wording = Revision { shown: BTreeMap::new(), ..adding(&board, "Theirs.") };
-    let mut with_old_device = new_board();
-    write(mine(), &mut with_old_device, A);
-    with_old_device.apply_edits([&write_whole(&mut new_board(), "Theirs.")]);
+    let mut with_whole_value = new_board();
+    write(mine(), &mut with_whole_value, A);
+    with_whole_value.apply_edits([&write_whole(&mut new_board(), "Theirs.")]);
     for mut merged in [
         merge(&board, rated(Severity::Low), rated(Severity::High)),
         merge(&board, mine(), removal.clone()),
         merge(&board, mine(), other_wording),
-        with_old_device,
+        with_whole_value,
     ] {
         write(
             Revision { is_incidental: true, ..revision(&merged, |it| it.position = 3) },

@@ -66,8 +66,6 @@ struct WriteRight {
     /// For each operation that removed the device: the part of its log that the remover had seen. An envelope counts
     /// if it is in all of these parts. Empty for a current device.
     counted_logs: Vec<BTreeSet<EnvelopeId>>,
-    /// Part of its log that others confirmed. It counts too.
-    confirmed_log: BTreeSet<EnvelopeId>,
     /// Late envelopes that an owner accepted. They count under the member's highest role.
     accepted: BTreeSet<EnvelopeId>,
     first_role: Role,
@@ -91,7 +89,6 @@ impl WriteRight {
         Some(Self {
             member,
             counted_logs: cutoffs.map(|it| logs.log_until(device, it)).collect(),
-            confirmed_log: logs.log_until(device, &control.confirmed_heads(device)),
             accepted: control.accepted_work(device).collect(),
             first_role: roles.first,
             later_roles: later.collect(),
@@ -113,8 +110,7 @@ impl WriteRight {
     }
 
     fn is_expired(&self, envelope: EnvelopeId) -> bool {
-        !self.confirmed_log.contains(&envelope)
-            && !self.accepted.contains(&envelope)
+        !self.accepted.contains(&envelope)
             && !self.counted_logs.iter().all(|it| it.contains(&envelope))
     }
 }

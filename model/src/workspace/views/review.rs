@@ -359,9 +359,6 @@ fn review_framework<'a>(
     source: &ReviewSource<'a>,
     record: &ReviewRecord,
 ) -> Option<&'a Arc<Framework>> {
-    if record.needs_newer_program {
-        return None;
-    }
     source.frameworks.get(&source.control.assessments.get(&record.assessment)?.framework)
 }
 

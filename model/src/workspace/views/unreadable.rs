@@ -6,7 +6,7 @@ use super::{WorkspaceViews, authority::StreamTarget};
 use crate::{
     control::fold::RejectReason,
     ids::{DeviceId, EnvelopeId, FrameworkHash, MemberId, ReviewId},
-    version::{Compatibility, Unreadable, UnreadableScope, Version},
+    version::{Compatibility, Unreadable, UnreadableScope},
     workspace::warning::Warning,
 };
 
@@ -26,8 +26,7 @@ impl WorkspaceViews {
         let control = self.control();
         let Some(record) = control.reviews.get(&review) else { return false };
         let assessment = control.assessments.get(&record.assessment);
-        record.needs_newer_program
-            || assessment.is_some_and(|it| self.newer_packs.contains(&it.framework))
+        assessment.is_some_and(|it| self.newer_packs.contains(&it.framework))
     }
 
     pub(super) fn compatibility(&self) -> Compatibility {
@@ -35,10 +34,8 @@ impl WorkspaceViews {
         let reviews = control.reviews.keys().copied();
         let packs = control.assessments.values().map(|it| it.framework);
         Compatibility {
-            version: control.version(),
             newer_reviews: reviews.filter(|it| self.needs_newer_program(*it)).collect(),
             newer_packs: packs.filter(|it| self.newer_packs.contains(it)).collect(),
-            has_legacy_notes: control.has_legacy_notes(),
         }
     }
 
@@ -66,10 +63,9 @@ impl WorkspaceViews {
             };
             add(scope, control.member_id_of(&device), count);
         }
-        let is_newer = !Version::CURRENT.supports(control.version());
         let warnings = counts.into_iter().map(|((scope, member), count)| {
-            let by = Some(control.name_of(member).to_owned());
-            Warning::Unreadable(Unreadable { by, scope, count, is_newer })
+            let by = control.name_of(member).to_owned();
+            Warning::Unreadable(Unreadable { by, scope, count })
         });
         warnings.collect()
     }

@@ -137,10 +137,7 @@ impl ShownWords {
 
     pub(super) fn of_lane(&self, review: ReviewId, member: MemberId) -> AnswerWords {
         let scopes = [WordsScope::Answers(review), WordsScope::Confidential(review)];
-        AnswerWords {
-            streams: scopes.map(|it| self.texts(it.of(member))),
-            is_erased: self.is_erased(Some(member)),
-        }
+        AnswerWords { streams: scopes.map(|it| self.texts(it.of(member))) }
     }
 
     fn is_erased(&self, member: Option<MemberId>) -> bool {

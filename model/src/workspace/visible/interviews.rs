@@ -9,7 +9,7 @@ use crate::{
     workspace::{LaneView, Workspace},
 };
 
-/// Returns whether `version` may have words from an interview. Those of version 0.1.0 are known only by their route.
+/// Returns whether `version` may have words from an interview.
 pub fn is_from_interview(version: &AnswerVersion) -> bool {
     let recording = version.answer.as_ref().and_then(|it| it.recording);
     version.is_confidential || recording.is_some_and(|it| it.route == AnswerRoute::Interview)

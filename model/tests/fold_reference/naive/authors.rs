@@ -1,8 +1,7 @@
 //! Second implementation of the rules: the author of an operation, with seniority, role and the operations they knew.
 //!
 //! A revocation voids the concurrent operations of its target. This file also finds the exceptions, called *receipts*:
-//! a *confirmation* states that another member had received such operations before knowing of the revocation. The
-//! revocation is then read after the confirmation, and the operations count. `control/fold/receipts.rs` gives the
+//! work that an owner accepted, and submissions that a conclusion had seen. `control/fold/receipts.rs` gives the
 //! reasons. A *conclusion* is a reveal or a closing.
 //!
 //! The history is read repeatedly, and `self.assumed` holds what the previous reading found. `index` is the operation
@@ -13,9 +12,7 @@ use std::collections::BTreeSet;
 
 use muster_model::control::op::Role;
 
-use super::{
-    Author, Conclusion, Confirmation, Person, PersonIndex, Rank, Receipts, ReferenceFold, Review,
-};
+use super::{Author, Conclusion, Person, PersonIndex, Rank, Receipts, ReferenceFold, Review};
 use crate::history::{Device, OpIndex, Operation};
 
 impl ReferenceFold<'_> {
@@ -33,7 +30,9 @@ impl ReferenceFold<'_> {
         let admission = self.admissions.get(&device)?;
         match &self.entries[admission.by].operation {
             Operation::Genesis => Some(0),
-            Operation::Recover(_, _, owner) => self.person_index(*owner),
+            Operation::Recover(_, _, person) | Operation::AdmitAs(_, person) => {
+                self.person_index(*person)
+            }
             Operation::Admit { ticket, .. } => {
                 let first_device = self.tickets[ticket].member.unwrap_or(device);
                 self.person_index(first_device)
@@ -81,12 +80,16 @@ impl ReferenceFold<'_> {
         !self.knew(admission.by, removal)
     }
 
-    /// Returns whether the operation is a revocation. A role change is one only if the new role is lower.
-    fn is_revocation(&self, index: OpIndex) -> bool {
+    /// Returns whether the operation removes the device with `rank` or its person, or lowers their role.
+    fn takes_rights_from(&self, index: OpIndex, rank: Rank) -> bool {
+        let (_, person, order) = rank;
         match &self.entries[index].operation {
-            Operation::Remove(..) | Operation::Revoke(..) => true,
+            Operation::Revoke(device, _) => {
+                self.admissions.get(device).is_some_and(|it| it.order == order)
+            }
+            Operation::Remove(target, _) => self.person_index(*target) == Some(person),
             Operation::SetRole(target, role, _) => {
-                self.person_index(*target).is_some_and(|it| *role < self.people[it].role)
+                self.person_index(*target) == Some(person) && *role < self.people[person].role
             }
             _ => false,
         }
@@ -94,21 +97,26 @@ impl ReferenceFold<'_> {
 
     /// Returns the receipts that this reading found.
     ///
-    /// A confirmation is read before a revocation if it names a device that the revocation affects. It is read before a
-    /// conclusion if its author knew submissions that the author of the conclusion didn't. A pair is left out if the
-    /// confirmation comes first anyway, or if the two would wait for each other.
+    /// Accepted work is read before the revocations of its author. A confirmation is read before a conclusion if its
+    /// author knew submissions that the author of the conclusion didn't. A pair is left out if it has that order anyway,
+    /// or if the two would wait for each other.
     pub(super) fn find_receipts(&self) -> Receipts {
-        let mut confirmed: BTreeSet<(OpIndex, OpIndex)> = BTreeSet::new();
+        let mut waits_for: BTreeSet<(OpIndex, OpIndex)> = BTreeSet::new();
         let mut revocations: Vec<OpIndex> = self.assumed.revocations.keys().copied().collect();
         revocations.sort_by_key(|it| self.entries[*it].id);
+        let mut accepted = BTreeSet::new();
         for revocation in revocations {
-            let usable = self.confirmations.iter().filter(|confirmation| {
-                self.is_about(confirmation, revocation)
-                    && !self.knew(revocation, confirmation.index)
-                    && !self.must_follow(&confirmed, confirmation.index, revocation)
+            let late = self
+                .accepted_work
+                .iter()
+                .filter(|it| self.affects(revocation, it.0))
+                .map(|it| it.1);
+            accepted.extend(late.clone());
+            let usable = late.filter(|it| {
+                !self.knew(revocation, *it) && !self.must_follow(&waits_for, *it, revocation)
             });
-            let usable: Vec<_> = usable.map(|it| (revocation, it.index)).collect();
-            confirmed.extend(usable);
+            let usable: Vec<_> = usable.map(|it| (revocation, it)).collect();
+            waits_for.extend(usable);
         }
         let conclusions: Vec<Conclusion> =
             self.reveals.iter().chain(&self.closings).copied().collect();
@@ -116,15 +124,14 @@ impl ReferenceFold<'_> {
         sorted.sort_by_key(|it| self.entries[it.index].id);
         for conclusion in sorted {
             let usable = self.confirmations.iter().filter(|confirmation| {
-                confirmation.by.role >= Role::Facilitator
-                    && self.has_missed_submission(conclusion, confirmation.index)
-                    && !self.knew(conclusion.index, confirmation.index)
-                    && !self.must_follow(&confirmed, confirmation.index, conclusion.index)
+                self.has_missed_submission(conclusion, **confirmation)
+                    && !self.knew(conclusion.index, **confirmation)
+                    && !self.must_follow(&waits_for, **confirmation, conclusion.index)
             });
-            let usable: Vec<_> = usable.map(|it| (conclusion.index, it.index)).collect();
-            confirmed.extend(usable);
+            let usable: Vec<_> = usable.map(|it| (conclusion.index, *it)).collect();
+            waits_for.extend(usable);
         }
-        Receipts { conclusions, confirmed }
+        Receipts { conclusions, waits_for, accepted }
     }
 
     /// Returns whether the confirmation knew a submission that the reveal or closing didn't. It is `false` if the
@@ -174,20 +181,13 @@ impl ReferenceFold<'_> {
             .then(|| confirmed.into_iter().chain([own]).flatten().copied().collect())
     }
 
-    /// Returns whether the confirmation names a device that the revocation affects. A person who gets a lower role
-    /// can't confirm their own operations.
-    fn is_about(&self, confirmation: &Confirmation, revocation: OpIndex) -> bool {
-        let Operation::ConfirmLogs(logs) = &self.entries[confirmation.index].operation else {
-            return false;
-        };
-        let mut devices = logs.iter().map(|(device, _)| *device);
+    /// Returns whether the revocation is about the device or its person.
+    fn affects(&self, revocation: OpIndex, device: Device) -> bool {
+        let Some(person) = self.person_of(device) else { return false };
         match &self.entries[revocation].operation {
-            Operation::Revoke(target, _) => devices.any(|it| it == *target),
+            Operation::Revoke(target, _) => *target == device,
             Operation::Remove(target, _) | Operation::SetRole(target, ..) => {
-                let person = self.person_index(*target);
-                let is_own = matches!(self.entries[revocation].operation, Operation::SetRole(..))
-                    && person == Some(confirmation.by.person);
-                !is_own && devices.any(|it| person.is_some() && self.person_of(it) == person)
+                self.person_index(*target) == Some(person)
             }
             _ => false,
         }
@@ -195,17 +195,17 @@ impl ReferenceFold<'_> {
 
     /// Returns whether `later` can only be read after `earlier`.
     ///
-    /// An operation is read after its ancestors and after its confirmations; this follows both kinds of link.
-    /// `confirmed` holds the pairs of an operation and a confirmation that it waits for.
+    /// An operation is read after its ancestors and after its receipts; this follows both kinds of link.
+    /// `waits_for` holds the pairs of an operation and another that it waits for.
     fn must_follow(
         &self,
-        confirmed: &BTreeSet<(OpIndex, OpIndex)>,
+        waits_for: &BTreeSet<(OpIndex, OpIndex)>,
         later: OpIndex,
         earlier: OpIndex,
     ) -> bool {
         let mut following = BTreeSet::from([earlier]);
         loop {
-            let more: BTreeSet<OpIndex> = confirmed
+            let more: BTreeSet<OpIndex> = waits_for
                 .iter()
                 .filter(|(_, confirmation)| {
                     following.iter().any(|it| self.knew(*confirmation, *it))
@@ -219,24 +219,40 @@ impl ReferenceFold<'_> {
         }
     }
 
-    /// Returns whether the author of `revocation` knew the operation, or others confirmed it.
-    ///
-    /// Confirmations don't help an operation that takes rights from the author of `revocation`, nor a new recovery
-    /// code.
+    /// Returns whether the author of `revocation` knew the operation, or it is work that an owner accepted.
     pub(super) fn counts_as_before(&self, revocation: OpIndex, index: OpIndex) -> bool {
-        let target = match &self.entries[index].operation {
-            Operation::SetRole(target, ..) | Operation::Remove(target, _) => {
-                self.person_index(*target)
-            }
-            Operation::Revoke(device, _) => self.person_of(*device),
-            _ => None,
-        };
-        let revoker = self.assumed.revocations.get(&revocation).map(|(_, person, _)| *person);
-        let is_unconfirmable = (self.is_revocation(index) && target.is_some() && target == revoker)
-            || matches!(self.entries[index].operation, Operation::ReplaceRecovery(_));
-        let mut confirmations = self.assumed.receipts.confirmations_before(revocation);
         self.knew(revocation, index)
-            || (!is_unconfirmable && confirmations.any(|it| self.knew(it, index)))
+            || (self.is_work(index)
+                && self.assumed.receipts.waits_for.contains(&(revocation, index)))
+    }
+
+    /// Returns whether the operation runs a review, or is an invitation such as a guest gets.
+    fn is_work(&self, index: OpIndex) -> bool {
+        let entry = &self.entries[index];
+        match entry.operation {
+            Operation::Invite {
+                role: Role::Respondent,
+                member,
+                uses: 1,
+                auto_admit: false,
+                ..
+            } => member.and_then(|it| self.person_index(it)).is_none(),
+            Operation::LaneKey { whose, .. } => {
+                self.person_index(whose) == self.person_of(entry.by)
+            }
+            Operation::CreateAssessment
+            | Operation::OpenReview(..)
+            | Operation::Assign { .. }
+            | Operation::Submit { .. }
+            | Operation::Reveal(..)
+            | Operation::PublishKey(..)
+            | Operation::AcceptLate(..)
+            | Operation::SetDue(..)
+            | Operation::AskToSign(..)
+            | Operation::Sign(_)
+            | Operation::CloseReview(..) => true,
+            _ => false,
+        }
     }
 
     /// Returns whether the operation is a lane key or submission that survives the concurrent `removal`: the author of
@@ -268,9 +284,9 @@ impl ReferenceFold<'_> {
                 continue;
             }
             let is_concurrent = self.are_concurrent(*revocation, index);
-            // Of two concurrent revocations, that of the more senior author prevails.
+            // If two authors revoke each other concurrently, the more senior one prevails.
             if is_concurrent
-                && self.is_revocation(index)
+                && self.takes_rights_from(index, *rank)
                 && self.is_more_senior((self.rank(index)?, index), (*rank, *revocation))
             {
                 continue;

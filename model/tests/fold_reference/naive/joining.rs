@@ -50,6 +50,12 @@ impl ReferenceFold<'_> {
             Operation::Admit { device, ticket, is_proven: true } => {
                 return self.admit(index, author, device, ticket);
             }
+            Operation::AdmitAs(device, member) => {
+                author.require(Role::Owner)?;
+                let ticket = *self.waiting.get(&device)?;
+                self.add_further_device(index, device, member, self.entries[index].by)?;
+                return self.use_ticket(index, device, ticket);
+            }
             Operation::Refuse(device) => {
                 let ticket = *self.waiting.get(&device)?;
                 let invitation = self.tickets.get(&ticket)?.clone();
@@ -118,17 +124,7 @@ impl ReferenceFold<'_> {
             return None;
         }
         if let Some(member) = invitation.member {
-            self.removal_was_known(index, member)?;
-            let person = self.person_index(member)?;
-            self.people[person].devices.push(device);
-            self.people[person].removed = None;
-            self.ask_again(index, member);
-            let inviter = self.person_of(invitation.made_on)?;
-            if inviter != person {
-                self.marks.insert(device, Some(self.people[inviter].first_device));
-            } else if let Some(inherited) = self.marks.get(&invitation.made_on).copied() {
-                self.marks.insert(device, inherited);
-            }
+            self.add_further_device(index, device, member, invitation.made_on)?;
         } else {
             if self.person_index(device).is_some() {
                 return None;
@@ -138,11 +134,37 @@ impl ReferenceFold<'_> {
                 self.ask_in_open_reviews(index, device);
             }
         }
+        self.use_ticket(index, device, ticket)
+    }
+
+    /// Gives `member` a further device, for which the device `voucher` vouches.
+    fn add_further_device(
+        &mut self,
+        index: OpIndex,
+        device: Device,
+        member: Device,
+        voucher: Device,
+    ) -> Option<()> {
+        self.removal_was_known(index, member)?;
+        let person = self.person_index(member)?;
+        self.people[person].devices.push(device);
+        self.people[person].removed = None;
+        self.ask_again(index, member);
+        let inviter = self.person_of(voucher)?;
+        if inviter != person {
+            self.marks.insert(device, Some(self.people[inviter].first_device));
+        } else if let Some(inherited) = self.marks.get(&voucher).copied() {
+            self.marks.insert(device, inherited);
+        }
+        Some(())
+    }
+
+    fn use_ticket(&mut self, index: OpIndex, device: Device, ticket: TicketNumber) -> Option<()> {
         self.admit_device(index, device);
         let used = self.tickets.get_mut(&ticket)?;
-        used.exceeded |= invitation.revoked || invitation.uses == 0;
+        used.exceeded |= used.revoked || used.uses == 0;
         used.admitted.push((device, index));
-        used.uses = invitation.uses.saturating_sub(1);
+        used.uses = used.uses.saturating_sub(1);
         if used.uses == 0 {
             self.waiting.retain(|_, it| *it != ticket);
         }

@@ -32,7 +32,8 @@ pub(super) fn disputed_recoveries(
 
 impl ReferenceFold<'_> {
     /// Admits a device that presents a recovery code, and makes its person an owner. A new device becomes one of
-    /// `owner`, who must be or have been an owner; a known one stays with its person.
+    /// `owner`, who must be or have been an owner; a known one stays with its person. A new device that names itself
+    /// takes over as a new owner.
     pub(super) fn recover(
         &mut self,
         index: OpIndex,
@@ -47,19 +48,21 @@ impl ReferenceFold<'_> {
             return None;
         }
         let is_new = !self.is_present(device);
-        let person = if is_new { self.person_index(owner)? } else { self.person_of(device)? };
-        let mut roles = self.people[person].later_roles.iter().map(|(role, _)| *role);
-        if is_new
-            && self.people[person].first_role != Role::Owner
-            && !roles.any(|it| it == Role::Owner)
-        {
-            return None;
+        let takes_over = is_new && owner == device;
+        if is_new && !takes_over {
+            let named = &self.people[self.person_index(owner)?];
+            let roles = named.later_roles.iter().map(|(_, role, _)| *role);
+            roles.chain([named.first_role]).find(|it| *it == Role::Owner)?;
         }
         if self.assumed.suspended.contains(&index) {
             self.waiting_recoveries.insert(index, device);
             return None;
         }
-        if is_new {
+        if takes_over {
+            self.add_person(device, Role::Owner);
+            self.admit_device(index, device);
+        } else if is_new {
+            let person = self.person_index(owner)?;
             self.people[person].devices.push(device);
             self.people[person].removed = None;
             self.ask_again(index, owner);
@@ -68,9 +71,10 @@ impl ReferenceFold<'_> {
             self.marks.insert(device, None);
         }
         self.admissions.get_mut(&device)?.recovery = Some(index);
+        let person = self.person_of(device)?;
         if self.people[person].role < Role::Owner {
             self.people[person].role = Role::Owner;
-            self.people[person].later_roles.push((Role::Owner, Vec::new()));
+            self.people[person].later_roles.push((index, Role::Owner, Vec::new()));
         }
         Some(())
     }

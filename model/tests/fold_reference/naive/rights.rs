@@ -6,10 +6,10 @@
 
 use std::collections::BTreeSet;
 
-use muster_model::control::op::Role;
+use muster_model::control::op::{Role, WorkDecision};
 
-use super::{Author, Confirmation, PersonIndex, ReferenceFold, RemovedDevice, Ticket};
-use crate::history::{Cutoffs, Device, OpIndex, Operation};
+use super::{Author, PersonIndex, ReferenceFold, RemovedDevice, Ticket};
+use crate::history::{Cutoffs, Device, KeyNumber, OpIndex, Operation};
 
 impl ReferenceFold<'_> {
     pub(super) fn apply_to_rights(
@@ -26,34 +26,40 @@ impl ReferenceFold<'_> {
                     return None;
                 }
                 self.record_revocation(index)?;
-                let confirmed = self.confirmed_cutoffs(index, person);
-                let cutoffs = cutoffs.into_iter().chain(confirmed).collect();
+                if role < Role::Owner {
+                    self.note_ouster(index, person);
+                }
                 if self.people[person].role == Role::Owner && role < Role::Owner {
                     self.ownership_losses.insert(index);
                 }
                 self.people[person].role = role;
-                self.people[person].later_roles.push((role, cutoffs));
+                self.people[person].later_roles.push((index, role, cutoffs));
                 Some(())
             }
             Operation::Remove(target, cutoffs) => self.remove(index, author, target, &cutoffs),
             Operation::Revoke(device, heads) => {
-                if self.person_of(device)? != author.person {
+                let person = self.person_of(device)?;
+                if person != author.person {
                     author.require(Role::Owner)?;
                 }
                 if self.former.get(&device).is_some_and(|it| self.knew(index, it.removed_by)) {
                     return None;
                 }
                 self.record_revocation(index)?;
+                self.note_ouster(index, person);
                 self.remove_device(index, device, heads);
                 Some(())
             }
-            Operation::ConfirmLogs(logs) => {
-                for (device, _) in &logs {
-                    if self.person_of(*device)? != author.person {
-                        author.require(Role::Facilitator)?;
-                    }
+            Operation::DecideWork(device, late, decision) => {
+                author.require(Role::Owner)?;
+                if decision == WorkDecision::Accept {
+                    self.accepted_work.extend(late.into_iter().map(|it| (device, it)));
                 }
-                self.confirmations.push(Confirmation { index, by: author });
+                Some(())
+            }
+            Operation::ConfirmLogs => {
+                author.require(Role::Facilitator)?;
+                self.confirmations.push(index);
                 Some(())
             }
             Operation::SetTeam(target, team) => {
@@ -81,19 +87,31 @@ impl ReferenceFold<'_> {
         }))
     }
 
-    /// Returns the last operations of the person's devices that other members had received before they knew of the role
-    /// change `index`. They still count under the previous role.
-    fn confirmed_cutoffs(&self, index: OpIndex, person: PersonIndex) -> Cutoffs {
-        let mut cutoffs = Cutoffs::new();
-        for confirmation in &self.confirmations {
-            if let Operation::ConfirmLogs(logs) = &self.entries[confirmation.index].operation
-                && self.assumed.receipts.confirmed.contains(&(index, confirmation.index))
-            {
-                let own = logs.iter().filter(|(device, _)| self.person_of(*device) == Some(person));
-                cutoffs.extend(own.cloned());
+    /// Notes the revocation as an ouster if the last role of the person that its author knew is owner.
+    fn note_ouster(&mut self, index: OpIndex, person: PersonIndex) {
+        let mut known_role = self.people[person].first_role;
+        for (set_by, role, _) in &self.people[person].later_roles {
+            if self.knew(index, *set_by) {
+                known_role = *role;
             }
         }
-        cutoffs
+        if known_role == Role::Owner {
+            self.ousters.push(index);
+        }
+    }
+
+    /// Adds a control key. It becomes the current one, unless it misses an ouster that the current one knew.
+    pub(super) fn change_key(&mut self, index: OpIndex, key: KeyNumber) {
+        if self.control_keys.contains(&key) {
+            return;
+        }
+        let mut missed = self.ousters.iter().filter(|it| !self.knew(index, **it));
+        if self.key_change.is_some_and(|current| missed.any(|it| self.knew(current, *it))) {
+            self.control_keys.insert(self.control_keys.len() - 1, key);
+        } else {
+            self.control_keys.push(key);
+            self.key_change = Some(index);
+        }
     }
 
     /// Records the revocation, so that the next reading assumes it.
@@ -122,6 +140,7 @@ impl ReferenceFold<'_> {
             return None;
         }
         self.record_revocation(index)?;
+        self.note_ouster(index, person);
         if self.people[person].role == Role::Owner && self.people[person].removed.is_none() {
             self.ownership_losses.insert(index);
         }

@@ -270,10 +270,7 @@ fn an_answer_is_pushed_to_connected_peers_and_acknowledged() {
     pair.connect_and_sync();
     pair.log.clear();
     pair.write(0, entry(200, 0, 0));
-    assert_eq!(
-        pair.sides[0].progress,
-        Some(PeerProgress { has_everything: false, lacks: 1, version: Version::CURRENT })
-    );
+    assert_eq!(pair.sides[0].progress, Some(PeerProgress { has_everything: false, lacks: 1 }));
     pair.deliver(100);
     check_log(
         &pair,
@@ -282,10 +279,7 @@ fn an_answer_is_pushed_to_connected_peers_and_acknowledged() {
         ← ack, 36 B
     "]],
     );
-    assert_eq!(
-        pair.sides[0].progress,
-        Some(PeerProgress { has_everything: true, lacks: 0, version: Version::CURRENT })
-    );
+    assert_eq!(pair.sides[0].progress, Some(PeerProgress { has_everything: true, lacks: 0 }));
     assert!(pair.is_converged());
 }
 

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{NodeActor, request_files::TICKET_EXTENSION};
 use crate::{
+    bundle::RequestFile,
     folder::{self, FolderKind, FolderProblem, FolderSync, JoinNews, ReadFiles},
     identity::Identity,
     node::{clock, command::CommandError, open_workspace::RequestFolder, state::PendingJoin},
@@ -50,7 +51,9 @@ impl NodeActor {
         let mut known = std::mem::take(&mut self.folder_requests);
         for path in paths {
             let read = fs::read(&path).ok().and_then(|it| serde_json::from_slice(&it).ok());
-            let Some(request) = read else { continue };
+            // A request that another version made is left alone.
+            let is_readable = |it: &FolderRequest| RequestFile::parse(&it.bytes).is_ok();
+            let Some(request) = read.filter(is_readable) else { continue };
             let same = known.extract_if(.., |it| it.request == request).next();
             let new = WaitingRequest { path, request, refusal: None, problem: None };
             self.folder_requests.push(same.unwrap_or(new));

@@ -108,6 +108,10 @@ impl WorkspaceCopy {
         let unreadable = |source| CommandError::DataDir { path: path.to_owned(), source };
         let mut reason = RestoreError::NoCopy.into();
         for dir in WorkspaceDir::find_all_in(path).map_err(unreadable)? {
+            if let Some(other) = dir.other_format() {
+                reason = RestoreError::OtherFormat(other).into();
+                continue;
+            }
             let log = dir.read_all_logs().map_err(unreadable)?;
             match Self::new(dir.workspace(), code, log.records.clone()) {
                 Ok(mut copy) => {
@@ -163,6 +167,11 @@ impl NodeActor {
         // Files of other workspaces may have strayed into the folder.
         let named = found.iter().find(|it| name.eq_ignore_ascii_case(folder::root_name(**it)));
         let Some(&workspace) = named.or(found.first()) else {
+            for bytes in files.iter().filter_map(|(_, it)| it.as_ref().ok()) {
+                if let Err(BundleError::OtherFormat(other)) = BundleCover::check_start(bytes) {
+                    return Err(RestoreError::OtherFormat(other).into());
+                }
+            }
             let is_backup = files.iter().any(|(path, _)| path.ends_with(".muster"));
             let damaged = is_backup.then(|| FolderError::Incomplete(root.to_owned()).into());
             return Err(damaged.unwrap_or(RestoreError::NoCopy.into()));

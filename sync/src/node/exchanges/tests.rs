@@ -1,7 +1,6 @@
 //! Tests of the entries in the log of exchanges.
 
 use super::*;
-use muster_model::version::Version;
 
 const BEN: DeviceId = DeviceId::from_bytes([2; 32]);
 
@@ -61,8 +60,7 @@ fn simultaneous_dials_are_logged_as_one_exchange() {
 #[test]
 fn a_peer_that_leaves_when_it_has_everything_interrupts_nothing() {
     let broken = ConnectionEnd::Theirs(None);
-    let peer =
-        |has_everything| Some(PeerProgress { has_everything, lacks: 0, version: Version::CURRENT });
+    let peer = |has_everything| Some(PeerProgress { has_everything, lacks: 0 });
     assert!(broken.interrupts_exchange(peer(false)));
     // Its last acknowledgement was still on the way.
     assert!(!broken.interrupts_exchange(peer(true)));

@@ -9,11 +9,11 @@ use muster_model::{
     ids::{DeviceId, EnvelopeId, FileId},
     refusal::Refusal,
     time::Timestamp,
-    version::Version,
 };
 
 use super::OpenWorkspace;
 use crate::{
+    encoding::decode_exact,
     files::WorkspaceFiles,
     folder::{
         self, Attachments, FileStamp, FolderAction, FolderError, FolderKind, FolderListing,
@@ -72,12 +72,6 @@ fn value_name(path: &Path) -> String {
     format!("folder {}", blake3::hash(path.as_os_str().as_encoded_bytes()))
 }
 
-/// Decodes what this version knew of a folder. After an update every file is read again, because it may open now.
-fn decode_folder(bytes: &[u8]) -> Option<FolderSync> {
-    let (version, rest) = postcard::take_from_bytes::<Version>(bytes).ok()?;
-    if version == Version::CURRENT { postcard::from_bytes(rest).ok() } else { None }
-}
-
 fn attachments(files: &WorkspaceFiles) -> Attachments<'_> {
     Attachments {
         here: files.local_files().keys().copied().collect(),
@@ -116,7 +110,7 @@ impl OpenWorkspace {
                 known.as_ref().map(|it| (it.problem.clone(), it.checked)).unzip();
             let unchanged = known.filter(|it| it.stored == stored).map(|it| it.sync);
             let decode =
-                |it: Vec<u8>| decode_folder(&it).unwrap_or_else(|| FolderSync::after_update(kind));
+                |it: Vec<u8>| decode_exact(&it).unwrap_or_else(|| FolderSync::after_update(kind));
             let sync = unchanged.or_else(|| bytes.map(decode));
             let sync = sync.filter(|it| it.kind() == kind).unwrap_or_else(|| FolderSync::new(kind));
             let (problem, checked) = (problem.flatten(), checked.flatten());
@@ -323,7 +317,7 @@ impl OpenWorkspace {
         self.has_changed = true;
         let folder = find(&mut self.folders, path)?;
         folder.problem = problem;
-        let bytes = postcard::to_stdvec(&(Version::CURRENT, &folder.sync)).unwrap_or_default();
+        let bytes = postcard::to_stdvec(&folder.sync).unwrap_or_default();
         if folder.stored != Some(blake3::hash(&bytes)) {
             local_values::write_bytes(&mut self.replica, &value_name(path), &bytes)?;
             folder.stored = Some(blake3::hash(&bytes));
@@ -390,7 +384,7 @@ impl OpenWorkspace {
         let by_receipt = self.receipts.get(&device).and_then(|it| it.key);
         let by_connection = self.last_seen.get(&device).and_then(|it| it.key);
         !control.needs_new_key
-            && (!control.has_replaced_key()
+            && (control.control_keys.len() <= 1
                 || [by_receipt, by_connection].contains(&control.current_key()))
     }
 

@@ -3,10 +3,7 @@
 //! A device reports its [`Holdings`] in two ways: by a signed receipt, or by a connection on which both sides had the
 //! same envelopes. The latest report of each kind is kept, because receipts can arrive late.
 
-use muster_model::{
-    ids::{DeviceId, FileId, MemberId},
-    version::Version,
-};
+use muster_model::ids::{DeviceId, FileId, MemberId};
 
 use super::{LAST_SEEN, LastSeen, OpenWorkspace, to_usize};
 use crate::{
@@ -70,13 +67,7 @@ impl OpenWorkspace {
         let complete_count = if progress.has_everything { self.replica.index().count() } else { 0 };
         let key = self.replica.control().current_key().filter(|_| progress.has_everything);
         let key = key.or_else(|| self.last_seen.get(&device)?.key);
-        let seen = LastSeen {
-            at: clock::now(),
-            complete_count,
-            own_envelopes,
-            key,
-            version: progress.version,
-        };
+        let seen = LastSeen { at: clock::now(), complete_count, own_envelopes, key };
         // A new time alone isn't recorded, because that would publish a new state each time.
         let is_same = |it: &LastSeen| LastSeen { at: seen.at, ..*it } == seen;
         if !self.last_seen.get(&device).is_some_and(is_same) {
@@ -181,11 +172,6 @@ impl OpenWorkspace {
                 && (seen.is_some_and(|it| it.complete_count == index.count())
                     || receipt.is_some_and(confirms_everything)),
             lacks: lacks.map_or(0, |it| it.saturating_add(unsent)),
-            version: seen
-                .map(|it| it.version)
-                .into_iter()
-                .chain(receipt.map(|it| it.version))
-                .reduce(Version::join),
             has_current_key: self.has_current_key(device),
             transport: link.map(|it| it.path.transport()),
             last_disconnect: self.disconnects.get(endpoint).cloned(),

@@ -186,7 +186,7 @@ impl Replica {
         now: Timestamp,
     ) -> Result<(), WriteError> {
         self.in_transaction(|it| {
-            it.require_current_version(now)?;
+            it.require_chosen_side()?;
             orders.iter().try_for_each(|order| {
                 it.write_op(ControlOp::CancelErasure { order: *order }, now).map(drop)
             })

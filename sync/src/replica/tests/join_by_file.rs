@@ -134,8 +134,11 @@ fn other_files_are_rejected_with_the_reason() {
     assert_eq!(refused(b"a letter"), BundleError::NotABundle);
     assert!(matches!(refused(&file[..60]), BundleError::Damaged));
     let mut newer = file.clone();
-    newer[13] = 4;
-    assert_eq!(refused(&newer), BundleError::Newer { found: 4 });
-    let long = [file, vec![0; 1 << 14]].concat();
+    newer[13] += 1;
+    assert_eq!(
+        refused(&newer),
+        BundleError::OtherFormat(muster_model::version::OtherFormat::Newer)
+    );
+    let long = [&file[..46], &[0x40; 0x4042]].concat();
     assert_eq!(refused(&long), BundleError::TooLarge);
 }

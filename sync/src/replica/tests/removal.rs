@@ -33,7 +33,6 @@ fn control_key(replica: &Replica) -> KeyId {
 }
 
 /// Writes a comment on the board. That needs the current control key.
-/// Writes a comment on the board, as version 0.1.0 did. It is sealed with the control key.
 fn comment(replica: &mut Replica, review: ReviewId, text: &str) {
     let question = framework::shipped_frameworks()[0].questions()[0].id.clone();
     let assessment = replica.control().reviews[&review].assessment;
@@ -395,7 +394,7 @@ fn neither_an_acceptance_nor_a_confirmation_gives_rights_or_destroys() {
     ana.commit_edit(Edit::CloseReview(review), NOW).unwrap();
     ana.commit_edit(Edit::Destroy(only_review(&before).assessment), NOW).unwrap();
     sync(&mut ana, &mut fay);
-    fay.commit_op(ControlOp::ConfirmLogs { logs: vec![fay.log_cutoff(device)] }, NOW).unwrap();
+    fay.commit_op(ControlOp::ConfirmLogs { devices: vec![device] }, NOW).unwrap();
     ana.commit_edit(Edit::Remove(member_id(&mut fay)), NOW).unwrap();
     send_records(&mut ana, &mut ben);
     send_records(&mut fay, &mut ben);

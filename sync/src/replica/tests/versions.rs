@@ -1,4 +1,4 @@
-//! Tests of the upgrade, and of data that a later version or a modified program writes.
+//! Tests of data that a later version or a modified program writes.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,6 @@ use muster_model::{
     intent::{Caution, Intent as _, IntentContext, Reveal},
     rights::Permission,
     signing::{MissingInput, SignatureStatus, SignedPart},
-    version::Version,
 };
 use serde_json::{Value, json};
 
@@ -18,9 +17,6 @@ use crate::{
     keys::{KEYS_STREAM, keys_stream_key},
     replica::framework_packs::split_pack,
 };
-
-const NEXT_FORMAT: Version = Version { format: Version::CURRENT.format + 1, ..Version::CURRENT };
-const NEXT_SCORING: Version = Version { scoring: Version::CURRENT.scoring + 1, ..Version::CURRENT };
 
 /// Two owners in an open review. Ana has answered, and Ben has the other program.
 struct Team {
@@ -80,10 +76,6 @@ impl Team {
         self.write(EnvelopeKind::Control, StreamId::CONTROL, &body);
     }
 
-    fn upgrade(&mut self, version: Version) {
-        self.write_operation(ControlOp::Upgrade { version, key: self.ben.current_key().unwrap() });
-    }
-
     /// Opens a review with the first shipped pack after `change`.
     fn open_with_pack(&mut self, change: impl FnOnce(&mut Value)) {
         let shipped = framework::shipped_frameworks()[0].canonical_bytes();
@@ -111,10 +103,9 @@ impl Team {
 
     /// Returns the number of Ben's entries that Ana's device names.
     fn count_unreadable(&mut self) -> usize {
-        let is_newer = self.ben.control().version() != Version::CURRENT;
         let shown = self.receive();
         let all = shown.unreadable_in(&shown.reviews[&self.review]);
-        assert!(all.iter().all(|it| it.by.as_deref() == Some("Ben") && it.is_newer == is_newer));
+        assert!(all.iter().all(|it| it.by == "Ben"));
         all.iter().map(|it| it.count).sum()
     }
 
@@ -151,35 +142,24 @@ fn open_directly(replica: &mut Replica, assessment: AssessmentId) -> ReviewId {
     ReviewId::of_op(replica.commit_op(open, NOW).unwrap())
 }
 
-/// Lets `write` add unreadable data twice: without an upgrade it is invalid, and after one it is newer. `write` calls its
-/// second argument after each item.
+/// Lets `write` add unreadable data as Ben, and checks that it is named and blocks nothing. `write` calls its second
+/// argument after each item.
 fn assert_rule(write: impl Fn(&mut Team, &mut dyn FnMut(&mut Team, &str))) {
-    for is_newer in [false, true] {
-        let (mut team, mut count) = (Team::new(), 0);
-        if is_newer {
-            team.upgrade(NEXT_FORMAT);
-        }
-        write(&mut team, &mut |team, what| {
-            count += 1;
-            assert_eq!(team.count_unreadable(), count, "{what}");
-        });
-        team.ana.rebuild_state().unwrap();
-        assert_eq!(team.count_unreadable(), count);
-        if is_newer {
-            team.assert_needs_newer_program();
-            continue;
-        }
-        team.ben
-            .commit_edit(Edit::SetDue { review: team.review, due: Some(NOW.date()) }, NOW)
-            .unwrap();
-        let workspace = &team.receive();
-        assert!(only_review(workspace).due.is_some(), "later operations are read");
-        let context = IntentContext { workspace, now: NOW, today: NOW.date() };
-        let plan = Reveal { review: team.review }.plan(&context).unwrap();
-        assert!(matches!(plan.cautions()[0], Caution::Unreadable(_)));
-        let conclusion = team.conclusion();
-        team.ana.commit_edits(conclusion.into(), NOW).unwrap();
-    }
+    let (mut team, mut count) = (Team::new(), 0);
+    write(&mut team, &mut |team, what| {
+        count += 1;
+        assert_eq!(team.count_unreadable(), count, "{what}");
+    });
+    team.ana.rebuild_state().unwrap();
+    assert_eq!(team.count_unreadable(), count);
+    team.ben.commit_edit(Edit::SetDue { review: team.review, due: Some(NOW.date()) }, NOW).unwrap();
+    let workspace = &team.receive();
+    assert!(only_review(workspace).due.is_some(), "later operations are read");
+    let context = IntentContext { workspace, now: NOW, today: NOW.date() };
+    let plan = Reveal { review: team.review }.plan(&context).unwrap();
+    assert!(matches!(plan.cautions()[0], Caution::Unreadable(_)));
+    let conclusion = team.conclusion();
+    team.ana.commit_edits(conclusion.into(), NOW).unwrap();
 }
 
 /// Returns `template` as it is, and once for each place where it has something unknown instead. `^` stands before the
@@ -241,14 +221,14 @@ fn unknown_keys_variants_and_fields_of_boards_are_named() {
         {"setting":[REVIEW,{"^target":"a"}]} {"^target":{+"node":"a","target_level":{"^option":"level1"}}}
         {"setting":[REVIEW,{"judgement":"^marking"}]} {"judgement":{+"key":"^marking","value":{"^text":"a"}}}
         {"setting":[REVIEW,{"judgement":{"check":"a"}}]} {"judgement":{"key":{"check":"a"},"value":{"check":{+"level":"level1","method":"^tested","seen":"a","date":DAY,"by":ID,"evidence":[]}}}}
-        {"setting":[REVIEW,{"judgement":{"finding":"a"}}]} {"judgement":{"key":{"finding":"a"},"value":{"tracked-finding":{+"position":0,"questions":[],"title":"a","observation":"","next_step":"","severity":"^low","consequence":"","response":"","status":"^open"}}}}
+        {"setting":[REVIEW,{"judgement":{"finding":"a"}}]} {"judgement":{"key":{"finding":"a"},"value":{"finding":{+"position":0,"questions":[],"title":"a","observation":"","next_step":"","severity":"^low","consequence":"","response":"","status":"^open"}}}}
         {"setting":[REVIEW,{"judgement":{"carried":"^list"}}]} {"judgement":{"key":{"carried":"list"},"value":{"carried":{+"since":"a","answers":{},"content":{"^list":{"last_number":0,"dismissed":{}}}}}}}
         {"action":[ID,"^effort"]} {"^effort":"^low"}
         {"action":[ID,"status"]} {"status":"^open"}
         {"action":[ID,"status"]} {"^reported":{"^done":DAY}}
         {"action":[ID,"owner"]} {"owner":{+"kind":"^named","value":"a"}}
         {"action":[ID,"origin"]} {"origin":{"kind":"^gap","value":"a"}}
-        {"retrospect":REVIEW} {+"about":"","older":[],"previous":{"title":"a","day":DAY},"scores":{},"figures":{},"causes":{"parts":{},"of_tier":["^people"],"questions":{},"compared":0,"other_people":0},"actions":{"done":[],"dropped":[],"overdue":0,"open":0}}
+        {"retrospect":REVIEW} {+"about":"","older":[],"previous":{"title":"a","day":DAY},"scores":{},"figures":{},"has_other_edition":false,"people":0,"follows_copy":false,"causes":{"parts":{},"of_tier":["^people"],"questions":{},"compared":0,"other_people":0},"actions":{"done":[],"dropped":[],"overdue":0,"open":0}}
     "#,
     );
 }
@@ -277,7 +257,7 @@ fn unknown_operations_and_envelopes_are_named() {
 }
 
 #[test]
-fn a_newer_envelope_is_named_as_the_cause_of_a_gap() {
+fn a_newer_envelope_leaves_a_gap_that_prevents_signing() {
     let mut team = Team::new();
     answer_all(&mut team.ben, team.review, 0);
     team.ben.commit_edit(Edit::Submit(team.review), NOW).unwrap();
@@ -286,16 +266,12 @@ fn a_newer_envelope_is_named_as_the_cause_of_a_gap() {
     answers[12] = 2;
     let check = blake3::hash(&answers[12..]);
     answers[4..12].copy_from_slice(&check.as_bytes()[..8]);
-    for _ in 0..2 {
-        team.ana.accept_records(&records).unwrap();
-    }
+    team.ana.accept_records(&records).unwrap();
     team.ana.commit_edit(Edit::Reveal(team.review), NOW).unwrap();
     team.ana.rebuild_state().unwrap();
     let shown = team.ana.snapshot();
-    let unreadable = shown.unreadable_in(only_review(&shown));
-    assert!(matches!(unreadable[..], [it] if it.count == 1 && it.is_newer));
     assert_eq!(shown.may(Permission::SignOff(team.review)), Err(Refusal::SealedToSign));
-    assert_eq!(team.receive().warnings, [], "a forged claim ends with the gap");
+    assert_eq!(team.receive().warnings, [], "the genuine envelope closes the gap");
 }
 
 #[test]
@@ -350,7 +326,7 @@ fn a_pack_with_unknown_descriptions_gives_the_same_result() {
 }
 
 #[test]
-fn a_signature_over_other_figures_is_invalid_unless_the_scoring_is_newer() {
+fn a_signature_over_other_figures_is_invalid_unless_the_pack_is_newer() {
     let mut team = Team::new();
     let (review, shown) = (team.review, team.ben.snapshot());
     let mut state = team.ben.state.views.state_to_sign(only_review(&shown)).unwrap();
@@ -361,67 +337,7 @@ fn a_signature_over_other_figures_is_invalid_unless_the_scoring_is_newer() {
         team.receive().sign_offs[&review].signatures[0].status
     };
     assert_eq!(sign(&mut team, review), SignatureStatus::Broken(SignedPart::Result));
-    team.upgrade(NEXT_SCORING);
-    let next = open_directly(&mut team.ben, only_review(&shown).assessment);
+    team.open_with_pack(|it| it["muster_pack"] = json!(2));
+    let next = team.review;
     assert_eq!(sign(&mut team, next), SignatureStatus::Unchecked(MissingInput::NewerMuster));
-    let versions = [review, next].map(|it| team.ana.control().reviews[&it].version);
-    assert_eq!(versions, [Version::CURRENT, NEXT_SCORING]);
-}
-
-#[test]
-fn a_review_that_was_closed_before_a_newer_version_keeps_its_result() {
-    let mut team = Team::new();
-    let conclusion = team.conclusion();
-    team.ana.commit_edits(conclusion.into(), NOW).unwrap();
-    send_records(&mut team.ana, &mut team.ben);
-    let before = team.receive();
-    team.upgrade(NEXT_SCORING);
-    let after = team.receive();
-    assert_eq!(after.may(Permission::OpenReview), Err(Refusal::NeedsNewerMuster));
-    assert!(after.reviews == before.reviews && after.sign_offs == before.sign_offs);
-}
-
-#[test]
-fn only_an_owner_raises_the_version() {
-    let mut team = Team::new();
-    let member = member_id(&mut team.ben);
-    team.ana.commit_edit(Edit::SetRole { member, role: Role::Facilitator }, NOW).unwrap();
-    send_records(&mut team.ana, &mut team.ben);
-    team.upgrade(NEXT_FORMAT);
-    assert_eq!(team.receive().may(Permission::SignOff(team.review)), Ok(()));
-}
-
-/// Returns a workspace that was founded as by 0.1.0, without an upgrade.
-fn legacy_workspace() -> Replica {
-    let mut founded = new_workspace();
-    let store = Box::new(SqliteStore::in_memory().unwrap());
-    let mut ana = Replica::open(founded.workspace, founded.identity.clone(), store).unwrap();
-    ana.accept_records(&all_records(&mut founded)[..2]).unwrap();
-    let key = founded.current_key().unwrap();
-    ana.in_transaction(|it| it.write_op_under(key, ControlOp::ChangeKey { key }, NOW)).unwrap();
-    ana
-}
-
-#[test]
-fn the_only_device_upgrades_with_its_first_change_and_old_notes_end_automatic_admission() {
-    for has_review in [false, true] {
-        let mut ana = legacy_workspace();
-        if has_review {
-            let framework = framework::shipped_frameworks()[0].hash();
-            let create = ControlOp::CreateAssessment {
-                framework,
-                title: "Old".into(),
-                scope: String::new(),
-            };
-            let assessment = AssessmentId::of_op(ana.commit_op(create, NOW).unwrap());
-            open_directly(&mut ana, assessment);
-        }
-        assert_eq!(ana.snapshot().may(Permission::Invite(Role::Respondent)), Ok(()));
-        assert_eq!(ana.control().version(), Version::FIRST);
-        let ticket = invite(&mut ana, JoinAs::NewMember, 2);
-        assert_eq!(ana.control().version(), Version::CURRENT);
-        let request = join_request(&ticket, &Identity::from_seed([2; 32]), "Ben");
-        let answer = ana.answer_join_request(&request, NOW).unwrap();
-        assert_eq!(matches!(answer, JoinAnswer::Waiting { .. }), has_review);
-    }
 }

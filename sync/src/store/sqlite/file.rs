@@ -14,15 +14,14 @@ use std::{
     time::Duration,
 };
 
+use muster_model::version::{FORMAT, OtherFormat};
 use rusqlite::{Connection, ErrorCode, MAIN_DB, OpenFlags, config::DbConfig};
 
 use super::SqliteStore;
 use crate::store::{EnvelopeStore as _, StoreError, folder};
 
-/// `user_version` of the files.
-const FORMAT: i64 = 6;
-/// The format of version 0.1.0. It has the same tables, but that version would take newer records for damage.
-const FIRST_FORMAT: i64 = 5;
+/// `user_version` of the files. It is four ahead of the format.
+const VERSION: u8 = FORMAT + 4;
 /// `application_id`: “MSTR”.
 const APPLICATION: i64 = 0x4d53_5452;
 /// Time to wait for another writing process.
@@ -99,7 +98,7 @@ fn fill_new(
 ) -> Result<(), StoreError> {
     let db = connect_file(new, OpenFlags::SQLITE_OPEN_READ_WRITE)?;
     db.pragma_update(None, "application_id", APPLICATION)?;
-    db.pragma_update(None, "user_version", FORMAT)?;
+    db.pragma_update(None, "user_version", VERSION)?;
     set_pragmas(&db)?;
     let mut store = SqliteStore::new(db)?;
     store.begin()?;
@@ -122,14 +121,11 @@ pub(super) fn open_log(path: &Path) -> Result<Connection, StoreError> {
     // Reports a missing or unreadable file as an I/O error. SQLite's own error would be taken for `NotWritable`.
     File::open(path)?;
     let db = connect_file(path, OpenFlags::SQLITE_OPEN_READ_WRITE)?;
-    let format = check_format(path, &db)?;
+    check_format(path, &db)?;
     if db.is_readonly(MAIN_DB)? {
         return Err(StoreError::NotWritable);
     }
     set_pragmas(&db)?;
-    if format != FORMAT {
-        db.pragma_update(None, "user_version", FORMAT)?;
-    }
     Ok(db)
 }
 
@@ -140,14 +136,25 @@ pub(super) fn open_read_only(path: &Path) -> Result<Connection, StoreError> {
         // Even for reading, SQLite creates companion files, which fails on a read-only or full disk. `immutable=1`
         // avoids them. That is safe only if no write-ahead log holds further changes.
         Err(StoreError::NotWritable | StoreError::Full) if !has_write_ahead_log(path) => {
-            let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_URI;
-            let db =
-                connect_file(Path::new(&format!("file:{}?immutable=1", escape_uri(path)?)), flags)?;
+            let db = connect_immutable(path)?;
             check_format(path, &db)?;
             Ok(db)
         }
-        checked => checked.map(|_| db),
+        checked => checked.map(|()| db),
     }
+}
+
+/// Returns the age of the log at `path` if it has another format. No file is changed or created.
+pub(crate) fn find_other_format(path: &Path) -> Option<OtherFormat> {
+    let checked = connect_immutable(path).and_then(|db| check_format(path, &db));
+    let Err(StoreError::OtherFormat { found }) = checked else { return None };
+    OtherFormat::compare(found.try_into().ok()?, VERSION)
+}
+
+/// Connects without locks and companion files. The write-ahead log isn't read.
+fn connect_immutable(path: &Path) -> Result<Connection, StoreError> {
+    let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_URI;
+    connect_file(Path::new(&format!("file:{}?immutable=1", escape_uri(path)?)), flags)
 }
 
 /// Takes a shared lock on the log at `path` until the returned file is dropped. It keeps a repair, which needs
@@ -221,8 +228,7 @@ fn set_pragmas(db: &Connection) -> Result<(), StoreError> {
     Ok(())
 }
 
-/// Returns the format of a log that this version reads.
-fn check_format(path: &Path, db: &Connection) -> Result<i64, StoreError> {
+fn check_format(path: &Path, db: &Connection) -> Result<(), StoreError> {
     if fs::metadata(path)?.len() == 0 {
         return Err(StoreError::Damaged { what: "the file is empty".to_owned() });
     }
@@ -230,7 +236,7 @@ fn check_format(path: &Path, db: &Connection) -> Result<i64, StoreError> {
     let application = number("application_id")?;
     match number("user_version")? {
         _ if application != APPLICATION => Err(StoreError::NotALog),
-        found @ FIRST_FORMAT..=FORMAT => Ok(found),
+        found if found == i64::from(VERSION) => Ok(()),
         found if found > 0 => Err(StoreError::OtherFormat { found }),
         found => Err(StoreError::Damaged { what: format!("there is no format {found}") }),
     }

@@ -115,7 +115,7 @@ fn the_file_format_is_stable() {
         sql.join("\n"),
     );
     expect![[r"
-        4d535452 6 wal synchronous=2 page=4096
+        4d535452 7 wal synchronous=2 page=4096
         CREATE TABLE copy ( row INTEGER PRIMARY KEY, id BLOB NOT NULL, mark BLOB, record BLOB NOT NULL ) STRICT
         CREATE TABLE envelope ( row INTEGER PRIMARY KEY, id BLOB NOT NULL UNIQUE, mark BLOB, record BLOB NOT NULL ) STRICT
         CREATE TABLE note ( key TEXT PRIMARY KEY, value BLOB NOT NULL ) STRICT, WITHOUT ROWID
@@ -234,24 +234,15 @@ fn only_the_owner_can_access_the_log() {
 }
 
 #[test]
-fn a_log_of_the_first_release_is_closed_to_it_once_it_was_opened_for_writing() {
-    let folder = tempfile::tempdir().unwrap();
-    let log = folder.path().join("log.sqlite");
-    SqliteStore::open(&log).unwrap().db.pragma_update(None, "user_version", 5).unwrap();
-    let store = SqliteStore::open(&log).unwrap();
-    assert_eq!(store.db.pragma_query_value(None, "user_version", |row| row.get(0)), Ok(6));
-}
-
-#[test]
 fn a_foreign_database_is_rejected_with_a_clear_message() {
     let temp = TempLog::new();
     let (_, written) = envelopes(&[10]);
     temp.open().append_envelopes(&written).unwrap();
     let db = Connection::open(temp.log()).unwrap();
-    db.pragma_update(None, "user_version", 7).unwrap();
+    db.pragma_update(None, "user_version", 8).unwrap();
     assert_open_fails(
         &temp.log(),
-        &expect!["the log was made by another version of Muster (format 7)"],
+        &expect!["the log was made by another version of Muster (format 8)"],
     );
     db.pragma_update(None, "application_id", 7).unwrap();
     assert_open_fails(&temp.log(), &expect!["the file is not a Muster log"]);

@@ -30,8 +30,6 @@ pub(super) fn difference(a: &Workspace, b: &Workspace) -> Option<String> {
         let mut it = it.clone();
         it.warnings.sort_by_cached_key(|it| format!("{it:?}"));
         it.warnings.dedup();
-        // Refused records are remembered beside the log, so a start from the records alone doesn't count them.
-        it.warnings.retain(|it| !matches!(it, Warning::Unreadable(it) if it.by.is_none()));
         it
     };
     let (a, b) = (with_sorted_warnings(a), with_sorted_warnings(b));

@@ -15,14 +15,14 @@ use super::{io_message, with_io_message};
 use crate::text::{
     i18n::{tr, tr_or},
     labels::capitalize,
+    versions::describe_other_format,
 };
 
 /// Describes an error of a bundle.
 pub(crate) fn bundle_headline(err: &BundleError) -> String {
     match err {
         BundleError::NotABundle => tr!("advice-headline-bundle-foreign"),
-        BundleError::Newer { found } => return tr!("advice-headline-bundle-newer", found = *found),
-        BundleError::Older => tr!("advice-headline-bundle-older"),
+        BundleError::OtherFormat(it) => return describe_other_format(tr!("versions-file"), *it),
         BundleError::Damaged => tr!("advice-headline-bundle-damaged"),
         BundleError::TooLarge => tr!("advice-headline-bundle-too-large"),
         BundleError::NotForUs => tr!("advice-headline-bundle-not-for-us"),
@@ -55,15 +55,18 @@ pub(crate) fn file_headline(err: &FileError) -> String {
 }
 
 /// Describes an error of a ticket.
-pub(crate) fn ticket_headline(err: TicketError) -> &'static str {
-    match err {
+pub(crate) fn ticket_headline(err: TicketError) -> String {
+    let headline = match err {
         TicketError::Empty => tr!("advice-headline-ticket-empty"),
         TicketError::WebAddress => tr!("advice-headline-ticket-web-address"),
         TicketError::NotATicket => tr!("advice-headline-ticket-foreign"),
         TicketError::TooLong => tr!("advice-headline-ticket-too-long"),
         TicketError::Damaged => tr!("advice-headline-ticket-damaged"),
-        TicketError::Newer => tr!("advice-headline-ticket-newer"),
-    }
+        TicketError::OtherFormat(it) => {
+            return describe_other_format(tr!("versions-invitation"), it);
+        }
+    };
+    headline.to_owned()
 }
 
 /// Describes an error of a device's address.

@@ -48,7 +48,6 @@ pub fn describe_event(it: &HistoryEvent) -> String {
         Kind::ChoseSide => tr!("removals-chose-side", who = who),
         Kind::ConfirmedRecovery => tr!("explain-confirmed-recovery", who = who),
         Kind::ConfirmedChanges(members) => describe_confirmation(who, members),
-        Kind::Upgraded => tr!("versions-upgraded", who = who),
         Kind::SetRelay => tr!("explain-set-relay", who = who),
         Kind::SetKey => tr!("explain-set-key", who = who),
         Kind::ChangedKey => tr!("explain-changed-key", who = who),
@@ -168,7 +167,6 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         | Kind::RecordsFor(_)
         | Kind::Refused(_)
         | Kind::SetRelay
-        | Kind::Upgraded
         | Kind::SetKey
         | Kind::ChangedKey
         | Kind::ChangedRole(..)

@@ -34,7 +34,6 @@ pub struct AgreementForm {
     /// The agreed answer.
     pub choice: Option<AgreementChoice>,
     /// Whether the facilitator decides, whoever disagrees; `None` until the user says so. See [`Self::decides_alone`].
-    #[serde(default)]
     pub is_decided_alone: Option<bool>,
     pub reason: String,
     /// Dissent: members with their reasons.

@@ -295,7 +295,7 @@ pub fn is_ticket(text: &str) -> bool {
     }
     let is_one_word = text.split_whitespace().count() == 1;
     match text.parse::<Ticket>() {
-        Err(TicketError::Damaged | TicketError::Newer) if is_one_word => true,
+        Err(TicketError::Damaged | TicketError::OtherFormat(_)) if is_one_word => true,
         Ok(_) | Err(_) => parse_ticket(text).is_ok(),
     }
 }
@@ -343,13 +343,13 @@ mod tests {
     fn every_wrong_ticket_has_its_own_sentence() {
         let good = ticket("192.168.1.20:7300").to_string();
         let cut: String = good.chars().take(60).collect();
-        let newer = good.replacen("muster2", "muster3", 1);
+        let newer = good.replacen("muster3", "muster4", 1);
         let wrong = ["hello", "https://example.org/join", &cut, &newer];
         let headlines: std::collections::BTreeSet<String> = wrong
             .iter()
             .map(|text| {
                 let JoinStage::NotATicket(advice) = stage(text) else { panic!("{text}") };
-                assert!(!advice.remedy.is_empty(), "{text}");
+                assert_eq!(advice.remedy.is_empty(), *text == newer, "{text}");
                 advice.headline
             })
             .collect();

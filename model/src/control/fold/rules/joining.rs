@@ -246,7 +246,10 @@ impl PendingOperation<'_> {
     /// Returns whether `member` concurrently became a facilitator or owner. A facilitator could otherwise gain that role,
     /// with a backdated device for a former guest.
     fn misses_promotion_of(&self, member: MemberId) -> bool {
-        !self.predates_upgrade() && self.context.revocations.iter().any(|(id, it)| matches!(it.kind, RevocationKind::Role(of, role) if of == member && role > Role::Respondent) && self.is_concurrent_with(id))
+        self.context.revocations.iter().any(|(id, it)| {
+            let RevocationKind::Role(of, role) = it.kind else { return false };
+            of == member && role > Role::Respondent && self.is_concurrent_with(id)
+        })
     }
 
     fn use_invite(&mut self, author: OperationAuthor, id: InviteId, card: &DeviceCard) {

@@ -79,8 +79,6 @@ impl PendingOperation<'_> {
             id,
             assessment: *assessment,
             title: single_line(title),
-            version: self.control.version_at(self.context.past, self.id),
-            needs_newer_program: false,
             secrecy: *secrecy,
             state: ReviewState::Open,
             due: *due,

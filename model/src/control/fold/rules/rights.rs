@@ -13,7 +13,6 @@ use super::{OperationAuthor, PendingOperation, RejectReason};
 use crate::{
     control::{
         fold::{
-            receipts::LogConfirmation,
             revocations::{Revocation, RevocationKind},
             state::{DeviceAdmission, FormerDevice, RoleChange, RoleHistory},
         },
@@ -60,21 +59,8 @@ impl PendingOperation<'_> {
             return Err(RejectReason::Overruled);
         }
         self.record_revocation(RevocationKind::Role(member, role))?;
-        let mut cutoffs = cutoffs.to_vec();
-        cutoffs.extend(self.confirmed_logs_of(member));
-        self.change_role(member, role, cutoffs);
+        self.change_role(member, role, cutoffs.to_vec());
         Ok(())
-    }
-
-    /// Returns the last envelopes of `member`'s devices that other members had received before they knew of this change
-    /// of role. They still count under the previous role.
-    fn confirmed_logs_of(&self, member: MemberId) -> Vec<LogCutoff> {
-        let confirmation_ids: BTreeSet<EnvelopeId> =
-            self.context.receipts.confirmations_before(self.id).collect();
-        let confirmations =
-            self.control.confirmations.iter().filter(|it| confirmation_ids.contains(&it.op));
-        let logs = confirmations.flat_map(|it| &it.logs);
-        logs.filter(|it| self.control.member_id_of(&it.device) == Some(member)).cloned().collect()
     }
 
     pub(super) fn change_role(&mut self, member: MemberId, role: Role, cutoffs: Vec<LogCutoff>) {
@@ -170,26 +156,11 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Records a confirmation of logs (see `receipts`). Only facilitators and owners may confirm the logs of another
-    /// member: otherwise any member could help a removed one to keep writing.
-    pub(super) fn confirm_logs(
-        &mut self,
-        author: OperationAuthor,
-        logs: &[LogCutoff],
-    ) -> Result<(), RejectReason> {
-        for log in logs {
-            let member = self.control.member_id_of(&log.device);
-            if member.ok_or(RejectReason::NoSuchDevice)? != author.member {
-                author.require_facilitator()?;
-            }
-        }
-        let confirmation = LogConfirmation {
-            op: self.id,
-            by: author.member,
-            role: author.role,
-            logs: logs.to_vec(),
-        };
-        self.control.confirmations.push(confirmation);
+    /// Records a confirmation (see `receipts`). Respondents can't confirm: they could submit after the reveal, and claim
+    /// that it was in time.
+    pub(super) fn confirm_logs(&mut self, author: OperationAuthor) -> Result<(), RejectReason> {
+        author.require_facilitator()?;
+        self.control.confirmations.push(self.id);
         Ok(())
     }
 
@@ -227,7 +198,7 @@ impl PendingOperation<'_> {
                 .keys()
                 .any(|it| self.follows_from(current, *it) && !self.follows_from(self.id, *it))
         };
-        if !self.control.upgrades.is_empty() && self.control.key_change.is_some_and(is_behind) {
+        if self.control.key_change.is_some_and(is_behind) {
             let last = self.control.control_keys.len().saturating_sub(1);
             self.control.control_keys.insert(last, key);
         } else {
@@ -259,7 +230,7 @@ impl PendingOperation<'_> {
                 }
                 RevocationKind::Revoke(target) => target == device,
             };
-            applies && !self.counts_as_before(id, it)
+            applies && !self.counts_as_before(id)
         })
     }
 

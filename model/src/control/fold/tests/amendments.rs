@@ -78,7 +78,7 @@ fn an_acceptance_that_is_not_allowed_or_too_late_has_no_effect() {
         ("c fay <v closes r\n a ana <v,sb accepts r ben", RejectReason::Closed),
         // A confirmation doesn't bring it into the closed review.
         (
-            "c ana <v closes r\n a fay <v,sb accepts r ben\n k fay <a confirms ben sb",
+            "c ana <v closes r\n a fay <v,sb accepts r ben\n k fay <a confirms ben",
             RejectReason::Closed,
         ),
         // The second signer had seen it void.

@@ -1,7 +1,7 @@
 //! Tests of closing a review: what it fixes, and which concurrent operations count.
 //!
 //! [`Story`] explains the scripts. A line of them is `v fay @120 reveals r ben=b`: the operation `v`, by which Fay reveals
-//! the review `r` on day 120, with the edit `b` of Ben. `c ana <sc confirms cleo sc` is a confirmation: Ana attests
+//! the review `r` on day 120, with the edit `b` of Ben. `c ana <sc confirms cleo` is a confirmation: Ana attests
 //! that she had received Cleo's operations up to `sc` before she knew of the reveal or closing.
 
 use expect_test::{Expect, expect};
@@ -197,7 +197,7 @@ fn submissions_that_a_facilitator_had_received_are_in_time() {
         let ben = Some(heads("b"));
         assert_eq!(counted(""), [ben.clone(), None], "{ending}");
         let confirmed = [ben.clone(), Some(heads("c"))];
-        assert_eq!(counted("c ana <sc confirms cleo sc"), confirmed, "{ending}");
+        assert_eq!(counted("c ana <sc confirms cleo"), confirmed, "{ending}");
         // Confirmations don't count if they are by respondents, or by a device that knew of the reveal or closing.
         for invalid in
             ["ben <sc confirms cleo", "cleo <sc confirms cleo", "ana <sc,v confirms cleo"]
@@ -218,7 +218,7 @@ fn a_confirmation_does_not_change_a_result_that_others_signed() {
          sc cleo <kc submits r c
          v gus <sb reveals r ben=b
          s fay <v signs r
-         c ana <sc confirms cleo sc",
+         c ana <sc confirms cleo",
     );
     assert_eq!(review(&control, "r").lanes[&member("cleo")].pinned, None);
 }
@@ -232,7 +232,7 @@ fn a_confirmation_does_not_change_a_review_that_is_signed_and_closed() {
              v gus <sb reveals r ben=b
              s gus <v signs r
              {text}
-             c ana <sc confirms cleo sc"
+             c ana <sc confirms cleo"
         ));
         review(&control, "r").lanes[&member("cleo")].pinned.clone()
     };

@@ -123,7 +123,7 @@ fn fold_slowly(entries: &BTreeMap<EnvelopeId, ControlEntry>) -> ControlState {
             verify_claim: &verify_claim,
         };
         let (control, effective_revocations) = read_slowly(entries, &context);
-        if let Some(more) = revocations.next_reading(effective_revocations, Vec::new()) {
+        if let Some(more) = revocations.next_reading(effective_revocations) {
             revocations = more;
         } else if receipts == Receipts::default()
             && Receipts::find(&control, &past, &revocations) != receipts
@@ -191,7 +191,6 @@ fn read_slowly(
         read.iter().flat_map(|it| entries[it].body.parents.clone()).collect();
     control.heads = read.difference(&followed).copied().collect();
     control.waiting_count = entries.len() - read.len();
-    control.find_confirmed_logs(context.past);
     control.update_needs_new_key(context.past);
     (control, effective_revocations)
 }

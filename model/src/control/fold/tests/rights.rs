@@ -3,8 +3,8 @@
 //! [`Story`] explains the scripts. A line of them is `rm ana <s1 removes ben`: the operation `rm`, by which Ana removes
 //! Ben. She had seen `s1` and all before it.
 //!
-//! `c bo <e confirms fay e` is a confirmation: Bo attests that he had received Fay's operations up to `e` before he
-//! knew of her removal. These operations then stay valid. A member who joined earlier is more *senior*.
+//! `c bo keeps fay e` accepts late work: Fay's operation `e` counts, although her removal hadn't seen it.
+//! A member who joined earlier is more *senior*.
 
 use expect_test::{Expect, expect};
 
@@ -106,7 +106,7 @@ fn a_removal_voids_operations_that_the_remover_had_not_seen() {
 }
 
 #[test]
-fn a_removed_member_stays_assigned_if_their_concurrent_answers_are_confirmed() {
+fn a_removed_member_stays_assigned_if_their_concurrent_answers_are_accepted() {
     check(
         "
         x fay begins Programme
@@ -114,7 +114,7 @@ fn a_removed_member_stays_assigned_if_their_concurrent_answers_are_confirmed() {
         kb ben <r keys r ben kb ben fay
         s ben <kb submits r h
         rm ana <r removes ben
-        c fay <s confirms ben s
+        c ana keeps ben kb s
         ",
         expect![[r"
             ben Respondent on  removed
@@ -137,35 +137,34 @@ const UNSEEN_REVIEW: &str = "
 ";
 
 #[test]
-fn a_review_that_a_facilitator_had_received_outlasts_the_removal_of_its_author() {
+fn a_review_outlasts_the_removal_of_its_author_only_if_an_owner_accepts_it() {
     for revocation in ["removes fay", "revokes fay", "makes fay respondent"] {
-        let outcome = |confirmation: &str| {
-            let text = format!("{TEAM}{UNSEEN_REVIEW} rm ana <k {revocation}\n{confirmation}");
+        let outcome = |decision: &str| {
+            let text = format!("{TEAM}{UNSEEN_REVIEW} rm ana <k {revocation}\n{decision}");
             let control = Story::from_script(&text).fold();
-            let review = control.reviews.get(&ReviewId::of_op(op("r"))).map(|it| it.state);
-            (review, control.members.contains_key(&member("eve")))
+            assert!(!control.members.contains_key(&member("eve")), "an admission is no work");
+            control.reviews.get(&ReviewId::of_op(op("r"))).map(|it| it.state)
         };
-        let kept = (Some(ReviewState::Closed), true);
-        assert_eq!(outcome("c bo <e confirms fay e"), kept, "{revocation}");
-        // The review is void without a confirmation, or if Bo hadn't received it or already knew of the revocation.
-        for late in ["", "c bo <k confirms fay e", "c bo <e,rm confirms fay e"] {
-            assert_eq!(outcome(late).0, None, "{revocation}, {late}");
+        assert_eq!(
+            outcome("c bo keeps fay x t eve r e"),
+            Some(ReviewState::Closed),
+            "{revocation}"
+        );
+        for void in [
+            "",
+            "c bo <e confirms fay",
+            "c dot keeps fay x r e",
+            "c fay <e keeps fay x r e",
+            "f ana <rm makes bo respondent\n c bo <e keeps fay x r e",
+        ] {
+            assert_eq!(outcome(void), None, "{revocation}, {void}");
         }
-        // Confirmations by respondents, and by the target of the revocation, don't count.
-        for untrusted in
-            ["c dot <e confirms fay e", "c eve <e confirms fay e", "c fay <e confirms fay e"]
-        {
-            assert_eq!(outcome(untrusted).0, None, "{revocation}, {untrusted}");
-        }
-        // Bo's confirmation doesn't count if he is concurrently demoted.
-        let accomplice = "f ana <rm makes bo respondent\n c bo <e confirms fay e";
-        assert_eq!(outcome(accomplice).0, None, "{revocation}");
     }
 }
 
 #[test]
-fn a_confirmation_keeps_no_operation_that_takes_rights_from_the_revoker() {
-    // Cy's laptop is stolen. The thief reaches Fay before Ana revokes it.
+fn an_acceptance_keeps_no_operation_that_takes_rights() {
+    // Cy's laptop is stolen. Ana revokes it, and Bo accepts all that the thief wrote.
     let control = Story::from_script(&format!(
         "{TEAM}
         x1 cy removes ana
@@ -173,19 +172,18 @@ fn a_confirmation_keeps_no_operation_that_takes_rights_from_the_revoker() {
         x3 cy replaces-code thief
         x4 cy begins Loot
         rm ana <k revokes cy
-        c fay <x4 confirms cy x4
+        c bo keeps cy x1 x2 x3 x4
         "
     ))
     .fold();
     let is_removed = |name: &str| control.members[&member(name)].removed.is_some();
-    // Ben stays removed on purpose: undoing Cy's removals could readmit a member unnoticed. Ana can invite him again.
-    assert_eq!(["ana", "ben", "cy"].map(is_removed), [false, true, false]);
+    assert_eq!(["ana", "ben", "cy"].map(is_removed), [false; 3]);
     assert!(!control.devices.contains_key(&device("cy")));
     assert_eq!(control.recovery_codes.len(), 1);
 }
 
 #[test]
-fn a_cycle_of_confirmations_and_removals_leaves_nothing_waiting() {
+fn a_cycle_of_acceptances_and_removals_leaves_nothing_waiting() {
     // Fay and Gil each go on unaware of their own removal, but aware of the other's.
     let control = Story::from_script(&format!(
         "{TEAM}
@@ -195,8 +193,8 @@ fn a_cycle_of_confirmations_and_removals_leaves_nothing_waiting() {
         r2 bo <gil removes gil
         x1 fay <r2 begins One
         x2 gil <r1 begins Two
-        c1 cy <x1 confirms fay x1
-        c2 cy <x2 confirms gil x2
+        c1 cy <x1 keeps fay x1
+        c2 cy <x2 keeps gil x2
         "
     ))
     .fold();

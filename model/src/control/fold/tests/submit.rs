@@ -110,35 +110,21 @@ fn a_submission_after_the_cutoff_of_a_revoked_device_does_not_count() {
 }
 
 #[test]
-fn a_submission_concurrent_with_a_removal_counts_if_a_facilitator_had_received_it() {
+fn a_submission_concurrent_with_a_removal_counts_if_it_was_accepted_or_pinned() {
     let submissions = |story: &str| lane(story).submissions.len();
     for removal in ["rm ana <p revokes ben", "rm ana <p removes ben"] {
         let unseen = format!("s ben <p submits r late\n {removal}\n");
         assert_eq!(submissions(&unseen), 0, "{removal}");
-        for receipt in
-            ["fay <s confirms ben s", "fay <s reveals r ben=late", "fay <s closes r ben=late"]
+        for receipt in ["ana keeps ben s", "fay <s reveals r ben=late", "fay <s closes r ben=late"]
         {
             assert_eq!(submissions(&format!("{unseen} c {receipt}")), 1, "{removal}, {receipt}");
         }
-        // Fay knew of the removal, or had not received the submission.
-        for other in [
-            "fay reveals r ben=late",
-            "fay <p reveals r",
-            "fay confirms ben s",
-            "fay <p confirms ben p",
-        ] {
+        // Fay knew of the removal, had not received the submission, or only confirms it.
+        for other in ["fay reveals r ben=late", "fay <p reveals r", "fay <s confirms ben"] {
             assert_eq!(submissions(&format!("{unseen} c {other}")), 0, "{removal}, {other}");
         }
         // Ben submitted although he knew of the removal.
-        let defiant = format!("{removal}\n s ben submits r late\n c fay confirms ben s");
+        let defiant = format!("{removal}\n s ben submits r late\n c ana keeps ben s");
         assert_eq!(submissions(&defiant), 0, "{removal}");
     }
-}
-
-#[test]
-fn respondents_confirm_only_logs_of_their_own_devices() {
-    let removed = "s ben <p submits r late\n rm ana <p revokes ben\n";
-    assert_eq!(lane(&format!("{removed} c phone <s confirms ben s")).submissions.len(), 1);
-    let dot = "t ana <p invites t respondent\n dot ana admits dot t\n";
-    assert_eq!(lane(&format!("{dot} {removed} c dot <dot,s confirms ben s")).submissions.len(), 0);
 }

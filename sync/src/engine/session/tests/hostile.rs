@@ -9,7 +9,7 @@ use crate::{
 
 fn hello(root: u8) -> SyncMessage {
     let state = ReplicaState { root: RootDigest([root; 32]), by_receiver: None };
-    SyncMessage::Hello { version: Version::CURRENT, device: DevicePrefix([9; 8]), state }
+    SyncMessage::Hello { device: DevicePrefix([9; 8]), state }
 }
 
 fn summary() -> SyncMessage {
@@ -146,7 +146,6 @@ fn repeated_hello_messages_end_the_connection() {
     let mut pair = Pair::new();
     let root = pair.sides[1].replica.index.root_digest();
     let hello = SyncMessage::Hello {
-        version: Version::CURRENT,
         device: DevicePrefix([9; 8]),
         state: ReplicaState { root, by_receiver: None },
     };
@@ -189,7 +188,7 @@ fn message() -> impl Strategy<Value = SyncMessage> {
     let size = prop_oneof![0..200_usize, Just(200_000)];
     let records = || prop::collection::vec(size.clone().prop_map(|it| vec![7; it]), 0..4);
     prop_oneof![
-        4 => (prefix(), state()).prop_map(|(device, state)| SyncMessage::Hello { version: Version::CURRENT, device, state }),
+        4 => (prefix(), state()).prop_map(|(device, state)| SyncMessage::Hello { device, state }),
         3 => prop::collection::vec(group_summary, 0..3).prop_map(SyncMessage::Summary),
         2 => (prop::collection::vec(group, 0..3), part())
             .prop_map(|(groups, part)| SyncMessage::Buckets { groups, part }),

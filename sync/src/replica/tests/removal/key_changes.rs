@@ -110,7 +110,7 @@ fn a_key_that_reached_the_loser_of_a_shared_invitation_is_replaced() {
 
     // Ana changes the key while she knows only of Cleo's.
     send_records(&mut cleo, &mut ana);
-    ana.in_transaction(|it| it.replace_key(|key| ControlOp::ChangeKey { key }, NOW)).unwrap();
+    ana.in_transaction(|it| it.replace_key(NOW)).unwrap();
     send_records(&mut ana, &mut loser);
     assert!(loser.state.keys.keyring.contains(&control_key(&ana)));
 

@@ -10,6 +10,7 @@ use muster_model::{
     },
     plan::PlanError,
     refusal::{NamedItem, Refusal},
+    version::OtherFormat,
 };
 use muster_sync::{
     bundle::BundleError,
@@ -155,7 +156,7 @@ fn refused_names_and_words() -> Vec<Refusal> {
     named
         .into_iter()
         .flat_map(both)
-        .chain([own, Refusal::NothingToWithdraw, Refusal::WordsInLevel, Refusal::MemberErased])
+        .chain([own, Refusal::NothingToWithdraw, Refusal::MemberErased])
         .collect()
 }
 
@@ -229,10 +230,14 @@ fn invalid_tickets_addresses_and_bundles_have_english_headlines() {
         TicketError::NotATicket,
         TicketError::TooLong,
         TicketError::Damaged,
-        TicketError::Newer,
+        TicketError::OtherFormat(OtherFormat::Newer),
     ];
     let addresses = [AddressError::Shape, AddressError::Endpoint, AddressError::Socket(text("x"))];
-    let bundles = [BundleError::NotABundle, BundleError::Damaged, BundleError::Newer { found: 2 }];
+    let bundles = [
+        BundleError::NotABundle,
+        BundleError::Damaged,
+        BundleError::OtherFormat(OtherFormat::Older),
+    ];
     let mut all = Vec::from(tickets.map(advice::on_ticket));
     all.extend(addresses.iter().map(advice::on_address));
     all.extend(bundles.iter().map(advice::on_bundle));
