@@ -8,7 +8,7 @@ use muster_model::{
     control::op::{Role, Secrecy},
     edit::{Agreement, Edit},
     ids::{DeviceId, MemberId},
-    workspace::{LaneAccess, Review, ReviewState, Workspace, warning::Warning},
+    workspace::{LaneAccess, Review, ReviewState, Workspace},
 };
 
 use super::{RunSummary, Simulation, words::reads_notes};
