@@ -368,7 +368,7 @@ pub enum PlanError {
 }
 
 /// Value of a field with its author.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AuthoredEntry {
     pub entry: ActionEntry,
     /// Author; `None` if unknown.
@@ -378,7 +378,7 @@ pub struct AuthoredEntry {
 }
 
 /// One step in the history of an action.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ActionStep {
     /// The new value, with its author.
     pub written: AuthoredEntry,
@@ -399,7 +399,7 @@ pub struct ActionComment {
 }
 
 /// An action of the plan.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Action {
     pub id: ActionId,
     pub title: String,
@@ -625,7 +625,7 @@ impl Action {
 }
 
 /// Every action of an assessment.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ActionPlan {
     /// By id.
     pub actions: BTreeMap<ActionId, Action>,

@@ -22,7 +22,7 @@ use crate::{
 pub const MAX_NOTE: usize = 2_000;
 
 /// The members who are asked to sign a review, and the signatures so far.
-#[derive(Debug, Clone, Default, PartialEq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq)]
 pub struct SignOff {
     /// Members who are asked.
     pub asked: BTreeMap<MemberId, AuthoredOperation>,
@@ -35,7 +35,7 @@ pub struct SignOff {
 }
 
 /// A member's signature under a review.
-#[derive(Debug, Clone, PartialEq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct Signature {
     /// Operation that contains it.
     pub op: EnvelopeId,
@@ -65,9 +65,7 @@ pub struct Signature {
 }
 
 /// Result of checking a signature.
-#[derive(
-    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
-)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SignatureStatus {
     /// The recomputed result is the same.
     Holds,
@@ -78,9 +76,7 @@ pub enum SignatureStatus {
 }
 
 /// Missing input that is needed to check a signature.
-#[derive(
-    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
-)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MissingInput {
     /// Some answers or decisions have not arrived.
     Changes,

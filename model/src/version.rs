@@ -42,7 +42,7 @@ impl OtherFormat {
 }
 
 /// The parts of a workspace that need a newer program.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Compatibility {
     /// Reviews that need a newer program. They have no result and no fingerprint.
     pub newer_reviews: BTreeSet<ReviewId>,
@@ -51,7 +51,7 @@ pub struct Compatibility {
 }
 
 /// The part of a workspace to which unreadable data belongs.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum UnreadableScope {
     /// Operations and envelopes, whose subject is unknown.
     Workspace,
@@ -62,7 +62,7 @@ pub enum UnreadableScope {
 }
 
 /// Entries of one author that this program can't read, or only in part.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Unreadable {
     /// Name of the author.
     pub by: String,

@@ -16,7 +16,6 @@ pub mod fixed_names;
 pub mod marked_devices;
 pub mod naming;
 pub mod participation;
-mod snapshot_bytes;
 pub mod snapshot_diff;
 pub mod views;
 pub mod visible;
@@ -61,7 +60,7 @@ use crate::{
 };
 
 /// Snapshot of a workspace, as this device can see it.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct Workspace {
     pub id: WorkspaceId,
     pub name: String,
@@ -118,7 +117,7 @@ pub struct Workspace {
 }
 
 /// Tells who can still read those answers of the user that this device can't decrypt. Ordered from best to worst.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum OwnAnswersAccess {
     /// Devices of other members can read them. The answers count until new ones replace them.
     ReadByOthers,
@@ -130,7 +129,7 @@ pub enum OwnAnswersAccess {
 
 /// Changes of this device's member in one review or board that don't count any more: a device was revoked, or the
 /// member was removed or got another role.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ExpiredChanges {
     /// Review of the answers; `None` for decisions on the board of an assessment.
     pub review: Option<ReviewId>,
@@ -249,7 +248,7 @@ impl Workspace {
 }
 
 /// A person or role holder in a workspace.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Member {
     pub id: MemberId,
     /// Current display name. A signed or closed review keeps the name of that time.
@@ -294,7 +293,7 @@ impl Member {
 }
 
 /// Team of a member, with the author of the entry.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TeamMembership {
     /// Name of the team; empty for none.
     pub name: String,
@@ -307,7 +306,7 @@ pub struct TeamMembership {
 }
 
 /// Permission to join, until it is used up, expired or revoked. The secret of its ticket isn't stored.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Invite {
     pub id: InviteId,
     /// Role that a new member gets.
@@ -336,7 +335,7 @@ pub struct Invite {
 }
 
 /// A device waiting for an owner's decision.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct JoinRequest {
     /// The invitation whose ticket the device presented.
     pub invite: InviteId,
@@ -351,7 +350,7 @@ pub struct JoinRequest {
 }
 
 /// One framework applied to one scope.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Assessment {
     pub id: AssessmentId,
     /// Content hash of the pack, which is the key in [`Workspace::frameworks`].
@@ -364,7 +363,7 @@ pub struct Assessment {
 }
 
 /// A review that was removed. Its answers are kept, so it can be restored.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RemovedReview {
     pub assessment: AssessmentId,
     pub title: String,
@@ -395,7 +394,7 @@ pub enum ReviewState {
 }
 
 /// A review: one pass through an assessment, such as “2026 H2”, with its answers, decisions and result.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct Review {
     pub id: ReviewId,
     pub assessment: AssessmentId,
@@ -426,7 +425,6 @@ pub struct Review {
     /// that other members see.
     pub sealed: bool,
     /// Set if [`visible::Visible`] took other people's answers out.
-    #[serde(skip)]
     pub withheld: Option<visible::Seal>,
     /// Hash of framework, counted heads of every lane, and board; hexadecimal.
     pub inputs_hash: String,
@@ -452,15 +450,12 @@ pub struct Review {
     pub board: BoardView,
     /// The result of the answers that this device can read; `None` without the framework pack, or if the review needs a
     /// newer program.
-    #[serde(skip)]
     pub result: Option<Arc<ReviewOutcome>>,
     /// Inputs of the score, for “what if” calculations; `None` while the framework pack is missing.
     pub inputs: Option<Arc<ScoringInputs>>,
     /// Disagreements by question, those that most need discussion first.
-    #[serde(skip)]
     pub disagreements: DerivedValue<Vec<Disagreement>>,
     /// Reasons to doubt the result.
-    #[serde(skip)]
     pub firmness: DerivedValue<Firmness>,
 }
 
@@ -545,8 +540,7 @@ pub enum LaneAccess {
 }
 
 /// One respondent's answers in one review.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[serde(from = "snapshot_bytes::SavedLane", into = "snapshot_bytes::SavedLane")]
+#[derive(Debug, Clone, PartialEq)]
 pub struct LaneView {
     /// The respondent, also if another member recorded the answers.
     pub member: MemberId,
@@ -584,7 +578,7 @@ fn collect_answers(lanes: &BTreeMap<MemberId, LaneView>) -> BTreeMap<NodeId, Arc
 ///
 /// Every device compares the reveal with the submissions, so that a facilitator can't alter or leave out submitted
 /// answers unnoticed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ReviewAlarm {
     /// The reveal names other answers than were submitted. Those submitted count.
     Altered,
@@ -610,7 +604,7 @@ impl ReviewAlarm {
 }
 
 /// Shared decisions of an assessment, for one review.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq)]
 pub struct BoardView {
     /// Agreed answers by question, each with author and time. Several were written concurrently; the first one counts.
     pub agreed: BTreeMap<NodeId, Vec<(Agreement, Option<MemberId>, Timestamp)>>,
@@ -632,7 +626,7 @@ pub struct BoardView {
 }
 
 /// One line of the control history, for people.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HistoryLine {
     /// Id of the envelope that carried the operation.
     pub op: EnvelopeId,

@@ -85,7 +85,7 @@ impl From<io::Error> for FileError {
 }
 
 /// Status on this device of a file that an answer refers to.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FileStatus {
     /// The file is complete on this device.
     Here,

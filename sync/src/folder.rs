@@ -98,7 +98,7 @@ pub enum FolderKind {
 }
 
 /// Reason why a folder can't be used at the moment.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum FolderProblem {
     /// It isn't there: for example, its drive isn't connected.
     Missing,

@@ -24,7 +24,6 @@ mod local_values;
 mod open_workspace;
 mod opening;
 mod pending_replies;
-mod snapshot_cache;
 mod workspace_dir;
 
 use std::{
@@ -56,8 +55,6 @@ pub fn workspace_folder(data_dir: &Path, workspace: WorkspaceId) -> PathBuf {
 
 /// Starts the node on the current tokio runtime with every workspace in the data directory. Returns once all are
 /// available, and their folders are read.
-///
-/// A workspace with a cached snapshot is shown from that cache; its log is read when a command needs it.
 ///
 /// # Errors
 ///

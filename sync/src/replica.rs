@@ -78,7 +78,7 @@ pub use self::{
     recovery::{CodeAccess, RestoreError, RestorePreview},
     replies::{OpenedReply, Reply},
     sitting::Sitting,
-    stored_documents::{DocumentStorage, ReadRows, SavedReviews},
+    stored_documents::{DocumentStorage, ReadRows},
     submission::SubmittedEnvelopes,
     unsent::Sealing,
     verification::VerifyProblem,
@@ -113,7 +113,7 @@ const PAGE: usize = 1_000;
 const MIN_PARALLEL: usize = 256;
 
 /// Runs the tasks of the model on all cores. A single one wakes no other thread.
-pub(crate) const IN_PARALLEL: TaskRunner = TaskRunner(|tasks| match tasks {
+const IN_PARALLEL: TaskRunner = TaskRunner(|tasks| match tasks {
     [] => {}
     [task] => task(),
     several => several.par_iter_mut().for_each(|it| it()),
@@ -167,7 +167,7 @@ struct DerivedState {
     is_first_pass: bool,
     /// Number of edits that were applied since lanes were last unloaded.
     loaded_edits: usize,
-    /// Set if loading a lane on demand failed. The snapshot then lacks answers, and must not be cached.
+    /// Set if loading a lane on demand failed. The snapshot then lacks answers.
     has_read_failed: Arc<AtomicBool>,
     /// Edits of lanes and boards that aren't applied yet.
     pending_edits: Vec<(EnvelopeKind, DocumentChange)>,

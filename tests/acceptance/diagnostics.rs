@@ -60,7 +60,6 @@ fn a_damaged_document_is_rebuilt_and_logged() {
     for entry in fs::read_dir(ana.log().with_file_name("documents")).unwrap() {
         fs::write(entry.unwrap().path(), "damaged").unwrap();
     }
-    fs::remove_file(ana.log().with_file_name("shown")).unwrap();
     assert_eq!(ana.json(&["result"]), result);
     let log = fs::read_to_string(ana.dir.join("diagnostics.log")).unwrap();
     assert!(log.contains("a stored document is damaged"), "{log}");
@@ -80,6 +79,5 @@ fn a_pipe_in_place_of_a_document_is_not_read() {
         fs::remove_file(&path).unwrap();
         assert!(std::process::Command::new("mkfifo").arg(&path).status().unwrap().success());
     }
-    fs::remove_file(ana.log().with_file_name("shown")).unwrap();
     assert_eq!(ana.json(&["result"]), result);
 }

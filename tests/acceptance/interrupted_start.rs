@@ -77,8 +77,6 @@ fn interrupted_joining_continues_with_the_same_ticket_and_leaves_no_copy_of_the_
     fs::create_dir_all(&joining).unwrap();
     fs::write(joining.join("0123456789abcdef"), &key).unwrap();
     keep_records(&ben, |number| number == 1);
-    // Removes the saved snapshot, which such a device doesn’t have yet.
-    drop(fs::remove_file(ben.log().with_file_name("shown")));
 
     ben.run_online(&["join", &ticket, "--me", "Ben"]);
     drop(online);

@@ -109,6 +109,8 @@ mod portable;
 #[cfg(test)]
 mod question_sets;
 #[cfg(test)]
+mod queued_commands;
+#[cfg(test)]
 mod random_histories;
 #[cfg(test)]
 mod removals;
@@ -136,8 +138,6 @@ mod sheets;
 mod sign_off;
 #[cfg(test)]
 mod sites;
-#[cfg(test)]
-mod snapshot_cache;
 #[cfg(test)]
 mod status_requests;
 #[cfg(test)]

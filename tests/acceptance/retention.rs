@@ -39,7 +39,7 @@ fn a_finished_assessment_is_exported_and_deleted_on_every_device() {
     // Files that earlier processes left beside the log are deleted too.
     let leftover_files = [&team.ana, &team.ben].map(|it| {
         let names =
-            ["shown.new-1", "log.sqlite.damaged-1", "log.sqlite.damaged-1-wal", "log.sqlite.new-1"];
+            ["draft.new-1", "log.sqlite.damaged-1", "log.sqlite.damaged-1-wal", "log.sqlite.new-1"];
         names.map(|name| it.log().with_file_name(name))
     });
     leftover_files.as_flattened().iter().for_each(|it| fs::write(it, "what was said").unwrap());

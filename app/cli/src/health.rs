@@ -213,8 +213,6 @@ impl DoctorCommand {
         if findings.iter().all(|it| it.ok) {
             match CliSession::open(globals, NetworkNeed::NoNetwork).await {
                 Ok(session) => {
-                    // The node may show a cached snapshot. This reads the log on disk.
-                    let refreshed = session.node().refresh().await;
                     let trials = folders::try_restores(&session).await;
                     findings.extend(check_workspaces(&session));
                     findings.extend(check_safety(&session));
@@ -227,7 +225,6 @@ impl DoctorCommand {
                     node_state = session.node_state();
                     // The problems of the folders are among the findings.
                     drop(session.close().await);
-                    findings.extend(refreshed.err().map(|err| unreadable_workspaces(&err.into())));
                 }
                 Err(failure) => findings.push(unreadable_workspaces(&failure)),
             }

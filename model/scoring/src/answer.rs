@@ -168,7 +168,7 @@ impl Answer {
 }
 
 /// One value of an answer, with its author and time.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct AnswerVersion {
     /// The answer; `None` if it was taken back.
     pub answer: Option<Arc<Answer>>,
@@ -192,7 +192,7 @@ impl AnswerVersion {
 }
 
 /// The state of one respondent's answer to one question.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AnswerState {
     /// The current value, which counts: the latest in the document's total order.
     pub now: AnswerVersion,

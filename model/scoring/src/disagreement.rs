@@ -5,7 +5,6 @@ mod perception;
 use std::collections::BTreeSet;
 
 pub use perception::{GroupBy, GroupPerception, GroupView, QuestionDifference, compare_groups};
-use serde::Serialize;
 
 use crate::{
     answer::AnswerValue,
@@ -21,7 +20,7 @@ use crate::{
 };
 
 /// Answers of several respondents to one question.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct Disagreement {
     pub question: NodeId,
     /// Its dimension.
@@ -74,7 +73,7 @@ impl Disagreement {
 }
 
 /// Level chosen by one respondent.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct RespondentChoice {
     pub member: MemberId,
     pub option: OptionId,

@@ -250,7 +250,7 @@ impl fmt::Debug for FileRef {
     }
 }
 
-/// Binary formats are used for snapshots that stay on this device and contain the stored text. JSON contains the
+/// Binary formats are hashed for fingerprints, and contain the stored text. JSON contains the
 /// printed text, without the key.
 impl Serialize for Evidence {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {

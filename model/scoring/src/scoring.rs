@@ -66,10 +66,9 @@ pub fn score_review(framework: &Framework, inputs: &ScoringInputs) -> ReviewOutc
 pub type QuestionAnswers = BTreeMap<MemberId, Arc<Answer>>;
 
 /// Everything a result depends on besides the framework.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ScoringInputs {
-    /// Answers by question. They aren't serialized because they can be read from the lanes of the review.
-    #[serde(skip)]
+    /// Answers by question.
     pub answers: BTreeMap<NodeId, Arc<QuestionAnswers>>,
     /// Agreed answers.
     pub agreed: BTreeMap<NodeId, AnswerValue>,

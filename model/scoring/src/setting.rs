@@ -109,7 +109,7 @@ pub struct AuthoredSetting<T> {
 }
 
 /// The effective setting, with the values that were set concurrently.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EffectiveSetting<T> {
     /// The current value, which counts.
     pub now: AuthoredSetting<T>,
@@ -128,7 +128,7 @@ impl<T> EffectiveSetting<T> {
 }
 
 /// Everything that is set for a review.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ReviewSettings {
     /// Baselines that narrow the framework.
     pub baselines: Option<EffectiveSetting<BTreeSet<Name>>>,

@@ -2,13 +2,11 @@
 //!
 //! The sentences are written elsewhere, in the language of the reader.
 
-use serde::{Deserialize, Serialize};
-
 use super::op::{Role, WorkDecision};
 use crate::time::Date;
 
 /// An operation as people read it. It may have been rejected; the history line says so.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HistoryEvent {
     /// Name of the author, if known.
     pub who: Option<String>,
@@ -16,7 +14,7 @@ pub struct HistoryEvent {
 }
 
 /// Kind of an event. Strings are the names and titles of what the variant mentions, in that order; `None` if unknown.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum EventKind {
     /// Founded the workspace of this name.
     Founded(String),
@@ -160,7 +158,7 @@ pub enum EventKind {
 }
 
 /// Item whose name was corrected, from the author's point of view.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RenamedItem {
     Workspace,
     /// The author.
@@ -177,7 +175,7 @@ pub enum RenamedItem {
 }
 
 /// Description of an invitation for people, who never see its id.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum InviteDescription {
     /// The invitation is unknown.
     Somebody,
@@ -190,7 +188,7 @@ pub enum InviteDescription {
 }
 
 /// A shortened list of names: the `first` few, and how many `more` there are.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct NameSummary {
     /// At most three names.
     pub first: Vec<String>,

@@ -47,7 +47,7 @@ impl ControlEntry {
 }
 
 /// An operation that took effect, with its author.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct AuthoredOperation {
     /// Id of the envelope that carried it.
     pub op: EnvelopeId,

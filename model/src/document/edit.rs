@@ -135,7 +135,7 @@ pub(super) struct EditContent {
 }
 
 /// Reason why a received edit can't be applied to its document.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum EditError {
     /// It follows an edit that is not here yet. It can be applied once that one is.
     Missing(EditId),

@@ -17,7 +17,7 @@ use crate::{
 };
 
 /// A change of a review since it was signed.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ReviewChange {
     /// The counted answer of a member.
     Answer { question: NodeId, member: MemberId },

@@ -35,7 +35,7 @@ pub enum ConflictSubject {
 }
 
 /// One of several values that were written concurrently.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ConflictingValue {
     pub content: ConflictContent,
     /// Author, or the member who recorded a guest's answer; `None` if unknown.
@@ -60,7 +60,7 @@ impl ConflictingValue {
 }
 
 /// The content of a value; `None` if it removes the previous one.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ConflictContent {
     /// One person's answer.
     Answer(Option<Answer>),

@@ -1,7 +1,5 @@
 //! Corrections of finished reviews, and their effect on the rest of the series.
 
-use serde::{Deserialize, Serialize};
-
 use super::{Review, Workspace};
 use crate::{
     ids::{AssessmentId, MemberId},
@@ -9,7 +7,7 @@ use crate::{
 };
 
 /// The beginning of a new revision of a review.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Correction {
     pub by: MemberId,
     /// Time, as claimed.

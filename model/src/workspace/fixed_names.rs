@@ -5,13 +5,11 @@
 
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Serialize};
-
 use super::{Member, Review, Workspace};
 use crate::ids::MemberId;
 
 /// Names and titles as the first signer knew them, or else the member who closed the review.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FixedNames {
     pub people: BTreeMap<MemberId, FixedPerson>,
     /// Name of the workspace, title and scope of the assessment, and title of the review.
@@ -19,7 +17,7 @@ pub struct FixedNames {
 }
 
 /// Name and team of a member in a signed or closed review.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FixedPerson {
     pub name: String,
     /// `None` if the member had no team. The review then uses the team that they are given later.

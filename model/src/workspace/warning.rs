@@ -2,8 +2,6 @@
 
 mod envelope_flaw;
 
-use serde::{Deserialize, Serialize};
-
 pub use self::envelope_flaw::{EnvelopeFlaw, PackFlaw};
 use super::ReviewAlarm;
 use crate::{
@@ -18,7 +16,7 @@ use crate::{
 };
 
 /// A warning. Members are given by name; `None` stands for an unknown person.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Warning {
     /// Owners contradict each other.
     Dispute(Dispute),
@@ -110,7 +108,7 @@ pub enum Warning {
 }
 
 /// Work that one member wrote or recorded without knowing of a removal or demotion.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LateWork {
     pub member: MemberId,
     pub name: String,
@@ -174,7 +172,7 @@ impl Warning {
 }
 
 /// Reason why a change of a lane or board never counts.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ChangeRefusal {
     /// These are the answers of another member.
     ForeignLane,
@@ -187,7 +185,7 @@ pub enum ChangeRefusal {
 }
 
 /// Reason why this device left a workspace.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum DeviceExit {
     /// Its member left.
     Left,
@@ -196,6 +194,3 @@ pub enum DeviceExit {
     /// The device alone was revoked; its member may have others.
     Revoked,
 }
-
-#[cfg(test)]
-mod tests;

@@ -84,7 +84,7 @@ pub struct FileStore {
 }
 
 /// Listing of the folder of attached files.
-#[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct StoredFiles {
     /// Files that have their final name, with their size on disk. Their content isn't verified.
     pub complete: BTreeMap<FileId, u64>,

@@ -1,10 +1,8 @@
 //! The task that owns every workspace. It receives commands, network events and ticks.
 //!
-//! Reading a log takes time, so a workspace is in one of four states:
+//! Reading a log takes time, so a workspace is in one of three states:
 //!
-//! - *cached*: shown from the snapshot that the last run saved. Its log is read when a command or the network needs it,
-//!   or when another process changes the log.
-//! - *loading*: it has no usable snapshot, and can't be shown until its log is read.
+//! - *loading*: it can't be shown until its log is read.
 //! - *open*: its log is read.
 //! - *failed to open*: it is damaged, or locked with a passphrase.
 
@@ -38,7 +36,6 @@ use super::{
     open_workspace::OpenWorkspace,
     opening,
     pending_replies::send_reply,
-    snapshot_cache::{self, CachedWorkspace},
     state::{NodeEvent, NodeState, UnopenedWorkspace},
     unfinished::UnfinishedStep,
     workspace_dir::WorkspaceDir,
@@ -57,8 +54,6 @@ const MAX_BATCH: usize = 512;
 pub(super) struct NodeActor {
     context: NodeContext,
     open_workspaces: BTreeMap<WorkspaceId, OpenWorkspace>,
-    /// Cached snapshots of the workspaces whose logs aren't read yet.
-    cached_workspaces: BTreeMap<WorkspaceId, CachedWorkspace>,
     failed_to_open: Vec<UnopenedWorkspace>,
     other_formats: Vec<(PathBuf, OtherFormat)>,
     /// Failed deletions of key copies and mail drafts. Open workspaces keep their other unfinished steps.
@@ -78,7 +73,7 @@ pub(super) struct NodeActor {
 }
 
 impl NodeActor {
-    /// Reads the cached snapshots of the data directory. [`Self::run`] reads the logs.
+    /// Counts the workspaces in the data directory. [`Self::run`] reads the logs.
     pub(super) fn open(
         options: NodeOptions,
         state_sender: watch::Sender<Arc<NodeState>>,
@@ -93,7 +88,6 @@ impl NodeActor {
             proxy: ProxyUrl::read_setting(&options.data_dir),
             context: NodeContext { options, started: Instant::now(), messages, events },
             open_workspaces: BTreeMap::new(),
-            cached_workspaces: BTreeMap::new(),
             failed_to_open: Vec::new(),
             unfinished: Vec::new(),
             folder_requests: Vec::new(),
@@ -103,14 +97,7 @@ impl NodeActor {
             tasks: JoinSet::new(),
             last_tick: clock::now(),
         };
-        for dir in actor.workspace_dirs()? {
-            match CachedWorkspace::read_file(&dir, actor.context.options.mode) {
-                Some(cached) => {
-                    drop(actor.cached_workspaces.insert(cached.synced.workspace.id, cached));
-                }
-                None => actor.loading_count = actor.loading_count.saturating_add(1),
-            }
-        }
+        actor.loading_count = actor.workspace_dirs()?.len();
         actor.load_folder_requests();
         actor.remove_old_mail_drafts();
         actor.publish_state();
@@ -127,49 +114,16 @@ impl NodeActor {
             .map_err(|source| CommandError::DataDir { path: path.clone(), source })
     }
 
-    /// Reads the logs of the workspaces that are shown from cached snapshots. If the data directory can't be listed,
-    /// the snapshots stay, and a later call tries again.
-    fn open_cached_workspaces(&mut self) {
-        if self.cached_workspaces.is_empty() {
-            return;
-        }
-        // Taken out first, because `load_workspaces` skips the workspaces in this field.
-        let cached = std::mem::take(&mut self.cached_workspaces);
-        if let Err(err) = self.load_workspaces(&cached) {
-            tracing::warn!(%err, "workspaces can't be opened");
-            self.cached_workspaces = cached;
-            return;
-        }
-        for (id, CachedWorkspace { dir, synced, .. }) in cached {
-            // The file would go stale, and could outlive data that is destroyed later. `stop` writes a new one.
-            snapshot_cache::remove_file(&dir);
-            if let Some(open) = self.open_workspaces.get_mut(&id) {
-                open.reuse_snapshot(&synced.workspace);
-            }
-        }
-        self.publish_state();
-    }
-
-    /// Reads the log of every workspace on disk that is neither open nor in `self.cached_workspaces`, and forgets open
-    /// workspaces whose log was deleted.
-    ///
-    /// If a workspace has an entry in `reusable_snapshots`, its reviews are taken from there, which is faster
-    /// than decrypting them again.
-    fn load_workspaces(
-        &mut self,
-        reusable_snapshots: &BTreeMap<WorkspaceId, CachedWorkspace>,
-    ) -> Result<(), CommandError> {
+    /// Reads the log of every workspace on disk that isn't open, and forgets open workspaces whose log was deleted.
+    fn load_workspaces(&mut self) -> Result<(), CommandError> {
         let dirs = self.workspace_dirs()?;
         self.failed_to_open.clear();
         for dir in dirs {
-            let is_cached = self.cached_workspaces.values().any(|it| it.dir == dir);
-            if is_cached || self.open_workspaces.values().any(|it| it.dir == dir) {
+            if self.open_workspaces.values().any(|it| it.dir == dir) {
                 continue;
             }
-            let saved =
-                reusable_snapshots.get(&dir.workspace()).and_then(CachedWorkspace::saved_reviews);
             let opened = Identity::load(&dir.key_path()).map_err(CommandError::from);
-            let opened = opened.and_then(|it| opening::open_workspace(&dir, it, saved));
+            let opened = opened.and_then(|it| opening::open_workspace(&dir, it));
             match opened.and_then(|it| OpenWorkspace::new(dir.clone(), it, self.context.clone())) {
                 Ok(open) => drop(self.open_workspaces.insert(open.id(), open)),
                 Err(err) => {
@@ -194,7 +148,7 @@ impl NodeActor {
     /// Runs until it is told to stop.
     pub(super) async fn run(mut self, mut requests: mpsc::Receiver<NodeRequest>) {
         if self.loading_count > 0 {
-            if let Err(err) = self.load_workspaces(&BTreeMap::new()) {
+            if let Err(err) = self.load_workspaces() {
                 // `NodeHandle::refresh` tries again.
                 tracing::warn!(%err, "workspaces can't be opened");
             }
@@ -202,7 +156,6 @@ impl NodeActor {
             self.publish_state();
         }
         if self.context.options.network {
-            self.open_cached_workspaces();
             self.start_networks().await;
         }
         let mut ticker = tokio::time::interval(TICK);
@@ -219,11 +172,7 @@ impl NodeActor {
                         self.stop().await;
                         return send_reply(reply_sender, Ok(()));
                     }
-                    Some(NodeRequest::Run(job)) => {
-                        self.open_cached_workspaces();
-                        job(&mut self).await;
-                    }
-                    Some(NodeRequest::RunCached(job)) => job(&mut self).await,
+                    Some(NodeRequest::Run(job)) => job(&mut self).await,
                 },
                 Some(message) = self.message_receiver.recv() => {
                     self.handle_message(message);
@@ -259,9 +208,6 @@ impl NodeActor {
     }
 
     async fn on_tick(&mut self, ticks: u64) {
-        if !self.cached_workspaces.values().all(CachedWorkspace::is_current) {
-            self.open_cached_workspaces();
-        }
         if ticks.is_multiple_of(TICKS_PER_CLEAN_UP) {
             self.remove_old_mail_drafts();
             self.retry_unfinished_steps();
@@ -286,12 +232,10 @@ impl NodeActor {
     pub(super) fn publish_state(&mut self) {
         self.note_request_folders();
         self.open_workspaces.values_mut().for_each(OpenWorkspace::process_changes);
-        let cached = self.cached_workspaces.iter().map(|(id, it)| (*id, Arc::clone(&it.synced)));
         let current = self.open_workspaces.iter().map(|(id, it)| (*id, Arc::clone(&it.synced)));
-        let workspaces = cached.chain(current).collect();
         let of_open = self.open_workspaces.values().flat_map(|it| &it.unfinished);
         let state = NodeState {
-            workspaces,
+            workspaces: current.collect(),
             unopened: self.failed_to_open.clone(),
             other_formats: self.other_formats.clone(),
             proxy: self.proxy.clone(),
@@ -327,19 +271,13 @@ impl NodeActor {
         }
     }
 
-    /// Closes all workspaces, and stores their snapshots for the next start.
+    /// Closes all workspaces, and stores their documents for the next start.
     async fn stop(&mut self) {
         self.tasks.shutdown().await;
         for (_, mut open) in std::mem::take(&mut self.open_workspaces) {
             open.stop_network().await;
             open.seal_if_key_is_protected();
-            let (dir, snapshot) = (open.dir.clone(), open.prepare_snapshot());
             open.store_documents();
-            // Closed before the snapshot is written: that records the state of the log's file, which closing changes.
-            drop(open);
-            if let Some(Err(err)) = snapshot.map(|it| it.write_file(&dir)) {
-                tracing::debug!(%err, "no snapshot is stored for the next start");
-            }
         }
     }
 }

@@ -11,12 +11,11 @@ use muster_model::{
     ids::MemberId,
     workspace::{Member, Review, ReviewState, Workspace},
 };
-use serde::{Deserialize, Serialize};
 
 use super::state::{PeerDevice, SyncedWorkspace};
 
 /// Whereabouts of the user's submission in one review.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Delivery {
     /// The facilitator or owner who has it or should get it; the user, if they have that role.
     pub facilitator: MemberId,
@@ -24,7 +23,7 @@ pub struct Delivery {
 }
 
 /// Stage of a submission. If several hold, the last one in this list is named.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DeliveryStage {
     /// It is on the user's own devices only.
     Saved,

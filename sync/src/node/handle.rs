@@ -48,8 +48,6 @@ type Job = Box<dyn for<'a> FnOnce(&'a mut NodeActor) -> ActorFuture<'a, ()> + Se
 pub(super) enum NodeRequest {
     /// Runs a job once all logs are read.
     Run(Job),
-    /// Runs a job that needs no log, so that workspaces can still be shown from their cached snapshots.
-    RunCached(Job),
     Stop(ReplySender<()>),
 }
 
@@ -230,7 +228,7 @@ impl NodeHandle {
 
     /// Removes the mail drafts of all workspaces before their time is over.
     pub async fn remove_mail_drafts(&self) -> Result<(), CommandError> {
-        self.run_cached(NodeActor::remove_mail_drafts).await
+        self.run(|actor| actor.remove_mail_drafts()).await
     }
 
     /// Checks every signature again, and rebuilds every view from the log. Damaged files in its folders are replaced.
@@ -286,12 +284,12 @@ impl NodeHandle {
         workspace: WorkspaceId,
         draft: Vec<u8>,
     ) -> Result<(), CommandError> {
-        self.run_cached(move |actor| actor.save_draft(workspace, &draft)).await
+        self.run(move |actor| actor.save_draft(workspace, &draft)).await
     }
 
     /// Returns the text that [`Self::save_draft`] stored; empty if there is none.
     pub async fn read_draft(&self, workspace: WorkspaceId) -> Result<Vec<u8>, CommandError> {
-        self.run_cached(move |actor| actor.read_draft(workspace)).await
+        self.run(move |actor| actor.read_draft(workspace)).await
     }
 }
 
@@ -838,17 +836,6 @@ impl NodeHandle {
         begin: impl FnOnce(&mut NodeActor, ReplySender<T>) + Send + 'static,
     ) -> Result<T, CommandError> {
         self.request(|reply_sender| NodeRequest::Run(job(|actor| begin(actor, reply_sender)))).await
-    }
-
-    /// Runs `work`, which needs no log and changes nothing in the published state.
-    async fn run_cached<T: Send + 'static>(
-        &self,
-        work: impl FnOnce(&NodeActor) -> Result<T, CommandError> + Send + 'static,
-    ) -> Result<T, CommandError> {
-        self.request(|reply_sender| {
-            NodeRequest::RunCached(job(|actor| send_reply(reply_sender, work(actor))))
-        })
-        .await
     }
 
     /// Sends a request to the node's task, and waits for the reply.

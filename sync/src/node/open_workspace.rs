@@ -52,7 +52,6 @@ use super::{
     local_values,
     opening::OpenedReplica,
     pending_replies::PendingReplies,
-    snapshot_cache::{LogEnd, PendingSnapshot},
     state::{FileAvailability, NodeEvent, SyncState, SyncedWorkspace},
     unfinished::{StepKind, UnfinishedStep},
     workspace_dir::WorkspaceDir,
@@ -60,7 +59,7 @@ use super::{
 use crate::{
     engine::{files::FileInput, peers::PeerInput, session::SessionInput},
     files::{FileStore, WorkspaceFiles},
-    identity::{Identity, KeyProtection},
+    identity::Identity,
     net::{JoinRateLimiter, NetworkPolicy},
     receipt::Receipt,
     replica::{JoinRequest, Replica, Sealing, VerifyProblem, WriteError},
@@ -239,16 +238,6 @@ impl OpenWorkspace {
 
     pub(super) fn id(&self) -> WorkspaceId {
         self.replica.workspace()
-    }
-
-    /// Replaces the current snapshot by the cached `snapshot` if they are equal. The window compares snapshots by
-    /// pointer, so this keeps the results that it has already computed.
-    pub(super) fn reuse_snapshot(&mut self, snapshot: &Visible) {
-        if self.workspace == *snapshot.unredacted() {
-            self.workspace = Arc::clone(snapshot.unredacted());
-            Arc::make_mut(&mut self.synced).workspace = snapshot.clone();
-            self.synced = Arc::new(self.current_state());
-        }
     }
 
     pub(super) fn warn(&self, sentence: impl Into<String>) {
@@ -538,37 +527,6 @@ impl OpenWorkspace {
         {
             tracing::info!(%err, "no documents are stored for the next start");
         }
-    }
-
-    /// Returns the snapshot to cache for the next start. `None` if the next start has to read the log anyway: it was
-    /// repaired, is read-only, provisional, under a passphrase or unreadable, has unfinished steps, or another process changed it.
-    pub(super) fn prepare_snapshot(&mut self) -> Option<PendingSnapshot> {
-        // Nothing may be shown before a passphrase is entered. With the keychain, the snapshot speeds up the unlocking.
-        let protection = KeyProtection::of_file(&self.dir.key_path()).ok()?;
-        let is_protected = protection == KeyProtection::Passphrase;
-        if self.read_only.is_some()
-            || self.repair_notice.is_some()
-            || is_protected
-            || self.replica.is_provisional()
-            || !self.unfinished.is_empty()
-        {
-            return None;
-        }
-        let end = LogEnd::read_end(&self.dir).ok()?;
-        // Another process may have written to the log just before.
-        if self.replica.has_external_changes().ok()? {
-            return None;
-        }
-        self.update_snapshot();
-        if self.replica.lacks_document() {
-            return None;
-        }
-        let mut synced = self.current_state();
-        // The override and the network problem of this run don't apply to the next.
-        synced.sync.mode = self.settings.mode;
-        synced.sync.network_problem = None;
-        synced.sync.is_copy_online = false;
-        Some(PendingSnapshot { synced, key: self.replica.identity().local_key(), end })
     }
 
     /// Returns the status of every file that an answer refers to.

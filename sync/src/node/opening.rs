@@ -8,7 +8,7 @@ use super::{command::CommandError, workspace_dir::WorkspaceDir};
 use crate::{
     envelope::{SealedEnvelope, VerifiedEnvelope},
     identity::Identity,
-    replica::{DocumentStorage, Replica, SavedReviews},
+    replica::{DocumentStorage, Replica},
     store::{self, EnvelopeStore as _, SqliteStore, StoreError, disk, folder},
 };
 
@@ -19,12 +19,11 @@ pub(super) struct OpenedReplica {
     pub(super) read_only: Option<String>,
 }
 
-/// Opens the workspace in `dir` with the keys in `identity`. `saved` holds the reviews of the last run's snapshot,
-/// which then needn't be decrypted again. A damaged log is repaired, and one that can't be written is opened read-only.
+/// Opens the workspace in `dir` with the keys in `identity`.
+/// A damaged log is repaired, and one that can't be written is opened read-only.
 pub(super) fn open_workspace(
     dir: &WorkspaceDir,
     identity: Identity,
-    saved: Option<SavedReviews>,
 ) -> Result<OpenedReplica, CommandError> {
     let log = dir.log_path();
     let (mut repair_notice, mut read_only) = (None, None);
@@ -49,13 +48,10 @@ pub(super) fn open_workspace(
         Err(err) => return Err(err.into()),
     };
     let store = Box::new(store.with_local_key(identity.local_key()));
-    // `saved` refers to row numbers, which a repair changes.
-    let saved = saved.filter(|_| repair_notice.is_none());
     let read_rows = Arc::new(move |rows: &[u64]| SqliteStore::read_rows(&log, rows));
     let source = DocumentStorage {
         folder: dir.folder().join("documents"),
         read_rows,
-        saved,
         max_loaded_edits: 5_000,
     };
     let mut replica = Replica::open_stored(dir.workspace(), identity, store, source)?;
@@ -133,7 +129,7 @@ pub(super) fn replace_locked_key(
     folder::write_durably(&dir.locked_key_path(), &old_key).map_err(unusable)?;
     SqliteStore::replace_with(&dir.log_path(), &valid, &store::SalvagedLog::default())?;
     identity.set_passphrase(&dir.key_path(), None)?;
-    open_workspace(dir, identity, None)
+    open_workspace(dir, identity)
 }
 
 /// Creates the folder of a new or joined workspace, with its first records. The folder is prepared under another name
@@ -161,7 +157,7 @@ pub(super) fn create_workspace(
     disk::rename(new.folder(), dir.folder()).map_err(unusable)?;
     folder::sync_folder(dir.folder()).map_err(unusable)?;
     dir.take_over_imported_frameworks().map_err(unusable)?;
-    let mut opened = open_workspace(dir, identity, None)?;
+    let mut opened = open_workspace(dir, identity)?;
     opened.replica.copy_own_records()?;
     Ok(opened)
 }

@@ -147,7 +147,7 @@ impl SyncedWorkspace {
 }
 
 /// Synchronisation state of a workspace. Derived from what peers reported, never from the absence of errors.
-#[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct SyncState {
     pub mode: NetworkMode,
     /// Whether the user chose the mode. Otherwise it is the default.
@@ -206,7 +206,7 @@ impl SyncState {
 }
 
 /// State of a shared folder or a backup.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FolderStatus {
     /// The folder that the user chose, as an absolute path.
     pub path: PathBuf,
@@ -228,7 +228,7 @@ pub struct FolderStatus {
 }
 
 /// Precautions against the loss or theft of this device.
-#[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct SafetyState {
     /// Protection of the key file, as it is on disk now.
     pub key: KeyProtection,
@@ -255,7 +255,7 @@ pub enum SafetyStep {
 }
 
 /// Places that have a file which an answer refers to.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FileAvailability {
     /// Status on this device.
     pub status: FileStatus,
@@ -264,7 +264,7 @@ pub struct FileAvailability {
 }
 
 /// Sync status of another device in the workspace, which may also be one of the user's own.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PeerDevice {
     pub member: MemberId,
     /// Whether it is connected to this device now.

@@ -132,12 +132,12 @@ impl WorkspaceDir {
         fs::remove_dir_all(&self.folder).or_else(folder::ignore_missing)
     }
 
-    /// Removes files beside the log that may still contain destroyed content: logs that were put aside, the cached
-    /// snapshot, files that an interrupted process was writing, and requests to guests, which quote their earlier answers.
+    /// Removes files beside the log that may still contain destroyed content: logs that were put aside,
+    /// files that an interrupted process was writing, and requests to guests, which quote their earlier answers.
     /// Tries all of them, and returns the failures.
     pub(super) fn remove_copies(&self) -> Vec<UnfinishedStep> {
-        const PREFIXES: [&str; 5] =
-            [MERGED, "log.sqlite.damaged-", "log.sqlite.new-", "shown", "draft.new-"];
+        const PREFIXES: [&str; 4] =
+            [MERGED, "log.sqlite.damaged-", "log.sqlite.new-", "draft.new-"];
         let failed = |path, err: io::Error| {
             UnfinishedStep::new(self.workspace, StepKind::DeleteDestroyedFiles, path, &err)
         };
@@ -194,11 +194,6 @@ impl WorkspaceDir {
 
     pub(super) fn log_path(&self) -> PathBuf {
         self.folder.join("log.sqlite")
-    }
-
-    /// File of the cached snapshot, which is shown until the log is read.
-    pub(super) fn snapshot_path(&self) -> PathBuf {
-        self.folder.join("shown")
     }
 
     /// File of the draft: text that is typed and not saved yet.

@@ -1,10 +1,7 @@
 //! State of the connection to a relay, and the steps at which it can fail.
 
-use serde::{Deserialize, Serialize};
-
 /// State of this device's connection to its relay.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum RelayStatus {
     /// The mode uses no relay, or this process doesn't run the network.
     #[default]
@@ -46,8 +43,7 @@ impl RelayStep {
 }
 
 /// Reason why there is no connection to a relay.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RelayProblem {
     /// No name server knows the relay, or none answers.
     Name,

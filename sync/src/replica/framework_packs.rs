@@ -44,8 +44,6 @@ pub(super) enum ReceivedPack {
 pub(super) struct PackParts {
     /// Parts by their numbers, for each pack and total number of parts.
     parts: BTreeMap<(FrameworkHash, u16), BTreeMap<u16, Vec<u8>>>,
-    /// Frameworks that an earlier run has checked. Their packs needn't be parsed again.
-    pub(super) checked: BTreeMap<FrameworkHash, Arc<Framework>>,
 }
 
 impl PackParts {
@@ -68,11 +66,6 @@ impl PackParts {
         }
         let canonical = parts.values().map(Vec::as_slice).collect::<Vec<_>>().concat();
         self.parts.remove(&key);
-        if let Some(it) =
-            self.checked.get(&part.pack).filter(|it| it.canonical_bytes() == canonical)
-        {
-            return Ok(ReceivedPack::Readable(Arc::clone(it)));
-        }
         match crypto.read_pack(&canonical) {
             Ok(it) if it.hash() == part.pack => Ok(ReceivedPack::Readable(it)),
             _ if framework::canonical::hash(&canonical) == part.pack => {

@@ -48,7 +48,7 @@ const DISCARDED_CODE: &str = "discarded-code";
 const NO_PROOF: &str = "the proof that you hold the recovery code does not hold";
 
 /// The user's access to the current recovery code, and so to their backups.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum CodeAccess {
     /// It was made or entered on this device.
     #[default]

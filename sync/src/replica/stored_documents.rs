@@ -18,10 +18,7 @@ use muster_model::{
     control::fold::ReviewRecord,
     document::{DocumentKind, SharedDocument},
     ids::{EnvelopeId, StreamId, WorkspaceId},
-    workspace::{
-        Workspace,
-        views::{DocumentChange, DocumentSource},
-    },
+    workspace::views::{DocumentChange, DocumentSource},
 };
 use rayon::prelude::*;
 
@@ -43,26 +40,14 @@ const LANES_AT_ONCE: usize = 10;
 /// Function that reads the given rows of the log, through a database connection of its own. The rows are ascending.
 pub type ReadRows = Arc<dyn Fn(&[u64]) -> Result<Vec<StoredRecord>, StoreError> + Send + Sync>;
 
-/// The places from which documents and reviews are read.
+/// The places from which documents are read.
 #[expect(missing_debug_implementations, reason = "a function has no useful form")]
 pub struct DocumentStorage {
     /// Folder of the stored documents. It is created when needed.
     pub folder: PathBuf,
     pub read_rows: ReadRows,
-    /// Snapshot of an earlier run, from which unchanged reviews can be taken.
-    pub saved: Option<SavedReviews>,
     /// Number of applied edits above which documents are stored and unloaded. An edit takes about 2 KB.
     pub max_loaded_edits: usize,
-}
-
-/// Saved snapshot of an earlier run.
-#[derive(Debug)]
-pub struct SavedReviews {
-    pub workspace: Arc<Workspace>,
-    /// Row of the last record in the log at that time.
-    pub last_row: u64,
-    /// Number of unsent edits at that time. It only grows while the last row stays the same.
-    pub unsent: usize,
 }
 
 /// The envelopes of a lane or board in the log.
@@ -159,17 +144,8 @@ impl Replica {
         }
     }
 
-    /// Returns whether a document could not be read in this run, so that the snapshot may lack answers.
-    pub fn lacks_document(&self) -> bool {
-        self.state.lacks_document()
-    }
-
     /// Reads the log in the two passes that the module documentation describes.
     pub(super) fn read_log_in_two_passes(&mut self) -> Result<(), StoreError> {
-        let saved = self.storage.as_mut().and_then(|it| it.saved.take());
-        if let Some(saved) = &saved {
-            self.state.packs.checked.clone_from(&saved.workspace.frameworks);
-        }
         self.state.is_first_pass = self.storage.is_some();
         self.read_log()?;
         self.state.is_first_pass = false;
@@ -183,16 +159,6 @@ impl Replica {
                 .is_some_and(|(header, _)| self.use_stored(*it, header, &source))
         });
 
-        let is_current = |saved: &SavedReviews| {
-            saved.last_row == self.state.last_row && saved.unsent == self.unsent_edits()
-        };
-        if let Some(saved) = saved.filter(is_current) {
-            self.apply_streams(&reader, &Vec::from_iter(unread))?;
-            let is_readable = self.lanes_with_keys();
-            let views = &mut self.state.views;
-            views.restore_reviews(&saved.workspace, &is_readable);
-            return Ok(());
-        }
         // In the order of the reviews, so that few of them have to be computed again after each step.
         let of_reviews = self.control().reviews.values().flat_map(|it| streams_of(it));
         let mut streams: Vec<StreamId> = of_reviews.filter(|it| unread.remove(it)).collect();

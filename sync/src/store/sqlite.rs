@@ -118,19 +118,6 @@ impl SqliteStore {
         salvage::replace_damaged_log(path, &new)
     }
 
-    /// Returns the row of the last record of the log at `path`, 0 if it has none. Nothing is checked.
-    pub(crate) fn last_row(path: &Path) -> Result<u64, StoreError> {
-        let db = file::open_read_only(path)?;
-        let last: Option<i64> =
-            db.query_row("SELECT max(row) FROM envelope", [], |row| row.get(0))?;
-        Ok(last.and_then(|it| u64::try_from(it).ok()).unwrap_or(0))
-    }
-
-    /// Returns the number of unsent edits in the log at `path`. Nothing is checked.
-    pub(crate) fn count_unsent(path: &Path) -> Result<usize, StoreError> {
-        Ok(unsent::read_records(&file::open_read_only(path)?)?.len())
-    }
-
     /// Reads some rows of the log at `path`, which may be open for writing. Nothing is checked.
     pub(crate) fn read_rows(path: &Path, rows: &[u64]) -> Result<Vec<StoredRecord>, StoreError> {
         let mut log = Self::new(file::open_read_only(path)?)?;

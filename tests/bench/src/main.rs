@@ -68,36 +68,27 @@ fn print_muster(size: Size) -> f64 {
     let folder = tempfile::tempdir().unwrap();
     let path = |run: usize| folder.path().join(run.to_string()).to_str().unwrap().to_owned();
     let start = |run| run_in_child_process::<StartMeasurement>(&["start", &path(run)]);
-    // The first start has only the log. The second also has the stored documents, and the third the snapshot.
+    // The first start has only the log. The second also has the stored documents.
     let cold_starts: Vec<StartMeasurement> = (0..RUNS)
         .map(|run| {
             workspace.install(Path::new(&path(run)));
             start(run)
         })
         .collect();
-    let stored_starts: Vec<StartMeasurement> = (0..RUNS)
-        .map(|run| {
-            workspace.remove_snapshot(Path::new(&path(run)));
-            start(run)
-        })
-        .collect();
-    let cached_starts: Vec<StartMeasurement> = (0..RUNS).map(start).collect();
+    let stored_starts: Vec<StartMeasurement> = (0..RUNS).map(start).collect();
 
     println!("\n## {size}\n\n| | median (least–most) |\n|---|---|");
     let print_row = |what: &str, sample: Sample| println!("| {what} | {sample} |");
     let of_starts = |all: &[StartMeasurement], value: fn(&StartMeasurement) -> f64| {
         all.iter().map(value).collect()
     };
-    print_row("start to the result, ms", of_starts(&cached_starts, |it| it.shown));
-    print_row("start until an answer can be saved, ms", of_starts(&cached_starts, |it| it.open));
+    print_row("start to the result, ms", of_starts(&stored_starts, |it| it.shown));
     print_row("start from the log alone, ms", of_starts(&cold_starts, |it| it.shown));
-    print_row("memory with the result shown, MB", of_starts(&cached_starts, |it| it.memory_shown));
-    print_row("memory with the log read, MB", of_starts(&cached_starts, |it| it.memory_open));
+    print_row("memory with the result shown, MB", of_starts(&stored_starts, |it| it.memory));
     print_row(
         "memory after a start from the log alone, MB",
-        of_starts(&cold_starts, |it| it.memory_open),
+        of_starts(&cold_starts, |it| it.memory),
     );
-    print_row("start from the stored documents, ms", of_starts(&stored_starts, |it| it.shown));
     let alone: Vec<AloneMeasurement> =
         (0..RUNS).map(|run| run_in_child_process(&["alone", &path(run)])).collect();
     let of_alone = |value: fn(&AloneMeasurement) -> f64| alone.iter().map(value).collect();

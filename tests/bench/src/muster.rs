@@ -55,10 +55,7 @@ macro_rules! measurement {
 pub struct StartMeasurement {
     /// Until the result of the current review is there.
     pub shown: f64,
-    pub memory_shown: f64,
-    /// Until the log is read and work can begin.
-    pub open: f64,
-    pub memory_open: f64,
+    pub memory: f64,
 }
 measurement!(StartMeasurement);
 
@@ -140,18 +137,13 @@ pub fn measure_start(data_dir: &Path) -> StartMeasurement {
         let node = node::start_node(offline_options(data_dir)).await.unwrap();
         let workspace = current_workspace(&node).unwrap();
         let review = current_review(&workspace);
-        let (shown, memory_shown) = (started_at.elapsed(), memory_mb());
+        let (shown, memory) = (started_at.elapsed(), memory_mb());
         let questions = workspace.framework_of(review).unwrap().questions().len();
         assert!(review.lanes.values().all(|it| it.counted.len() == questions));
-        drop(workspace);
-        node.refresh().await.unwrap();
-        let (open, memory_open) = (started_at.elapsed(), memory_mb());
         node.stop().await;
         StartMeasurement {
             shown: milliseconds(shown),
-            memory_shown,
-            open: milliseconds(open),
-            memory_open,
+            memory,
         }
     })
 }

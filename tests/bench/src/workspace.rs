@@ -97,10 +97,6 @@ impl TestWorkspace {
         std::fs::read(&self.log).unwrap().len()
     }
 
-    /// Deletes the snapshot that the last run left in a data directory.
-    pub fn remove_snapshot(&self, data_dir: &Path) {
-        std::fs::remove_file(node::workspace_folder(data_dir, self.id).join("shown")).unwrap();
-    }
 
     /// Puts the workspace into a data directory, with its log and nothing else.
     pub fn install(&self, data_dir: &Path) {

@@ -25,7 +25,7 @@ use muster_sync::{
     envelope::{SealedEnvelope, VerifiedEnvelope},
     identity::Identity,
     replica::{
-        DocumentStorage, FoundingNames, JoinAnswer, JoinRequest, ReadRows, Replica, SavedReviews,
+        DocumentStorage, FoundingNames, JoinAnswer, JoinRequest, ReadRows, Replica,
         WorkspaceFounding, WriteError,
     },
     store::{EnvelopeStore, SqliteStore},
@@ -101,13 +101,6 @@ fn store_in_memory(
     store.append_envelopes(envelopes).expect("an empty store accepts envelopes");
     let disk_fault = FaultTrigger::default();
     (FaultyStore::new(Box::new(store), disk_fault.clone()), disk_fault)
-}
-
-/// Returns what a device keeps for its next start.
-fn save_reviews(snapshot: &Workspace, last_row: u64, unsent: usize) -> SavedReviews {
-    let bytes = snapshot.to_bytes().expect("a snapshot can be written");
-    let workspace = Workspace::from_bytes(&bytes).expect("a snapshot can be read");
-    SavedReviews { workspace: Arc::new(workspace), last_row, unsent }
 }
 
 impl World {
@@ -447,27 +440,18 @@ impl World {
         verified.clone()
     }
 
-    /// Restarts the device `name` with its store, which works again. Reviews are taken from what was shown last, unless
-    /// the store has failed.
+    /// Restarts the device `name` with its store, which works again.
     ///
     /// # Panics
     /// If that fails.
     pub fn reopen(&mut self, name: &str) {
         let Some(device) = self.devices.remove(name) else { return };
-        let Device { name: device_name, mut replica, disk_fault, read_rows, ahead } = device;
+        let Device { name: device_name, replica, disk_fault, read_rows, ahead } = device;
         let (workspace, identity) = (replica.workspace(), replica.identity().clone());
-        let has_failed = disk_fault.has_fired();
         disk_fault.cancel();
-        let snapshot =
-            (!has_failed).then(|| replica.snapshot()).filter(|_| !replica.lacks_document());
-        let unsent = replica.unsent_edits();
         let mut store = replica.close();
         store.rollback().expect("a transaction can be rolled back");
         let records = store.records_after(0, usize::MAX).expect("the log can be read");
-        let last_row = records.last().map_or(0, |it| it.row);
-        // Every third start is one after a crash or an update, without a saved snapshot.
-        let snapshot = snapshot.filter(|_| last_row % 3 != 0);
-        let saved = snapshot.map(|it| save_reviews(&it, last_row, unsent));
         // Lanes are unloaded after a few edits, not after thousands.
         let max_loaded_edits = records.len() % 4;
         let documents = self
@@ -476,7 +460,6 @@ impl World {
         let storage = DocumentStorage {
             folder: documents.path().join(name),
             read_rows: Arc::clone(&read_rows),
-            saved,
             max_loaded_edits,
         };
         let crypto = Arc::clone(&self.crypto);

@@ -28,7 +28,7 @@ impl Framework {
 }
 
 /// Returns the JSON of a pack without the ignored fields. The pack, its nodes and its scales keep theirs as `extra`.
-pub(super) fn without_unknown_fields(bytes: &[u8]) -> serde_json::Result<Vec<u8>> {
+fn without_unknown_fields(bytes: &[u8]) -> serde_json::Result<Vec<u8>> {
     let mut pack: Value = serde_json::from_slice(bytes)?;
     keep_fields_of::<Headline>(pack.get_mut("headline"));
     keep_fields_of::<Barrier>(children(&mut pack, "barriers"));

@@ -5,8 +5,6 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-use serde::Serialize;
-
 use super::{
     AnswerChange, Exact, ScoringInputs, Tier, leave_one_out,
     trial::{Trial, TrialChanges, TrialQuestion},
@@ -23,7 +21,7 @@ const MAX_MARGIN: usize = 3;
 const MAX_DIMENSIONS: usize = 10;
 
 /// Reasons to doubt a result. The default has none.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Firmness {
     pub margin: Option<NarrowMargin>,
     pub agreements: Option<DecisiveAgreements>,
@@ -32,7 +30,7 @@ pub struct Firmness {
 }
 
 /// A few answers that would give a lower tier if each were one level lower.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NarrowMargin {
     /// One to three changes.
     pub changes: Vec<AnswerChange>,
@@ -41,7 +39,7 @@ pub struct NarrowMargin {
 }
 
 /// Agreed answers without which the tier would be another. Those to questions that no person answered are kept.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DecisiveAgreements {
     /// Questions whose agreed answer differs from the value of people's answers.
     pub questions: Vec<NodeId>,
@@ -50,7 +48,7 @@ pub struct DecisiveAgreements {
 }
 
 /// A person without whose answers the tier would be another. Answers to questions that only they answered are kept.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DecisivePerson {
     pub member: MemberId,
     /// The tier without them.

@@ -2,8 +2,6 @@
 
 use std::sync::Arc;
 
-use serde::Serialize;
-
 use crate::{
     answer::{Answer, AnswerBasis, AnswerValue},
     evidence::Evidence,
@@ -16,7 +14,7 @@ use crate::{
 const MAX_PLACEHOLDERS: usize = 200;
 
 /// A hypothetical answer of all respondents to a question.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct AnswerChange {
     pub question: NodeId,
     /// The option that is assumed instead of the current answers.

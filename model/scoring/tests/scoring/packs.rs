@@ -542,8 +542,6 @@ proptest! {
         if let Ok(framework) = Framework::parse(&bytes, "a.yaml") {
             let canonical = framework.canonical_bytes();
             prop_assert_eq!(&Framework::parse(&canonical, "").unwrap(), &framework);
-            let stored = postcard::to_stdvec(&framework).unwrap();
-            prop_assert_eq!(postcard::from_bytes::<Framework>(&stored).unwrap(), framework);
         }
     }
 }

@@ -29,9 +29,6 @@ fn a_shipped_pack_reads_back_from_its_canonical_form() {
         let again = Framework::parse(&bytes, "").unwrap();
         assert_eq!(again, *framework);
         assert_eq!(again.canonical_bytes(), bytes);
-        let stored = postcard::to_stdvec(&*framework).unwrap();
-        assert_eq!(postcard::from_bytes::<Framework>(&stored).unwrap(), *framework);
-        assert!(postcard::from_bytes::<Framework>(&stored[..stored.len() - 1]).is_err());
     }
 }
 

@@ -28,7 +28,7 @@ use crate::{
 };
 
 /// The closing of a review, with everything that counts in it from then on.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReviewClosing {
     /// The closing that takes effect; concurrent ones are rejected.
     pub op: EnvelopeId,

@@ -15,8 +15,6 @@ use std::{
     sync::OnceLock,
 };
 
-use serde::{Deserialize, Serialize};
-
 use super::{
     ControlState, RejectReason, causal_index::CausalIndex, order::WaitingOperations,
     revocations::RevocationKind, rules::single_line,
@@ -33,14 +31,14 @@ type Entries = BTreeMap<EnvelopeId, ControlEntry>;
 type Operations = BTreeSet<EnvelopeId>;
 
 /// Operations that this device doesn't apply, because they contradict others.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Dispute {
     pub state: DisputeState,
     pub claims: Vec<Claim>,
 }
 
 /// Stage of a dispute on this device.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DisputeState {
     /// The sides arrived together. Nothing is written until the user follows one.
     Undecided,
@@ -51,7 +49,7 @@ pub enum DisputeState {
 }
 
 /// The first operation of a side that this device doesn't follow.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Claim {
     pub op: EnvelopeId,
     pub what: HistoryEvent,

@@ -9,7 +9,7 @@ use crate::{
 };
 
 /// The subject of an [`ErasureOrder`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ErasureTarget {
     /// The lanes, the board and the words of an assessment.
     Assessment(AssessmentId),

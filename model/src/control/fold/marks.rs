@@ -7,8 +7,6 @@
 //! A mark takes no rights away. It is shown beside what the device wrote, and it keeps the keys of a strict review from
 //! the device. It stays when the device is revoked.
 
-use serde::{Deserialize, Serialize};
-
 use super::state::ControlState;
 use crate::{
     control::op::{DeviceCard, Role, Secrecy},
@@ -18,7 +16,7 @@ use crate::{
 };
 
 /// Mark on a device that no device of its member has admitted or approved.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DeviceMark {
     /// The member in whose name the device acts.
     pub member: MemberId,
@@ -34,7 +32,7 @@ pub struct DeviceMark {
 }
 
 /// The way in which a device came in without its member's approval.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MarkReason {
     /// This other member invited the device.
     AdmittedBy(MemberId),

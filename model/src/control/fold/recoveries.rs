@@ -13,8 +13,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::{Deserialize, Serialize};
-
 use super::{causal_index::CausalIndex, state::ControlState};
 use crate::{
     control::op::{ControlEntry, ControlOp, DeviceCard, Role},
@@ -44,7 +42,7 @@ pub enum RecoveryCodeStatus {
 }
 
 /// A suspended recovery, which waits for a confirmation.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WaitingRecovery {
     /// The device that presented the replaced code.
     pub card: DeviceCard,

@@ -32,7 +32,7 @@ use crate::{
 };
 
 /// Reason why an operation has no effect. The sentences are the messages `explain-rejected-…` in `assets/words`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RejectReason {
     /// A second [`ControlOp::Genesis`].
     AlreadyFounded,

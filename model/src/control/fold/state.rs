@@ -188,7 +188,7 @@ pub(super) struct DeviceAdmission {
 }
 
 /// A review as the control history describes it: people, keys and state, without any answers.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReviewRecord {
     pub id: ReviewId,
     pub assessment: AssessmentId,
@@ -239,7 +239,7 @@ pub struct ReviewRecord {
 }
 
 /// A revision of a review that a correction has replaced.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EarlierRevision {
     pub closing: ReviewClosing,
     /// Signatures, in the order of the history.
@@ -249,7 +249,7 @@ pub struct EarlierRevision {
 }
 
 /// Remaining data of an assessment that was destroyed.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DestroyedAssessment {
     pub assessment: Assessment,
     /// Its reviews, as they ended, with the signatures.
@@ -273,7 +273,7 @@ impl DestroyedAssessment {
 }
 
 /// A signature under a review, as it was claimed. The snapshot checks it against the answers.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SignatureRecord {
     pub op: EnvelopeId,
     /// Time, as claimed by the author.
@@ -291,7 +291,7 @@ pub struct SignatureRecord {
 }
 
 /// State of a lane according to the control history: its keys, its submissions, and the edits that count.
-#[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct LaneRecord {
     /// Keys announced by the member, in the order of the history. Their answers may be encrypted with any of them.
     pub keys: Vec<KeyId>,
@@ -318,7 +318,7 @@ pub struct LaneRecord {
 }
 
 /// A member's statement that their lane is complete at certain heads.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LaneSubmission {
     pub op: EnvelopeId,
     /// Time, as claimed by the author.

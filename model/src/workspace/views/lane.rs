@@ -84,19 +84,6 @@ impl LaneCacheKey {
 }
 
 impl CachedLane {
-    /// Reuses `view` from the snapshot that was saved before the last exit.
-    pub(super) fn from_saved(
-        source: &ReviewSource<'_>,
-        record: &ReviewRecord,
-        view: &LaneView,
-    ) -> Self {
-        let cache_key = LaneCacheKey::new(source, record, view.member);
-        let PresentEdits { heads, is_partial } =
-            counted_edits(source, record, view.member, cache_key.access);
-        let summary = AnswerSummary::of(view);
-        Self { view: view.clone(), heads, is_incomplete: is_partial, summary, cache_key }
-    }
-
     /// Returns whether nothing about the lane has changed since this view was built.
     pub(super) fn is_current(&self, source: &ReviewSource<'_>, record: &ReviewRecord) -> bool {
         self.cache_key == LaneCacheKey::new(source, record, self.view.member)

@@ -31,7 +31,7 @@ use crate::{
     setting::{ReviewSettings, Setting},
     time::Date,
     workspace::{
-        BoardView, LaneAccess, LaneView, Review, Workspace, agreement_basis, amendments::Amendment,
+        BoardView, LaneAccess, LaneView, Review, agreement_basis, amendments::Amendment,
         collect_answers,
     },
 };
@@ -232,28 +232,6 @@ impl ReviewCache {
     pub(super) fn counted_heads(&self, review: ReviewId) -> BTreeMap<MemberId, Vec<EditId>> {
         let lanes = self.reviews.get(&review).map(|it| &it.lanes).into_iter().flatten();
         lanes.map(|(member, lane)| (*member, lane.heads.clone())).collect()
-    }
-
-    /// Fills the cache with the reviews of `saved`, which was computed from the same envelopes.
-    pub(super) fn restore_reviews(&mut self, source: &ReviewSource<'_>, saved: &Workspace) {
-        for review in saved.reviews.values() {
-            let Some(record) = source.control.reviews.get(&review.id) else { continue };
-            let people = source.documents.counted_members(record);
-            let restore_lane = |member: &MemberId| {
-                let lane = match review.lanes.get(member) {
-                    Some(view) => CachedLane::from_saved(source, record, view),
-                    None => CachedLane::new(source, record, *member, None),
-                };
-                (*member, lane)
-            };
-            let restored = CachedReview {
-                cache_key: ReviewCacheKey::new(source, record, &people),
-                lanes: people.iter().map(restore_lane).collect(),
-                scored: None,
-                review: Arc::clone(review),
-            };
-            self.reviews.insert(review.id, restored);
-        }
     }
 
     /// Computes the review `id` as it is in `past`, which has a part of the edits of `documents`. Lanes with the same

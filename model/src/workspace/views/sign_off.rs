@@ -142,29 +142,6 @@ impl WorkspaceViews {
         out
     }
 
-    /// Fills the cache with the checked signatures of `saved`, a snapshot that was computed from the same envelopes.
-    pub(super) fn restore_signatures(&mut self, saved: &Workspace, readable: HasLaneKey<'_>) {
-        let mut restored = BTreeMap::new();
-        for (id, sign_off) in &saved.sign_offs {
-            let Some(record) = self.control().reviews.get(id) else { continue };
-            for signature in record.all_signatures() {
-                let known = sign_off.all_signatures().find(|it| it.op == signature.op);
-                // A signature of the state that was current has no signed review, and needs one after the next change.
-                let has_all =
-                    |it: &&Signature| it.review.is_some() || it.status != SignatureStatus::Holds;
-                let Some(known) = known.filter(has_all) else { continue };
-                let cache_key = self.signature_cache_key(record, signature, readable);
-                let (status, review, plan) =
-                    (known.status, known.review.clone(), known.plan.clone());
-                restored.insert(
-                    known.op,
-                    CheckedSignature { cache_key, status, review, plan, shown: None },
-                );
-            }
-        }
-        self.checked_signatures = restored;
-    }
-
     fn signature_cache_key(
         &self,
         record: &ReviewRecord,

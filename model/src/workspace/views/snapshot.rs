@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use super::{HasLaneKey, WorkspaceViews, expired, review, review::ReviewCache, sign_off};
+use super::{HasLaneKey, WorkspaceViews, expired, review, sign_off};
 use crate::{
     control::{
         fold::{ControlState, MarkReason, RejectReason},
@@ -27,17 +27,6 @@ impl WorkspaceViews {
         workspace.warnings.extend(sign_off::broken_signatures(&workspace));
         workspace.warnings = cap_warnings(workspace.warnings);
         workspace
-    }
-
-    /// Restores reviews and checked signatures from `saved` instead of computing them again.
-    ///
-    /// `saved` must have been computed from the same envelopes.
-    pub fn restore_reviews(&mut self, saved: &Workspace, readable: HasLaneKey<'_>) {
-        self.process_pending();
-        let mut cache = ReviewCache::default();
-        cache.restore_reviews(&self.review_source(readable), saved);
-        self.cache = cache;
-        self.restore_signatures(saved, readable);
     }
 
     /// Returns everything that reviews are computed from.

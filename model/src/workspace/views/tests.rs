@@ -5,7 +5,6 @@ mod closed;
 mod fingerprint;
 mod laws;
 mod plan;
-mod saved;
 mod settings;
 mod sign_off;
 mod stories;

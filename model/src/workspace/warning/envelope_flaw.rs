@@ -1,11 +1,9 @@
 //! Reason why an envelope or record is invalid.
 
-use serde::{Deserialize, Serialize};
-
 use crate::ids::DeviceId;
 
 /// Reason why an envelope or record is invalid.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum EnvelopeFlaw {
     /// The bytes can't be parsed.
     Damaged,
@@ -36,7 +34,7 @@ impl From<PackFlaw> for EnvelopeFlaw {
 }
 
 /// Problem with a received framework pack, which travels in parts.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PackFlaw {
     /// A part can't be decoded.
     Unreadable,

@@ -1,6 +1,6 @@
 //! Commands that need more than one call on an open workspace. [`NodeHandle`](crate::node::NodeHandle) documents them.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 use muster_model::{
     control::op::RenameTarget,
@@ -22,7 +22,6 @@ use crate::{
         draft,
         open_workspace::OpenWorkspace,
         opening, randomness,
-        snapshot_cache::CachedWorkspace,
         state::NodeEvent,
         workspace_dir::WorkspaceDir,
     },
@@ -43,7 +42,7 @@ impl NodeActor {
     }
 
     pub(in crate::node) async fn refresh(&mut self) -> Result<(), CommandError> {
-        self.load_workspaces(&BTreeMap::new())?;
+        self.load_workspaces()?;
         self.load_folder_requests();
         for open in self.open_workspaces.values_mut() {
             open.read_external_changes().await;
@@ -224,8 +223,7 @@ impl NodeActor {
         }
         let dir = WorkspaceDir::new(&self.context.options.data_dir, id);
         let identity = Identity::load_protected(&dir.key_path(), &passphrase)?;
-        let saved = CachedWorkspace::take_reviews(&dir, identity.local_key());
-        let opened = opening::open_workspace(&dir, identity, saved)?;
+        let opened = opening::open_workspace(&dir, identity)?;
         self.open_workspaces.insert(id, OpenWorkspace::new(dir, opened, self.context.clone())?);
         self.failed_to_open.retain(|it| it.locked != Some(id));
         self.remove_key_copies();
@@ -251,11 +249,8 @@ impl NodeActor {
 
     /// Returns the folder and the key for the draft of a workspace.
     fn draft_location(&self, id: WorkspaceId) -> Result<(WorkspaceDir, LocalKey), CommandError> {
-        if let Some(open) = self.open_workspaces.get(&id) {
-            return Ok((open.dir.clone(), open.replica.identity().local_key()));
-        }
-        let cached = self.cached_workspaces.get(&id).ok_or(CommandError::NoWorkspace)?;
-        Ok((cached.dir.clone(), cached.key.clone()))
+        let open = self.open_workspaces.get(&id).ok_or(CommandError::NoWorkspace)?;
+        Ok((open.dir.clone(), open.replica.identity().local_key()))
     }
 
     pub(in crate::node) async fn remove_workspace(

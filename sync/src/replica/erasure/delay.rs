@@ -43,7 +43,7 @@ pub(super) enum Decision {
 }
 
 /// Orders of one member about one subject, whose content this device or its backups still have.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PendingErasure {
     pub orders: Vec<EnvelopeId>,
     /// The member who gave them.

@@ -1,4 +1,4 @@
-//! Tests of documents that are stored and loaded on demand, with and without the saved snapshot of an earlier run.
+//! Tests of documents that are stored and loaded on demand.
 
 use std::sync::{
     Arc,
@@ -15,7 +15,7 @@ use super::*;
 use crate::{
     crypto_provider::SystemCrypto,
     envelope::{EnvelopeKind, edit_list},
-    replica::{DocumentStorage, SavedReviews},
+    replica::DocumentStorage,
 };
 
 /// Ana's and Ben's devices with an open review that both answered.
@@ -39,30 +39,11 @@ fn closed_review() -> (Replica, Replica, ReviewId) {
     (ana, ben, id)
 }
 
-/// Saves the snapshot of `replica` for its next start. Renames every review to `title`, so that a test can tell a
-/// restored review from a recomputed one.
-fn save_reviews(replica: &mut Replica, title: &str) -> SavedReviews {
-    let mut workspace = replica.snapshot();
-    for review in workspace.reviews.values_mut() {
-        Arc::make_mut(review).title = title.to_owned();
-    }
-    let last_row = replica.store.records_after(0, usize::MAX).unwrap().last().unwrap().row;
-    SavedReviews { workspace: Arc::new(workspace), last_row, unsent: replica.unsent_edits() }
-}
-
-fn reopen(replica: Replica, saved: SavedReviews) -> Replica {
-    reopen_counting(replica, Some(saved), usize::MAX).0
-}
-
 /// Stores the documents of `replica`, and opens it again like [`reopen_in`]. The folder lasts as long as the counter.
-fn reopen_counting(
-    replica: Replica,
-    saved: Option<SavedReviews>,
-    limit: usize,
-) -> (Replica, impl Fn() -> usize) {
+fn reopen_counting(replica: Replica, limit: usize) -> (Replica, impl Fn() -> usize) {
     let folder = tempfile::tempdir().unwrap();
-    let (replica, _) = reopen_in(folder.path(), replica, None, usize::MAX);
-    let (replica, reads) = reopen_in(folder.path(), replica, saved, limit);
+    let (replica, _) = reopen_in(folder.path(), replica, usize::MAX);
+    let (replica, reads) = reopen_in(folder.path(), replica, limit);
     (replica, move || {
         assert!(folder.path().exists());
         reads()
@@ -74,7 +55,6 @@ fn reopen_counting(
 fn reopen_in(
     folder: &Path,
     mut replica: Replica,
-    saved: Option<SavedReviews>,
     limit: usize,
 ) -> (Replica, impl Fn() -> usize + use<>) {
     let records = replica.store.records_after(0, usize::MAX).unwrap();
@@ -87,7 +67,7 @@ fn reopen_in(
     let (workspace, identity) = (replica.workspace(), replica.identity().clone());
     let (crypto, storage) = (
         Arc::new(SystemCrypto),
-        DocumentStorage { folder: folder.to_owned(), read_rows, saved, max_loaded_edits: 0 },
+        DocumentStorage { folder: folder.to_owned(), read_rows, max_loaded_edits: 0 },
     );
     let opened = Replica::open_with(crypto, workspace, identity, replica.close(), Some(storage));
     (opened.unwrap(), move || reads.load(Ordering::Relaxed))
@@ -98,23 +78,10 @@ fn first_question() -> NodeId {
 }
 
 #[test]
-fn lanes_of_a_closed_review_are_read_when_their_history_is_needed() {
-    let (mut ana, _, id) = closed_review();
-    let history = ana.history(id, &first_question(), None);
-    assert_eq!(history.lanes.len(), 2);
-    let saved = save_reviews(&mut ana, "saved");
-    // The title tells that the review wasn't computed again.
-    let mut ana = reopen(ana, saved);
-    assert_eq!(only_review(&ana.snapshot()).title, "saved");
-    assert_eq!(ana.history(id, &first_question(), None), history);
-    assert_eq!(only_review(&ana.snapshot()).title, "saved");
-}
-
-#[test]
-fn without_a_saved_snapshot_the_result_comes_from_the_stored_documents() {
+fn the_result_comes_from_the_stored_documents() {
     let (mut ana, _, id) = closed_review();
     let (shown, history) = (ana.snapshot(), ana.history(id, &first_question(), None));
-    let (mut ana, reads) = reopen_counting(ana, None, usize::MAX);
+    let (mut ana, reads) = reopen_counting(ana, usize::MAX);
     assert_eq!(ana.snapshot(), shown);
     let edit = Edit::SetTeam { member: member_id(&mut ana), team: "IT".to_owned() };
     ana.commit_edit(edit, NOW).unwrap();
@@ -136,12 +103,8 @@ fn lanes_that_arrive_while_the_device_runs_are_unloaded_too() {
         counter.fetch_add(1, Ordering::Relaxed);
         SqliteStore::read_rows(&log, rows)
     });
-    let storage = DocumentStorage {
-        folder: folder.path().join("documents"),
-        read_rows,
-        saved: None,
-        max_loaded_edits: 0,
-    };
+    let storage =
+        DocumentStorage { folder: folder.path().join("documents"), read_rows, max_loaded_edits: 0 };
     let (crypto, identity) = (Arc::new(SystemCrypto), ana.identity().clone());
     let mut copy =
         Replica::open_with(crypto, ana.workspace(), identity, store, Some(storage)).unwrap();
@@ -165,8 +128,7 @@ fn lanes_that_arrive_while_the_device_runs_are_unloaded_too() {
 #[test]
 fn an_answer_loads_only_its_own_lane_and_closing_the_review_loads_none() {
     let (mut ana, mut ben, id) = answered_review();
-    let saved = save_reviews(&mut ana, "2026 H2");
-    let (mut ana, reads) = reopen_counting(ana, Some(saved), usize::MAX);
+    let (mut ana, reads) = reopen_counting(ana, usize::MAX);
     answer_all(&mut ana, id, 2);
     ana.commit_edit(Edit::CloseReview(id), NOW).unwrap();
     let shown = ana.snapshot();
@@ -176,40 +138,18 @@ fn an_answer_loads_only_its_own_lane_and_closing_the_review_loads_none() {
 }
 
 #[test]
-fn a_saved_review_is_ignored_if_the_log_has_changed() {
-    let (mut ana, _, _) = closed_review();
-    let saved = save_reviews(&mut ana, "saved");
-    let edit = Edit::SetTeam { member: member_id(&mut ana), team: "IT".to_owned() };
-    ana.commit_edit(edit, NOW).unwrap();
-    let before = ana.snapshot();
-    assert_eq!(reopen(ana, saved).snapshot(), before);
-}
-
-#[test]
-fn no_snapshot_is_kept_if_a_lane_could_not_be_read() {
-    let (mut ana, _, id) = closed_review();
-    let saved = save_reviews(&mut ana, "2026 H2");
-    let (mut ana, _) = reopen_counting(ana, Some(saved), 0);
-    assert!(!ana.lacks_document());
-    ana.history(id, &first_question(), None);
-    assert!(ana.lacks_document());
-}
-
-#[test]
 fn a_read_that_lacked_a_lane_is_repeated() {
     let (mut ana, _, id) = closed_review();
     let history = ana.history(id, &first_question(), None);
-    let saved = save_reviews(&mut ana, "2026 H2");
-    let (mut ana, _) = reopen_counting(ana, Some(saved), 0);
+    let (mut ana, _) = reopen_counting(ana, 0);
     assert_eq!(ana.read_fully(|it| it.history(id, &first_question(), None)).unwrap(), history);
 }
 
 #[test]
 fn no_answer_is_written_into_a_lane_that_could_not_be_read() {
     let (mut ana, _, id) = answered_review();
-    let saved = save_reviews(&mut ana, "2026 H2");
     let shown = ana.snapshot();
-    let (mut ana, _) = reopen_counting(ana, Some(saved), 0);
+    let (mut ana, _) = reopen_counting(ana, 0);
     let edit = Edit::Answer { review: id, answers: vec![(first_question(), None)] };
     assert!(ana.commit_edit(edit.clone(), NOW).is_err());
     assert_eq!(ana.snapshot(), shown, "the log was read again");
@@ -217,9 +157,8 @@ fn no_answer_is_written_into_a_lane_that_could_not_be_read() {
 }
 
 #[test]
-fn a_restored_review_handles_late_answers_and_removals_like_a_computed_one() {
+fn a_stored_review_handles_late_answers_and_removals_like_a_computed_one() {
     let (mut ana, mut ben, id) = closed_review();
-    let saved = save_reviews(&mut ana, "2026 H2");
     let me = member_id(&mut ben);
     // Ben's device wrote this answer before it learned of the closing.
     let stream = StreamId::lane(id, me);
@@ -229,20 +168,19 @@ fn a_restored_review_handles_late_answers_and_removals_like_a_computed_one() {
     let payload = edit_list::encode(stream, ben.identity().device_id(), &[&payload]);
     ben.write_envelope(EnvelopeKind::Lane, stream, key, &payload).unwrap();
 
-    let mut ana = reopen(ana, saved);
+    let (mut ana, _reads) = reopen_counting(ana, usize::MAX);
     send_records(&mut ben, &mut ana);
     let shown = ana.snapshot();
     let lane = &only_review(&shown).lanes[&me];
     assert_eq!((lane.late.len(), lane.alarm), (1, None));
-    let saved = save_reviews(&mut ana, "2026 H2");
-    let mut ana = reopen(ana, saved);
+    let (mut ana, _reads) = reopen_counting(ana, usize::MAX);
     assert_eq!(ana.snapshot(), shown);
     ana.commit_edit(Edit::Remove(me), NOW).unwrap();
     assert_verified(&mut ana);
 }
 
 #[test]
-fn a_restored_review_is_recomputed_if_a_concurrent_close_wins() {
+fn a_stored_review_is_recomputed_if_a_concurrent_close_wins() {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     let [me, ben_id] = [member_id(&mut ana), member_id(&mut ben)];
@@ -257,9 +195,8 @@ fn a_restored_review_is_recomputed_if_a_concurrent_close_wins() {
     ben.commit_edit(Edit::CloseReview(id), NOW).unwrap();
     ana.commit_edit(Edit::CloseReview(id), NOW.plus_millis(1)).unwrap();
     let before = only_review(&ana.snapshot()).fingerprint.clone();
-    let saved = save_reviews(&mut ana, "2026 H2");
 
-    let mut ana = reopen(ana, saved);
+    let (mut ana, _reads) = reopen_counting(ana, usize::MAX);
     assert_eq!(only_review(&ana.snapshot()).fingerprint, before);
     sync(&mut ana, &mut ben);
     let [shown, closed] = [ana.snapshot(), ben.snapshot()];
@@ -274,9 +211,7 @@ fn a_change_right_after_the_start_makes_a_signature_outdated() {
     ana.commit_edit(Edit::Reveal(review), NOW).unwrap();
     let fingerprint = only_review(&ana.snapshot()).fingerprint.clone();
     ana.commit_edit(Edit::SignOff { review, fingerprint, note: String::new() }, NOW).unwrap();
-    let title = only_review(&ana.snapshot()).title.clone();
-    let saved = save_reviews(&mut ana, &title);
-    let mut ana = reopen(ana, saved);
+    let (mut ana, _reads) = reopen_counting(ana, usize::MAX);
     let agreed = Agreement {
         value: Some(AnswerValue::DontKnow),
         decision: Decision::Agreed,
@@ -293,7 +228,7 @@ fn a_change_right_after_the_start_makes_a_signature_outdated() {
 fn a_damaged_foreign_or_outdated_document_is_rebuilt_from_the_log() {
     let (ana, mut ben, id) = answered_review();
     let folder = tempfile::tempdir().unwrap();
-    let (mut ana, _) = reopen_in(folder.path(), ana, None, usize::MAX);
+    let (mut ana, _) = reopen_in(folder.path(), ana, usize::MAX);
     let [own, path] = [&mut ana, &mut ben]
         .map(|it| folder.path().join(StreamId::lane(id, member_id(it)).to_string()));
     let outdated = fs::read(&path).unwrap();
@@ -306,7 +241,7 @@ fn a_damaged_foreign_or_outdated_document_is_rebuilt_from_the_log() {
         fs::write(&path, bytes).unwrap();
         for expected_reads in [1, 0] {
             let reads;
-            (ana, reads) = reopen_in(folder.path(), ana, None, usize::MAX);
+            (ana, reads) = reopen_in(folder.path(), ana, usize::MAX);
             assert!(ana.snapshot() == shown);
             assert_eq!(reads(), expected_reads);
         }
@@ -319,16 +254,16 @@ fn a_document_that_was_stored_before_its_author_was_cut_off_is_not_used() {
     let folder = tempfile::tempdir().unwrap();
     answer_all(&mut ben, id, 2);
     ana.commit_edit(Edit::Remove(member_id(&mut ben)), NOW).unwrap();
-    let (mut ben, _) = reopen_in(folder.path(), ben, None, usize::MAX);
+    let (mut ben, _) = reopen_in(folder.path(), ben, usize::MAX);
     send_records(&mut ana, &mut ben);
-    let (mut ben, _) = reopen_in(folder.path(), ben, None, usize::MAX);
+    let (mut ben, _) = reopen_in(folder.path(), ben, usize::MAX);
     assert_eq!(only_review(&ben.snapshot()).fingerprint, only_review(&ana.snapshot()).fingerprint);
 }
 
 #[test]
 fn a_destruction_deletes_the_stored_documents() {
     let folder = tempfile::tempdir().unwrap();
-    let (mut ana, _) = reopen_in(folder.path(), closed_review().0, None, usize::MAX);
+    let (mut ana, _) = reopen_in(folder.path(), closed_review().0, usize::MAX);
     assert_eq!(fs::read_dir(&folder).unwrap().count(), 2);
     let assessment = only_review(&ana.snapshot()).assessment;
     ana.commit_edit(Edit::Destroy(assessment), NOW).unwrap();

@@ -121,12 +121,10 @@ impl Team {
 
     fn assert_needs_newer_program(&mut self) {
         let shown = self.receive();
-        for it in [&shown, &Workspace::from_bytes(&shown.to_bytes().unwrap()).unwrap()] {
-            let review = &it.reviews[&self.review];
-            assert!(review.result.is_none() && review.fingerprint.is_empty());
-            for permission in [Permission::Reveal, Permission::SignOff, Permission::CloseReview] {
-                assert_eq!(it.may(permission(self.review)), Err(Refusal::NeedsNewerMuster));
-            }
+        let review = &shown.reviews[&self.review];
+        assert!(review.result.is_none() && review.fingerprint.is_empty());
+        for permission in [Permission::Reveal, Permission::SignOff, Permission::CloseReview] {
+            assert_eq!(shown.may(permission(self.review)), Err(Refusal::NeedsNewerMuster));
         }
         for edit in self.conclusion() {
             assert_eq!(refusal(self.ana.commit_edit(edit, NOW)), Refusal::NeedsNewerMuster);
@@ -319,7 +317,7 @@ fn a_pack_with_unknown_descriptions_gives_the_same_result() {
     });
     team.receive();
     answer_all(&mut team.ana, team.review, 3);
-    let shown = Workspace::from_bytes(&team.receive().to_bytes().unwrap()).unwrap();
+    let shown = team.receive();
     let [before, after] = [first, team.review].map(|it| shown.reviews[&it].result.clone().unwrap());
     assert_eq!((&before.tier, &before.measures), (&after.tier, &after.measures));
     assert_eq!(shown.warnings, []);

@@ -610,7 +610,6 @@ fn reading_through_a_second_connection_keeps_the_lock_of_the_first() {
     let inode = format!(":{} ", fs::metadata(temp.log()).unwrap().ino());
     let is_locked = || fs::read_to_string("/proc/locks").unwrap().contains(&inode);
     assert!(is_locked());
-    assert_eq!(SqliteStore::last_row(&temp.log()).unwrap(), 1);
     assert_eq!(SqliteStore::read_rows(&temp.log(), &[1]).unwrap().len(), 1);
     assert!(is_locked());
 }

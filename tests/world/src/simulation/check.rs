@@ -380,12 +380,6 @@ impl Simulation {
             {
                 return Err(format!("{name} does not show what ana shows: {details}"));
             }
-            // A saved snapshot equals the view. One device is checked; `answer_count` serves as an arbitrary number to
-            // choose it.
-            let saved = || snapshot.to_bytes().and_then(|it| Workspace::from_bytes(&it));
-            if n == self.answer_count % self.names.len() && saved().as_ref() != Some(&snapshot) {
-                return Err(format!("{name} saves another snapshot than it shows"));
-            }
             // A restart verifies all signatures, which is slow. A third of the devices restart, the others only
             // rebuild their state.
             if (n + self.answer_count).is_multiple_of(3) {

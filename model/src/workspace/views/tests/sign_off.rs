@@ -311,3 +311,17 @@ fn only_those_asked_and_facilitators_sign_and_only_after_the_reveal() {
     assert_eq!(control.reviews[&review_id("q")].signed.len(), 1);
     assert!(control.reviews[&review_id("r")].signed.is_empty());
 }
+
+#[test]
+fn a_signed_review_holds_its_answers_once() {
+    let mut world = revealed_world();
+    world.signs("z1", "otto").does("zc fay @2 closes r").agrees("fay", "1");
+    let shown = world.views("ben").snapshot(&has_every_key);
+    let current = &shown.reviews[&review_id("r")];
+    let signed = shown.sign_offs[&current.id].signatures[0].review.as_ref().unwrap();
+    assert!(current.lanes.values().any(|it| !it.counted.is_empty()));
+    for (member, lane) in &current.lanes {
+        assert!(Arc::ptr_eq(&lane.counted, &signed.lanes[member].counted));
+    }
+    assert!(Arc::ptr_eq(current.result.as_ref().unwrap(), signed.result.as_ref().unwrap()));
+}
