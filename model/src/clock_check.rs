@@ -6,6 +6,7 @@
 use crate::{
     edit::Edit,
     time::{Date, Timestamp},
+    words::WordsEdit,
     workspace::{Review, ReviewState, Workspace},
 };
 
@@ -36,8 +37,7 @@ impl Workspace {
         }
         let is_irreversible = matches!(
             edit,
-            Edit::Destroy(_)
-                | Edit::Words(crate::words::WordsEdit::Erase(_))
+            Edit::Words(WordsEdit::Erase(_) | WordsEdit::EraseNotes(_))
                 | Edit::Remove(_)
                 | Edit::RemoveWithAnswers(_)
                 | Edit::RevokeDevice(_)

@@ -172,8 +172,6 @@ pub enum Edit {
     AcceptLate { review: ReviewId, member: MemberId },
     /// Ends a review.
     CloseReview(ReviewId),
-    /// Destroys the answers and decisions of a finished assessment.
-    Destroy(AssessmentId),
     /// Corrects a name. A scope may become empty.
     Rename {
         of: RenameTarget,

@@ -146,7 +146,7 @@ pub enum Refusal {
     NoQuestions,
     /// The target of a migration is the framework that the assessment uses.
     SameVersion,
-    /// An assessment can't be destroyed while the review with this title isn't closed.
+    /// Notes can't be erased while the review with this title isn't closed.
     NotClosed {
         title: String,
     },

@@ -35,8 +35,8 @@ pub enum Permission {
     // Assessments and reviews.
     /// Creating an assessment, also as the successor of one with another version of its framework.
     CreateAssessment,
-    /// Destroying the content of an assessment whose reviews are all closed.
-    DestroyAssessment(AssessmentId),
+    /// Erasing all words of a review that is closed or removed.
+    EraseNotes(ReviewId),
     /// Opening a review of any assessment.
     OpenReview,
     /// Moving or removing the due date of a review.
@@ -180,8 +180,8 @@ impl Workspace {
             Permission::CreateAssessment | Permission::OpenReview | Permission::AskToSign(_) => {
                 at_least(Role::Facilitator)
             }
-            Permission::DestroyAssessment(id) => {
-                at_least(Role::Owner).and(self.check_reviews_closed(id))
+            Permission::EraseNotes(id) => {
+                at_least(Role::Owner).and(self.check_closed_or_removed(id))
             }
             Permission::Assign(id) | Permission::SetDue(id) | Permission::CloseReview(id) => {
                 at_least(Role::Facilitator).and(self.unclosed_review(id).map(drop))

@@ -33,6 +33,8 @@ pub enum WordsEdit {
     Share { review: ReviewId, reader: MemberId },
     /// Removes a member, unless that has happened, and erases all their words.
     Erase(MemberId),
+    /// Erases all words of a review that have reached this device.
+    EraseNotes(ReviewId),
 }
 
 /// The occasion of words, which decides their [readers](crate::control::fold::ControlState::reads_words).

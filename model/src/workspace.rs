@@ -33,7 +33,7 @@ use crate::{
     answer::{Answer, AnswerState, PastAnswer},
     compare::retrospect::Retrospect,
     control::{
-        fold::{DestroyedAssessment, DeviceMark, RejectReason, WaitingRecovery},
+        fold::{DeviceMark, RejectReason, WaitingRecovery},
         history_event::{EventKind, HistoryEvent},
         op::{AuthoredOperation, DeviceCard, ReviewDate, Role, Secrecy},
     },
@@ -86,15 +86,14 @@ pub struct Workspace {
     pub names_over_time: BTreeMap<MemberId, Vec<String>>,
     /// Frameworks whose packs are here.
     pub frameworks: BTreeMap<FrameworkHash, Arc<Framework>>,
-    /// Assessments, except destroyed ones.
     pub assessments: BTreeMap<AssessmentId, Assessment>,
-    /// Assessments whose content is destroyed. They aren't in `assessments`, nor their reviews in `reviews`.
-    pub destroyed: BTreeMap<AssessmentId, Arc<DestroyedAssessment>>,
+    /// Closed or removed reviews whose notes an owner erased.
+    pub erased_reviews: BTreeSet<ReviewId>,
     /// Settings for the next review of each assessment: targets and baselines.
     pub settings: BTreeMap<AssessmentId, ReviewSettings>,
     /// Action plans by assessment; empty plans are left out.
     pub plans: BTreeMap<AssessmentId, Arc<ActionPlan>>,
-    /// Reviews, except removed and destroyed ones. [`Review::ordinal`] gives their order; the ids don't.
+    /// Reviews, except removed ones. [`Review::ordinal`] gives their order; the ids don't.
     pub reviews: BTreeMap<ReviewId, Arc<Review>>,
     /// Reviews that were removed. They can be restored.
     pub removed_reviews: BTreeMap<ReviewId, RemovedReview>,
@@ -152,14 +151,14 @@ impl Workspace {
         self.own_sealed_answers.get(&review).is_some_and(|it| *it != OwnAnswersAccess::Lost)
     }
 
-    /// Returns the number of orders to destroy an assessment, erase a member or withdraw words.
+    /// Returns the number of orders to erase words.
     pub fn erasure_count(&self) -> usize {
         let effective = self.events.iter().filter(|it| it.reject_reason.is_none());
         effective
             .filter(|it| {
                 matches!(
                     it.what.kind,
-                    EventKind::Destroyed(_) | EventKind::Erased | EventKind::WithdrewWords(_)
+                    EventKind::ErasedNotes(_) | EventKind::Erased | EventKind::WithdrewWords(_)
                 )
             })
             .count()

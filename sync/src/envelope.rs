@@ -12,7 +12,7 @@
 //! id     = BLAKE3 derive_key("muster envelope v1", workspace | head | digest)    workspace = zeros for the genesis
 //! sig    = Ed25519(author, id)
 //! record = len:4 | check:8 | head | ct | sig:64         len of what follows check; check = BLAKE3(of that)[..8]
-//! bare   = len:4 | check:8 | head | digest:32 | sig:64  an envelope whose content was destroyed or erased
+//! bare   = len:4 | check:8 | head | digest:32 | sig:64  an envelope whose content was erased
 //! ```
 //!
 //! Numbers are big-endian. The *genesis* is the first envelope of a workspace; its id is the workspace's id. A bare
@@ -99,12 +99,9 @@ impl EnvelopeKind {
         matches!(self, Self::Control | Self::Keys)
     }
 
-    /// Returns whether an envelope of this kind can lose its content. All other kinds are needed to read the log.
+    /// Returns whether an envelope of this kind can lose its content. So no order can delete a level.
     pub const fn may_be_bare(self) -> bool {
-        match self {
-            Self::Lane | Self::Board | Self::Words => true,
-            Self::Control | Self::Keys | Self::Pack | Self::WordKeys | Self::Other(_) => false,
-        }
+        matches!(self, Self::Words)
     }
 }
 

@@ -295,8 +295,8 @@ impl Replica {
     /// A damaged record is skipped with a warning: peers still have it.
     pub fn refresh(&mut self) -> Result<(), StoreError> {
         self.read_new_records()?;
-        match self.erase_destroyed() {
-            // In a read-only log, destroyed content can't be erased. It stays on disk, but isn't shown.
+        match self.erase_ordered() {
+            // In a read-only log, words can't be erased. They stay on disk, but aren't shown.
             Err(StoreError::NotWritable) => Ok(()),
             done => done,
         }
@@ -436,7 +436,7 @@ impl Replica {
         if envelope.is_bare() && (index.contains(&id) || !erasures.add_bare(header.stream, entry)) {
             return;
         }
-        // A bare envelope (one without payload) counts as complete only if its content was destroyed. Otherwise it is
+        // A bare envelope (one without payload) counts as complete only if its content was erased. Otherwise it is
         // indexed as a placeholder, so that the payload is still requested from peers.
         if !envelope.is_bare() || erasures.is_erased(&envelope) {
             if !index.insert(entry) {
@@ -551,7 +551,7 @@ impl Replica {
     /// 1. collects keys that the control history and newer keys give to this device,
     /// 2. opens the envelopes that were waiting for them, and begins again while there are any,
     /// 3. applies edits to lanes and boards,
-    /// 4. updates which content is destroyed.
+    /// 4. updates which content is erased.
     fn process_pending(&mut self) {
         self.revision = self.revision.wrapping_add(1);
         loop {
@@ -721,7 +721,7 @@ impl Replica {
             self.state.views.side_with_code(code.device_id());
         }
         let new_envelopes = std::mem::take(&mut self.new_envelopes);
-        let read = read_log(self).and_then(|()| self.read_erasure_decisions());
+        let read = read_log(self).and_then(|()| self.read_confirmed_erasures());
         // Envelopes of a transaction that was rolled back are gone.
         let is_here = |it: &EnvelopeId| self.state.index.knows(it);
         self.new_envelopes = new_envelopes.into_iter().filter(is_here).collect();

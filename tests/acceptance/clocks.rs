@@ -1,6 +1,6 @@
 //! Wrong clocks: a step that can't be undone asks first if the clock is far from the records.
 
-use muster_model::{control::op::Secrecy, edit::Edit, time::Timestamp};
+use muster_model::{control::op::Secrecy, edit::Edit, time::Timestamp, words::WordsEdit};
 use muster_world::World;
 
 const DAY: u64 = 86_400_000;
@@ -11,12 +11,11 @@ fn a_clock_that_is_far_off_in_either_direction_is_doubted_but_half_a_year_is_not
     let review = world.open_review(Secrecy::Blind);
     let (now, snapshot) = (world.next_time(), world.snapshot("ana"));
     let (fingerprint, note) = (String::new(), String::new());
-    let assessment = snapshot.reviews[&review].assessment;
     for edit in [
         Edit::Reveal(review),
         Edit::CloseReview(review),
         Edit::SignOff { review, fingerprint, note },
-        Edit::Destroy(assessment),
+        Edit::Words(WordsEdit::EraseNotes(review)),
         Edit::Remove(snapshot.me.unwrap()),
     ] {
         let is_doubted = |at: u64| snapshot.clock_doubt_before(&edit, Timestamp(at)).is_some();

@@ -116,13 +116,8 @@ fn a_day_can_be_written_in_several_ways() {
 }
 
 #[test]
-fn deleting_needs_an_open_review_or_a_named_assessment() {
+fn deleting_needs_an_open_review() {
     let (_temp_dir, ana) = start_review("five-dimensions");
     ana.ok(&["review", "close", "--yes"]);
     check_refused(&ana, &["answers", "clear"], "is finished");
-    ana.ok(&["assessment", "create", "--framework", "cmmc-2-l1", "--title", "Third"]);
-    let destroy = ["assessment", "destroy", "--without-export"];
-    check_refused(&ana, &destroy, "--assessment");
-    let named = [&destroy[..], &["--assessment", "Third"]].concat();
-    check_refused(&ana, &named, "This destroys “Third” with 0 reviews");
 }

@@ -1,4 +1,4 @@
-//! Exchange through a shared folder: joining, bad files, a folder that is gone, restoring, destruction, and members who
+//! Exchange through a shared folder: joining, bad files, a folder that is gone, restoring, erasure, and members who
 //! carry changes between a folder and the network.
 
 mod distributed_team;
@@ -318,7 +318,7 @@ fn the_shared_folder_and_the_code_replace_the_owners_laptop() {
 }
 
 #[test]
-fn a_destroyed_assessment_does_not_come_back_from_the_folder() {
+fn erased_evidence_does_not_come_back_from_the_folder() {
     let shared = SharedWorkspace::new();
     let (ana, ben) = (&shared.ana, shared.admit("Ben"));
     // This copy has Ben's keys, and hasn't seen the answer.
@@ -328,19 +328,17 @@ fn a_destroyed_assessment_does_not_come_back_from_the_folder() {
     let is_attachment = |it: &PathBuf| it.file_name().unwrap().to_str().unwrap().starts_with("f-");
     assert!(shared.files().iter().any(is_attachment));
     ana.ok(&["review", "close", "--yes"]);
-    let output = ana.run(&["assessment", "destroy", "--without-export", "--yes"]);
-    assert!(output.code == 0 && output.err.contains("version history"), "{output:?}");
+    let output = ana.run(&["review", "erase-notes", "2026 H1", "--yes"]);
+    assert!(output.code == 0, "{output:?}");
     assert!(!shared.files().iter().any(is_attachment), "the owner cleans up for an absent device");
-    ben.ok(&["erasure", "confirm", "--yes"]);
     for device in [&old_copy, &ben] {
-        let output = device.run(&["result"]);
-        assert!(output.code == 1 && output.err.contains("destroyed"), "{output:?}");
+        device.ok(&["review", "list"]);
         assert_eq!(stored_files(device).len(), 0);
     }
 }
 
 #[test]
-fn an_owner_cancels_a_destruction_from_his_backup_and_all_get_the_content_back() {
+fn a_backup_keeps_erased_evidence_until_its_user_agrees() {
     let shared = SharedWorkspace::new();
     let (ana, ben) = (&shared.ana, shared.admit("Ben"));
     ana.ok(&["members", "role", "Ben", "owner", "--yes"]);
@@ -351,21 +349,19 @@ fn an_owner_cancels_a_destruction_from_his_backup_and_all_get_the_content_back()
     assert_eq!(ben.run_with_input(&shared.recovery_code, &["members", "recover"]).code, 0);
     assert!(ben.ok(&["workspace", "show"]).contains("is backed up in"));
 
-    ana.ok(&["assessment", "destroy", "--without-export", "--yes"]);
+    ana.ok(&["review", "erase-notes", "2026 H1", "--yes"]);
     let told = ben.run(&["result"]);
-    assert!(
-        told.code == 1 && told.err.contains("your backup keeps one until you agree"),
-        "{told:?}"
-    );
-    assert!(!ben.json(&["erasure", "list"])["erasures"][0]["erased_at"].is_null());
-    let laptop = ben.restore_beside("new", &shared.recovery_code, &[&stick, "--me", "Ben"]);
-    laptop.json(&["erasure", "cancel", "--yes"]);
-    laptop.ok(&["folder", "add", &shared.folder]);
-    for device in [&laptop, ana, &ben] {
-        assert_eq!(device.json(&["result"])["fingerprint"], result["fingerprint"]);
-        assert_eq!(stored_files(device).len(), 1);
-        device.ok(&["verify"]);
-    }
+    assert!(told.code == 0 && told.err.contains("your backup still has a copy"), "{told:?}");
+    assert_eq!(stored_files(&ben).len(), 0);
+    let has_attachment = || {
+        let mut files = read_files(stick.as_ref()).into_iter();
+        files.any(|(path, _)| path.file_name().unwrap().to_str().unwrap().starts_with("f-"))
+    };
+    assert_eq!(ben.run(&["erasure", "confirm"]).code, 3);
+    assert!(has_attachment());
+    ben.json(&["erasure", "confirm", "--yes"]);
+    assert!(!has_attachment());
+    assert_eq!(ben.json(&["result"])["fingerprint"], result["fingerprint"]);
 }
 
 #[test]

@@ -309,10 +309,17 @@ fn a_successor_cannot_bring_back_notes_that_they_could_never_read() {
     ana.ok(&["--offline", "members", "add", "Dora", "--dimensions", "all"]);
     ana.ok(&["--offline", "answer", QUESTION, "2", "--for", "Dora", "--note", "Frank words"]);
     send_bundle(ana, ben);
-    ana.ok(&["--offline", "members", "hand-over", "Ben", "--yes"]);
+    let done = ana.json(&["--offline", "members", "hand-over", "Ben", "--yes"]);
     send_bundle(ana, ben);
-    let refused = ben.run(&["--offline", "erasure", "cancel", "--yes"]);
-    assert!(refused.code != 0 && refused.err.contains("could read it before"), "{refused:?}");
+    // He restores his own data folder with the new code, and poses as Ana.
+    let source = [ben.dir.to_str().unwrap(), "--me", "Ana"];
+    let second = ben.restore_beside("second", done["recovery"].as_str().unwrap(), &source);
+    send_bundle(&second, ana);
+    for device in [ben, &second] {
+        send_bundle(ana, device);
+        assert_eq!(device.json(&["erasure", "list"])["erasures"], json!([]));
+        assert!(!device.ok(&["history", "--question", QUESTION]).contains("Frank words"));
+    }
 }
 
 #[test]

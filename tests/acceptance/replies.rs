@@ -227,6 +227,20 @@ fn a_reply_that_is_imported_again_changes_nothing() {
 }
 
 #[test]
+fn a_waiting_reply_goes_with_the_notes_of_its_review() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = review_with_guests(temp_dir.path());
+    let (code, mail) = (code_of(&ana, "Ben Adler"), temp_dir.path().join("reply.eml"));
+    fs::write(&mail, mail_of_today(&code, 1, "S2: 1\r\nS3: 2 or 3 hazel")).unwrap();
+    ana.json_undecided(&["answers", "import", mail.to_str().unwrap()]);
+    let removed = ana.json(&["review", "remove", "--yes"]);
+    let open_lines = ana.log().with_file_name("draft");
+    assert!(open_lines.exists());
+    ana.ok(&["review", "erase-notes", removed["title"].as_str().unwrap(), "--yes"]);
+    assert!(!open_lines.exists());
+}
+
+#[test]
 fn a_reply_keeps_no_erased_words_and_brings_none_back() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());

@@ -155,7 +155,7 @@ fn a_sheet_without_a_code_is_neither_the_users_nor_that_of_the_guest_it_names() 
 }
 
 #[test]
-fn a_later_facilitator_opens_replies_and_no_address_outlives_the_assessment() {
+fn a_later_facilitator_opens_replies_and_no_address_outlives_an_erasure() {
     let team = Team::new(&["--blind"]);
     let Team { ana, ben, .. } = &team;
     ana.ok(&["members", "add", "Dora", "--dimensions", "staffing"]);
@@ -178,13 +178,10 @@ fn a_later_facilitator_opens_replies_and_no_address_outlives_the_assessment() {
     ben.sync_with(ana);
 
     ana.ok(&["review", "close", "--yes"]);
-    ana.ok(&["assessment", "destroy", "--without-export", "--yes"]);
+    ana.ok(&["review", "erase-notes", "2026 H2", "--yes"]);
     for (path, bytes) in crate::devices::read_files(&ana.dir) {
         assert!(!String::from_utf8_lossy(&bytes).contains("dora@example"), "{path:?}");
     }
-    ana.ok(&["assessment", "create", "--framework", "five-dimensions", "--title", "Next"]);
     ana.ok(&["review", "open", "2027", "--open", "--assign", "Dora=all"]);
     assert!(ana.ok(&["ask", "Dora"]).contains("without an address"));
-    let refused = ana.run(&import);
-    assert!(refused.code == 3, "{refused:?}");
 }

@@ -1,4 +1,4 @@
-//! Retention: an assessment is exported, then deleted on every device.
+//! Retention: the notes of a review are erased on every device.
 
 use std::{fs, path::Path};
 
@@ -9,33 +9,26 @@ use crate::{
     evidence::{attach, stored_files},
 };
 
+const ERASE: [&str; 4] = ["review", "erase-notes", "2026 H2", "--yes"];
+
 #[test]
-fn a_finished_assessment_is_exported_and_deleted_on_every_device() {
+fn the_notes_of_a_finished_review_are_erased_on_every_device() {
     let team = Team::new(&[]);
-    let folder = team.ana.dir.join("kept");
-    let export_options = ["--export", folder.to_str().unwrap(), "--yes"];
     attach(&team.ben, "minutes.pdf", &vec![7; 30_000]);
     team.ben.ok(&["submit"]);
     team.ben.sync_with(&team.ana);
     team.cleo.sync_with(&team.ana);
     assert_eq!((stored_files(&team.ana).len(), stored_files(&team.ben).len()), (1, 1));
 
-    // An open assessment can't be deleted, and only an owner can delete one, after a confirmation.
-    let destroy = ["assessment", "destroy"];
-    let output = team.ana.run(&[&destroy[..], &export_options].concat());
-    assert_eq!(output.code, 1, "{output:?}");
-    assert!(output.err.contains("is not finished"), "{output:?}");
+    let output = team.ana.run(&ERASE);
+    assert!(output.code == 1 && output.err.contains("is not finished"), "{output:?}");
     team.ana.ok(&["review", "close", "--yes"]);
     team.ben.sync_with(&team.ana);
-    let output = team.ben.run(&[&destroy[..], &["--without-export", "--yes"]].concat());
-    assert!(output.code == 1 && output.err.contains("Only an owner can destroy"), "{output:?}");
-    assert_eq!(team.ana.run(&destroy).code, 2, "it asks for an export folder");
-    let output = team.ana.run(&[&destroy[..], &export_options[..2]].concat());
-    assert_eq!(output.code, 3, "{output:?}");
-    assert!(!folder.exists());
+    let output = team.ben.run(&ERASE);
+    assert!(output.code == 1 && output.err.contains("Only an owner can erase"), "{output:?}");
+    assert_eq!(team.ana.run(&ERASE[..3]).code, 3);
     let result = team.ana.json(&["result"]);
 
-    check_failed_exports(&team, &result);
     // Files that earlier processes left beside the log are deleted too.
     let leftover_files = [&team.ana, &team.ben].map(|it| {
         let names =
@@ -43,33 +36,16 @@ fn a_finished_assessment_is_exported_and_deleted_on_every_device() {
         names.map(|name| it.log().with_file_name(name))
     });
     leftover_files.as_flattened().iter().for_each(|it| fs::write(it, "what was said").unwrap());
-    let output = team.ana.json(&[&destroy[..], &export_options].concat());
-    assert_eq!(output["files"], json!(3), "{output}");
-    let mut written: Vec<_> = fs::read_dir(&folder).unwrap().map(|it| it.unwrap().path()).collect();
-    written.sort();
-    let is_report = |it: &&std::path::PathBuf| it.extension().is_some_and(|it| it == "json");
-    let report = written.iter().find(is_report).unwrap();
-    let checked =
-        team.ana.json(&["verify", report.to_str().unwrap(), "--from", &team.ana.issuer_code()]);
-    assert_eq!(checked["fingerprint"], result["fingerprint"], "{checked}");
-    // The names of the two reports begin with the number of the review. The third file is Ben's evidence.
-    let is_of_review =
-        |it: &std::path::PathBuf| it.file_name().unwrap().to_str().unwrap().starts_with("1-");
-    let minutes = written.iter().find(|it| !is_of_review(it)).unwrap();
-    assert_eq!(fs::read(minutes).unwrap(), vec![7; 30_000]);
+    team.ana.ok(&["review", "remove", "2026 H2", "--yes"]);
+    team.ana.json(&ERASE);
+    team.ana.ok(&["review", "restore"]);
 
-    // Each device deletes the answers once its user confirms the order, and reports the deletion.
     team.ben.sync_with(&team.ana);
     team.cleo.sync_with(&team.ben);
-    confirm_on_other_devices(&team);
     for device in [&team.ana, &team.ben, &team.cleo] {
-        let listed = device.json(&["assessment", "list"]);
-        assert_eq!(listed["assessments"], json!([]));
-        assert_eq!(listed["destroyed"][0]["reviews"].as_array().unwrap().len(), 1, "{listed}");
         assert_eq!(stored_files(device).len(), 0);
-        let output = device.run(&["result"]);
-        assert_eq!(output.code, 1, "{output:?}");
-        assert!(output.err.contains("destroyed"), "{output:?}");
+        assert_eq!(device.json(&["erasure", "list"])["erasures"], json!([]));
+        assert_eq!(device.json(&["result"])["fingerprint"], result["fingerprint"]);
         let verified = device.json(&["verify"]);
         assert_eq!(verified["report"]["problems"], json!([]), "{verified}");
     }
@@ -77,11 +53,11 @@ fn a_finished_assessment_is_exported_and_deleted_on_every_device() {
         leftover_files.as_flattened().iter().all(|it| !it.exists()),
         "copies of the data are left"
     );
-    assert!(team.cleo.ok(&["history"]).contains("destroyed the content of"));
+    assert!(team.cleo.ok(&["history"]).contains("erased the notes of"));
 }
 
 #[test]
-fn mail_drafts_with_earlier_answers_are_destroyed_on_every_device() {
+fn mail_drafts_with_earlier_answers_are_erased_on_every_device() {
     let team = Team::new(&[]);
     let Team { ana, ben, .. } = &team;
     ana.ok(&["members", "add", "Dora", "--dimensions", "staffing"]);
@@ -99,7 +75,7 @@ fn mail_drafts_with_earlier_answers_are_destroyed_on_every_device() {
         assert!(has_answer(&device.dir));
     }
     ana.ok(&["review", "close", "--yes"]);
-    ana.ok(&["assessment", "destroy", "--without-export", "--yes"]);
+    ana.ok(&ERASE);
     ben.sync_with(ana);
     for device in [ana, ben] {
         assert!(!has_answer(&device.dir));
@@ -107,37 +83,8 @@ fn mail_drafts_with_earlier_answers_are_destroyed_on_every_device() {
     }
 }
 
-fn confirm_on_other_devices(team: &Team) {
-    assert_eq!(team.ben.run(&["erasure", "cancel", "--yes"]).code, 1, "he is no owner");
-    assert_eq!((team.ben.run(&["erasure", "confirm"]).code, stored_files(&team.ben).len()), (3, 1));
-    team.ben.ok(&["erasure", "confirm", "--yes"]);
-    team.cleo.ok(&["erasure", "confirm", "--yes"]);
-}
-
-/// Checks that nothing is deleted if the export fails.
-fn check_failed_exports(team: &Team, result: &serde_json::Value) {
-    let destroy_into = |folder: &Path| {
-        let folder = folder.to_str().unwrap().to_owned();
-        team.ana.run(&["assessment", "destroy", "--export", &folder, "--yes"])
-    };
-    // The folder can't be created.
-    let blocked = team.ana.dir.join("blocked");
-    fs::write(&blocked, "a file").unwrap();
-    assert_eq!(destroy_into(&blocked).code, 1);
-    assert_eq!(team.ana.json(&["result"]), *result);
-    // Ben's evidence is missing, so the export would be incomplete.
-    let file = stored_files(&team.ana).remove(0);
-    let aside = file.with_extension("aside");
-    fs::rename(&file, &aside).unwrap();
-    let output = destroy_into(&team.ana.dir.join("other"));
-    assert!(output.code == 1 && output.err.contains("minutes.pdf"), "{output:?}");
-    assert!(output.err.contains("Nothing was destroyed"), "{output:?}");
-    assert_eq!(team.ana.json(&["result"]), *result);
-    fs::rename(&aside, &file).unwrap();
-}
-
 #[test]
-fn a_destruction_is_incomplete_while_a_folder_is_missing() {
+fn an_erasure_is_incomplete_while_a_folder_is_missing() {
     let (temp_dir, ana) = crate::devices::start_review(crate::devices::FRAMEWORK);
     let stick = temp_dir.path().join("stick");
     fs::create_dir(&stick).unwrap();
@@ -145,22 +92,6 @@ fn a_destruction_is_incomplete_while_a_folder_is_missing() {
     ana.ok(&["answer", "S1", "2"]);
     ana.ok(&["review", "finish", "--yes"]);
     fs::rename(&stick, stick.with_file_name("away")).unwrap();
-    let output = ana.run(&["assessment", "destroy", "--without-export", "--yes"]);
+    let output = ana.run(&["review", "erase-notes", "2026 H1", "--yes"]);
     assert!(output.code == 4 && output.err.contains("The content is still in"), "{output:?}");
-}
-
-#[test]
-fn a_code_that_is_made_while_content_is_hidden_comes_with_a_warning() {
-    let Team { ana, ben, .. } = &Team::new(&[]);
-    ana.ok(&["members", "role", "Ben", "owner", "--yes"]);
-    ana.ok(&["answer", "S1", "2", "--note", "No deputy"]);
-    ana.ok(&["review", "finish", "--yes"]);
-    ben.sync_with(ana);
-    ana.ok(&["assessment", "destroy", "--without-export", "--yes"]);
-    ben.sync_with(ana);
-    let warns =
-        || ben.run(&["workspace", "new-recovery-code"]).err.contains("new code doesn't open");
-    assert!(warns());
-    ben.ok(&["erasure", "cancel", "--yes"]);
-    assert!(!warns());
 }

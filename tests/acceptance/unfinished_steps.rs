@@ -1,4 +1,4 @@
-//! Muster doesn't call data destroyed or protected while a copy is left on the disk.
+//! Muster doesn't call data erased or protected while a copy is left on the disk.
 //!
 //! Permissions don't stop an administrator, so these tests put a file in the place of a folder, or the reverse.
 
@@ -6,17 +6,16 @@ use std::{fs, time::UNIX_EPOCH};
 
 use crate::devices::{FRAMEWORK, Team, start_review};
 
-const DESTROY: [&str; 4] = ["assessment", "destroy", "--without-export", "--yes"];
-const STILL_HERE: &str = "Destroyed content is still on this device";
+const STILL_HERE: &str = "Erased content is still on this device";
 
 #[test]
-fn a_file_that_survives_a_destruction_is_reported_until_it_is_deleted() {
+fn a_file_that_survives_an_erasure_is_reported_until_it_is_deleted() {
     let (_temp_dir, ana) = start_review(FRAMEWORK);
     ana.ok(&["review", "close", "--yes"]);
     let [stuck, other] = ["requests", "merged-log"].map(|it| ana.log().with_file_name(it));
     fs::write(&stuck, "").unwrap();
     fs::write(&other, "").unwrap();
-    let output = ana.run(&DESTROY);
+    let output = ana.run(&["review", "erase-notes", "2026 H1", "--yes"]);
     assert_eq!((output.code, output.out.as_str()), (4, ""), "{output:?}");
     assert!(output.err.contains(STILL_HERE) && output.err.contains("requests"), "{output:?}");
     assert!(!other.exists(), "one failure doesn't keep other files");
@@ -33,10 +32,10 @@ fn a_file_that_survives_a_destruction_is_reported_until_it_is_deleted() {
 }
 
 #[test]
-fn a_device_that_receives_a_destruction_reports_its_own_failure() {
+fn a_device_that_receives_an_erasure_reports_its_own_failure() {
     let team = Team::new(&[]);
     team.ana.ok(&["review", "close", "--yes"]);
-    team.ana.ok(&DESTROY);
+    team.ana.ok(&["review", "erase-notes", "2026 H2", "--yes"]);
     fs::create_dir(team.ben.log().with_file_name("merged-log")).unwrap();
     let output = team.ben.run(&["bundle", "import", &team.ana.export_bundle("all.bundle")]);
     assert!(output.code == 4 && output.err.contains(STILL_HERE), "{output:?}");

@@ -97,7 +97,7 @@ def verify_record(workspace, record):
     seq = int.from_bytes(head[33:37], "big")
     what = f"envelope {seq} of {author[:4].hex()}"
     require(version == 1 and seq >= 1 and (seq == 1) == (prev == bytes(32)), f"{what} has a wrong head")
-    require(not is_bare or kind in (1, 2, 5), f"{what} can't be bare")
+    require(not is_bare or kind == 5, f"{what} can't be bare")
 
     digest = content if is_bare else D("muster envelope content v1", content)
     is_genesis = (seq, kind) == (1, 0) and D("muster envelope v1", bytes(32) + head + digest) == workspace

@@ -457,13 +457,13 @@ fn a_menu_stays_open_when_a_banner_appears() {
     assert!(shows_text(&window, "Change role"));
     node_state.unfinished.push(UnfinishedStep {
         workspace: *node_state.workspaces.keys().next().unwrap(),
-        kind: StepKind::DeleteDestroyedFiles,
+        kind: StepKind::DeleteErasedFiles,
         path: "requests".into(),
         cause: "Permission denied".to_owned(),
     });
     fake_node.set_node_state(node_state);
     window.run();
-    assert!(shows_text(&window, "Destroyed content is still on"));
+    assert!(shows_text(&window, "Erased content is still on"));
     assert!(shows_text(&window, "Change role"));
 }
 

@@ -362,7 +362,7 @@ pub(super) fn workspace(number: u8, name: &str, people: &[&str]) -> Workspace {
         requests: BTreeMap::new(),
         frameworks: BTreeMap::new(),
         assessments: BTreeMap::new(),
-        destroyed: BTreeMap::new(),
+        erased_reviews: [].into(),
         settings: BTreeMap::new(),
         plans: BTreeMap::new(),
         reviews: BTreeMap::new(),

@@ -310,35 +310,6 @@ fn a_conflict_between_agreed_answers_is_resolved_in_the_window_for_both_devices(
 }
 
 #[test]
-fn a_finished_assessment_is_exported_and_destroyed() {
-    let devices = TwoDevices::of_two_members();
-    answer_offline(&devices, LAPTOP, "level2");
-    block_on(async {
-        let laptop = start_online(&devices.data_dir(LAPTOP)).await;
-        let review = *synced_workspace(&laptop).reviews.keys().next().unwrap();
-        edit(&laptop, devices.workspace, Edit::Reveal(review)).await;
-        edit(&laptop, devices.workspace, Edit::CloseReview(review)).await;
-        laptop.stop().await;
-    });
-    let data_dir = devices.data_dir(LAPTOP);
-    let mut window = open_offline(&data_dir);
-    window.state_mut().state_mut().open(devices.workspace);
-    super::show_detail(&mut window, "Retention");
-    let folder = devices.folder.path().join("kept");
-    press_anywhere(&mut window, "Destroy the content of");
-    type_into(&mut window, "Folder", folder.to_str().unwrap());
-    type_into(&mut window, "Type its title to confirm", "Security");
-    press(&mut window, "Destroy forever");
-    wait_until(&mut window, |it| !shown_workspace(it, &devices).destroyed.is_empty());
-    drop(window);
-
-    let written = std::fs::read_to_string(folder.join("1-2026-H2.json")).unwrap();
-    assert!(written.contains("staffing.capacity") && written.contains("level2"));
-    let [workspace] = stored_workspaces(&data_dir).try_into().unwrap();
-    assert!(workspace.assessments.is_empty() && workspace.reviews.is_empty());
-}
-
-#[test]
 fn a_bundle_carries_answers_from_one_window_to_the_other() {
     let devices = TwoDevices::of_two_members();
     answer_offline(&devices, PAD, "level4");

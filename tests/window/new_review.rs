@@ -227,7 +227,7 @@ fn a_review_of_an_existing_assessment_creates_no_second_one() {
 }
 
 #[test]
-fn a_destroyed_assessment_is_no_longer_chosen() {
+fn an_assessment_that_is_gone_is_no_longer_chosen() {
     let workspace = with_assessment(empty_workspace(), EnvelopeId::from_bytes([5; 32]));
     let (mut window, fake_node) = open_page(workspace);
     press(&mut window, "More");

@@ -7,7 +7,7 @@ use egui_kittest::{
     kittest::{By, NodeT as _, Queryable as _},
 };
 use muster_model::{
-    control::{fold::ErasureTarget, op::Secrecy},
+    control::op::Secrecy,
     edit::Edit,
     ids::{EnvelopeId, MemberId},
     workspace::ReviewState,
@@ -289,28 +289,18 @@ fn an_owner_is_offered_to_enter_a_code_that_was_made_elsewhere() {
 }
 
 #[test]
-fn the_delay_of_an_erasure_begins_when_the_user_is_there_and_they_can_decide() {
-    for (button, choice) in [("Erase my copy now", "Confirm"), ("Bring it back for all", "Cancel")]
-    {
-        let (mut window, fake_node) = open(lone_user(ReviewState::Open, |sync| {
-            sync.pending_erasures.push(PendingErasure {
-                orders: vec![EnvelopeId::from_bytes([7; 32])],
-                by: None,
-                target: ErasureTarget::RecordedWords(MemberId::from_bytes([7; 16])),
-                is_on_device: true,
-                is_in_backup: true,
-                erased_at: None,
-                may_cancel: true,
-            });
-        }));
-        assert!(shows_text(&window, "This device keeps a hidden copy until"));
-        assert_eq!(fake_node.requested(), NO_REQUESTS);
-        press(&mut window, "Decide…");
-        press(&mut window, button);
-        let requested = fake_node.requested().join(" ");
-        assert_eq!(requested.matches("NoteErasuresSeen").count(), 1, "{requested}");
-        assert!(requested.contains(&format!("choice: {choice}")), "{requested}");
-    }
+fn a_backup_asks_before_it_follows_an_erasure() {
+    let (mut window, fake_node) = open(lone_user(ReviewState::Open, |sync| {
+        sync.pending_erasures.push(PendingErasure {
+            orders: vec![EnvelopeId::from_bytes([7; 32])],
+            by: MemberId::from_bytes([7; 16]),
+        });
+    }));
+    assert!(shows_text(&window, "your backup still has a copy"));
+    press(&mut window, "Decide…");
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+    press(&mut window, "Erase from backup");
+    assert!(fake_node.requested().join(" ").contains("ConfirmErasures"));
 }
 
 #[test]

@@ -178,13 +178,13 @@ fn an_unfinished_step_is_shown_even_outside_its_workspace() {
     let mut state = fake_node::several_workspaces();
     state.unfinished.push(UnfinishedStep {
         workspace: *state.workspaces.keys().next().unwrap(),
-        kind: StepKind::DeleteDestroyedFiles,
+        kind: StepKind::DeleteErasedFiles,
         path: "requests".into(),
         cause: "Permission denied".to_owned(),
     });
     let (mut window, _) = open_sized(state, DEFAULT_SIZE);
     go_to(&mut window, Screen::Settings);
-    assert!(window.query_all_by_label_contains("Destroyed content is still on").count() > 0);
+    assert!(window.query_all_by_label_contains("Erased content is still on").count() > 0);
 }
 
 #[test]

@@ -1,16 +1,12 @@
 //! `muster assessment`: one framework applied to one scope.
 
-mod destroy;
 mod migrate;
 mod set;
 
 use std::sync::Arc;
 
 use clap::Subcommand;
-use muster_model::{
-    control::fold::ReviewRecord, ids::AssessmentId, intent::CreateAssessment, rights::Permission,
-};
-use muster_system::local_time;
+use muster_model::{ids::AssessmentId, intent::CreateAssessment, rights::Permission};
 use muster_view::{review::defaults, text::labels};
 
 use super::{
@@ -55,7 +51,6 @@ pub(super) enum AssessmentCommand {
         assessment: AssessmentArgument,
     },
     Set(set::SetAssessment),
-    Destroy(destroy::DestroyCommand),
 }
 
 /// The assessment that a command is about.
@@ -127,7 +122,6 @@ impl AssessmentCommand {
             Self::List => list_assessments(session, out),
             Self::Show { assessment } => set::show_settings(session, assessment.name(), out),
             Self::Set(set) => set.run(session, out).await,
-            Self::Destroy(destroy) => destroy.run(session, out).await,
         }
     }
 }
@@ -171,39 +165,5 @@ fn list_assessments(session: &CliSession, out: &mut CliOutput) -> Result<(), Fai
     } else {
         out.table(&rows)?;
     }
-    let mut destroyed = Vec::new();
-    for it in workspace.destroyed.values() {
-        let by = labels::member_name(workspace, it.by);
-        let (title, id) = (&it.assessment.title, it.assessment.id);
-        let n = labels::count(it.remaining_reviews().len(), "review", "reviews");
-        out.line(format!(
-            "Destroyed: {title} ({}) with {n}, by {by}, {}",
-            id.short(),
-            local_time::local_day(it.at)
-        ))?;
-        destroyed.push(json::Destruction {
-            id,
-            title,
-            scope: &it.assessment.scope,
-            by: it.by,
-            at: it.at,
-            reviews: it.remaining_reviews().into_iter().map(destroyed_review_json).collect(),
-        });
-    }
-    out.json(json::AssessmentList { assessments, destroyed })
-}
-
-/// Returns a review of a destroyed assessment as JSON.
-fn destroyed_review_json(review: &ReviewRecord) -> json::DestroyedReview<'_> {
-    let signed = review.signed.iter().map(|it| json::SignedTier {
-        by: it.by,
-        at: it.at,
-        tier: it.state.tier.as_ref(),
-    });
-    json::DestroyedReview {
-        id: review.id,
-        title: &review.title,
-        as_of: review.as_of,
-        signed: signed.collect(),
-    }
+    out.json(json::AssessmentList { assessments })
 }

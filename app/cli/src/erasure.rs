@@ -1,33 +1,26 @@
-//! `muster erasure`: orders of other devices to erase content that this device or its backups still have.
+//! Erasing the notes of a review, and `muster erasure`: other devices' erasures that wait in this device's backups.
 
 use clap::Subcommand;
-use muster_sync::node::clock;
-use muster_view::{
-    text::i18n::tr,
-    use_case::settle_erasure::{ErasureChoice, SettleErasure, describe_order, describe_pending},
-};
+use muster_model::intent::EraseNotes;
+use muster_sync::node::state::SyncedWorkspace;
+use muster_view::text::{folder::describe_pending_erasure, i18n::tr, unfinished};
 
-use super::{UserConsent, failure::Failure, json, out::CliOutput, session::CliSession};
+use super::{UserConsent, failure::Failure, find, json, out::CliOutput, session::CliSession};
 
 const NONE: &str = "No erasure is waiting";
 
 #[derive(Debug, Subcommand)]
 pub(super) enum ErasureCommand {
-    /// List the erasures that wait on this device
+    /// List the erasures of which your backup still has a copy
     List,
-    /// Erase the content from this device and its backups now
-    Confirm(ErasureArguments),
-    /// Bring the content back for all members; for owners only
-    Cancel(ErasureArguments),
-}
-
-#[derive(Debug, clap::Args)]
-pub(super) struct ErasureArguments {
-    /// Its number in `muster erasure list` [default: the only one]
-    number: Option<usize>,
-    /// Do it without asking
-    #[arg(long)]
-    yes: bool,
+    /// Erase that copy
+    Confirm {
+        /// Its number in `muster erasure list` [default: the only one]
+        number: Option<usize>,
+        /// Do it without asking
+        #[arg(long)]
+        yes: bool,
+    },
 }
 
 impl ErasureCommand {
@@ -36,12 +29,8 @@ impl ErasureCommand {
         session: &CliSession,
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
-        let (choice, ErasureArguments { number, yes }) = match self {
-            Self::List => return list_pending(session, out).await,
-            Self::Confirm(arguments) => (ErasureChoice::Confirm, arguments),
-            Self::Cancel(arguments) => (ErasureChoice::Cancel, arguments),
-        };
         let synced = session.synced_workspace()?;
+        let Self::Confirm { number, yes } = self else { return list_pending(&synced, out) };
         let chosen = match (number, synced.sync.pending_erasures.as_slice()) {
             (_, []) => return Err(Failure::failed(NONE, "`muster history` lists earlier ones")),
             (None, [only]) => Some(only),
@@ -50,80 +39,76 @@ impl ErasureCommand {
         };
         let unclear =
             || Failure::usage("Name an erasure by its number", "`muster erasure list` shows them");
-        let pending = chosen.ok_or_else(unclear)?.clone();
-        let order = describe_order(&synced.workspace, &pending);
-        let consequence = match choice {
-            ErasureChoice::Confirm => Some(tr!("destroyed-pending-means")),
-            ErasureChoice::Cancel => {
-                pending.may_cancel.then_some("Its readers would see the content again.")
-            }
-        };
-        if let Some(consequence) = consequence
-            && !yes
-        {
+        let pending = chosen.ok_or_else(unclear)?;
+        if !yes {
             return Err(Failure::decision(
-                order.trim_end_matches('.'),
-                format!("{consequence} To go on, use --yes"),
+                describe_pending_erasure(&synced.workspace, pending).trim_end_matches('.'),
+                format!("{} To go on, use --yes", tr!("notes-backup-means")),
             ));
         }
-        let case = SettleErasure { workspace: synced.workspace.id, pending, choice };
-        let outcome = session.run(&case, UserConsent::Given).await?;
-        out.describe(&outcome)?;
-        let is_complete = outcome.warnings.is_empty();
-        out.json(outcome)?;
-        if is_complete { Ok(()) } else { Err(Failure::Unfinished) }
+        session.node().confirm_erasures(synced.workspace.id, pending.orders.clone()).await?;
+        let after = session.synced_workspace()?;
+        list_pending(&after, out)?;
+        check_folders(&after, out)
     }
 }
 
-async fn list_pending(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
-    let synced = session.synced_workspace()?;
+fn list_pending(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Failure> {
+    let mut erasures = Vec::new();
     for (pending, number) in synced.sync.pending_erasures.iter().zip(1_usize..) {
-        out.line(format!(
-            "{number}. {}",
-            describe_pending(&synced.workspace, pending, clock::now())
-        ))?;
-        if pending.is_unseen() && synced.sync.read_only.is_none() {
-            session.node().note_erasures_seen(synced.workspace.id, pending.orders.clone()).await?;
-        }
+        let description = describe_pending_erasure(&synced.workspace, pending);
+        out.line(format!("{number}. {description}"))?;
+        erasures.push(json::WaitingErasure { description, by: pending.by });
     }
-    if synced.sync.pending_erasures.is_empty() {
+    if erasures.is_empty() {
         out.line(NONE)?;
     }
-    let seen = session.synced_workspace()?;
-    let erasures = seen.sync.pending_erasures.iter().map(|it| json::WaitingErasure {
-        description: describe_order(&seen.workspace, it),
-        by: it.by,
-        on_device: it.is_on_device,
-        in_backup: it.is_in_backup,
-        erased_at: it.erased_at,
-    });
-    out.json(json::ErasureList { erasures: erasures.collect() })
+    out.json(json::ErasureList { erasures })
 }
 
-/// Tells the user of the pending erasures of all workspaces, which begins their delay. A program that reads JSON is no
-/// user.
-pub(super) async fn print_notices(
+/// Erases the notes of a finished or removed review.
+pub(super) async fn erase_notes(
     session: &CliSession,
+    which: &str,
+    consent: UserConsent,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
+    let synced = session.synced_workspace()?;
+    let workspace = &synced.workspace;
+    let review = match find::review_for_step(workspace, Some(which), |_| true) {
+        Ok(review) => review.id,
+        Err(failure) => {
+            let (id, removed) = find::removed_review(workspace, Some(which)).or(Err(failure))?;
+            find::check_full_name("review", which, &removed.title, &id.short())?;
+            id
+        }
+    };
+    session.commit(workspace, &EraseNotes(review), consent).await?;
+    if !unfinished::left_on_device(&session.node_state(), workspace.id).is_empty() {
+        return Err(Failure::Unfinished);
+    }
+    out.line("The notes are erased on this device.")?;
+    out.json(json::NotesErased { review })?;
+    check_folders(&*session.synced_workspace()?, out)
+}
+
+/// Names the folders that still have erased words, and fails if there are any.
+fn check_folders(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Failure> {
+    let left = unfinished::left_in_folders(&synced.sync);
+    left.iter().try_for_each(|it| out.note(it))?;
+    if left.is_empty() { Ok(()) } else { Err(Failure::Unfinished) }
+}
+
+/// Tells the user of the pending erasures of all workspaces.
+pub(super) fn print_notices(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
     if out.is_json() {
         return Ok(());
     }
     for synced in session.node_state().workspaces.values() {
         for pending in &synced.sync.pending_erasures {
-            let sentences = describe_pending(&synced.workspace, pending, clock::now());
-            let cancel =
-                if pending.may_cancel { ", `muster erasure cancel` brings it back" } else { "" };
-            out.note(format!(
-                "“{}”: {sentences} `muster erasure confirm` erases it now{cancel}.",
-                synced.workspace.name
-            ))?;
-            if pending.is_unseen() && synced.sync.read_only.is_none() {
-                session
-                    .node()
-                    .note_erasures_seen(synced.workspace.id, pending.orders.clone())
-                    .await?;
-            }
+            let name = &synced.workspace.name;
+            let sentence = describe_pending_erasure(&synced.workspace, pending);
+            out.note(format!("“{name}”: {sentence} `muster erasure confirm` erases it."))?;
         }
     }
     Ok(())

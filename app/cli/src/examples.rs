@@ -221,11 +221,8 @@ const EXAMPLES: &CommandExamples = &[
         )],
     ),
     (
-        "assessment destroy",
-        &[(
-            "Write reports into a folder, then destroy the data",
-            "muster assessment destroy --export reports --yes",
-        )],
+        "review erase-notes",
+        &[("Erase the notes of an old review", "muster review erase-notes \"2024 H1\" --yes")],
     ),
     (
         "review import",

@@ -158,7 +158,7 @@ pub(super) fn review(workspace: &Workspace, wanted: Option<&str>) -> Result<Arc<
     let Some(wanted) = wanted else {
         let current = workspace.current_reviews();
         return match current.as_slice() {
-            [] => Err(no_review(workspace)),
+            [] => Err(no_review()),
             [only] => Ok(Arc::clone(only)),
             [_, _, ..] => {
                 Err(several_reviews(workspace, "Several assessments have a review", &current))
@@ -172,14 +172,10 @@ pub(super) fn review(workspace: &Workspace, wanted: Option<&str>) -> Result<Arc<
     pick_match("review", wanted, all, fits, |it| review_name(workspace, it))
 }
 
-fn no_review(workspace: &Workspace) -> Failure {
-    let headline = match workspace.destroyed.len() {
-        0 => "There is no review yet",
-        _ => "There is no review: what was answered before is destroyed",
-    };
+fn no_review() -> Failure {
     let remedy =
         "A facilitator opens one with `muster review open TITLE`; if you joined, sync first";
-    Failure::failed(headline, remedy)
+    Failure::failed("There is no review yet", remedy)
 }
 
 fn several_reviews(workspace: &Workspace, headline: &str, reviews: &[&Arc<Review>]) -> Failure {

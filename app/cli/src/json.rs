@@ -18,12 +18,11 @@ mod support;
 mod workspaces;
 
 use muster_guests::{ask::RequestsWritten, intake::status::preview::StatusRecorded};
-use muster_report::{destroy::AssessmentDestroyed, share::ReportSaved};
+use muster_report::share::ReportSaved;
 use muster_sync::node::command::InvitePreview;
 use muster_view::use_case::{
     Outcome, add_people::GuestAdded, continue_workspace::WorkspaceContinued,
     import_table::TableRead, join::JoinState, restore::RestoreSummary,
-    settle_erasure::ErasureSettled,
 };
 use serde::Serialize;
 
@@ -76,7 +75,6 @@ outputs! {
     OwnersAsked: "action ask";
     Outcome<StatusRecorded>: "action replies";
     AssessmentCreated: "assessment create";
-    Outcome<AssessmentDestroyed>: "assessment destroy";
     AssessmentList<'_>: "assessment list";
     Migration<'_>: "assessment migrate";
     AssessmentRenamed<'_>: "assessment rename";
@@ -166,8 +164,7 @@ outputs! {
     WorkspaceDetails<'_>: "organisation show";
     Outcome<ReportSaved>: "report";
     Outcome<RestoreSummary>: "restore";
-    ErasureList: "erasure list";
-    Outcome<ErasureSettled>: "erasure confirm", "erasure cancel";
+    ErasureList: "erasure list", "erasure confirm";
     ResultJson<'_>: "result";
     ReadingJson<'_>: "result";
     LateAccepted<'_>: "review accept-late";
@@ -181,6 +178,7 @@ outputs! {
     FrameworkChanged: "review change-framework";
     ReviewCorrected: "review correct";
     ReviewOpened<'_>: "review open";
+    NotesErased: "review erase-notes";
     ReviewRemoved<'_>: "review remove";
     ReviewRenamed<'_>: "review rename";
     ReviewRestored<'_>: "review restore";

@@ -127,7 +127,7 @@ meaning within a format. Numbers that decide are exact decimals or fractions, as
 output.schema.json describes the output of every command. It is in app/cli of the source code.
 
 Exit codes: 0 done, 1 failed and nothing changed, 2 not understood, 3 a person has to decide first (an import of \
-replies has then saved those that need no decision), 4 saved but not complete (for example, a destroyed file \
+replies has then saved those that need no decision), 4 saved but not complete (for example, an erased file \
 can't be deleted).
 Muster prints no colours of its own; help obeys NO_COLOR.";
 
@@ -280,10 +280,9 @@ enum DataCommand {
     Invite(invitation::InviteCommand),
     Join(invitation::JoinCommand),
     Restore(restore::RestoreCommand),
-    /// Confirm or cancel what another device destroyed or erased
+    /// Erase from your backup what other devices have erased
     ///
-    /// Such content is hidden at once. This device erases it 14 days after it has told you, and your backup only when you
-    /// confirm. Words that members take back themselves are erased at once.
+    /// Each device erases when the order arrives. Only a backup waits for you, in case the order came from a thief.
     #[command(subcommand)]
     Erasure(erasure::ErasureCommand),
     /// List members and join requests; change roles, remove people, approve and revoke devices
@@ -590,12 +589,16 @@ async fn run_in_session(
             out.note(line)?;
         }
     }
-    // The log is read only when a command changes data, so damage may have been found and repaired since.
+    // The command may have found and repaired further damage.
     for notice in session.repair_notices().iter().filter(|it| !initial_repairs.contains(it)) {
         out.note(notice)?;
     }
+    for synced in session.node_state().workspaces.values().filter(|it| it.sync.read_only.is_none())
+    {
+        answer::open_replies::drop_erased(session, &synced.workspace).await?;
+    }
     if !is_about_erasures {
-        erasure::print_notices(session, out).await?;
+        erasure::print_notices(session, out)?;
     }
     result?;
     safety::take_due_steps(session, out).await?;

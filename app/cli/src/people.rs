@@ -124,8 +124,8 @@ pub(super) enum MembersCommand {
     },
     /// Erase a person's words, files and address on every device, and show them as “Former participant”
     ///
-    /// Only an owner can do this. It removes the member too, and signatures stay valid. Other devices erase after 14 days,
-    /// unless an owner cancels there (`muster erasure`). Without --yes it only says what is erased and what remains.
+    /// Only an owner can do this. It removes the member too, and signatures stay valid.
+    /// Without --yes it only says what is erased and what remains.
     Erase {
         /// Member: the full name, or the id
         who: String,

@@ -32,7 +32,7 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
         Refusal::EarlierFinding => "Use `muster findings change NUMBER --state resolved`",
         Refusal::AcceptedWithoutResponse => "Add --response TEXT",
         Refusal::PlannedAlready => "Use --title, or change the action with `muster action set`",
-        Refusal::NotClosed { .. } => "Finish its reviews with `muster review finish` first",
+        Refusal::NotClosed { .. } => "Finish it with `muster review finish` first",
         Refusal::LateNotSubmitted => "Run `muster send` on their device, and sync",
         Refusal::SameVersion => "Name another with --to",
         Refusal::OtherFramework => {

@@ -166,6 +166,17 @@ pub(super) enum ReviewCommand {
         #[arg(value_name = "REVIEW")]
         which: Option<String>,
     },
+    /// Erase the notes, comments, evidence and addresses of a finished or removed review, on every device
+    ///
+    /// Only an owner can do this. Levels, decisions and signatures stay.
+    EraseNotes {
+        /// Title or id
+        #[arg(value_name = "REVIEW")]
+        which: String,
+        /// Do it without asking
+        #[arg(long)]
+        yes: bool,
+    },
     /// List the reviews
     List,
     /// Show when the next review is due: six months after the last
@@ -279,6 +290,9 @@ impl ReviewCommand {
             }
             Self::Remove { which, yes } => {
                 correct::remove_review(session, which.as_deref(), yes.into(), out).await
+            }
+            Self::EraseNotes { which, yes } => {
+                crate::erasure::erase_notes(session, &which, yes.into(), out).await
             }
             Self::Restore { which } => {
                 correct::restore_review(session, which.as_deref(), out).await

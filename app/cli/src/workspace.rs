@@ -15,13 +15,7 @@ use muster_sync::{
 };
 use muster_system::{desktop, keychain};
 use muster_view::{
-    text::{
-        delivery, explain,
-        i18n::tr,
-        labels, network_mode,
-        safety::{check_code_file, warn_of_hidden_notes},
-        versions,
-    },
+    text::{delivery, explain, i18n::tr, labels, network_mode, safety::check_code_file, versions},
     use_case::continue_workspace::ContinueWorkspace,
 };
 
@@ -167,9 +161,6 @@ impl WorkspaceCommand {
                 let name = &synced.workspace.name;
                 out.line(format!("“{name}” has a new recovery code; the old one stops working"))?;
                 let recovery = code.print(out)?;
-                if let Some(warning) = warn_of_hidden_notes(&synced) {
-                    out.note(warning)?;
-                }
                 out.json(json::RecoveryCodeCreated { workspace, name, recovery })
             }
             Self::Continue { name, recovery_out, yes } => {
@@ -477,7 +468,6 @@ async fn remove_workspace(
     let workspace = synced.workspace.id;
     find::check_full_name("organisation", name, &synced.workspace.name, &workspace.short())?;
     muster_demo::may_delete(&synced.workspace)?;
-    let destruction_progress = muster_report::destroy::describe_progress(&synced);
     if consent == UserConsent::Missing {
         let lost = match synced.sync.only_here {
             0 => "Others have all of your changes".to_owned(),
@@ -490,11 +480,7 @@ async fn remove_workspace(
         };
         let headline =
             format!("“{}” would be deleted from this device for good", synced.workspace.name);
-        let progress = destruction_progress.map(|it| format!("{it}. ")).unwrap_or_default();
-        return Err(Failure::decision(headline, format!("{progress}{lost}. To go on, use --yes")));
-    }
-    if let Some(progress) = destruction_progress {
-        out.line(format!("{progress}, and this device can no longer pass it on."))?;
+        return Err(Failure::decision(headline, format!("{lost}. To go on, use --yes")));
     }
     session.node().remove_workspace(workspace).await?;
     out.line(format!("“{}” is gone from this device", synced.workspace.name))?;

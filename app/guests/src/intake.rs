@@ -103,11 +103,13 @@ pub struct ResponseContext {
 }
 
 impl ReceivedResponse {
-    /// Returns whether it is from an erased person, or can only be from such people. It must not be kept then.
-    pub fn is_from_erased(&self, workspace: &Workspace) -> bool {
+    /// Returns whether it is from an erased person, can only be from such people, or answers a review whose notes were
+    /// erased. It must not be kept then.
+    pub fn is_erased(&self, workspace: &Workspace) -> bool {
         let senders =
             self.respondent.as_ref().map_or(&self.context.candidates[..], std::slice::from_ref);
         !senders.is_empty() && senders.iter().all(|it| workspace.is_erased(*it))
+            || !self.is_status() && workspace.erased_reviews.contains(&self.review)
     }
 
     /// Gives the response to the member whom the user named.

@@ -19,7 +19,6 @@ pub mod hand_over;
 pub mod import_table;
 pub mod join;
 pub mod restore;
-pub mod settle_erasure;
 
 use std::{
     fmt::Debug,

@@ -209,9 +209,6 @@ fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_, HomeDraft>) {
         if let Some(synced) = synced {
             let title = tr!("home-remove-title", name = &synced.workspace.name);
             dialog::head(ui, &title, why_not.unwrap_or(&data::describe_loss(synced)));
-            if !muster_demo::is_example(&synced.workspace.name) {
-                text::small(ui, tr!("home-remove-everywhere"));
-            }
         } else {
             dialog::head(ui, tr!("home-remove-unopened"), tr!("home-remove-unopened-about"));
         }

@@ -4,7 +4,6 @@
 mod brief;
 pub mod changes;
 pub mod crosswalk_reading;
-pub mod destroy_assessment;
 mod details;
 mod dimensions;
 pub mod due;
@@ -54,8 +53,6 @@ pub struct Drafts {
     pub share: share::ShareDraft,
     /// On Result, under “What changed”.
     pub changes: changes::ChangesDraft,
-    /// On Result, in the form that destroys an assessment.
-    pub destroy_assessment: destroy_assessment::DestroyDraft,
     /// On Sites.
     pub sites: sites::SitesDraft,
 }

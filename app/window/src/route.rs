@@ -84,4 +84,5 @@ pub enum Remedy {
     ChangeFramework,
     Remove,
     Restore,
+    EraseNotes,
 }

@@ -239,14 +239,6 @@ advice-headline-disconnect-slow = das andere Gerät ist zu langsam
 advice-headline-disconnect-not-now = eine Beitrittsanfrage wurde nicht rechtzeitig beantwortet
 advice-headline-disconnect-crowd = zu viele Geräte wollten gleichzeitig beitreten
 
-advice-final-export-folder = { $path } lässt sich nicht anlegen: { $why }
-advice-final-export-write = { $path } lässt sich nicht schreiben: { $why }
-advice-final-export-folder-remedy = Wählen Sie einen leeren, beschreibbaren Ordner; nichts wurde vernichtet
-advice-final-export-no-framework = Das Rahmenwerk dieser Bewertung ist noch nicht angekommen, daher lässt sich nichts exportieren
-advice-final-export-sync-remedy = Gleichen Sie mit einem Gerät ab, das es hat; nichts wurde vernichtet
-advice-final-export-missing = Nachweise, die nicht auf diesem Gerät sind, wurden nicht exportiert: { $names }
-advice-final-export-missing-remedy =
-    Nichts wurde vernichtet. Gleichen Sie mit einem Gerät ab, das die Nachweise hat, und versuchen Sie es mit einem anderen Ordner erneut
 advice-headline-report-only-record = { $form }: Dieses Format zeigt, wer was geantwortet hat, und ist der Akte vorbehalten
 advice-report-only-record = Mit --record entsteht eine Datei für Mitglieder. Tabellen zum Weitergeben erhalten Sie als Excel-Datei
 advice-headline-report-record-slides = Die Akte gibt es nicht als Folien

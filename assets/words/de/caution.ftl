@@ -6,11 +6,6 @@ caution-past-due = Der { $day } liegt in der Vergangenheit
 
 ## Assessments and reviews
 
-caution-destroys = { $n ->
-    [one] „{ $title }“ mit { $n } Durchgang wird damit auf jedem Gerät vernichtet
-   *[other] „{ $title }“ mit { $n } Durchgängen wird damit auf jedem Gerät vernichtet
-}
-caution-destroys-means = Antworten, Entscheidungen, Ziele, Maßnahmen und Nachweise werden auf diesem Gerät, in seiner Sicherung und in gemeinsamen Ordnern endgültig gelöscht. Andere Geräte verbergen sie und löschen sie nach 14 Tagen, falls die Leitung nicht widerruft; ihre Sicherungen erst nach Zustimmung. Exportierte Dateien bleiben.
 caution-summary-outdated = Das Ergebnis hat sich geändert, seit die Zusammenfassung geschrieben wurde
 caution-unsubmitted = Nicht gesendet oder nicht angekommen: { $names }
 caution-unsubmitted-guests = Von { $names } liegen keine Antworten vor

@@ -199,9 +199,8 @@ explain-signed = Freigegeben durch { $who }: { $review }
 explain-withdrew-words = Zurückgezogen durch { $who }: eine Notiz zu { $review }
 explain-shared-words = Für { $name } lesbar gemacht durch { $who }: die Notizen zu { $review }
 explain-erased = Gelöscht durch { $who }: eine ehemals beteiligte Person
-explain-cancelled-erasure = { $who } hat eine Löschung widerrufen
-explain-destroyed = { $who } hat den Inhalt von „{ $title }“ vernichtet
-explain-destroyed-unknown = { $who } hat den Inhalt einer unbekannten Bewertung vernichtet
+explain-erased-notes = { $who } hat die Notizen von „{ $title }“ gelöscht
+explain-erased-notes-unknown = { $who } hat die Notizen eines unbekannten Durchgangs gelöscht
 explain-renamed-workspace = { $who } hat die Organisation „{ $from }“ in „{ $to }“ umbenannt
 explain-renamed-oneself = { $who } heißt jetzt „{ $to }“
 explain-renamed-member = { $who } hat „{ $from }“ in „{ $to }“ umbenannt
@@ -248,9 +247,6 @@ explain-rejected-refused = das Gerät wurde abgelehnt
 explain-rejected-too-many-waiting = zu viele Geräte warten mit dieser Einladung
 explain-rejected-not-waiting = dieses Gerät wartet nicht
 explain-rejected-no-such-assessment = eine solche Bewertung gibt es nicht
-explain-rejected-not-author = einen zurückgezogenen Text kann nur zurückholen, wer ihn verfasst hat, einen erfassten nur, wer zur Leitung gehört und ihn zuvor lesen konnte
-explain-rejected-destroyed = der Inhalt der Bewertung ist vernichtet
-explain-rejected-still-open = einer der Durchgänge ist nicht abgeschlossen
 explain-rejected-no-such-review = einen solchen Durchgang gibt es nicht
 explain-rejected-closed = der Durchgang ist abgeschlossen
 explain-rejected-already-revealed = das Sammeln ist schon beendet
@@ -431,8 +427,8 @@ explain-warning-envelopes-wait = { $n ->
 explain-warning-reply-refused = die Antworten von { $name } zu „{ $review }“ ließen sich nicht übernehmen; bitten Sie { $name }, Muster erneut zu öffnen und mit Ihnen abzugleichen, oder senden Sie einander ein Bündel
 explain-warning-refusals-lost = die Liste der nicht übernommenen Antworten ist unlesbar; bitten Sie Eingeladene, deren Antworten fehlen, erneut mit Ihnen abzugleichen
 explain-warning-missing-content = { $n ->
-    [one] { $n } Eintrag kam ohne seinen Inhalt, obwohl ihn niemand vernichtet hat, der das darf; er wird erneut angefragt
-   *[other] { $n } Einträge kamen ohne ihren Inhalt, obwohl ihn niemand vernichtet hat, der das darf; sie werden erneut angefragt
+    [one] { $n } Eintrag kam ohne seinen Inhalt, obwohl ihn niemand gelöscht hat, der das darf; er wird erneut angefragt
+   *[other] { $n } Einträge kamen ohne ihren Inhalt, obwohl ihn niemand gelöscht hat, der das darf; sie werden erneut angefragt
 }
 explain-warning-somebody = jemand
 explain-warning-by-somebody-unknown = einem unbekannten Mitglied

@@ -37,7 +37,7 @@ folder-join-words = Muss die Leitung zustimmen, fragt sie vielleicht nach diesen
 folder-join-refused = Die Beitrittsanfrage wurde nicht angenommen: { $why }
 folder-withdraw-access = { $removed } auch im Cloud-Dienst den Zugriff auf den Ordner „{ $name }“ entziehen. Sonst bleibt lesbar, was Geräte schreiben, bevor sie den neuen Schlüssel erhalten.
 folder-key-unconfirmed = Den neuen Schlüssel haben noch nicht bestätigt: { $devices }. Bis er dort ankommt, kann ein entferntes Mitglied mit Zugriff auf den Ordner lesen, was sie schreiben.
-folder-destruction-limits = Muster löscht den Inhalt auch aus seinen Ordnern. Kopien davon sowie Papierkorb und Versionsverlauf des Anbieters erreicht es nicht: Diese bitte selbst leeren.
+folder-erasure-limits = Muster löscht den Inhalt auch aus seinen Ordnern. Kopien davon sowie Papierkorb und Versionsverlauf des Anbieters erreicht es nicht: Diese bitte selbst leeren.
 
 folder-file-skipped = { $file } wurde übersprungen: { $why }
 folder-file-empty = die Datei ist leer

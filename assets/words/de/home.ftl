@@ -38,7 +38,6 @@ home-revealed = In Besprechung
 home-read-only = Nur lesen
 home-lost-example = Dies ist das Beispiel. Es enthält keine Daten von Ihnen.
 home-lost-nothing = Andere Mitglieder haben alle Ihre Änderungen. Für einen erneuten Beitritt brauchen Sie eine neue Einladung.
-home-remove-everywhere = Antworten auf allen Geräten löschen Sie unter Ergebnis, „Weitere Angaben…“, „Aufbewahrung“.
 home-lost-folder = Die Sicherung oder der gemeinsame Ordner bleibt bestehen und ist womöglich die einzige vollständige Kopie. Für eine Rückkehr brauchen Sie den Wiederherstellungscode oder eine neue Einladung.
 home-lost-changes = { $n ->
     [one] { $n } Ihrer Änderungen gibt es nur hier; sie wäre endgültig verloren.

@@ -7,7 +7,6 @@ rights-set-due = nur Moderation und Leitung können die Frist ändern
 ## Assessments and reviews
 
 rights-create-assessment = nur Moderation und Leitung können Bewertungen anlegen oder umstellen
-rights-destroy = nur die Leitung kann Inhalte vernichten
 rights-open-review = nur Moderation und Leitung können Durchgänge eröffnen
 rights-assign = nur Moderation und Leitung können Dimensionen zuteilen
 rights-end-review = nur Moderation und Leitung können das Sammeln beenden oder einen Durchgang abschließen
@@ -21,7 +20,7 @@ rights-ask-to-sign = nur Moderation und Leitung können um eine Freigabe bitten
 rights-sign = Sie wurden nicht um die Freigabe dieses Durchgangs gebeten
 rights-no-questions = dieses Rahmenwerk hat keine Fragen
 rights-same-version = die Bewertung verwendet diese Version bereits
-rights-not-closed = „{ $title }“ ist nicht abgeschlossen, und nur eine beendete Bewertung lässt sich vernichten
+rights-not-closed = „{ $title }“ ist noch nicht abgeschlossen
 rights-late-not-submitted = dieses Mitglied hat verspätete Antworten, hat sie aber nicht gesendet
 rights-signed-already = Sie haben dieses Ergebnis mit dieser Notiz schon freigegeben
 

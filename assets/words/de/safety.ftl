@@ -65,7 +65,7 @@ safety-later = Nicht jetzt
 safety-working = Wird gespeichert…
 safety-open = Sicherung und Schlüssel…
 
-safety-left-destroyed = Vernichtete Inhalte befinden sich noch auf diesem Gerät
+safety-left-erased = Gelöschte Inhalte befinden sich noch auf diesem Gerät
 safety-left-key = Eine ungeschützte Kopie des Schlüssels befindet sich noch auf diesem Gerät
 safety-left-drafts = Alte E-Mail-Entwürfe befinden sich noch unverschlüsselt auf diesem Gerät
 safety-left-new-keys = Schlüssel für andere Mitglieder wurden nicht gespeichert; eine Änderung des Zugriffs ist daher unvollständig
@@ -77,7 +77,6 @@ safety-label-partly = Sicherung unvollständig
 safety-label-for-owner = Kopie für die Leitung
 safety-code-needed = Die Sicherung von „{ $name }“ in { $path } braucht den aktuellen Wiederherstellungscode; er wurde auf einem anderen Gerät erzeugt und hier noch nicht eingegeben
 safety-code-check = Aktuellen Wiederherstellungscode eingeben
-safety-code-hidden-notes = Eine Löschung steht aus, und der neue Code öffnet die dadurch verborgenen Notizen nicht. Sollen sie bleiben, widerrufen Sie die Löschung, bevor Sie sich auf eine Sicherung verlassen.
 safety-code-check-about = Fragen Sie die Person, die ihn erzeugt hat, und bewahren Sie eine eigene Abschrift auf. Muster prüft den Code und speichert ihn nicht.
 safety-code-check-button = Code prüfen
 safety-partly = Die Sicherung in { $path } stellt „{ $name }“ wieder her, bis auf Antworten in { $reviews }: Der Wiederherstellungscode öffnet sie erst, wenn sie allen gezeigt werden

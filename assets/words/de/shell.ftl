@@ -91,8 +91,6 @@ shell-no-font = Für einige Zeichen fehlt auf diesem Computer eine Schriftart
 shell-no-font-remedy = Die Zeichen bleiben erhalten und sind auf anderen Computern sichtbar. Installieren Sie eine Schriftart wie Noto, um sie hier zu sehen
 
 shell-find-read-as = Lesen als NIST CSF, ISO 27001 und andere
-shell-find-destroy-synonyms = löschen, Aufbewahrung
-shell-find-destroy = Antworten auf allen Geräten vernichten
 shell-find-read-as-synonyms = Zuordnungstabelle, Mapping, Crosswalk, read as
 shell-find-edit-review-synonyms = Durchgang umbenennen, Bewertung umbenennen, Titel, Geltungsbereich, Termin
 shell-find-remove-review-synonyms = Durchgang löschen, Durchgang entfernen, Probelauf, Test

@@ -233,14 +233,6 @@ advice-headline-disconnect-slow = the other device is too slow
 advice-headline-disconnect-not-now = a join request timed out
 advice-headline-disconnect-crowd = too many devices asked to join at the same time
 
-advice-final-export-folder = { $path } can't be created: { $why }
-advice-final-export-write = { $path } can't be written: { $why }
-advice-final-export-folder-remedy = Choose an empty, writable folder; nothing was destroyed
-advice-final-export-no-framework = The framework of this assessment has not arrived yet, so nothing can be exported
-advice-final-export-sync-remedy = Sync with a device that has it; nothing was destroyed
-advice-final-export-missing = Evidence that is not on this device was not exported: { $names }
-advice-final-export-missing-remedy =
-    Nothing was destroyed. Sync with a device that has it, then try again with another folder
 advice-headline-report-only-record = { $form }: this format says who answered what, so only the record has it
 advice-report-only-record = Add --record for a file that stays with members. To hand out tables, choose Excel
 advice-headline-report-record-slides = The record can't be written as slides

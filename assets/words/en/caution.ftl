@@ -6,11 +6,6 @@ caution-past-due = { $day } is in the past
 
 ## Assessments and reviews
 
-caution-destroys = { $n ->
-    [one] This destroys “{ $title }” with { $n } review on every device
-   *[other] This destroys “{ $title }” with { $n } reviews on every device
-}
-caution-destroys-means = Answers, decisions, targets, actions and evidence are wiped from this device, its backup and shared folders, and you can't undo that here. Other devices hide them and erase them after 14 days, unless an owner cancels. Their backups need their users' consent. Exported files stay.
 caution-summary-outdated = The result has changed since the summary was written
 caution-unsubmitted = Not sent or not delivered: { $names }
 caution-unsubmitted-guests = No answers are in from { $names }

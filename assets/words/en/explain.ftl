@@ -196,9 +196,8 @@ explain-signed = { $who } signed { $review }
 explain-withdrew-words = { $who } withdrew a note in { $review }
 explain-shared-words = { $who } let { $name } read the notes of { $review }
 explain-erased = { $who } erased a former participant
-explain-cancelled-erasure = { $who } cancelled an erasure
-explain-destroyed = { $who } destroyed the content of “{ $title }”
-explain-destroyed-unknown = { $who } destroyed the content of an unknown assessment
+explain-erased-notes = { $who } erased the notes of “{ $title }”
+explain-erased-notes-unknown = { $who } erased the notes of an unknown review
 explain-renamed-workspace = { $who } renamed the organisation “{ $from }” to “{ $to }”
 explain-renamed-oneself = { $who } changed their name to “{ $to }”
 explain-renamed-member = { $who } renamed “{ $from }” to “{ $to }”
@@ -245,9 +244,6 @@ explain-rejected-refused = the device was refused
 explain-rejected-too-many-waiting = too many devices are waiting with this invitation
 explain-rejected-not-waiting = that device is not waiting
 explain-rejected-no-such-assessment = there is no such assessment
-explain-rejected-not-author = only its author can bring back a withdrawn text, and a recorded one only an owner who could read it before
-explain-rejected-destroyed = the assessment’s content was destroyed
-explain-rejected-still-open = one of its reviews is not finished
 explain-rejected-no-such-review = there is no such review
 explain-rejected-closed = the review is finished
 explain-rejected-already-revealed = collecting has already ended
@@ -434,8 +430,8 @@ explain-warning-envelopes-wait = { $n ->
 explain-warning-reply-refused = the answers that { $name } sent for “{ $review }” could not be recorded; ask { $name } to open Muster again and sync with you, or send each other a bundle
 explain-warning-refusals-lost = the list of replies that could not be recorded is unreadable; ask invited people whose answers are missing to sync with you again
 explain-warning-missing-content = { $n ->
-    [one] { $n } entry arrived without its content, although no authorised member destroyed it; it is being requested again
-   *[other] { $n } entries arrived without their content, although no authorised member destroyed it; they are being requested again
+    [one] { $n } entry arrived without its content, although no authorised member erased it; it is being requested again
+   *[other] { $n } entries arrived without their content, although no authorised member erased it; they are being requested again
 }
 explain-warning-somebody = somebody
 explain-warning-by-somebody-unknown = an unknown member

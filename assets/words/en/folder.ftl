@@ -37,7 +37,7 @@ folder-join-words = If an owner has to approve you, they may ask for these words
 folder-join-refused = Your request to join was not accepted: { $why }
 folder-withdraw-access = In your cloud service, also withdraw access to the folder “{ $name }” from { $removed }. Otherwise what the other devices write stays readable there until they get the new key.
 folder-key-unconfirmed = The new key is not confirmed yet by: { $devices }. Until it arrives there, a removed member with access to the folder can read what they write.
-folder-destruction-limits = Muster also deletes the content from its folders. Copies of them, and the bin and the version history of their provider, are out of its reach: empty them yourself.
+folder-erasure-limits = Muster also deletes the content from its folders. Copies of them, and the bin and the version history of their provider, are out of its reach: empty them yourself.
 
 folder-file-skipped = Skipped { $file }: { $why }
 folder-file-empty = it is empty

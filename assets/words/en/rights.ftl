@@ -7,7 +7,6 @@ rights-set-due = only facilitators and owners can change the due date
 ## Assessments and reviews
 
 rights-create-assessment = only facilitators and owners can create or migrate assessments
-rights-destroy = only an owner can destroy content
 rights-open-review = only facilitators and owners can open reviews
 rights-assign = only facilitators and owners can assign dimensions
 rights-end-review = only facilitators and owners can end collecting or finish a review
@@ -21,7 +20,7 @@ rights-ask-to-sign = only facilitators and owners can ask members to sign
 rights-sign = you aren't asked to sign this review
 rights-no-questions = this framework has no questions
 rights-same-version = the assessment already uses this version
-rights-not-closed = “{ $title }” is not finished, and only an assessment that is over can be destroyed
+rights-not-closed = “{ $title }” is not finished yet
 rights-late-not-submitted = this member has late answers, but hasn't sent them
 rights-signed-already = you have already signed this result with this note
 

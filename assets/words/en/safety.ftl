@@ -66,7 +66,7 @@ safety-working = Saving…
 safety-open = Backup and key…
 
 # Steps that failed after their change was stored.
-safety-left-destroyed = Destroyed content is still on this device
+safety-left-erased = Erased content is still on this device
 safety-left-key = An unprotected copy of the key is still on this device
 safety-left-drafts = Old mail drafts are still on this device, unencrypted
 safety-left-new-keys = Keys for other members haven't been saved, so a change of access is incomplete
@@ -79,7 +79,6 @@ safety-label-partly = Backup incomplete
 safety-label-for-owner = Copy for an owner
 safety-code-needed = The backup of “{ $name }” in { $path } needs the current recovery code, which was made on another device and hasn't been entered here
 safety-code-check = Enter the current recovery code
-safety-code-hidden-notes = An erasure is waiting, and the new code doesn't open the notes that it hides. If they are to be kept, cancel the erasure before you rely on a backup.
 safety-code-check-about = Ask the owner who made it, and keep your own copy. Muster checks the code and doesn't store it.
 safety-code-check-button = Check the code
 safety-partly = The backup in { $path } brings back “{ $name }” except for answers in { $reviews }, which the recovery code can't open until they are shown to all

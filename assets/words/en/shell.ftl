@@ -91,8 +91,6 @@ shell-no-font = This computer has no font for some characters here
 shell-no-font-remedy = They are kept and appear on other computers; install a font such as Noto to see them here
 
 shell-find-read-as = Read as NIST CSF, ISO 27001 and others
-shell-find-destroy-synonyms = delete, erase, wipe, retention
-shell-find-destroy = Destroy the answers on all devices
 shell-find-read-as-synonyms = crosswalk, mapping
 shell-find-edit-review-synonyms = rename review, rename assessment, title, scope, due date
 shell-find-remove-review-synonyms = delete review, remove review, trial, test run

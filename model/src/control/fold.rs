@@ -58,13 +58,13 @@ use crate::{
 pub use self::closing::ReviewClosing;
 pub(crate) use self::disputes::Standpoint;
 pub use self::disputes::{Claim, Dispute, DisputeState};
-pub use self::erasures::{ErasureOrder, ErasureTarget};
+pub use self::erasures::{ErasureOrder, WithdrawnTexts};
 pub use self::marks::{DeviceMark, MarkReason};
 pub use self::recoveries::{RecoveryCode, RecoveryCodeStatus, WaitingRecovery};
 pub use self::rules::RejectReason;
 pub use self::state::{
-    ControlState, DestroyedAssessment, EarlierRevision, FormerDevice, LaneRecord, LaneSubmission,
-    ReviewRecord, RoleChange, RoleHistory, SignatureRecord, WorkspaceRelay,
+    ControlState, EarlierRevision, FormerDevice, LaneRecord, LaneSubmission, ReviewRecord,
+    RoleChange, RoleHistory, SignatureRecord, WorkspaceRelay,
 };
 pub use self::words::WordsRecord;
 

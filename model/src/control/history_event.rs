@@ -121,10 +121,8 @@ pub enum EventKind {
     ConfirmedRecovery,
     /// Confirmed having received changes by these members before learning of a concurrent removal, reveal or closing.
     ConfirmedChanges(NameSummary),
-    /// Destroyed the content of an assessment.
-    Destroyed(Option<String>),
-    /// Took back an order to destroy or erase.
-    CancelledErasure,
+    /// Erased the notes of a review.
+    ErasedNotes(Option<String>),
     /// Let a member read the notes of a review.
     SharedWords(String, Option<String>),
     /// Withdrew words in a review.

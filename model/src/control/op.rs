@@ -418,8 +418,8 @@ pub enum ControlOp {
         /// workspace.
         proof: Vec<u8>,
     },
-    /// Destroys the answers and decisions of a finished assessment on every device. The events and the signatures stay.
-    Destroy { assessment: AssessmentId },
+    /// Erases the words of a review on every device. It names their envelopes, so that a correction can have new ones.
+    EraseNotes { review: ReviewId, envelopes: Vec<EnvelopeId> },
     /// Corrects a name.
     Rename { of: RenameTarget, to: String },
     /// Moves or removes the due date of a review.
@@ -465,7 +465,7 @@ pub enum ControlOp {
     },
     /// Lets a member read the words of a review like those who took part.
     ShareWords { review: ReviewId, reader: MemberId },
-    /// Erases envelopes with words of `member` on every device. It has no effect on any other envelope that it names.
+    /// Erases envelopes with words of `member` on every device. Only an owner erases what others wrote or recorded.
     WithdrawWords { review: ReviewId, member: MemberId, envelopes: Vec<EnvelopeId> },
     /// Erases all words of a removed member on every device, and hides their name.
     Erase { member: MemberId },
@@ -475,8 +475,6 @@ pub enum ControlOp {
     ChooseSide { against: Vec<EnvelopeId> },
     /// Admits a waiting device as a further one of `member`, although its invitation was for a new person.
     AdmitAs { device: DeviceId, member: MemberId },
-    /// Takes back a [`Self::Destroy`], [`Self::Erase`] or [`Self::WithdrawWords`].
-    CancelErasure { order: EnvelopeId },
     /// Begins the next revision of a closed review. The signatures so far stay with the revision that ends.
     CorrectReview {
         review: ReviewId,

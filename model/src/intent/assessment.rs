@@ -1,8 +1,8 @@
-//! Creating an assessment, continuing it with another version of its framework, and destroying it.
+//! Creating an assessment, and continuing it with another version of its framework.
 
 use std::sync::Arc;
 
-use super::{Caution, EditPlan, Intent, IntentContext};
+use super::{EditPlan, Intent, IntentContext};
 use crate::{
     compare::versions::is_version_of,
     edit::Edit,
@@ -113,27 +113,5 @@ impl Intent for Migrate {
             Some(_) => EditPlan::default(),
             None => EditPlan::new(context, vec![self.edit()]),
         })
-    }
-}
-
-/// Destroys the answers, decisions and plan of a finished assessment on every device. It always has a caution.
-///
-/// # Errors
-///
-/// The refusals of [`Permission::DestroyAssessment`], such as [`Refusal::NotClosed`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct DestroyAssessment {
-    /// An assessment whose reviews are all closed.
-    pub assessment: AssessmentId,
-}
-
-impl Intent for DestroyAssessment {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
-        let (workspace, id) = (context.workspace, self.assessment);
-        workspace.may(Permission::DestroyAssessment(id))?;
-        let title = workspace.assessments.get(&id).ok_or(Refusal::NoAssessment)?.title.clone();
-        let reviews = workspace.reviews.values().filter(|it| it.assessment == id).count();
-        let plan = EditPlan::new(context, vec![Edit::Destroy(id)]);
-        Ok(plan.with_cautions([Caution::Destroys { title, reviews }]))
     }
 }

@@ -17,14 +17,8 @@ pub enum Caution {
     Clock(ClockDoubt),
     /// The due date has passed.
     PastDue(Date),
-    // Assessments and reviews.
-    /// The content of an assessment is destroyed on every device.
-    Destroys {
-        /// Title of the assessment.
-        title: String,
-        /// Number of its reviews, without removed ones.
-        reviews: usize,
-    },
+    /// All words of the review with this title are erased for good.
+    ErasesNotes(String),
     /// These members haven't submitted. The reveal lets their answers count as far as they have arrived.
     UnsubmittedCount(Vec<MemberId>),
     /// These members haven't submitted in a strict review, so the reveal leaves their answers out.

@@ -117,3 +117,23 @@ impl Intent for EraseMember {
             .with_cautions(cautions))
     }
 }
+
+/// Erases everyone's words and addresses in a review that is closed or removed.
+///
+/// # Errors
+///
+/// The refusals of [`Permission::EraseNotes`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct EraseNotes(pub ReviewId);
+
+impl Intent for EraseNotes {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        context.workspace.may(Permission::EraseNotes(self.0))?;
+        let edit = Edit::Words(WordsEdit::EraseNotes(self.0));
+        let title = match context.workspace.removed_reviews.get(&self.0) {
+            Some(removed) => removed.title.clone(),
+            None => context.workspace.review(self.0)?.title.clone(),
+        };
+        Ok(EditPlan::new(context, vec![edit]).with_cautions([Caution::ErasesNotes(title)]))
+    }
+}

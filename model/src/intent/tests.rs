@@ -49,7 +49,7 @@ impl TestWorkspace {
             requests: BTreeMap::new(),
             frameworks: BTreeMap::new(),
             assessments: BTreeMap::new(),
-            destroyed: BTreeMap::new(),
+            erased_reviews: [].into(),
             settings: BTreeMap::new(),
             plans: BTreeMap::new(),
             reviews: BTreeMap::new(),

@@ -8,7 +8,7 @@ use crate::{
         fold::RejectReason,
         op::{RenameTarget, Role, Secrecy},
     },
-    ids::{AssessmentId, MemberId, ReviewId},
+    ids::{MemberId, ReviewId},
     refusal::Refusal,
     workspace::{Member, Review, ReviewState, Workspace},
 };
@@ -72,12 +72,15 @@ impl Workspace {
         if review.can_be_amended() { Ok(()) } else { Err(RejectReason::AlreadySigned.into()) }
     }
 
-    pub(super) fn check_reviews_closed(&self, assessment: AssessmentId) -> Result<(), Refusal> {
-        self.assessments.get(&assessment).ok_or(Refusal::NoAssessment)?;
-        let reviews = self.reviews.values().filter(|it| it.assessment == assessment);
-        match reviews.filter(|it| it.state != ReviewState::Closed).min_by_key(|it| it.ordinal) {
-            Some(review) => Err(Refusal::NotClosed { title: review.title.clone() }),
-            None => Ok(()),
+    pub(super) fn check_closed_or_removed(&self, id: ReviewId) -> Result<(), Refusal> {
+        if self.removed_reviews.contains_key(&id) {
+            return Ok(());
+        }
+        let review = self.review(id)?;
+        if review.state == ReviewState::Closed {
+            Ok(())
+        } else {
+            Err(Refusal::NotClosed { title: review.title.clone() })
         }
     }
 

@@ -93,7 +93,7 @@ pub enum Warning {
     ForkedLog(DeviceId),
     /// Number of envelopes that wait for earlier ones of their author.
     EnvelopesWait(usize),
-    /// Number of envelopes that arrived without their content, although no owner destroyed their assessment.
+    /// Number of envelopes that arrived without their content, although no order erases it.
     MissingContent(usize),
     /// Entries are invalid, or need a newer program.
     Unreadable(Unreadable),

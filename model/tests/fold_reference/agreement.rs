@@ -139,7 +139,6 @@ impl Coverage {
         self.add("signed", reviews().map(|it| it.signed.len()).sum());
         self.add("due dates", reviews().filter(|it| it.due.is_some()).count());
         self.add("removed reviews", reviews().filter(|it| it.removed.is_some()).count());
-        self.add("destroyed", control.destroyed.len());
     }
 
     fn add_recoveries(&mut self, control: &ControlState) {

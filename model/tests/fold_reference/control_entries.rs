@@ -183,9 +183,6 @@ fn control_op(entries: &[HistoryEntry], entry: &HistoryEntry) -> ControlOp {
             let counted = CountedHeads { lanes, board: Vec::new() };
             ControlOp::CloseReview { review: review_at(*review), counted }
         }
-        Operation::Destroy(assessment) => {
-            ControlOp::Destroy { assessment: assessment_at(*assessment) }
-        }
         Operation::AskToSign(review, wanted, unwanted) => {
             let [add, remove] =
                 [wanted, unwanted].map(|people| people.iter().map(|it| person(*it)).collect());

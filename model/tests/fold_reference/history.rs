@@ -119,8 +119,6 @@ pub(crate) enum Operation {
     PublishKey(OpIndex, KeyNumber),
     /// Closes a review, and names the edits that count of each person.
     CloseReview(OpIndex, Vec<(Device, HeadSet)>),
-    /// Destroys an assessment.
-    Destroy(OpIndex),
     /// Asks the people in the first list to sign a review, and withdraws the request from those in the second.
     AskToSign(OpIndex, Vec<Device>, Vec<Device>),
     Sign(OpIndex),
@@ -472,7 +470,6 @@ pub(crate) fn random_history(seed: u64) -> Vec<HistoryEntry> {
             Operation::SetRole(..)
                 | Operation::Remove(..)
                 | Operation::Revoke(..)
-                | Operation::Destroy(_)
                 | Operation::ReplaceRecovery(_)
         );
         if is_for_owners && random.once_in(2) {
@@ -551,8 +548,7 @@ fn random_operation(
             Operation::AskToSign(review, vec![who], unwanted)
         }
         36..=38 => Operation::Sign(review),
-        39 if random.once_in(2) => Operation::CloseReview(review, vec![(who, 1)]),
-        39 => Operation::Destroy(if random.once_in(8) { review } else { first_assessment }),
+        39 => Operation::CloseReview(review, vec![(who, 1)]),
         40 | 41 => {
             let of = match random.below(5) {
                 0 => NamedItem::Workspace,
@@ -633,7 +629,6 @@ pub(crate) fn without_operation(
             Operation::CloseReview(index, lanes) => {
                 Operation::CloseReview(new_index(index)?, lanes)
             }
-            Operation::Destroy(index) => Operation::Destroy(new_index(index)?),
             Operation::AskToSign(index, wanted, unwanted) => {
                 Operation::AskToSign(new_index(index)?, wanted, unwanted)
             }

@@ -175,7 +175,6 @@ pub(crate) struct Lane {
 
 #[derive(Debug, Clone)]
 pub(crate) struct Review {
-    assessment: OpIndex,
     secrecy: Secrecy,
     /// The operation that closed it.
     pub(crate) closed: Option<OpIndex>,
@@ -240,8 +239,6 @@ pub(crate) struct ReferenceFold<'a> {
     accepted_work: BTreeSet<(Device, OpIndex)>,
     /// Revocations whose author took the target for an owner.
     ousters: Vec<OpIndex>,
-    /// Destroyed assessments with their reviews.
-    pub(crate) destroyed: BTreeMap<OpIndex, Vec<OpIndex>>,
     pub(crate) control_keys: Vec<KeyNumber>,
     /// Numbers of the relay's address and token.
     pub(crate) relay: Option<(u8, u8)>,
@@ -364,7 +361,6 @@ impl<'a> ReferenceFold<'a> {
             confirmations: Vec::new(),
             accepted_work: BTreeSet::new(),
             ousters: Vec::new(),
-            destroyed: BTreeMap::new(),
             control_keys: Vec::new(),
             relay: None,
             codes: vec![(0, 0)],

@@ -39,8 +39,6 @@ pub(crate) struct Summary {
     tickets: BTreeMap<TicketNumber, TicketSummary>,
     assessment_names: BTreeMap<OpIndex, String>,
     reviews: BTreeMap<OpIndex, ReviewSummary>,
-    /// Destroyed assessments with their reviews.
-    destroyed: BTreeMap<OpIndex, Vec<OpIndex>>,
     control_keys: Vec<KeyNumber>,
     needs_new_key: bool,
     /// Address and token.
@@ -111,12 +109,6 @@ impl Summary {
             let review = control.reviews.get(&ReviewId::of_op(entries[index].id))?;
             Some((index, numbers.summarize_review(review)))
         });
-        let destroyed = (0..entries.len()).filter_map(|index| {
-            let assessment = control.destroyed.get(&AssessmentId::of_op(entries[index].id))?;
-            let is_part =
-                |it: &OpIndex| assessment.reviews.contains_key(&ReviewId::of_op(entries[*it].id));
-            Some((index, (0..entries.len()).filter(is_part).collect()))
-        });
         let mut members: Vec<&Member> = control.members.values().collect();
         members.sort_by_key(|it| it.seniority);
         Self {
@@ -133,7 +125,6 @@ impl Summary {
             tickets: numbers.summarize_tickets(control),
             assessment_names: assessments.collect(),
             reviews: reviews.collect(),
-            destroyed: destroyed.collect(),
             control_keys: control.control_keys.iter().map(|it| key_number(*it)).collect(),
             needs_new_key: control.needs_new_key,
             relay: control.relay.clone().map(|it| (it.url, it.token)),
@@ -197,7 +188,6 @@ impl Summary {
                 .iter()
                 .map(|(at, it)| (*at, summarize_review(*at, it)))
                 .collect(),
-            destroyed: reference.destroyed.clone(),
             control_keys: reference.control_keys.clone(),
             needs_new_key: reference.needs_new_key(),
             relay: reference.relay.map(|(address, token)| history::relay(address, token)),

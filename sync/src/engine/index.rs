@@ -5,8 +5,8 @@
 //! device's log has forked, a sequence number has several ids. Each bucket and each group has a digest, and the *root*
 //! digest covers all groups.
 //!
-//! The envelopes of a destroyed assessment lose their payloads. An envelope may arrive without its payload
-//! before this device knows of such a destruction. It is then indexed as a *placeholder*, under its id with all bits
+//! The envelopes of erased words lose their payloads. An envelope may arrive without its payload
+//! before this device knows of such an erasure. It is then indexed as a *placeholder*, under its id with all bits
 //! inverted. So the real id still counts as missing and is requested from peers, while replicas can compare and
 //! exchange placeholders like other envelopes.
 //!
@@ -86,7 +86,7 @@ pub struct GroupSummary {
 #[derive(Debug, Clone, Default)]
 pub struct EnvelopeIndex {
     groups: BTreeMap<DevicePrefix, IndexGroup>,
-    /// Envelopes that need no placeholder: they have their payload, or it was destroyed on purpose.
+    /// Envelopes that need no placeholder: they have their payload, or it was erased on purpose.
     complete: BTreeSet<EnvelopeId>,
     placeholders: BTreeSet<EnvelopeId>,
     /// Cached root digest; cleared by every change.
@@ -152,7 +152,7 @@ impl EnvelopeIndex {
         bucket
     }
 
-    /// Returns whether the envelope is here and isn't a placeholder: it has its payload, or that was destroyed on
+    /// Returns whether the envelope is here and isn't a placeholder: it has its payload, or that was erased on
     /// purpose.
     pub fn contains(&self, id: &EnvelopeId) -> bool {
         self.complete.contains(id)

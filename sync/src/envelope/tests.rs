@@ -29,14 +29,12 @@ fn workspace() -> WorkspaceId {
 }
 
 fn lane_envelope(payload: &[u8]) -> VerifiedEnvelope {
+    second_envelope(EnvelopeKind::Lane, payload)
+}
+
+fn second_envelope(kind: EnvelopeKind, payload: &[u8]) -> VerifiedEnvelope {
     let stream = StreamId::from_bytes([5; 16]);
-    let draft = EnvelopeDraft {
-        seq: 2,
-        prev: genesis().id(),
-        stream,
-        kind: EnvelopeKind::Lane,
-        nonce: [4; 24],
-    };
+    let draft = EnvelopeDraft { seq: 2, prev: genesis().id(), stream, kind, nonce: [4; 24] };
     seal_envelope(&ann(), Some(workspace()), &draft, &key(), payload).unwrap()
 }
 
@@ -123,12 +121,12 @@ fn the_encoding_is_stable() {
         05017a861bad5937df089d367abbf0106c37f861af3c17e8d8364962dd377177
         1056040404040404040404040404040404040404040404040404
     "]]
-    .assert_eq(&describe_bytes(&lane_envelope(b"level 3").without_payload()));
+    .assert_eq(&describe_bytes(&second_envelope(EnvelopeKind::Words, b"a note").without_payload()));
 }
 
 #[test]
-fn a_destroyed_envelope_proves_its_position_and_reveals_nothing() {
-    let whole = lane_envelope(b"level 3");
+fn a_bare_envelope_proves_its_position_and_reveals_nothing() {
+    let whole = second_envelope(EnvelopeKind::Words, b"a note");
     let bare = whole.without_payload();
     assert_eq!(bare.record().len(), BARE_RECORD);
     assert!(bare.is_bare() && !whole.is_bare());
@@ -147,10 +145,9 @@ fn a_destroyed_envelope_proves_its_position_and_reveals_nothing() {
 }
 
 #[test]
-fn only_lanes_and_boards_can_go_without_their_content() {
+fn only_words_can_go_without_their_content() {
     for kind in (0..=u8::MAX).map(EnvelopeKind::from_byte) {
-        let can_be_bare =
-            matches!(kind, EnvelopeKind::Lane | EnvelopeKind::Board | EnvelopeKind::Words);
+        let can_be_bare = kind == EnvelopeKind::Words;
         let draft = EnvelopeDraft {
             seq: 2,
             prev: genesis().id(),

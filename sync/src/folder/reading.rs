@@ -82,7 +82,7 @@ impl FolderSync {
         }
         let ids = replica.index().all_ids().flat_map(|(id, _)| [id, placeholder_id(&id)]);
         let here: BTreeSet<ShortId> = ids.map(|it| short_id(it.as_bytes())).collect();
-        // After an erasure was cancelled, a backup may be the last place that has the content.
+        // After an erasure turned out void, a backup may be the last place that has the content.
         let awaited: BTreeSet<ShortId> =
             replica.missing_payloads().map(|it| short_id(it.as_bytes())).collect();
         let mut wanted = Vec::new();

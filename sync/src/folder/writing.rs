@@ -200,7 +200,7 @@ impl Writer {
         path.split_once('/').is_some_and(|(it, _)| it.eq_ignore_ascii_case(&self.subfolder))
     }
 
-    /// Returns whether this device deletes the file at `path` if it holds destroyed content.
+    /// Returns whether this device deletes the file at `path` if it holds erased content.
     fn erases(&self, path: &str) -> bool {
         let subfolder = || path.split('/').next().unwrap_or_default().to_lowercase();
         !self.erased.is_empty()
@@ -212,7 +212,7 @@ impl Writer {
         !self.kept.is_empty() && (index.holds_any_of(&self.kept) || !index.attachments.is_empty())
     }
 
-    /// Returns whether the file must go at once, because it holds answers or attached files that were destroyed.
+    /// Returns whether the file must go at once, because it holds words or attached files that were erased.
     fn must_erase(&self, path: &str, index: &BundleIndex, attachments: &Attachments<'_>) -> bool {
         let is_gone = |id: &FileId| {
             !attachments.here.contains(id) && !attachments.referenced.contains_key(id)
@@ -312,7 +312,7 @@ impl FolderSync {
             || has_passed(ANSWER_DELAY_MS, since, now)
     }
 
-    /// Retires files with destroyed content, own files that later members can't open, and all small own files if there
+    /// Retires files with erased content, own files that later members can't open, and all small own files if there
     /// are too many.
     fn retire_files(&mut self, writer: &Writer, attachments: &Attachments<'_>, now: Timestamp) {
         let is_small = |path: &str, file: &KnownFile| {
@@ -371,7 +371,7 @@ impl FolderSync {
             }
             let was_here = retired.lists(&id) || retired.lists(&placeholder_id(&id));
             difference.own_missing += u64::from(is_own && !was_here);
-            // If the folder has it bare, its erasure was cancelled, and its author may no longer have it.
+            // If the folder has it bare, its erasure turned out void, and its author may no longer have it.
             let was_erased = anywhere.lists(&placeholder_id(&id));
             brings_back |= was_erased;
             let is_expected = !was_erased
@@ -478,7 +478,7 @@ impl FolderSync {
                     || writer.must_erase(path, index, attachments)
                     || has_passed(RETENTION_MS, since, now)
             }),
-            // A part of a cut file can still be decrypted, so it must not outlast a destruction.
+            // A part of a cut file can still be decrypted, so it must not outlast an erasure.
             FileContent::Skipped(FileFlaw::Damaged | FileFlaw::Empty, _) => {
                 (writer.owns(path) || writer.erases(path)) && has_passed(DAY_MS, file.since, now)
             }

@@ -240,40 +240,13 @@ impl NodeHandle {
         self.run_in(workspace, OpenWorkspace::verify).await
     }
 
-    /// Notes that the user was told of `orders` to erase, which begins their delay on this device.
-    pub async fn note_erasures_seen(
-        &self,
-        workspace: WorkspaceId,
-        orders: Vec<EnvelopeId>,
-    ) -> Result<(), CommandError> {
-        self.run_in(workspace, move |open| {
-            open.write(|it| it.note_erasures_seen(&orders, clock::now()))
-        })
-        .await
-    }
-
-    /// Erases the content of `orders` from this device, and from the backups that can be reached. Others follow later.
+    /// Erases the content of `orders` from the backups that can be reached. Others follow later.
     pub async fn confirm_erasures(
         &self,
         workspace: WorkspaceId,
         orders: Vec<EnvelopeId>,
     ) -> Result<(), CommandError> {
-        self.run_in(workspace, move |open| open.confirm_erasures(&orders)).await?;
-        self.exchange_folders(workspace).await.map(drop)
-    }
-
-    /// Takes back `orders` to erase for all members, and reads their content from the backups if it is no longer here.
-    pub async fn cancel_erasures(
-        &self,
-        workspace: WorkspaceId,
-        orders: Vec<EnvelopeId>,
-    ) -> Result<(), CommandError> {
-        self.run_in(workspace, move |open| {
-            open.write(|it| it.cancel_erasures(&orders, clock::now()))
-        })
-        .await?;
-        // The first exchange reads the backups, the second passes their content on.
-        self.exchange_folders(workspace).await?;
+        self.run_in(workspace, move |open| open.write(|it| it.confirm_erasures(&orders))).await?;
         self.exchange_folders(workspace).await.map(drop)
     }
 

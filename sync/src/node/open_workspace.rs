@@ -9,7 +9,7 @@ mod attachments;
 mod bundles;
 mod connections;
 mod deliveries;
-mod destruction;
+mod erasure;
 mod exchange_log;
 mod folders;
 mod introductions;
@@ -225,8 +225,7 @@ impl OpenWorkspace {
         open.read_shared_values()?;
         open.read_precautions();
         open.files.update_references(&open.workspace);
-        open.continue_destruction();
-        open.erase_overdue();
+        open.continue_erasure();
         open.synced = Arc::new(open.current_state());
         tracing::info!(
             read_only = open.read_only.is_some(),
@@ -266,14 +265,13 @@ impl OpenWorkspace {
     }
 
     pub(super) fn retry_unfinished_steps(&mut self) {
-        self.erase_overdue();
         // Keys are distributed whenever changes are processed.
         self.has_changed |= self.is_unfinished(StepKind::DistributeKeys);
         if self.is_unfinished(StepKind::WipeLog) {
             self.wipe_log();
         }
-        if self.is_unfinished(StepKind::DeleteDestroyedFiles) {
-            self.delete_destroyed_files();
+        if self.is_unfinished(StepKind::DeleteErasedFiles) {
+            self.delete_erased_files();
         }
     }
 

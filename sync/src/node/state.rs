@@ -171,7 +171,7 @@ pub struct SyncState {
     pub only_here: usize,
     /// Protection of this device's key, and progress of the steps that keep the workspace safe.
     pub safety: SafetyState,
-    /// Orders of other devices to erase content that this device or its backups still have.
+    /// Orders of other devices to erase content that this device's backups still have.
     pub pending_erasures: Vec<PendingErasure>,
     /// Whereabouts of the user's submissions in open reviews, and of late ones that can still be accepted.
     pub deliveries: BTreeMap<ReviewId, Delivery>,

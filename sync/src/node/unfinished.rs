@@ -1,4 +1,4 @@
-//! Steps that follow a stored change and have failed, such as deleting the files of a destroyed assessment.
+//! Steps that follow a stored change and have failed, such as deleting the files of erased words.
 //!
 //! The change can't be taken back, so its command returns no error. The node publishes the step as part of its state
 //! instead, and tries it again every minute. Until it succeeds, a front end must not say that data is gone or protected.
@@ -16,10 +16,10 @@ use crate::store::folder;
 /// Purpose of an [`UnfinishedStep`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StepKind {
-    /// Removing destroyed content from the log's file.
+    /// Removing erased content from the log's file.
     WipeLog,
-    /// Deleting attached files and copies that may hold destroyed content.
-    DeleteDestroyedFiles,
+    /// Deleting attached files and copies that may hold erased content.
+    DeleteErasedFiles,
     /// Deleting an unprotected copy of a protected key.
     DeleteKeyCopy,
     /// Deleting mail drafts, which aren't encrypted, once their time is over.
@@ -52,9 +52,9 @@ impl UnfinishedStep {
     pub(super) fn log(&self) {
         let err = &self.cause;
         match self.kind {
-            StepKind::WipeLog => tracing::warn!(%err, "destroyed content is still in the log"),
-            StepKind::DeleteDestroyedFiles => {
-                tracing::warn!(%err, "destroyed files are still on the disk");
+            StepKind::WipeLog => tracing::warn!(%err, "erased content is still in the log"),
+            StepKind::DeleteErasedFiles => {
+                tracing::warn!(%err, "erased files are still on the disk");
             }
             StepKind::DeleteKeyCopy => {
                 tracing::warn!(%err, "an unprotected key is still on the disk");

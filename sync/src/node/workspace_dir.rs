@@ -132,14 +132,14 @@ impl WorkspaceDir {
         fs::remove_dir_all(&self.folder).or_else(folder::ignore_missing)
     }
 
-    /// Removes files beside the log that may still contain destroyed content: logs that were put aside,
+    /// Removes files beside the log that may still contain erased content: logs that were put aside,
     /// files that an interrupted process was writing, and requests to guests, which quote their earlier answers.
     /// Tries all of them, and returns the failures.
     pub(super) fn remove_copies(&self) -> Vec<UnfinishedStep> {
         const PREFIXES: [&str; 4] =
             [MERGED, "log.sqlite.damaged-", "log.sqlite.new-", "draft.new-"];
         let failed = |path, err: io::Error| {
-            UnfinishedStep::new(self.workspace, StepKind::DeleteDestroyedFiles, path, &err)
+            UnfinishedStep::new(self.workspace, StepKind::DeleteErasedFiles, path, &err)
         };
         let entries = match folder::list_entries(&self.folder) {
             Ok(entries) => entries,

@@ -1,39 +1,36 @@
-//! Erasure of content that was destroyed.
+//! Erasure of words.
 //!
-//! Once the control history says that an assessment is destroyed, every envelope of its lanes and its board is replaced
-//! by a *bare* one without content. It still proves its place in its author's log, so that later envelopes can be read
-//! and replicas can compare what they have.
-//!
-//! The same happens to words that were withdrawn, and to all words of an erased member. The order of another device
-//! only hides its content at first; [`delay`] says when it becomes *due*.
+//! Once the control history orders it, an envelope of words is replaced by a *bare* one without content. It still proves
+//! its place in its author's log, so that later envelopes can be read and replicas can compare what they have. Only
+//! [`backups`] wait for the user.
 //!
 //! Removal from disk has two steps: *erasing* replaces the records, and *wiping* rewrites the database file, so that no
 //! remains of the old records are left in it.
 //!
-//! **Invariant:** a bare envelope counts as received only while the history says that its content was destroyed.
-//! Otherwise it *awaits its content*: this device keeps requesting the complete envelope. So a peer can't hide an
-//! answer by passing it on without its content.
+//! **Invariant:** a bare envelope counts as received only while the history says that its content was erased.
+//! Otherwise it *awaits its content*: this device keeps requesting the complete envelope. So a peer can't hide a
+//! note by passing it on without its content, and the words of an order that turns out void come back.
 
-mod delay;
+mod backups;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::ids::{EnvelopeId, FileId, StreamId};
+use muster_model::{
+    control::fold::{ControlState, ErasureOrder, WithdrawnTexts},
+    ids::{EnvelopeId, FileId, StreamId},
+};
 
-use self::delay::Decision;
-pub use self::delay::PendingErasure;
+pub use self::backups::PendingErasure;
 use super::{DerivedState, PAGE, Replica};
 use crate::{
     encoding::decode_exact,
     engine::index::IndexEntry,
-    envelope::{EnvelopeKind, VerifiedEnvelope},
+    envelope::{EnvelopeHeader, SealedEnvelope, VerifiedEnvelope},
     store::StoreError,
 };
 
-/// Name of a local value that is `[1]` while the log's file may still contain destroyed content.
-const WIPE_PENDING: &str = "destroyed-untidy";
-/// Name of a local value that is `[1]` while files may be left that only destroyed content referred to.
-const FILES_PENDING: &str = "destroyed-files";
+/// Name of a local value that is `[1]` while the log's file may still contain erased content.
+const WIPE_PENDING: &str = "wipe-pending";
 
 /// Name of a local value that lists the files which erased words referred to. An old bundle may bring them again.
 const ERASED_FILES: &str = "erased-files";
@@ -42,76 +39,94 @@ const ERASED_FILES: &str = "erased-files";
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ErasedContent {
     pub(crate) streams: BTreeSet<StreamId>,
-    /// Single envelopes of words, each with a stream. One counts only if it is in that stream.
-    withdrawn: BTreeSet<(EnvelopeId, StreamId)>,
+    withdrawn: WithdrawnTexts,
 }
 
 impl ErasedContent {
-    fn add(&mut self, other: &Self) {
-        self.streams.extend(&other.streams);
-        self.withdrawn.extend(&other.withdrawn);
+    fn of_order(control: &ControlState, order: &ErasureOrder) -> Self {
+        match order {
+            ErasureOrder::Member(id) => {
+                Self { streams: control.word_streams(*id).collect(), ..Self::default() }
+            }
+            ErasureOrder::Texts(texts) => Self { withdrawn: texts.clone(), ..Self::default() },
+        }
     }
 
-    fn covers(&self, envelope: EnvelopeId, stream: StreamId) -> bool {
-        self.streams.contains(&stream) || self.withdrawn.contains(&(envelope, stream))
+    fn add(&mut self, other: &Self) {
+        self.streams.extend(&other.streams);
+        self.withdrawn.add(&other.withdrawn);
+    }
+
+    fn covers(&self, text: &IndexedText) -> bool {
+        self.streams.contains(&text.stream)
+            || self.withdrawn.contains(text.entry.id, text.entry.author)
     }
 }
 
-/// Tracks which envelopes of lanes and boards still have their content, and which streams are destroyed.
+/// An envelope of words.
+#[derive(Debug)]
+struct IndexedText {
+    stream: StreamId,
+    entry: IndexEntry,
+}
+
+impl IndexedText {
+    fn of(envelope: &VerifiedEnvelope) -> Self {
+        let EnvelopeHeader { author, seq, stream, .. } = *envelope.header();
+        Self { stream, entry: IndexEntry { id: envelope.id(), author, seq, is_control: false } }
+    }
+}
+
+/// Tracks which envelopes of words still have their content, and which have to lose it.
 #[derive(Debug, Default)]
 pub(super) struct ErasureIndex {
-    /// Content of all orders. It is hidden, and leaves this device only bare.
+    /// Content of all orders.
     ordered: ErasedContent,
-    /// The part of `ordered` that this device erases from its own disk.
-    due: ErasedContent,
-    /// Orders to which the user hasn't agreed, each with the content that no agreed order covers.
-    unconfirmed: BTreeMap<EnvelopeId, ErasedContent>,
-    /// The stored decisions, as they were last read.
-    decisions: BTreeMap<EnvelopeId, Decision>,
-
-    /// Number of operations from which `ordered`, `due` and `unconfirmed` were computed.
+    /// Orders to which the user has agreed for their backups, as they were last read.
+    confirmed: BTreeSet<EnvelopeId>,
+    /// Number of operations from which `ordered` was computed.
     operations: usize,
     /// Streams with an envelope that is stored with its content.
-    pub(super) with_payload: BTreeSet<StreamId>,
-    /// Envelopes that are here with their content and could lose it, with their streams.
-    complete: BTreeMap<EnvelopeId, StreamId>,
+    with_payload: BTreeSet<StreamId>,
+    /// Envelopes that are here with their content and could lose it.
+    complete: BTreeMap<EnvelopeId, IndexedText>,
     /// Envelopes that are here without their content.
-    bare: BTreeMap<EnvelopeId, (StreamId, IndexEntry)>,
-    /// Set if the replica's derived state is wrong and must be rebuilt: a bare envelope got its content, or a
-    /// destruction lost its effect.
+    bare: BTreeMap<EnvelopeId, IndexedText>,
+    /// Set if the replica's derived state is wrong and must be rebuilt: a bare envelope got its content, or an
+    /// order lost its effect.
     needs_rebuild: bool,
 }
 
 impl ErasureIndex {
-    /// Returns whether the content of `envelope` is destroyed.
+    /// Returns whether the content of `envelope` is erased.
     pub(super) fn is_erased(&self, envelope: &VerifiedEnvelope) -> bool {
-        let header = envelope.header();
-        header.kind.may_be_bare() && self.covers(envelope.id(), header.stream)
+        envelope.header().kind.may_be_bare() && self.ordered.covers(&IndexedText::of(envelope))
     }
 
-    /// Returns whether the history orders the erasure of `envelope`, which is in `stream`.
-    fn covers(&self, envelope: EnvelopeId, stream: StreamId) -> bool {
-        self.ordered.covers(envelope, stream)
+    pub(super) fn erases_stream(&self, stream: &StreamId) -> bool {
+        self.ordered.streams.contains(stream)
     }
 
-    /// Returns whether this device must not store the content of `envelope`.
-    pub(super) fn is_due(&self, envelope: &VerifiedEnvelope) -> bool {
-        let header = envelope.header();
-        header.kind.may_be_bare() && self.due.covers(envelope.id(), header.stream)
+    fn find(&self, id: &EnvelopeId) -> Option<&IndexedText> {
+        self.complete.get(id).or_else(|| self.bare.get(id))
     }
 
-    pub(super) fn is_destroyed(&self, stream: &StreamId) -> bool {
-        self.due.streams.contains(stream)
+    /// Returns the envelopes in `streams` that aren't erased, even if this device can't read them.
+    pub(super) fn remaining_in(&self, streams: &BTreeSet<StreamId>) -> Vec<EnvelopeId> {
+        let all = self.complete.values().chain(self.bare.values());
+        all.filter(|it| streams.contains(&it.stream) && !self.ordered.covers(it))
+            .map(|it| it.entry.id)
+            .collect()
     }
 
-    /// Returns whether the envelope lacks content that wasn't destroyed.
+    /// Returns whether the envelope lacks content that wasn't erased.
     pub(super) fn awaits_content(&self, id: &EnvelopeId) -> bool {
-        self.bare.get(id).is_some_and(|(stream, _)| !self.covers(*id, *stream))
+        self.bare.get(id).is_some_and(|it| !self.ordered.covers(it))
     }
 
     /// Returns whether the envelope still has content that an order covers.
     pub(super) fn is_hidden(&self, id: &EnvelopeId) -> bool {
-        self.complete.get(id).is_some_and(|stream| self.covers(*id, *stream))
+        self.complete.get(id).is_some_and(|it| self.ordered.covers(it))
     }
 
     /// Returns whether the envelope is here without its content.
@@ -119,7 +134,7 @@ impl ErasureIndex {
         self.bare.contains_key(id)
     }
 
-    /// Returns the envelopes that lack content which wasn't destroyed.
+    /// Returns the envelopes that lack content which wasn't erased.
     pub(super) fn missing_payloads(&self) -> impl Iterator<Item = EnvelopeId> {
         self.bare.keys().copied().filter(move |it| self.awaits_content(it))
     }
@@ -130,7 +145,7 @@ impl ErasureIndex {
         if !header.kind.may_be_bare() {
             return;
         }
-        self.complete.insert(envelope.id(), header.stream);
+        self.complete.insert(envelope.id(), IndexedText::of(envelope));
         self.with_payload.insert(header.stream);
         // If it was here as a bare envelope, the state is rebuilt, so that its payload is applied too.
         self.needs_rebuild |= self.bare.remove(&envelope.id()).is_some();
@@ -138,12 +153,12 @@ impl ErasureIndex {
 
     /// Adds an envelope without its content. Returns whether it was new.
     pub(super) fn add_bare(&mut self, stream: StreamId, entry: IndexEntry) -> bool {
-        self.bare.insert(entry.id, (stream, entry)).is_none()
+        self.bare.insert(entry.id, IndexedText { stream, entry }).is_none()
     }
 }
 
 impl Replica {
-    /// Updates the list of destroyed content from the control history. Bare envelopes of such content count as
+    /// Updates the list of erased content from the control history. Bare envelopes of such content count as
     /// complete.
     pub(super) fn update_erasures(&mut self) {
         let DerivedState { index, erasures, views, .. } = &mut self.state;
@@ -153,25 +168,27 @@ impl Replica {
             return;
         }
         let before = std::mem::take(&mut erasures.ordered);
-        erasures.sort_orders(views.control());
-        // After an order became void or was cancelled, its bare envelopes await their content again.
+        for order in views.control().erasure_orders.values() {
+            erasures.ordered.add(&ErasedContent::of_order(views.control(), order));
+        }
+        // After an order became void, its bare envelopes await their content again.
         erasures.needs_rebuild |= !before.streams.is_subset(&erasures.ordered.streams)
             || !before.withdrawn.is_subset(&erasures.ordered.withdrawn);
-        for (stream, entry) in erasures.bare.values() {
-            if erasures.covers(entry.id, *stream) && index.insert(*entry) {
-                self.new_envelopes.push(entry.id);
+        for text in erasures.bare.values() {
+            if erasures.ordered.covers(text) && index.insert(text.entry) {
+                self.new_envelopes.push(text.entry.id);
             }
         }
     }
 
-    /// Replaces the envelopes of destroyed streams by bare ones, and wipes the log's file. If wiping isn't possible
+    /// Replaces the envelopes that orders cover by bare ones, and wipes the log's file. If wiping isn't possible
     /// now, the next start does it. Also performs a pending rebuild of the state.
-    pub(super) fn erase_destroyed(&mut self) -> Result<(), StoreError> {
+    pub(super) fn erase_ordered(&mut self) -> Result<(), StoreError> {
         if std::mem::take(&mut self.state.erasures.needs_rebuild) {
             self.rebuild_state()?;
         }
-        self.read_erasure_decisions()?;
-        if !self.stores_any_of(&self.state.erasures.due) {
+        self.read_confirmed_erasures()?;
+        if !self.has_content_to_erase() {
             return Ok(());
         }
         // If this fails, the streams stay in `with_payload`, and the next call tries again.
@@ -180,35 +197,30 @@ impl Replica {
         self.wipe_erased()
     }
 
-    /// Returns whether the log has any of `content`.
-    fn stores_any_of(&self, content: &ErasedContent) -> bool {
+    fn has_content_to_erase(&self) -> bool {
         let DerivedState { erasures, unsent, .. } = &self.state;
-        content
-            .streams
-            .iter()
-            .any(|it| erasures.with_payload.contains(it) || unsent.has_stream(*it))
-            || content
-                .withdrawn
-                .iter()
-                .any(|(id, stream)| erasures.complete.get(id) == Some(stream))
+        let ErasedContent { streams, withdrawn } = &erasures.ordered;
+        streams.iter().any(|it| erasures.with_payload.contains(it) || unsent.has_stream(*it))
+            || withdrawn.named().any(|it| erasures.is_hidden(&it))
     }
 
-    /// Searches the log for envelopes with destroyed content, and replaces them by bare ones. Deletes unsent edits
+    /// Searches the log for envelopes with erased content, and replaces them by bare ones. Deletes unsent edits
     /// with such content.
     fn erase_payloads(&mut self) -> Result<(), StoreError> {
         let mut files = self.files_of_erased_words()?;
         let (key, erasures) = (self.identity.local_key(), &self.state.erasures);
         let texts = self.state.views.received_texts();
-        let erased = texts.filter(|(envelope, it)| erasures.due.covers(*envelope, it.stream.id()));
+        let erased = texts
+            .filter(|(id, it)| erasures.is_hidden(id) || erasures.erases_stream(&it.stream.id()));
         files.extend(erased.flat_map(|(_, it)| it.files()));
         let files = postcard::to_stdvec(&files).unwrap_or_default();
-        let unsent = self.state.unsent.ids_in(|it| erasures.is_destroyed(it));
+        let unsent = self.state.unsent.ids_in(|it| erasures.erases_stream(it));
         let mut bare = Vec::new();
         let mut page = self.store.records_after(0, PAGE)?;
         while let Some(last) = page.last() {
             let envelopes = page.iter().filter_map(|it| it.verify(self.workspace, &key).ok());
-            let destroyed = envelopes.filter(|it| erasures.is_due(it) && !it.is_bare());
-            bare.extend(destroyed.map(|it| it.without_payload()));
+            let erased = envelopes.filter(|it| erasures.is_erased(it) && !it.is_bare());
+            bare.extend(erased.map(|it| it.without_payload()));
             page = self.store.records_after(last.row, PAGE)?;
         }
         self.store.begin()?;
@@ -216,11 +228,6 @@ impl Replica {
         done = done.and_then(|()| self.store.remove_unsent(&unsent));
         done = done.and_then(|()| self.store.set_local_value(WIPE_PENDING, &[1]));
         done = done.and_then(|()| self.store.set_local_value(ERASED_FILES, &files));
-        let has_documents =
-            !unsent.is_empty() || bare.iter().any(|it| it.header().kind != EnvelopeKind::Words);
-        if has_documents && !self.control().destroyed.is_empty() {
-            done = done.and_then(|()| self.store.set_local_value(FILES_PENDING, &[1]));
-        }
         match done {
             Ok(()) => self.store.commit(),
             Err(err) => {
@@ -236,10 +243,10 @@ impl Replica {
         if !self.is_wipe_pending()? {
             return Ok(());
         }
-        match self.remove_destroyed_documents().and_then(|()| self.store.wipe_replaced()) {
+        match self.store.wipe_replaced() {
             Ok(()) => self.store.set_local_value(WIPE_PENDING, &[0]),
             Err(err) => {
-                tracing::info!(%err, "destroyed content is wiped from the file later");
+                tracing::info!(%err, "erased content is wiped from the file later");
                 Ok(())
             }
         }
@@ -251,16 +258,15 @@ impl Replica {
 
     /// Erases and wipes the content that earlier attempts have left. Fails if the log's file may still hold any.
     pub fn finish_erasure(&mut self) -> Result<(), StoreError> {
-        self.erase_destroyed()?;
+        self.erase_ordered()?;
         if self.is_wipe_pending()? {
-            self.remove_destroyed_documents()?;
             self.store.wipe_replaced()?;
             self.store.set_local_value(WIPE_PENDING, &[0])?;
         }
         Ok(())
     }
 
-    /// Returns the envelopes that lack content which wasn't destroyed.
+    /// Returns the envelopes that lack content which wasn't erased.
     pub fn missing_payloads(&self) -> impl Iterator<Item = EnvelopeId> {
         self.state.erasures.missing_payloads()
     }
@@ -275,15 +281,6 @@ impl Replica {
             .filter(|it| !self.state.erasures.awaits_content(it))
     }
 
-    /// Returns whether content was erased whose attached files haven't been deleted yet.
-    pub fn has_unreferenced_files(&mut self) -> Result<bool, StoreError> {
-        // No answer refers to the files of hidden content either, and those have to stay.
-        let hides_content =
-            self.state.erasures.unconfirmed.values().any(|it| self.stores_any_of(it));
-        Ok(!hides_content
-            && self.store.read_local_value(FILES_PENDING)?.is_some_and(|it| it == [1]))
-    }
-
     /// Returns the attached files of erased words.
     pub fn files_of_erased_words(&mut self) -> Result<BTreeSet<FileId>, StoreError> {
         Ok(self
@@ -293,7 +290,7 @@ impl Replica {
             .unwrap_or_default())
     }
 
-    /// Returns the content of all orders to destroy or erase.
+    /// Returns the content of all orders to erase.
     pub(crate) fn erased_content(&self) -> &ErasedContent {
         &self.state.erasures.ordered
     }
@@ -303,15 +300,28 @@ impl Replica {
         &self,
         content: &ErasedContent,
     ) -> impl Iterator<Item = EnvelopeId> {
-        let ErasureIndex { complete, bare, .. } = &self.state.erasures;
-        let known = content.withdrawn.iter().filter(|(id, stream)| {
-            complete.get(id) == Some(stream) || bare.get(id).is_some_and(|(it, _)| it == stream)
-        });
-        known.map(|(id, _)| *id)
+        let known = content.withdrawn.named().filter_map(|id| self.state.erasures.find(&id));
+        known.filter(|it| content.covers(it)).map(|it| it.entry.id)
     }
 
-    /// Notes that the attached files of erased content have been deleted.
-    pub fn note_files_deleted(&mut self) -> Result<(), StoreError> {
-        self.store.set_local_value(FILES_PENDING, &[0])
+    /// Returns records like [`Self::read_records`], but without erased content that a failing disk still has.
+    pub fn read_records_to_send(
+        &mut self,
+        ids: &[EnvelopeId],
+        budget: usize,
+    ) -> Result<(Vec<Vec<u8>>, usize), StoreError> {
+        let (mut records, looked_up) = self.read_records(ids, budget)?;
+        if ids.iter().take(looked_up).any(|it| self.state.erasures.is_hidden(it)) {
+            for record in &mut records {
+                let verified = SealedEnvelope::parse(record)
+                    .and_then(|it| it.verify_with(&*self.crypto, self.workspace));
+                if let Ok(envelope) = verified
+                    && self.state.erasures.is_erased(&envelope)
+                {
+                    *record = envelope.without_payload().record().to_vec();
+                }
+            }
+        }
+        Ok((records, looked_up))
     }
 }

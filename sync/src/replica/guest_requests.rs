@@ -1,7 +1,7 @@
 //! Storage of the [requests](crate::request_book) that facilitators sent, and the keys that seal them.
 //!
-//! Requests are entries of their assessment's board. So only facilitators can write them, and they are erased with the
-//! assessment. All members can read a board, so each entry is sealed with a *request key*. A device creates its own
+//! Requests are entries of their assessment's board. So only facilitators can write them.
+//! All members can read a board, so each entry is sealed with a *request key*. A device creates its own
 //! request key, and replaces it when a device that got a copy may no longer read requests. Copies travel in the keys
 //! stream, to the devices of facilitators and owners and to the recovery key.
 //!

@@ -40,8 +40,8 @@ impl Replica {
                 if erasures.awaits_content(&id) && !envelope.is_bare() {
                     replacements.push(envelope.clone());
                 }
-                // Content that is due for erasure never reaches the disk.
-                to_store.push(if erasures.is_due(&envelope) {
+                // Erased content never reaches the disk.
+                to_store.push(if erasures.is_erased(&envelope) {
                     envelope.without_payload()
                 } else {
                     envelope
@@ -67,7 +67,7 @@ impl Replica {
         self.process_pending();
         let unloaded = self.store_documents_if_many();
         self.rebuild_if_invalid()?;
-        self.erase_destroyed()?;
+        self.erase_ordered()?;
         unloaded.map(|()| results)
     }
 }

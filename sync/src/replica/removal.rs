@@ -200,8 +200,12 @@ impl Replica {
         // An accepted review, guest or key brings more of the work to light.
         loop {
             self.state.views.process_pending();
-            let sealed =
-                self.state.sealed.values().flatten().filter(|it| it.header().kind.may_be_bare());
+            let sealed = self.state.sealed.values().flatten().filter(|it| {
+                matches!(
+                    it.header().kind,
+                    EnvelopeKind::Lane | EnvelopeKind::Board | EnvelopeKind::Words
+                )
+            });
             let sealed: Vec<_> = sealed
                 .map(|it| LateEnvelope {
                     id: it.id(),

@@ -228,12 +228,6 @@ impl Replica {
             && views.use_stored(stream, header.summary, source)
     }
 
-    /// Deletes the stored documents of destroyed assessments.
-    pub(super) fn remove_destroyed_documents(&self) -> Result<(), StoreError> {
-        let Some(folder) = self.document_folder() else { return Ok(()) };
-        Ok(folder.remove(|it| self.state.erasures.is_destroyed(it))?)
-    }
-
     fn document_folder(&self) -> Option<DocumentFolder> {
         Some(DocumentFolder {
             path: self.storage.as_ref()?.folder.clone(),

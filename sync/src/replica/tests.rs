@@ -113,14 +113,6 @@ fn all_records(replica: &mut Replica) -> Vec<Vec<u8>> {
     replica.store.records_after(0, 100_000).unwrap().into_iter().map(|it| it.record).collect()
 }
 
-/// Confirms the erasures that other devices ordered. There has to be one.
-fn confirm_erasures(replica: &mut Replica) {
-    let orders: Vec<_> =
-        replica.pending_erasures(&[]).into_iter().flat_map(|it| it.orders).collect();
-    assert!(!orders.is_empty());
-    replica.confirm_erasures(&orders).unwrap();
-}
-
 /// Sends all records of `from` to `to`.
 fn send_records(from: &mut Replica, to: &mut Replica) {
     for result in to.accept_records(&all_records(from)).unwrap() {

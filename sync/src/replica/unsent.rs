@@ -10,7 +10,7 @@
 //!
 //! An edit's id doesn't depend on its envelope. If a restored backup seals an edit again, that changes nothing.
 //!
-//! **Invariant:** every edit that was reported as saved is an unsent edit or in an envelope, unless it was destroyed.
+//! **Invariant:** every edit that was reported as saved is an unsent edit or in an envelope, unless it was erased.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -148,7 +148,7 @@ impl Replica {
             let Ok(unsent) = UnsentEdit::open(record, &key) else { continue };
             let sealed = self.state.views.sealed_edits(unsent.stream);
             if !self.is_unsent(&unsent.id)
-                && !self.state.erasures.is_destroyed(&unsent.stream)
+                && !self.state.erasures.erases_stream(&unsent.stream)
                 && !unsent.to_text().is_some_and(|it| self.state.views.is_sealed_text(&it))
                 && !unsent.to_change().edit.is_ok_and(|it| sealed.contains(&it.id))
             {

@@ -22,6 +22,9 @@ use super::{
     write::{WriteResult, refuse_edit},
 };
 
+/// Most envelopes that one operation names, so that it fits into an envelope itself.
+const MAX_ERASED_AT_ONCE: usize = 4_096;
+
 /// A change of one question. With an answer, `note` takes the place of its note.
 struct AnswerChange {
     question: NodeId,
@@ -58,6 +61,7 @@ impl Replica {
                 self.write_one(ControlOp::ShareWords { review, reader }, now)
             }
             WordsEdit::Erase(member) => self.erase_member(member, now),
+            WordsEdit::EraseNotes(review) => self.erase_notes(review, now),
         }
     }
 
@@ -262,10 +266,30 @@ impl Replica {
         if withdrawn.is_empty() {
             return refuse_edit(Refusal::NothingToWithdraw);
         }
+        let named: Vec<_> = withdrawn.values().flatten().copied().collect();
         let write = |(review, envelopes)| {
             self.write_erasure_order(ControlOp::WithdrawWords { review, member, envelopes }, now)
         };
-        withdrawn.into_iter().map(write).collect()
+        let ids = withdrawn.into_iter().map(write).collect::<WriteResult>()?;
+        // A version that another facilitator recorded would stay.
+        if named.iter().all(|it| self.state.erasures.is_hidden(it)) {
+            Ok(ids)
+        } else {
+            refuse_edit(RejectReason::NotOwner)
+        }
+    }
+
+    fn erase_notes(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
+        let scopes = WordsScope::of_review(review);
+        let members = self.control().members.keys();
+        let streams = members.flat_map(|member| scopes.map(|it| it.of(*member).id())).collect();
+        let (mut rest, mut ids) = (self.state.erasures.remaining_in(&streams), Vec::new());
+        // An order without envelopes still erases waiting replies and mail drafts.
+        while ids.is_empty() || !rest.is_empty() {
+            let envelopes = rest.split_off(rest.len().saturating_sub(MAX_ERASED_AT_ONCE));
+            ids.push(self.write_erasure_order(ControlOp::EraseNotes { review, envelopes }, now)?);
+        }
+        Ok(ids)
     }
 
     /// Withdraws all notes and evidence of interviews.

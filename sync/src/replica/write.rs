@@ -157,9 +157,9 @@ impl Replica {
             if (self.revision, self.unsent_edits()) != before {
                 self.rebuild_state()?;
             }
-        } else if let Err(err) = self.erase_destroyed() {
+        } else if let Err(err) = self.erase_ordered() {
             // The change is stored. `finish_erasure` tries again, and returns the error.
-            tracing::warn!(%err, "content that was destroyed is still on the disk");
+            tracing::warn!(%err, "content that was erased is still on the disk");
         }
         done
     }
@@ -228,9 +228,6 @@ impl Replica {
             Edit::Reveal(review) => self.write_reveal(review, now),
             Edit::AcceptLate { review, member } => self.accept_late(review, member, now),
             Edit::CloseReview(review) => self.close_review(review, now),
-            Edit::Destroy(assessment) => {
-                Ok(vec![self.write_erasure_order(Op::Destroy { assessment }, now)?])
-            }
             Edit::Rename { of, to } => self.correct_name(of, &to, now),
             Edit::SetDue { review, due } => self.write_one(Op::SetDue { review, due }, now),
             Edit::DiscardCorrection(review) => self.discard_correction(review, now),

@@ -73,20 +73,6 @@ impl DocumentFolder {
             &self.key.seal_local_value(&seal_name(stream), nonce, &content),
         )
     }
-
-    /// Deletes the documents that `is_destroyed` selects, including remains of interrupted writes.
-    pub(crate) fn remove(&self, is_destroyed: impl Fn(&StreamId) -> bool) -> io::Result<()> {
-        if !self.path.exists() {
-            return Ok(());
-        }
-        for path in folder::list_entries(&self.path)?.into_iter().map(|it| it.path()) {
-            let stream = path.file_stem().and_then(|it| it.to_str()?.parse().ok());
-            if stream.as_ref().is_some_and(&is_destroyed) {
-                folder::remove_if_exists(&path)?;
-            }
-        }
-        Ok(())
-    }
 }
 
 /// Another version may judge the same changes differently, so it builds its own documents.

@@ -78,7 +78,6 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         | Edit::RemoveWithAnswers(_)
         | Edit::CloseReview(_)
         | Edit::Migrate { from: _, pack: _ }
-        | Edit::Destroy(_)
         | Edit::Words(_)
         | Edit::RemoveReview(_)
         | Edit::RestoreReview(_)

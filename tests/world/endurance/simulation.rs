@@ -19,11 +19,10 @@ fn every_plan_converges_without_losing_data() {
     let steps = usize::try_from(setting("MUSTER_STEPS", 40)).unwrap();
     let summary = run_seeds(first..first + seed_count, devices, steps);
     println!(
-        "{seed_count} seeds, {steps} steps, {} devices, {} of them removed, {} assessments destroyed, {} texts erased: {} messages, {} bytes, {} envelopes, \
+        "{seed_count} seeds, {steps} steps, {} devices, {} of them removed, {} texts erased: {} messages, {} bytes, {} envelopes, \
  {} of them forged, {} disk errors, {} answers found again, {} of them by guests, {} edits sealed later, {} texts merged; at most {} MiB of memory",
         summary.devices,
         summary.removed,
-        summary.destroyed,
         summary.erased_texts,
         summary.messages,
         summary.bytes,

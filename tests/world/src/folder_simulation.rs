@@ -3,7 +3,7 @@
 //! Devices take turns with the real [`FolderSync`], one at a time. The folder delays, reorders, cuts, renames,
 //! duplicates, deletes and rolls back files. Meanwhile people join through it, answer, attach files, are removed by
 //! either of two owners, and lose their knowledge of the folder; devices are killed while they write, are cloned, or
-//! meet on a network. In some runs the assessment is destroyed. Both owners keep a backup, which is restored whenever it counts as
+//! meet on a network. In some runs all notes are erased. Both owners keep a backup, which is restored whenever it counts as
 //! backed up.
 //!
 //! A seed determines the events and the records. The encryption of the files is random.
@@ -65,7 +65,7 @@ pub fn run_folder_seeds(seeds: Range<u64>, steps: usize) -> FolderRunSummary {
         move || -> Vec<FolderRunSummary> {
             let run = |seed| {
                 let mut team = Team::new(seed);
-                // The review is revealed or destroyed only in the last third.
+                // The review is revealed or closed only in the last third.
                 (0..steps).for_each(|it| team.step(if it * 3 > steps * 2 { 107 } else { 100 }));
                 if let Err(error) = team.finish() {
                     panic!("{}\nMUSTER_SEED={seed} fails: {error}", team.story.join("\n"));
@@ -202,7 +202,7 @@ impl Team {
             98 => self.clone_machine(&who),
             99 => self.work_for_long(&who),
             100..=103 => self.edit("ana", Edit::Reveal(self.review)),
-            _ => self.destroy(),
+            _ => self.erase_notes(),
         }
         self.use_backup(owner);
     }
@@ -370,11 +370,9 @@ impl Team {
         }
     }
 
-    fn destroy(&mut self) {
+    fn erase_notes(&mut self) {
         self.edit("ana", Edit::CloseReview(self.review));
-        if let Some(assessment) = self.world.snapshot("ana").assessments.keys().next() {
-            self.edit("ana", Edit::Destroy(*assessment));
-        }
+        self.edit("ana", Edit::Words(WordsEdit::EraseNotes(self.review)));
     }
 
     /// Restarts a device. Its knowledge of the folder is read from its stored form, or is lost.
@@ -438,8 +436,7 @@ impl Team {
         let removed = self.note_members(name, &mut client);
         let (mut written, mut deleted) = (0, 0);
         for _ in 0..10 {
-            let (now, attachments) =
-                (self.now(name), self.attachments_of(name, &client.attachments));
+            let (now, attachments) = (self.now(name), self.attachments_of(&client.attachments));
             let replica = &mut self.world.device(name).replica;
             let actions = client.sync.plan(replica, &attachments, urgency, now).expect("it plans");
             drop(attachments);
@@ -481,8 +478,7 @@ impl Team {
     fn read_folder(&mut self, name: &str, client: &mut Client) {
         let listing = self.cloud.list(name);
         loop {
-            let (now, attachments) =
-                (self.now(name), self.attachments_of(name, &client.attachments));
+            let (now, attachments) = (self.now(name), self.attachments_of(&client.attachments));
             let replica = &mut self.world.device(name).replica;
             let paths = client.sync.files_to_read(&listing, replica, &attachments, now);
             drop(attachments);
@@ -516,15 +512,8 @@ impl Team {
         members.values().flat_map(|it| &it.devices).map(|it| it.device).collect()
     }
 
-    /// Returns the attached files as the device `name` has them in `stored`. After a destruction it has none.
-    fn attachments_of<'a>(
-        &mut self,
-        name: &str,
-        stored: &'a BTreeMap<FileId, Vec<u8>>,
-    ) -> Attachments<'a> {
-        if !self.world.snapshot(name).destroyed.is_empty() {
-            return Attachments::default();
-        }
+    /// Returns the attached files as a device has them in `stored`.
+    fn attachments_of<'a>(&self, stored: &'a BTreeMap<FileId, Vec<u8>>) -> Attachments<'a> {
         Attachments {
             here: stored.keys().copied().collect(),
             referenced: self.attachments.iter().map(|(id, (member, _))| (*id, *member)).collect(),

@@ -39,8 +39,8 @@ pub enum Attack {
     Reveal,
     /// Closes a review.
     Close,
-    /// Destroys the assessment.
-    Destroy,
+    /// Erases the notes of the review.
+    EraseNotes,
     /// Invites an owner.
     InviteOwner,
     /// Changes the assignments of another member.
@@ -70,7 +70,7 @@ impl Attack {
     pub const ALL: [Self; 14] = [
         Self::Reveal,
         Self::Close,
-        Self::Destroy,
+        Self::EraseNotes,
         Self::InviteOwner,
         Self::Assign,
         Self::ForeignKey,
@@ -232,7 +232,9 @@ impl Insider {
             Attack::Close => {
                 self.forge_op(Op::CloseReview { review: *review, counted: CountedHeads::default() })
             }
-            Attack::Destroy => self.forge_op(Op::Destroy { assessment: *assessment }),
+            Attack::EraseNotes => {
+                self.forge_op(Op::EraseNotes { review: *review, envelopes: Vec::new() })
+            }
             Attack::InviteOwner => self.forge_op(owner_invitation()),
             Attack::Assign => {
                 let (add, remove) = (Vec::new(), vec![target.question.clone()]);

@@ -139,7 +139,7 @@ impl<'a> Story<'a> {
 
     /// Syncs all honest devices through `hub` until nothing is left.
     fn sync_with(&mut self, hub: &str) {
-        // Transfers are no measure: a device keeps requesting what the other side has destroyed.
+        // Transfers are no measure: a device keeps requesting what the other side has erased.
         let digests = |world: &World| -> Vec<_> {
             world.devices.values().map(|it| it.replica.index().root_digest()).collect()
         };
@@ -359,7 +359,9 @@ impl<'a> Story<'a> {
             }
             9 => {
                 shown.reviews.keys().for_each(|it| self.attempt(name, Edit::CloseReview(*it)));
-                shown.assessments.keys().for_each(|it| self.attempt(name, Edit::Destroy(*it)));
+                for review in shown.reviews.keys() {
+                    self.attempt(name, Edit::Words(WordsEdit::EraseNotes(*review)));
+                }
             }
             _ => self.advance(name),
         }

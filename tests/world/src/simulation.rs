@@ -10,7 +10,7 @@
 
 mod board;
 mod check;
-mod destroyed;
+mod erasure;
 mod events;
 mod identities;
 mod network;
@@ -66,9 +66,7 @@ pub struct RunSummary {
     pub failures: usize,
     /// Removed devices.
     pub removed: usize,
-    /// Assessments that were destroyed.
-    pub destroyed: usize,
-    /// Texts that were withdrawn, erased or destroyed.
+    /// Texts that were withdrawn or erased.
     pub erased_texts: usize,
     /// Answers that were found under their author's name in the end.
     pub answers: usize,
@@ -91,7 +89,6 @@ impl RunSummary {
         self.bytes += other.bytes;
         self.failures += other.failures;
         self.removed += other.removed;
-        self.destroyed += other.destroyed;
         self.erased_texts += other.erased_texts;
         self.answers += other.answers;
         self.guest_answers += other.guest_answers;
@@ -200,8 +197,6 @@ struct Simulation {
     has_removals: bool,
     revealed: bool,
     closed: bool,
-    /// Whether the assessment was destroyed.
-    destroyed: bool,
     word_orders: WordOrders,
     /// Members who ever tried to give an answer or to take one back.
     lane_writers: BTreeSet<String>,
@@ -282,7 +277,6 @@ impl Simulation {
             has_removals: false,
             revealed: false,
             closed: false,
-            destroyed: false,
             word_orders: WordOrders::default(),
             lane_writers: BTreeSet::new(),
             steps: 0,

@@ -33,14 +33,14 @@ pub(crate) async fn read_all(
     Ok(kept)
 }
 
-/// Deletes the kept replies of erased people.
+/// Deletes the kept replies that an erasure covers.
 pub(crate) async fn drop_erased(
     session: &CliSession,
     workspace: &Workspace,
 ) -> Result<(), Failure> {
     let kept = open_replies::read(&session.node().read_draft(workspace.id).await?);
-    if kept.iter().any(|it| it.is_from_erased(workspace)) {
-        update(session, workspace, |kept| kept.retain(|it| !it.is_from_erased(workspace))).await?;
+    if kept.iter().any(|it| it.is_erased(workspace)) {
+        update(session, workspace, |kept| kept.retain(|it| !it.is_erased(workspace))).await?;
     }
     Ok(())
 }

@@ -7,12 +7,9 @@ use muster_sync::{
     folder::{FileFlaw, FolderKind},
     node::{NodeHandle, clock, command::CommandError, state::NodeState},
 };
-use muster_view::{
-    text::{
-        advice::{self, Advice},
-        folder,
-    },
-    use_case::settle_erasure::describe_order,
+use muster_view::text::{
+    advice::{self, Advice},
+    folder,
 };
 
 use super::{HealthFinding, bad_finding, good_finding};
@@ -54,12 +51,13 @@ pub(super) fn check_folders(node_state: &NodeState) -> Vec<HealthFinding> {
         }
         for pending in &synced.sync.pending_erasures {
             let text = format!(
-                "“{}”: {} You still have a copy",
+                "“{}”: {}",
                 workspace.name,
-                describe_order(workspace, pending)
+                folder::describe_pending_erasure(workspace, pending)
             );
-            findings
-                .push(good_finding("erasure", text).with_remedy("`muster erasure list` says more"));
+            findings.push(
+                good_finding("erasure", text).with_remedy("`muster erasure confirm` erases it"),
+            );
         }
         if let Some(text) = folder::unconfirmed_key(workspace, &synced.sync) {
             findings.push(good_finding("folder", text).with_remedy("Ask them to open Muster"));

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_model::{
     answer::Answer,
     compare::versions::{MigrationRow, QuestionChange},
-    ids::{AssessmentId, EnvelopeId, FrameworkHash, MemberId, Name, NodeId, ReviewId, RungId},
+    ids::{AssessmentId, EnvelopeId, FrameworkHash, MemberId, Name, NodeId, ReviewId},
     scoring::Exact,
     setting::AuthoredSetting,
-    time::{Date, Timestamp},
+    time::Timestamp,
 };
 use serde::Serialize;
 
@@ -46,44 +46,11 @@ pub(crate) struct FrameworkTitle {
     pub title: String,
 }
 
-/// The record that remains of a destroyed assessment.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct Destruction<'a> {
-    pub id: AssessmentId,
-    pub title: &'a str,
-    pub scope: &'a str,
-    pub by: MemberId,
-    pub at: Timestamp,
-    pub reviews: Vec<DestroyedReview<'a>>,
-}
-
 /// All assessments.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct AssessmentList<'a> {
     pub assessments: Vec<ListedAssessment<'a>>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub destroyed: Vec<Destruction<'a>>,
-}
-
-/// A signature under a destroyed review.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct SignedTier<'a> {
-    pub by: MemberId,
-    pub at: Timestamp,
-    pub tier: Option<&'a RungId>,
-}
-
-/// A review of a destroyed assessment.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct DestroyedReview<'a> {
-    pub id: ReviewId,
-    pub title: &'a str,
-    pub as_of: Date,
-    pub signed: Vec<SignedTier<'a>>,
 }
 
 /// The assessment and review that a migration created, if any.
@@ -180,4 +147,11 @@ pub(crate) struct AssessmentRenamed<'a> {
 pub(crate) struct FormerTitle<'a> {
     pub title: &'a str,
     pub scope: &'a str,
+}
+
+/// A review whose notes were erased.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct NotesErased {
+    pub review: ReviewId,
 }

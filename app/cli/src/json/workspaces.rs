@@ -3,7 +3,6 @@
 use muster_model::{
     control::op::Role,
     ids::{AssessmentId, MemberId, ReviewId, WorkspaceId},
-    time::Timestamp,
 };
 use muster_sync::{identity::KeyProtection, node::command::NetworkMode};
 use serde::Serialize;
@@ -111,23 +110,19 @@ pub(crate) struct WorkspaceRemoved {
     pub removed: WorkspaceId,
 }
 
-/// The erasures that wait on this device.
+/// The erasures that wait in this device's backups.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct ErasureList {
     pub erasures: Vec<WaitingErasure>,
 }
 
-/// Another device's order to erase content that is still here.
+/// A member's erasures, of which a backup still has a copy.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct WaitingErasure {
     pub description: String,
-    pub by: Option<MemberId>,
-    pub on_device: bool,
-    pub in_backup: bool,
-    /// Time at which this device erases its copy.
-    pub erased_at: Option<Timestamp>,
+    pub by: MemberId,
 }
 
 /// The defaults for all organisations on this device. Texts and paths are empty if they aren't set.

@@ -20,7 +20,6 @@ use muster_view::{
         folder,
         i18n::tr,
         labels,
-        safety::warn_of_hidden_notes,
     },
     use_case::erase_person::ErasePerson,
 };
@@ -80,17 +79,11 @@ pub(super) async fn approve_device(
 
 /// Prints and returns the `new_code`, if the edit replaced the recovery code.
 pub(super) fn print_new_code(
-    session: &CliSession,
     new_code: Option<String>,
     out: &mut CliOutput,
 ) -> Result<Option<String>, Failure> {
     let Some(text) = new_code else { return Ok(None) };
     out.line("Copies made earlier, such as bundles, still need the old recovery code.")?;
-    if let Ok(synced) = session.synced_workspace()
-        && let Some(warning) = warn_of_hidden_notes(&synced)
-    {
-        out.note(warning)?;
-    }
     NewCode { text, file: None }.print(out)
 }
 
@@ -108,7 +101,7 @@ pub(super) async fn set_role(
     let committed = session.commit(&synced.workspace, &intent, consent).await?;
     out.line(format!("{} is {} from now on", member.name, labels::role_within(role)))?;
     out.note(tr!("people-role-follows"))?;
-    let recovery = print_new_code(session, committed.recovery_code, out)?;
+    let recovery = print_new_code(committed.recovery_code, out)?;
     out.json(json::RoleSet { member: member.id, role, recovery })
 }
 
@@ -186,7 +179,7 @@ pub(super) async fn remove_member(
             "`muster members remove \"{name}\" --with-answers` takes their answers out."
         ))?;
     }
-    let recovery = print_new_code(session, new_code, out)?;
+    let recovery = print_new_code(new_code, out)?;
     out.json(json::MemberRemoved { removed: id, name, excluded_from, recovery })
 }
 
@@ -210,10 +203,7 @@ pub(super) async fn erase_member(
     if !member.guest && member.removed.is_none() {
         note_folder_access(&before, &member.name, out)?;
     }
-    let (is_complete, recovery) =
-        (outcome.warnings.is_empty(), print_new_code(session, new_code, out)?);
-    crate::answer::open_replies::drop_erased(session, &session.synced_workspace()?.workspace)
-        .await?;
+    let (is_complete, recovery) = (outcome.warnings.is_empty(), print_new_code(new_code, out)?);
     out.json(json::MemberErased { outcome, recovery })?;
     if is_complete { Ok(()) } else { Err(Failure::Unfinished) }
 }

@@ -50,7 +50,7 @@ impl HandOverCommand {
             )
             .await?;
         out.describe(&outcome)?;
-        let recovery = print_new_code(session, code, out)?;
+        let recovery = print_new_code(code, out)?;
         if let Some(path) = &self.out {
             let bundle = session.node().export_bundle(workspace.id, None, None).await?;
             files::write_file(path, &bundle.bytes, self.force.into())?;

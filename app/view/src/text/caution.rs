@@ -26,10 +26,9 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
             Advice::new(tr!("caution-past-due", day = labels::format_day(*day)), "")
         }
 
-        // Assessments and reviews.
-        Caution::Destroys { title, reviews } => Advice::new(
-            tr!("caution-destroys", title = title, n = *reviews),
-            tr!("caution-destroys-means"),
+        Caution::ErasesNotes(title) => Advice::new(
+            tr!("notes-erases-review", title = title),
+            tr!("notes-erases-review-remains"),
         ),
         Caution::UnsubmittedCount(it) => {
             unsubmitted(workspace, it, tr!("caution-unsubmitted-count"))

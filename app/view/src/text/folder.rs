@@ -9,6 +9,7 @@ use muster_model::{
 use muster_sync::{
     folder::{FileFlaw, FolderError, FolderKind, FolderNotice, FolderProblem, SkippedFile},
     node::state::{FolderStatus, PendingJoin, SyncState},
+    replica::PendingErasure,
 };
 
 use super::{
@@ -145,9 +146,14 @@ pub fn unconfirmed_key(workspace: &Workspace, sync: &SyncState) -> Option<String
     (!devices.is_empty()).then(|| tr!("folder-key-unconfirmed", devices = devices.join(", ")))
 }
 
-/// Says which copies of a folder a destruction doesn't reach; `None` without a folder.
-pub fn describe_destruction_limits(sync: &SyncState) -> Option<&'static str> {
-    (!sync.folders.is_empty()).then(|| tr!("folder-destruction-limits"))
+/// Says whose erasure waits in the user's backup, as a sentence.
+pub fn describe_pending_erasure(workspace: &Workspace, pending: &PendingErasure) -> String {
+    tr!("notes-backup-pending", who = labels::member_name(workspace, pending.by))
+}
+
+/// Says which copies of a folder an erasure doesn't reach; `None` without a folder.
+pub fn describe_erasure_limits(sync: &SyncState) -> Option<&'static str> {
+    (!sync.folders.is_empty()).then(|| tr!("folder-erasure-limits"))
 }
 
 /// Explains why the folder at `path` can't be used at the moment.

@@ -28,8 +28,7 @@ pub fn is_news(event: &HistoryLine) -> bool {
                 | EventKind::Closed(_)
                 | EventKind::AskedToSign { .. }
                 | EventKind::Signed(_)
-                | EventKind::Destroyed(_)
-                | EventKind::CancelledErasure
+                | EventKind::ErasedNotes(_)
                 | EventKind::ChangedRole(..)
                 | EventKind::Left
                 | EventKind::Removed(_)

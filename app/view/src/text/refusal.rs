@@ -158,7 +158,7 @@ fn describe_role_needed(permission: Permission) -> &'static str {
         Permission::SetDue(_) => tr!("rights-set-due"),
         // Assessments and reviews.
         Permission::CreateAssessment => tr!("rights-create-assessment"),
-        Permission::DestroyAssessment(_) => tr!("rights-destroy"),
+        Permission::EraseNotes(_) => tr!("notes-rights-erase-review"),
         Permission::OpenReview => tr!("rights-open-review"),
         Permission::Assign(_) => tr!("rights-assign"),
         Permission::Reveal(_) | Permission::CloseReview(_) => tr!("rights-end-review"),

@@ -146,11 +146,6 @@ impl SafetyFinding {
     }
 }
 
-/// Returns a warning for a recovery code that was just made, if an erasure hides content.
-pub fn warn_of_hidden_notes(synced: &SyncedWorkspace) -> Option<&'static str> {
-    (!synced.sync.pending_erasures.is_empty()).then(|| tr!("safety-code-hidden-notes"))
-}
-
 /// Checks that entering the recovery code is of use: it makes the user an owner, opens changes, or shows that they can
 /// restore their backups.
 pub fn may_enter_code(synced: &SyncedWorkspace) -> Result<(), Refusal> {

@@ -14,8 +14,8 @@ pub fn describe_step(step: &UnfinishedStep) -> Advice {
     let delete = tr!("safety-left-delete", path = &path, why = why);
     let write = tr!("safety-left-write", path = &path, why = why);
     match step.kind {
-        StepKind::WipeLog => Advice::new(tr!("safety-left-destroyed"), write),
-        StepKind::DeleteDestroyedFiles => Advice::new(tr!("safety-left-destroyed"), delete),
+        StepKind::WipeLog => Advice::new(tr!("safety-left-erased"), write),
+        StepKind::DeleteErasedFiles => Advice::new(tr!("safety-left-erased"), delete),
         StepKind::DeleteKeyCopy => Advice::new(tr!("safety-left-key"), delete),
         StepKind::DeleteMailDrafts => Advice::new(tr!("safety-left-drafts"), delete),
         StepKind::DistributeKeys => Advice::new(tr!("safety-left-new-keys"), write),
@@ -28,23 +28,23 @@ pub fn step_notice(step: &UnfinishedStep) -> String {
     format!("{headline}. {remedy}.")
 }
 
-/// Describes the failed steps that have left destroyed or erased content of `workspace` on this device.
+/// Describes the failed steps that have left erased content of `workspace` on this device.
 pub fn left_on_device(node_state: &NodeState, workspace: WorkspaceId) -> Vec<String> {
     let left = node_state.unfinished.iter().filter(|it| {
         it.workspace == workspace
-            && [StepKind::WipeLog, StepKind::DeleteDestroyedFiles].contains(&it.kind)
+            && [StepKind::WipeLog, StepKind::DeleteErasedFiles].contains(&it.kind)
     });
     left.map(step_notice).collect()
 }
 
-/// Names the folders that keep destroyed or erased content, because they can't be used now or wait for a decision.
+/// Names the folders that keep erased content, because they can't be used now or wait for a decision.
 pub fn left_in_folders(sync: &SyncState) -> Vec<String> {
     let unreachable = sync.folders.iter().filter(|it| it.problem.is_some());
     let mut left: Vec<String> = unreachable
-        .map(|it| tr!("destroyed-in-folder", path = it.path.display().to_string()))
+        .map(|it| tr!("notes-in-folder", path = it.path.display().to_string()))
         .collect();
-    if sync.pending_erasures.iter().any(|it| it.is_in_backup) {
-        left.push(tr!("destroyed-in-waiting-backup").to_owned());
+    if !sync.pending_erasures.is_empty() {
+        left.push(tr!("notes-in-waiting-backup").to_owned());
     }
     left
 }

@@ -33,7 +33,7 @@ impl UseCase for ErasePerson {
 
     fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
         let plan = context.plan(&EraseMember(self.0))?;
-        let limits = folder::describe_destruction_limits(&context.synced()?.sync);
+        let limits = folder::describe_erasure_limits(&context.synced()?.sync);
         let workspace = &context.synced()?.workspace;
         let notes =
             [describe_quotes(workspace, self.0), limits.map(str::to_owned)].into_iter().flatten();
@@ -67,7 +67,7 @@ impl UseCase for ErasePerson {
         let mut outcome =
             Outcome { warnings, ..Outcome::new(PersonErased { erased: self.0, name }, headline) };
         if !synced.workspace.is_only_on_this_device() {
-            outcome.details.push(tr!("destroyed-others").to_owned());
+            outcome.details.push(tr!("notes-erased-others").to_owned());
         }
         Ok(outcome)
     }

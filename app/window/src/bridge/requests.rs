@@ -86,7 +86,7 @@ requests! {
     Recover { workspace: WorkspaceId, code: RecoverySecret } = recover -> ();
     ReadKeptCode { workspace: WorkspaceId } = kept_recovery_code -> Option<RecoverySecret>;
     NoteSafetyStep { workspace: WorkspaceId, step: SafetyStep } = note_safety_step -> ();
-    NoteErasuresSeen { workspace: WorkspaceId, orders: Vec<EnvelopeId> } = note_erasures_seen -> ();
+    ConfirmErasures { workspace: WorkspaceId, orders: Vec<EnvelopeId> } = confirm_erasures -> ();
     ReplaceRecoveryCode { workspace: WorkspaceId } = replace_recovery_code -> NewRecoveryCode;
 
     RemoveFolder { workspace: WorkspaceId, path: PathBuf } = remove_folder -> ();

@@ -100,11 +100,11 @@ impl ReplyDraft {
         replies.filter_map(|it| Some((it.review, it.respondent?))).collect()
     }
 
-    /// Forgets the replies of erased people.
+    /// Forgets the replies that an erasure covers.
     pub(crate) fn drop_erased(&mut self, workspace: &Workspace) {
-        self.status.retain(|it| !it.is_from_erased(workspace));
+        self.status.retain(|it| !it.is_erased(workspace));
         let count = self.replies.len();
-        self.replies.retain(|it| !it.response.is_from_erased(workspace));
+        self.replies.retain(|it| !it.response.is_erased(workspace));
         if self.replies.len() < count {
             self.preview = None;
         }

@@ -60,6 +60,7 @@ pub fn offers<D>(cx: &PageContext<'_, D>) -> Vec<RemedyOffer> {
             tr!("correct-remove")
         };
         offer(Remedy::Remove, id, label, Permission::RemoveReview(id));
+        offer(Remedy::EraseNotes, id, tr!("notes-erase-review"), Permission::EraseNotes(id));
     }
     let mut removed: Vec<_> = workspace.removed_reviews.iter().collect();
     removed.sort_by_key(|(_, it)| it.at);
@@ -71,6 +72,10 @@ pub fn offers<D>(cx: &PageContext<'_, D>) -> Vec<RemedyOffer> {
             label = format!("{label} · {}", assessment.title);
         }
         offer(Remedy::Restore, *id, &label, Permission::RestoreReview(*id));
+        if review.is_signed && !workspace.erased_reviews.contains(id) {
+            let label = tr!("notes-erase-removed", title = &review.title);
+            offer(Remedy::EraseNotes, *id, &label, Permission::EraseNotes(*id));
+        }
     }
     all
 }

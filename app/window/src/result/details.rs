@@ -5,9 +5,7 @@ use muster_model::{workspace::ReviewState, xray::run_checks};
 use muster_system::local_time;
 use muster_view::{review::brief::Brief, text::i18n::tr};
 
-use super::{
-    Drafts, ResultPage, ShownReview, crosswalk_reading, destroy_assessment, reasons, sign_off, xray,
-};
+use super::{Drafts, ResultPage, ShownReview, crosswalk_reading, reasons, sign_off, xray};
 use crate::{
     command::Effect,
     page::{PageContext, rights},
@@ -30,8 +28,6 @@ pub enum Detail {
     ReadAs,
     /// Checks and signatures.
     Signing,
-    /// Destroying finished assessments.
-    Retention,
 }
 
 /// Draws the links, the detail that is folded out, and the footer.
@@ -68,7 +64,6 @@ pub(super) fn ui(
             Detail::Reasons => reasons::ui(ui, cx, page),
             // It unfolds below the chart.
             Detail::History => {}
-            Detail::Retention => destroy_assessment::ui(ui, cx, workspace),
             Detail::Peers => draw_peers(ui, &page.brief),
             Detail::ReadAs => crosswalk_reading::ui(ui, cx, shown),
             Detail::Signing => {
@@ -91,7 +86,6 @@ fn draw_menu(
     for (label, detail, is_offered) in [
         (tr!("report-section-benchmarks"), Detail::Peers, !page.brief.peers.is_empty()),
         (tr!("results-as"), Detail::ReadAs, true),
-        (tr!("destroyed-title"), Detail::Retention, true),
     ] {
         if is_offered
             && picker::list_entry(ui, cx.drafts.page.detail == Some(detail), label).clicked()
@@ -132,14 +126,6 @@ pub(super) fn draw_history(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
 pub(super) fn draw_without_result(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     ui.add_space(theme::XL);
     draw_history(ui, cx);
-    if let Some(workspace) =
-        cx.workspace().filter(|it| !it.reviews.is_empty() || !it.destroyed.is_empty())
-    {
-        draw_link(ui, cx, tr!("destroyed-title"), Detail::Retention);
-        if cx.drafts.page.detail == Some(Detail::Retention) {
-            destroy_assessment::ui(ui, cx, workspace);
-        }
-    }
 }
 
 fn draw_link(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, label: &str, detail: Detail) {

@@ -7,7 +7,7 @@ use egui::Ui;
 use muster_model::{
     control::op::RenameTarget,
     ids::{FrameworkHash, MemberId, ReviewId, WorkspaceId},
-    intent::{ClearAnswers, CorrectReview, EditPlan, RemoveReview},
+    intent::{ClearAnswers, CorrectReview, EditPlan, EraseNotes, RemoveReview},
     names::is_same_name,
     refusal::{NamedItem, Refusal},
     rights::Permission,
@@ -43,6 +43,8 @@ pub enum CorrectionDialog {
     Review(Box<ReviewForm>),
     /// Asks before a review is removed.
     Remove(ReviewId),
+    /// Asks before the notes of a review are erased.
+    EraseNotes(ReviewId),
     /// Asks for the reason of a new revision.
     Revise(CorrectReview),
     /// Asks for another framework.
@@ -88,6 +90,7 @@ pub fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         CorrectionDialog::Name(workspace, form) => draw_name_dialog(ui, cx, workspace, form),
         CorrectionDialog::Review(form) => draw_review_dialog(ui, cx, form),
         CorrectionDialog::Remove(id) => draw_removal_dialog(ui, cx, id),
+        CorrectionDialog::EraseNotes(id) => draw_erasure_dialog(ui, cx, id),
         CorrectionDialog::Revise(intent) => remedies::draw_revision_dialog(ui, cx, intent),
         CorrectionDialog::Framework(id, chosen) => {
             remedies::draw_framework_dialog(ui, cx, id, chosen)
@@ -219,6 +222,16 @@ fn draw_removal_dialog(ui: &mut Ui, cx: &mut ShellContext<'_>, id: ReviewId) -> 
     ];
     let stays_open = cautions::confirm(ui, cx, texts, &RemoveReview { review: id });
     if stays_open { CorrectionDialog::Remove(id) } else { CorrectionDialog::Closed }
+}
+
+fn draw_erasure_dialog(ui: &mut Ui, cx: &mut ShellContext<'_>, id: ReviewId) -> CorrectionDialog {
+    let texts = [
+        tr!("notes-erase-review-title"),
+        tr!("notes-erase-review-means"),
+        tr!("notes-erase-button"),
+    ];
+    let stays_open = cautions::confirm(ui, cx, texts, &EraseNotes(id));
+    if stays_open { CorrectionDialog::EraseNotes(id) } else { CorrectionDialog::Closed }
 }
 
 /// Opens the dialog that clears all answers of `member` in the review shown.

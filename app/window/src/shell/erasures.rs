@@ -1,18 +1,12 @@
-//! The banner and the dialog about other devices' orders to erase content that the user still has.
-
-use std::collections::BTreeSet;
+//! The banner and the dialog about other devices' orders to erase words that the user's backup still has.
 
 use egui::{Frame, Panel, Ui};
-use muster_model::ids::EnvelopeId;
 use muster_sync::{node::state::SyncedWorkspace, replica::PendingErasure};
-use muster_view::{
-    text::{i18n::tr, screen::Screen},
-    use_case::settle_erasure::{self, ErasureChoice, SettleErasure},
-};
+use muster_view::text::{folder::describe_pending_erasure, i18n::tr, screen::Screen};
 
 use super::drafts::ShellContext;
 use crate::{
-    bridge::requests::NoteErasuresSeen,
+    bridge::requests::ConfirmErasures,
     widgets::{
         Button,
         dialog::{self, DialogResult},
@@ -24,11 +18,9 @@ use crate::{
 #[derive(Debug, Default)]
 pub struct ErasureDraft {
     is_open: bool,
-    /// Orders that were reported as seen in this session.
-    seen: BTreeSet<EnvelopeId>,
 }
 
-/// Draws the banner about the oldest pending erasure, and the dialog with all of them. No other banner takes its place.
+/// Draws the banner about the first pending erasure, and the dialog with all of them. No other banner takes its place.
 pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     // Guests may be watching the room's screen.
     let is_shown = cx.state.screen.needs_workspace() && cx.state.screen != Screen::Room;
@@ -38,32 +30,19 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         cx.drafts.erasures.is_open = false;
         return;
     };
-    let mut message = settle_erasure::describe_pending(&synced.workspace, first, cx.now);
-    if all.len() > 1 {
-        message = format!("{message} {}", tr!("destroyed-pending-more"));
-    }
+    let message = describe_pending_erasure(&synced.workspace, first);
     let panel = Panel::top("erasure").frame(Frame::new()).show_separator_line(false);
     let banner = panel
         .resizable(false)
-        .show(ui, |ui| feedback::banner(ui, &message, Some(tr!("destroyed-pending-decide"))));
+        .show(ui, |ui| feedback::banner(ui, &message, Some(tr!("notes-backup-decide"))));
     cx.drafts.erasures.is_open |= banner.inner;
-    // A window may be open for weeks while its user is away.
-    if ui.input(|it| it.pointer.any_pressed() || !it.keys_down.is_empty())
-        || cx.drafts.erasures.is_open
-    {
-        let unseen = all.iter().filter(|it| it.is_unseen()).flat_map(|it| &it.orders).copied();
-        let orders: Vec<_> = unseen.filter(|it| cx.drafts.erasures.seen.insert(*it)).collect();
-        if !orders.is_empty() && cx.read_only().is_none() {
-            cx.send(NoteErasuresSeen { workspace: synced.workspace.id, orders });
-        }
-    }
     if cx.drafts.erasures.is_open {
-        let result = dialog::show(ui, tr!("destroyed-pending-title"), 520.0, |ui| {
-            dialog::head(ui, tr!("destroyed-pending-title"), tr!("destroyed-pending-means"));
+        let result = dialog::show(ui, tr!("notes-backup-title"), 520.0, |ui| {
+            dialog::head(ui, tr!("notes-backup-title"), tr!("notes-backup-means"));
             dialog::scrolled(ui, |ui| {
                 for pending in all {
                     ui.push_id(&pending.orders, |ui| {
-                        layout::card(ui, |ui| draw_choices(ui, cx, synced, pending))
+                        layout::card(ui, |ui| draw_erasure(ui, cx, synced, pending))
                     });
                 }
             });
@@ -73,26 +52,16 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
     }
 }
 
-fn draw_choices(
+fn draw_erasure(
     ui: &mut Ui,
     cx: &mut ShellContext<'_>,
     synced: &SyncedWorkspace,
     pending: &PendingErasure,
 ) {
-    text::strong(ui, &settle_erasure::describe_order(&synced.workspace, pending));
-    text::body(ui, &settle_erasure::describe_delay(pending, cx.now));
-    ui.horizontal_wrapped(|ui| {
-        for (choice, button) in [
-            (ErasureChoice::Cancel, Button::secondary(tr!("destroyed-pending-cancel"))),
-            (ErasureChoice::Confirm, Button::secondary(tr!("destroyed-pending-confirm"))),
-        ] {
-            let case =
-                SettleErasure { workspace: synced.workspace.id, pending: pending.clone(), choice };
-            if button.why_not(cx.preview(&case).err().as_deref()).ui(ui).clicked() {
-                // Otherwise a double click could hit the erasure that moves into this place.
-                cx.drafts.erasures.is_open = false;
-                drop(cx.run(case));
-            }
-        }
-    });
+    text::body(ui, &describe_pending_erasure(&synced.workspace, pending));
+    if Button::secondary(tr!("notes-backup-confirm")).ui(ui).clicked() {
+        // Otherwise a double click could hit the erasure that moves into this place.
+        cx.drafts.erasures.is_open = false;
+        cx.send(ConfirmErasures { workspace: synced.workspace.id, orders: pending.orders.clone() });
+    }
 }

@@ -3,7 +3,7 @@
 
 use egui::Ui;
 use muster_model::ids::WorkspaceId;
-use muster_view::text::{help, i18n::tr, news, safety::warn_of_hidden_notes};
+use muster_view::text::{help, i18n::tr, news};
 
 use super::{drafts::ShellContext, guide, network, search};
 use crate::{
@@ -20,7 +20,7 @@ use crate::{
     widgets::{
         Button,
         dialog::{self, DialogResult},
-        feedback, layout,
+        layout,
         palette::PaletteInput,
         table, text,
     },
@@ -54,9 +54,6 @@ fn draw_recovery_code(ui: &mut Ui, cx: &mut ShellContext<'_>, workspace: Workspa
     let result = dialog::show(ui, tr!("shell-recovery-dialog"), 520.0, |ui| {
         dialog::head(ui, tr!("shell-recovery-title"), tr!("shell-recovery-about"));
         cx.drafts.recovery_file.ui(ui, cx.effects, shown);
-        if let Some(warning) = synced.and_then(warn_of_hidden_notes) {
-            feedback::warning_card(ui, warning, "");
-        }
         dialog::only_button(ui, Button::primary(tr!("shell-recovery-done")).ignores_enter())
     });
     // Escape and a click beside the dialog don't close it.

@@ -161,6 +161,7 @@ fn correction_items(cx: &ShellContext<'_>) -> Vec<SearchItem> {
             Remedy::AllQuestions => (icon::LIST_CHECKS, tr!("correct-full-synonyms")),
             Remedy::ChangeFramework => (icon::LAYERS, tr!("correct-framework-synonyms")),
             Remedy::Remove => (icon::TRASH_2, tr!("shell-find-remove-review-synonyms")),
+            Remedy::EraseNotes => (icon::TRASH_2, tr!("notes-erase-review-synonyms")),
             Remedy::Restore => (icon::ROTATE_CCW, tr!("correct-restore-synonyms")),
         };
         items.push(SearchItem {
@@ -211,14 +212,12 @@ fn workspace_items(cx: &ShellContext<'_>) -> Vec<SearchItem> {
 }
 
 /// Returns the parts of Result that aren't visible at first.
-fn result_items() -> [SearchItem; 4] {
-    let [read_as, history, retention] =
-        [result::Detail::ReadAs, result::Detail::History, result::Detail::Retention]
-            .map(SearchTarget::ResultDetail);
+fn result_items() -> [SearchItem; 3] {
+    let [read_as, history] =
+        [result::Detail::ReadAs, result::Detail::History].map(SearchTarget::ResultDetail);
     [
         (read_as, tr!("shell-find-read-as"), tr!("shell-find-read-as-synonyms")),
         (history, tr!("command-go-history"), tr!("command-find-history")),
-        (retention, tr!("shell-find-destroy"), tr!("shell-find-destroy-synonyms")),
         (SearchTarget::Share, tr!("command-go-report"), tr!("command-find-report")),
     ]
     .map(|(target, title, synonyms)| SearchItem {

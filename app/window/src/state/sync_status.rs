@@ -293,7 +293,7 @@ mod tests {
             requests: BTreeMap::new(),
             frameworks: BTreeMap::new(),
             assessments: BTreeMap::new(),
-            destroyed: BTreeMap::new(),
+            erased_reviews: [].into(),
             settings: BTreeMap::new(),
             plans: BTreeMap::new(),
             reviews: BTreeMap::new(),

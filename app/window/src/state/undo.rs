@@ -247,7 +247,6 @@ impl UndoHistory {
             | Edit::RemoveWithAnswers(_)
             | Edit::CorrectReview { .. }
             | Edit::CloseReview(_)
-            | Edit::Destroy(_)
             | Edit::Words(_)
             | Edit::Remove(_)
             | Edit::RevokeDevice(_)
@@ -307,10 +306,14 @@ impl UndoHistory {
     /// Records that a change was sent to the node to be saved.
     pub fn note_sent(&mut self, workspace: WorkspaceId, edits: &[Edit]) {
         // Earlier steps hold the erased words, and would write them again.
-        if edits
-            .iter()
-            .any(|it| matches!(it, Edit::Words(WordsEdit::Withdraw { .. } | WordsEdit::Erase(_))))
-        {
+        if edits.iter().any(|it| {
+            matches!(
+                it,
+                Edit::Words(
+                    WordsEdit::Withdraw { .. } | WordsEdit::Erase(_) | WordsEdit::EraseNotes(_)
+                )
+            )
+        }) {
             self.undo_steps.retain(|it| it.workspace != workspace);
             self.redo_steps.retain(|it| it.workspace != workspace);
         }

@@ -98,8 +98,7 @@ impl EventDescriber<'_> {
             Op::ApproveDevice { device } => EventKind::ApprovedDevice(self.device_name(*device)),
             Op::ReplaceRecovery { .. } => EventKind::ReplacedRecoveryCode,
             Op::ConfirmLogs { devices } => self.describe_confirmation(devices),
-            Op::CancelErasure { .. } => EventKind::CancelledErasure,
-            Op::Destroy { assessment } => EventKind::Destroyed(self.assessment_title(*assessment)),
+            Op::EraseNotes { review, .. } => EventKind::ErasedNotes(self.review_title(*review)),
             Op::Rename { of, to } => self.describe_rename(*of, to),
             Op::Assign { review, member, add, remove } => {
                 let (add, remove) = (node_names(add), node_names(remove));
@@ -286,15 +285,11 @@ impl EventDescriber<'_> {
     }
 
     fn assessment_title(&self, assessment: AssessmentId) -> Option<String> {
-        let destroyed = || self.control.destroyed.get(&assessment).map(|it| &it.assessment);
-        let found = self.control.assessments.get(&assessment).or_else(destroyed);
-        found.map(|it| it.title.clone())
+        self.control.assessments.get(&assessment).map(|it| it.title.clone())
     }
 
     fn review_title(&self, review: ReviewId) -> Option<String> {
-        let destroyed = || self.control.destroyed.values().find_map(|it| it.reviews.get(&review));
-        let review = self.control.reviews.get(&review).or_else(destroyed);
-        review.map(|it| it.title.clone())
+        self.control.reviews.get(&review).map(|it| it.title.clone())
     }
 }
 

@@ -248,12 +248,10 @@ impl<'a> Trial<'a> {
 
     /// Returns the title of a review that is signed in the applied history, and that `state` has never had.
     fn lost_review(&self, state: &ControlState) -> Option<&String> {
-        let has = |id| {
-            state.reviews.contains_key(id)
-                || state.destroyed.values().any(|it| it.reviews.contains_key(id))
-        };
         let mut reviews = self.applied_state.reviews.values();
-        reviews.find(|it| it.all_signatures().next().is_some() && !has(&it.id)).map(|it| &it.title)
+        reviews
+            .find(|it| it.all_signatures().next().is_some() && !state.reviews.contains_key(&it.id))
+            .map(|it| &it.title)
     }
 
     /// Returns whether the void `op` is an ouster whose work no other one does in `state`.

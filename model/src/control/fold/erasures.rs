@@ -1,100 +1,77 @@
-//! Orders to destroy or erase content. An order hides its content at once; each device decides when it erases it.
+//! Orders to erase [words](crate::words). No order erases a level.
 
 use std::collections::BTreeSet;
 
-use super::{MarkReason, RejectReason, state::ControlState, words::scopes};
+use super::state::ControlState;
 use crate::{
-    control::op::Role,
-    ids::{AssessmentId, DeviceId, EnvelopeId, MemberId, StreamId},
+    control::op::DeviceCard,
+    ids::{DeviceId, EnvelopeId, MemberId, ReviewId, StreamId},
+    words::WordsScope,
+    workspace::ReviewState,
 };
 
-/// The subject of an [`ErasureOrder`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ErasureTarget {
-    /// The lanes, the board and the words of an assessment.
-    Assessment(AssessmentId),
-    /// All words of a member.
+/// The subject of an effective operation that erases words.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ErasureOrder {
+    /// All words of a member, including those that arrive later.
     Member(MemberId),
-    /// Single texts that a member withdrew themselves.
-    OwnWords(MemberId),
-    /// Single texts of a guest or an interview, which a facilitator withdrew.
-    RecordedWords(MemberId),
+    Texts(WithdrawnTexts),
 }
 
-/// An effective operation that destroys or erases content, and wasn't cancelled.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ErasureOrder {
-    /// The device that gave the order.
-    pub device: DeviceId,
-    pub target: ErasureTarget,
-    /// The single texts that it withdraws, each with every stream in which that has effect.
-    pub withdrawn: BTreeSet<(EnvelopeId, StreamId)>,
-    /// The facilitators and owners at the time of the order.
-    pub(super) facilitators: BTreeSet<MemberId>,
+/// Envelopes to erase. The fold doesn't know who wrote them, so an entry with a device holds only if that device did.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct WithdrawnTexts(pub(super) BTreeSet<(EnvelopeId, Option<DeviceId>)>);
+
+impl WithdrawnTexts {
+    /// Returns whether `envelope`, which `author` wrote, is among them.
+    pub fn contains(&self, envelope: EnvelopeId, author: DeviceId) -> bool {
+        self.0.contains(&(envelope, None)) || self.0.contains(&(envelope, Some(author)))
+    }
+
+    /// Returns the envelopes that were named, with or without the right to erase them.
+    pub fn named(&self) -> impl Iterator<Item = EnvelopeId> {
+        self.0.iter().map(|(envelope, _)| *envelope)
+    }
+
+    pub fn add(&mut self, other: &Self) {
+        self.0.extend(&other.0);
+    }
+
+    pub fn retain(&mut self, keeps: impl Fn(EnvelopeId) -> bool) {
+        self.0.retain(|(envelope, _)| keeps(*envelope));
+    }
+
+    pub fn is_subset(&self, other: &Self) -> bool {
+        self.0.is_subset(&other.0)
+    }
 }
 
 impl ControlState {
-    /// Returns the streams that an order about `target` erases as a whole.
-    pub fn erased_streams(&self, target: ErasureTarget) -> BTreeSet<StreamId> {
-        let mut streams = BTreeSet::new();
-        match target {
-            ErasureTarget::Assessment(id) => {
-                let reviews =
-                    || self.destroyed.get(&id).into_iter().flat_map(|it| it.reviews.keys());
-                streams.insert(StreamId::board(id));
-                for member in self.members.keys() {
-                    streams.extend(reviews().map(|it| StreamId::lane(*it, *member)));
-                    streams.extend(
-                        scopes(std::iter::once(&id), reviews()).map(|it| it.of(*member).id()),
-                    );
-                }
-            }
-            ErasureTarget::Member(member) => {
-                let assessments = self.assessments.keys().chain(self.destroyed.keys());
-                let destroyed = self.destroyed.values().flat_map(|it| it.reviews.keys());
-                let scopes = scopes(assessments, self.reviews.keys().chain(destroyed));
-                streams.extend(scopes.map(|it| it.of(member).id()));
-            }
-            ErasureTarget::OwnWords(_) | ErasureTarget::RecordedWords(_) => {}
-        }
-        streams
+    /// Returns whether an owner erased the notes of `review`, and it takes no new ones. No reply to it is kept then.
+    pub(crate) fn has_erased_notes(&self, review: ReviewId) -> bool {
+        self.words.erased_reviews.contains(&review)
+            && self
+                .reviews
+                .get(&review)
+                .is_some_and(|it| it.state == ReviewState::Closed || it.removed.is_some())
     }
 
-    /// Checks that `device` may cancel `order`. No owner can publish words again that their author took back, or get at
-    /// notes that were erased before they could read them.
-    pub fn may_cancel(
-        &self,
-        device: DeviceId,
-        role: Role,
-        order: EnvelopeId,
-    ) -> Result<(), RejectReason> {
-        match self.erasure_orders.get(&order).map(|it| (it.target, &it.facilitators)) {
-            Some((ErasureTarget::OwnWords(author), _)) => {
-                self.speaks_for(device, author).then_some(()).ok_or(RejectReason::NotAuthor)
-            }
-            _ if role < Role::Owner => Err(RejectReason::NotOwner),
-            Some((ErasureTarget::RecordedWords(_), readers))
-                if !readers.iter().any(|it| self.speaks_for(device, *it)) =>
-            {
-                Err(RejectReason::NotAuthor)
-            }
-            _ => Ok(()),
-        }
+    /// Returns all streams that may have words of `member`.
+    pub fn word_streams(&self, member: MemberId) -> impl Iterator<Item = StreamId> {
+        let plans = self.assessments.keys().copied().map(WordsScope::Plan);
+        let reviews = self.reviews.keys().copied().flat_map(WordsScope::of_review);
+        plans.chain(reviews).map(move |it| it.of(member).id())
     }
 
-    /// Returns whether `device` may bring back words that `author` withdrew. A device that an owner admitted in their name
-    /// may not; one that replaces a stolen device by the recovery code may.
-    fn speaks_for(&self, device: DeviceId, author: MemberId) -> bool {
-        self.member_id_of(&device) == Some(author)
-            && self.marks.get(&device).is_none_or(|it| matches!(it.reason, MarkReason::Restored(_)))
-    }
-
-    /// Returns whether all devices obey `order` without delay: members take back their own words. A marked device, or a
-    /// revoked one of a current member, may be in other hands.
-    pub fn is_obeyed_at_once(&self, order: &ErasureOrder) -> bool {
-        let ErasureTarget::OwnWords(member) = order.target else { return false };
-        let has_left = self.members.get(&member).is_some_and(|it| it.removed.is_some());
-        !self.marks.contains_key(&order.device)
-            && (has_left || self.devices.contains_key(&order.device))
+    /// Returns the current and former devices whose texts the user of `device` may withdraw for `member`: the user's
+    /// own, and the stand-ins with which they recorded for `member`.
+    pub(super) fn devices_written_with(&self, device: DeviceId, member: MemberId) -> Vec<DeviceId> {
+        let current = self.device_cards().map(|(member, card)| (member.id, card));
+        let former = self.former.values().map(|it| (it.member, &it.card));
+        let mut cards: Vec<_> = current.chain(former).collect();
+        let user_of = |card: &DeviceCard| self.member_id_of(&card.recorder.unwrap_or(card.device));
+        let user = cards.iter().find(|(_, it)| it.device == device).and_then(|(_, it)| user_of(it));
+        cards.retain(|(of, card)| Some(*of) == user || *of == member && user_of(card) == user);
+        cards.into_iter().map(|(_, it)| it.device).collect()
     }
 }

@@ -36,8 +36,7 @@ impl ControlState {
     /// voids a concurrent admission.
     pub(super) fn expire_lasting_invites(&mut self) {
         let end_of = |id: &ReviewId| {
-            let destroyed = || self.destroyed.values().find_map(|it| it.reviews.get(id));
-            let ends = self.reviews.get(id).or_else(destroyed)?.ends_of_collecting();
+            let ends = self.reviews.get(id)?.ends_of_collecting();
             Some(ends.map(|(_, at)| at).min().unwrap_or(Invite::WHILE_COLLECTING))
         };
         for (id, lasting) in &self.lasting_invites {
@@ -62,6 +61,6 @@ impl ControlState {
             || self.devices.get(&device).is_some_and(|it| *it != member)
             || self.former.contains_key(&device)
             || self.refused.contains(&(invite, device))
-            || self.destroyed.values().any(|it| it.reviews.contains_key(&claim.review))
+            || self.has_erased_notes(claim.review)
     }
 }

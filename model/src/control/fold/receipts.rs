@@ -2,7 +2,7 @@
 //!
 //! A revocation voids all operations of its target that its author hadn't seen, because they could be backdated. Honest
 //! *late work* looks the same, so it counts only when an owner accepts it with [`ControlOp::DecideWork`]. The revocation
-//! is then read after the accepted operations. These never change rights or destroy anything.
+//! is then read after the accepted operations. These never change rights or erase anything.
 //!
 //! Reveals and closings wait for *confirmations* ([`ControlOp::ConfirmLogs`]).
 //! If Cleo confirms submissions that Ana hadn't received when she revealed

@@ -36,7 +36,7 @@ pub(super) fn find_next_ends(
     closings: &EffectiveClosings,
     discarded: &[EnvelopeId],
 ) -> Vec<(ReviewId, RevisionEnd)> {
-    let find_end = |record: &ReviewRecord, destruction: Option<EnvelopeId>| {
+    let find_end = |record: &ReviewRecord| {
         let (ops, closed) = (control.review_ops.get(&record.id)?, record.closing.as_ref()?);
         let mut valid = ops.corrections.clone();
         valid.retain(|op| {
@@ -44,7 +44,6 @@ pub(super) fn find_next_ends(
             past.includes(*op, closed.op)
                 && !discarded.contains(op)
                 && (record.secrecy == Secrecy::Open || knows_reveal)
-                && destruction.is_none_or(|it| past.includes(it, *op))
         });
         let mut corrections = valid.clone();
         corrections.retain(|op| valid.iter().all(|it| it == op || !past.includes(*op, *it)));
@@ -55,11 +54,7 @@ pub(super) fn find_next_ends(
         let closing = chosen.or_else(|| closing::find_closing(record, ops, past, receipts))?;
         Some((record.id, RevisionEnd { closing, corrections }))
     };
-    let mut ends: Vec<_> = control.reviews.values().filter_map(|it| find_end(it, None)).collect();
-    for destroyed in control.destroyed.values() {
-        ends.extend(destroyed.reviews.values().filter_map(|it| find_end(it, Some(destroyed.op))));
-    }
-    ends
+    control.reviews.values().filter_map(|it| find_end(it)).collect()
 }
 
 /// Takes the corrections that were given up out of `ends`, with which `control` was read. A signature or closing of the

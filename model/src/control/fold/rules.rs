@@ -68,12 +68,6 @@ pub enum RejectReason {
     /// The device has no pending join request.
     NotWaiting,
     NoSuchAssessment,
-    /// The content of the assessment was destroyed.
-    Destroyed,
-    /// Only their author can bring back withdrawn words.
-    NotAuthor,
-    /// The assessment can't be destroyed, because one of its reviews isn't closed.
-    StillOpen,
     NoSuchReview,
     /// The review is closed, or the author of its closing hadn't seen this operation.
     Closed,
@@ -143,8 +137,6 @@ impl RejectReason {
                 | Self::NotWaiting
                 | Self::Refused
                 | Self::Closed
-                | Self::Destroyed
-                | Self::StillOpen
                 | Self::AlreadyRevealed
                 | Self::NothingLate
                 | Self::AlreadyExcluded
@@ -233,8 +225,9 @@ impl PendingOperation<'_> {
                 self.apply_sign_requests(author?, *review, add, remove)
             }
             ControlOp::Sign { .. } => self.apply_signature(author?),
-            ControlOp::CancelErasure { order } => self.cancel_erasure(author?, *order),
-            ControlOp::Destroy { assessment } => self.apply_destruction(author?, *assessment),
+            ControlOp::EraseNotes { review, envelopes } => {
+                self.erase_notes(author?, *review, envelopes)
+            }
             ControlOp::Rename { of, to } => self.apply_rename(author?, *of, to),
             ControlOp::SetDue { review, due } => self.set_due(author?, *review, *due),
             ControlOp::CorrectReview { review, reason, day } => {

@@ -73,13 +73,10 @@ pub struct ControlState {
     pub invites: BTreeMap<InviteId, Invite>,
     /// Devices that asked to join and wait for a decision.
     pub requests: BTreeMap<DeviceId, JoinRequest>,
-    /// Assessments, except destroyed ones.
     pub assessments: BTreeMap<AssessmentId, Assessment>,
     /// Reviews of `assessments`, including removed ones. [`Self::review`] leaves those out.
     pub reviews: BTreeMap<ReviewId, Arc<ReviewRecord>>,
-    /// Assessments whose content is destroyed, with their reviews. They aren't in `assessments` and `reviews`.
-    pub destroyed: BTreeMap<AssessmentId, Arc<DestroyedAssessment>>,
-    /// Orders to destroy or erase, by operation.
+    /// Orders to erase, by operation.
     pub erasure_orders: BTreeMap<EnvelopeId, super::ErasureOrder>,
     pub words: WordsRecord,
     /// Control keys, which seal the control history and the boards; the current one last.
@@ -248,30 +245,6 @@ pub struct EarlierRevision {
     pub correction: Correction,
 }
 
-/// Remaining data of an assessment that was destroyed.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct DestroyedAssessment {
-    pub assessment: Assessment,
-    /// Its reviews, as they ended, with the signatures.
-    pub reviews: BTreeMap<ReviewId, Arc<ReviewRecord>>,
-    /// The owner who ordered the destruction.
-    pub by: MemberId,
-    /// Time, as claimed by the author.
-    pub at: Timestamp,
-    /// The operation that ordered it.
-    pub op: EnvelopeId,
-}
-
-impl DestroyedAssessment {
-    /// Returns its reviews, the earliest first. Reviews that had been removed are left out.
-    pub fn remaining_reviews(&self) -> Vec<&ReviewRecord> {
-        let reviews = self.reviews.values().map(AsRef::as_ref);
-        let mut reviews: Vec<&ReviewRecord> = reviews.filter(|it| it.removed.is_none()).collect();
-        reviews.sort_by_key(|it| it.ordinal);
-        reviews
-    }
-}
-
 /// A signature under a review, as it was claimed. The snapshot checks it against the answers.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SignatureRecord {
@@ -429,12 +402,6 @@ impl ControlState {
     /// Returns the review called `id`, unless it was removed.
     pub fn review(&self, id: ReviewId) -> Option<&ReviewRecord> {
         self.reviews.get(&id).map(AsRef::as_ref).filter(|it| it.removed.is_none())
-    }
-
-    /// Returns the number of all reviews, including removed and destroyed ones.
-    pub(super) fn total_review_count(&self) -> usize {
-        let gone = self.destroyed.values().map(|it| it.reviews.len());
-        gone.fold(self.reviews.len(), usize::saturating_add)
     }
 
     /// Returns the keys that the lane of `member` in `review` may be sealed with; none before one was announced.

@@ -59,7 +59,7 @@ const DAY: u64 = 86_400_000;
 /// - `reveals REVIEW MEMBER=EDITS…`, `publishes REVIEW KEY`, `closes REVIEW [MEMBER=EDITS…] [board=EDITS]`
 /// - `accepts REVIEW MEMBER` accepts a late submission, `excludes REVIEW MEMBER` takes answers out
 /// - `approvers REVIEW ADDED [REMOVED]`, `signs REVIEW [NOTE]`, `corrects REVIEW [REASON]`
-/// - `renames KIND ID NAME`, `dates REVIEW DAY`, `drops REVIEW`, `restores REVIEW`, `destroys ASSESSMENT`
+/// - `renames KIND ID NAME`, `dates REVIEW DAY`, `drops REVIEW`, `restores REVIEW`
 #[derive(Default)]
 pub(crate) struct Story {
     pub(crate) entries: BTreeMap<EnvelopeId, ControlEntry>,
@@ -333,7 +333,6 @@ fn parse_operation(author: &str, verb: &str, words: &[&str]) -> ControlOp {
         "signs" => parse_signature(words),
         "renames" | "corrects" | "dates" | "drops" | "restores" => parse_correction(verb, words),
         "discards" => ControlOp::DiscardCorrection { review: review() },
-        "destroys" => ControlOp::Destroy { assessment: AssessmentId::of_op(op(words[0])) },
         "rekeys" => ControlOp::ChangeKey { key: KeyId::from_bytes(bytes(words[0])) },
         _ => panic!("no verb: {verb}"),
     }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::state::{ControlState, ReviewRecord};
 use crate::{
     control::op::{DeviceCard, RenameTarget, Role, Secrecy},
-    ids::{AssessmentId, DeviceId, EnvelopeId, MemberId, ReviewId, StreamId},
+    ids::{DeviceId, MemberId, ReviewId},
     words::{ERASED_NAME, WordsScope, WordsStream},
     workspace::Member,
 };
@@ -15,8 +15,9 @@ use crate::{
 pub struct WordsRecord {
     /// Erased members, in the order of the history.
     pub erased: Vec<MemberId>,
-    /// Withdrawn envelopes, each with every stream in which the withdrawal has effect.
-    pub withdrawn: BTreeSet<(EnvelopeId, StreamId)>,
+    pub withdrawn: super::WithdrawnTexts,
+    /// Reviews whose notes an owner erased.
+    pub erased_reviews: BTreeSet<ReviewId>,
     /// Readers whom a facilitator named.
     pub(super) named_readers: BTreeSet<(ReviewId, MemberId)>,
     /// Number of members who had been admitted when each review was opened.
@@ -112,14 +113,4 @@ impl ControlState {
             }
         }
     }
-}
-
-pub(super) fn scopes<'a>(
-    assessments: impl Iterator<Item = &'a AssessmentId>,
-    reviews: impl Iterator<Item = &'a ReviewId>,
-) -> impl Iterator<Item = WordsScope> {
-    assessments
-        .copied()
-        .map(WordsScope::Plan)
-        .chain(reviews.copied().flat_map(WordsScope::of_review))
 }

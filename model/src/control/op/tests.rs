@@ -159,15 +159,6 @@ fn encode_all(bodies: Vec<ControlBody>) -> String {
 }
 
 #[test]
-fn the_bytes_of_a_destruction_stay_the_same() {
-    let destroy = ControlOp::Destroy { assessment: AssessmentId::from_bytes([0xa5; 16]) };
-    expect![[r"
-        0120[0e*32]011710[a5*16]
-    "]]
-    .assert_eq(&encode_all(bodies_of(vec![destroy])));
-}
-
-#[test]
 fn the_bytes_of_signatures_stay_the_same() {
     expect![[r"
         0120[0e*32]011510[4e*16]0110[3e*16]00
@@ -184,13 +175,13 @@ fn the_bytes_of_operations_on_words_stay_the_same() {
         ControlOp::ShareWords { review, reader: member },
         ControlOp::WithdrawWords { review, member, envelopes },
         ControlOp::Erase { member },
-        ControlOp::CancelErasure { order: EnvelopeId::from_bytes([0x4d; 32]) },
+        ControlOp::EraseNotes { review, envelopes: vec![EnvelopeId::from_bytes([0x4d; 32])] },
     ];
     expect![[r"
         0120[0e*32]012410[4e*16]10[3e*16]
         0120[0e*32]012510[4e*16]10[3e*16]0120[4d*32]
         0120[0e*32]012610[3e*16]
-        0120[0e*32]012a20[4d*32]
+        0120[0e*32]011710[4e*16]0120[4d*32]
     "]]
     .assert_eq(&encode_all(bodies_of(ops)));
 }
@@ -260,8 +251,8 @@ fn the_bytes_of_corrections_stay_the_same() {
         0120[0e*32]011910[4e*16]00
         0120[0e*32]011a10[4e*16]
         0120[0e*32]011b10[4e*16]
-        0120[0e*32]012c10[4e*16]
-        0120[0e*32]012b10[4e*16]01540a323032362d31322d3031
+        0120[0e*32]012b10[4e*16]
+        0120[0e*32]012a10[4e*16]01540a323032362d31322d3031
     "]]
     .assert_eq(&encode_all(bodies_of(correction_ops())));
 }
@@ -283,7 +274,7 @@ fn the_bytes_of_a_delivered_reply_stay_the_same() {
         proof: vec![1, 2],
     };
     expect![[r"
-        0120[0e*32]012d20[11*32]20[d1*32]056167653178[e1*32]037061640010[4e*16]20[6b*32]0120[ed*32]0709020102
+        0120[0e*32]012c20[11*32]20[d1*32]056167653178[e1*32]037061640010[4e*16]20[6b*32]0120[ed*32]0709020102
     "]]
     .assert_eq(&encode_all(bodies_of(vec![op])));
 }

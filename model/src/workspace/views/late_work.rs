@@ -25,9 +25,9 @@ impl WorkspaceViews {
     /// Returns the reviews that take no late work: those that are signed or closed, unless a late correction waits.
     pub fn final_reviews(&self) -> BTreeSet<ReviewId> {
         let control = self.control();
-        let destroyed = control.destroyed.values().flat_map(|it| it.reviews.values());
-        let reviews = control.reviews.values().chain(destroyed);
-        reviews
+        control
+            .reviews
+            .values()
             .filter(|it| it.all_closings().next().is_some() || !it.signed.is_empty())
             .map(|it| it.id)
             .filter(|it| !self.has_late_correction(*it))

@@ -69,7 +69,12 @@ impl WorkspaceViews {
             waiting_recoveries: control.waiting_recoveries.values().cloned().collect(),
             frameworks: self.frameworks.clone(),
             assessments: control.assessments.clone(),
-            destroyed: control.destroyed.clone(),
+            erased_reviews: control
+                .reviews
+                .keys()
+                .copied()
+                .filter(|it| control.has_erased_notes(*it))
+                .collect(),
             settings: settings.filter(|(_, it)| !it.is_empty()).collect(),
             plans: self.action_plans(),
             events: history_lines(control),
@@ -185,7 +190,7 @@ fn invitations_with_ticket(control: &ControlState) -> BTreeMap<InviteId, Invite>
     held.map(|(id, invite)| (*id, invite.clone())).collect()
 }
 
-/// Lists the reviews that were removed. Those of destroyed assessments are no longer in `control.reviews`.
+/// Lists the reviews that were removed.
 fn removed_reviews(control: &ControlState) -> BTreeMap<ReviewId, RemovedReview> {
     let removed = control.reviews.values().filter_map(|record| {
         let AuthoredOperation { at, by, .. } = record.removed?;

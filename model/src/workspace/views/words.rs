@@ -83,7 +83,7 @@ impl WordStore {
             };
             let (mut texts, mut keys, mut void) = (Vec::new(), BTreeSet::new(), Vec::new());
             for (envelope, it) in self.received.get(&stream).into_iter().flatten() {
-                if control.words.withdrawn.contains(&(*envelope, id)) {
+                if control.words.withdrawn.contains(*envelope, it.text.author) {
                     continue;
                 }
                 if !counts(*envelope, &it.text) {

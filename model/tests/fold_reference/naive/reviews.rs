@@ -61,10 +61,6 @@ impl ReferenceFold<'_> {
                 author.require(Role::Facilitator)?;
                 self.close_review(Conclusion { review, index, by: me }, &named)
             }
-            Operation::Destroy(assessment) => {
-                author.require(Role::Owner)?;
-                self.destroy(assessment)
-            }
             Operation::AskToSign(review, wanted, unwanted) => {
                 author.require(Role::Facilitator)?;
                 for person in &wanted {
@@ -98,7 +94,6 @@ impl ReferenceFold<'_> {
             return None;
         }
         let review = Review {
-            assessment,
             secrecy,
             closed: None,
             revealed: None,
@@ -278,21 +273,6 @@ impl ReferenceFold<'_> {
         review.signed.push((index, me));
         // A signature brings back a review that was removed concurrently.
         review.removed_by = None;
-        Some(())
-    }
-
-    /// Destroys an assessment, unless one of its reviews is still open.
-    fn destroy(&mut self, assessment: OpIndex) -> Option<()> {
-        let is_part = |it: &Review| it.assessment == assessment;
-        let is_unfinished = |it: &Review| it.closed.is_none() && it.removed_by.is_none();
-        if !self.assessments.contains(&assessment)
-            || self.reviews.values().any(|it| is_part(it) && is_unfinished(it))
-        {
-            return None;
-        }
-        self.assessments.remove(&assessment);
-        let destroyed = self.reviews.extract_if(.., |_, it| is_part(it)).map(|it| it.0);
-        self.destroyed.insert(assessment, destroyed.collect());
         Some(())
     }
 

@@ -169,9 +169,9 @@ impl OpenWorkspace {
         self.note_connected_members();
         self.files.update_references(&self.workspace);
         if self.workspace.erasure_count() > erasures_before {
-            self.delete_destroyed_files();
+            self.delete_erased_files();
         }
-        self.continue_destruction();
+        self.continue_erasure();
         self.update_access();
     }
 

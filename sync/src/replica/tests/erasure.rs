@@ -1,10 +1,12 @@
-//! Tests of destroyed assessments: their content disappears from all devices.
+//! Tests of erasing the notes of a review, and of envelopes without content.
+
+use muster_model::{control::op::ControlOp, words::WordsEdit};
 
 use super::*;
 use crate::envelope::{BARE_RECORD, SealedEnvelope};
 
-fn only_assessment(replica: &mut Replica) -> AssessmentId {
-    *replica.snapshot().assessments.keys().next().unwrap()
+pub(super) fn erase_notes(review: ReviewId) -> Edit {
+    Edit::Words(WordsEdit::EraseNotes(review))
 }
 
 /// Ana and Ben answered in a review that is revealed.
@@ -16,31 +18,32 @@ fn revealed_review() -> (Replica, Replica, ReviewId) {
     sync(&mut ana, &mut ben);
     answer_all(&mut ana, id, 1);
     answer_all(&mut ben, id, 2);
+    for it in [&mut ana, &mut ben] {
+        words::write(it, id, words::answer(1, "said:note"));
+    }
     ana.commit_edit(Edit::Reveal(id), NOW).unwrap();
     sync(&mut ana, &mut ben);
     (ana, ben, id)
 }
 
 /// Ana and Ben answered in a review that is closed.
-pub(super) fn closed_assessment() -> (Replica, Replica, AssessmentId) {
+pub(super) fn closed_review() -> (Replica, Replica, ReviewId) {
     let (mut ana, mut ben, id) = revealed_review();
     let question = framework::shipped_frameworks().first().unwrap().questions()[0].id.clone();
     ana.commit_edit(Edit::Comment { review: id, question, text: "hush".to_owned() }, NOW).unwrap();
     ana.commit_edit(Edit::CloseReview(id), NOW).unwrap();
     sync(&mut ana, &mut ben);
-    let assessment = only_assessment(&mut ana);
-    (ana, ben, assessment)
+    (ana, ben, id)
 }
 
 fn count_missing_contents(replica: &mut Replica) -> usize {
     all_records(replica).iter().filter(|it| it.len() == BARE_RECORD).count()
 }
 
-/// Returns the number of lane and board records that still have their content.
+/// Returns the number of records of words that still have their content.
 pub(super) fn content_count(replica: &mut Replica) -> usize {
-    let is_lane_or_board =
-        |it: &Vec<u8>| SealedEnvelope::parse(it).unwrap().header().kind.may_be_bare();
-    all_records(replica).iter().filter(|it| is_lane_or_board(it) && it.len() != BARE_RECORD).count()
+    let is_words = |it: &Vec<u8>| SealedEnvelope::parse(it).unwrap().header().kind.may_be_bare();
+    all_records(replica).iter().filter(|it| is_words(it) && it.len() != BARE_RECORD).count()
 }
 
 fn snapshot_and_digest(replica: &mut Replica) -> (Workspace, crate::engine::index::RootDigest) {
@@ -49,42 +52,34 @@ fn snapshot_and_digest(replica: &mut Replica) -> (Workspace, crate::engine::inde
 }
 
 #[test]
-fn destroyed_content_is_erased_on_every_device_and_the_history_remains() {
-    let (mut ana, mut ben, assessment) = closed_assessment();
+fn notes_are_erased_on_arrival_without_a_question_and_the_result_remains() {
+    let (mut ana, mut ben, review) = closed_review();
     let mut cleo = join(&mut ana, "Cleo", 3, JoinAs::NewMember);
     let kept = content_count(&mut ana);
-    assert!(kept >= 3, "two lanes and a board");
-    ana.commit_edit(Edit::Destroy(assessment), NOW).unwrap();
+    assert!(kept >= 3, "two notes and a comment");
+    let fingerprint = only_review(&ana.snapshot()).fingerprint.clone();
+    ana.commit_edit(erase_notes(review), NOW).unwrap();
     assert_eq!((content_count(&mut ana), count_missing_contents(&mut ana)), (0, kept));
     sync(&mut ana, &mut ben);
     sync(&mut ana, &mut cleo);
-    for it in [&mut ben, &mut cleo] {
-        let hidden = it.snapshot();
-        assert_eq!(content_count(it), kept);
-        confirm_erasures(it);
-        assert_eq!(it.snapshot(), hidden);
-    }
     for it in [&mut ana, &mut ben, &mut cleo] {
         assert_eq!(content_count(it), 0);
         let shown = it.snapshot();
-        assert!(shown.assessments.is_empty() && shown.reviews.is_empty());
-        let gone = &shown.destroyed[&assessment];
-        assert_eq!((gone.assessment.title.as_str(), gone.reviews.len()), ("Security", 1));
-        let kind = EventKind::Destroyed(Some("Security".to_owned()));
-        let destruction = HistoryEvent { who: Some("Ana".to_owned()), kind };
-        assert!(shown.events.iter().any(|it| it.what == destruction));
+        assert_eq!(it.pending_erasures(&[]), []);
+        assert_eq!(only_review(&shown).fingerprint, fingerprint);
+        let kind = EventKind::ErasedNotes(Some("2026 H2".to_owned()));
+        let erasure = HistoryEvent { who: Some("Ana".to_owned()), kind };
+        assert!(shown.events.iter().any(|it| it.what == erasure));
         assert_eq!(shown.warnings, []);
         assert_verified(it);
     }
     assert_eq!(ana.index().root_digest(), ben.index().root_digest());
     assert_eq!(ana.index().root_digest(), cleo.index().root_digest());
-    // New members get the remaining records, and work continues.
+    // New members get the remaining records.
     let mut dan = join(&mut ana, "Dan", 4, JoinAs::NewMember);
     sync(&mut dan, &mut ana);
     assert_eq!(snapshot_and_digest(&mut dan).1, snapshot_and_digest(&mut ana).1);
     assert_eq!(count_missing_contents(&mut dan), kept);
-    let id = open_review(promote_to_owner(&mut ana, &mut ben), Secrecy::Open, &[]);
-    assert!(ben.snapshot().reviews.contains_key(&id));
 }
 
 pub(super) fn promote_to_owner<'a>(ana: &mut Replica, ben: &'a mut Replica) -> &'a mut Replica {
@@ -95,9 +90,9 @@ pub(super) fn promote_to_owner<'a>(ana: &mut Replica, ben: &'a mut Replica) -> &
 }
 
 #[test]
-fn destroyed_content_depends_on_neither_restarts_nor_record_order() {
-    let (mut ana, mut ben, assessment) = closed_assessment();
-    ana.commit_edit(Edit::Destroy(assessment), NOW).unwrap();
+fn erased_content_depends_on_neither_restarts_nor_record_order() {
+    let (mut ana, mut ben, review) = closed_review();
+    ana.commit_edit(erase_notes(review), NOW).unwrap();
     sync(&mut ana, &mut ben);
     let shown = snapshot_and_digest(&mut ana);
     ana.rebuild_state().unwrap();
@@ -119,47 +114,30 @@ fn destroyed_content_depends_on_neither_restarts_nor_record_order() {
 }
 
 #[test]
-fn destroying_an_assessment_needs_closed_reviews_and_an_owner() {
-    let mut ana = new_workspace();
-    let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
-    let member = member_id(&mut ben);
-    let id = open_review(&mut ana, Secrecy::Open, &[member]);
-    let assessment = only_assessment(&mut ana);
+fn only_an_owner_erases_the_notes_of_a_review_and_no_order_erases_a_level() {
+    let (mut ana, mut ben, review) = closed_review();
+    assert_eq!(refusal(ben.commit_edit(erase_notes(review), NOW)), RejectReason::NotOwner.into());
+    let (before, texts) =
+        (only_review(&ben.snapshot()).fingerprint.clone(), content_count(&mut ben));
+    let envelopes = ana.index().all_ids().map(|(id, _)| id).collect();
+    ana.commit_op(ControlOp::EraseNotes { review, envelopes }, NOW).unwrap();
     sync(&mut ana, &mut ben);
-    answer_all(&mut ben, id, 2);
-    let refused = refusal(ana.commit_edit(Edit::Destroy(assessment), NOW));
-    assert_eq!(refused, RejectReason::StillOpen.into());
-    ana.commit_edit(Edit::CloseReview(id), NOW).unwrap();
-    sync(&mut ana, &mut ben);
-    let refused = refusal(ben.commit_edit(Edit::Destroy(assessment), NOW));
-    assert_eq!(refused, RejectReason::NotOwner.into());
-    assert_eq!(count_missing_contents(&mut ana) + count_missing_contents(&mut ben), 0);
+    assert_eq!(count_missing_contents(&mut ben), texts);
+    assert_eq!(only_review(&ben.snapshot()).fingerprint, before);
 }
 
 #[test]
-fn content_written_before_learning_of_its_destruction_is_erased_on_arrival() {
+fn words_that_an_erased_member_wrote_meanwhile_are_never_stored() {
     let (mut ana, mut ben, id) = revealed_review();
-    let mut cleo = join(&mut ana, "Cleo", 3, JoinAs::NewMember);
-    let assessment = only_assessment(&mut ana);
-    answer_all(&mut ben, id, 3);
-    ana.commit_edit(Edit::CloseReview(id), NOW).unwrap();
-    ana.commit_edit(Edit::Destroy(assessment), NOW).unwrap();
-    sync(&mut ana, &mut cleo);
-    confirm_erasures(&mut cleo);
-    let late = all_records(&mut ben);
-    cleo.accept_records(&late).unwrap();
-    assert_eq!(content_count(&mut cleo), 0);
-    sync(&mut ben, &mut ana);
-    confirm_erasures(&mut ben);
-    assert_eq!(content_count(&mut ben) + content_count(&mut ana), 0);
-    assert_eq!(snapshot_and_digest(&mut ana).1, snapshot_and_digest(&mut ben).1);
-    let refused = refusal(ana.commit_edit(Edit::CloseReview(id), NOW));
-    assert_eq!(refused, RejectReason::Destroyed.into());
+    words::write(&mut ben, id, words::answer(2, "said:late"));
+    ana.commit_edit(Edit::Words(WordsEdit::Erase(member_id(&mut ben))), NOW).unwrap();
+    send_records(&mut ben, &mut ana);
+    assert_eq!((content_count(&mut ana), count_missing_contents(&mut ana)), (1, 2));
 }
 
 #[test]
 fn missing_content_of_an_answer_is_requested_until_it_arrives() {
-    let (mut ana, ben, _) = closed_assessment();
+    let (mut ana, ben, _) = closed_review();
     let shown = ana.snapshot();
     drop(ben);
     // A malicious peer removes the content of all envelopes that can lose it.
@@ -191,7 +169,7 @@ fn missing_content_of_an_answer_is_requested_until_it_arrives() {
 
 #[test]
 fn an_answer_without_content_is_synced_so_that_later_ones_can_be_read() {
-    let (mut ana, mut ben, _) = closed_assessment();
+    let (mut ana, mut ben, _) = closed_review();
     let id = ana.workspace();
     // After these answers, their authors wrote other envelopes. Then all copies of the answers were lost.
     let strip = |record: &Vec<u8>| {
@@ -238,26 +216,25 @@ fn an_answer_without_content_is_synced_so_that_later_ones_can_be_read() {
 }
 
 #[test]
-fn content_destroyed_by_a_removed_member_is_restored_from_peers() {
-    let (mut ana, mut ben, assessment) = closed_assessment();
+fn content_erased_by_a_removed_member_is_restored_from_peers() {
+    let (mut ana, mut ben, review) = closed_review();
     let mut fay = join(&mut ana, "Fay", 3, JoinAs::NewMember);
     let fay_id = member_id(&mut fay);
     ana.commit_edit(Edit::SetRole { member: fay_id, role: Role::Owner }, NOW).unwrap();
     sync(&mut ana, &mut fay);
     sync(&mut ana, &mut ben);
-    let fingerprint_of =
-        |it: &mut Replica| it.snapshot().reviews.values().next().unwrap().fingerprint.clone();
-    let before = fingerprint_of(&mut ben);
+    let before = words::shown(&mut ben);
     ana.commit_edit(Edit::Remove(fay_id), NOW).unwrap();
-    fay.commit_edit(Edit::Destroy(assessment), NOW).unwrap();
+    fay.commit_edit(erase_notes(review), NOW).unwrap();
     sync(&mut fay, &mut ben);
-    assert!(ben.snapshot().reviews.is_empty(), "as far as Ben knows, she may");
-    confirm_erasures(&mut ben);
+    assert_eq!(content_count(&mut ben), 0, "as far as Ben knows, she may");
     assert!(count_missing_contents(&mut ben) > 0);
+    send_records(&mut fay, &mut ana);
+    assert_eq!(count_missing_contents(&mut ana), 0, "the order is void on arrival");
     // Ben learns that she had been removed, and gets the content back from Ana.
     sync(&mut ana, &mut ben);
     sync(&mut ana, &mut ben);
     assert_eq!(count_missing_contents(&mut ben), 0);
-    assert_eq!(fingerprint_of(&mut ben), before);
+    assert_eq!(words::shown(&mut ben), before);
     assert_eq!(snapshot_and_digest(&mut ana).1, snapshot_and_digest(&mut ben).1);
 }

@@ -127,14 +127,14 @@ fn a_key_that_an_entry_merely_names_is_not_passed_on() {
 }
 
 #[test]
-fn requests_go_with_a_destroyed_assessment() {
+fn addresses_go_with_the_notes_of_their_review() {
     let mut it = Asking::new();
     it.ask(Some("dora@example.org"));
-    for edit in [Edit::CloseReview(it.review), Edit::Destroy(it.assessment)] {
+    for edit in [Edit::CloseReview(it.review), erasure::erase_notes(it.review)] {
         it.ana.commit_edit(edit, NOW).unwrap();
     }
-    assert_eq!(it.ana.request_book().requests(), []);
-    assert!(it.ana.state.erasures.with_payload.is_empty());
+    assert_eq!(it.ana.request_book().requests()[0].address, "");
+    assert_eq!(erasure::content_count(&mut it.ana), 0);
 }
 
 #[test]

@@ -385,14 +385,14 @@ fn two_owners() -> (Replica, Replica, Replica, ReviewId) {
 }
 
 #[test]
-fn neither_an_acceptance_nor_a_confirmation_gives_rights_or_destroys() {
+fn neither_an_acceptance_nor_a_confirmation_gives_rights_or_erases() {
     let (mut ana, mut ben, mut fay, review) = two_owners();
     ben.commit_edit(Edit::Remove(member_id(&mut ana)), NOW).unwrap();
     let before = ben.snapshot();
     let device = ana.identity().device_id();
     drop(join(&mut ana, "Friend", 4, JoinAs::NewMember));
     ana.commit_edit(Edit::CloseReview(review), NOW).unwrap();
-    ana.commit_edit(Edit::Destroy(only_review(&before).assessment), NOW).unwrap();
+    ana.commit_edit(erasure::erase_notes(review), NOW).unwrap();
     sync(&mut ana, &mut fay);
     fay.commit_op(ControlOp::ConfirmLogs { devices: vec![device] }, NOW).unwrap();
     ana.commit_edit(Edit::Remove(member_id(&mut fay)), NOW).unwrap();
@@ -404,7 +404,7 @@ fn neither_an_acceptance_nor_a_confirmation_gives_rights_or_destroys() {
         .unwrap();
     let after = ben.snapshot();
     assert_eq!(only_review(&after).state, ReviewState::Closed);
-    assert_eq!((after.members, after.assessments), (before.members, before.assessments));
+    assert_eq!((after.erasure_count(), after.members), (0, before.members));
 }
 
 #[test]

@@ -127,7 +127,7 @@ fn lanes_that_arrive_while_the_device_runs_are_unloaded_too() {
 
 #[test]
 fn an_answer_loads_only_its_own_lane_and_closing_the_review_loads_none() {
-    let (mut ana, mut ben, id) = answered_review();
+    let (ana, mut ben, id) = answered_review();
     let (mut ana, reads) = reopen_counting(ana, usize::MAX);
     answer_all(&mut ana, id, 2);
     ana.commit_edit(Edit::CloseReview(id), NOW).unwrap();
@@ -158,7 +158,7 @@ fn no_answer_is_written_into_a_lane_that_could_not_be_read() {
 
 #[test]
 fn a_stored_review_handles_late_answers_and_removals_like_a_computed_one() {
-    let (mut ana, mut ben, id) = closed_review();
+    let (ana, mut ben, id) = closed_review();
     let me = member_id(&mut ben);
     // Ben's device wrote this answer before it learned of the closing.
     let stream = StreamId::lane(id, me);
@@ -258,15 +258,4 @@ fn a_document_that_was_stored_before_its_author_was_cut_off_is_not_used() {
     send_records(&mut ana, &mut ben);
     let (mut ben, _) = reopen_in(folder.path(), ben, usize::MAX);
     assert_eq!(only_review(&ben.snapshot()).fingerprint, only_review(&ana.snapshot()).fingerprint);
-}
-
-#[test]
-fn a_destruction_deletes_the_stored_documents() {
-    let folder = tempfile::tempdir().unwrap();
-    let (mut ana, _) = reopen_in(folder.path(), closed_review().0, usize::MAX);
-    assert_eq!(fs::read_dir(&folder).unwrap().count(), 2);
-    let assessment = only_review(&ana.snapshot()).assessment;
-    ana.commit_edit(Edit::Destroy(assessment), NOW).unwrap();
-    ana.store_documents().unwrap();
-    assert_eq!(fs::read_dir(&folder).unwrap().count(), 0);
 }

@@ -4,6 +4,8 @@ use std::path::Path;
 
 use muster_model::ids::StreamId;
 
+use muster_model::words::WordsEdit;
+
 use super::{
     guests::{add_guest, levels, record_answer, recorded_levels, reopen},
     *,
@@ -173,19 +175,20 @@ fn unsent_answers_of_a_guest_are_kept_whichever_device_removes_the_guest() {
 }
 
 #[test]
-fn a_destruction_erases_unsent_edits_from_the_file() {
+fn an_erasure_deletes_unsent_notes_from_the_file() {
     let (mut ana, mut ben, review) = offline_respondent();
+    let member = add_guest(&mut ana, "Dora");
+    erasure::promote_to_owner(&mut ana, &mut ben);
     let folder = tempfile::tempdir().unwrap();
     let log = folder.path().join("log.sqlite");
     let mut ben = open_at(&log, &mut ben);
-    answer(&mut ben, review, 1);
+    let note =
+        WordsEdit::Note { review, member, question: words::question(0), text: "frank".to_owned() };
+    ben.commit_edit(Edit::Words(note), NOW).unwrap();
     let unsent = ben.unsent_records().unwrap();
-    assert_eq!(salvage_log(&log).unwrap().unsent, unsent);
-    let assessment = only_review(&ana.snapshot()).assessment;
-    ana.commit_edits(vec![Edit::CloseReview(review), Edit::Destroy(assessment)], NOW).unwrap();
+    assert!(unsent.len() == 1 && salvage_log(&log).unwrap().unsent == unsent);
+    ana.commit_edit(Edit::Words(WordsEdit::Erase(member)), NOW).unwrap();
     send_records(&mut ana, &mut ben);
-    assert_eq!(ben.unsent_edits(), 1);
-    confirm_erasures(&mut ben);
     assert_eq!((ben.unsent_edits(), salvage_log(&log).unwrap().unsent.len()), (0, 0));
     assert_eq!(ben.adopt_unsent_edits(&unsent).unwrap(), 0);
 }

@@ -302,7 +302,7 @@ fn a_withdrawal_holds_if_its_author_was_removed_meanwhile() {
 }
 
 #[test]
-fn only_its_author_cancels_a_withdrawal_from_a_stolen_device() {
+fn a_revoked_device_erases_nothing() {
     let mut team = Team::answered(Secrecy::Blind);
     let (review, member) = (team.review, member_id(&mut team.ben));
     let mut stolen = join(&mut team.ben, "Ben", 5, JoinAs::OwnDevice);
@@ -310,13 +310,9 @@ fn only_its_author_cancels_a_withdrawal_from_a_stolen_device() {
     team.ben.commit_edit(Edit::RevokeDevice(stolen.identity().device_id()), NOW).unwrap();
     let before = shown(&mut team.ben);
     let withdraw = Edit::Words(WordsEdit::Withdraw { review, member, question: question(0) });
-    let orders = stolen.commit_edit(withdraw, NOW).unwrap();
+    stolen.commit_edit(withdraw, NOW).unwrap();
     send_records(&mut stolen, &mut team.ben);
     team.sync();
-    assert_ne!(shown(&mut team.ben), before);
-    assert!(!team.ana.pending_erasures(&[])[0].may_cancel);
-    assert!(team.ana.cancel_erasures(&orders, NOW).is_err());
-    team.ben.cancel_erasures(&orders, NOW).unwrap();
     assert_eq!(shown(&mut team.ben), before);
 }
 
@@ -331,8 +327,6 @@ fn an_erased_member_leaves_levels_and_signatures_but_no_words() {
     team.ana.commit_edit(Edit::Words(WordsEdit::Erase(ben)), NOW).unwrap();
     // Ben's device still has everything, and sends it again.
     team.sync();
-    assert_eq!(shown(&mut team.cleo), "");
-    confirm_erasures(&mut team.cleo);
     for replica in [&mut team.ana, &mut team.cleo] {
         assert_eq!([shown(replica), decryptable(replica)], [""; 2]);
         assert_eq!(signed_fingerprint(replica), fingerprint);
@@ -366,7 +360,6 @@ fn a_member_neither_writes_nor_withdraws_the_words_of_another() {
         |member| ControlOp::WithdrawWords { review, member, envelopes: envelopes.clone() };
     assert!(team.cleo.commit_op(withdraw(ben), NOW).is_err());
     team.cleo.commit_op(withdraw(cleo), NOW).unwrap();
-    team.ana.commit_op(withdraw(ben), NOW).unwrap();
     team.sync();
     assert_eq!(*only_review(&team.ana.snapshot()), before);
 }
@@ -384,4 +377,52 @@ fn an_unsent_note_survives_a_restart_and_is_closed_to_a_member_removed_meanwhile
     team.ben.seal_unsent_edits().unwrap();
     team.sync();
     assert_eq!([&mut team.ana, &mut team.cleo].map(decryptable), ["after before", "before"]);
+}
+
+#[test]
+fn a_facilitator_erases_only_what_they_recorded_and_an_owner_anything() {
+    let Team { mut ana, mut cleo, review, .. } = Team::new(Secrecy::Blind);
+    let member = guests::add_guest(&mut ana, "Dora");
+    ana.commit_edit(Edit::SetRole { member: member_id(&mut cleo), role: Role::Facilitator }, NOW)
+        .unwrap();
+    let note = |at, text: &str| {
+        Edit::Words(WordsEdit::Note {
+            review,
+            member,
+            question: question(at),
+            text: text.to_owned(),
+        })
+    };
+    let withdraw = |at| Edit::Words(WordsEdit::Withdraw { review, member, question: question(at) });
+    ana.commit_edit(note(0, "said:first"), NOW).unwrap();
+    sync(&mut ana, &mut cleo);
+    cleo.commit_edits(vec![note(1, "said:second"), note(2, "said:third")], NOW).unwrap();
+    assert_eq!(refusal(cleo.commit_edit(withdraw(0), NOW)), RejectReason::NotOwner.into());
+    cleo.commit_edit(withdraw(1), NOW).unwrap();
+    // A modified program names Ana's envelopes all the same, also in the name of the guest.
+    let envelopes = ana.index().all_ids().map(|(id, _)| id).collect();
+    let forged = ControlOp::WithdrawWords { review, member, envelopes };
+    cleo.commit_op(forged.clone(), NOW).unwrap();
+    cleo.write_for_guest(member, review, NOW, |it| it.write_one(forged, NOW)).unwrap();
+    sync(&mut ana, &mut cleo);
+    assert_eq!(decryptable(&mut ana), "first third");
+    ana.commit_edit(withdraw(2), NOW).unwrap();
+    sync(&mut ana, &mut cleo);
+    assert_eq!([&mut ana, &mut cleo].map(decryptable), ["first"; 2]);
+}
+
+#[test]
+fn a_successor_has_no_copy_of_the_interviews_that_a_handover_erased() {
+    let Team { mut ana, mut ben, review, .. } = Team::new(Secrecy::Blind);
+    let (member, text) = (guests::add_guest(&mut ana, "Dora"), "said:frankly".to_owned());
+    ana.commit_edit(
+        Edit::Words(WordsEdit::Note { review, member, question: question(0), text }),
+        NOW,
+    )
+    .unwrap();
+    sync(&mut ana, &mut ben);
+    assert_eq!(erasure::content_count(&mut ben), 1);
+    ana.commit_edit(Edit::EraseInterviews, NOW).unwrap();
+    erasure::promote_to_owner(&mut ana, &mut ben);
+    assert_eq!([&mut ana, &mut ben].map(erasure::content_count), [0; 2]);
 }

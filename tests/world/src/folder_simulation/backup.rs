@@ -41,7 +41,7 @@ impl Team {
                 self.story.push(format!("{name} connects the backup"));
                 backup.files.retain(|_, _| !rng.once_in(10));
                 let stored = self.client(name).attachments.clone();
-                let attachments = self.attachments_of(name, &stored);
+                let attachments = self.attachments_of(&stored);
                 match backup.connect(&mut self.world.device(name).replica, attachments, now) {
                     Ok(case) => self.summary.count(case, 1),
                     Err(error) => panic!("{}\nbackup of {name}: {error}", self.story.join("\n")),

@@ -1,6 +1,6 @@
 //! Checks at the end of a run, once the folder works well and the members have used it for some days.
 
-use muster_model::{edit::Edit, ids::StreamId};
+use muster_model::edit::Edit;
 use muster_sync::{
     bundle::BundleError,
     envelope::{EnvelopeKind, SealedEnvelope},
@@ -15,8 +15,6 @@ impl Team {
         self.check_idle(&members)?;
         self.check_same(&members)?;
         self.check_requests_answered()?;
-        self.check_destroyed()?;
-        self.world.confirm_erasures();
         self.check_erased_words()?;
         self.check_removed(&members)
     }
@@ -94,7 +92,7 @@ impl Team {
             if of_ana.is_some() && attached.any(|(id, _)| !here.contains_key(id)) {
                 return Err(format!("{name} lacks an attached file"));
             }
-            let count = self.attachments_of(name, &here).here.len();
+            let count = self.attachments_of(&here).here.len();
             let sync = self.client(name).sync.clone();
             if !sync.is_current(&self.world.device(name).replica, count) {
                 return Err(format!("{name} doesn't know that the folder is current"));
@@ -116,35 +114,8 @@ impl Team {
         Ok(())
     }
 
-    /// Checks that no device finds content of a destroyed assessment in the folder, nor a cut file that may hold some.
-    fn check_destroyed(&mut self) -> Result<(), String> {
-        let snapshot = self.world.snapshot("ana");
-        let Some(assessment) = snapshot.destroyed.keys().next() else { return Ok(()) };
-        self.summary.count("destroyed assessments", 1);
-        let lanes = snapshot.members.keys().map(|it| StreamId::lane(self.review, *it));
-        let streams: Vec<StreamId> = lanes.chain([StreamId::board(*assessment)]).collect();
-        let is_destroyed = |record: &Vec<u8>| {
-            SealedEnvelope::parse(record).is_ok_and(|it| {
-                it.header().kind.may_be_bare()
-                    && streams.contains(&it.header().stream)
-                    && !it.is_bare()
-            })
-        };
-        for (path, file) in self.cloud.server_files() {
-            for (name, device) in &self.world.devices {
-                match device.replica.open_bundle(&file.bytes, None) {
-                    Ok(opened) if opened.records.iter().any(is_destroyed) => {
-                        return Err(format!("{name} finds destroyed content in {path}"));
-                    }
-                    Err(BundleError::Damaged) => return Err(format!("{name} finds {path} cut")),
-                    Ok(_) | Err(_) => {}
-                }
-            }
-        }
-        Ok(())
-    }
-
-    /// Checks that no file of the folder has the content of words that Ana's device has erased.
+    /// Checks that no file of the folder has the content of words that Ana's device has erased, and that no
+    /// cut file may hold some.
     fn check_erased_words(&mut self) -> Result<(), String> {
         let parse = |records: Vec<Vec<u8>>| {
             records.into_iter().filter_map(|it| SealedEnvelope::parse(&it).ok())
@@ -157,6 +128,10 @@ impl Team {
             return Ok(());
         }
         for (path, file) in self.cloud.server_files() {
+            let of_ana = self.world.device("ana").replica.open_bundle(&file.bytes, None);
+            if matches!(of_ana, Err(BundleError::Damaged)) {
+                return Err(format!("{path} is cut"));
+            }
             let opened = self
                 .world
                 .devices

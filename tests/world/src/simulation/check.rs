@@ -103,8 +103,8 @@ impl Simulation {
         if snapshot.invites.values().any(|it| it.note == FORGED) {
             return Err(format!("{name} is shown a forged invitation"));
         }
-        if !snapshot.destroyed.is_empty() && !self.destroyed {
-            return Err(format!("{name} shows a destruction that never happened"));
+        if !snapshot.erased_reviews.is_empty() && !self.word_orders.all_notes {
+            return Err(format!("{name} shows an erasure that never happened"));
         }
         let Some(review) = snapshot.reviews.get(&self.review) else { return Ok(()) };
         let state_is_fine = match review.state {
@@ -189,7 +189,6 @@ impl Simulation {
             self.check_removed(&removed)?;
         }
         self.check_same_views(&removed)?;
-        let destroyed = self.check_destroyed(&removed)?;
         // All devices show the same by now, so Ana's view is enough for the trace.
         let snapshot = format!("{:?}", self.world.snapshot("ana"));
         self.trace.update(snapshot.as_bytes());
@@ -201,7 +200,6 @@ impl Simulation {
             attacks: self.attacks,
             failures: self.failures,
             removed: removed.len(),
-            destroyed: usize::from(destroyed),
             erased_texts: self.check_words()?,
             devices: self.names.len(),
             answers,
@@ -310,13 +308,13 @@ impl Simulation {
         Ok(())
     }
 
-    /// Syncs all devices. After a destruction, the remaining ones sync again among themselves, because removed devices
+    /// Syncs all devices. After an erasure, the remaining ones sync again among themselves, because removed devices
     /// don't pass everything on.
     fn sync_all(&mut self) -> Result<(), String> {
         let all: Vec<usize> = (0..self.names.len()).collect();
         let mut finished = self.connect_and_deliver(&all)?;
         if self.erases() {
-            // Removed devices still request destroyed content, so they may never finish.
+            // Removed devices still request erased content, so they may never finish.
             let removed = self.removed_devices();
             let staying: Vec<usize> =
                 all.into_iter().filter(|it| !removed.contains(&self.name(*it))).collect();
@@ -342,7 +340,7 @@ impl Simulation {
     /// Checks that all devices have the same envelopes, including all that were reported as saved.
     fn check_same_envelopes(&mut self) -> Result<(), String> {
         let expected = self.world.device("ana").replica.index().root_digest();
-        // Removed devices are skipped: they don't learn that content was destroyed, and keep requesting it.
+        // Removed devices are skipped: they don't learn that content was erased, and keep requesting it.
         let skipped = if self.erases() { self.removed_devices() } else { BTreeSet::new() };
         for name in self.names.clone().into_iter().filter(|it| !skipped.contains(it)) {
             let replica = &self.world.device(&name).replica;

@@ -115,7 +115,7 @@ impl Simulation {
             SimulationEvent::Sign { who } => self.sign(who),
             SimulationEvent::Plan { who, seed } => self.plan_action(who, seed),
             SimulationEvent::EditText { who, seed } => self.edit_text(who, seed),
-            SimulationEvent::Destroy { who } => self.destroy(who),
+            SimulationEvent::EraseNotes { who } => self.erase_notes(who),
             SimulationEvent::StripContent { from, to, seed } => {
                 self.deliver_without_content(from, to, seed)
             }

@@ -196,7 +196,8 @@ impl Simulation {
                 && answer.envelopes.iter().all(|it| self.saved_by.contains_key(it));
             let is_guest = writer != answer.author;
             // A guest is gone too if the admission doesn't count.
-            let may_be_void = self.word_orders.erased.contains(&answer.author)
+            let may_be_void = self.word_orders.all_notes
+                || self.word_orders.erased.contains(&answer.author)
                 || self
                     .word_orders
                     .withdrawn

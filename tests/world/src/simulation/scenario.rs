@@ -110,9 +110,9 @@ pub enum SimulationEvent {
     Plan { who: usize, seed: u64 },
     /// Edits the summary or a finding, if allowed. Mostly a facilitator's device acts in place of `who`.
     EditText { who: usize, seed: u64 },
-    /// Destroys the assessment, if allowed. Its review must be closed.
-    Destroy { who: usize },
-    /// Envelopes are passed on without their content, as after a destruction.
+    /// Erases the notes of the closed review, if allowed.
+    EraseNotes { who: usize },
+    /// Envelopes are passed on without their content, as after an erasure.
     StripContent { from: usize, to: usize, seed: u64 },
     /// A member writes a forged operation.
     Attack { who: usize, to: usize, attack: Attack, seed: u64 },
@@ -208,7 +208,7 @@ fn random_event(rng: &mut SeededRng, devices: usize, review_end: ReviewEnd) -> S
         }
         109 | 110 => SimulationEvent::AskToSign { who: often_ana, person: to, seed },
         111 | 112 => SimulationEvent::Sign { who: often_ana },
-        118 | 119 => SimulationEvent::Destroy { who: often_ana },
+        118 | 119 => SimulationEvent::EraseNotes { who: often_ana },
         120 | 121 => SimulationEvent::StripContent { from: who, to, seed },
         113..=117 => SimulationEvent::Plan { who: often_ana, seed },
         144.. => SimulationEvent::EditText { who, seed },

@@ -75,7 +75,7 @@ impl Simulation {
                 continue;
             }
             let new = &self.envelopes_of(device, *author, *stream) - earlier;
-            if new.is_empty() && !(if edit.is_text { self.erases() } else { self.destroyed }) {
+            if new.is_empty() && !(edit.is_text && self.erases()) {
                 return Err(format!("{device} lost an unsent edit"));
             }
             for envelope in &new {

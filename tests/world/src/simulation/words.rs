@@ -31,6 +31,8 @@ pub(super) struct WordOrders {
     /// Authors and questions.
     pub(super) withdrawn: BTreeSet<(String, NodeId)>,
     pub(super) erased: BTreeSet<String>,
+    /// Whether the owner erased the notes of the review.
+    pub(super) all_notes: bool,
 }
 
 impl Simulation {
@@ -75,7 +77,7 @@ impl Simulation {
 
     /// Returns whether envelopes may have lost their content.
     pub(super) fn erases(&self) -> bool {
-        self.destroyed
+        self.word_orders.all_notes
             || !self.word_orders.withdrawn.is_empty()
             || !self.word_orders.erased.is_empty()
     }
@@ -98,11 +100,9 @@ impl Simulation {
     /// Checks that no device can decrypt words that its member was never meant to read, and that erased words are gone
     /// from all remaining devices. Returns the number of erased texts.
     pub(super) fn check_words(&mut self) -> Result<usize, String> {
-        self.world.confirm_erasures();
         self.note_erased_envelopes();
         let (snapshot, removed) = (self.world.snapshot("ana"), self.removed_devices());
-        let gone =
-            snapshot.members.values().filter(|it| it.is_erased || !snapshot.destroyed.is_empty());
+        let gone = snapshot.members.values().filter(|it| it.is_erased);
         let scopes = WordsScope::of_review(self.review);
         let gone: BTreeSet<_> =
             gone.flat_map(|it| scopes.map(|scope| scope.of(it.id).id())).collect();

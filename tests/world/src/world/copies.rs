@@ -59,20 +59,6 @@ impl World {
         &self.recovery_code
     }
 
-    /// Lets the user of each device confirm the erasures that other devices ordered.
-    ///
-    /// # Panics
-    /// If that fails.
-    pub fn confirm_erasures(&mut self) {
-        for Device { replica, disk_fault, .. } in self.devices.values_mut() {
-            for pending in replica.pending_erasures(&[]) {
-                disk_fault
-                    .without_faults(|| replica.confirm_erasures(&pending.orders))
-                    .expect("the log can be written");
-            }
-        }
-    }
-
     /// Returns keys that no device has yet.
     pub fn new_identity(&mut self) -> Identity {
         self.device_count += 1;

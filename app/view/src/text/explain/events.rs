@@ -59,7 +59,6 @@ pub fn describe_event(it: &HistoryEvent) -> String {
                 role = labels::role_with_article(*role)
             )
         }
-        Kind::CancelledErasure => tr!("explain-cancelled-erasure", who = who),
         Kind::Erased => tr!("explain-erased", who = who),
         Kind::Left => tr!("explain-left", who = who),
         Kind::Removed(name) => tr!("explain-removed", who = who, name = name),
@@ -89,7 +88,7 @@ pub fn describe_event(it: &HistoryEvent) -> String {
         | Kind::Signed(_)
         | Kind::SharedWords(..)
         | Kind::WithdrewWords(_)
-        | Kind::Destroyed(_)
+        | Kind::ErasedNotes(_)
         | Kind::MovedDue(..)
         | Kind::RemovedReview(_)
         | Kind::CorrectedReview(_)
@@ -140,8 +139,8 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         }
         Kind::WithdrewWords(it) => tr!("explain-withdrew-words", who = who, review = title(it)),
         Kind::Signed(it) => tr!("explain-signed", who = who, review = title(it)),
-        Kind::Destroyed(Some(it)) => tr!("explain-destroyed", who = who, title = it),
-        Kind::Destroyed(None) => tr!("explain-destroyed-unknown", who = who),
+        Kind::ErasedNotes(Some(it)) => tr!("explain-erased-notes", who = who, title = it),
+        Kind::ErasedNotes(None) => tr!("explain-erased-notes-unknown", who = who),
         Kind::MovedDue(it, Some(due)) => {
             let (review, date) = (title(it), due.to_string());
             tr!("explain-due-set", who = who, review = review, date = date)
@@ -171,7 +170,6 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         | Kind::ChangedKey
         | Kind::ChangedRole(..)
         | Kind::Left
-        | Kind::CancelledErasure
         | Kind::Erased
         | Kind::Removed(_)
         | Kind::Revoked(..)

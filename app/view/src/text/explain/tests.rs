@@ -326,7 +326,7 @@ fn event_kinds() -> Vec<EventKind> {
             EventKind::OpenedAnswers(it.clone()),
             EventKind::Closed(it.clone()),
             EventKind::Signed(it.clone()),
-            EventKind::Destroyed(it.clone()),
+            EventKind::ErasedNotes(it.clone()),
             EventKind::MovedDue(it.clone(), Date::new(2027, 3, 1)),
             EventKind::MovedDue(it.clone(), None),
             EventKind::RemovedReview(it.clone()),

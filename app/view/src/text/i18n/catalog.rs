@@ -46,7 +46,6 @@ const AREAS: &[MessageArea] = &[
     area!("continue"),
     area!("correct"),
     area!("delivery"),
-    area!("destroyed"),
     area!("details"),
     area!("dropped"),
     area!("early"),

@@ -37,6 +37,7 @@ pub(in crate::shell) fn begin_remedy(cx: &mut ShellContext<'_>, remedy: Remedy, 
         Remedy::ChangeFramework => CorrectionDialog::Framework(review, None),
         Remedy::DiscardCorrection => return cx.commit(&DiscardCorrection(review)),
         Remedy::Remove => CorrectionDialog::Remove(review),
+        Remedy::EraseNotes => CorrectionDialog::EraseNotes(review),
         Remedy::Restore => match cx.plan(&RestoreReview { review }) {
             Ok(plan) => CorrectionDialog::Showing(cx.commit_task(plan), Some(review)),
             Err(reason) => return cx.show_warning(&reason, tr!("correct-restore-remedy")),

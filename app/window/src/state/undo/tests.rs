@@ -97,7 +97,7 @@ fn workspace(option: Option<&str>) -> Workspace {
         requests: BTreeMap::new(),
         frameworks: BTreeMap::new(),
         assessments: BTreeMap::new(),
-        destroyed: BTreeMap::new(),
+        erased_reviews: [].into(),
         settings: BTreeMap::new(),
         plans: BTreeMap::new(),
         reviews: BTreeMap::from([(REVIEW, Arc::new(review(option)))]),

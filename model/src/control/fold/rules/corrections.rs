@@ -75,8 +75,6 @@ impl PendingOperation<'_> {
         id: AssessmentId,
     ) -> Result<&mut Assessment, RejectReason> {
         author.require_facilitator()?;
-        // This tells a destroyed assessment from an unknown one.
-        self.assessment(id)?;
         self.control.assessments.get_mut(&id).ok_or(RejectReason::NoSuchAssessment)
     }
 

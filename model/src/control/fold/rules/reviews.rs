@@ -22,8 +22,7 @@ use crate::{
             Claimant, JoinClaim,
             causal_index::CausalIndex,
             closing::ReviewClosing,
-            erasures::ErasureTarget,
-            state::{DestroyedAssessment, LaneRecord, LaneSubmission, ReviewRecord},
+            state::{LaneRecord, LaneSubmission, ReviewRecord},
         },
         op::{AuthoredOperation, ControlOp, CountedHeads, RevealedLane, Role, Secrecy},
     },
@@ -63,7 +62,7 @@ impl PendingOperation<'_> {
             return Ok(());
         };
         author.require_facilitator()?;
-        self.assessment(*assessment)?;
+        self.control.assessments.get(assessment).ok_or(RejectReason::NoSuchAssessment)?;
         let id = ReviewId::of_op(self.id);
         if self.control.reviews.contains_key(&id) {
             return Err(RejectReason::DuplicateId);
@@ -110,7 +109,7 @@ impl PendingOperation<'_> {
             day.is_some_and(|day| it.date.map_or(it.opened.date(), |it| it.day) > day)
         };
         let later = self.control.reviews.values().filter(|it| is_later(it)).map(|it| it.ordinal);
-        let Some(ordinal) = later.min() else { return self.control.total_review_count() };
+        let Some(ordinal) = later.min() else { return self.control.reviews.len() };
         for review in self.control.reviews.values_mut().filter(|it| it.ordinal >= ordinal) {
             Arc::make_mut(review).ordinal = review.ordinal.saturating_add(1);
         }
@@ -433,37 +432,6 @@ impl PendingOperation<'_> {
         people.collect()
     }
 
-    /// Destroys the answers and decisions of an assessment. All of its reviews must be closed.
-    pub(super) fn apply_destruction(
-        &mut self,
-        author: OperationAuthor,
-        id: AssessmentId,
-    ) -> Result<(), RejectReason> {
-        author.require_owner()?;
-        let (op, at, by) = (self.id, self.timestamp(), author.member);
-        let assessment = self.assessment(id)?.clone();
-        let is_in_assessment = |it: &ReviewRecord| it.assessment == id;
-        let reviews = &mut self.control.reviews;
-        let is_in_progress =
-            |it: &ReviewRecord| it.state != ReviewState::Closed && it.removed.is_none();
-        if reviews.values().any(|it| is_in_assessment(it) && is_in_progress(it)) {
-            return Err(RejectReason::StillOpen);
-        }
-        let reviews = reviews.extract_if(.., |_, it| is_in_assessment(it)).collect();
-        self.control.assessments.remove(&id);
-        let destroyed = DestroyedAssessment { assessment, reviews, by, at, op };
-        self.control.destroyed.insert(id, Arc::new(destroyed));
-        self.add_erasure_order(ErasureTarget::Assessment(id), BTreeSet::new());
-        Ok(())
-    }
-
-    pub(super) fn assessment(&self, id: AssessmentId) -> Result<&Assessment, RejectReason> {
-        let is_destroyed = self.control.destroyed.contains_key(&id);
-        let reason =
-            if is_destroyed { RejectReason::Destroyed } else { RejectReason::NoSuchAssessment };
-        self.control.assessments.get(&id).ok_or(reason)
-    }
-
     /// Returns the review called `id`. An operation whose author knew that it was removed changes nothing in it.
     pub(super) fn review(&mut self, id: ReviewId) -> Result<&mut ReviewRecord, RejectReason> {
         let removal = self.control.reviews.get(&id).and_then(|it| it.removed.as_ref());
@@ -478,10 +446,7 @@ impl PendingOperation<'_> {
         &mut self,
         id: ReviewId,
     ) -> Result<&mut ReviewRecord, RejectReason> {
-        let is_destroyed = self.control.destroyed.values().any(|it| it.reviews.contains_key(&id));
-        let reason =
-            if is_destroyed { RejectReason::Destroyed } else { RejectReason::NoSuchReview };
-        self.control.reviews.get_mut(&id).map(Arc::make_mut).ok_or(reason)
+        self.control.reviews.get_mut(&id).map(Arc::make_mut).ok_or(RejectReason::NoSuchReview)
     }
 
     /// Checks that `member` has a role that may answer.

@@ -192,11 +192,3 @@ fn a_signature_undoes_a_concurrent_removal_of_the_review() {
     let review = review(&control, "x2");
     assert_eq!((review.removed, review.signed.len()), (None, 1));
 }
-
-#[test]
-fn a_removed_review_does_not_keep_its_assessment_from_being_destroyed() {
-    let over = "x3 fay opens x1 open ben=it\n c1 fay closes x2\n";
-    assert_eq!(reject_reasons(&state_after(&format!("{over} d1 ana destroys x1"))).len(), 1);
-    let control = state_after(&format!("{over} r1 fay drops x3\n d1 ana destroys x1"));
-    assert_eq!(reject_reasons(&control), Vec::<String>::new());
-}

@@ -35,8 +35,7 @@ const CORRECTED: &str = "
 
 fn fold(text: &str) -> (ReviewRecord, Vec<RejectReason>) {
     let control = Story::from_script(&format!("{TEAM}{text}")).fold();
-    let destroyed = control.destroyed.values().flat_map(|it| it.reviews.values());
-    let review = control.reviews.values().chain(destroyed).next().unwrap();
+    let review = control.reviews.values().next().unwrap();
     (ReviewRecord::clone(review), control.log.iter().filter_map(|it| it.reject_reason).collect())
 }
 
@@ -56,8 +55,8 @@ fn each_signature_stays_with_the_revision_that_its_author_saw() {
 }
 
 #[test]
-fn concurrent_corrections_begin_one_revision_and_a_destruction_keeps_it() {
-    for ending in ["k2 ana <c1 corrects r", "k2 gus <c1 corrects r", "d ana destroys x"] {
+fn concurrent_corrections_begin_one_revision() {
+    for ending in ["k2 ana <c1 corrects r", "k2 gus <c1 corrects r"] {
         let (review, rejected) = fold(&format!("{CORRECTED}{ending}"));
         assert_eq!((rejected, review.earlier_revisions.len()), (vec![], 1));
         assert_eq!(review.closing.unwrap().op, op("c2"));

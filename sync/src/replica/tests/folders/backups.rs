@@ -6,9 +6,11 @@ use super::*;
 use crate::{
     envelope::SealedEnvelope,
     folder::TrialRestore,
+    identity::RecoverySecret,
     replica::tests::{
-        erasure::{closed_assessment, content_count, promote_to_owner},
-        send_records,
+        all_records,
+        erasure::{closed_review, content_count, erase_notes, promote_to_owner},
+        send_records, words,
     },
 };
 
@@ -21,84 +23,75 @@ fn backed_up_content(replica: &Replica, files: &Files) -> usize {
     complete.collect::<std::collections::BTreeSet<_>>().len()
 }
 
-/// Plays every sequence of three events, each with one of the orders and endings.
+/// Returns another device with `identity` and `records`.
+fn open_copy(of: &Replica, identity: Identity, records: &[Vec<u8>]) -> Replica {
+    let store = Box::new(crate::store::SqliteStore::in_memory().unwrap());
+    let mut copy = Replica::open(of.workspace(), identity, store).unwrap();
+    copy.accept_records(records).unwrap();
+    copy
+}
+
 #[test]
-fn the_log_waits_14_days_after_the_user_was_told_and_the_backup_until_they_agree() {
-    for case in 0..27 {
-        let (mut ana, mut ben, assessment) = closed_assessment();
-        promote_to_owner(&mut ana, &mut ben);
-        let mut cleo = join(&mut ana, "Cleo", 3, JoinAs::NewMember);
-        promote_to_owner(&mut ana, &mut cleo);
-        sync(&mut ana, &mut ben);
-        let (mut ben, mut files) = (Client::new(ben, FolderKind::Backup), Files::new());
-        ben.visit(&mut files);
-        let (all, before) =
-            (content_count(&mut ben.replica), only_review(&ben.replica.snapshot()).clone());
-        let order = if case % 2 == 0 {
-            Edit::Destroy(assessment)
-        } else {
-            Edit::Words(WordsEdit::Erase(member_id(&mut ana)))
+fn the_log_is_erased_on_arrival_and_the_backup_when_its_user_agrees() {
+    for case in 0..3 {
+        let (mut ana, mut ben, review) = closed_review();
+        let (member, records) = (member_id(&mut ben), all_records(&mut ana));
+        // Not even this device's own signature counts as consent.
+        let thief = open_copy(&ana, ana.identity().clone(), &records);
+        let (mut ana, mut files) = (Client::new(ana, FolderKind::Backup), Files::new());
+        ana.visit(&mut files);
+        let all = content_count(&mut ana.replica);
+        let (mut author, order) = match case {
+            0 => (thief, WordsEdit::EraseNotes(review)),
+            1 => (thief, WordsEdit::Erase(member)),
+            _ => (ben, WordsEdit::Withdraw { review, member, question: words::question(0) }),
         };
-        cleo.commit_edit(order, NOW).unwrap();
-        send_records(&mut cleo, &mut ben.replica);
-        let (rest, orders) =
-            (content_count(&mut cleo), ben.replica.pending_erasures(&[]).remove(0).orders);
-        let bundle = ben.replica.pack_for_device(&cleo.identity().device_id(), NOW, &[]).unwrap().0;
-        assert!(
-            rest < all && backed_up_content(&cleo, &[(String::new(), bundle)].into()) == rest,
-            "hidden content is sent"
-        );
-
-        let (mut day, mut told) = (0, None);
-        for event in [case % 3, case / 3 % 3, case / 9] {
-            day += [0, 1, 13][event];
-            let now = NOW.plus_millis(day * DAY);
-            if event == 0 {
-                told = told.or(Some(day));
-                ben.replica.note_erasures_seen(&orders, now).unwrap();
-                ben.replica.rebuild_state().unwrap();
-            }
-            ben.replica.erase_overdue(now).unwrap();
-            ben.turn(&mut files, Urgency::Now, day * DAY);
-            let is_over = told.is_some_and(|it| day >= it + 14);
-            assert_eq!(content_count(&mut ben.replica), if is_over { rest } else { all }, "{case}");
-            assert_eq!(backed_up_content(&ben.replica, &files), all, "{case}");
-            assert!(ben.replica.pending_erasures(&[&ben.folder])[0].is_in_backup);
+        author.commit_edit(Edit::Words(order), NOW).unwrap();
+        send_records(&mut author, &mut ana.replica);
+        let rest = content_count(&mut author);
+        assert!(rest < all && content_count(&mut ana.replica) == rest, "{case}");
+        for day in [0, 15, 400] {
+            ana.turn(&mut files, Urgency::Now, day * DAY);
+            assert_eq!(backed_up_content(&ana.replica, &files), all, "{case}");
         }
-
-        let cancels = case % 4 < 2;
-        if cancels {
-            ben.replica.cancel_erasures(&orders, NOW).unwrap();
-        } else {
-            ben.replica.confirm_erasures(&orders).unwrap();
-        }
-        ben.turn(&mut files, Urgency::Now, day * DAY);
-        sync(&mut ben.replica, &mut cleo);
-        let counts = [
-            backed_up_content(&ben.replica, &files),
-            content_count(&mut ben.replica),
-            content_count(&mut cleo),
-        ];
-        assert_eq!(counts, [if cancels { all } else { rest }; 3], "{case}");
-        assert_eq!(ben.replica.pending_erasures(&[&ben.folder]), []);
-        if cancels {
-            let after = only_review(&ben.replica.snapshot()).clone();
-            assert_eq!((&after.fingerprint, &after.board), (&before.fingerprint, &before.board));
-        }
+        let pending = ana.replica.pending_erasures(&[&ana.folder]).remove(0);
+        ana.replica.confirm_erasures(&pending.orders).unwrap();
+        ana.replica.rebuild_state().unwrap();
+        assert_eq!(ana.replica.pending_erasures(&[&ana.folder]), []);
+        ana.turn(&mut files, Urgency::Now, 400 * DAY);
+        assert_eq!(backed_up_content(&ana.replica, &files), rest, "{case}");
     }
 }
 
 #[test]
-fn an_order_from_a_copy_of_this_device_waits_too_and_a_respondent_can_not_cancel() {
-    let (mut ana, mut ben, assessment) = closed_assessment();
-    let store = Box::new(crate::store::SqliteStore::in_memory().unwrap());
-    let mut thief = Replica::open(ana.workspace(), ana.identity().clone(), store).unwrap();
-    send_records(&mut ana, &mut thief);
-    let orders = thief.commit_edit(Edit::Destroy(assessment), NOW).unwrap();
-    send_records(&mut thief, &mut ana);
-    send_records(&mut thief, &mut ben);
-    assert!(content_count(&mut ana) > 0 && ana.pending_erasures(&[])[0].may_cancel);
-    assert!(!ben.pending_erasures(&[])[0].may_cancel && ben.cancel_erasures(&orders, NOW).is_err());
+fn a_dated_copy_brings_back_what_the_thief_of_an_owners_laptop_erased() {
+    let (mut stolen, mut ben, review) = closed_review();
+    let code = RecoverySecret::parse(&stolen.replace_recovery_code(NOW).unwrap()).unwrap();
+    sync(&mut stolen, &mut ben);
+    let (mut ben, mut files) = (Client::new(ben, FolderKind::Backup), Files::new());
+    ben.visit(&mut files);
+    let dated = files.keys().find(|it| it.contains("/c-")).unwrap().clone();
+    stolen.commit_edit(erase_notes(review), NOW).unwrap();
+    send_records(&mut stolen, &mut ben.replica);
+    ben.turn(&mut files, Urgency::Now, DAY);
+    assert_eq!(words::shown(&mut ben.replica), "");
+
+    let records = ben.replica.open_bundle(&files[&dated], None).unwrap().records;
+    let (identity, owner) = (Identity::from_seed([9; 32]), member_id(&mut stolen));
+    let mut new = open_copy(&stolen, identity.clone(), &records);
+    let card = identity.device_card("new laptop");
+    let request = crate::replica::JoinRequest::with_code(
+        new.workspace(),
+        &code,
+        owner,
+        card,
+        identity.signer(),
+    );
+    new.enter_recovery_code(&code).unwrap();
+    new.admit_with_code(&request, owner, NOW).unwrap();
+    new.commit_edit(Edit::RevokeDevice(stolen.identity().device_id()), NOW).unwrap();
+    sync(&mut new, &mut ben.replica);
+    assert_eq!([&mut new, &mut ben.replica].map(words::shown), ["note"; 2]);
 }
 
 #[test]
@@ -125,7 +118,7 @@ fn a_backup_keeps_three_dated_copies_and_survives_the_loss_of_any_file() {
 
 #[test]
 fn the_last_copy_for_the_users_code_stays_when_another_owner_replaces_the_code() {
-    let (mut ana, mut ben, _) = closed_assessment();
+    let (mut ana, mut ben, _) = closed_review();
     promote_to_owner(&mut ana, &mut ben);
     let (mut ana, mut files) = (Client::new(ana, FolderKind::Backup), Files::new());
     ana.visit(&mut files);

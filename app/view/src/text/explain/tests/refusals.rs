@@ -102,8 +102,6 @@ fn every_reject_reason_has_an_english_sentence() {
         RejectReason::TooManyWaiting,
         RejectReason::NotWaiting,
         RejectReason::NoSuchAssessment,
-        RejectReason::Destroyed,
-        RejectReason::StillOpen,
         RejectReason::NoSuchReview,
         RejectReason::Closed,
         RejectReason::AlreadyRevealed,

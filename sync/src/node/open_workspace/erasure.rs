@@ -1,0 +1,64 @@
+//! Removal of erased content from the disk. Each failure is published as an unfinished step.
+
+use super::OpenWorkspace;
+use crate::node::{command::CommandError, local_values, unfinished::StepKind};
+
+/// Name of a local value that is `true` while files beside the log could not be deleted.
+const COPIES_PENDING: &str = "erased-copies";
+
+impl OpenWorkspace {
+    /// Removes any erased content that is left. Steps that have failed in this run wait for their next attempt,
+    /// because wiping a busy log takes seconds.
+    pub(super) fn continue_erasure(&mut self) {
+        if self.workspace.erasure_count() == 0 {
+            return;
+        }
+        if !self.is_unfinished(StepKind::WipeLog) {
+            self.wipe_log();
+        }
+        let has_erased_files =
+            self.replica.files_of_erased_words().map(|it| self.files.set_erased(it));
+        if !self.is_unfinished(StepKind::DeleteErasedFiles)
+            && (self.has_pending_copies() || has_erased_files.unwrap_or(true))
+        {
+            self.delete_erased_files();
+        }
+    }
+
+    pub(super) fn wipe_log(&mut self) {
+        self.unfinished.retain(|it| it.kind != StepKind::WipeLog);
+        if let Err(err) = self.replica.finish_erasure() {
+            self.note_unfinished(StepKind::WipeLog, self.dir.log_path(), &err);
+        }
+    }
+
+    /// Deletes the attached files of erased words, and the copies beside the log.
+    pub(super) fn delete_erased_files(&mut self) {
+        let kind = StepKind::DeleteErasedFiles;
+        self.unfinished.retain(|it| it.kind != kind);
+        self.unfinished.extend(self.dir.remove_copies());
+        let is_pending = self.is_unfinished(kind);
+        if is_pending != self.has_pending_copies()
+            && let Err(err) =
+                local_values::write_value(&mut self.replica, COPIES_PENDING, &is_pending)
+        {
+            tracing::warn!(%err, "the progress of an erasure could not be stored");
+        }
+        if let Err(err) = self.delete_unreferenced_files() {
+            self.note_unfinished(kind, self.dir.files_path(), &err);
+        }
+    }
+
+    fn has_pending_copies(&mut self) -> bool {
+        local_values::read_value(&mut self.replica, COPIES_PENDING).unwrap_or(true)
+    }
+
+    fn delete_unreferenced_files(&mut self) -> Result<(), CommandError> {
+        // Erasing words spares other files without a reference, such as those of a removed review.
+        let erased = self.replica.files_of_erased_words()?;
+        if !erased.is_empty() {
+            self.files.delete_unreferenced(|it| erased.contains(it))?;
+        }
+        Ok(())
+    }
+}
