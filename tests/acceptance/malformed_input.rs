@@ -8,6 +8,7 @@ use muster_model::{
     answer::{Answer, AnswerValue},
     control::op::{ControlBody, WrappedKey},
     document::{Board, BoardEdit, DocumentEdit, DocumentKind, Lane, SharedDocument},
+    edit::{Agreement, Decision},
     framework::Framework,
     ids::{DeviceId, EnvelopeId, NodeId, ReviewId, StreamId, WorkspaceId},
     time::Timestamp,
@@ -318,14 +319,21 @@ fn malformed_changes_to_lanes_are_refused() {
 #[test]
 fn malformed_changes_to_boards_are_refused() {
     let review = ReviewId::from_bytes([3; 16]);
-    let draft_comment = |board: &SharedDocument, text: &str| {
-        let edit = BoardEdit::Comment { review, question: node_id("gov"), text: text.to_owned() };
+    let draft_agreement = |board: &SharedDocument, text: &str| {
+        let agreed = Some(Agreement {
+            value: None,
+            decision: Decision::LeftOpen,
+            reason: text.to_owned(),
+            dissent: Vec::new(),
+            based_on: Vec::new(),
+        });
+        let edit = BoardEdit::Agree { review, question: node_id("gov"), agreed };
         Board(board).prepare_edit(DEVICE, Timestamp(1), &[edit]).unwrap()
     };
     let mut original = SharedDocument::new(DocumentKind::Board);
-    let first = draft_comment(&original, "first");
+    let first = draft_agreement(&original, "first");
     original.apply_edits([&decode_edit(&first).unwrap()]);
-    let valid = [first, draft_comment(&original, "second")];
+    let valid = [first, draft_agreement(&original, "second")];
     try_malformed(11, &valid, unchanged, |bytes| {
         let mut board = original.clone();
         let Some(hostile) = decode_edit(bytes) else { return false };

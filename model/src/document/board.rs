@@ -1,6 +1,6 @@
 //! Boards: the shared decisions of one assessment.
 //!
-//! A board maps keys to texts, both JSON (see `entry`). It holds agreed answers, comments, settings and the fields of
+//! A board maps keys to texts, both JSON (see `entry`). It holds agreed answers, settings and the fields of
 //! actions. A key has several current values if devices wrote it concurrently; the first one counts. A closed review
 //! reads the board as of the *heads* (latest edits) that its closing names.
 
@@ -14,9 +14,7 @@ use std::{
     sync::Arc,
 };
 
-use self::entry::{
-    BoardKey, CommentId, StoredComment, entry_text, from_json, read_setting, read_status_report,
-};
+use self::entry::{BoardKey, RequestsId, entry_text, from_json, read_setting, read_status_report};
 use super::{AuthoredValue, DocumentEdit, InvalidEdit, PastValue, shared_document::SharedDocument};
 use crate::{
     compare::retrospect::Retrospect,
@@ -47,16 +45,12 @@ pub enum BoardEdit {
         /// The agreed answer; `None` takes it back.
         agreed: Option<Agreement>,
     },
-    /// Adds a comment to a question.
-    Comment { review: ReviewId, question: NodeId, text: String },
     /// Changes a setting.
     Set {
         /// First review that it applies to; `None` if it applies to all reviews.
         review: Option<ReviewId>,
         setting: Setting,
     },
-    /// Adds a comment to an action.
-    CommentAction { action: ActionId, text: String },
     /// Writes a field of an action.
     Plan { action: ActionId, entry: ActionEntry },
     /// Writes the status of an action that is assigned to the author, who may have no right to plan.
@@ -79,10 +73,10 @@ type BoardEntries = Vec<(BoardKey, Vec<AuthoredValue<String>>)>;
 impl Board<'_> {
     /// Returns whether an edit with the logical clock `start` may write an entry under `key`.
     ///
-    /// The key of a comment contains the `start` of the edit that wrote it. All descendants of that edit have a higher
-    /// one, so none of them can overwrite the comment.
+    /// The key of requests contains the `start` of the edit that wrote it. All descendants of that edit have a higher
+    /// one, so none of them can overwrite them.
     pub(super) fn allows_key(key: &str, start: u32) -> bool {
-        BoardKey::comment_id(key).is_none_or(|it| it.start == start)
+        BoardKey::requests_id(key).is_none_or(|it| it.start == start)
     }
 
     /// Encodes `edits` as one [`DocumentEdit`]. The document only changes when that is applied.
@@ -98,17 +92,15 @@ impl Board<'_> {
         let last = self.0.last_edit_of(author);
         let mut parents: Vec<EditId> = last.into_iter().collect();
         for edit in edits {
-            // The key of a new comment holds no value yet, whatever its number.
-            let key = BoardKey::for_edit(edit, CommentId::default()).to_text();
+            // The key of new requests holds no value yet, whatever its number.
+            let key = BoardKey::for_edit(edit, RequestsId::default()).to_text();
             parents.extend(self.0.unseen_by(last, &key));
         }
         let start = self.0.next_start(&parents);
-        let last_sort_key = self.comments().last().map_or(0, |(_, it)| it.value.sort_key);
         let mut entries = BTreeMap::new();
         for (edit, number) in edits.iter().zip(0_u32..) {
-            let key = BoardKey::for_edit(edit, CommentId { start, number });
-            let sort_key = last_sort_key.saturating_add(1).saturating_add(u64::from(number));
-            if entries.insert(key.to_text(), entry_text(edit, sort_key)).is_some() {
+            let key = BoardKey::for_edit(edit, RequestsId { start, number });
+            if entries.insert(key.to_text(), entry_text(edit)).is_some() {
                 return Err(if let BoardEdit::Agree { question, .. } = edit {
                     InvalidEdit::Twice(question.clone())
                 } else {
@@ -119,15 +111,14 @@ impl Board<'_> {
         self.0.prepare_edit(at, parents, entries)
     }
 
-    /// Returns whether `edit` only adds comments or reports the status of actions. Every member may write such an edit.
+    /// Returns whether `edit` only reports the status of actions. Every member may write such an edit.
     ///
     /// The status “dropped” is excluded: only facilitators and owners may drop an action.
-    pub fn only_comments_or_reports_status(edit: &DocumentEdit) -> bool {
+    pub fn only_reports_status(edit: &DocumentEdit) -> bool {
         if !edit.texts.is_empty() {
             return false;
         }
         edit.entries.iter().all(|(key, text)| match BoardKey::parse(key) {
-            Some(BoardKey::Comment(..) | BoardKey::ActionComment(..)) => true,
             Some(BoardKey::Action(_, field)) => {
                 let status =
                     read_status_report(text).filter(|_| field == ActionField::Status.name());
@@ -145,13 +136,12 @@ impl Board<'_> {
         })
     }
 
-    /// Returns the questions that `edit` decides or comments on.
+    /// Returns the questions that `edit` decides.
     pub fn questions_in(edit: &DocumentEdit) -> BTreeSet<NodeId> {
         let question = |key: &str| match BoardKey::parse(key)? {
-            BoardKey::Agreed(_, question) | BoardKey::Comment(_, question, _) => Some(question),
+            BoardKey::Agreed(_, question) => Some(question),
             BoardKey::Setting(..)
             | BoardKey::Action(..)
-            | BoardKey::ActionComment(..)
             | BoardKey::Requests(..)
             | BoardKey::Field(..)
             | BoardKey::FollowUp(_)
@@ -167,15 +157,10 @@ impl Board<'_> {
         self.0.entries(heads).into_iter().filter_map(read).collect()
     }
 
-    /// Returns the comments, each after those that its author had seen.
-    fn comments(self) -> Vec<(BoardKey, AuthoredValue<StoredComment>)> {
-        read_comments(self.entries(None))
-    }
-
-    /// Returns the agreed answers and comments of `review`. `member_id_of` returns the member to whom a device belongs.
+    /// Returns the agreed answers of `review`. `member_id_of` returns the member to whom a device belongs.
     ///
     /// For a closed review, `heads` are those that the closing names. The agreed answers are then read as of these
-    /// heads, and later decisions are listed as late. Comments are always included.
+    /// heads, and later decisions are listed as late.
     pub fn review_page(
         self,
         review: ReviewId,
@@ -210,14 +195,6 @@ impl Board<'_> {
         if !page.late.is_empty() {
             let at_closing = self.settings(Some(review), heads);
             page.late.retain(|it| !decides_nothing(&it.decision, review, &at_closing));
-        }
-        for (key, comment) in read_comments(current) {
-            if let BoardKey::Comment(of, question, _) = key
-                && of == review
-            {
-                let by = member_id_of(&comment.device);
-                page.comments.push((question, by, comment.at, comment.value.text));
-            }
         }
         page
     }
@@ -347,21 +324,6 @@ fn distinct_agreements(values: &[AuthoredValue<String>]) -> Vec<AuthoredValue<Op
     distinct
 }
 
-/// Returns the comments among `entries`, each after those that its author had seen.
-fn read_comments(entries: BoardEntries) -> Vec<(BoardKey, AuthoredValue<StoredComment>)> {
-    let mut comments = Vec::new();
-    for (key, values) in entries {
-        if let BoardKey::Comment(..) | BoardKey::ActionComment(..) = key {
-            for it in values {
-                let comment = from_json::<StoredComment>(&it.value);
-                comments.extend(comment.map(|comment| (key.clone(), it.with_value(comment))));
-            }
-        }
-    }
-    comments.sort_by_key(|(_, it)| (it.value.sort_key, it.at, it.edit));
-    comments
-}
-
 /// Returns whether `late` only keeps the numbers of findings, or puts a check or finding back as it was at the closing.
 /// A discarded correction leaves both behind.
 fn decides_nothing(late: &SharedDecision, review: ReviewId, at_closing: &SettingsPage) -> bool {
@@ -393,8 +355,6 @@ fn later_decisions(
                 read_setting(about, text).map(SharedDecision::Set)
             }
             BoardKey::Agreed(..)
-            | BoardKey::Comment(..)
-            | BoardKey::ActionComment(..)
             | BoardKey::Setting(..)
             | BoardKey::Action(..)
             | BoardKey::Requests(..)

@@ -143,9 +143,9 @@ impl DocumentChange {
         self.edit.as_ref().ok().map(|it| it.id)
     }
 
-    /// Returns whether it only adds comments or reports the status of actions. On a board, every member may do that.
-    fn only_comments_or_reports_status(&self) -> bool {
-        self.edit.as_ref().is_ok_and(|it| Board::only_comments_or_reports_status(it))
+    /// Returns whether it only reports the status of actions. On a board, every member may do that.
+    fn only_reports_status(&self) -> bool {
+        self.edit.as_ref().is_ok_and(|it| Board::only_reports_status(it))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Forged operations of a malicious member: correctly encrypted and signed, but without the right to write them.
 //!
 //! **Invariant:** no device may show forged content. So that checks can find it, every forged text contains [`FORGED`].
-//! The exception is [`Attack::Equivocate`]: its two comments are allowed, and devices show both.
+//! The exception is [`Attack::Equivocate`]: its two status reports are allowed, and devices keep both.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -11,9 +11,10 @@ use muster_model::{
     document::{Board, BoardEdit, DocumentKind, Lane, SharedDocument},
     edit::{Agreement, Decision},
     ids::{
-        AssessmentId, EnvelopeId, InviteId, KeyId, MemberId, NodeId, ReviewId, StreamId,
+        ActionId, AssessmentId, EnvelopeId, InviteId, KeyId, MemberId, NodeId, ReviewId, StreamId,
         WorkspaceId,
     },
+    plan::ActionState,
     time::Timestamp,
     workspace::Workspace,
 };
@@ -255,7 +256,7 @@ impl Insider {
                 let edit_bytes = forged_answer_edit(target);
                 self.forge_edit(Kind::Lane, victim_lane, &control_key, &edit_bytes)
             }
-            Attack::Equivocate => self.equivocate(target, board, &control_key),
+            Attack::Equivocate => self.equivocate(board, &control_key),
             Attack::Agree => {
                 let edit_bytes = self.agreement(target);
                 self.forge_edit(Kind::Board, board, &control_key, &edit_bytes)
@@ -340,19 +341,13 @@ impl Insider {
         self.forge_edit(Kind::Board, StreamId::board(assessment), &control_key, &edit_bytes)
     }
 
-    /// Writes two comments with the same sequence number. Devices show both, so neither contains [`FORGED`].
-    fn equivocate(
-        &mut self,
-        target: &AttackTarget,
-        board: StreamId,
-        control_key: &ContentKey,
-    ) -> Vec<Vec<u8>> {
+    /// Writes two status reports with the same sequence number.
+    fn equivocate(&mut self, board: StreamId, control_key: &ContentKey) -> Vec<Vec<u8>> {
         let (seq, prev) = (self.seq, self.prev);
         let mut records = Vec::new();
-        for text in ["one comment", "another comment"] {
+        for status in [ActionState::Open, ActionState::InProgress] {
             (self.seq, self.prev) = (seq, prev);
-            let (review, question) = (target.review, target.question.clone());
-            let edit = BoardEdit::Comment { review, question, text: text.to_owned() };
+            let edit = BoardEdit::ReportStatus { action: ActionId::from_bytes([1; 16]), status };
             let edit_bytes = self.first_board_edit(&edit);
             records.extend(self.forge_edit(Kind::Board, board, control_key, &edit_bytes));
         }

@@ -15,36 +15,25 @@ use crate::{
 #[serde(rename_all = "kebab-case")]
 pub(super) enum BoardKey {
     Agreed(ReviewId, NodeId),
-    Comment(ReviewId, NodeId, CommentId),
-    ActionComment(ActionId, CommentId),
     /// A setting, with the review in which it was made; `None` if it was made before the first review.
     Setting(Option<ReviewId>, SettingKey),
     /// A field of an action, by name. A later version may have more fields.
     Action(ActionId, String),
-    /// Requests to guests, with the key that seals them. Like a comment, the entry can't be overwritten.
-    Requests(KeyId, CommentId),
+    /// Requests to guests, with the key that seals them. The entry can't be overwritten.
+    Requests(KeyId, RequestsId),
     Retrospect(ReviewId),
     FollowUp(FollowUpKey),
     /// A field of the summary or of a finding, by name.
     Field(ReviewId, JudgementKey, String),
 }
 
-/// Id of a comment, derived from the edit that writes it, so that no later edit can overwrite the comment.
+/// Id of an entry of requests, derived from the edit that writes it, so that no later edit can overwrite the entry.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct CommentId {
+pub(super) struct RequestsId {
     /// The `start` of the edit: a logical clock, higher than that of all its ancestors.
     pub(super) start: u32,
-    /// Tells apart several comments of one edit: the index in the list passed to `Board::prepare_edit`.
+    /// Tells apart several entries of one edit: the index in the list passed to `Board::prepare_edit`.
     pub(super) number: u32,
-}
-
-/// A comment with its position in the conversation.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct StoredComment {
-    /// Higher than the sort key of every comment that the author had seen. It is stored because comments by others
-    /// aren't among the parents of an edit, so [`CommentId::start`] can't order them.
-    pub(super) sort_key: u64,
-    pub(super) text: String,
 }
 
 /// Status of an action as reported by a member who isn't a facilitator. It counts if the action was assigned to them.
@@ -55,15 +44,11 @@ enum StatusReport {
 }
 
 impl BoardKey {
-    /// Returns the key that `edit` writes; `comment` is its id if it is a comment.
-    pub(super) fn for_edit(edit: &BoardEdit, comment: CommentId) -> Self {
+    /// Returns the key that `edit` writes; only requests use `id`.
+    pub(super) fn for_edit(edit: &BoardEdit, id: RequestsId) -> Self {
         match edit {
             BoardEdit::Agree { review, question, .. } => Self::Agreed(*review, question.clone()),
-            BoardEdit::Comment { review, question, .. } => {
-                Self::Comment(*review, question.clone(), comment)
-            }
-            BoardEdit::CommentAction { action, .. } => Self::ActionComment(*action, comment),
-            BoardEdit::Requests { key, .. } => Self::Requests(*key, comment),
+            BoardEdit::Requests { key, .. } => Self::Requests(*key, id),
             BoardEdit::Retrospect { review, .. } => Self::Retrospect(*review),
             BoardEdit::FollowUp((key, _)) => Self::FollowUp(key.clone()),
             BoardEdit::Set { review, setting } => Self::Setting(*review, setting.key()),
@@ -87,29 +72,16 @@ impl BoardKey {
         to_json(self)
     }
 
-    /// Returns the id in the key of a comment or of requests; `None` for other keys.
-    pub(super) fn comment_id(key: &str) -> Option<CommentId> {
-        match Self::parse(key)? {
-            Self::Comment(_, _, id) | Self::ActionComment(_, id) | Self::Requests(_, id) => {
-                Some(id)
-            }
-            Self::Agreed(..)
-            | Self::Setting(..)
-            | Self::Action(..)
-            | Self::Field(..)
-            | Self::FollowUp(_)
-            | Self::Retrospect(_) => None,
-        }
+    /// Returns the id in the key of requests; `None` for other keys.
+    pub(super) fn requests_id(key: &str) -> Option<RequestsId> {
+        if let Self::Requests(_, id) = Self::parse(key)? { Some(id) } else { None }
     }
 }
 
-/// Returns the text that `edit` puts under its key; `sort_key` is used only for a comment.
-pub(super) fn entry_text(edit: &BoardEdit, sort_key: u64) -> String {
+/// Returns the text that `edit` puts under its key.
+pub(super) fn entry_text(edit: &BoardEdit) -> String {
     match edit {
         BoardEdit::Agree { agreed, .. } => to_json(agreed),
-        BoardEdit::Comment { text, .. } | BoardEdit::CommentAction { text, .. } => {
-            to_json(&StoredComment { sort_key, text: text.clone() })
-        }
         BoardEdit::Retrospect { retrospect, .. } => to_json(retrospect),
         BoardEdit::FollowUp((_, value)) => to_json(value),
         BoardEdit::Set { setting, .. } => to_json(setting),

@@ -2,9 +2,7 @@
 
 use super::{
     Board,
-    entry::{
-        BoardKey, StoredComment, from_json, read_action_entry, read_setting, read_status_report,
-    },
+    entry::{BoardKey, from_json, read_action_entry, read_setting, read_status_report},
     fields::{is_known_base, is_known_field},
 };
 use crate::{
@@ -17,9 +15,6 @@ impl Board<'_> {
     pub(in crate::document) fn is_known_entry(key: &str, text: &str) -> bool {
         match BoardKey::parse(key) {
             Some(BoardKey::Agreed(..)) => is_fully_read(text, from_json::<Option<Agreement>>(text)),
-            Some(BoardKey::Comment(..) | BoardKey::ActionComment(..)) => {
-                is_fully_read(text, from_json::<StoredComment>(text))
-            }
             Some(BoardKey::Field(_, part, name)) => is_known_field(&part, &name, text),
             Some(BoardKey::Setting(Some(_), SettingKey::Judgement(part)))
                 if is_known_base(&part, text) =>

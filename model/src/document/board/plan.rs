@@ -15,8 +15,8 @@ use crate::{
     ids::{ActionId, DeviceId, EditId, MemberId},
     judgement::FindingStatus,
     plan::{
-        Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionPlan, ActionState,
-        ActionStep, AuthoredEntry, FollowUpValue,
+        Action, ActionAssignee, ActionEntry, ActionField, ActionPlan, ActionState, ActionStep,
+        AuthoredEntry, FollowUpValue,
     },
     time::Date,
 };
@@ -111,15 +111,7 @@ impl Board<'_> {
         let mut done: BTreeMap<ActionId, Date> =
             fields.iter().filter_map(|(id, it)| Some((*id, it.done_on()?))).collect();
         let actions = fields.into_iter().filter_map(|(id, it)| Some((id, it.into_action(id)?)));
-        let mut actions: BTreeMap<ActionId, Action> = actions.collect();
-        for (key, comment) in self.comments() {
-            if let BoardKey::ActionComment(action, _) = key
-                && let Some(action) = actions.get_mut(&action)
-            {
-                let (by, at) = (member_id_of(&comment.device), comment.at);
-                action.comments.push(ActionComment { text: comment.value.text, by, at });
-            }
-        }
+        let actions: BTreeMap<ActionId, Action> = actions.collect();
         done.retain(|id, _| !actions.contains_key(id));
         ActionPlan { actions, follow_ups, done_and_deleted: done, conflicting_verdicts }
     }

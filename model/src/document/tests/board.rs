@@ -1,8 +1,4 @@
-//! Tests of boards: decisions, comments, settings and actions of several people.
-
-use std::fmt::Write as _;
-
-use expect_test::expect;
+//! Tests of boards: decisions, settings and actions of several people.
 
 use super::*;
 use crate::{
@@ -28,8 +24,8 @@ fn agree(reason: &str, id: &str) -> BoardEdit {
     BoardEdit::Agree { review: REVIEW, question: question("gov"), agreed: Some(agreed) }
 }
 
-fn comment(text: &str) -> BoardEdit {
-    BoardEdit::Comment { review: REVIEW, question: question("gov"), text: text.into() }
+fn requests(sealed: &str) -> BoardEdit {
+    BoardEdit::Requests { key: crate::ids::KeyId::from_bytes([1; 32]), sealed: sealed.into() }
 }
 
 fn plan(entry: ActionEntry) -> BoardEdit {
@@ -52,25 +48,17 @@ fn page(board: &SharedDocument, review: ReviewId) -> BoardView {
     Board(board).review_page(review, None, &member_id_of)
 }
 
-fn comments_text(board: &SharedDocument) -> String {
-    let mut out = String::new();
-    for (question, by, _, text) in &page(board, REVIEW).comments {
-        writeln!(out, "{question}: “{text}” by {}", by.unwrap().as_bytes()[0]).unwrap();
-    }
-    out
-}
-
 #[test]
-fn concurrent_decisions_and_all_comments_are_kept() {
+fn concurrent_decisions_and_all_requests_are_kept() {
     let (mut a, mut b) = (new_board(), new_board());
     let first = write(
         &mut a,
         A,
-        &[agree("we all saw it", "two"), comment("good talk"), comment("and another")],
+        &[agree("we all saw it", "two"), requests("good talk"), requests("and another")],
     );
     b.apply_edits([&first]);
-    let by_a = write(&mut a, A, &[agree("after lunch", "three"), comment("same words")]);
-    let by_b = write(&mut b, B, &[comment("same words"), agree("before lunch", "one")]);
+    let by_a = write(&mut a, A, &[agree("after lunch", "three"), requests("same words")]);
+    let by_b = write(&mut b, B, &[requests("same words"), agree("before lunch", "one")]);
     a.apply_edits([&by_b]);
     b.apply_edits([&by_a]);
     assert_eq!((page(&a, REVIEW), a.heads()), (page(&b, REVIEW), b.heads()));
@@ -80,13 +68,7 @@ fn concurrent_decisions_and_all_comments_are_kept() {
     assert_eq!((page(&a, REVIEW).agreed, page(&a, REVIEW).conflicts), Default::default());
     let last = Board(&a).agreement_history(REVIEW, &question("gov"), None).pop().unwrap().written;
     assert_eq!((last.value, last.device), (None, A));
-    expect![[r"
-        gov: “good talk” by 1
-        gov: “and another” by 1
-        gov: “same words” by 2
-        gov: “same words” by 1
-    "]]
-    .assert_eq(&comments_text(&a));
+    assert_eq!(Board(&a).sealed_requests().len(), 4);
     assert_eq!(page(&a, ReviewId::from_bytes([6; 16])), BoardView::default());
     let twice = [agree("x", "one"), agree("y", "two")];
     assert_eq!(
@@ -96,23 +78,11 @@ fn concurrent_decisions_and_all_comments_are_kept() {
 }
 
 #[test]
-fn replies_follow_what_they_reply_to_even_if_a_clock_is_wrong() {
-    let mut board = new_board();
-    for (author, at, text) in [(A, 900, "shall we?"), (B, 5, "yes"), (A, 901, "good"), (C, 1, "no")]
-    {
-        let prepared = Board(&board).prepare_edit(author, Timestamp(at), &[comment(text)]).unwrap();
-        board.apply_edits([&decode(author, &prepared)]);
-    }
-    let texts = page(&board, REVIEW).comments.into_iter().map(|it| it.3);
-    assert_eq!(texts.collect::<Vec<_>>(), ["shall we?", "yes", "good", "no"]);
-}
-
-#[test]
 fn the_parents_of_an_edit_are_its_authors_last_edit_and_those_it_replaces() {
     let mut board = new_board();
     let first = write(&mut board, A, &[agree("settled", "two")]);
-    write(&mut board, C, &[comment("fine by me")]);
-    let second = write(&mut board, B, &[comment("thanks")]);
+    write(&mut board, C, &[requests("fine by me")]);
+    let second = write(&mut board, B, &[requests("thanks")]);
     let third = write(&mut board, B, &[agree("once more", "three")]);
     assert_eq!(second.parents, []);
     let mut expected = [first.id, second.id];
@@ -121,29 +91,29 @@ fn the_parents_of_an_edit_are_its_authors_last_edit_and_those_it_replaces() {
 }
 
 #[test]
-fn a_comment_can_not_be_replaced() {
+fn requests_can_not_be_replaced() {
     let mut board = new_board();
-    let original = write(&mut board, A, &[comment("as I said")]);
+    let original = write(&mut board, A, &[requests("as I said")]);
     let entries: BTreeMap<String, String> = original.entries.into_iter().collect();
     let bytes = board.prepare_edit(Timestamp(1), vec![original.id], entries.clone()).unwrap();
     let refused = board.apply_edits([&decode(B, &bytes)]);
     assert_eq!(refused.into_values().collect::<Vec<_>>(), [EditError::Misplaced]);
-    // A concurrent edit with the same comment id adds a second comment.
+    // A concurrent edit with the same id adds a second entry.
     let bytes = board.prepare_edit(Timestamp(1), Vec::new(), entries).unwrap();
     assert_eq!(board.apply_edits([&decode(B, &bytes)]), BTreeMap::new());
-    assert_eq!(page(&board, REVIEW).comments.len(), 2);
+    assert_eq!(Board(&board).sealed_requests().len(), 2);
 }
 
 #[test]
-fn edits_with_only_comments_are_distinguished_from_decisions() {
+fn status_reports_are_distinguished_from_decisions() {
     let board = new_board();
-    let about_action = BoardEdit::CommentAction { action: ACTION, text: "who pays?".into() };
+    let report = || BoardEdit::ReportStatus { action: ACTION, status: ActionState::InProgress };
     let edit = |edits: &[BoardEdit]| {
         decode(A, &Board(&board).prepare_edit(A, Timestamp(1), edits).unwrap())
     };
-    assert!(Board::only_comments_or_reports_status(&edit(&[comment("hm"), about_action])));
-    let both = edit(&[comment("hm"), agree("x", "one")]);
-    assert!(!Board::only_comments_or_reports_status(&both));
+    assert!(Board::only_reports_status(&edit(&[report()])));
+    let both = edit(&[report(), agree("x", "one")]);
+    assert!(!Board::only_reports_status(&both));
     assert_eq!(Board::questions_in(&both), [question("gov")].into());
 }
 
@@ -227,12 +197,10 @@ fn every_field_of_an_action_is_read_as_it_was_written() {
 }
 
 #[test]
-fn an_action_lists_its_comments_and_notes_fields_of_a_newer_version() {
+fn an_action_notes_fields_of_a_newer_version() {
     let mut board = new_board();
     write(&mut board, A, &[plan(ActionEntry::Title("Test the backups".into()))]);
-    write(&mut board, B, &[BoardEdit::CommentAction { action: ACTION, text: "who pays?".into() }]);
-    let action = &actions_of(&board)[&ACTION];
-    assert_eq!((action.comments[0].text.as_str(), action.has_newer_content), ("who pays?", false));
+    assert!(!actions_of(&board)[&ACTION].has_newer_content);
     for (field, text) in [("effort", r#"{"effort":"vast"}"#), ("mood", r#"{"mood":"good"}"#)] {
         let entries = [(format!(r#"{{"action":["{ACTION}","{field}"]}}"#), text.to_owned())].into();
         let mut later = board.clone();

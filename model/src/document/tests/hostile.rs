@@ -251,22 +251,15 @@ fn edit_with_text(key: &str, length: usize, at: Timestamp) -> DocumentEdit {
 }
 
 #[test]
-fn neither_an_answer_nor_a_comment_can_carry_splices() {
+fn neither_an_answer_nor_a_status_report_can_carry_splices() {
     let answer = edit_with_text("gov", 1, Timestamp(1));
     assert_eq!(new_lane().apply_edits([&answer])[&answer.id], EditError::Misplaced);
-    let comment = edit_with_text(
-        &format!(
-            r#"{{"comment":[{},"gov",{{"start":3,"number":0}}]}}"#,
-            serde_json::json!(texts::REVIEW)
-        ),
-        1,
-        Timestamp(1),
-    );
-    assert!(!Board::only_comments_or_reports_status(&comment));
-    assert!(Board::only_comments_or_reports_status(&DocumentEdit {
-        texts: Box::default(),
-        ..comment
-    }));
+    let (action, status) =
+        (crate::ids::ActionId::from_bytes([1; 16]), crate::plan::ActionState::Open);
+    let edits = [BoardEdit::ReportStatus { action, status }];
+    let report = decode(A, &Board(&new_board()).prepare_edit(A, Timestamp(1), &edits).unwrap());
+    assert!(Board::only_reports_status(&report));
+    assert!(!Board::only_reports_status(&DocumentEdit { texts: answer.texts, ..report }));
 }
 
 #[test]

@@ -149,9 +149,9 @@ proptest! {
             prop_oneof![
                 ".{1,40}",
                 r#"\{"(agreed|action|setting)":\[("0{32}"|null),("q"|"title"|"status"|"due"|"baselines"|\{"(target|fact)":"q"\})\]\}"#,
-                r#"\{"(comment|action-comment)":\["0{32}"(,"q")?,\{"start":1,"number":0\}\]\}"#,
+                r#"\{"requests":\["0{64}",\{"start":1,"number":0\}\]\}"#,
             ],
-            prop_oneof![".{0,40}", r#"(null|"x"|"removed"|\{"status":"done"\}|\{"title":"x"\}|\{"sort_key":18446744073709551615,"text":"x"\})"#],
+            prop_oneof![".{0,40}", r#"(null|"x"|"removed"|\{"status":"done"\}|\{"title":"x"\})"#],
             1..12,
         ),
     ) {
@@ -161,9 +161,9 @@ proptest! {
         let review = crate::ids::ReviewId::from_bytes([0; 16]);
         drop((Board(&board).plan(&|_| None), Board(&board).settings(Some(review), None), Board(&board).review_page(review, None, &|_| None)));
         // An honest author goes on from there.
-        let comment = BoardEdit::Comment { review, question: question("gov"), text: "go on".into() };
-        let later = decode(B, &Board(&board).prepare_edit(B, Timestamp(2), &[comment]).unwrap());
+        let requests = BoardEdit::Requests { key: crate::ids::KeyId::from_bytes([0; 32]), sealed: "go on".into() };
+        let later = decode(B, &Board(&board).prepare_edit(B, Timestamp(2), &[requests]).unwrap());
         prop_assert_eq!(board.apply_edits([&later]), BTreeMap::new());
-        prop_assert!(Board(&board).review_page(review, None, &|_| None).comments.iter().any(|it| it.3 == "go on"));
+        prop_assert!(Board(&board).sealed_requests().iter().any(|it| it.1.value == "go on"));
     }
 }

@@ -258,9 +258,7 @@ fn check_role(
             Err(ChangeRefusal::ForeignLane)
         }
         StreamTarget::Lane(..) if role < Role::Respondent => Err(ChangeRefusal::Observer),
-        StreamTarget::Board(_)
-            if role < Role::Facilitator && !change.only_comments_or_reports_status() =>
-        {
+        StreamTarget::Board(_) if role < Role::Facilitator && !change.only_reports_status() => {
             Err(ChangeRefusal::OnlyComments)
         }
         StreamTarget::Lane(..) | StreamTarget::Board(_) => Ok(()),

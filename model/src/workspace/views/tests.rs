@@ -23,6 +23,7 @@ use crate::{
     document::{BoardEdit, DocumentKind},
     edit::{Agreement, Decision},
     time::Timestamp,
+    words::{Subject, Text, TextContent, WordsScope},
     workspace::{
         LaneView, Review, Workspace,
         warning::{ChangeRefusal, Warning},
@@ -118,6 +119,7 @@ fn answer(option: &str) -> Option<Answer> {
 struct World {
     control: Vec<ControlEntry>,
     changes: Vec<DocumentChange>,
+    texts: Vec<(EnvelopeId, Text)>,
     frameworks: Vec<Framework>,
     lanes: BTreeMap<(ReviewId, MemberId), SharedDocument>,
     board: SharedDocument,
@@ -135,6 +137,7 @@ impl World {
         Self {
             control,
             changes: Vec::new(),
+            texts: Vec::new(),
             frameworks: vec![pack()],
             lanes: BTreeMap::new(),
             board: SharedDocument::new(DocumentKind::Board),
@@ -180,8 +183,28 @@ impl World {
 
     /// Comments on the question about backups in `r`.
     fn comments(&mut self, who: &str, text: &str) -> &mut Self {
-        let (review, question, text) = (review_id("r"), node("restore"), text.to_owned());
-        self.write_on_board(who, BoardEdit::Comment { review, question, text })
+        self.writes_text(
+            who,
+            WordsScope::Discussion(review_id("r")),
+            Subject::Comment(node("restore")),
+            text,
+        )
+    }
+
+    /// Adds a text after all others. The clock runs backwards, which must not change their order.
+    fn writes_text(
+        &mut self,
+        who: &str,
+        scope: WordsScope,
+        subject: Subject,
+        text: &str,
+    ) -> &mut Self {
+        let (stream, number) = (scope.of(member(who)), self.texts.len() as u64);
+        let content = TextContent::new(stream, subject, text.to_owned(), Timestamp(100 - number));
+        let payload = TextContent { number, ..content }.encode();
+        let text = Text::decode(stream.id(), device(who), &payload).unwrap();
+        self.texts.push((op(&format!("text {number}")), text));
+        self
     }
 
     /// Records that the group agreed on `option` for that question.
@@ -239,6 +262,7 @@ impl World {
         self.control.iter().cloned().for_each(|it| views.add_operation(it));
         self.frameworks.iter().cloned().for_each(|it| views.add_framework(it));
         self.links().into_iter().for_each(|it| views.add_log_link(it));
+        self.texts.iter().cloned().for_each(|(id, it)| views.add_text(id, None, it));
         views.add_changes(self.changes.clone());
         views
     }

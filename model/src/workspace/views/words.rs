@@ -140,15 +140,10 @@ impl ShownWords {
         AnswerWords { streams: scopes.map(|it| self.texts(it.of(member))) }
     }
 
-    fn is_erased(&self, member: Option<MemberId>) -> bool {
-        member.is_some_and(|it| self.erased.contains_key(&it))
-    }
-
     /// Adds comments and dissent to `review`, and takes out the names of erased members. Its fingerprint must have been
     /// computed before.
     pub(super) fn join_review(&self, review: &mut Review) {
         let board = &mut review.board;
-        board.comments.retain(|(_, by, ..)| !self.is_erased(*by));
         for it in self.conversation(WordsScope::Discussion(review.id)) {
             if let Subject::Comment(question) = &it.subject {
                 board.comments.push((
@@ -198,8 +193,6 @@ impl ShownWords {
             let versions = versions_of(&texts, &Subject::Dissent(question.clone()));
             if let Some(text) = versions.iter().rfind(|it| it.content.at == at) {
                 words.clone_from(&text.content.text);
-            } else if self.is_erased(Some(*member)) {
-                words.clear();
             }
         }
     }
@@ -210,11 +203,6 @@ impl ShownWords {
         assessment: AssessmentId,
         mut plan: Arc<ActionPlan>,
     ) -> Arc<ActionPlan> {
-        if plan.actions.values().flat_map(|it| &it.comments).any(|it| self.is_erased(it.by)) {
-            for action in Arc::make_mut(&mut plan).actions.values_mut() {
-                action.comments.retain(|it| !self.is_erased(it.by));
-            }
-        }
         for it in self.conversation(WordsScope::Plan(assessment)) {
             if let Subject::ActionComment(action) = &it.subject
                 && let Some(action) = Arc::make_mut(&mut plan).actions.get_mut(action)

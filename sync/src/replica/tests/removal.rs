@@ -8,7 +8,8 @@ use muster_model::{
     answer::AnswerState,
     control::op::{ControlOp, CountedHeads, WorkDecision, WrappedKey},
     edit::{Agreement, Decision},
-    ids::{DeviceId, KeyId},
+    ids::{ActionId, DeviceId, KeyId},
+    words::{Subject, WordsScope},
 };
 
 use super::*;
@@ -32,18 +33,20 @@ fn control_key(replica: &Replica) -> KeyId {
     replica.control().current_key().unwrap()
 }
 
-/// Writes a comment on the board. That needs the current control key.
+/// Writes a comment on an action. It is sealed with the current control key.
 fn comment(replica: &mut Replica, review: ReviewId, text: &str) {
-    let question = framework::shipped_frameworks()[0].questions()[0].id.clone();
-    let assessment = replica.control().reviews[&review].assessment;
-    let edit =
-        muster_model::document::BoardEdit::Comment { review, question, text: text.to_owned() };
-    replica.in_transaction(|it| it.write_board(assessment, &[edit], NOW)).unwrap();
+    let scope = WordsScope::Plan(replica.control().reviews[&review].assessment);
+    let stream = scope.of(member_id(replica));
+    let subject = Subject::ActionComment(ActionId::from_bytes([1; 16]));
+    replica.in_transaction(|it| it.append_text(stream, subject, text.to_owned(), NOW)).unwrap();
 }
 
-fn comments(replica: &mut Replica) -> Vec<String> {
-    let shown = replica.snapshot();
-    only_review(&shown).board.comments.iter().map(|it| it.3.clone()).collect()
+/// Returns the comments on actions that `replica` could decrypt.
+fn comments(replica: &Replica) -> Vec<String> {
+    let mut texts: Vec<_> = replica.state.views.received_texts().map(|it| it.1).collect();
+    texts.retain(|it| matches!(it.subject, Subject::ActionComment(_)));
+    texts.sort_by_key(|it| it.number);
+    texts.iter().map(|it| it.text.clone()).collect()
 }
 
 fn agree(replica: &mut Replica, review: ReviewId, reason: &str) {
@@ -97,7 +100,7 @@ fn a_removed_member_reads_nothing_new_and_their_answers_remain() {
     assert_eq!(ben.snapshot().me, None);
     assert_eq!(ben.snapshot().device_exit, Some(DeviceExit::Removed(Some("Ana".to_owned()))));
     assert_eq!(ben.snapshot().warnings, []);
-    assert_eq!(comments(&mut ben), ["hello"]);
+    assert_eq!(comments(&ben), ["hello"]);
     assert!(ben.sealed_count() > 0);
     let question = framework::shipped_frameworks()[0].questions()[0].id.clone();
     for edit in [
@@ -121,7 +124,7 @@ fn a_removed_member_reads_nothing_new_and_their_answers_remain() {
     set_role(&mut ana, cleo_id, Role::Owner);
     sync(&mut ana, &mut cleo);
     let mut dora = join(&mut cleo, "Dora", 4, JoinAs::NewMember);
-    assert_eq!(comments(&mut dora), ["hello", "without Ben"]);
+    assert_eq!(comments(&dora), ["hello", "without Ben"]);
     assert_eq!(answers(&mut dora, ben_id), answer_count);
     let given =
         dora.state.keys.senders.keys().filter(|it| it.1 == dora.identity().device_id()).count();
@@ -657,6 +660,6 @@ fn a_member_who_left_reads_no_later_content() {
     send_records(&mut ben, &mut ana);
     ana.write_due_operations(NOW).unwrap();
     send_records(&mut ana, &mut ben);
-    assert_eq!(comments(&mut ana), ["only for those who stayed"]);
-    assert!(comments(&mut ben).is_empty(), "{:?}", comments(&mut ben));
+    assert_eq!(comments(&ana), ["only for those who stayed"]);
+    assert!(comments(&ben).is_empty(), "{:?}", comments(&ben));
 }

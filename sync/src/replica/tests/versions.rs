@@ -215,7 +215,6 @@ fn unknown_keys_variants_and_fields_of_boards_are_named() {
         EnvelopeKind::Board,
         r#"
         {"^agreed":[REVIEW,"a"]} {+"value":{"^option":"level1"},"decision":"^agreed","reason":"","dissent":[],"based_on":[]}
-        {"comment":[REVIEW,"a",{"start":1,"number":0}]} {+"sort_key":1,"text":"a"}
         {"setting":[REVIEW,{"^target":"a"}]} {"^target":{+"node":"a","target_level":{"^option":"level1"}}}
         {"setting":[REVIEW,{"judgement":"^marking"}]} {"judgement":{+"key":"^marking","value":{"^text":"a"}}}
         {"setting":[REVIEW,{"judgement":{"check":"a"}}]} {"judgement":{"key":{"check":"a"},"value":{"check":{+"level":"level1","method":"^tested","seen":"a","date":DAY,"by":ID,"evidence":[]}}}}

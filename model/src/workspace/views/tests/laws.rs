@@ -18,6 +18,7 @@ enum Incoming {
     Change(DocumentChange),
     Pack(Box<Framework>),
     Link(LogLink),
+    Text(EnvelopeId, Box<Text>),
 }
 
 fn add_incoming(views: &mut WorkspaceViews, it: Incoming) {
@@ -25,6 +26,7 @@ fn add_incoming(views: &mut WorkspaceViews, it: Incoming) {
         Incoming::Control(entry) => views.add_operation(*entry),
         Incoming::Pack(pack) => views.add_framework(*pack),
         Incoming::Link(link) => views.add_log_link(link),
+        Incoming::Text(id, text) => views.add_text(id, None, *text),
         Incoming::Change(it) => views.add_changes(vec![it]),
     }
 }
@@ -88,7 +90,8 @@ fn incoming(world: &World) -> Vec<Incoming> {
     let changes = world.changes.iter().cloned().map(Incoming::Change);
     let frameworks = world.frameworks.iter().cloned().map(|it| Incoming::Pack(Box::new(it)));
     let links = world.links().into_iter().map(Incoming::Link);
-    control.chain(changes).chain(frameworks).chain(links).collect()
+    let texts = world.texts.iter().cloned().map(|(id, it)| Incoming::Text(id, Box::new(it)));
+    control.chain(changes).chain(texts).chain(frameworks).chain(links).collect()
 }
 
 /// A workspace in which a device is revoked, a member is removed and another loses a role, while all keep writing.

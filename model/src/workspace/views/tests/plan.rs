@@ -94,8 +94,8 @@ fn comments_on_actions_need_no_right_to_plan_and_keep_their_order() {
     for (who, label, text) in
         [("ben", 1, "who pays?"), ("fay", 1, "the port does"), ("ben", 2, "nobody wrote this down")]
     {
-        let edit = BoardEdit::CommentAction { action: action_id(label), text: text.to_owned() };
-        world.write_on_board(who, edit);
+        let subject = Subject::ActionComment(action_id(label));
+        world.writes_text(who, WordsScope::Plan(assessment_id()), subject, text);
     }
     world.comments("ben", "about a question");
     let shown = world.views("ana").snapshot(&has_every_key);

@@ -162,7 +162,7 @@ fn an_invalid_key_is_reported_once_and_received_from_another_member() {
     comment(&mut ana, id, "under the new key");
     send_records(&mut ana, &mut cleo);
     assert_eq!(control_key(&ana), key);
-    assert_eq!(comments(&mut cleo), Vec::<String>::new());
+    assert_eq!(comments(&cleo), Vec::<String>::new());
     let unusable = Warning::UnusableKey { key, from: vec![ben.identity().device_id()] };
     assert!(cleo.snapshot().warnings.contains(&unusable), "{:?}", cleo.snapshot().warnings);
 
@@ -174,7 +174,7 @@ fn an_invalid_key_is_reported_once_and_received_from_another_member() {
     assert!(!cleo.write_due_operations(NOW).unwrap(), "once is enough");
     sync(&mut cleo, &mut ana);
     assert_eq!(control_key(&cleo), key);
-    assert_eq!(comments(&mut cleo), ["under the new key"]);
+    assert_eq!(comments(&cleo), ["under the new key"]);
     assert!(!cleo.snapshot().warnings.contains(&unusable));
     assert!(
         !ana.write_due_operations(NOW).unwrap() && !cleo.write_due_operations(NOW).unwrap(),
@@ -313,12 +313,12 @@ fn a_superseded_key_still_decrypts_what_was_written_with_it() {
     ana.commit_edit(Edit::Remove(bo_id), NOW).unwrap();
     sync(&mut ana, &mut ben);
     assert!(!ana.control().members[&x_id].devices.is_empty(), "Bo's removal was void");
-    assert_eq!(comments(&mut ana), ["under Bo's key"]);
-    let mut dora = join(&mut ana, "Dora", 5, JoinAs::NewMember);
-    assert_eq!(comments(&mut dora), ["under Bo's key"]);
+    assert_eq!(comments(&ana), ["under Bo's key"]);
+    let dora = join(&mut ana, "Dora", 5, JoinAs::NewMember);
+    assert_eq!(comments(&dora), ["under Bo's key"]);
     // The removal of X had no effect, so X can read everything again.
     sync(&mut ana, &mut x);
-    assert_eq!(comments(&mut x), ["under Bo's key"]);
+    assert_eq!(comments(&x), ["under Bo's key"]);
     assert_eq!(x.snapshot().events, ana.snapshot().events);
 }
 
@@ -356,8 +356,8 @@ fn an_early_key_is_not_sealed_under_a_key_known_to_removed_members() {
         comment(&mut ana, id, "without X");
         sync(&mut ana, &mut ben);
         send_records(&mut ben, &mut x);
-        assert_eq!(comments(&mut ben), ["without X"]);
-        assert!(comments(&mut x).is_empty() && !x.state.keys.keyring.contains(&new));
+        assert_eq!(comments(&ben), ["without X"]);
+        assert!(comments(&x).is_empty() && !x.state.keys.keyring.contains(&new));
     }
 }
 
