@@ -179,8 +179,6 @@ pub enum Refusal {
     AnsweringEnded,
     /// The reveal has fixed the answers that count.
     AnswersFixed,
-    /// The review is revealed, so phones in a meeting can't answer any more.
-    RoomAfterReveal,
     /// The conflicting answers belong to the member with this name, who alone may choose.
     ForeignAnswer {
         name: String,

@@ -86,8 +86,6 @@ pub enum Permission {
     Ask(ReviewId),
     /// Asking guests by sheet or by form.
     AskGuests(ReviewId),
-    /// Letting guests answer on their phones in a meeting.
-    OpenRoom(ReviewId),
     /// Reading and importing the replies of guests.
     ImportReplies,
     // Members, devices and invitations.
@@ -245,9 +243,6 @@ impl Workspace {
                 }
             }
             Permission::AskGuests(review) => self.may_ask_guests(review),
-            Permission::OpenRoom(review) => self
-                .may_ask_guests(review)
-                .and(self.awaits_answers(review, Refusal::RoomAfterReveal)),
 
             // Members, devices and invitations.
             Permission::AddGuest | Permission::SetTeam => at_least(Role::Facilitator),

@@ -2,8 +2,6 @@
 
 use std::fmt;
 
-use muster_model::control::op::DeviceCard;
-
 use crate::keys::{self, AgeFileError};
 
 /// Largest content of a file that is opened, in bytes.
@@ -49,9 +47,4 @@ impl fmt::Debug for AnswerOpener {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("AnswerOpener(…)")
     }
-}
-
-/// Returns the X25519 public key of the device of `card`. The page of a room encrypts answers with it.
-pub fn public_key(card: &DeviceCard) -> Option<[u8; 32]> {
-    keys::parse_recipient(&card.recipient).and_then(|_| keys::recipient_point(&card.recipient))
 }

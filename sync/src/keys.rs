@@ -282,7 +282,7 @@ const LOW_ORDER: [&str; 7] = [
 ];
 
 /// Reads the point in an `age1…` recipient, without the top bit, which X25519 ignores.
-pub(crate) fn recipient_point(recipient: &str) -> Option<[u8; 32]> {
+fn recipient_point(recipient: &str) -> Option<[u8; 32]> {
     if recipient.len() > 100 {
         return None;
     }

@@ -62,19 +62,6 @@ fn switching_the_network_off_ends_a_running_server_and_is_stored() {
     assert_eq!(stored_mode(), json!("off"));
 }
 
-#[test]
-fn a_room_needs_the_network_and_names_the_command_that_switches_it_on() {
-    let temp_dir = tempfile::tempdir().unwrap();
-    let ana = Device::new(temp_dir.path().join("ana"));
-    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
-    ana.ok(&["assessment", "create", "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
-    ana.ok(&["network", "off"]);
-    let refused = ana.run(&["room", "--for", "1s"]);
-    assert!(refused.code == 3 && refused.err.contains("`muster network lan`"), "{refused:?}");
-    assert!(!refused.err.contains("--once"), "the command has no such option: {refused:?}");
-}
-
 /// Lets `count` members join through `host`. Their devices then go offline, and `node` knows their last addresses.
 async fn add_absent_members(host: &TestNode, node: &TestNode, count: usize) {
     let workspace = host.snapshot().id;

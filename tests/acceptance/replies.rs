@@ -258,23 +258,6 @@ fn a_reply_keeps_no_erased_words_and_brings_none_back() {
 }
 
 #[test]
-fn a_mail_restores_the_answers_that_a_phone_replaced() {
-    let temp_dir = tempfile::tempdir().unwrap();
-    let ana = review_with_guests(temp_dir.path());
-    let mail = temp_dir.path().join("reply.eml");
-    fs::write(&mail, mail_of_today(&code_of(&ana, "Ben Adler"), 1, "S1 3, two vacancies")).unwrap();
-    let import = ["answers", "import", mail.to_str().unwrap()];
-    ana.ok(&import);
-    ana.ok(&["answer", "S1", "1", "--for", "Ben", "--via", "room"]);
-    let answer = || ana.ok(&["answer", "S1", "--for", "Ben"]);
-    let output = ana.ok(&import);
-    assert!(output.contains("1 kept as recorded"), "{output}");
-    assert!(answer().contains("phone in the room, recorded by Ana Sommer"), "{}", answer());
-    ana.ok(&[&import[..], &["--yes"]].concat());
-    assert!(answer().contains("mail, recorded by Ana Sommer"), "{}", answer());
-}
-
-#[test]
 fn the_original_of_a_reply_is_attached_on_request_and_only_once() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());

@@ -143,7 +143,6 @@ const PAGES: &[Screen] = &[
     Screen::Frameworks,
     Screen::Collect,
     Screen::Conflicts,
-    Screen::Room,
     Screen::Exercise,
     Screen::Sites,
 ];

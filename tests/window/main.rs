@@ -46,7 +46,6 @@ mod result_share;
 mod results;
 mod review_cycle;
 mod rights;
-mod room;
 mod safety;
 mod secrecy;
 mod settings;

@@ -109,7 +109,7 @@ fn the_help_links_to_guides_and_back() {
 fn every_guide_shows_its_picture() {
     let (mut window, _) = open(fake_node::several_workspaces());
     press_shortcut(&mut window, Modifiers::SHIFT, egui::Key::Questionmark);
-    for guide in Guide::ALL {
+    for guide in Guide::ALL.into_iter().filter(|it| it.body(Locale::English).picture.is_some()) {
         press(&mut window, guide.title(Locale::English));
         let picture =
             window.get_by_role_and_label(Role::Image, guide.body(Locale::English).caption);

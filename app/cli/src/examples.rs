@@ -529,7 +529,6 @@ const EXAMPLES: &CommandExamples = &[
             ("Wait up to a minute for others", "muster sync --for 1m"),
         ],
     ),
-    ("room", &[("Let phones in this network answer for an hour", "muster room --for 1h")]),
     ("serve", &[("Stay online for an hour", "muster serve --for 1h")]),
     (
         "network",

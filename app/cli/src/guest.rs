@@ -20,7 +20,6 @@ enum RouteArgument {
     Sheet,
     #[value(alias = "web-page")]
     Form,
-    Room,
 }
 
 impl From<RouteArgument> for AnswerRoute {
@@ -30,7 +29,6 @@ impl From<RouteArgument> for AnswerRoute {
             RouteArgument::Mail => Self::Mail,
             RouteArgument::Sheet => Self::Sheet,
             RouteArgument::Form => Self::WebPage,
-            RouteArgument::Room => Self::Room,
         }
     }
 }

@@ -34,10 +34,7 @@ const GROUPS: [(&str, &[&str]); 7] = [
     ("Set up", &["organisation", "framework", "assessment", "review"]),
     (
         "Collect",
-        &[
-            "invite", "join", "members", "assign", "ask", "room", "answer", "answers", "evidence",
-            "send",
-        ],
+        &["invite", "join", "members", "assign", "ask", "answer", "answers", "evidence", "send"],
     ),
     ("Discuss", &["disagreement", "agree", "check", "comment", "conflicts"]),
     ("Result", &["result", "findings", "xray", "sign", "report", "compare", "sites"]),

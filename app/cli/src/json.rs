@@ -183,7 +183,6 @@ outputs! {
     ReviewRenamed<'_>: "review rename";
     ReviewRestored<'_>: "review restore";
     ReviewStatus<'_>: "review status";
-    RoomOpened<'_>: "room";
     AnswersSent: "send";
     Signatures<'_>: "sign";
     ResultSigned<'_>: "sign";

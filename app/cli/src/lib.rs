@@ -53,7 +53,6 @@ mod report;
 mod restore;
 mod result;
 mod review;
-mod room;
 mod safety;
 mod serve;
 mod session;
@@ -308,7 +307,6 @@ enum DataCommand {
     /// Files are encrypted and synced with the organisation's other data. Only members who can read the answer can open it.
     #[command(subcommand)]
     Evidence(evidence::EvidenceCommand),
-    Room(room::RoomCommand),
     #[command(name = "send", alias = "submit")]
     Submit(review::SubmitCommand),
     Agree(board::AgreeCommand),
@@ -551,7 +549,7 @@ async fn run_in_session(
     session: &CliSession,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    if !matches!(command, DataCommand::Serve(_) | DataCommand::Room(_)) {
+    if !matches!(command, DataCommand::Serve(_)) {
         session.close_on_signal()?;
     }
     let initial_repairs = session.repair_notices();
@@ -611,7 +609,7 @@ impl DataCommand {
             || matches!(self, Self::Serve(command) if command.needs_network())
             || matches!(self, Self::Join(command) if command.needs_network())
             || matches!(self, Self::Restore(command) if command.needs_network())
-            || matches!(self, Self::Room(_) | Self::Invite(_) | Self::Sync(_) | Self::Address(_));
+            || matches!(self, Self::Invite(_) | Self::Sync(_) | Self::Address(_));
         if needs_network { NetworkNeed::Network } else { NetworkNeed::NoNetwork }
     }
 
@@ -637,7 +635,6 @@ impl DataCommand {
             Self::Ask(command) => command.run(session, out).await,
             Self::Answers(command) => command.run(session, out).await,
             Self::Evidence(command) => command.run(session, out).await,
-            Self::Room(command) => command.run(session, out).await,
             Self::Submit(command) => command.run(session, out).await,
             Self::Agree(command) => command.run(session, out).await,
             Self::Comment(command) => command.run(session, out).await,

@@ -59,7 +59,6 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
         Refusal::AnswersFixed => {
             "Record the outcome with `muster agree`, or your own test with `muster check`"
         }
-        Refusal::RoomAfterReveal => "`muster ask NAME` still asks by mail",
         Refusal::AgreedWithoutValue => "Add a level, or use --kind left-open",
         Refusal::LeftOpenWithValue => "Leave the level out",
         Refusal::DecisionWithoutReason => "Add --reason",

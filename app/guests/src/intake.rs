@@ -51,14 +51,14 @@ use sender::SenderDoubt;
 pub struct ReceivedResponse {
     /// Name of the file.
     pub source: String,
-    /// The mail or file as it arrived; `None` for a phone in the room.
+    /// The mail or file as it arrived. It isn't kept in the draft.
     #[serde(skip)]
     pub original: Option<Arc<AttachedFile>>,
     /// The respondent; `None` until the user has settled the doubt.
     pub respondent: Option<MemberId>,
     /// Reason why the file doesn't prove whose answers it contains.
     pub doubt: Option<SenderDoubt>,
-    /// Name that the mail or the phone gives as its sender; empty if it gives none.
+    /// Name that the mail gives as its sender; empty if it gives none.
     pub sender: String,
     /// Address that the mail gives as its sender's; empty if it gives none.
     pub address: String,

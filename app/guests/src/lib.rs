@@ -1,7 +1,6 @@
-//! People who answer without Muster: requests to them, their replies, and the room in which they answer on their phones.
+//! People who answer without Muster: requests to them, and their replies.
 
 pub mod ask;
 pub mod contact;
 pub mod form;
 pub mod intake;
-pub mod room;

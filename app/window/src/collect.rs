@@ -12,7 +12,6 @@ pub mod member_actions;
 mod people_table;
 pub mod person;
 mod questions;
-pub mod room;
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -61,8 +60,6 @@ pub struct Drafts {
     pub member_dialog: Option<member_actions::MemberDialog>,
     /// A handover by file. The file is saved when it is done.
     pub handover: member_actions::HandoverTask,
-    /// On the page for meetings in which guests answer on their phones.
-    pub room: room::RoomDraft,
 }
 
 /// Open dialogs and unsaved changes on Collect, and its page model.
@@ -166,7 +163,7 @@ pub fn ui(
         draw_waiting_replies(ui, cx);
         let is_long = page.rows.len() > people_table::MAX_WITHOUT_FILTER;
         if is_long {
-            draw_other_ways(ui, cx, &page, &mut chosen);
+            draw_reply_box(ui, cx, &page, &mut chosen);
         }
         people_table::ui(ui, cx, &page, &mut chosen);
         ui.add_space(theme::S);
@@ -178,7 +175,7 @@ pub fn ui(
         answer_check::draw_notes(ui, &page.answer_check);
         ui.add_space(theme::S);
         if !is_long {
-            draw_other_ways(ui, cx, &page, &mut chosen);
+            draw_reply_box(ui, cx, &page, &mut chosen);
         }
         if page.has_colleagues && review.state != ReviewState::Closed {
             invite::way::draw_summary(ui, cx, synced);
@@ -294,8 +291,8 @@ fn draw_menu(
     });
 }
 
-/// Draws the place for replies, and the offer to let phones answer.
-fn draw_other_ways(
+/// Draws the place for replies.
+fn draw_reply_box(
     ui: &mut Ui,
     cx: &PageContext<'_, Drafts>,
     page: &CollectPage,
@@ -304,33 +301,17 @@ fn draw_other_ways(
     if !page.takes_replies {
         return;
     }
-    let mut draw_box = |ui: &mut Ui, width: f32, sentence: &str, offer: Offer| {
-        let frame = Frame::new()
-            .stroke(egui::Stroke::new(1.0, theme::colors(ui).line))
-            .corner_radius(theme::CORNER_CARD)
-            .inner_margin(Margin::symmetric(16, 12));
-        frame.show(ui, |ui| {
-            ui.set_width(width - frame.total_margin().sum().x);
-            ui.horizontal_wrapped(|ui| {
-                text::muted(ui, sentence);
-                offer.draw(ui, Button::link(&offer.label), cx.read_only(), chosen);
-            });
+    let offer = Offer::new(tr!("collect-choose-files"), CollectAction::ChooseReply);
+    let frame = Frame::new()
+        .stroke(egui::Stroke::new(1.0, theme::colors(ui).line))
+        .corner_radius(theme::CORNER_CARD)
+        .inner_margin(Margin::symmetric(16, 12));
+    frame.show(ui, |ui| {
+        ui.set_width(ui.available_width());
+        ui.horizontal_wrapped(|ui| {
+            text::muted(ui, tr!("collect-drop"));
+            offer.draw(ui, Button::link(&offer.label), cx.read_only(), chosen);
         });
-    };
-    let replies = Offer::new(tr!("collect-choose-files"), CollectAction::ChooseReply);
-    let phones = Offer::new(tr!("collect-phones"), CollectAction::Go(Screen::Room));
-    let width = ui.available_width();
-    if !page.takes_phones {
-        draw_box(ui, width, tr!("collect-drop"), replies);
-    } else if width < NARROW_PAGE {
-        draw_box(ui, width, tr!("collect-drop"), replies);
-        draw_box(ui, width, tr!("collect-meeting"), phones);
-    } else {
-        ui.horizontal_top(|ui| {
-            let width = width - ui.spacing().item_spacing.x;
-            draw_box(ui, width * 0.58, tr!("collect-drop"), replies);
-            draw_box(ui, width * 0.42, tr!("collect-meeting"), phones);
-        });
-    }
+    });
     ui.add_space(theme::S);
 }

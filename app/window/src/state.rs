@@ -71,7 +71,7 @@ pub struct WindowState {
     pub last_current_review: Option<ReviewId>,
     /// Question shown on pages that show one at a time.
     pub question: Option<NodeId>,
-    /// Whether pages for a projector, such as Agree and Room, fill the screen in large letters.
+    /// Whether Discuss fills the screen in large letters, for a projector.
     pub full_screen: bool,
     /// Whether the details panel is open.
     pub details: bool,
@@ -106,8 +106,7 @@ impl WindowState {
 
     /// Returns whether the page fills the screen now.
     pub fn is_full_screen(&self) -> bool {
-        let can_fill_screen =
-            matches!(self.screen, Screen::Discuss | Screen::Room | Screen::Exercise);
+        let can_fill_screen = matches!(self.screen, Screen::Discuss | Screen::Exercise);
         self.full_screen && can_fill_screen && self.workspace.is_some()
     }
 

@@ -14,7 +14,6 @@ command-page-sites = Standorte
 command-page-plan = Plan
 command-page-exercise = Übungen
 command-page-exchange = Abgleich und Sicherung
-command-page-room = Der Raum
 command-page-settings = Einstellungen
 
 command-go-welcome = Organisation anlegen
@@ -33,7 +32,6 @@ command-go-plan = Maßnahmen planen
 command-go-exercise = Eine Übung spielen
 command-go-report = Ergebnis als Datei teilen
 command-go-exchange = Zu Abgleich und Sicherung
-command-go-room = Telefone zulassen
 command-go-settings = Einstellungen öffnen
 
 command-why-workspace-first = Zuerst eine Organisation öffnen
@@ -96,7 +94,6 @@ command-find-plan = Maßnahmen, Aufgaben, Tafel, exportieren, Kalender, POA&M, C
 command-find-exercise = Planspiel, Szenario, Notfallübung, Simulation, Ransomware, Krise, testen
 command-find-report = exportieren, PDF, Word, Excel, HTML, CSV, JSON, drucken, speichern, herunterladen
 command-find-exchange = Status, geteilter Ordner, OneDrive, SharePoint, Dropbox, Nextcloud, Netz, Bündel importieren, Bündel exportieren, USB, Sync, Wiederherstellungscode, Passphrase, Sicherung schreiben, Backup
-command-find-room = QR-Code, Besprechung, Beamer, Workshop, Gäste, Handy
 command-find-settings = Optionen, Sprache, Design, Schriftgröße, Deutsch, Englisch
 command-find-do-find = suchen, filtern
 command-find-do-keys = Anleitungen, Tastenkürzel

@@ -38,7 +38,6 @@ rights-review-in-future = der { $day } liegt in der Zukunft: den Tag angeben, an
 rights-nothing-to-import = keine Zeile der Tabelle ergibt eine Antwort
 rights-answering-ended = das Sammeln ist beendet: Spätere Antworten bleiben erhalten, zählen aber nicht
 rights-answers-fixed = die Antworten stehen seit dem Ende des Sammelns fest
-rights-room-ended = das Sammeln ist beendet, daher sind keine Antworten per Handy mehr möglich
 rights-foreign-answer = nur { $name } kann wählen, weil die Antwort von dieser Person stammt
 rights-agreed-without-value = wählen Sie den vereinbarten Reifegrad oder lassen Sie die Frage offen
 rights-left-open-with-value = eine offen gelassene Frage hat keinen vereinbarten Reifegrad

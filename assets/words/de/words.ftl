@@ -117,7 +117,6 @@ words-recorded-guests = Gäste, deren Antworten andere erfasst haben: { $names }
 words-route-interview = Interview
 words-route-mail = E-Mail
 words-route-sheet = Tabelle
-words-route-room = Telefon im Raum
 words-route-web-page = Webformular
 
 words-grade-low = gering

@@ -14,7 +14,6 @@ command-page-sites = Sites
 command-page-plan = Plan
 command-page-exercise = Exercises
 command-page-exchange = Sync and backup
-command-page-room = The room
 command-page-settings = Settings
 
 command-go-welcome = Add an organisation
@@ -33,7 +32,6 @@ command-go-plan = Plan actions
 command-go-exercise = Run an exercise
 command-go-report = Share the result as a file
 command-go-exchange = Go to Sync and backup
-command-go-room = Let phones in
 command-go-settings = Open settings
 
 command-why-workspace-first = Open an organisation first
@@ -96,7 +94,6 @@ command-find-plan = actions, tasks, measures, board, export, calendar, POA&M, CS
 command-find-exercise = tabletop exercise, scenario, drill, simulation, ransomware, crisis, test
 command-find-report = export, PDF, Word, Excel, HTML, CSV, JSON, print, save, download
 command-find-exchange = status, shared folder, OneDrive, SharePoint, Dropbox, Nextcloud, network, import bundle, export bundle, USB, recovery code, passphrase, write a backup
-command-find-room = QR code, meeting, projector, workshop, guests, mobile
 command-find-settings = preferences, options, language, theme, font size, German, English
 command-find-do-find = search, filter
 command-find-do-keys = guides, keys, hotkeys

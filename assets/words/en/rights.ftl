@@ -38,7 +38,6 @@ rights-review-in-future = { $day } is in the future: give the day on which the r
 rights-nothing-to-import = no row of the table gives an answer
 rights-answering-ended = answering has ended: answers given now are kept, but not counted
 rights-answers-fixed = answers are fixed now that collecting has ended
-rights-room-ended = collecting has ended, so phones can’t answer any more
 rights-foreign-answer = only { $name } can choose: it is their answer
 rights-agreed-without-value = choose the agreed level, or leave the question open
 rights-left-open-with-value = a question that is left open has no agreed level

@@ -80,7 +80,6 @@ words-recorded-guests = Guests, whose answers others recorded: { $names }
 words-route-interview = interview
 words-route-mail = mail
 words-route-sheet = sheet
-words-route-room = phone in the room
 words-route-web-page = web form
 
 words-grade-low = low

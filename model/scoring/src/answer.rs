@@ -74,8 +74,6 @@ pub enum AnswerRoute {
     Sheet,
     /// The guest filled in a form on the web.
     WebPage,
-    /// The guest answered on a phone in a meeting.
-    Room,
 }
 
 /// Record of how a guest gave an answer. Guests don't run Muster, so another member writes for them.

@@ -111,17 +111,8 @@ impl Workspace {
         guest: Option<MemberId>,
     ) -> Result<(), Refusal> {
         self.may(Permission::Answer(review, guest))?;
-        self.awaits_answers(review, Refusal::AnswersFixed)
-    }
-
-    /// Checks that `review` is neither closed nor revealed. `if_revealed` is the refusal for the latter.
-    pub(super) fn awaits_answers(
-        &self,
-        review: ReviewId,
-        if_revealed: Refusal,
-    ) -> Result<(), Refusal> {
         let is_open = self.unclosed_review(review)?.state == ReviewState::Open;
-        if is_open { Ok(()) } else { Err(if_revealed) }
+        if is_open { Ok(()) } else { Err(Refusal::AnswersFixed) }
     }
 
     /// Checks that `review` takes agreed answers. Every member can read them, so a secret review takes none.

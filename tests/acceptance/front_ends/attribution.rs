@@ -2,7 +2,6 @@
 
 use std::{fs, path::Path};
 
-use muster_guests::room::RoomPage;
 use muster_model::{
     control::op::Secrecy,
     judgement::{JudgementKey, JudgementValue},
@@ -83,10 +82,6 @@ fn every_way_of_answering_gives_the_same_promise() {
                         .find(|it| it.contains("Dora") && it.contains("Muster"))
                         .unwrap(),
                 );
-                let workspace = window.workspace();
-                let review = workspace.current_review().unwrap();
-                let framework = workspace.framework_of(review).unwrap();
-                check("room", &RoomPage::new(workspace, review, framework).write());
             }
             window.close();
         }

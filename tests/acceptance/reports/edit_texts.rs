@@ -111,7 +111,6 @@ fn guest_edit_texts(edit: &GuestEdit) -> Vec<String> {
                 AnswerRoute::Mail => "mail",
                 AnswerRoute::Sheet => "sheet",
                 AnswerRoute::WebPage => "web-page",
-                AnswerRoute::Room => "room",
             };
             let mut out: Vec<String> = answers.iter().flat_map(answer_texts).collect();
             out.extend([route.to_owned(), date.to_string()]);

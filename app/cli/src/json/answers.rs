@@ -338,13 +338,6 @@ pub(crate) enum PieceContent {
     },
 }
 
-/// The address for phones.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct RoomOpened<'a> {
-    pub url: &'a str,
-}
-
 impl PieceContent {
     /// Returns the status of a file as a sentence. It is empty for other content.
     pub(crate) fn status_text(&self) -> &str {

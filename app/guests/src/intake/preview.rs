@@ -521,19 +521,11 @@ impl RecordedAnswers<'_> {
         if before == after {
             return AnswerAge::Recorded;
         }
-        // Any visitor of a page can enter a guest's name. So a phone doesn't replace what came by another route, and an
-        // answer that a page has replaced can be restored from its file. The user decides both.
-        let is_contested = recording.is_none_or(|it| it.route != response.route);
-        if is_contested && response.route == AnswerRoute::Room {
-            return AnswerAge::Outdated;
-        }
         let recorded_at = self.version(response, question).map(|it| it.at);
         let was_sent_later =
             response.is_dated && sent.or(recorded_at).is_some_and(|it| response.at > it);
         if !was_sent_later && self.was_recorded(response, question, entry) {
-            let can_restore =
-                is_contested && recording.is_some_and(|it| it.route == AnswerRoute::Room);
-            return if can_restore { AnswerAge::Outdated } else { AnswerAge::Recorded };
+            return AnswerAge::Recorded;
         }
         // A row of an exported sheet remembers the answer that it was exported with. The row counts as new if the guest
         // edited it and the exported answer is still the recorded one.
@@ -600,7 +592,7 @@ impl RecordedAnswers<'_> {
         let Some(member) = member else { return Some(IntakeObstacle::UnknownRespondent) };
         let review = self.workspace.reviews.get(&response.review)?;
         // A reply that comes after the reveal is recorded as late, so that a facilitator can accept it.
-        let takes_late_replies = review.can_be_amended() && response.route != AnswerRoute::Room;
+        let takes_late_replies = review.can_be_amended();
         if member.removed.is_some() {
             Some(IntakeObstacle::Removed)
         } else if !member.guest && !self.is_own(response) {

@@ -24,7 +24,7 @@ pub enum Guide {
 #[derive(Debug, Clone, Copy)]
 struct GuideFiles {
     markdown: &'static str,
-    picture: &'static [u8],
+    picture: Option<&'static [u8]>,
 }
 
 /// Content of a guide below its title.
@@ -34,24 +34,27 @@ pub struct GuideBody {
     pub above: &'static str,
     /// Description of the picture.
     pub caption: &'static str,
-    /// The picture, a PNG file.
-    pub picture: &'static [u8],
+    /// The picture, a PNG file. Without one, the whole text is in `above`.
+    pub picture: Option<&'static [u8]>,
     /// Markdown below the picture.
     pub below: &'static str,
 }
 
-/// Returns the files of the guide `$name` in the language `$locale`.
+/// Returns the files of a guide in the language `$locale`. A guide that is `text_only` has no picture.
 macro_rules! guide_files {
-    ($locale:expr, $name:literal) => {
-        match $locale {
-            Locale::English | Locale::Pseudo => guide_files!(at "../../../../assets/guides/en/", $name),
-            Locale::German => guide_files!(at "../../../../assets/guides/de/", $name),
-        }
-    };
     (at $folder:literal, $name:literal) => {
         GuideFiles {
-            markdown: include_str!(concat!($folder, $name, ".md")),
-            picture: include_bytes!(concat!($folder, $name, ".png")),
+            picture: Some(include_bytes!(concat!($folder, $name, ".png"))),
+            ..guide_files!(at $folder, $name, text_only)
+        }
+    };
+    (at $folder:literal, $name:literal, text_only) => {
+        GuideFiles { markdown: include_str!(concat!($folder, $name, ".md")), picture: None }
+    };
+    ($locale:expr, $($guide:tt)+) => {
+        match $locale {
+            Locale::English | Locale::Pseudo => guide_files!(at "../../../../assets/guides/en/", $($guide)+),
+            Locale::German => guide_files!(at "../../../../assets/guides/de/", $($guide)+),
         }
     };
 }
@@ -82,7 +85,7 @@ impl Guide {
     fn files(self, locale: Locale) -> GuideFiles {
         match self {
             Self::Respondent => guide_files!(locale, "respondent"),
-            Self::Guest => guide_files!(locale, "guest"),
+            Self::Guest => guide_files!(locale, "guest", text_only),
             Self::Facilitator => guide_files!(locale, "facilitator"),
             Self::Consultant => guide_files!(locale, "consultant"),
             Self::Leader => guide_files!(locale, "leader"),
@@ -93,7 +96,8 @@ impl Guide {
     /// Returns the whole guide as Markdown, without its picture. The first line is the title.
     pub fn markdown(self, locale: Locale) -> String {
         let GuideBody { above, below, .. } = self.body(locale);
-        format!("# {}\n\n{above}\n\n{below}\n", self.title(locale))
+        let text = format!("# {}\n\n{above}\n\n{below}", self.title(locale));
+        format!("{}\n", text.trim_end())
     }
 
     /// Returns the title.
@@ -125,15 +129,20 @@ mod tests {
     use crate::text::rich_text::{FormattedText, LineMarker};
 
     #[test]
-    fn each_guide_fits_on_a_page_and_has_numbered_steps_and_a_picture() {
+    fn each_guide_fits_on_a_page_and_has_numbered_steps() {
         for guide in Guide::ALL {
             for locale in [Locale::English, Locale::German] {
                 let name = guide.name();
                 assert!(guide.files(locale).markdown.starts_with("# "), "{name}");
                 assert!(guide.markdown(locale).len() < 2_500, "{name} is longer than a page");
                 let body = guide.body(locale);
-                assert!(!body.caption.is_empty() && !body.below.is_empty(), "{name}");
-                assert!(guide.files(locale).markdown.contains(&format!("]({name}.png)")), "{name}");
+                let links_picture =
+                    guide.files(locale).markdown.contains(&format!("]({name}.png)"));
+                assert_eq!(
+                    [links_picture, !body.caption.is_empty()],
+                    [body.picture.is_some(); 2],
+                    "{name}"
+                );
                 let steps = FormattedText::new(body.above).lines;
                 let steps = steps.iter().filter(|it| matches!(it.marker, LineMarker::Number(_)));
                 assert!((4..=8).contains(&steps.count()), "{name}");

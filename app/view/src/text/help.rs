@@ -33,7 +33,6 @@ pub fn page_help(screen: Screen) -> PageHelp {
         Screen::Plan => (tr!("help-plan"), "muster action list"),
         Screen::Exercise => (tr!("help-exercise"), "muster exercise list"),
         Screen::Exchange => (tr!("help-exchange"), "muster sync"),
-        Screen::Room => (tr!("help-room"), "muster room"),
         Screen::Settings => (tr!("help-settings"), ""),
     };
     PageHelp { about, keys: page_keys(screen), command }
@@ -45,7 +44,6 @@ fn page_keys(screen: Screen) -> KeyHelp {
         Screen::Answer => answer_keys(),
         Screen::Discuss => agree_keys(),
         Screen::Plan => plan_keys(),
-        Screen::Room => vec![("F", tr!("help-agree-key-f"))],
         Screen::Exercise => {
             vec![("F", tr!("help-agree-key-f")), ("R", tr!("help-exercise-key-r"))]
         }

@@ -60,6 +60,5 @@ fn name_route(it: AnswerRoute) -> &'static str {
         AnswerRoute::Mail => tr!("words-route-mail"),
         AnswerRoute::Sheet => tr!("words-route-sheet"),
         AnswerRoute::WebPage => tr!("words-route-web-page"),
-        AnswerRoute::Room => tr!("words-route-room"),
     }
 }

@@ -109,7 +109,6 @@ pub fn describe_refusal(it: &Refusal) -> String {
         }
         Refusal::AnsweringEnded => tr!("rights-answering-ended"),
         Refusal::AnswersFixed => tr!("rights-answers-fixed"),
-        Refusal::RoomAfterReveal => tr!("rights-room-ended"),
         Refusal::NothingToCorrect => tr!("correct-refusal-unfinished"),
         Refusal::NothingToDiscard => tr!("correct-refusal-none"),
         Refusal::CorrectedWhileSecret => tr!("correct-refusal-secret"),
@@ -191,7 +190,7 @@ fn describe_role_needed(permission: Permission) -> &'static str {
         Permission::Agree(_) => tr!("rights-agree"),
         Permission::Comment(_) => tr!("rights-comment"),
         Permission::Resolve(..) | Permission::ChooseForGroup => tr!("rights-choose-for-group"),
-        Permission::Ask(_) | Permission::AskGuests(_) | Permission::OpenRoom(_) => {
+        Permission::Ask(_) | Permission::AskGuests(_) => {
             tr!("rights-ask")
         }
         Permission::ImportReplies => tr!("rights-import-replies"),

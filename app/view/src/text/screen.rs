@@ -34,19 +34,16 @@ pub enum Screen {
     Exercise,
     /// The status, folders, backup, files and the network.
     Exchange,
-    /// Answers from phones during a meeting.
-    Room,
     /// Appearance, names, folders and networks of this device.
     Settings,
 }
 
 impl Screen {
     /// Every page, in the order of the help and the manual page.
-    pub const ALL: [Self; 16] = [
+    pub const ALL: [Self; 15] = [
         Self::Home,
         Self::Collect,
         Self::Answer,
-        Self::Room,
         Self::Discuss,
         Self::Result,
         Self::Sites,
@@ -78,7 +75,6 @@ impl Screen {
             Self::Plan => tr!("command-page-plan"),
             Self::Exercise => tr!("command-page-exercise"),
             Self::Exchange => tr!("command-page-exchange"),
-            Self::Room => tr!("command-page-room"),
             Self::Settings => tr!("command-page-settings"),
         }
     }
@@ -100,7 +96,6 @@ impl Screen {
             Self::Plan => tr!("command-go-plan"),
             Self::Exercise => tr!("command-go-exercise"),
             Self::Exchange => tr!("command-go-exchange"),
-            Self::Room => tr!("command-go-room"),
             Self::Settings => tr!("command-go-settings"),
         }
     }
@@ -122,7 +117,6 @@ impl Screen {
             Self::Plan => tr!("command-find-plan"),
             Self::Exercise => tr!("command-find-exercise"),
             Self::Exchange => tr!("command-find-exchange"),
-            Self::Room => tr!("command-find-room"),
             Self::Settings => tr!("command-find-settings"),
         }
     }
@@ -145,7 +139,6 @@ impl Screen {
             | Self::Sites
             | Self::Plan
             | Self::Exercise
-            | Self::Room
             | Self::Exchange => true,
         }
     }

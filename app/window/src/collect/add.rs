@@ -291,7 +291,7 @@ fn draw_route_choice(ui: &mut Ui, cx: &PageContext<'_, Drafts>, form: &mut AddFo
         Some(AnswerRoute::Mail) => tr!("collect-by-mail-means"),
         Some(AnswerRoute::Sheet) => tr!("collect-by-sheet-means"),
         Some(AnswerRoute::WebPage) => tr!("collect-by-page-means"),
-        Some(AnswerRoute::Interview | AnswerRoute::Room) => tr!("collect-by-interview-means"),
+        Some(AnswerRoute::Interview) => tr!("collect-by-interview-means"),
     };
     text::small(ui, meaning);
     if review.revealed.is_some() {

@@ -79,8 +79,6 @@ pub struct CollectPage {
     pub lost: Vec<LostChanges>,
     /// Whether the user can import replies.
     pub takes_replies: bool,
-    /// Whether the user can let phones answer.
-    pub takes_phones: bool,
     /// Whether another person uses Muster or is invited to.
     pub has_colleagues: bool,
 }
@@ -191,7 +189,6 @@ impl CollectPage {
             takes_replies: context.may(Permission::ImportReplies)
                 && review.state != ReviewState::Closed
                 && review.secrecy != Secrecy::Strict,
-            takes_phones: context.may(Permission::OpenRoom(review.id)),
             has_colleagues: rows.iter().any(|it| !it.is_me && it.route.is_none()),
             former: roster::former_rows(context.synced, &rows, context.now),
             rows,

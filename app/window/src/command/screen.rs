@@ -28,7 +28,6 @@ pub fn icon(screen: Screen) -> Icon {
         Screen::Plan => icon::ROUTE,
         Screen::Exercise => icon::PLAY,
         Screen::Exchange => icon::REFRESH_CW,
-        Screen::Room => icon::QR_CODE,
         Screen::Settings => icon::SETTINGS,
     }
 }
@@ -50,7 +49,6 @@ pub fn keys(screen: Screen) -> Option<KeyShortcut> {
         | Screen::Frameworks
         | Screen::Sites
         | Screen::Exercise
-        | Screen::Room
         | Screen::Conflicts => return None,
     };
     Some(KeyShortcut::alt(key))
@@ -73,12 +71,7 @@ pub fn why_not(
     }
     let needs_review = matches!(
         screen,
-        Screen::Answer
-            | Screen::Discuss
-            | Screen::Result
-            | Screen::Plan
-            | Screen::Exercise
-            | Screen::Room
+        Screen::Answer | Screen::Discuss | Screen::Result | Screen::Plan | Screen::Exercise
     );
     (needs_review && state.review(node_state).is_none()).then_some(tr!("command-why-review-first"))
 }

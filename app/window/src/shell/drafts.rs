@@ -7,9 +7,7 @@ use muster_view::text::guide::Guide;
 
 use super::{continuation, correct, details, erasures};
 use crate::{
-    answer,
-    collect::{self, room},
-    discuss, home, intake,
+    answer, collect, discuss, home, intake,
     page::PageContext,
     plan, result,
     setup::{self, recovery_code},
@@ -68,10 +66,6 @@ impl PageDrafts {
         swap(&mut self.setup.new_review, &mut other.setup.new_review);
         swap(&mut self.result.page.editors, &mut other.result.page.editors);
         self.plan.page.swap_forms(&mut other.plan.page);
-        // An open room goes on recording answers for its workspace.
-        if matches!(other.collect.room, room::RoomDraft::Open(..)) {
-            swap(&mut self.collect.room, &mut other.collect.room);
-        }
     }
 }
 

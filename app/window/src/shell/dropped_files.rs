@@ -70,7 +70,6 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut ShellContext<'_>) {
             | Screen::Plan
             | Screen::Exercise
             | Screen::Exchange
-            | Screen::Room
             | Screen::Settings,
             _,
         ) => {
@@ -145,7 +144,6 @@ pub fn accepted_files(screen: Screen) -> &'static str {
         | Screen::Result
         | Screen::Exercise
         | Screen::Exchange
-        | Screen::Room
         | Screen::Settings => tr!("dropped-takes-bundle"),
     }
 }

@@ -22,8 +22,7 @@ pub struct ErasureDraft {
 
 /// Draws the banner about the first pending erasure, and the dialog with all of them. No other banner takes its place.
 pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>) {
-    // Guests may be watching the room's screen.
-    let is_shown = cx.state.screen.needs_workspace() && cx.state.screen != Screen::Room;
+    let is_shown = cx.state.screen.needs_workspace();
     let Some(synced) = cx.synced_workspace().filter(|_| is_shown) else { return };
     let all = &synced.sync.pending_erasures;
     let Some(first) = all.first() else {

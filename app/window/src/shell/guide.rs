@@ -71,11 +71,12 @@ fn draw_picture(ui: &mut Ui, body: &GuideBody) {
 
 /// Returns the picture of a guide as a texture. It is decoded once and then kept in egui's memory.
 fn load_picture(ui: &Ui, body: &GuideBody) -> Option<TextureHandle> {
+    let picture = body.picture?;
     let id = Id::unique(("guide picture", body.caption));
     if let Some(texture) = ui.data(|it| it.get_temp(id)) {
         return Some(texture);
     }
-    let image = ColorImage::from(eframe::icon_data::from_png_bytes(body.picture).ok()?);
+    let image = ColorImage::from(eframe::icon_data::from_png_bytes(picture).ok()?);
     let texture = ui.ctx().load_texture(body.caption, image, TextureOptions::LINEAR);
     ui.data_mut(|it| it.insert_temp(id, texture.clone()));
     Some(texture)

@@ -6,7 +6,7 @@ use super::{continuation, correct, drafts::ShellContext, dropped_files, versions
 use crate::{
     answer,
     bridge::requests::ReplaceRecoveryCode,
-    collect::{self, SyncActivity, ask, invite, room},
+    collect::{self, SyncActivity, ask, invite},
     command::Effect,
     discuss::{self, conflicts},
     home,
@@ -38,7 +38,6 @@ pub fn finish_tasks(cx: &mut ShellContext<'_>) {
     join::by_folder::finish_tasks(&mut cx.for_setup());
     folders::finish_tasks(&mut cx.for_setup());
     settings::support::finish_tasks(&mut cx.for_setup());
-    room::continue_room(&mut cx.for_collect());
     if cx.drafts.recovery_code.poll().error().is_some()
         && let Some(Err(failure)) = cx.drafts.recovery_code.take()
     {
@@ -150,7 +149,6 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
         }
         Screen::NewReview => new_review::ui(ui, &mut cx.for_setup()),
         Screen::Frameworks => frameworks::ui(ui, &mut cx.for_setup()),
-        Screen::Room => room::ui(ui, &mut cx.for_collect()),
         Screen::Settings => settings::ui(ui, &mut cx.for_setup()),
     }
 }

@@ -124,13 +124,11 @@ fn command_items(cx: &ShellContext<'_>) -> Vec<SearchItem> {
 /// Returns the reason why the user's role doesn't allow what the title of `command` offers, if so. The page itself
 /// can still be read.
 fn why_not_allowed(cx: &ShellContext<'_>, command: WindowCommand) -> Option<String> {
-    let review = cx.review().map(|it| it.id);
-    let needed = [
-        (Screen::NewReview, Some(Permission::OpenReview)),
-        (Screen::Room, review.map(Permission::OpenRoom)),
-    ];
-    let (_, permission) = needed.into_iter().find(|(it, _)| command == WindowCommand::Go(*it))?;
-    cx.why_not(permission?)
+    if command == WindowCommand::Go(Screen::NewReview) {
+        cx.why_not(Permission::OpenReview)
+    } else {
+        None
+    }
 }
 
 /// Returns the commands that rename the workspace, edit the review shown, and put mistakes right.

@@ -39,7 +39,7 @@ pub enum BasisEntry {
 }
 
 impl AnswerEntry {
-    /// Creates an entry for an answer that doesn't come from a sheet, but from a mail or a phone.
+    /// Creates an entry for an answer that doesn't come from a sheet, but from a mail.
     pub fn new(value: AnswerValue, note: Option<String>) -> Self {
         Self { line: 0, value: Some(value), note, basis: None, evidence: None, exported: None }
     }

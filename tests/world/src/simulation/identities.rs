@@ -103,7 +103,7 @@ impl Simulation {
             guest,
             review,
             answers,
-            route: AnswerRoute::Room,
+            route: AnswerRoute::Interview,
             date: NOW.date(),
         };
         let written = self.world.edit(&name, Edit::Guest(edit));

@@ -74,7 +74,6 @@ const AREAS: &[MessageArea] = &[
     area!("reports"),
     area!("results"),
     area!("rights"),
-    area!("room"),
     area!("safety"),
     area!("settings"),
     area!("shell"),

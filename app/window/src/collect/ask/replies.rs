@@ -46,7 +46,6 @@ pub fn accepts_dropped(screen: Screen, paths: &[PathBuf]) -> bool {
         | Screen::Join
         | Screen::NewReview
         | Screen::Exercise
-        | Screen::Room
         | Screen::Settings
         | Screen::Sites
         | Screen::Welcome => false,

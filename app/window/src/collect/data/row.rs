@@ -114,7 +114,6 @@ pub fn route_label(route: Option<AnswerRoute>) -> &'static str {
         Some(AnswerRoute::Sheet) => tr!("collect-by-sheet"),
         Some(AnswerRoute::WebPage) => tr!("collect-by-page"),
         Some(AnswerRoute::Interview) => tr!("collect-by-interview"),
-        Some(AnswerRoute::Room) => tr!("collect-by-phone"),
     }
 }
 
@@ -416,7 +415,7 @@ fn member_step(
     context.workspace.may(Permission::Ask(context.review.id)).ok()?;
     let ask = |label, medium| Offer::new(label, CollectAction::Ask(medium, vec![member]));
     Some(match row.route {
-        Some(AnswerRoute::Interview | AnswerRoute::Room) => {
+        Some(AnswerRoute::Interview) => {
             Offer::new(tr!("collect-interview"), CollectAction::Answer(Some(member)))
         }
         Some(_) | None if row.stage == RowStage::NotAsked => {
