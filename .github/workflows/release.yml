@@ -95,7 +95,7 @@ jobs:
           plutil -replace CFBundleIdentifier -string io.github.${{ github.repository_owner }}.muster.opener $opener/Contents/Info.plist
           plutil -replace LSUIElement -bool true $opener/Contents/Info.plist
           plutil -replace CFBundleDocumentTypes -json '[{"CFBundleTypeName": "Muster file", "CFBundleTypeRole": "Viewer", "LSHandlerRank": "Owner",
-            "CFBundleTypeExtensions": ["muster-ticket", "muster-request", "muster-bundle", "muster-card"]}]' $opener/Contents/Info.plist
+            "CFBundleTypeExtensions": ["muster-ticket", "muster-request", "muster-bundle"]}]' $opener/Contents/Info.plist
           codesign --force --sign - $opener
           codesign --force --deep --sign - Muster.app
           $app/MacOS/muster demo --no-window

@@ -30,12 +30,6 @@
     </magic>
     <glob pattern="*.muster-request"/>
   </mime-type>
-  <mime-type type="application/x-muster-card">
-    <comment>Muster site card</comment>
-    <comment xml:lang="de">Muster-Standortblatt</comment>
-    <generic-icon name="x-office-document"/>
-    <glob pattern="*.muster-card"/>
-  </mime-type>
   <mime-type type="application/x-muster-framework">
     <comment>Muster framework</comment>
     <comment xml:lang="de">Muster-Rahmenwerk</comment>

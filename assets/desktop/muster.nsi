@@ -44,7 +44,6 @@ LangString IsRunning ${LANG_GERMAN} "Schließen Sie zuerst Muster."
   !insertmacro ${ACTION} .muster-ticket
   !insertmacro ${ACTION} .muster-request
   !insertmacro ${ACTION} .muster-bundle
-  !insertmacro ${ACTION} .muster-card
 !macroend
 
 !macro Register EXTENSION

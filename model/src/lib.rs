@@ -76,7 +76,6 @@ pub mod refusal;
 pub mod revision;
 pub mod rights;
 pub mod signing;
-pub mod site_card;
 pub mod splice;
 pub mod tasks;
 pub mod version;

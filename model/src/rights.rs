@@ -6,7 +6,7 @@
 //!
 //! - On screen, a member sees the answers that [`Visibility`] allows.
 //! - Anything that can reach other people has no answers but its author's, and nothing computed from them. This covers
-//!   reports, exports, site cards, agreed answers, and answers that are carried into the next review.
+//!   reports, exports, agreed answers, and answers that are carried into the next review.
 //!
 //! [`Visible`](crate::workspace::visible::Visible) applies both rules to the snapshot that views are made from.
 //!

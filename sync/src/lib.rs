@@ -5,7 +5,7 @@
 //! - [`engine`]: the sync protocol as a state machine without I/O; [`wire`]: its messages as bytes
 //! - [`folder`]: exchange and backup through a folder, as a state machine without I/O
 //! - [`net`], [`relay`]: connections to other devices; the only modules that name iroh
-//! - [`envelope`], [`bundle`], [`receipt`], [`ticket`], [`answer_opener`], [`request_book`]: signed and encrypted formats
+//! - [`envelope`], [`bundle`], [`receipt`], [`ticket`], [`request_book`]: signed and encrypted formats
 //! - [`identity`], [`keys`], [`crypto_provider`]: keys, and what is done with them
 //!
 //! # The path of a change
@@ -63,7 +63,6 @@
 //! # }
 //! ```
 
-pub mod answer_opener;
 pub mod bundle;
 pub mod crypto_provider;
 mod encoding;

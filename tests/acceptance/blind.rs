@@ -286,12 +286,7 @@ fn a_review_that_is_closed_without_a_reveal_stays_out_of_files_and_the_next_revi
     for format in ["md", "html", "csv", "json"] {
         assert!(!report(format).contains(BENS_NOTE), "{format}");
     }
-    let file = folder.path().join("out");
-    let file = file.to_str().unwrap();
     assert!(!crate::export::export_review(&ana).to_string().contains(BENS_NOTE));
-    let code = ana.json(&["sites", "code"])["code"].as_str().unwrap().to_owned();
-    let card = ana.run(&["sites", "export", &format!("{file}.card"), "--for", &code]);
-    assert!(card.err.contains("no result to share"), "{card:?}");
 
     ana.ok(&["review", "open", "Next", "--open"]);
     let confirm = || ana.json(&["answers", "confirm", "all", "--for", "Gus"])["confirmed"].clone();

@@ -114,7 +114,6 @@ fn two_plants_stand_side_by_side_only_in_the_report_that_asks_for_it() {
     let both = report(&ana, "md", &["--review", "2026 H1", "--sites"]);
     assert!(both.contains("| Aldorf | Brenna |"), "{both}");
     assert_eq!(both.matches("| 4.0 | 1.0 |").count(), 5, "{both}");
-    assert_eq!(ana.json(&["sites", "list"])["own"]["sites"][1]["name"], json!("Brenna"));
     let row = &ana.json(&["organisation", "list"])["sites"][1];
     assert_eq!(
         (&row["name"], &row["rating"]["score"]),

@@ -128,7 +128,6 @@ fn pipes_and_links_in_a_folder_are_not_read() {
     let pipe = pipe.to_str().unwrap();
     for command in [
         &["answers", "import", pipe][..],
-        &["sites", "import", pipe],
         &["framework", "import", pipe],
         &["report", "--record", "--template", pipe, "--out", &format!("{pipe}.pptx")],
     ] {

@@ -137,7 +137,6 @@ mod sheets;
 #[cfg(test)]
 mod sign_off;
 #[cfg(test)]
-mod sites;
 #[cfg(test)]
 mod status_requests;
 #[cfg(test)]

@@ -56,10 +56,6 @@ fn create_workspace(laptop: &Device, files: &Path, prefix: &str) {
     ok(&["agree", "L1", "3", "--kind", "agreed", "--reason", &prefixed("reason")]);
     ok(&["action", "add", &prefixed("action"), "--owner", &prefixed("owner")]);
     ok(&["review", "reveal", "--yes"]);
-    let code = ok(&["sites", "code"]);
-    let card = files.join(prefixed("site.card")).to_str().unwrap().to_owned();
-    ok(&["sites", "export", &card, "--for", code.trim(), "--site", &prefixed("site")]);
-    ok(&["sites", "import", &card]);
 }
 
 /// Adds the files below `folder` whose name or content contains [`NEEDLE`] to `found`.
@@ -85,16 +81,15 @@ fn data_of_a_client_never_appears_for_another_nor_outlives_its_workspace() {
     fs::create_dir(&files).unwrap();
     create_workspace(&laptop, &files, NEEDLE);
     create_workspace(&laptop, &files, "other");
-    let output = laptop.run(&["sites"]);
+    let output = laptop.run(&["members"]);
     assert_eq!(output.code, 2, "with two clients, it asks which: {output:?}");
 
-    let commands: [&[&str]; 16] = [
+    let commands: [&[&str]; 15] = [
         &["workspace", "show"],
         &["members", "list"],
         &["assessment", "list"],
         &["review", "list"],
         &["framework", "list"],
-        &["sites"],
         &["result", "--explain"],
         &["disagreement", "--all"],
         &["gaps"],
@@ -124,9 +119,7 @@ fn data_of_a_client_never_appears_for_another_nor_outlives_its_workspace() {
     let mut found = Vec::new();
     find_needle(&laptop.dir, &mut found);
     assert!(found.is_empty(), "{found:?}");
-    assert!(laptop.ok(&["sites"]).contains("other site"));
-    laptop.ok(&["sites", "remove", "other site"]);
-    assert!(laptop.ok(&["sites"]).contains("no cards"));
+    assert!(laptop.ok(&["action", "list"]).contains("other action"));
 }
 
 #[test]

@@ -12,7 +12,6 @@ use std::{
 use libfuzzer_sys as _;
 use muster_fuzz::{golden_path, open_replica};
 use muster_sync::{
-    answer_opener::AnswerOpener,
     bundle::{BundleContent, RequestFile},
     ticket::Ticket,
 };
@@ -49,10 +48,6 @@ fn main() {
     let text = String::from_utf8(read("emil.muster-ticket")).unwrap();
     let ticket: Ticket = text.parse().unwrap();
     add("ticket", &postcard::to_stdvec(ticket.questionnaire.as_deref().unwrap()).unwrap());
-
-    // The card follows its author and the signature.
-    let card = AnswerOpener::new(replica.identity()).open(&read("site.muster-card")).unwrap();
-    add("report", &card[96..]);
 
     add("reply_text", TEXT.as_bytes());
     add("reply_html", HTML.as_bytes());

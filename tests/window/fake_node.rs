@@ -29,7 +29,6 @@ use muster_model::{
 };
 use muster_report::{make_report, share::ShareReport};
 use muster_sync::{
-    answer_opener::AnswerOpener,
     identity::{Identity, SignedStatement},
     node::{
         command::{Committed, NetworkMode, SyncSummary},
@@ -43,8 +42,8 @@ use muster_view::text::advice::Advice;
 use muster_window::bridge::{
     AnyCall, Call, NodeBridge, Request,
     requests::{
-        Commit, ReadAnswerOpener, ReadDraft, ReadGuestHistory, ReadRequestBook, RecordRequests,
-        Run, Sign, SyncBeforeRemoval,
+        Commit, ReadDraft, ReadGuestHistory, ReadRequestBook, RecordRequests, Run, Sign,
+        SyncBeforeRemoval,
     },
 };
 
@@ -151,8 +150,7 @@ impl FakeNodeState {
     fn answer_routine_request(&mut self) -> bool {
         self.answer(|node, it: ReadDraft| {
             node.drafts.get(&it.workspace).cloned().unwrap_or_default()
-        }) || self.answer(|_, _: ReadAnswerOpener| AnswerOpener::new(&identity()))
-            || self.answer(|_, it: Sign| SignedStatement::sign(identity().signer(), &it.bytes))
+        }) || self.answer(|_, it: Sign| SignedStatement::sign(identity().signer(), &it.bytes))
             || self.answer(|_, _: ReadGuestHistory| Arc::default())
             || self.answer(|node, _: ReadRequestBook| node.request_book())
             || self.answer(|node, Run(it): Run<Ask>| {
@@ -297,7 +295,7 @@ impl NodeBridge for FakeNode {
     fn stop(&mut self) {}
 }
 
-/// Identity of the user's device, which opens site cards and signs.
+/// Identity of the user's device, which signs.
 pub(super) fn identity() -> Identity {
     Identity::from_seed([7; 32])
 }

@@ -144,7 +144,6 @@ const PAGES: &[Screen] = &[
     Screen::Collect,
     Screen::Conflicts,
     Screen::Exercise,
-    Screen::Sites,
 ];
 
 #[test]

@@ -53,7 +53,6 @@ mod shared_texts;
 mod shell;
 mod sign_off;
 mod silence;
-mod sites;
 mod slow_display;
 mod sorting;
 mod targets;

@@ -459,14 +459,6 @@ const EXAMPLES: &CommandExamples = &[
     ),
     ("members title", &[("Name Ben's job in reports", "muster members title Ben \"Head of IT\"")]),
     ("compare", &[("Compare two reviews", "muster compare \"2026 H1\" \"2026 H2\"")]),
-    (
-        "sites export",
-        &[(
-            "Send the result of a site to headquarters",
-            "muster sites export rotterdam.muster-card --for CODE --site Rotterdam",
-        )],
-    ),
-    ("sites import", &[("Import every card in a folder", "muster sites import cards")]),
     ("target", &[("Set a target of level 4 for one dimension", "muster target staffing 4")]),
     ("gaps", &[("See all gaps of one dimension", "muster gaps staffing --all")]),
     (

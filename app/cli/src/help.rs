@@ -37,7 +37,7 @@ const GROUPS: [(&str, &[&str]); 7] = [
         &["invite", "join", "members", "assign", "ask", "answer", "answers", "evidence", "send"],
     ),
     ("Discuss", &["disagreement", "agree", "check", "comment", "conflicts"]),
-    ("Result", &["result", "findings", "xray", "sign", "report", "compare", "sites"]),
+    ("Result", &["result", "findings", "xray", "sign", "report", "compare"]),
     ("Plan", &["gaps", "target", "action", "exercise"]),
     (
         "Exchange and backup",

@@ -186,11 +186,6 @@ outputs! {
     AnswersSent: "send";
     Signatures<'_>: "sign";
     ResultSigned<'_>: "sign";
-    CardCode<'_>: "sites code";
-    CardExported<'_>: "sites export";
-    CardsImported<'_>: "sites import";
-    SiteList<'_>: "sites list";
-    SiteRemoved<'_>: "sites remove";
     Synced<'_>: "sync";
     TargetsSaved<'_>: "target";
     TargetList<'_>: "target", "target list";

@@ -57,7 +57,6 @@ mod safety;
 mod serve;
 mod session;
 mod sign;
-mod sites;
 mod target;
 mod window;
 mod workspace;
@@ -318,9 +317,6 @@ enum DataCommand {
     Report(report::ReportCommand),
     Findings(findings::FindingsCommand),
     Compare(result::compare::CompareCommand),
-    /// Compare many sites: each sends a card with its result to headquarters
-    #[command(subcommand)]
-    Sites(sites::SitesCommand),
     Target(target::TargetCommand),
     Gaps(gaps::GapsCommand),
     /// Plan actions and routines, each with an owner and a due date
@@ -645,7 +641,6 @@ impl DataCommand {
             Self::Check(command) => command.run(session, out).await,
             Self::Findings(command) => command.run(session, out).await,
             Self::Compare(command) => command.run(session, out),
-            Self::Sites(command) => command.run(session, out).await,
             Self::Target(command) => command.run(session, out).await,
             Self::Gaps(command) => command.run(session, out),
             Self::Action(command) => command.run(session, out).await,

@@ -53,7 +53,6 @@ fn file_command(file: &Path) -> String {
         Some(FileKind::Ticket) => format!("muster join {path} --me NAME"),
         Some(FileKind::Bundle) => format!("muster bundle import {path}"),
         Some(FileKind::Request) => format!("muster members accept {path}"),
-        Some(FileKind::Card) => format!("muster sites import {path}"),
         None => format!("muster framework import {path}"),
     }
 }

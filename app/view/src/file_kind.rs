@@ -14,8 +14,6 @@ pub enum FileKind {
     Request,
     /// Changes for other devices.
     Bundle,
-    /// The result of a site.
-    Card,
 }
 
 impl FileKind {
@@ -23,7 +21,7 @@ impl FileKind {
     /// named `ben.ticket` is a ticket too.
     pub fn of(path: &Path) -> Option<Self> {
         let found = path.extension()?.to_str()?.to_lowercase();
-        let all = [Self::Ticket, Self::Request, Self::Bundle, Self::Card];
+        let all = [Self::Ticket, Self::Request, Self::Bundle];
         all.into_iter().find(|it| {
             it.extension().trim_start_matches(PREFIX) == found.trim_start_matches(PREFIX)
         })
@@ -40,7 +38,6 @@ impl FileKind {
             Self::Ticket => "muster-ticket",
             Self::Request => "muster-request",
             Self::Bundle => "muster-bundle",
-            Self::Card => "muster-card",
         }
     }
 
@@ -77,7 +74,7 @@ mod tests {
         assert_eq!(kind(&FileKind::Bundle.file_name("v1.2")), Some(FileKind::Bundle));
         assert_eq!(kind("BEN.MUSTER-TICKET"), Some(FileKind::Ticket));
         assert_eq!(kind("ben.request"), Some(FileKind::Request));
-        assert_eq!([kind("card"), kind("a.muster-"), kind("a.muster-card.exe")], [None; 3]);
+        assert_eq!([kind("bundle"), kind("a.muster-"), kind("a.muster-bundle.exe")], [None; 3]);
     }
 
     #[test]
@@ -87,7 +84,7 @@ mod tests {
             include_str!("../../../assets/desktop/muster-mime.xml"),
             include_str!("../../../.github/workflows/release.yml"),
         ];
-        for kind in [FileKind::Ticket, FileKind::Request, FileKind::Bundle, FileKind::Card] {
+        for kind in [FileKind::Ticket, FileKind::Request, FileKind::Bundle] {
             assert!(installers.iter().all(|it| it.contains(kind.extension())), "{kind:?}");
         }
     }

@@ -7,8 +7,6 @@
 //! data directory; the first workspace that is created adopts them. A framework is offered in other workspaces only if the
 //! user puts it into the [`profile_folder`].
 
-pub mod site_cards;
-
 use std::{
     fs, io,
     path::{Path, PathBuf},

@@ -21,7 +21,6 @@ pub mod plan;
 pub mod results;
 pub mod shortfalls;
 pub mod site_comparison;
-pub mod sites;
 pub mod source_numbers;
 pub mod table_import;
 pub mod update;

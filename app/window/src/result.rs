@@ -14,7 +14,6 @@ mod ladders;
 mod reasons;
 pub mod share;
 pub mod sign_off;
-pub mod sites;
 pub mod xray;
 
 use egui::Ui;
@@ -53,8 +52,6 @@ pub struct Drafts {
     pub share: share::ShareDraft,
     /// On Result, under “What changed”.
     pub changes: changes::ChangesDraft,
-    /// On Sites.
-    pub sites: sites::SitesDraft,
 }
 
 /// Expanded sections, input and caches of Result.

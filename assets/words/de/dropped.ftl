@@ -11,4 +11,3 @@ dropped-takes-frameworks = Ein Bündel zum Einlesen oder ein Rahmenwerk zum Impo
 dropped-takes-bundle = Hier lassen sich ein Bündel, eine Beitrittsanfrage oder Antworten von Gästen ablegen; Nachweise gehören zu den Antworten
 dropped-takes-plan = Hier lassen sich eine Maßnahmenliste, Antworten oder ein Bündel ablegen
 dropped-let-go = Datei hier ablegen
-dropped-takes-sites = Standortblätter (.muster-card) oder ein Ordner damit

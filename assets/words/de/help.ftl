@@ -15,7 +15,6 @@ help-exercise =
     Einen schweren Vorfall Schritt für Schritt durchspielen: Entscheidungen und Feststellungen eintragen und bestätigte
     Antworten als geprüft kennzeichnen.
 help-exercise-key-r = Gute Reaktion zeigen oder verbergen
-help-sites = Ergebnisse vieler Standorte nebeneinander: Jeder sendet ein Standortblatt mit seinen Werten, ohne Namen.
 help-plan = Die Feststellungen mit ihren Maßnahmen und Ihre Routinen. Ein Klick ändert einen Wert; Ziele stehen unter „Mehr“.
 help-exchange = Sehen, ob Ihre Arbeit übertragen und gesichert ist, und die Ordner und Netze wählen, die Muster nutzen darf. Ist der Wiederherstellungscode verloren, erstellt die Leitung hier einen neuen.
 help-settings = Aussehen, Namen, Ordner und Netze dieses Geräts. Nichts davon gehört zu einer Organisation.

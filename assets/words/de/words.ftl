@@ -24,7 +24,7 @@
 #   invitation     Einladung               bundle          Bündel
 #   device         Gerät                   relay           Relay
 #   sync           abgleichen, Abgleich    recovery code   Wiederherstellungscode
-#   site           Standort                site card       Standortblatt (headquarters: Zentrale)
+#   site           Standort
 #   benchmark      Vergleichswert          perception gap  Wahrnehmungslücke
 #   effort         Aufwand                 impact          Wirkung
 #   exercise       Übung                   scenario        Szenario

@@ -11,4 +11,3 @@ dropped-takes-frameworks = A bundle or a framework to import
 dropped-takes-bundle = Drop a bundle, a join request or guest replies here; drop evidence on the Answer page
 dropped-takes-plan = Drop a list of actions, replies or a bundle here
 dropped-let-go = Drop the file here
-dropped-takes-sites = Site cards (.muster-card), or a folder of them

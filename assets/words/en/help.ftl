@@ -13,7 +13,6 @@ help-results = The page for the board. Reword its summary and findings, share it
 help-exercise =
     Talk through a serious incident step by step. Record decisions and findings, and mark confirmed answers as tested.
 help-exercise-key-r = Show or hide a good response
-help-sites = Compare results across sites. Each site sends a card with its figures and no names.
 help-plan = The findings with their actions, and your routines. Click a value to change it; targets are under More.
 help-exchange = See whether your work is delivered and backed up, and choose the folders and networks that Muster may use. If the recovery code is lost, an owner can create a new one here.
 help-settings = Appearance, names, folders and networks. These settings apply to this device only.

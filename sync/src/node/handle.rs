@@ -29,7 +29,6 @@ use super::{
     state::{NodeEvent, NodeState, SafetyStep},
 };
 use crate::{
-    answer_opener::AnswerOpener,
     bundle::Passphrase,
     folder::{FolderError, FolderKind, Urgency},
     identity::{RecoverySecret, SignedStatement},
@@ -415,14 +414,6 @@ impl NodeHandle {
             Ok(SignedStatement::sign(open.replica.identity().signer(), &bytes))
         })
         .await
-    }
-
-    /// Returns the keys that decrypt guests' replies and site cards that were encrypted for this device.
-    pub async fn answer_opener(
-        &self,
-        workspace: WorkspaceId,
-    ) -> Result<AnswerOpener, CommandError> {
-        self.run_in(workspace, |open| Ok(AnswerOpener::new(open.replica.identity()))).await
     }
 }
 

@@ -1,10 +1,9 @@
-//! Fuzz target: a report that a reader checks, as it is and signed by the expected issuer; a site card; a logo.
+//! Fuzz target: a report that a reader checks, as it is and signed by the expected issuer; a logo.
 
 #![no_main]
 
 use std::sync::LazyLock;
 
-use muster_model::site_card::SiteCard;
 use muster_report::{IssuerCode, ReportFormat, logo::Logo, signed_file};
 use muster_sync::identity::{Identity, SignedStatement};
 use serde_json::Value;
@@ -17,11 +16,6 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     sign_and_check(bytes, ReportFormat::Html);
     if let Some(record) = with_new_digests(bytes) {
         sign_and_check(&record, ReportFormat::Json);
-    }
-    if let Ok(card) = SiteCard::parse(bytes) {
-        for dimension in &card.dimensions {
-            let _score = dimension.relative_score();
-        }
     }
     let _logo = Logo::new(bytes.to_vec());
 });

@@ -1,9 +1,8 @@
-//! JSON of the commands for findings, signatures and sites.
+//! JSON of the commands for findings and signatures.
 
 use muster_model::{
     compare::causes::Causes,
     ids::{DeviceId, EnvelopeId, MemberId, NodeId, ReviewId},
-    site_card::SiteCard,
     time::Timestamp,
     xray::XrayCheck,
 };
@@ -98,60 +97,6 @@ pub(crate) struct ResultSigned<'a> {
     pub sign_off: SignOffProgress,
     /// Envelopes that were written.
     pub saved: &'a [EnvelopeId],
-}
-
-/// A card that was written.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct CardExported<'a> {
-    pub file: String,
-    pub site: SignedCard<'a>,
-}
-
-/// The code that sites encrypt their cards for.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct CardCode<'a> {
-    pub code: &'a str,
-}
-
-/// New cards, and a sentence for each other one.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct CardsImported<'a> {
-    pub imported: Vec<SignedCard<'a>>,
-    pub known: &'a [String],
-    pub refused: &'a [String],
-    pub rivals: &'a [String],
-}
-
-/// The cards on this device.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct SiteList<'a> {
-    /// The sites that are assessed in this organisation, if there are several.
-    pub own: Option<muster_view::review::site_comparison::SiteComparison>,
-    pub sites: Vec<SignedCard<'a>>,
-    pub problems: &'a [String],
-    /// Sentences about cards that claim the same site.
-    pub rivals: &'a [String],
-}
-
-/// A site whose card was deleted.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct SiteRemoved<'a> {
-    pub removed: &'a str,
-}
-
-/// A site's card with the device that signed it.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct SignedCard<'a> {
-    pub card: &'a SiteCard,
-    pub author: DeviceId,
-    /// Words that both sides compare.
-    pub verification_words: String,
 }
 
 /// The weak points of a review.

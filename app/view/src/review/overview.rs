@@ -2,10 +2,11 @@
 //!
 //! A *site* is a series of reviews. Most workspaces have one.
 
+use std::iter::successors;
+
 use muster_model::{
     ids::{AssessmentId, ReviewId, WorkspaceId},
     judgement::Severity,
-    site_card::latest_finished,
     time::Date,
     workspace::{Review, ReviewState, Workspace},
 };
@@ -184,4 +185,18 @@ pub fn site_name(workspace: &Workspace, assessment: AssessmentId) -> String {
 /// Returns the name of the workspace, followed by the [`site_name`].
 pub(super) fn full_site_name(workspace: &Workspace, assessment: AssessmentId) -> String {
     join_parts(&[&workspace.name, &site_name(workspace, assessment)])
+}
+
+/// Returns the latest review with a final result in the series of `review`. It may be earlier or later than `review`.
+pub(super) fn latest_finished<'a>(workspace: &'a Workspace, review: &Review) -> Option<&'a Review> {
+    let last = workspace.last_review(workspace.assessments.get(&review.assessment)?);
+    successors(last, |it| workspace.review_before(it)).find(|it| has_final_result(it))
+}
+
+/// Returns whether people have finished answering, the answers aren't secret, and none is missing on this device.
+fn has_final_result(review: &Review) -> bool {
+    review.state != ReviewState::Open
+        && !review.is_secret()
+        && !review.sealed
+        && review.result.as_ref().is_some_and(|it| it.coverage.answered > 0)
 }

@@ -4,7 +4,6 @@
 
 use muster_model::{
     signing::SignOffProgress,
-    site_card::latest_finished,
     workspace::{Review, Workspace},
 };
 use muster_system::local_time;
@@ -14,7 +13,7 @@ use serde::Serialize;
 use super::{
     brief::{Brief, ShortRating},
     dates::join_parts,
-    overview::{last_reviews, site_name},
+    overview::{last_reviews, latest_finished, site_name},
 };
 use crate::text::{i18n::tr, labels};
 

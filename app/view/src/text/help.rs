@@ -29,7 +29,6 @@ pub fn page_help(screen: Screen) -> PageHelp {
         Screen::Discuss => (tr!("help-agree"), "muster agree"),
         Screen::Conflicts => (tr!("help-conflicts"), "muster conflicts"),
         Screen::Result => (tr!("help-results"), "muster result"),
-        Screen::Sites => (tr!("help-sites"), "muster sites"),
         Screen::Plan => (tr!("help-plan"), "muster action list"),
         Screen::Exercise => (tr!("help-exercise"), "muster exercise list"),
         Screen::Exchange => (tr!("help-exchange"), "muster sync"),
@@ -55,7 +54,6 @@ fn page_keys(screen: Screen) -> KeyHelp {
         | Screen::Frameworks
         | Screen::Conflicts
         | Screen::Result
-        | Screen::Sites
         | Screen::Exchange
         | Screen::Settings => Vec::new(),
     }

@@ -26,8 +26,6 @@ pub enum Screen {
     Conflicts,
     /// The tier and its reasons.
     Result,
-    /// Results of many sites side by side.
-    Sites,
     /// Next steps, targets and actions.
     Plan,
     /// Tabletop exercises.
@@ -40,13 +38,12 @@ pub enum Screen {
 
 impl Screen {
     /// Every page, in the order of the help and the manual page.
-    pub const ALL: [Self; 15] = [
+    pub const ALL: [Self; 14] = [
         Self::Home,
         Self::Collect,
         Self::Answer,
         Self::Discuss,
         Self::Result,
-        Self::Sites,
         Self::Plan,
         Self::Exercise,
         Self::Exchange,
@@ -71,7 +68,6 @@ impl Screen {
             Self::Discuss => tr!("command-page-agree"),
             Self::Conflicts => tr!("command-page-conflicts"),
             Self::Result => tr!("command-page-results"),
-            Self::Sites => tr!("command-page-sites"),
             Self::Plan => tr!("command-page-plan"),
             Self::Exercise => tr!("command-page-exercise"),
             Self::Exchange => tr!("command-page-exchange"),
@@ -92,7 +88,6 @@ impl Screen {
             Self::Discuss => tr!("command-go-agree"),
             Self::Conflicts => tr!("command-go-conflicts"),
             Self::Result => tr!("command-go-results"),
-            Self::Sites => tr!("command-go-sites"),
             Self::Plan => tr!("command-go-plan"),
             Self::Exercise => tr!("command-go-exercise"),
             Self::Exchange => tr!("command-go-exchange"),
@@ -113,7 +108,6 @@ impl Screen {
             Self::Discuss => tr!("command-find-agree"),
             Self::Conflicts => tr!("command-find-conflicts"),
             Self::Result => tr!("command-find-results"),
-            Self::Sites => tr!("command-find-sites"),
             Self::Plan => tr!("command-find-plan"),
             Self::Exercise => tr!("command-find-exercise"),
             Self::Exchange => tr!("command-find-exchange"),
@@ -136,7 +130,6 @@ impl Screen {
             | Self::Discuss
             | Self::Conflicts
             | Self::Result
-            | Self::Sites
             | Self::Plan
             | Self::Exercise
             | Self::Exchange => true,

@@ -8,7 +8,6 @@ use muster_model::{
     workspace::{GuestHistory, QuestionHistory},
 };
 use muster_sync::{
-    answer_opener::AnswerOpener,
     bundle::Passphrase,
     identity::{RecoverySecret, SignedStatement},
     node::{
@@ -75,7 +74,6 @@ requests! {
         = record_requests -> Arc<RequestBook>;
     OpenFile { workspace: WorkspaceId, file: FileId } = open_file -> OpenedFile;
     Sign { workspace: WorkspaceId, bytes: Vec<u8> } = sign -> SignedStatement;
-    ReadAnswerOpener { workspace: WorkspaceId } = answer_opener -> AnswerOpener;
 
     MakeTickets { workspace: WorkspaceId, plan: EditPlan, invitations: Vec<PlannedInvitation> }
         = make_tickets -> Vec<Ticket>;

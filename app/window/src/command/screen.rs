@@ -24,7 +24,6 @@ pub fn icon(screen: Screen) -> Icon {
         Screen::Discuss => icon::HANDSHAKE,
         Screen::Conflicts => icon::SPLIT,
         Screen::Result => icon::SHIELD_CHECK,
-        Screen::Sites => icon::BUILDING_2,
         Screen::Plan => icon::ROUTE,
         Screen::Exercise => icon::PLAY,
         Screen::Exchange => icon::REFRESH_CW,
@@ -47,7 +46,6 @@ pub fn keys(screen: Screen) -> Option<KeyShortcut> {
         | Screen::Join
         | Screen::NewReview
         | Screen::Frameworks
-        | Screen::Sites
         | Screen::Exercise
         | Screen::Conflicts => return None,
     };

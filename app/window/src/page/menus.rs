@@ -44,9 +44,6 @@ pub fn draw_workspace_menu<D>(button: &Response, cx: &mut PageContext<'_, D>) {
         if picker::list_entry(ui, false, Screen::Exchange.title()).clicked() {
             cx.push_effect(Effect::Go(Screen::Exchange));
         }
-        if UserPart::of(workspace) != UserPart::TakesPart {
-            draw_command(ui, cx, WindowCommand::Go(Screen::Sites));
-        }
         let may_rename = cx.why_not(Permission::Rename(RenameTarget::Workspace)).is_none();
         if may_rename && picker::list_entry(ui, false, tr!("correct-workspace")).clicked() {
             cx.route(Route::Rename(workspace.id, RenameTarget::Workspace, workspace.name.clone()));

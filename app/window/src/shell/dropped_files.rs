@@ -1,7 +1,7 @@
 //! Handles files that are dropped on the window or opened with Muster.
 //!
 //! Bundles, request files and tickets are accepted on every page. The meaning of other files depends on the page:
-//! evidence on Answer, a framework on Home, Frameworks and New review, site cards on Sites, actions on Plan, and
+//! evidence on Answer, a framework on Home, Frameworks and New review, actions on Plan, and
 //! replies of guests or an earlier review on most other pages.
 
 use std::path::{Path, PathBuf};
@@ -21,7 +21,6 @@ use crate::{
     intake::answer_table,
     page::rights,
     plan,
-    result::sites,
     setup::{bundles, frameworks, join_file},
     theme,
     widgets::text,
@@ -50,9 +49,6 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut ShellContext<'_>) {
     if screen == Screen::Home && cx.workspace().is_some() && paths.iter().all(is_mail) {
         return ask::receive_replies(ui.ctx(), &mut cx.for_collect(), paths);
     }
-    if sites::accepts_dropped(screen, &paths) {
-        return sites::import_dropped(&mut cx.for_result(), paths);
-    }
     // Not translated: file extensions.
     match (screen, extension_of(&path).as_deref()) {
         _ if FileKind::of(&path).is_some() => open_file(ui.ctx(), cx, path),
@@ -66,7 +62,6 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut ShellContext<'_>) {
             | Screen::Discuss
             | Screen::Conflicts
             | Screen::Result
-            | Screen::Sites
             | Screen::Plan
             | Screen::Exercise
             | Screen::Exchange
@@ -99,8 +94,6 @@ pub fn open_file(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: PathBuf) 
         (Some(FileKind::Bundle), _) => bundles::preview_bundle(ctx, &mut cx.for_setup(), path),
         (Some(FileKind::Request), _) => join_file::answer_dropped(ctx, &mut cx.for_setup(), path),
         (Some(FileKind::Ticket), _) | (None, Some("txt")) => open_ticket(ctx, cx, path),
-        // The user has to choose the workspace first, and then drop the card on the page Sites.
-        (Some(FileKind::Card), _) => warn_unusable_file(cx, &path, Screen::Sites),
         (None, Some("eml" | "msg" | "mbox")) => ask::open_reply(ctx, &mut cx.for_collect(), path),
         (None, _) => import_framework(ctx, cx, path),
     }
@@ -132,7 +125,6 @@ fn warn_unusable_file(cx: &mut ShellContext<'_>, path: &Path, screen: Screen) {
 pub fn accepted_files(screen: Screen) -> &'static str {
     match screen {
         Screen::Answer => tr!("dropped-takes-answer"),
-        Screen::Sites => tr!("dropped-takes-sites"),
         Screen::Join => tr!("dropped-takes-join"),
         Screen::Welcome => tr!("dropped-takes-welcome"),
         Screen::Home => tr!("dropped-takes-home"),

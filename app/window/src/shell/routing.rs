@@ -13,7 +13,7 @@ use crate::{
     intake::{self, answer_table, reply_check, status_check},
     page::{cautions, early_reading, mapping},
     plan::{self, exercise},
-    result::{self, sites},
+    result,
     route::Route,
     setup::{
         bundles, exchange, folders, frameworks, join, join_file, new_review, safety, settings,
@@ -117,7 +117,6 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
                 cx.review().is_some_and(|it| cx.drafts.discuss.page.checks.has_unsaved(it.id));
             result::ui(ui, &mut cx.for_result());
         }
-        Screen::Sites => sites::ui(ui, &mut cx.for_result()),
         Screen::Plan => draw_plan(ui, cx),
         Screen::Exercise => exercise::ui(ui, &mut cx.for_plan()),
         Screen::Collect if reply_check::is_shown(&cx.for_intake()) => {

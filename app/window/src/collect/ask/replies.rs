@@ -47,7 +47,6 @@ pub fn accepts_dropped(screen: Screen, paths: &[PathBuf]) -> bool {
         | Screen::NewReview
         | Screen::Exercise
         | Screen::Settings
-        | Screen::Sites
         | Screen::Welcome => false,
     };
     // Not translated: file extensions.
