@@ -42,7 +42,7 @@ pub use self::{
 use crate::{
     node::{
         command::{DeviceAddress, NetworkMode},
-        exchanges::Transport,
+        state::Transport,
     },
     relay::{RelayStatus, RelayUrl},
     wire::{DisconnectReason, WireError},

@@ -7,7 +7,6 @@
 
 pub mod clock;
 pub mod command;
-pub mod exchanges;
 pub mod randomness;
 pub mod state;
 pub mod unfinished;

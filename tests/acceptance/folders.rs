@@ -122,7 +122,6 @@ fn a_newcomer_is_led_to_the_folder_and_told_what_the_request_waits_for() {
     cleo.ok(&["join", invited.out.trim(), "--me", "Cleo", "--folder", folder]);
     let synced = ana.json(&["--offline", "sync"]);
     assert!(synced["received"].as_u64().is_some_and(|it| it > 0), "{synced}");
-    assert_eq!(ana.json(&["log"])["exchanges"][0]["transport"], json!("folder"));
     assert!(ana.ok(&["members"]).contains("already used by Ben"));
     ana.ok(&["members", "refuse", "Cleo"]);
     let output = cleo.run(&["result"]);

@@ -52,7 +52,6 @@ mod diagnostics;
 #[cfg(test)]
 mod evidence;
 #[cfg(test)]
-mod exchange_log;
 #[cfg(test)]
 mod exercises;
 #[cfg(test)]
@@ -113,6 +112,7 @@ mod queued_commands;
 #[cfg(test)]
 mod random_histories;
 #[cfg(test)]
+mod removal_notices;
 mod removals;
 #[cfg(test)]
 mod replies;

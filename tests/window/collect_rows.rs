@@ -17,8 +17,7 @@ use muster_model::{
 use muster_sync::{
     node::{
         command::{DeviceAddress, NetworkMode, SyncSummary},
-        exchanges::Transport,
-        state::{NodeState, SyncState},
+        state::{NodeState, SyncState, Transport},
     },
     ticket,
     wire::DisconnectReason,

@@ -1,4 +1,4 @@
-//! Tests of the page Sync and backup: the status, the network, the log of exchanges, and the recovery code.
+//! Tests of the page Sync and backup: the status, the network and the recovery code.
 
 use std::sync::Arc;
 
@@ -11,10 +11,8 @@ use muster_sync::{
     identity::RecoverySecret,
     node::{
         command::{DeviceAddress, NetworkMode, NewRecoveryCode},
-        exchanges::{ExchangeOutcome, ExchangeRecord, Transport},
         state::NodeState,
     },
-    wire::DisconnectReason,
 };
 use muster_view::text::screen::Screen;
 use muster_window::{app::App, bridge::requests::ReplaceRecoveryCode};
@@ -103,54 +101,12 @@ fn this_devices_address_is_copied() {
 }
 
 #[test]
-fn exchanges_are_listed_with_their_outcome_and_network_problems_are_shown() {
-    let jonas = fake_node::device_id(1, JONAS);
-    let exchange = |device, transport, received, outcome| ExchangeRecord {
-        begun: NOW,
-        ended: NOW,
-        device,
-        transport,
-        sent: 1,
-        received,
-        outcome,
-    };
+fn a_network_problem_is_shown() {
     let node_state = node_state(workspace(), NetworkMode::Lan, |sync| {
         sync.network_problem = Some("the port is taken".to_owned());
-        let mut exchanges = vec![
-            exchange(Some(jonas), Transport::SameNetwork, 3, ExchangeOutcome::Equal),
-            exchange(
-                Some(jonas),
-                Transport::Relay,
-                0,
-                ExchangeOutcome::RefusedByPeer(DisconnectReason::Full),
-            ),
-            exchange(None, Transport::Bundle, 9, ExchangeOutcome::Equal),
-            exchange(
-                Some(jonas),
-                Transport::Direct,
-                0,
-                ExchangeOutcome::RefusedHere(DisconnectReason::Removed),
-            ),
-        ];
-        let twenty_more = (40..60).map(|received| {
-            exchange(Some(jonas), Transport::Direct, received, ExchangeOutcome::Incomplete)
-        });
-        exchanges.extend(twenty_more);
-        sync.exchanges = Arc::new(exchanges);
     });
-    let (mut window, _) = open_page(node_state);
+    let (window, _) = open_page(node_state);
     assert!(shows(&window, "The port is taken"));
-    let complete =
-        "Laptop of Jonas Weber, same network: 3 changes received, 1 sent · both are up to date";
-    assert!(shows(&window, complete));
-    assert!(shows(&window, "A bundle: 9 changes received, 1 sent"));
-    let last = "Laptop of Jonas Weber, direct: 59 changes received, 1 sent · ended before the sync was complete";
-    assert!(!shows(&window, last));
-    press_anywhere(&mut window, "Show 16 more: Syncs in the last 30 days");
-    assert!(shows(&window, last));
-    let closed = "Laptop of Jonas Weber, direct: 0 changes received, 1 sent · this device closed the connection: the other \
-                  device was removed from the organisation";
-    assert!(shows(&window, closed));
 }
 
 #[test]

@@ -133,7 +133,6 @@ outputs! {
     JoinFileWritten: "join";
     FolderRequest<'_>: "join";
     &InvitePreview: "join";
-    ExchangeLog<'_>: "log";
     RequestAccepted<'_>: "members accept";
     WorkDecided: "members accept-work";
     Outcome<GuestAdded>: "members add";

@@ -38,7 +38,6 @@ mod history;
 mod invitation;
 mod json;
 mod language;
-mod log;
 mod man;
 mod mapping;
 mod network;
@@ -108,7 +107,7 @@ pub struct CliArgs {
 }
 
 const AFTER_HELP: &str = "\
-For troubleshooting: `muster log` lists past exchanges, and `muster address` shows where this device can be reached. \
+For troubleshooting: `muster address` shows where this device can be reached. \
 `muster doctor --report FILE` saves a report for support.
 
 How to name things:
@@ -332,8 +331,6 @@ enum DataCommand {
     #[command(hide = true)]
     Address(network::AddressCommand),
     Network(network::mode::NetworkCommand),
-    #[command(hide = true)]
-    Log(log::LogCommand),
     /// Exchange changes by file, for example on a USB stick or by mail
     ///
     /// A bundle is encrypted for the devices of the members or with a passphrase, so it can travel openly. Importing it
@@ -651,7 +648,6 @@ impl DataCommand {
             Self::Serve(command) => command.run(session, out).await,
             Self::Address(command) => command.run(session, out).await,
             Self::Network(command) => command.run(session, out).await,
-            Self::Log(command) => command.run(session, out),
             Self::Bundle(command) => command.run(session, out).await,
             Self::Export(command) => command.run(session, out),
             Self::History(command) => command.run(session, out).await,

@@ -167,7 +167,7 @@ async fn finish_sync(
         let (received, sent) = (summary.received, summary.sent);
         out.line(format!("Reached {}: {received} came, {sent} went", names.join(", ")))?;
     }
-    let by_folder = session.folder_summary(&synced);
+    let by_folder = synced.sync.folder_totals;
     if synced.sync.folders.iter().any(|it| it.problem.is_none()) {
         out.line(format!("By folder: {} came, {} went", by_folder.received, by_folder.sent))?;
     }
@@ -218,8 +218,7 @@ struct PeerRejection {
     advice: advice::Advice,
 }
 
-/// Returns a peer that refused this device since the command began, preferably one that the user dialled. The log of
-/// exchanges isn't used, because it records the same refusal only once an hour.
+/// Returns a peer that refused this device since the command began, preferably one that the user dialled.
 fn find_rejection(
     synced: &SyncedWorkspace,
     dialled_endpoints: &[[u8; 32]],

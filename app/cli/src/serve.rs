@@ -212,7 +212,7 @@ fn print_unit(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> 
         "Save it as ~/.config/systemd/user/muster.service, then: systemctl --user enable --now muster\n\
          So that it runs while nobody is logged in: loginctl enable-linger\n\
          Without a shared folder, it ends with `muster network off`. After `muster network lan`: systemctl --user start muster\n\
-         What it did: journalctl --user -u muster, and muster log",
+         What it did: journalctl --user -u muster",
     )
 }
 

@@ -72,7 +72,6 @@ people-address-first = Geben Sie zuerst die Adresse ein
 people-address-wrong = Die Adresse ist ungültig
 people-connect = Verbinden
 people-notes = Gut zu wissen
-people-log = Abgleiche der letzten dreißig Tage
 
 people-relay = Das Relay ist { $url }
 people-relay-token = Das Relay ist { $url }, mit Token
@@ -115,23 +114,11 @@ people-wish-guest = als erstes Gerät von { $name }
 people-wish-device = als weiteres Gerät von { $name }
 people-wish-role = als { $role }, eingeladen von { $by }
 people-wish-late = { $wish }, mit einer Einladung, die am { $day } abgelaufen ist
-people-exchange-bundle = Ein Bündel
-people-exchange-folder = Ein Ordner
-people-exchange-equal = beide sind auf demselben Stand
-people-exchange-partly = vorzeitig beendet
-people-exchange-other = Das andere Gerät
-people-exchange-hung-up = dieses Gerät hat die Verbindung beendet: { $why }
-people-exchange = { $n ->
-    [one] { $with }: { $n } Änderung empfangen, { $sent } gesendet
-   *[other] { $with }: { $n } Änderungen empfangen, { $sent } gesendet
-}
 
 people-way-this-machine = dieser Computer
 people-way-same-network = gleiches Netz
 people-way-direct = direkt
 people-way-relay = über ein Relay
-people-way-bundle = Bündel
-people-way-folder = Ordner
 
 people-code = Wiederherstellungscode
 people-code-hint = 28 Buchstaben und Ziffern in Vierergruppen

@@ -72,7 +72,6 @@ people-address-first = Enter the address first
 people-address-wrong = This address is invalid
 people-connect = Connect
 people-notes = Worth knowing
-people-log = Syncs in the last 30 days
 
 people-relay = The relay is { $url }
 people-relay-token = The relay is { $url }, with a token
@@ -115,23 +114,11 @@ people-wish-guest = as the first device for { $name }
 people-wish-device = as another device for { $name }
 people-wish-role = as { $role }, invited by { $by }
 people-wish-late = { $wish }, with an invitation that expired on { $day }
-people-exchange-bundle = A bundle
-people-exchange-folder = A folder
-people-exchange-equal = both are up to date
-people-exchange-partly = ended before the sync was complete
-people-exchange-other = The other device
-people-exchange-hung-up = this device closed the connection: { $why }
-people-exchange = { $n ->
-    [one] { $with }: { $n } change received, { $sent } sent
-   *[other] { $with }: { $n } changes received, { $sent } sent
-}
 
 people-way-this-machine = this machine
 people-way-same-network = same network
 people-way-direct = direct
 people-way-relay = relay
-people-way-bundle = bundle
-people-way-folder = folder
 
 people-code = Recovery code
 people-code-hint = 28 letters and digits in groups of four

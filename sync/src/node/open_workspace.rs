@@ -10,7 +10,6 @@ mod bundles;
 mod connections;
 mod deliveries;
 mod erasure;
-mod exchange_log;
 mod folders;
 mod introductions;
 mod network;
@@ -46,9 +45,10 @@ use self::{
 };
 use super::{
     clock,
-    command::{CommandError, DeviceAddress, NetworkMode, ProxyUrl, Relay, VerifyReport},
+    command::{
+        CommandError, DeviceAddress, FolderSummary, NetworkMode, ProxyUrl, Relay, VerifyReport,
+    },
     context::NodeContext,
-    exchanges::ExchangeRecord,
     local_values,
     opening::OpenedReplica,
     pending_replies::PendingReplies,
@@ -158,7 +158,9 @@ pub(super) struct OpenWorkspace {
     introduction: Option<JoinRequest>,
     /// Latest reason for which each peer refused or closed a connection, by endpoint. Routine reasons are left out.
     disconnects: BTreeMap<[u8; 32], DisconnectReason>,
-    exchanges: Arc<Vec<ExchangeRecord>>,
+    /// Time at which a bundle was last exported or imported.
+    last_bundle: Option<Timestamp>,
+    folder_totals: FolderSummary,
     precautions: safety::Precautions,
     /// State to publish, as of the last [`Self::process_changes`].
     pub(super) synced: Arc<SyncedWorkspace>,
@@ -212,7 +214,8 @@ impl OpenWorkspace {
             reply_file: None,
             introduction,
             disconnects: removed_by.into_iter().map(|it| (it, DisconnectReason::Removed)).collect(),
-            exchanges: Arc::default(),
+            last_bundle: None,
+            folder_totals: FolderSummary::default(),
             precautions: safety::Precautions::default(),
             synced: Arc::new(synced),
             read_only,
@@ -221,7 +224,6 @@ impl OpenWorkspace {
             unfinished: Vec::new(),
             context,
         };
-        open.read_exchanges();
         open.read_shared_values()?;
         open.read_precautions();
         open.files.update_references(&open.workspace);
@@ -414,6 +416,7 @@ impl OpenWorkspace {
             self.read_last_seen()?;
         }
         self.read_exported_submissions()?;
+        self.read_last_bundle()?;
         self.read_reply_file()?;
         self.read_folders_and_receipts()
     }
@@ -430,7 +433,6 @@ impl OpenWorkspace {
             return self.stop_writing(&err);
         }
         self.has_changed = true;
-        self.read_exchanges();
         self.read_precautions();
         self.files.refresh();
         self.handle_peer_input(PeerInput::Changed);
@@ -446,7 +448,6 @@ impl OpenWorkspace {
         if let Some(network) = &mut self.network {
             network.remove_finished_tasks();
         }
-        self.log_idle();
         if ticks.is_multiple_of(TICKS_PER_GOSSIP) {
             self.gossip_to_all();
         }
@@ -502,7 +503,8 @@ impl OpenWorkspace {
             repair_notice: self.repair_notice.clone(),
             network_problem: health.problem.or_else(|| self.network_problem.clone()),
             is_copy_online: self.network.as_ref().is_some_and(|it| it.peers.is_copy_online()),
-            exchanges: Arc::clone(&self.exchanges),
+            relies_on_bundles: self.relies_on_bundles(),
+            folder_totals: self.folder_totals,
         };
         SyncedWorkspace { workspace: self.visible(), sync }
     }

@@ -14,9 +14,8 @@ use muster_model::{
 };
 
 use super::{
-    command::{DeviceAddress, NetworkMode, ProxyUrl, Relay, RelayStatus, RelayUrl},
+    command::{DeviceAddress, FolderSummary, NetworkMode, ProxyUrl, Relay, RelayStatus, RelayUrl},
     delivery::Delivery,
-    exchanges::{ExchangeRecord, Transport},
     unfinished::UnfinishedStep,
 };
 use crate::{
@@ -183,8 +182,10 @@ pub struct SyncState {
     pub network_problem: Option<String>,
     /// Whether another computer has been online with this device's key in the last minutes.
     pub is_copy_online: bool,
-    /// Exchanges of the last thirty days, the latest first; at most 500.
-    pub exchanges: Arc<Vec<ExchangeRecord>>,
+    /// Whether a bundle was exported or imported in the last thirty days, while no device has connected.
+    pub relies_on_bundles: bool,
+    /// Envelopes that went through folders since this process opened the workspace.
+    pub folder_totals: FolderSummary,
 }
 
 impl SyncState {
@@ -192,11 +193,7 @@ impl SyncState {
     /// network doesn't count if it hasn't been used lately, while bundles have.
     pub fn has_automatic_way(&self) -> bool {
         let works = |it: &FolderStatus| it.kind == FolderKind::Shared && it.problem.is_none();
-        let has_connected = self.peers.values().any(|it| it.online)
-            || self.exchanges.iter().any(|it| it.device.is_some());
-        let has_bundles = self.exchanges.iter().any(|it| it.transport == Transport::Bundle);
-        (self.mode != NetworkMode::Off && (has_connected || !has_bundles))
-            || self.folders.iter().any(works)
+        (self.mode != NetworkMode::Off && !self.relies_on_bundles) || self.folders.iter().any(works)
     }
 
     /// Returns whether there is another device to sync with than `device`.
@@ -283,6 +280,19 @@ pub struct PeerDevice {
     /// Reason that the peer gave when it last refused or closed a connection, unless that was routine (leaving, or
     /// replacing a duplicate link). Cleared by the next finished sync round.
     pub last_disconnect: Option<DisconnectReason>,
+}
+
+/// The path of a connection.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub enum Transport {
+    /// Between two processes on this machine.
+    ThisMachine,
+    /// Over the local network.
+    SameNetwork,
+    /// Straight from device to device, over the internet.
+    Direct,
+    /// Through a relay, which sees addresses, times and amounts, but no content.
+    Relay,
 }
 
 /// An event to show or to log. Lasting facts are in [`NodeState`].

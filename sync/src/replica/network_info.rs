@@ -24,12 +24,6 @@ impl Replica {
         self.control().former.values().map(|it| it.card.endpoint).collect()
     }
 
-    /// Returns the revoked or removed device that had this endpoint key.
-    pub fn former_device(&self, endpoint: &[u8; 32]) -> Option<DeviceId> {
-        let former = &self.control().former;
-        former.iter().find(|(_, it)| it.card.endpoint == *endpoint).map(|(device, _)| *device)
-    }
-
     /// Returns whether any invitation can still be used.
     pub fn has_open_invite(&self, now: Timestamp) -> bool {
         self.control().invites.values().any(|it| now < it.expires && check_available(it).is_ok())

@@ -8,10 +8,9 @@ use muster_model::{
 };
 use muster_sync::{
     folder::{FolderKind, FolderNotice, SkippedFile},
-    node::{command::NetworkMode, exchanges::Transport},
+    node::command::NetworkMode,
     relay::RelayUrl,
     replica::BundleSummary,
-    wire::DisconnectReason,
 };
 use muster_view::use_case::{Outcome, add_folder::FolderAdded};
 use serde::Serialize;
@@ -98,41 +97,6 @@ pub(crate) struct FolderRequest<'a> {
     pub verification_words: &'a str,
     pub asked: Timestamp,
     pub refusal: Option<&'a str>,
-}
-
-/// End of an exchange. `turned-away` is a refusal by the peer, `cut-off` one by this device.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum ExchangeEnd {
-    Equal,
-    Partly,
-    TurnedAway,
-    CutOff,
-}
-
-/// Recent exchanges.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct ExchangeLog<'a> {
-    pub exchanges: Vec<LoggedExchange<'a>>,
-    pub folders: Vec<ListedFolder<'a>>,
-}
-
-/// An exchange. `sent` and `received` count envelopes.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct LoggedExchange<'a> {
-    pub begun: Timestamp,
-    pub ended: Timestamp,
-    pub device: Option<DeviceId>,
-    pub peer: String,
-    pub transport: Transport,
-    pub sent: usize,
-    pub received: usize,
-    pub outcome: ExchangeEnd,
-    pub reason: Option<&'a DisconnectReason>,
-    pub reason_text: Option<String>,
 }
 
 /// An exchange with devices and folders. The numbers count envelopes.

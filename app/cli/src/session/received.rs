@@ -3,11 +3,7 @@
 use muster_model::{
     control::fold::RejectReason, ids::WorkspaceId, rights::Permission, workspace::Workspace,
 };
-use muster_sync::node::{
-    command::FolderSummary,
-    exchanges::Transport,
-    state::{NodeState, SyncedWorkspace},
-};
+use muster_sync::node::state::NodeState;
 use muster_view::text::{late, news};
 
 use super::CliSession;
@@ -56,22 +52,6 @@ impl CliSession {
                 .workspaces
                 .get(&workspace)
                 .is_some_and(|it| !it.workspace.is_provisional)
-    }
-
-    /// Returns the numbers of changes that went through folders since the session was opened.
-    pub(crate) fn folder_summary(&self, synced: &SyncedWorkspace) -> FolderSummary {
-        let initial = self.initial_state.workspaces.get(&synced.workspace.id);
-        let mut summary = FolderSummary::default();
-        for exchange in synced.sync.exchanges.iter().filter(|it| it.transport == Transport::Folder)
-        {
-            // The log merges exchanges that follow each other closely, so an entry may have grown.
-            let mut known = initial.into_iter().flat_map(|it| it.sync.exchanges.iter());
-            let known =
-                known.find(|it| it.transport == Transport::Folder && it.begun == exchange.begun);
-            summary.received += exchange.received.saturating_sub(known.map_or(0, |it| it.received));
-            summary.sent += exchange.sent.saturating_sub(known.map_or(0, |it| it.sent));
-        }
-        summary
     }
 
     /// Returns warnings about the effects of the changes that were received since the state `before`.

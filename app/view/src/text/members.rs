@@ -5,10 +5,7 @@ use muster_model::{
     time::Timestamp,
     workspace::{Invite, JoinRequest, Member, Workspace},
 };
-use muster_sync::node::{
-    exchanges::Transport,
-    state::{PeerDevice, SyncState},
-};
+use muster_sync::node::state::{PeerDevice, SyncState, Transport};
 use muster_system::local_time;
 
 use crate::text::{i18n::tr, labels, recording};
@@ -46,14 +43,12 @@ pub fn describe_presence(
 }
 
 /// Returns the label of a transport.
-pub fn transport_label(transport: Transport) -> &'static str {
+fn transport_label(transport: Transport) -> &'static str {
     match transport {
         Transport::ThisMachine => tr!("people-way-this-machine"),
         Transport::SameNetwork => tr!("people-way-same-network"),
         Transport::Direct => tr!("people-way-direct"),
         Transport::Relay => tr!("people-way-relay"),
-        Transport::Bundle => tr!("people-way-bundle"),
-        Transport::Folder => tr!("people-way-folder"),
     }
 }
 

@@ -16,12 +16,9 @@ use crate::{
         self,
         icon::{self, Icon},
     },
-    widgets::{Button, card, layout, list, section, text},
+    widgets::{Button, card, layout, section, text},
 };
 use data::ExchangePage;
-
-/// Number of exchanges that the log lists at first.
-const MAX_LOG_LINES: usize = 8;
 
 /// Input on Sync and backup.
 #[derive(Debug, Default)]
@@ -35,7 +32,7 @@ pub struct ExchangeDraft {
 /// Draws the page. `why_not_sync` is set while an exchange is running.
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, why_not_sync: Option<&str>) {
     let Some(synced) = cx.synced_workspace() else { return };
-    let page = ExchangePage::new(synced, cx.now);
+    let page = ExchangePage::new(synced);
     layout::column(ui, theme::WIDE, |ui| {
         layout::title_with_controls(ui, Screen::Exchange.title(), |ui| {
             let why_not = why_not_sync.or(WindowCommand::SyncNow.why_not(cx.state, cx.node_state));
@@ -64,7 +61,6 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, why_not_sync: Option<&s
         draw_topic(ui, tr!("people-folders"), |ui| folders::ui(ui, cx));
         draw_topic(ui, tr!("people-network"), |ui| network::ui(ui, cx, &page));
         draw_topic(ui, tr!("people-by-file"), |ui| draw_file_exchange(ui, cx));
-        draw_log(ui, &page);
         draw_notes(ui, &page);
     });
     recovery::draw_dialog(ui, cx);
@@ -139,21 +135,6 @@ fn draw_file_exchange(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         }
     });
     text::small(ui, tr!("people-by-file-about"));
-}
-
-/// Draws the log of exchanges with other devices.
-fn draw_log(ui: &mut Ui, page: &ExchangePage) {
-    if page.exchanges.is_empty() {
-        return;
-    }
-    section(ui, tr!("people-log"), |ui| {
-        list::shortened(ui, tr!("people-log"), &page.exchanges, MAX_LOG_LINES, |ui, exchange| {
-            ui.horizontal_wrapped(|ui| {
-                text::body(ui, &exchange.description);
-                text::small(ui, &exchange.time);
-            });
-        });
-    });
 }
 
 /// Draws warnings about the workspace.

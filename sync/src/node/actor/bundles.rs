@@ -42,7 +42,7 @@ impl NodeActor {
             }
             BundleImportMode::Apply => {
                 let mut summary = open.write(|it| Ok(it.import_records(&opened.records)?))?;
-                open.log_bundle(0, summary.new);
+                open.note_bundle();
                 // The imported answers are processed first: whether one refers to a file decides which quota applies to
                 // it.
                 open.process_changes();

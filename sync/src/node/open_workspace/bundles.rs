@@ -11,13 +11,17 @@ use crate::{
     node::{
         clock,
         command::{CommandError, ExportedFile},
-        delivery,
-        exchanges::{ExchangeOutcome, ExchangeRecord, Transport},
+        delivery, local_values,
     },
     receipt::Receipt,
     replica::{BundleSender, BundleSummary, ReplyReason},
     wire::DisconnectReason,
 };
+
+/// Name of the local value with the time at which a bundle was last exported or imported.
+const LAST_BUNDLE: &str = "last-bundle";
+/// Time for which a bundle or a connection indicates how this device syncs.
+const RECENT_MS: u64 = 30 * 24 * 3_600_000;
 
 impl OpenWorkspace {
     /// Packs everything, or what `recipient` isn't known to have, for all members' devices or under a passphrase. A
@@ -39,7 +43,7 @@ impl OpenWorkspace {
         let packed = self.files.pack_files(known.as_ref());
         let bundle = self.replica.pack_bundle(known.as_ref(), passphrase, clock::now(), &packed)?;
         let (bytes, envelopes) = bundle;
-        self.log_bundle(envelopes, 0);
+        self.note_bundle();
         let (files, left_out) = (packed.files.len(), packed.left_out);
         let (is_partial, submissions) = (known.is_some(), self.submissions_in_bundle(recipient));
         Ok(ExportedFile { bytes, envelopes, files, left_out, is_partial, submissions })
@@ -52,8 +56,8 @@ impl OpenWorkspace {
     ) -> Result<Vec<u8>, CommandError> {
         self.write_due_operations()?;
         let files = self.files.pack_files(None).files;
-        let (bundle, envelopes) = self.replica.pack_for_device(device, clock::now(), &files)?;
-        self.log_bundle(envelopes, 0);
+        let bundle = self.replica.pack_for_device(device, clock::now(), &files)?;
+        self.note_bundle();
         Ok(bundle)
     }
 
@@ -102,11 +106,30 @@ impl OpenWorkspace {
         self.is_removed()
     }
 
-    /// Logs the exchange by a bundle that was exported or imported.
-    pub(in crate::node) fn log_bundle(&mut self, sent: usize, received: usize) {
-        let mut exchange = ExchangeRecord::new(clock::now());
-        exchange.count_envelopes(exchange.begun, sent, received);
-        let (transport, outcome) = (Transport::Bundle, ExchangeOutcome::Equal);
-        self.log_exchange(ExchangeRecord { transport, outcome, ..exchange });
+    /// Records that a bundle was exported or imported.
+    pub(in crate::node) fn note_bundle(&mut self) {
+        if self.read_only.is_some() {
+            return;
+        }
+        self.last_bundle = Some(clock::now());
+        if let Err(err) =
+            local_values::write_value(&mut self.replica, LAST_BUNDLE, &self.last_bundle)
+        {
+            tracing::warn!(%err, "the time of the last bundle could not be stored");
+        }
+        self.has_changed = true;
+    }
+
+    pub(super) fn read_last_bundle(&mut self) -> Result<(), CommandError> {
+        self.last_bundle = local_values::read_value(&mut self.replica, LAST_BUNDLE)?;
+        Ok(())
+    }
+
+    /// Returns whether bundles were used lately, and the network wasn't.
+    pub(super) fn relies_on_bundles(&self) -> bool {
+        let since = clock::now().0.saturating_sub(RECENT_MS);
+        self.last_bundle.is_some_and(|it| it.0 >= since)
+            && self.links.is_empty()
+            && self.last_seen.values().all(|it| it.at.0 < since)
     }
 }

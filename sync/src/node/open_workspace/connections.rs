@@ -17,14 +17,13 @@ use crate::{
     engine::{
         files::FileInput,
         peers::{DialledBy, PeerAction, PeerInput},
-        session::{ProtocolViolation, SessionAction, SessionInput, SyncSession},
+        session::{PeerProgress, ProtocolViolation, SessionAction, SessionInput, SyncSession},
     },
     net::{ConnectionPath, IncomingConnection, NetError, PeerConnection},
     node::{
         clock,
         command::DeviceAddress,
         context::{NetworkEvent, NodeContext},
-        exchanges::{ConnectionEnd, ExchangeOutcome, ExchangeRecord},
         local_values, randomness,
         state::NodeEvent,
     },
@@ -47,8 +46,6 @@ pub(super) struct PeerLink {
     pub(super) path: ConnectionPath,
     /// Whether at least one sync round has finished on this connection.
     pub(super) has_finished_round: bool,
-    /// Current exchange, which isn't in the log of exchanges yet.
-    pub(super) exchange: Option<ExchangeRecord>,
     /// Tells the task of the connection to close it, with the reason.
     close_reason: oneshot::Sender<DisconnectReason>,
 }
@@ -58,11 +55,28 @@ impl PeerLink {
     pub(super) fn is_idle(&self) -> bool {
         self.has_finished_round && self.session.is_idle()
     }
+}
 
-    pub(super) fn count_envelopes(&mut self, sent: usize, received: usize) {
-        let now = clock::now();
-        let exchange = self.exchange.get_or_insert_with(|| ExchangeRecord::new(now));
-        exchange.count_envelopes(now, sent, received);
+/// Side that closed a connection, with the reason.
+#[derive(Debug, Clone, PartialEq, Eq)]
+enum ConnectionEnd {
+    /// The peer closed it with this reason. `None` if it broke, or the peer gave no reason.
+    Theirs(Option<DisconnectReason>),
+    /// This device closed it.
+    Ours(DisconnectReason),
+}
+
+impl ConnectionEnd {
+    /// Returns whether the connection ended by accident: it broke, or one side was too slow.
+    fn is_failure(&self) -> bool {
+        let (Self::Theirs(Some(reason)) | Self::Ours(reason)) = self else { return true };
+        matches!(reason, DisconnectReason::Silent | DisconnectReason::Slow)
+    }
+
+    /// Returns whether the connection failed while the two replicas were known to differ. If they were equal, the peer
+    /// probably just quit without giving a reason, and nothing is lost.
+    fn interrupts_exchange(&self, peer: Option<PeerProgress>) -> bool {
+        self.is_failure() && peer.is_some_and(|it| !it.has_everything)
     }
 }
 
@@ -93,7 +107,6 @@ impl OpenWorkspace {
                     return self.handle_peer_input(PeerInput::DialNow(endpoint));
                 }
                 if reason.is_some() {
-                    self.log_refused_dial(&endpoint, &ConnectionEnd::Theirs(reason.clone()));
                     self.note_disconnect_reason(endpoint, reason);
                     self.has_changed = true;
                 }
@@ -162,7 +175,6 @@ impl OpenWorkspace {
             frames,
             path: connection.connection_path(),
             has_finished_round: false,
-            exchange: Some(ExchangeRecord::new(clock::now())),
             close_reason,
         };
         self.links.insert(link_id, link);
@@ -196,12 +208,9 @@ impl OpenWorkspace {
     fn remove_connection(&mut self, link_id: LinkId, end: &ConnectionEnd) {
         let Some(endpoint) = self.links.get(&link_id).map(|it| it.endpoint) else { return };
         self.note_final_holdings(&endpoint);
-        let Some(mut link) = self.links.remove(&link_id) else { return };
+        let Some(link) = self.links.remove(&link_id) else { return };
         let reason = if let ConnectionEnd::Theirs(reason) = end { reason.as_ref() } else { None };
         let introduces = self.plan_introduction(endpoint, reason);
-        if !introduces {
-            self.log_finished(&mut link, end);
-        }
         let progress = link.session.peer_progress(self.replica.index());
         if !link.is_idle() && !progress.is_some_and(|it| it.has_everything) {
             self.pending_replies.note_unfinished_exchange();
@@ -390,7 +399,6 @@ impl OpenWorkspace {
             SessionAction::Send(message) => {
                 let records = message.count_records();
                 if records > 0 {
-                    link.count_envelopes(records, 0);
                     self.pending_replies.note_transfer(now, 0, records);
                 }
                 self.send_message(link_id, &message);
@@ -410,13 +418,6 @@ impl OpenWorkspace {
                 self.unstored_records.extend(records.into_iter().map(|it| (link_id, it)));
             }
             SessionAction::PeerProgressed(progress) => {
-                if let Some(exchange) = &mut link.exchange {
-                    exchange.outcome = if progress.has_everything {
-                        ExchangeOutcome::Equal
-                    } else {
-                        ExchangeOutcome::Incomplete
-                    };
-                }
                 let endpoint = link.endpoint;
                 self.note_progress(&endpoint, progress);
                 self.has_changed = true;
@@ -494,4 +495,25 @@ async fn forward_frames(
     // The half that ends first ends the connection.
     let reason = tokio::select! { () = sending => None, reason = receiving => reason };
     context.send_network_event(id, NetworkEvent::Disconnected(link_id, reason)).await;
+}
+
+#[cfg(test)]
+mod tests {
+    use muster_model::version::Version;
+
+    use super::*;
+
+    #[test]
+    fn a_peer_that_leaves_when_it_has_everything_interrupts_nothing() {
+        let broken = ConnectionEnd::Theirs(None);
+        let peer = |has_everything| {
+            Some(PeerProgress { has_everything, lacks: 0, version: Version::CURRENT })
+        };
+        assert!(broken.interrupts_exchange(peer(false)));
+        // Its last acknowledgement was still on the way.
+        assert!(!broken.interrupts_exchange(peer(true)));
+        assert!(!broken.interrupts_exchange(None), "nothing was exchanged yet");
+        let refused = ConnectionEnd::Theirs(Some(DisconnectReason::Removed));
+        assert!(!refused.interrupts_exchange(peer(false)));
+    }
 }

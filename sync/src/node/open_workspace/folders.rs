@@ -23,7 +23,6 @@ use crate::{
     node::{
         clock,
         command::{CommandError, FolderSummary},
-        exchanges::{ExchangeOutcome, ExchangeRecord, Transport},
         local_values,
         state::{FolderStatus, NodeEvent},
     },
@@ -307,7 +306,7 @@ impl OpenWorkspace {
         sync.plan(&mut self.replica, &attachments(&self.files), urgency, clock::now())
     }
 
-    /// Ends a turn with the folder at `path`: stores what is known of it, and logs the exchange.
+    /// Ends a turn with the folder at `path`: stores what is known of it, and counts the envelopes.
     pub(in crate::node) fn end_folder_turn(
         &mut self,
         path: &Path,
@@ -322,12 +321,9 @@ impl OpenWorkspace {
             local_values::write_bytes(&mut self.replica, &value_name(path), &bytes)?;
             folder.stored = Some(blake3::hash(&bytes));
         }
-        if summary != FolderSummary::default() {
-            let mut exchange = ExchangeRecord::new(clock::now());
-            exchange.count_envelopes(exchange.begun, summary.sent, summary.received);
-            let (transport, outcome) = (Transport::Folder, ExchangeOutcome::Equal);
-            self.log_exchange(ExchangeRecord { transport, outcome, ..exchange });
-        }
+        let totals = &mut self.folder_totals;
+        totals.received = totals.received.saturating_add(summary.received);
+        totals.sent = totals.sent.saturating_add(summary.sent);
         Ok(())
     }
 

@@ -145,9 +145,8 @@ impl OpenWorkspace {
                 new_ids.iter().copied().filter(is_from_elsewhere).collect();
             let received = new_ids.len().saturating_sub(to_push.len());
             if received > 0
-                && let Some(peer_link) = self.links.get_mut(&link)
+                && let Some(peer_link) = self.links.get(&link)
             {
-                peer_link.count_envelopes(0, received);
                 let endpoint = peer_link.endpoint;
                 if let Some(from) = self.member_device(&endpoint) {
                     let workspace = self.id();

@@ -1,18 +1,15 @@
 //! Model of Sync and backup, and the findings that it shares with the status line.
 
-use muster_model::{time::Timestamp, workspace::Workspace};
+use muster_model::workspace::Workspace;
 use muster_sync::node::{
     command::{DeviceAddress, NetworkMode, RelayStatus},
-    exchanges::{ExchangeOutcome, ExchangeRecord, Transport},
     state::{SyncState, SyncedWorkspace},
 };
 use muster_view::text::{
     advice::{self, Advice},
     explain, folder,
     i18n::tr,
-    labels, marked_devices,
-    members::transport_label,
-    network_mode,
+    labels, marked_devices, network_mode,
     safety::{SafetyFinding, WorkspaceSafety},
     screen::Screen,
 };
@@ -41,22 +38,11 @@ pub struct ExchangePage {
     pub address: Option<String>,
     /// Reason why other devices can't connect to this one, if so.
     pub unreachable: Option<&'static str>,
-    /// Exchanges of the last 30 days, the latest first.
-    pub exchanges: Vec<ExchangeLine>,
-}
-
-/// An exchange, as the log shows it.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ExchangeLine {
-    /// Time since the exchange, in words.
-    pub time: String,
-    /// Other device, number of changes, and result.
-    pub description: String,
 }
 
 impl ExchangePage {
     /// Collects the content of the page.
-    pub fn new(synced: &SyncedWorkspace, now: Timestamp) -> Self {
+    pub fn new(synced: &SyncedWorkspace) -> Self {
         let (workspace, sync) = (synced.workspace.as_ref(), &synced.sync);
         let urgency = if workspace.is_only_on_this_device() {
             Urgency::Hint
@@ -81,11 +67,6 @@ impl ExchangePage {
             relay_status: sync.relay_status,
             address: sync.address.as_ref().map(DeviceAddress::to_string),
             unreachable: sync_status::why_unreachable(sync),
-            exchanges: sync
-                .exchanges
-                .iter()
-                .map(|it| ExchangeLine::new(workspace, it, now))
-                .collect(),
         }
     }
 }
@@ -165,42 +146,6 @@ fn describe_own_changes(workspace: &Workspace, sync: &SyncState) -> String {
             };
             format!("{changes} {when}")
         }
-    }
-}
-
-impl ExchangeLine {
-    fn new(workspace: &Workspace, exchange: &ExchangeRecord, now: Timestamp) -> Self {
-        let with = match exchange.device {
-            Some(device) => {
-                format!(
-                    "{}, {}",
-                    labels::device_name(workspace, Some(device)),
-                    transport_label(exchange.transport)
-                )
-            }
-            None if exchange.transport == Transport::Folder => {
-                tr!("people-exchange-folder").to_owned()
-            }
-            None => tr!("people-exchange-bundle").to_owned(),
-        };
-        let outcome = match &exchange.outcome {
-            ExchangeOutcome::Equal if exchange.device.is_none() => None,
-            ExchangeOutcome::Equal => Some(tr!("people-exchange-equal").to_owned()),
-            ExchangeOutcome::Incomplete => Some(tr!("people-exchange-partly").to_owned()),
-            ExchangeOutcome::RefusedByPeer(cut) => {
-                Some(advice::on_disconnect(tr!("people-exchange-other"), cut).headline)
-            }
-            ExchangeOutcome::RefusedHere(cut) => Some(tr!(
-                "people-exchange-hung-up",
-                why = advice::headlines::disconnect_headline(cut)
-            )),
-        };
-        let mut description =
-            tr!("people-exchange", with = with, n = exchange.received, sent = exchange.sent);
-        if let Some(outcome) = outcome {
-            description = format!("{description} · {outcome}");
-        }
-        Self { time: sync_status::format_ago(exchange.ended, now), description }
     }
 }
 

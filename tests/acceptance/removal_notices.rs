@@ -1,53 +1,6 @@
-//! The log of synchronisations, and the reasons why a peer refused one.
+//! A removed device learns of its removal, from a bundle or over the network.
 
-use serde_json::{Value, json};
-
-use crate::devices::{Device, Team};
-
-fn last_exchange(device: &Device) -> Value {
-    device.json(&["--offline", "log"])["exchanges"][0].clone()
-}
-
-#[test]
-fn both_devices_log_a_synchronisation_with_its_route_and_counts() {
-    let team = Team::new(&[]);
-    let Team { ana, ben, .. } = &team;
-    ben.ok(&["--offline", "answer", "staffing.capacity", "2", "--note", "by hand"]);
-    {
-        let online = ana.serve();
-        ben.sync_to(&online);
-    }
-    let output = last_exchange(ben);
-    assert_eq!(output["peer"], json!("Ana"));
-    assert_eq!(output["transport"], json!("this-machine"));
-    assert_eq!(output["outcome"], json!("equal"));
-    assert!(output["sent"].as_u64().is_some_and(|it| it > 0), "{output}");
-    let text = ben.ok(&["--offline", "log", "--with", "Ana"]);
-    assert!(text.contains("both are up to date"), "{text}");
-    let all = ben.json(&["--offline", "log", "--with", "Cleo"]);
-    let is_cleo = |it: &Value| it["peer"] == json!("Cleo");
-    assert!(all["exchanges"].as_array().is_some_and(|it| it.iter().all(is_cleo)), "{all}");
-}
-
-#[test]
-fn bundles_are_logged_too() {
-    let team = Team::new(&[]);
-    let Team { ana, ben, .. } = &team;
-    ana.ok(&["--offline", "answer", "staffing.capacity", "2", "--note", "by stick"]);
-    let file = ana.dir.join("for-all.bundle");
-    let file = file.to_str().unwrap();
-    ana.ok(&["--offline", "bundle", "export", file]);
-    ben.ok(&["--offline", "bundle", "import", file]);
-    let (export, import) = (last_exchange(ana), last_exchange(ben));
-    for exchange in [&export, &import] {
-        assert_eq!(
-            (&exchange["transport"], &exchange["peer"]),
-            (&json!("bundle"), &json!("a bundle"))
-        );
-    }
-    assert!(export["sent"].as_u64().is_some_and(|it| it > 0), "{export}");
-    assert!(import["received"].as_u64().is_some_and(|it| it > 0), "{import}");
-}
+use crate::devices::Team;
 
 #[test]
 fn a_revoked_device_learns_of_its_revocation_from_a_bundle_for_other_devices() {
@@ -91,11 +44,6 @@ fn a_removed_member_gets_an_explanation_and_advice() {
     assert_eq!(output.code, 1, "{output:?}");
     assert!(output.err.contains("Ana's device reports that this device was removed"), "{output:?}");
     assert!(output.err.contains("stays readable"), "{output:?}");
-    // Earlier exchanges may be listed with the same time.
-    let log = ben.json(&["--offline", "log"]);
-    let exchanges = log["exchanges"].as_array().unwrap();
-    let refused = exchanges.iter().find(|it| it["outcome"] == "turned-away");
-    assert_eq!(refused.map(|it| &it["reason"]), Some(&json!("removed")), "{log}");
     // The refusal is printed each time, also without an address.
     let without_address = ben.run(&["--bind", "127.0.0.1", "sync"]);
     assert!(
