@@ -35,7 +35,6 @@ mod open_review;
 mod record_answers;
 mod remove_review;
 mod rename;
-mod run_exercise;
 mod set_due;
 mod sign_off;
 mod submit_answers;
@@ -78,7 +77,6 @@ pub use self::{
     },
     remove_review::{RemoveReview, RestoreReview},
     rename::{Corrections, Rename},
-    run_exercise::{EndExercise, MarkTested, NoteDecision, StartExercise},
     set_due::SetDue,
     sign_off::{AskToSign, SignOff},
     submit_answers::SubmitAnswers,

@@ -64,7 +64,6 @@ pub mod crosswalk;
 pub mod derived;
 pub mod document;
 pub mod edit;
-pub mod exercise;
 pub mod findings;
 pub mod intent;
 pub mod jobs;

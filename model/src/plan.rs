@@ -38,21 +38,8 @@ pub enum ActionOrigin {
     Gap(NodeId),
     /// Respondents disagree on a question.
     Disagreement(NodeId),
-    /// A finding outside of an exercise, such as from an audit.
+    /// A finding, such as from an audit or an exercise.
     Finding(String),
-    /// A tabletop exercise with this scenario. The action is its record: the comments are the decisions.
-    Exercise(String),
-    /// A finding of a tabletop exercise.
-    ExerciseFinding(LinkedFinding),
-}
-
-/// A finding with the exercise in which it was made.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
-pub struct LinkedFinding {
-    /// Action that records the exercise.
-    pub exercise: ActionId,
-    /// Text of the finding; may be empty.
-    pub text: String,
 }
 
 /// The finding of a review that an action addresses.
@@ -68,25 +55,15 @@ impl ActionOrigin {
     pub fn node(&self) -> Option<&NodeId> {
         match self {
             Self::Gap(node) | Self::Disagreement(node) => Some(node),
-            Self::Finding(_) | Self::Exercise(_) | Self::ExerciseFinding(_) => None,
+            Self::Finding(_) => None,
         }
     }
 
     /// Returns the text of a finding; `None` for other origins.
     pub fn finding_text(&self) -> Option<&str> {
         match self {
-            Self::Finding(text) | Self::ExerciseFinding(LinkedFinding { text, .. }) => Some(text),
-            Self::Gap(_) | Self::Disagreement(_) | Self::Exercise(_) => None,
-        }
-    }
-
-    /// Replaces the text of a finding, and keeps its exercise. Other origins stay unchanged.
-    #[must_use]
-    pub fn with_finding_text(self, text: String) -> Self {
-        match self {
-            Self::Finding(_) => Self::Finding(text),
-            Self::ExerciseFinding(it) => Self::ExerciseFinding(LinkedFinding { text, ..it }),
-            Self::Gap(_) | Self::Disagreement(_) | Self::Exercise(_) => self,
+            Self::Finding(text) => Some(text),
+            Self::Gap(_) | Self::Disagreement(_) => None,
         }
     }
 }
@@ -293,12 +270,9 @@ impl ActionEntry {
                     text.chars().count() <= MAX_TITLE && !text.chars().any(char::is_control);
                 if is_valid { Ok(()) } else { Err(PlanError::BadTitle) }
             }
-            Self::Description(text)
-            | Self::Origin(Some(
-                ActionOrigin::Finding(text)
-                | ActionOrigin::Exercise(text)
-                | ActionOrigin::ExerciseFinding(LinkedFinding { text, .. }),
-            )) => check_length(text),
+            Self::Description(text) | Self::Origin(Some(ActionOrigin::Finding(text))) => {
+                check_length(text)
+            }
             Self::Owner(Some(ActionAssignee::Named(name))) => {
                 let is_valid = !name.trim().is_empty()
                     && name.chars().count() <= MAX_TITLE
@@ -638,11 +612,9 @@ pub struct ActionPlan {
 }
 
 impl ActionPlan {
-    /// Returns the actions without routines and the records of exercises.
+    /// Returns the actions without routines.
     pub fn work(&self) -> impl Iterator<Item = &Action> {
-        self.actions.values().filter(|it| {
-            it.routine.is_none() && !matches!(it.origin, Some(ActionOrigin::Exercise(_)))
-        })
+        self.actions.values().filter(|it| it.routine.is_none())
     }
 
     /// Returns the currency of the costs; `None` if there is no cost, or several currencies.

@@ -211,23 +211,6 @@ pub enum Refusal {
     /// The recovery code would give the user nothing.
     OwnerAlready,
 
-    // Targets, actions and exercises.
-    /// An exercise hasn't ended yet.
-    ExerciseRunning {
-        /// Title of its action.
-        title: String,
-    },
-    /// The exercise has ended, or none was started.
-    NoRunningExercise,
-    /// An exercise is started without its participants.
-    NoParticipants,
-    /// A decision in an exercise has no text.
-    EmptyDecision,
-    /// The exercise has no decisions, so it has tested no answer.
-    NothingTested,
-    /// Answers can't be marked as tested after the reveal or the closing.
-    TestedTooLate,
-
     // Refusals from elsewhere.
     /// Message of another device or component, in English.
     Words(String),

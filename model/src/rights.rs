@@ -122,7 +122,7 @@ pub enum Permission {
     /// Replacing the recovery code by a new one.
     ReplaceRecoveryCode,
 
-    // Targets, actions and exercises.
+    // Targets and actions.
     /// Setting targets from this review on; `None` before the first review.
     SetTargets(Option<ReviewId>),
     /// Setting baselines and facts from this review on; `None` before the first review.
@@ -136,12 +136,6 @@ pub enum Permission {
     ChangePlan,
     /// Setting the status of an action to anything but dropped.
     ReportStatus(AssessmentId, ActionId),
-    /// Noting the findings of an exercise, and ending it.
-    LeadExercise,
-    /// Starting an exercise in a review. None may be running.
-    StartExercise(ReviewId),
-    /// Marking answers as tested by an exercise: those of a guest, or the user's own.
-    MarkTested(ReviewId, Option<MemberId>),
 }
 
 impl Workspace {
@@ -268,16 +262,14 @@ impl Workspace {
             }
             Permission::UseRecoveryCode => self.may_use_recovery_code(),
 
-            // Targets, actions and exercises.
+            // Targets and actions.
             Permission::SetTargets(review) => {
                 at_least(Role::Facilitator).and(self.check_targets_open(review))
             }
             Permission::SetBaselines(review) => {
                 at_least(Role::Facilitator).and(self.check_baselines_open(review))
             }
-            Permission::Judge | Permission::ChangePlan | Permission::LeadExercise => {
-                at_least(Role::Facilitator)
-            }
+            Permission::Judge | Permission::ChangePlan => at_least(Role::Facilitator),
             Permission::WriteFindings(review) => {
                 at_least(Role::Facilitator)?;
                 if self.review(review)?.hides_answers() {
@@ -289,8 +281,6 @@ impl Workspace {
             Permission::ReportStatus(assessment, action) => {
                 self.may_report_status(assessment, action)
             }
-            Permission::StartExercise(review) => self.may_start_exercise(review),
-            Permission::MarkTested(review, guest) => self.may_mark_tested(review, guest),
         }
     }
 

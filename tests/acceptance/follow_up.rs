@@ -62,19 +62,6 @@ fn concurrent_completions_of_a_routine_are_both_kept() {
 }
 
 #[test]
-fn an_exercise_completes_its_routine_only() {
-    let Team { ana, .. } = &Team::new(&[]);
-    for routine in ["exercise", "Restore"] {
-        ana.ok(&["action", "routine", "add", routine]);
-    }
-    ana.ok(&["exercise", "start", "ransomware", "--participants", "Ana"]);
-    ana.ok(&["exercise", "decide", "1", "Call the insurer"]);
-    ana.ok(&["exercise", "end"]);
-    let routines = &ana.json(&["action", "routine"])["routines"];
-    assert_eq!([0, 1].map(|it| routines[it]["history"].as_array().unwrap().len()), [1, 0]);
-}
-
-#[test]
 fn a_cost_returns_from_a_sheet_unless_it_is_ambiguous() {
     let Team { ana, .. } = &Team::new(&[]);
     ana.ok(&["action", "add", "Buy a lock", "--cost", "€1,200.50"]);

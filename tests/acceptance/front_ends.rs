@@ -6,6 +6,7 @@
 
 mod attribution;
 mod changes;
+mod exercise_record;
 mod table;
 mod window;
 

@@ -53,7 +53,6 @@ mod diagnostics;
 mod evidence;
 #[cfg(test)]
 #[cfg(test)]
-mod exercises;
 #[cfg(test)]
 mod export;
 #[cfg(test)]

@@ -143,7 +143,6 @@ const PAGES: &[Screen] = &[
     Screen::Frameworks,
     Screen::Collect,
     Screen::Conflicts,
-    Screen::Exercise,
 ];
 
 #[test]

@@ -20,7 +20,6 @@ mod delivery;
 mod discuss;
 mod discuss_grid;
 mod exchange;
-mod exercise;
 mod fake_node;
 mod finding;
 mod folders;

@@ -10,7 +10,6 @@ use std::path::PathBuf;
 
 use clap::{ArgGroup, Args, Subcommand, ValueEnum};
 use muster_model::{
-    exercise::Exercise,
     ids::{ActionId, EnvelopeId, NodeId},
     intent::{ChangeActions, CommentOnAction},
     plan::{
@@ -178,7 +177,7 @@ pub(super) struct AddAction {
     /// Question with the disagreement that it settles
     #[arg(long, value_name = "QUESTION")]
     question: Option<String>,
-    /// Finding that it addresses, from the exercise that is in progress if there is one
+    /// Finding that it addresses, such as from an audit or an exercise
     #[arg(long, value_name = "TEXT")]
     finding: Option<String>,
     #[command(flatten)]
@@ -324,7 +323,7 @@ impl PlanSession<'_> {
             (None, Some(it), _) => {
                 Some(ActionOrigin::Disagreement(find::question(framework, it)?.id.clone()))
             }
-            (None, None, Some(it)) => Some(self.finding_origin(it)),
+            (None, None, Some(it)) => Some(ActionOrigin::Finding(it.clone())),
             (None, None, None) => None,
         };
         let suggested = || origin.as_ref().map(|it| suggest_title(framework, review, it));
@@ -339,14 +338,6 @@ impl PlanSession<'_> {
         entries.extend(self.option_entries(&args.fields)?);
         self.save(id, entries, "added", out).await?;
         self.print_notes(&args.fields, out)
-    }
-
-    /// Returns the origin for a finding, which is linked to the exercise in progress if there is one.
-    fn finding_origin(&self, text: &str) -> ActionOrigin {
-        match Exercise::running(self.plan()) {
-            Some(it) => it.finding_origin(text),
-            None => ActionOrigin::Finding(text.to_owned()),
-        }
     }
 
     /// Prints the owner, and notes that a name is similar to a member's or that the due date has passed.

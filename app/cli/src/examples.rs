@@ -494,25 +494,6 @@ const EXAMPLES: &CommandExamples = &[
         ],
     ),
     ("action export", &[("Put the deadlines into a calendar", "muster action export plan.ics")]),
-    (
-        "exercise start",
-        &[(
-            "Start an exercise",
-            "muster exercise start ransomware --participants \"Ana, Ben, Eve (plant manager)\"",
-        )],
-    ),
-    (
-        "exercise decide",
-        &[("Note a decision in step 2", "muster exercise decide 2 \"Disconnect all sites\"")],
-    ),
-    (
-        "exercise confirm",
-        &[
-            ("Mark two answers as tested", "muster exercise confirm P6 P7"),
-            ("Mark a guest's answer as tested", "muster exercise confirm P7 --for Jana"),
-        ],
-    ),
-    ("exercise record", &[("Write the record", "muster exercise record exercise.pdf")]),
     ("conflicts keep", &[("Keep the second value", "muster conflicts keep S2 2")]),
     (
         "sync",

@@ -10,7 +10,6 @@ use std::{collections::BTreeSet, sync::Arc};
 
 use muster_formats::sheet;
 use muster_model::{
-    exercise::{Scenario, shipped_scenarios},
     framework::{
         Baseline, Cadence, Framework, LocalizedText, Node, ScaleOption, settings::AvailableTarget,
     },
@@ -31,7 +30,6 @@ pub(super) use self::exact::{
 };
 use muster_view::{
     review::assignment,
-    review::exercise::scenario_text,
     text::{i18n::tr, labels},
 };
 
@@ -541,14 +539,6 @@ pub(super) fn offered_routine<'a>(
         |it| match_any_word(&title(it), wanted),
         title,
     )
-}
-
-/// Finds the scenario of an exercise by its id, or by any word of its title.
-pub(super) fn scenario(wanted: &str) -> Result<&'static Scenario, Failure> {
-    let fits = |it: &&'static Scenario| {
-        match_name(&it.id, wanted).or_else(|| match_any_word(scenario_text(&it.title), wanted))
-    };
-    pick_match("scenario", wanted, shipped_scenarios().iter().collect(), fits, |it| it.id.clone())
 }
 
 /// Finds a framework by its id, the end of its id, its title, its hash, or a name with the version.

@@ -11,7 +11,7 @@ use super::{failure::Failure, json, language::LanguageOption, out::CliOutput};
 /// a name the command lists them.
 #[derive(Debug, clap::Args)]
 pub(super) struct GuideCommand {
-    /// Role for which the guide is written
+    /// Role or task for which the guide is written
     #[arg(value_name = "GUIDE", value_parser = guide_parser())]
     guide: Option<Guide>,
     #[command(flatten)]

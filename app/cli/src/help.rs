@@ -38,7 +38,7 @@ const GROUPS: [(&str, &[&str]); 7] = [
     ),
     ("Discuss", &["disagreement", "agree", "check", "comment", "conflicts"]),
     ("Result", &["result", "findings", "xray", "sign", "report", "compare"]),
-    ("Plan", &["gaps", "target", "action", "exercise"]),
+    ("Plan", &["gaps", "target", "action"]),
     (
         "Exchange and backup",
         &["folder", "sync", "serve", "network", "bundle", "restore", "erasure", "export"],

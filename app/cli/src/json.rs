@@ -48,7 +48,7 @@ macro_rules! outputs {
 
 outputs! {
     ActionSaved<'_>: "action add", "action set", "action close", "action remove";
-    PlanItemSaved<'_>: "action comment", "exercise start";
+    PlanItemSaved<'_>: "action comment";
     ActionsExported<'_>: "action export";
     ActionsImported<'_>: "action import";
     ActionList<'_>: "action list";
@@ -99,12 +99,7 @@ outputs! {
     EvidenceWritten<'_>: "evidence get";
     EvidenceList<'_>: "evidence list";
     EvidenceRemoved<'_>: "evidence remove";
-    AnswersTested<'_>: "exercise confirm";
-    DecisionNoted<'_>: "exercise decide";
-    ExerciseEnded<'_>: "exercise end";
-    ExerciseList<'_>: "exercise list";
-    FileWritten: "exercise record", "export";
-    ExerciseScenario<'_>: "exercise show";
+    FileWritten: "export";
     Judgement<'_>: "findings", "findings summary", "findings strength", "findings add",
         "findings change", "findings remove";
     FindingPlanned<'_>: "findings plan";

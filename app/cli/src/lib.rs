@@ -21,7 +21,6 @@ mod demo;
 mod erasure;
 mod evidence;
 mod examples;
-mod exercise;
 mod export;
 mod failure;
 mod files;
@@ -321,9 +320,6 @@ enum DataCommand {
     /// Plan actions and routines, each with an owner and a due date
     #[command(subcommand)]
     Action(action::ActionCommand),
-    /// Run a tabletop exercise, and mark answers as tested by it
-    #[command(subcommand)]
-    Exercise(exercise::ExerciseCommand),
     Disagreement(result::disagreement::DisagreementCommand),
     Conflicts(conflicts::ConflictsCommand),
     Sync(network::SyncCommand),
@@ -641,7 +637,6 @@ impl DataCommand {
             Self::Target(command) => command.run(session, out).await,
             Self::Gaps(command) => command.run(session, out),
             Self::Action(command) => command.run(session, out).await,
-            Self::Exercise(command) => command.run(session, out).await,
             Self::Disagreement(command) => command.run(session, out),
             Self::Conflicts(command) => command.run(session, out).await,
             Self::Sync(command) => command.run(session, out).await,
@@ -671,16 +666,9 @@ mod tests {
             let words: Vec<OsString> = line.split(' ').map(OsString::from).collect();
             parse(&words).map(|it| format!("{:?}", it.command))
         };
-        for group in [
-            "organisation",
-            "folder",
-            "members",
-            "review",
-            "action",
-            "evidence",
-            "exercise",
-            "framework",
-        ] {
+        for group in
+            ["organisation", "folder", "members", "review", "action", "evidence", "framework"]
+        {
             let group_alone = parsed(&format!("muster {group}")).unwrap();
             assert_eq!(group_alone, parsed(&format!("muster {group} list")).unwrap());
         }

@@ -74,7 +74,7 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
         }
         Refusal::NothingToExclude => "Without --with-answers, only the member is removed",
 
-        // Targets, actions and exercises.
+        // Targets and actions.
         Refusal::RoleTooLow(Permission::ChangePlan) => {
             "To propose something, comment on the action: `muster action comment ACTION \"WORDS\"`"
         }
@@ -82,12 +82,6 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
             "`muster review open TITLE` opens a review, which begins with what was set last"
         }
         Refusal::JudgedBeforeReveal => "Once all have answered, use `muster review end-collecting`",
-        Refusal::ExerciseRunning { .. } => {
-            "A facilitator or owner ends it with `muster exercise end`"
-        }
-        Refusal::NoRunningExercise | Refusal::NothingTested => {
-            "Start one with `muster exercise start`"
-        }
         _ => return None,
     })
 }

@@ -141,8 +141,6 @@ fn table_row(action: &ActionFacts) -> Vec<String> {
         Some(plan::ActionOrigin::Gap(node)) => ("gap", node.to_string()),
         Some(plan::ActionOrigin::Disagreement(node)) => ("disagreement", node.to_string()),
         Some(plan::ActionOrigin::Finding(text)) => ("finding", text.clone()),
-        Some(plan::ActionOrigin::ExerciseFinding(it)) => ("finding", it.text.clone()),
-        Some(plan::ActionOrigin::Exercise(scenario)) => ("exercise", scenario.clone()),
     };
     vec![
         action.id.to_string(),

@@ -15,7 +15,6 @@ mod counts;
 mod csv;
 pub mod document;
 mod docx;
-pub mod exercise;
 mod facts;
 mod html;
 mod issuer_code;

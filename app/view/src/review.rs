@@ -10,7 +10,6 @@ pub mod crosswalk_reading;
 pub mod dates;
 pub mod defaults;
 pub mod discussion;
-pub mod exercise;
 pub mod export;
 pub mod interview;
 pub(crate) mod mapping_memory;

@@ -6,7 +6,6 @@ mod cells;
 mod comments;
 pub mod data;
 mod dialogs;
-pub mod exercise;
 mod export;
 mod findings;
 pub mod form;
@@ -52,8 +51,6 @@ use targets::data::TargetsPage;
 pub struct Drafts {
     /// On Plan.
     pub page: PlanDraft,
-    /// On Exercises.
-    pub exercise: exercise::ExerciseDraft,
     update: update::UpdateDraft,
 }
 

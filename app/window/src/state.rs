@@ -106,8 +106,7 @@ impl WindowState {
 
     /// Returns whether the page fills the screen now.
     pub fn is_full_screen(&self) -> bool {
-        let can_fill_screen = matches!(self.screen, Screen::Discuss | Screen::Exercise);
-        self.full_screen && can_fill_screen && self.workspace.is_some()
+        self.full_screen && self.screen == Screen::Discuss && self.workspace.is_some()
     }
 
     /// Returns the folder for files of the workspace shown. They are deleted together with the workspace.

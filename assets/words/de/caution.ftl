@@ -99,7 +99,7 @@ caution-last-device = Es ist das einzige Gerät von { $name }
 caution-last-device-means = Wer erneut eingeladen wird, behält die bisherige Identität.
 caution-unverified-device = Seine Wörter: { $words }. { $advice }
 
-## Targets, actions and exercises
+## Targets and actions
 caution-signed = Der Durchgang ist freigegeben
 caution-signed-means = Er entfällt in allen Verläufen und Vergleichen. Antworten und Freigaben bleiben erhalten, und die Leitung kann ihn wiederherstellen.
 caution-later = Auf diesen Durchgang folgt „{ $title }“

@@ -58,7 +58,6 @@ plan-move-to = Zu Feststellung { $n } verschieben
 plan-moved = Verschoben
 plan-menu = Mehr
 plan-back = Zurück zum Plan
-plan-exercise = Übung durchführen
 plan-look-only = Sie haben nur Lesezugriff
 plan-status-only = Ihre Maßnahme: Sie können den Status ändern
 plan-conflict = Widersprüchliche Änderungen

@@ -298,7 +298,3 @@ reports-empty-section = Dieser Abschnitt hat keine Einträge.
 reports-level-reached = Erreichter Reifegrad
 reports-participants = Teilnehmende, alphabetisch
 reports-justifications = Eine Begründung erscheint, wo die Moderation sie zur vereinbarten Antwort festgehalten hat.
-reports-actions-exercises = { $n ->
-    [one] Die Liste enthält außerdem { $n } Übung.
-   *[other] Die Liste enthält außerdem { $n } Übungen.
-}

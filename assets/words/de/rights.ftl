@@ -61,16 +61,8 @@ rights-not-renewable = nur eine zurückgezogene Einladung, die weder aufgebrauch
 rights-former-member = { $name } ist bereits entfernt
 rights-owner-already = die Rolle ist schon Leitung
 
-## Targets, actions and exercises
+## Targets and actions
 
 rights-set-targets = nur Moderation und Leitung legen Ziele, Fragenauswahl und Kennzahlen fest
 rights-change-plan = nur Moderation und Leitung ändern den Plan; wer für eine Maßnahme zuständig ist, setzt ihren Status
-rights-lead-exercise = nur Moderation und Leitung führen Übungen durch; alle können Entscheidungen eintragen und eigene Antworten als geprüft kennzeichnen
-rights-mark-tested = nur Moderation und Leitung kennzeichnen Antworten von Gästen als geprüft
-rights-exercise-running = „{ $title }“ läuft noch
-rights-no-running-exercise = es läuft keine Übung
-rights-no-participants = zuerst die Teilnehmenden nennen
-rights-empty-decision = zuerst die Entscheidung eingeben
-rights-nothing-tested = keine Entscheidung ist notiert, also wurde keine Antwort erprobt
-rights-tested-too-late = in diesem Durchgang ändern sich Antworten nicht mehr: im nächsten lassen sie sich als geprüft kennzeichnen
 rights-correct-review = nur Moderation und Leitung können einen Durchgang berichtigen

@@ -130,8 +130,6 @@ words-status-on = { $status } am { $day }
 words-origin-gap = Lücke bei { $place }
 words-origin-disagreement = Abweichung bei { $place }
 words-origin-finding = Feststellung: { $text }
-words-origin-exercise-finding = Feststellung aus einer Übung
-words-origin-exercise = Übung
 
 words-only-english = Diese Einzelheiten gibt es nur auf Englisch
 words-day-hint = Datum

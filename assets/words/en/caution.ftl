@@ -99,7 +99,7 @@ caution-last-device = This is the only device of { $name }
 caution-last-device-means = A member who is invited again returns with the same identity.
 caution-unverified-device = Its words: { $words }. { $advice }
 
-## Targets, actions and exercises
+## Targets and actions
 caution-signed = The review is signed
 caution-signed-means = It leaves all trends and comparisons. Its answers and signatures are kept, and an owner can restore it.
 caution-later = “{ $title }” follows this review

@@ -10,9 +10,6 @@ help-answer = Your questions. Each level is a statement: choose the one that is 
 help-agree = Decide the questions whose answers are far apart or decide a tier. Dissent is kept and printed.
 help-conflicts = Values that were edited on two devices at once. All versions are kept until one is chosen.
 help-results = The page for the board. Reword its summary and findings, share it as a file, and finish the review.
-help-exercise =
-    Talk through a serious incident step by step. Record decisions and findings, and mark confirmed answers as tested.
-help-exercise-key-r = Show or hide a good response
 help-plan = The findings with their actions, and your routines. Click a value to change it; targets are under More.
 help-exchange = See whether your work is delivered and backed up, and choose the folders and networks that Muster may use. If the recovery code is lost, an owner can create a new one here.
 help-settings = Appearance, names, folders and networks. These settings apply to this device only.

@@ -58,7 +58,6 @@ plan-move-to = Move to finding { $n }
 plan-moved = Moved
 plan-menu = More
 plan-back = Back to the plan
-plan-exercise = Run an exercise
 plan-look-only = You have read-only access
 plan-status-only = Your action: you can set its status
 plan-conflict = Conflicting changes

@@ -295,7 +295,3 @@ reports-empty-section = This section has no entries.
 reports-level-reached = Level reached
 reports-participants = Participants, in alphabetical order
 reports-justifications = A justification is shown where a facilitator wrote one for the agreed answer.
-reports-actions-exercises = { $n ->
-    [one] The list also has { $n } exercise.
-   *[other] The list also has { $n } exercises.
-}

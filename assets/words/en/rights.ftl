@@ -61,16 +61,8 @@ rights-not-renewable = only a revoked invitation can be reactivated, unless it i
 rights-former-member = { $name } is removed already
 rights-owner-already = you are already an owner
 
-## Targets, actions and exercises
+## Targets and actions
 
 rights-set-targets = only facilitators and owners can set targets, baselines and counted numbers
 rights-change-plan = only facilitators and owners can edit the plan; the owner of an action can set its status
-rights-lead-exercise = only facilitators and owners lead exercises; you can add decisions, and mark your own answers as tested
-rights-mark-tested = only facilitators and owners can mark the answers of guests as tested
-rights-exercise-running = “{ $title }” is still in progress
-rights-no-running-exercise = no exercise is in progress
-rights-no-participants = enter the participants first
-rights-empty-decision = type the decision first
-rights-nothing-tested = no decision was recorded, so no answer was tested
-rights-tested-too-late = answers in this review can no longer be changed: mark them as tested in the next one
 rights-correct-review = only facilitators and owners can correct a review

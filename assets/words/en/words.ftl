@@ -93,8 +93,6 @@ words-status-on = { $status } on { $day }
 words-origin-gap = Gap in { $place }
 words-origin-disagreement = Disagreement about { $place }
 words-origin-finding = Finding: { $text }
-words-origin-exercise-finding = Finding of an exercise
-words-origin-exercise = Tabletop exercise
 
 words-only-english = These details are in English
 words-day-hint = Date

@@ -62,17 +62,6 @@ impl ActionRow {
     /// Returns the values that differ from the current `action`, or from the initial values if it is new.
     pub fn changes(&self, action: Option<&Action>) -> Vec<ActionEntry> {
         let mut entries = self.entries.clone();
-        // A sheet has only the text of a finding, so the action keeps its link to an exercise.
-        if let Some(linked @ ActionOrigin::ExerciseFinding(_)) =
-            action.and_then(|it| it.origin.as_ref())
-        {
-            for entry in &mut entries {
-                if let ActionEntry::Origin(Some(ActionOrigin::Finding(text))) = entry {
-                    let origin = linked.clone().with_finding_text(std::mem::take(text));
-                    *entry = ActionEntry::Origin(Some(origin));
-                }
-            }
-        }
         if self.is_undated
             && let Some(action) = action
         {
@@ -735,8 +724,8 @@ impl ActionReader<'_> {
 
     fn read_origin(&self) -> Result<Option<ActionEntry>, SheetProblem> {
         let Some(kind) = self.cell("origin").map(english_word) else { return Ok(None) };
-        if !["", "gap", "disagreement", "finding", "exercise"].contains(&kind.as_str()) {
-            let hint = "gap, disagreement, finding, exercise, or empty";
+        if !["", "gap", "disagreement", "finding"].contains(&kind.as_str()) {
+            let hint = "gap, disagreement, finding, or empty";
             return Err(self.cell_problem("origin", "this can't be understood", hint));
         }
         // An origin needs both its kind and its subject, so nothing changes without the column `origin_of`.
@@ -750,7 +739,6 @@ impl ActionReader<'_> {
             "gap" => Some(ActionOrigin::Gap(node()?)),
             "disagreement" => Some(ActionOrigin::Disagreement(node()?)),
             "finding" => Some(ActionOrigin::Finding(subject.to_owned())),
-            "exercise" => Some(ActionOrigin::Exercise(subject.to_owned())),
             _ => None,
         };
         Ok(Some(ActionEntry::Origin(origin)))

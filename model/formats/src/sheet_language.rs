@@ -75,7 +75,6 @@ const WORDS: GermanNames = &[
     ("gap", "Lücke"),
     ("disagreement", "Abweichung"),
     ("finding", "Feststellung"),
-    ("exercise", "Übung"),
 ];
 /// Columns whose cells contain [`WORDS`].
 const WORD_COLUMNS: [&str; 7] =

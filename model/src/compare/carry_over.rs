@@ -114,9 +114,7 @@ fn migrate_action(
             entry = ActionEntry::Origin(match origin {
                 ActionOrigin::Gap(id) => successor(id).map(ActionOrigin::Gap),
                 ActionOrigin::Disagreement(id) => successor(id).map(ActionOrigin::Disagreement),
-                ActionOrigin::Finding(_)
-                | ActionOrigin::Exercise(_)
-                | ActionOrigin::ExerciseFinding(_) => Some(origin.clone()),
+                ActionOrigin::Finding(_) => Some(origin.clone()),
             });
         } else if let ActionEntry::Routine(Some(routine)) = &mut entry
             && routine.figure.is_none()

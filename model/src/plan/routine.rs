@@ -4,7 +4,6 @@ use serde::{Deserialize, Serialize};
 
 use super::{Action, ActionEntry, ActionPlan, FollowUpKey, FollowUpValue, PlanError};
 use crate::{
-    exercise::asks_for_record,
     framework::{Cadence, FigureUnit, Framework, RoutineFigure},
     ids::{ActionId, NodeId},
     scoring::Exact,
@@ -59,12 +58,6 @@ pub struct Completion {
 }
 
 impl Action {
-    /// Returns whether it is a routine that an exercise completes.
-    pub fn is_exercise_routine(&self, framework: &Framework) -> bool {
-        let question = self.node.as_ref().and_then(|it| framework.node(it));
-        self.routine.is_some() && question.is_some_and(asks_for_record)
-    }
-
     /// Returns whether its subject is `question`, or shares an activity of the pack with it.
     pub fn covers(&self, framework: &Framework, question: &NodeId) -> bool {
         let is_shared =

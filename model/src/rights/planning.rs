@@ -1,9 +1,8 @@
-//! Rights over targets, baselines and facts, the action plan, and exercises.
+//! Rights over targets, baselines and facts, and the action plan.
 
 use super::Permission;
 use crate::{
     control::op::Role,
-    exercise::Exercise,
     framework::Framework,
     ids::{ActionId, AssessmentId, MemberId, ReviewId},
     plan::{Action, PlanError},
@@ -52,29 +51,5 @@ impl Workspace {
     ) -> Result<(), Refusal> {
         let is_own = self.action(assessment, action).is_ok_and(|it| it.is_assigned_to(self.me));
         if is_own { Ok(()) } else { self.may(Permission::ChangePlan) }
-    }
-
-    pub(super) fn may_start_exercise(&self, review: ReviewId) -> Result<(), Refusal> {
-        self.may(Permission::LeadExercise)?;
-        let plan = self.plans.get(&self.review(review)?.assessment);
-        match Exercise::running(plan.map(AsRef::as_ref)) {
-            Some(it) => Err(Refusal::ExerciseRunning { title: it.action.title.clone() }),
-            None => Ok(()),
-        }
-    }
-
-    pub(super) fn may_mark_tested(
-        &self,
-        review: ReviewId,
-        guest: Option<MemberId>,
-    ) -> Result<(), Refusal> {
-        if guest.is_some_and(|it| !self.may_record_for(it)) {
-            return Err(Refusal::RoleTooLow(Permission::MarkTested(review, guest)));
-        }
-        if self.my_role() == Some(Role::Observer) {
-            return Err(Refusal::RoleTooLow(Permission::Answer(review, None)));
-        }
-        let is_open = self.review(review)?.state == ReviewState::Open;
-        if is_open { Ok(()) } else { Err(Refusal::TestedTooLate) }
     }
 }

@@ -60,6 +60,12 @@ impl Window {
         self.0.run_ok();
     }
 
+    pub(super) fn go_to_question(&mut self, id: &str) {
+        self.go("Answer");
+        self.0.state_mut().state_mut().question = Some(id.parse().unwrap());
+        self.0.run_ok();
+    }
+
     pub(super) fn set_language(&mut self, locale: Locale) {
         self.0.state_mut().state_mut().system_locale.forced = Some(locale);
         self.0.run_ok();

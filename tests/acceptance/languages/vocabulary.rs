@@ -20,7 +20,7 @@ fn outdated_sentences(text: &str) -> Vec<String> {
         let words = sentence.split(|it: char| !it.is_alphabetic()).filter(|it| !it.is_empty());
         let words: Vec<&str> = words.collect();
         let line = format!(" {}", words.join(" "));
-        // Windows, rooms, findings and actions are closed; a review is finished.
+        // Windows, findings and actions are closed; a review is finished.
         let closes_review = words.windows(words.len().clamp(1, 5)).any(|near| {
             ["clos", "review"].iter().all(|stem| near.iter().any(|it| it.starts_with(stem)))
         });

@@ -158,8 +158,7 @@ fn action_entry_texts(entry: &ActionEntry) -> Vec<String> {
             Some(ActionOrigin::Gap(node) | ActionOrigin::Disagreement(node)) => {
                 vec![node.to_string()]
             }
-            Some(ActionOrigin::Finding(text) | ActionOrigin::Exercise(text)) => vec![text.clone()],
-            Some(ActionOrigin::ExerciseFinding(it)) => vec![it.text.clone()],
+            Some(ActionOrigin::Finding(text)) => vec![text.clone()],
             None => Vec::new(),
         },
         // The review is named by its title, which is tested elsewhere.

@@ -143,20 +143,3 @@ fn a_slide_without_content_is_left_out() {
     slide_with(&files, "No result");
     assert_eq!(files.keys().filter(|it| it.starts_with("ppt/slides/slide")).count(), 2);
 }
-
-#[test]
-fn exercises_are_not_counted_as_actions() {
-    let mut sample = full_review();
-    let assessment = sample.snapshot(FOUNDER).reviews[&sample.review].assessment;
-    let entries = [
-        ActionEntry::Title("Exercise: Ransomware".to_owned()),
-        ActionEntry::Origin(Some(ActionOrigin::Exercise("ransomware".to_owned()))),
-        ActionEntry::Status(ActionState::Done("2026-11-17".parse().unwrap())),
-    ];
-    let entries = entries.map(|it| (ActionId::from_bytes([9; 16]), it)).into();
-    sample.edit(FOUNDER, Edit::Plan { assessment, entries });
-    let files = presentation(&mut sample, &ReportOptions::default());
-    assert!(files.values().all(|it| !it.contains("Exercise: Ransomware")));
-    let text = sample.report_text(FOUNDER, ReportFormat::Markdown);
-    assert!(text.contains("2 actions: 1 done") && text.contains("also has 1 exercise."), "{text}");
-}

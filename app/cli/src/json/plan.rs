@@ -1,4 +1,4 @@
-//! JSON of the commands for targets, actions and exercises.
+//! JSON of the commands for targets and actions.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,7 +20,7 @@ use muster_view::{
 };
 use serde::Serialize;
 
-/// An action or exercise that was written to.
+/// An action that was written to.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct PlanItemSaved<'a> {
@@ -140,76 +140,6 @@ pub(crate) struct ActionDetails<'a> {
 pub(crate) struct FileWritten {
     pub file: String,
     pub bytes: usize,
-}
-
-/// A step of a scenario.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct ExerciseStep<'a> {
-    pub title: &'a str,
-    pub situation: &'a str,
-    pub question: &'a str,
-    /// Elements of a good response.
-    pub reaction: Vec<&'a str>,
-    pub tested_questions: &'a [NodeId],
-}
-
-/// A scenario for a tabletop exercise.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct ExerciseScenario<'a> {
-    pub id: &'a str,
-    pub title: &'a str,
-    pub summary: &'a str,
-    pub steps: Vec<ExerciseStep<'a>>,
-}
-
-/// An exercise that was started.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct ListedExercise<'a> {
-    pub id: ActionId,
-    pub title: &'a str,
-    pub scenario: &'a str,
-    pub day: Date,
-    pub running: bool,
-}
-
-/// The scenarios, and the exercises so far.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct ExerciseList<'a> {
-    pub scenarios: Vec<ExerciseScenario<'a>>,
-    pub exercises: Vec<ListedExercise<'a>>,
-}
-
-/// A decision in an exercise.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct DecisionNoted<'a> {
-    /// Number of the step, from 1.
-    pub step: usize,
-    /// Envelopes that were written.
-    pub saved: &'a [EnvelopeId],
-}
-
-/// An exercise that has ended.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct ExerciseEnded<'a> {
-    pub id: ActionId,
-    /// Questions whose answers it tried.
-    pub tried: BTreeSet<&'a NodeId>,
-    /// Envelopes that were written.
-    pub saved: &'a [EnvelopeId],
-}
-
-/// Answers that an exercise confirmed.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct AnswersTested<'a> {
-    pub confirmed: Vec<&'a NodeId>,
-    pub day: Date,
 }
 
 /// The gaps of a review, with advice.

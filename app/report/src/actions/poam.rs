@@ -166,8 +166,6 @@ fn remediation(action: &ActionFacts) -> Value {
 fn observation(action: &ActionFacts) -> Option<Value> {
     let (method, text) = match action.origin.as_ref()? {
         ActionOrigin::Finding(text) => ("TEST", text.clone()),
-        ActionOrigin::ExerciseFinding(it) => ("TEST", it.text.clone()),
-        ActionOrigin::Exercise(_) => ("TEST", action.title.clone()),
         ActionOrigin::Gap(_) | ActionOrigin::Disagreement(_) => ("INTERVIEW", action.about.clone()),
     };
     let observed_at = action.change_times.first().copied().unwrap_or_default();

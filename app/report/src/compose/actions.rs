@@ -52,13 +52,7 @@ fn overview(actions: &[ActionFacts], day: Date) -> Vec<Block> {
     if actions.is_empty() {
         return Vec::new();
     }
-    // Tabletop exercises are stored as actions of the plan, but aren't work to do.
-    let is_work = |it: &&ActionFacts| !matches!(it.origin, Some(ActionOrigin::Exercise(_)));
-    let all: Vec<&ActionFacts> = actions.iter().filter(is_work).collect();
-    let mut out = vec![Block::Text(count_actions(&all, day))];
-    if all.len() < actions.len() {
-        out.push(Block::Text(tr!("reports-actions-exercises", n = actions.len() - all.len())));
-    }
+    let mut out = vec![Block::Text(count_actions(actions, day))];
     let header = columns(&[
         ("", 6, CellAlign::End),
         (tr!("reports-action"), 50, CellAlign::Start),
@@ -118,7 +112,7 @@ fn history_blocks(action: &RecordedAction) -> Vec<Block> {
 }
 
 /// Counts `actions` by their state, and those that are overdue on `day`.
-fn count_actions(actions: &[&ActionFacts], day: Date) -> String {
+fn count_actions(actions: &[ActionFacts], day: Date) -> String {
     let closed = actions.iter().filter(|it| it.closed.is_some()).count();
     let overdue = actions.iter().filter(|it| it.overdue).count();
     let done = actions.iter().filter(|it| matches!(it.status, ActionState::Done(_))).count();
@@ -139,8 +133,6 @@ pub(crate) fn describe_action_origin(action: &ActionFacts) -> String {
         Some(ActionOrigin::Gap(_)) => tr!("reports-origin-gap").to_owned(),
         Some(ActionOrigin::Disagreement(_)) => tr!("reports-origin-disagreement").to_owned(),
         Some(ActionOrigin::Finding(text)) => tr!("reports-origin-finding", text = text),
-        Some(ActionOrigin::ExerciseFinding(it)) => labels::describe_exercise_finding(&it.text),
-        Some(ActionOrigin::Exercise(_)) => tr!("words-origin-exercise").to_owned(),
     }
 }
 

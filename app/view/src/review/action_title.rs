@@ -24,9 +24,7 @@ pub fn suggest_title(
             advice.unwrap_or_else(|| about(tr!("plan-close-gap"), node))
         }
         ActionOrigin::Disagreement(node) => about(tr!("plan-settle"), node),
-        ActionOrigin::Finding(_) | ActionOrigin::Exercise(_) | ActionOrigin::ExerciseFinding(_) => {
-            String::new()
-        }
+        ActionOrigin::Finding(_) => String::new(),
     })
 }
 

@@ -3,7 +3,7 @@
 
 use super::i18n::Locale;
 
-/// A guide, named after its reader.
+/// A guide, named after its reader or their task.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Guide {
     /// A member who answers their questions with Muster.
@@ -16,6 +16,8 @@ pub enum Guide {
     Consultant,
     /// A manager who reads, presents and signs results.
     Leader,
+    /// A person who leads a tabletop exercise.
+    Exercise,
     /// An administrator who runs a relay for the organisation.
     Relay,
 }
@@ -61,12 +63,13 @@ macro_rules! guide_files {
 
 impl Guide {
     /// Every guide.
-    pub const ALL: [Self; 6] = [
+    pub const ALL: [Self; 7] = [
         Self::Respondent,
         Self::Guest,
         Self::Facilitator,
         Self::Consultant,
         Self::Leader,
+        Self::Exercise,
         Self::Relay,
     ];
 
@@ -78,6 +81,7 @@ impl Guide {
             Self::Facilitator => "facilitator",
             Self::Consultant => "consultant",
             Self::Leader => "leader",
+            Self::Exercise => "exercise",
             Self::Relay => "relay",
         }
     }
@@ -89,6 +93,7 @@ impl Guide {
             Self::Facilitator => guide_files!(locale, "facilitator"),
             Self::Consultant => guide_files!(locale, "consultant"),
             Self::Leader => guide_files!(locale, "leader"),
+            Self::Exercise => guide_files!(locale, "exercise", text_only),
             Self::Relay => guide_files!(locale, "relay"),
         }
     }
@@ -129,12 +134,13 @@ mod tests {
     use crate::text::rich_text::{FormattedText, LineMarker};
 
     #[test]
-    fn each_guide_fits_on_a_page_and_has_numbered_steps() {
+    fn each_guide_is_short_and_has_numbered_steps() {
         for guide in Guide::ALL {
             for locale in [Locale::English, Locale::German] {
                 let name = guide.name();
                 assert!(guide.files(locale).markdown.starts_with("# "), "{name}");
-                assert!(guide.markdown(locale).len() < 2_500, "{name} is longer than a page");
+                let pages = if guide == Guide::Exercise { 3 } else { 1 };
+                assert!(guide.markdown(locale).len() < pages * 2_500, "{name} is too long");
                 let body = guide.body(locale);
                 let links_picture =
                     guide.files(locale).markdown.contains(&format!("]({name}.png)"));

@@ -30,7 +30,6 @@ pub fn page_help(screen: Screen) -> PageHelp {
         Screen::Conflicts => (tr!("help-conflicts"), "muster conflicts"),
         Screen::Result => (tr!("help-results"), "muster result"),
         Screen::Plan => (tr!("help-plan"), "muster action list"),
-        Screen::Exercise => (tr!("help-exercise"), "muster exercise list"),
         Screen::Exchange => (tr!("help-exchange"), "muster sync"),
         Screen::Settings => (tr!("help-settings"), ""),
     };
@@ -43,9 +42,6 @@ fn page_keys(screen: Screen) -> KeyHelp {
         Screen::Answer => answer_keys(),
         Screen::Discuss => agree_keys(),
         Screen::Plan => plan_keys(),
-        Screen::Exercise => {
-            vec![("F", tr!("help-agree-key-f")), ("R", tr!("help-exercise-key-r"))]
-        }
         Screen::Welcome
         | Screen::Home
         | Screen::Join

@@ -710,15 +710,7 @@ pub fn describe_origin(framework: &Framework, origin: &ActionOrigin) -> String {
             tr!("words-origin-disagreement", place = node_title(framework, node))
         }
         ActionOrigin::Finding(text) => tr!("words-origin-finding", text = text),
-        ActionOrigin::Exercise(_) => tr!("words-origin-exercise").to_owned(),
-        ActionOrigin::ExerciseFinding(it) => describe_exercise_finding(&it.text),
     }
-}
-
-/// Describes a finding of an exercise. Its `text` may be empty.
-pub fn describe_exercise_finding(text: &str) -> String {
-    let kind = tr!("words-origin-exercise-finding");
-    if text.is_empty() { kind.to_owned() } else { format!("{kind}: {text}") }
 }
 
 /// Returns the name of an action's owner.

@@ -131,14 +131,6 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::FormerMember { name } => return tr!("rights-former-member", name = name),
         Refusal::OwnerAlready => tr!("rights-owner-already"),
 
-        // Targets, actions and exercises.
-        Refusal::ExerciseRunning { title } => return tr!("rights-exercise-running", title = title),
-        Refusal::NoRunningExercise => tr!("rights-no-running-exercise"),
-        Refusal::NoParticipants => tr!("rights-no-participants"),
-        Refusal::EmptyDecision => tr!("rights-empty-decision"),
-        Refusal::NothingTested => tr!("rights-nothing-tested"),
-        Refusal::TestedTooLate => tr!("rights-tested-too-late"),
-
         // Refusals from elsewhere.
         Refusal::Words(text) => text,
     }
@@ -212,12 +204,10 @@ fn describe_role_needed(permission: Permission) -> &'static str {
         | Permission::UseRecoveryCode
         | Permission::ReplaceRecoveryCode => tr!("rights-manage-members"),
 
-        // Targets, actions and exercises.
+        // Targets and actions.
         Permission::SetTargets(_) | Permission::SetBaselines(_) => tr!("rights-set-targets"),
         Permission::Judge | Permission::WriteFindings(_) => tr!("brief-rights-judge"),
         Permission::ChangePlan | Permission::ReportStatus(..) => tr!("rights-change-plan"),
-        Permission::LeadExercise | Permission::StartExercise(_) => tr!("rights-lead-exercise"),
-        Permission::MarkTested(..) => tr!("rights-mark-tested"),
     }
 }
 

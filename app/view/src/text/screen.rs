@@ -28,8 +28,6 @@ pub enum Screen {
     Result,
     /// Next steps, targets and actions.
     Plan,
-    /// Tabletop exercises.
-    Exercise,
     /// The status, folders, backup, files and the network.
     Exchange,
     /// Appearance, names, folders and networks of this device.
@@ -38,14 +36,13 @@ pub enum Screen {
 
 impl Screen {
     /// Every page, in the order of the help and the manual page.
-    pub const ALL: [Self; 14] = [
+    pub const ALL: [Self; 13] = [
         Self::Home,
         Self::Collect,
         Self::Answer,
         Self::Discuss,
         Self::Result,
         Self::Plan,
-        Self::Exercise,
         Self::Exchange,
         Self::Conflicts,
         Self::NewReview,
@@ -69,7 +66,6 @@ impl Screen {
             Self::Conflicts => tr!("command-page-conflicts"),
             Self::Result => tr!("command-page-results"),
             Self::Plan => tr!("command-page-plan"),
-            Self::Exercise => tr!("command-page-exercise"),
             Self::Exchange => tr!("command-page-exchange"),
             Self::Settings => tr!("command-page-settings"),
         }
@@ -89,7 +85,6 @@ impl Screen {
             Self::Conflicts => tr!("command-go-conflicts"),
             Self::Result => tr!("command-go-results"),
             Self::Plan => tr!("command-go-plan"),
-            Self::Exercise => tr!("command-go-exercise"),
             Self::Exchange => tr!("command-go-exchange"),
             Self::Settings => tr!("command-go-settings"),
         }
@@ -109,7 +104,6 @@ impl Screen {
             Self::Conflicts => tr!("command-find-conflicts"),
             Self::Result => tr!("command-find-results"),
             Self::Plan => tr!("command-find-plan"),
-            Self::Exercise => tr!("command-find-exercise"),
             Self::Exchange => tr!("command-find-exchange"),
             Self::Settings => tr!("command-find-settings"),
         }
@@ -131,7 +125,6 @@ impl Screen {
             | Self::Conflicts
             | Self::Result
             | Self::Plan
-            | Self::Exercise
             | Self::Exchange => true,
         }
     }

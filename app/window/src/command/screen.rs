@@ -25,7 +25,6 @@ pub fn icon(screen: Screen) -> Icon {
         Screen::Conflicts => icon::SPLIT,
         Screen::Result => icon::SHIELD_CHECK,
         Screen::Plan => icon::ROUTE,
-        Screen::Exercise => icon::PLAY,
         Screen::Exchange => icon::REFRESH_CW,
         Screen::Settings => icon::SETTINGS,
     }
@@ -46,7 +45,6 @@ pub fn keys(screen: Screen) -> Option<KeyShortcut> {
         | Screen::Join
         | Screen::NewReview
         | Screen::Frameworks
-        | Screen::Exercise
         | Screen::Conflicts => return None,
     };
     Some(KeyShortcut::alt(key))
@@ -67,9 +65,7 @@ pub fn why_not(
     if screen == Screen::Conflicts && !state.has_conflicts() {
         return Some(tr!("command-why-no-conflicts"));
     }
-    let needs_review = matches!(
-        screen,
-        Screen::Answer | Screen::Discuss | Screen::Result | Screen::Plan | Screen::Exercise
-    );
+    let needs_review =
+        matches!(screen, Screen::Answer | Screen::Discuss | Screen::Result | Screen::Plan);
     (needs_review && state.review(node_state).is_none()).then_some(tr!("command-why-review-first"))
 }

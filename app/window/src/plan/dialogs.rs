@@ -154,7 +154,6 @@ fn request_save(
 fn describe_origin(context: &PlanContext<'_>, form: &ActionForm) -> String {
     match &form.origin {
         Some(ActionOrigin::Finding(_)) | None => String::new(),
-        Some(ActionOrigin::ExerciseFinding(_)) => tr!("words-origin-exercise-finding").to_owned(),
         Some(origin) => labels::describe_origin(context.framework, origin),
     }
 }

@@ -150,12 +150,7 @@ impl ActionForm {
         };
         let finding = self.finding.trim();
         let origin = match &self.origin {
-            origin @ Some(
-                ActionOrigin::Gap(_) | ActionOrigin::Disagreement(_) | ActionOrigin::Exercise(_),
-            ) => origin.clone(),
-            Some(linked @ ActionOrigin::ExerciseFinding(_)) => {
-                Some(linked.clone().with_finding_text(finding.to_owned()))
-            }
+            origin @ Some(ActionOrigin::Gap(_) | ActionOrigin::Disagreement(_)) => origin.clone(),
             Some(ActionOrigin::Finding(_)) | None if finding.is_empty() => None,
             Some(ActionOrigin::Finding(_)) | None => {
                 Some(ActionOrigin::Finding(finding.to_owned()))

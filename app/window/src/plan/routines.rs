@@ -73,7 +73,7 @@ impl Rows<'_, '_> {
         layout::keyed(ui, tr!("plan-routines"), |ui| {
             ui.horizontal(|ui| {
                 text::heading(ui, tr!("plan-routines"));
-                layout::at_right(ui, |ui| self.draw_routine_links(ui));
+                layout::at_right(ui, |ui| self.draw_add_routine(ui));
             })
         });
         let headings = [
@@ -96,10 +96,7 @@ impl Rows<'_, '_> {
         });
     }
 
-    fn draw_routine_links(&mut self, ui: &mut Ui) {
-        if Button::ghost(tr!("plan-exercise")).ui(ui).clicked() {
-            self.cx.push_effect(Effect::Go(Screen::Exercise));
-        }
+    fn draw_add_routine(&mut self, ui: &mut Ui) {
         if self.may_plan {
             let button = Button::ghost(tr!("plan-add-routine")).ui(ui);
             draw_menu(ui, button, tr!("plan-add-routine"), |ui| self.draw_offers(ui));

@@ -63,7 +63,6 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut ShellContext<'_>) {
             | Screen::Conflicts
             | Screen::Result
             | Screen::Plan
-            | Screen::Exercise
             | Screen::Exchange
             | Screen::Settings,
             _,
@@ -134,7 +133,6 @@ pub fn accepted_files(screen: Screen) -> &'static str {
         | Screen::Discuss
         | Screen::Conflicts
         | Screen::Result
-        | Screen::Exercise
         | Screen::Exchange
         | Screen::Settings => tr!("dropped-takes-bundle"),
     }

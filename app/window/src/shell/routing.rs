@@ -12,8 +12,7 @@ use crate::{
     home,
     intake::{self, answer_table, reply_check, status_check},
     page::{cautions, early_reading, mapping},
-    plan::{self, exercise},
-    result,
+    plan, result,
     route::Route,
     setup::{
         bundles, exchange, folders, frameworks, join, join_file, new_review, safety, settings,
@@ -61,7 +60,6 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
     }
     cx.shared.filter.enter_page(screen);
     new_review::continue_opening(&mut cx.for_setup());
-    exercise::poll_record_tasks(&mut cx.for_plan());
     dropped_files::handle_dropped(screen, ui, cx);
     answer_table::finish_tasks(ui.ctx(), &mut cx.for_intake());
     // Each page has its own scroll position in each workspace.
@@ -93,10 +91,6 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
         safety::open_if_due(screen, ui.ctx(), &mut cx.for_setup());
     }
     safety::ui(ui, &mut cx.for_setup());
-    // This text waits in its draft while another page is shown.
-    if cx.drafts.plan.exercise.has_typed_decision() {
-        dialog::mark_unsaved_text(ui);
-    }
 }
 
 /// Draws the page without the dialogs that every page has.
@@ -118,7 +112,6 @@ fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut ShellContext<'_>) {
             result::ui(ui, &mut cx.for_result());
         }
         Screen::Plan => draw_plan(ui, cx),
-        Screen::Exercise => exercise::ui(ui, &mut cx.for_plan()),
         Screen::Collect if reply_check::is_shown(&cx.for_intake()) => {
             reply_check::ui(ui, &mut cx.for_intake());
             ask::receive_pasted(ui.ctx(), &mut cx.for_collect());

@@ -25,7 +25,7 @@ pub(super) fn draw_newer_review(screen: Screen, ui: &mut Ui, cx: &ShellContext<'
     let shows_review = match screen {
         // Without a framework, Collect only lists the members.
         Screen::Collect => cx.framework().is_some(),
-        Screen::Answer | Screen::Discuss | Screen::Result | Screen::Plan | Screen::Exercise => true,
+        Screen::Answer | Screen::Discuss | Screen::Result | Screen::Plan => true,
         Screen::Welcome
         | Screen::Home
         | Screen::Join

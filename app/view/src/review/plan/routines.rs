@@ -34,8 +34,6 @@ pub struct PlanRoutine {
     pub asked: Option<Date>,
     /// Day on which the owner last gave the status.
     pub heard: Option<Date>,
-    /// Whether an exercise completes it.
-    pub is_exercise: bool,
     /// The quantity that it measures.
     #[serde(skip)]
     pub figure: Option<RoutineFigure>,
@@ -135,9 +133,6 @@ impl PlanRoutine {
                 next: action.due,
                 asked: action.asked,
                 heard: action.heard,
-                is_exercise: workspace
-                    .framework_of(review)
-                    .is_some_and(|it| action.is_exercise_routine(it)),
                 figure: routine.figure.clone(),
                 history: RoutineRun::all(plan, action),
             })

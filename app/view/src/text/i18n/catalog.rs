@@ -50,7 +50,6 @@ const AREAS: &[MessageArea] = &[
     area!("dropped"),
     area!("early"),
     area!("errors", ""),
-    area!("exercise"),
     area!("explain"),
     area!("files"),
     area!("folder"),

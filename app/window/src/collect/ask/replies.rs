@@ -45,7 +45,6 @@ pub fn accepts_dropped(screen: Screen, paths: &[PathBuf]) -> bool {
         | Screen::Home
         | Screen::Join
         | Screen::NewReview
-        | Screen::Exercise
         | Screen::Settings
         | Screen::Welcome => false,
     };

@@ -198,7 +198,6 @@ fn refusals_exist_in_both_languages() {
         Refusal::FileUnnamed,
         Refusal::NoAnswerToProve,
         Refusal::HereAlready,
-        Refusal::ExerciseRunning { title: text("x") },
         Refusal::SealedToSign,
         Refusal::NoUsableKey,
         Refusal::JoinIncomplete,
