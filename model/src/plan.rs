@@ -581,11 +581,6 @@ impl Action {
         !self.is_closed() && self.due.is_some_and(|it| it < today)
     }
 
-    /// Returns the author and time of its first value.
-    pub fn created_by(&self) -> Option<(Option<MemberId>, Timestamp)> {
-        self.history.first().map(|it| (it.written.by, it.written.at))
-    }
-
     /// Compares two actions by their ratio of impact to effort, the higher first. A missing grade counts as medium.
     pub fn compare_benefit(&self, other: &Self) -> Ordering {
         let weight = |it: Option<Grade>| it.unwrap_or(Grade::Medium).weight();

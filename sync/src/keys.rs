@@ -229,12 +229,15 @@ pub(crate) enum AgeFileError {
 /// Maximum number of recipients of an age file.
 const MAX_RECIPIENTS: usize = 4096;
 
-/// Returns whether the header of an age file is short enough for `recipients` recipients. The library parses the
+/// Returns whether the header of an age file is short enough for [`MAX_RECIPIENTS`]. The library parses the
 /// header again after each line, and tries the key on each recipient.
-pub(crate) fn has_short_header(file: &[u8], recipients: usize) -> bool {
+fn has_short_header(file: &[u8]) -> bool {
     // A recipient has two lines with 98 bytes in all. The rest is room for the first, last and padding lines.
-    let beginning = file.get(..100 * recipients + 1024).unwrap_or(file);
-    beginning.split(|it| *it == b'\n').take(2 * recipients + 16).any(|it| it.starts_with(b"--- "))
+    let beginning = file.get(..100 * MAX_RECIPIENTS + 1024).unwrap_or(file);
+    beginning
+        .split(|it| *it == b'\n')
+        .take(2 * MAX_RECIPIENTS + 16)
+        .any(|it| it.starts_with(b"--- "))
 }
 
 /// Decrypts an age file whose content has at most `max` bytes.
@@ -243,7 +246,7 @@ pub(crate) fn open_age_file(
     identity: &dyn age::Identity,
     max: u64,
 ) -> Result<Zeroizing<Vec<u8>>, AgeFileError> {
-    if !has_short_header(file, MAX_RECIPIENTS) {
+    if !has_short_header(file) {
         return Err(AgeFileError::Damaged);
     }
     let refuse = |err: age::DecryptError| {

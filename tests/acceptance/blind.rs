@@ -278,7 +278,7 @@ fn blind_review_with_guest() -> (tempfile::TempDir, Device) {
 
 #[test]
 fn a_review_that_is_closed_without_a_reveal_stays_out_of_files_and_the_next_review() {
-    let (folder, ana) = blind_review_with_guest();
+    let (_folder, ana) = blind_review_with_guest();
     ana.ok(&["review", "close", "--yes"]);
     let report = |format| {
         ana.ok(&["--review", "Blind", "report", "--record", "--format", format, "--out", "-"])

@@ -1,7 +1,5 @@
 //! Tests of the page Sync and backup: the status, the network and the recovery code.
 
-use std::sync::Arc;
-
 use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
@@ -19,10 +17,8 @@ use muster_window::{app::App, bridge::requests::ReplaceRecoveryCode};
 
 use super::{
     collect_rows::{node_state, with_role, workspace},
-    fake_node::{self, FakeNode, NO_REQUESTS, NOW},
-    open, open_workspace_on, press, press_anywhere, press_key, reply, shows, shows_text,
-    test_review::JONAS,
-    type_into,
+    fake_node::{self, FakeNode, NO_REQUESTS},
+    open, open_workspace_on, press, press_anywhere, press_key, reply, shows, shows_text, type_into,
 };
 
 fn open_page(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {

@@ -6,7 +6,7 @@ mod devices;
 mod exact;
 mod matching;
 
-use std::{collections::BTreeSet, sync::Arc};
+use std::sync::Arc;
 
 use muster_formats::sheet;
 use muster_model::{
@@ -303,12 +303,6 @@ pub(super) fn members_like<'a>(workspace: &'a Workspace, wanted: &str) -> Vec<&'
         match_any_word(&it.name, &wanted).is_some() || is_near(&it.name) || long_words.any(is_near)
     };
     workspace.members.values().filter(|it| it.removed.is_none()).filter(is_similar).collect()
-}
-
-/// Finds a site by its name or a word of it.
-pub(super) fn site(names: BTreeSet<String>, wanted: &str) -> Result<String, Failure> {
-    let names = names.into_iter().collect();
-    pick_match("site", wanted, names, |it| match_any_word(it, wanted), Clone::clone)
 }
 
 /// Finds a question by id, reference, or a suffix of either.

@@ -95,14 +95,14 @@ impl ServeCommand {
         tokio::select! {
             () = wait_for_timeout(self.timeout_ms) => Ok(()),
             () = end_signal => out.note("Ended; everything is on disk"),
-            () = wait_until_none(session, &served, can_be_served) => out.note("The network was switched off. Ended; everything is on disk"),
+            () = wait_until_none(session, &served) => out.note("The network was switched off. Ended; everything is on disk"),
             never = session.print_dated_events() => match never {},
         }
     }
 }
 
 /// Waits for `timeout_ms`, or forever if there is no timeout.
-pub(super) async fn wait_for_timeout(timeout_ms: Option<u64>) {
+async fn wait_for_timeout(timeout_ms: Option<u64>) {
     match timeout_ms {
         Some(ms) => tokio::time::sleep(Duration::from_millis(ms)).await,
         None => std::future::pending().await,
@@ -110,7 +110,7 @@ pub(super) async fn wait_for_timeout(timeout_ms: Option<u64>) {
 }
 
 /// Returns a future that completes when the program is asked to end, so that it can close its connections.
-pub(super) fn end_signal() -> Result<impl Future<Output = ()>, Failure> {
+fn end_signal() -> Result<impl Future<Output = ()>, Failure> {
     let (sender, receiver) = tokio::sync::oneshot::channel();
     signals::on_end(move || {
         if sender.send(()).is_err() {
@@ -125,13 +125,8 @@ pub(super) fn end_signal() -> Result<impl Future<Output = ()>, Failure> {
     })
 }
 
-/// Returns whether the network of the workspace is on.
-pub(super) fn is_network_on(synced: &SyncedWorkspace) -> bool {
-    synced.sync.mode != NetworkMode::Off
-}
-
 fn can_be_served(synced: &SyncedWorkspace) -> bool {
-    is_network_on(synced) || shared_folder(&synced.sync).is_some()
+    synced.sync.mode != NetworkMode::Off || shared_folder(&synced.sync).is_some()
 }
 
 /// Returns the workspaces to serve: the chosen one, else all that have their network on or a shared folder.
@@ -156,14 +151,10 @@ fn served_workspaces(session: &CliSession) -> Result<Vec<WorkspaceId>, Failure> 
     Ok(online)
 }
 
-/// Waits until `is_on` holds for none of the `served` workspaces. Any process can switch them off.
-pub(super) async fn wait_until_none(
-    session: &CliSession,
-    served: &[WorkspaceId],
-    is_on: fn(&SyncedWorkspace) -> bool,
-) {
+/// Waits until none of the `served` workspaces can be served any more. Any process can switch them off.
+async fn wait_until_none(session: &CliSession, served: &[WorkspaceId]) {
     let is_off = |node_state: &Arc<NodeState>, id: &WorkspaceId| {
-        node_state.workspaces.get(id).is_none_or(|it| !is_on(it))
+        node_state.workspaces.get(id).is_none_or(|it| !can_be_served(it))
     };
     let mut node_state = session.node().watch_state();
     if node_state

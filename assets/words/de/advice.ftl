@@ -225,20 +225,6 @@ advice-headline-report-form = Der Bericht lässt sich nicht als { $form } schrei
 advice-headline-report-template = Die Vorlage lässt sich nicht verwenden; auf Englisch: { $why }
 advice-headline-report-not-signed = Der Bericht ließ sich nicht signieren
 
-advice-headline-disconnect-leaving = dieses Gerät ging offline
-advice-headline-disconnect-stranger = das andere Gerät ist hier nicht als Mitglied bekannt
-advice-headline-disconnect-removed = das andere Gerät wurde aus der Organisation entfernt
-advice-headline-disconnect-other-version = auf dem anderen Gerät läuft eine inkompatible Version von Muster
-advice-headline-disconnect-silent = das andere Gerät antwortet nicht mehr
-advice-headline-disconnect-quota = das andere Gerät hat sein Speicherlimit überschritten
-advice-headline-disconnect-full = hier sind zu viele Geräte verbunden
-advice-headline-disconnect-garbled = das andere Gerät hält sich nicht an das Protokoll
-advice-headline-disconnect-disk = dieses Gerät kann gerade nichts speichern
-advice-headline-disconnect-replaced = eine andere Verbindung wird genutzt
-advice-headline-disconnect-slow = das andere Gerät ist zu langsam
-advice-headline-disconnect-not-now = eine Beitrittsanfrage wurde nicht rechtzeitig beantwortet
-advice-headline-disconnect-crowd = zu viele Geräte wollten gleichzeitig beitreten
-
 advice-headline-report-only-record = { $form }: Dieses Format zeigt, wer was geantwortet hat, und ist der Akte vorbehalten
 advice-report-only-record = Mit --record entsteht eine Datei für Mitglieder. Tabellen zum Weitergeben erhalten Sie als Excel-Datei
 advice-headline-report-record-slides = Die Akte gibt es nicht als Folien

@@ -34,8 +34,6 @@ errors-key-taken = Es gibt bereits eine Schlüsseldatei für ein anderes Gerät
 errors-key-io = Die Schlüsseldatei lässt sich nicht verwenden: { $why }
 
 # ProtocolViolation
-errors-disconnect-flood = das andere Gerät sendet mehr, als das Protokoll erlaubt
-errors-disconnect-forged = das andere Gerät sendet Änderungen, die kein Mitglied signiert hat
 
 # WordingError
 errors-wording-no-common-ids = Keine der { $n } Fragen hat eine Kennung, die in der Quelle vorkommt

@@ -219,20 +219,6 @@ advice-headline-report-form = The report can't be written as { $form }: { $why }
 advice-headline-report-template = The template can't be used: { $why }
 advice-headline-report-not-signed = The report could not be signed
 
-advice-headline-disconnect-leaving = this device went offline
-advice-headline-disconnect-stranger = the other device is not recognised as a member’s
-advice-headline-disconnect-removed = the other device was removed from the organisation
-advice-headline-disconnect-other-version = the other device runs an incompatible version of Muster
-advice-headline-disconnect-silent = the other device stopped responding
-advice-headline-disconnect-quota = the other device exceeded its quota
-advice-headline-disconnect-full = this device has too many connections
-advice-headline-disconnect-garbled = the other device violated the protocol
-advice-headline-disconnect-disk = this device can't store anything now
-advice-headline-disconnect-replaced = another connection is in use
-advice-headline-disconnect-slow = the other device is too slow
-advice-headline-disconnect-not-now = a join request timed out
-advice-headline-disconnect-crowd = too many devices asked to join at the same time
-
 advice-headline-report-only-record = { $form }: this format says who answered what, so only the record has it
 advice-report-only-record = Add --record for a file that stays with members. To hand out tables, choose Excel
 advice-headline-report-record-slides = The record can't be written as slides

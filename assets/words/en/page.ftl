@@ -1,4 +1,4 @@
-# page: the web page on which people without Muster answer
+# page: the form on which people without Muster answer
 
 page-name = Your name
 page-not-applicable = Doesn’t apply

@@ -1,7 +1,6 @@
 # sites
 
 sites-site = Site
-
 sites-side-by-side = Sites side by side
 sites-in-report = Compare the sites in the report
 sites-own-reviews = Each site was rated in a review of its own. The other sections and the signatures concern only this report's review.

@@ -6,7 +6,10 @@ use super::{EditPlan, Intent, IntentContext};
 use crate::{
     edit::Edit,
     ids::{ActionId, AssessmentId, ReviewId},
-    plan::{self, Action, ActionAssignee, ActionEntry, ActionField, ActionState, PlanError},
+    plan::{
+        self, Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState,
+        PlanError,
+    },
     refusal::Refusal,
     rights::Permission,
     workspace::Workspace,
@@ -138,11 +141,10 @@ fn trimmed(entry: &ActionEntry) -> ActionEntry {
         ActionEntry::Owner(Some(ActionAssignee::Named(name))) => {
             ActionEntry::Owner(Some(ActionAssignee::Named(trim(name))))
         }
-        ActionEntry::Origin(Some(origin)) => {
-            let text = trim(origin.finding_text().unwrap_or_default());
-            ActionEntry::Origin(Some(origin.clone().with_finding_text(text)))
+        ActionEntry::Origin(Some(ActionOrigin::Finding(text))) => {
+            ActionEntry::Origin(Some(ActionOrigin::Finding(trim(text))))
         }
-        ActionEntry::Origin(None)
+        ActionEntry::Origin(_)
         | ActionEntry::Owner(Some(ActionAssignee::Member(_)) | None)
         | ActionEntry::Finding(_)
         | ActionEntry::Review(_)

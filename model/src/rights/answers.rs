@@ -17,11 +17,6 @@ impl Member {
     pub fn may_answer(&self) -> bool {
         self.removed.is_none() && self.role >= Role::Respondent
     }
-
-    /// Returns whether the member's devices can decrypt what guests send.
-    pub fn reads_replies(&self) -> bool {
-        self.removed.is_none() && self.role >= Role::Facilitator
-    }
 }
 
 impl Review {

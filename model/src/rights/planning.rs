@@ -2,9 +2,8 @@
 
 use super::Permission;
 use crate::{
-    control::op::Role,
     framework::Framework,
-    ids::{ActionId, AssessmentId, MemberId, ReviewId},
+    ids::{ActionId, AssessmentId, ReviewId},
     plan::{Action, PlanError},
     refusal::Refusal,
     workspace::{ReviewState, Workspace},

@@ -172,14 +172,13 @@ impl Replica {
         Ok(bundle::pack_removal_notice(removed, &records).unwrap_or_default())
     }
 
-    /// Packs everything, with `files` in their stored format, for one device of a member. Returns the bundle and its
-    /// number of envelopes.
+    /// Packs everything, with `files` in their stored format, for one device of a member.
     pub fn pack_for_device(
         &mut self,
         device: &DeviceId,
         now: Timestamp,
         files: &[Vec<u8>],
-    ) -> Result<(Vec<u8>, usize), CommandError> {
+    ) -> Result<Vec<u8>, CommandError> {
         let records = self.missing_records(None, files)?;
         let card = self.control().device_card(device).ok_or(BundleError::NoAdmission)?;
         let lock = BundleLock::Devices(vec![&card.recipient]);
@@ -187,7 +186,7 @@ impl Replica {
             files.iter().filter_map(|it| Some(parse_stored_file(it).ok()?.0)).collect();
         let receipt = self.receipt(&here, now);
         let content = BundleContent { records: &records, files, receipt: Some(&receipt) };
-        Ok((bundle::pack_bundle(self.workspace, now, &lock, content, &[])?, records.len()))
+        Ok(bundle::pack_bundle(self.workspace, now, &lock, content, &[])?)
     }
 
     /// Returns the records that `known` doesn't list (all without it). Fails if they and `files` exceed the

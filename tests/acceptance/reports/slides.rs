@@ -6,7 +6,7 @@ use muster_model::{
     control::op::Secrecy,
     edit::Edit,
     ids::ActionId,
-    plan::{ActionAssignee, ActionEntry, ActionOrigin, ActionState},
+    plan::{ActionAssignee, ActionEntry},
 };
 use muster_report::{ReportFormat, ReportOptions, logo::Logo};
 use muster_view::text::i18n::Locale;

@@ -138,7 +138,7 @@ impl PlanSession<'_> {
         let context = self.session.planning()?.context()?;
         let plan =
             context.workspace().plans.get(&context.review.assessment).cloned().unwrap_or_default();
-        let routines = PlanRoutine::all(context.workspace(), &context.review, &plan);
+        let routines = PlanRoutine::all(context.workspace(), &plan);
         for it in &routines {
             let mut parts = vec![it.title.clone(), it.rhythm(), it.owner_name.clone()];
             parts.extend(it.next.map(|day| format!("due on {day}")));

@@ -1,6 +1,6 @@
 //! JSON of the commands for targets and actions.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use muster_model::{
     gaps::Grade,

@@ -2,7 +2,7 @@
 
 use muster_model::{
     compare::causes::Causes,
-    ids::{DeviceId, EnvelopeId, MemberId, NodeId, ReviewId},
+    ids::{EnvelopeId, MemberId, NodeId, ReviewId},
     time::Timestamp,
     xray::XrayCheck,
 };

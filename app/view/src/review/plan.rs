@@ -197,7 +197,7 @@ impl PlanView {
             review: rated.map(|it| it.id),
             findings,
             other_actions: actions.into_iter().map(describe).collect(),
-            routines: PlanRoutine::all(workspace, review, &plan.plan),
+            routines: PlanRoutine::all(workspace, &plan.plan),
             request: rated.and_then(|it| follow_ups.request(it.id)).cloned(),
             next_review: None,
         }

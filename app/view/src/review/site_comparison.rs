@@ -7,8 +7,6 @@ use muster_model::{
     workspace::{Review, Workspace},
 };
 use muster_system::local_time;
-use schemars::JsonSchema;
-use serde::Serialize;
 
 use super::{
     brief::{Brief, ShortRating},
@@ -18,7 +16,7 @@ use super::{
 use crate::text::{i18n::tr, labels};
 
 /// Results of two or more sites.
-#[derive(Debug, Clone, PartialEq, Serialize, JsonSchema)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct SiteComparison {
     /// Labels of the rows: review, rating and coverage, then the dimensions.
     pub labels: Vec<String>,
@@ -28,12 +26,11 @@ pub struct SiteComparison {
 }
 
 /// The column of a site.
-#[derive(Debug, Clone, PartialEq, Serialize, JsonSchema)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct ComparedSite {
     pub name: String,
     /// A text for each label.
     pub cells: Vec<String>,
-    #[serde(skip)]
     pub brief: Brief,
 }
 

@@ -785,12 +785,6 @@ pub fn tier_name<'a>(framework: &'a Framework, id: &RungId) -> Option<&'a str> {
     Some(if name.is_empty() { rung.id.as_str() } else { name })
 }
 
-/// Returns the name of the tier of `review` if it has one that may be shown to all members, as on a projector.
-pub fn tier_for_members<'a>(framework: &'a Framework, review: &'a Review) -> Option<&'a str> {
-    let tier = review.shareable().ok().filter(|it| !it.sealed)?.result.as_ref()?.tier.as_ref()?;
-    Some(tier_name(framework, &tier.id).unwrap_or(&tier.name))
-}
-
 /// Returns the dimension that contains `question`, with its index.
 pub fn dimension_of<'a>(framework: &'a Framework, question: &NodeId) -> Option<(usize, &'a Node)> {
     let contains = |top: &Node| {

@@ -90,7 +90,6 @@ requests! {
     RemoveFolder { workspace: WorkspaceId, path: PathBuf } = remove_folder -> ();
     ExchangeFolders { workspace: WorkspaceId } = exchange_folders -> FolderSummary;
     SetMode { workspace: WorkspaceId, mode: NetworkMode } = set_mode -> ();
-    GoOnline { workspace: WorkspaceId, mode: NetworkMode } = go_online -> ();
     SetRelay { workspace: WorkspaceId, relay: Option<Relay> } = set_relay -> ();
     SetProxy { proxy: Option<ProxyUrl> } = set_proxy -> ();
     Dial { workspace: WorkspaceId, address: DeviceAddress } = dial -> ();

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use egui::{Popup, Response, ScrollArea, TextWrapMode, Ui};
 use muster_model::{control::op::RenameTarget, rights::Permission, workspace::Review};
-use muster_view::review::{navigation::UserPart, overview::site_name};
+use muster_view::review::overview::site_name;
 use muster_view::text::{i18n::tr, screen::Screen};
 
 use crate::{

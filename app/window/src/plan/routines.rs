@@ -14,7 +14,6 @@ use muster_view::{
         i18n::tr,
         labels,
         number::parse_typed_number,
-        screen::Screen,
     },
     use_case::add_action::AddAction,
 };
@@ -25,7 +24,6 @@ use super::{
     grid::{self, Column, RowKey},
 };
 use crate::{
-    command::Effect,
     page::day_field,
     task::case_advice,
     theme::{self, icon},

@@ -2,7 +2,7 @@
 
 use egui::{Frame, Panel, Ui};
 use muster_sync::{node::state::SyncedWorkspace, replica::PendingErasure};
-use muster_view::text::{folder::describe_pending_erasure, i18n::tr, screen::Screen};
+use muster_view::text::{folder::describe_pending_erasure, i18n::tr};
 
 use super::drafts::ShellContext;
 use crate::{

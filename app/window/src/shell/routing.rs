@@ -18,7 +18,7 @@ use crate::{
         bundles, exchange, folders, frameworks, join, join_file, new_review, safety, settings,
         welcome::{self, restore},
     },
-    widgets::{dialog, layout},
+    widgets::layout,
 };
 
 /// Acts on the replies that count on whichever page the user is by now. Called before every frame.

@@ -20,9 +20,6 @@ pub const ARROW_DOWN: Icon = Icon('\u{e042}');
 /// `arrow-left`.
 pub const ARROW_LEFT: Icon = Icon('\u{e048}');
 
-/// `arrow-right`.
-pub const ARROW_RIGHT: Icon = Icon('\u{e049}');
-
 /// `arrow-up`.
 pub const ARROW_UP: Icon = Icon('\u{e04a}');
 
@@ -170,9 +167,6 @@ pub const LAYERS: Icon = Icon('\u{e529}');
 /// `life-buoy`.
 pub const LIFE_BUOY: Icon = Icon('\u{e101}');
 
-/// `lightbulb`.
-pub const LIGHTBULB: Icon = Icon('\u{e1c2}');
-
 /// `link`.
 pub const LINK: Icon = Icon('\u{e102}');
 
@@ -193,9 +187,6 @@ pub const LOG_IN: Icon = Icon('\u{e10d}');
 
 /// `mail`.
 pub const MAIL: Icon = Icon('\u{e10f}');
-
-/// `maximize`.
-pub const MAXIMIZE: Icon = Icon('\u{e112}');
 
 /// `message-square-plus`.
 pub const MESSAGE_SQUARE_PLUS: Icon = Icon('\u{e40c}');
@@ -224,9 +215,6 @@ pub const PAPERCLIP: Icon = Icon('\u{e12d}');
 /// `pencil`.
 pub const PENCIL: Icon = Icon('\u{e1f9}');
 
-/// `play`.
-pub const PLAY: Icon = Icon('\u{e13c}');
-
 /// `plug`.
 pub const PLUG: Icon = Icon('\u{e37f}');
 
@@ -235,9 +223,6 @@ pub const PLUS: Icon = Icon('\u{e13d}');
 
 /// `power`.
 pub const POWER: Icon = Icon('\u{e140}');
-
-/// `qr-code`.
-pub const QR_CODE: Icon = Icon('\u{e1df}');
 
 /// `redo-2`.
 pub const REDO_2: Icon = Icon('\u{e2a0}');
@@ -298,9 +283,6 @@ pub const UNDO_2: Icon = Icon('\u{e2a1}');
 
 /// `upload`.
 pub const UPLOAD: Icon = Icon('\u{e19e}');
-
-/// `user-minus`.
-pub const USER_MINUS: Icon = Icon('\u{e1a1}');
 
 /// `user-plus`.
 pub const USER_PLUS: Icon = Icon('\u{e1a2}');

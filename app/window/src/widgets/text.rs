@@ -100,20 +100,6 @@ pub fn small_line(ui: &mut Ui, text: &str) -> Response {
     ui.add(Label::new(RichText::new(text).small().color(ink)).truncate())
 }
 
-/// Small text that runs upwards, for the heading of a narrow column.
-pub fn upright(ui: &mut Ui, text: &str, size: egui::Vec2) -> Response {
-    let ink = theme::colors(ui).muted;
-    let galley = paint::lines(ui, text, egui::TextStyle::Small, size.y);
-    let (rect, response) = ui.allocate_exact_size(size, Sense::hover());
-    let from = egui::pos2(rect.center().x - galley.size().y / 2.0, rect.bottom());
-    let mut shape = egui::epaint::TextShape::new(from, galley, ink);
-    shape.angle = -std::f32::consts::FRAC_PI_2;
-    shape.override_text_color = Some(ink);
-    ui.painter().add(shape);
-    response.widget_info(|| WidgetInfo::labeled(Role::Label, true, text));
-    response.on_hover_text(text)
-}
-
 /// A label above a group.
 pub fn caption(ui: &mut Ui, text: &str) -> Response {
     let ink = theme::colors(ui).muted;

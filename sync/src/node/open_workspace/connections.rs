@@ -499,16 +499,13 @@ async fn forward_frames(
 
 #[cfg(test)]
 mod tests {
-    use muster_model::version::Version;
 
     use super::*;
 
     #[test]
     fn a_peer_that_leaves_when_it_has_everything_interrupts_nothing() {
         let broken = ConnectionEnd::Theirs(None);
-        let peer = |has_everything| {
-            Some(PeerProgress { has_everything, lacks: 0, version: Version::CURRENT })
-        };
+        let peer = |has_everything| Some(PeerProgress { has_everything, lacks: 0 });
         assert!(broken.interrupts_exchange(peer(false)));
         // Its last acknowledgement was still on the way.
         assert!(!broken.interrupts_exchange(peer(true)));

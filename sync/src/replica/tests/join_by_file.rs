@@ -48,11 +48,10 @@ fn the_answer_to_a_request_file_admits_only_the_device_that_asked() {
         assert_eq!(ana.snapshot().members.len(), 2, "a replayed request admits nobody else");
     }
     let device = ben.device_id();
-    let (answer, packed) = ana.pack_for_device(&device, NOW, &[]).unwrap();
+    let answer = ana.pack_for_device(&device, NOW, &[]).unwrap();
     assert_eq!(open_bundle_as(&answer, ticket.workspace, &eve), Err(BundleError::NotForUs));
 
     let records = open_bundle_as(&answer, ticket.workspace, &ben).unwrap();
-    assert_eq!(records.len(), packed);
     let admission = Replica::preview_admission(ticket.workspace, &ben, &records).unwrap();
     let (genesis, summary) = admission.unwrap();
     assert_eq!(genesis.id().as_bytes(), ticket.workspace.as_bytes());

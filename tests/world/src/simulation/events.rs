@@ -374,9 +374,9 @@ impl Simulation {
         // it hasn't heard of can if another member gave it the control key.
         let is_known =
             snapshot.members.values().flat_map(|it| &it.devices).any(|it| it.device == device);
-        let sender_replica = &self.world.device(&sender).replica;
-        let mut former = sender_replica.former_endpoints().into_iter();
-        let is_removed = former.any(|it| sender_replica.former_device(&it) == Some(device));
+        let card = self.world.device(&receiver).replica.identity().device_card(&receiver);
+        let is_removed =
+            self.world.device(&sender).replica.former_endpoints().contains(&card.endpoint);
         let receiver_replica = &mut self.world.device(&receiver).replica;
         let opened = match receiver_replica.open_bundle(&file, None) {
             Ok(_) if is_removed => {

@@ -119,7 +119,7 @@ impl RoutineRun {
 
 impl PlanRoutine {
     /// Returns the routines of `plan` in the order in which they were added.
-    pub fn all(workspace: &Workspace, review: &Review, plan: &ActionPlan) -> Vec<Self> {
+    pub fn all(workspace: &Workspace, plan: &ActionPlan) -> Vec<Self> {
         let mut routines: Vec<&Action> = plan.routines().collect();
         routines.sort_by_key(|it| (it.added_at(), &it.title));
         let describe = |action: &Action| {

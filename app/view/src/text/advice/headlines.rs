@@ -3,12 +3,10 @@
 use muster_model::plan::PlanError;
 use muster_sync::{
     bundle::BundleError,
-    engine::session::ProtocolViolation,
     files::FileError,
     identity::RecoveryError,
     node::command::{AddressError, RelayError},
     ticket::TicketError,
-    wire::DisconnectReason,
 };
 
 use super::{io_message, with_io_message};
@@ -127,30 +125,4 @@ pub fn plan_headline(err: &PlanError) -> String {
         }
         PlanError::NoPlace(id) => tr!("advice-headline-plan-no-place", id = id.as_str()),
     }
-}
-
-/// Explains why this device closed a connection.
-pub fn disconnect_headline(reason: &DisconnectReason) -> String {
-    match reason {
-        DisconnectReason::Leaving => tr!("advice-headline-disconnect-leaving"),
-        DisconnectReason::Stranger => tr!("advice-headline-disconnect-stranger"),
-        DisconnectReason::Removed => tr!("advice-headline-disconnect-removed"),
-        DisconnectReason::OtherVersion => tr!("advice-headline-disconnect-other-version"),
-        DisconnectReason::Flood => {
-            return tr_or!("errors-disconnect-flood", ProtocolViolation::Flood);
-        }
-        DisconnectReason::Forged => {
-            return tr_or!("errors-disconnect-forged", ProtocolViolation::Forged);
-        }
-        DisconnectReason::Silent => tr!("advice-headline-disconnect-silent"),
-        DisconnectReason::Quota => tr!("advice-headline-disconnect-quota"),
-        DisconnectReason::Full => tr!("advice-headline-disconnect-full"),
-        DisconnectReason::Garbled => tr!("advice-headline-disconnect-garbled"),
-        DisconnectReason::Disk => tr!("advice-headline-disconnect-disk"),
-        DisconnectReason::Replaced => tr!("advice-headline-disconnect-replaced"),
-        DisconnectReason::Slow => tr!("advice-headline-disconnect-slow"),
-        DisconnectReason::NotNow => tr!("advice-headline-disconnect-not-now"),
-        DisconnectReason::Crowd => tr!("advice-headline-disconnect-crowd"),
-    }
-    .to_owned()
 }

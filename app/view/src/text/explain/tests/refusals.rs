@@ -18,7 +18,6 @@ use muster_sync::{
     identity::IdentityError,
     node::command::{AddressError, CommandError},
     ticket::TicketError,
-    wire::DisconnectReason,
 };
 
 use super::*;
@@ -275,10 +274,6 @@ fn errors_of_commands_files_and_keys_exist_in_both_languages() {
     for it in &all {
         let headline = || advice::on_command(it).headline;
         assert_eq!(headline(), capitalize(&it.to_string()));
-        assert_ne!(with_locale(Locale::German, headline), headline());
-    }
-    for it in &[DisconnectReason::Flood, DisconnectReason::Forged] {
-        let headline = || advice::headlines::disconnect_headline(it);
         assert_ne!(with_locale(Locale::German, headline), headline());
     }
 }
