@@ -1,4 +1,4 @@
-//! Action plan of an assessment: actions with their fields, history and ranking.
+//! Action plan of an assessment: actions with their fields, history and order.
 //!
 //! An action is a set of fields. A new value replaces the values that its author saw. Concurrent values are a conflict
 //! until the field is set again.
@@ -6,7 +6,7 @@
 mod follow_up;
 mod routine;
 
-use std::{cmp::Ordering, collections::BTreeMap, fmt};
+use std::{borrow::Borrow, collections::BTreeMap, fmt};
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -15,10 +15,10 @@ pub use self::{
     follow_up::{DecisionRequest, FollowUpEntry, FollowUpKey, FollowUpValue, MAX_REQUEST, Verdict},
     routine::{Completion, MAX_MONTHS, Routine, offered_routines, routine_entries},
 };
-pub use crate::gaps::Grade;
 use crate::{
+    findings::ReviewFinding,
     framework::Framework,
-    gaps::{Gaps, PlannedAction},
+    gaps::Gaps,
     ids::{ActionId, MemberId, Name, NodeId, OptionId, ReviewId},
     judgement::FindingStatus,
     money::{Currency, Money},
@@ -131,8 +131,6 @@ pub enum ActionField {
     Owner,
     /// Due date.
     Due,
-    Effort,
-    Impact,
     Status,
     Finding,
     Cost,
@@ -143,7 +141,7 @@ pub enum ActionField {
 
 impl ActionField {
     /// Every field.
-    pub const ALL: [Self; 15] = [
+    pub const ALL: [Self; 13] = [
         Self::Title,
         Self::Description,
         Self::Origin,
@@ -151,8 +149,6 @@ impl ActionField {
         Self::Node,
         Self::Owner,
         Self::Due,
-        Self::Effort,
-        Self::Impact,
         Self::Status,
         Self::Finding,
         Self::Cost,
@@ -171,8 +167,6 @@ impl ActionField {
             Self::Node => "node",
             Self::Owner => "owner",
             Self::Due => "due",
-            Self::Effort => "effort",
-            Self::Impact => "impact",
             Self::Status => "status",
             Self::Finding => "finding",
             Self::Cost => "cost",
@@ -210,8 +204,6 @@ pub enum ActionEntry {
     Owner(Option<ActionAssignee>),
     /// Due date.
     Due(Option<Date>),
-    Effort(Option<Grade>),
-    Impact(Option<Grade>),
     Status(ActionState),
     /// Removes the action. Setting a title restores it.
     Removed,
@@ -237,8 +229,6 @@ impl ActionEntry {
             Self::Node(_) => ActionField::Node,
             Self::Owner(_) => ActionField::Owner,
             Self::Due(_) => ActionField::Due,
-            Self::Effort(_) => ActionField::Effort,
-            Self::Impact(_) => ActionField::Impact,
             Self::Status(_) => ActionField::Status,
             Self::Finding(_) => ActionField::Finding,
             Self::Cost(_) => ActionField::Cost,
@@ -293,8 +283,6 @@ impl ActionEntry {
             | Self::Node(None)
             | Self::Owner(Some(ActionAssignee::Member(_)) | None)
             | Self::Due(_)
-            | Self::Effort(_)
-            | Self::Impact(_)
             | Self::Status(_)
             | Self::Finding(_)
             | Self::Removed => Ok(()),
@@ -389,10 +377,6 @@ pub struct Action {
     pub owner: Option<ActionAssignee>,
     /// Due date.
     pub due: Option<Date>,
-    /// Estimated amount of work; `None` if it wasn't estimated.
-    pub effort: Option<Grade>,
-    /// Estimated benefit; `None` if it wasn't estimated.
-    pub impact: Option<Grade>,
     pub status: ActionState,
     pub finding: Option<AddressedFinding>,
     pub cost: Option<Money>,
@@ -431,8 +415,6 @@ impl Action {
             node: None,
             owner: None,
             due: None,
-            effort: None,
-            impact: None,
             status: ActionState::Open,
             finding: None,
             cost: None,
@@ -472,8 +454,6 @@ impl Action {
             ActionEntry::Node(it) => self.node = it,
             ActionEntry::Owner(it) => self.owner = it,
             ActionEntry::Due(it) => self.due = it,
-            ActionEntry::Effort(it) => self.effort = it,
-            ActionEntry::Impact(it) => self.impact = it,
             ActionEntry::Status(it) => self.status = it,
             ActionEntry::Finding(it) => self.finding = it,
             ActionEntry::Cost(it) => self.cost = it,
@@ -493,8 +473,6 @@ impl Action {
             ActionField::Node => ActionEntry::Node(self.node.clone()),
             ActionField::Owner => ActionEntry::Owner(self.owner.clone()),
             ActionField::Due => ActionEntry::Due(self.due),
-            ActionField::Effort => ActionEntry::Effort(self.effort),
-            ActionField::Impact => ActionEntry::Impact(self.impact),
             ActionField::Status => ActionEntry::Status(self.status),
             ActionField::Finding => ActionEntry::Finding(self.finding.clone()),
             ActionField::Cost => ActionEntry::Cost(self.cost.clone()),
@@ -519,8 +497,6 @@ impl Action {
             ActionField::Node => Some(ActionEntry::Node(None)),
             ActionField::Owner => Some(ActionEntry::Owner(None)),
             ActionField::Due => Some(ActionEntry::Due(None)),
-            ActionField::Effort => Some(ActionEntry::Effort(None)),
-            ActionField::Impact => Some(ActionEntry::Impact(None)),
             ActionField::Status => Some(ActionEntry::Status(ActionState::Open)),
         }
     }
@@ -580,17 +556,6 @@ impl Action {
     pub fn is_overdue(&self, today: Date) -> bool {
         !self.is_closed() && self.due.is_some_and(|it| it < today)
     }
-
-    /// Compares two actions by their ratio of impact to effort, the higher first. A missing grade counts as medium.
-    pub fn compare_benefit(&self, other: &Self) -> Ordering {
-        let weight = |it: Option<Grade>| it.unwrap_or(Grade::Medium).weight();
-        // Multiplied crosswise instead of divided.
-        let (own_benefit, other_benefit) = (
-            weight(self.impact) * weight(other.effort),
-            weight(other.impact) * weight(self.effort),
-        );
-        other_benefit.cmp(&own_benefit)
-    }
 }
 
 /// Every action of an assessment.
@@ -619,22 +584,10 @@ impl ActionPlan {
         all.all(|it| it == first).then_some(first)
     }
 
-    /// Returns all actions but routines, sorted by rank: open ones by ratio of impact to effort, then by due date, then as
-    /// they were added; after them closed ones, the latest first.
-    pub fn ranked_actions(&self) -> Vec<&Action> {
-        let mut actions: Vec<&Action> =
-            self.actions.values().filter(|it| it.routine.is_none()).collect();
-        actions.sort_by(|one, other| {
-            // Actions without a due date come last.
-            let due = |it: &Action| (it.due.is_none(), it.due);
-            one.is_closed()
-                .cmp(&other.is_closed())
-                .then_with(|| other.status.closed_on().cmp(&one.status.closed_on()))
-                .then_with(|| one.compare_benefit(other))
-                .then_with(|| due(one).cmp(&due(other)))
-                .then_with(|| one.added_at().cmp(&other.added_at()))
-                .then_with(|| (&one.title, one.id).cmp(&(&other.title, other.id)))
-        });
+    /// Returns all actions but routines, in the order in which they were added.
+    pub fn actions_as_added(&self) -> Vec<&Action> {
+        let mut actions: Vec<&Action> = self.work().collect();
+        sort_actions(&mut actions, &[]);
         actions
     }
 
@@ -645,17 +598,23 @@ impl ActionPlan {
     }
 }
 
-/// Sets the most useful open action of `plan` for each question in `gaps`.
+/// Puts `actions` in the order of the plan: by the first of `findings` that they address, the others last, and then as
+/// they were added. Date and status don't count, so that editing a row never moves it.
+pub fn sort_actions(actions: &mut [impl Borrow<Action>], findings: &[ReviewFinding]) {
+    actions.sort_by_cached_key(|action| {
+        let action: &Action = action.borrow();
+        let finding = findings.iter().position(|it| it.is_addressed_by(action));
+        (finding.unwrap_or(findings.len()), action.added_at(), action.title.clone(), action.id)
+    });
+}
+
+/// Sets the first open action of `plan` for each question in `gaps`.
 pub fn link_gaps(gaps: &mut Gaps, plan: &ActionPlan) {
-    let ranked = plan.ranked_actions();
+    let actions = plan.actions_as_added();
     for it in &mut gaps.questions {
         let is_for_question =
             |action: &&&Action| !action.is_closed() && action.node.as_ref() == Some(&it.id);
-        it.planned = ranked.iter().find(is_for_question).map(|action| PlannedAction {
-            action: action.id,
-            effort: action.effort,
-            impact: action.impact,
-        });
+        it.planned = actions.iter().find(is_for_question).map(|action| action.id);
     }
 }
 

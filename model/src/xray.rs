@@ -488,7 +488,7 @@ impl<'a> XrayContext<'a> {
     }
 
     fn overdue_actions(&self) -> FindingPlaces {
-        let all = self.plan.map(ActionPlan::ranked_actions).unwrap_or_default();
+        let all = self.plan.map(ActionPlan::actions_as_added).unwrap_or_default();
         let overdue = all.into_iter().filter(|it| it.is_overdue(self.today));
         FindingPlaces {
             actions: overdue.map(|it| it.title.clone()).collect(),

@@ -18,14 +18,14 @@ fn conflicting_changes_of_an_action_are_shown_to_both_facilitators() {
     assert!(added.contains("“Test the backups” is added"), "{added}");
     ben.sync_with(ana);
     // Edits of different fields are merged. Edits of the same field conflict, and both values are kept.
-    ana.ok(&["--offline", "action", "set", "Test", "--due", "2026-11-30", "--effort", "low"]);
-    ben.ok(&["--offline", "action", "set", "Test", "--due", "2027-01-15", "--impact", "high"]);
+    ana.ok(&["--offline", "action", "set", "Test", "--due", "2026-11-30", "--owner", "Ida"]);
+    ben.ok(&["--offline", "action", "set", "Test", "--due", "2027-01-15", "--description", "All"]);
     ben.sync_with(ana);
     ana.sync_with(ben);
     let output = [ana, ben].map(actions);
     assert_eq!(output[0], output[1]);
     let action = &output[0][0];
-    assert_eq!((&action["effort"], &action["impact"]), (&json!("low"), &json!("high")));
+    assert_eq!((&action["owner_name"], &action["description"]), (&json!("Ida"), &json!("All")));
     let conflicts = action["conflicts"].as_object().unwrap();
     assert_eq!(conflicts.keys().collect::<Vec<_>>(), ["due"], "{action}");
     let mut due: Vec<&str> = conflicts["due"]
@@ -92,20 +92,8 @@ fn the_owner_of_an_action_reports_its_progress_and_may_update_the_answer() {
     ana.ok(&["target", "staffing", "4"]);
     let listed = ana.run(&["action", "list"]);
     assert!(listed.out.contains("Nothing is planned yet"), "{}", listed.out);
-    let added = ana.json(&[
-        "action",
-        "add",
-        "--gap",
-        "S2",
-        "--owner",
-        "Ben",
-        "--due",
-        "2026-11-01",
-        "--effort",
-        "low",
-        "--impact",
-        "high",
-    ]);
+    let added =
+        ana.json(&["action", "add", "--gap", "S2", "--owner", "Ben", "--due", "2026-11-01"]);
     let id = added["id"].as_str().unwrap();
     assert_eq!(added["action"]["origin"]["kind"], json!("gap"));
     assert_eq!(added["action"]["owner_name"], json!("Ben"));
@@ -119,7 +107,7 @@ fn the_owner_of_an_action_reports_its_progress_and_may_update_the_answer() {
         json!([])
     );
     let gaps = ana.json(&["gaps", "staffing", "--all"]);
-    let is_planned = |gap: &Value| gap["planned"]["action"] == json!(id);
+    let is_planned = |gap: &Value| gap["planned"] == json!(id);
     assert!(gaps["questions"].as_array().unwrap().iter().any(is_planned), "{gaps}");
 
     ben.sync_with(ana);
@@ -193,10 +181,6 @@ fn an_exported_sheet_of_actions_can_be_imported_unchanged() {
         "Ben",
         "--due",
         "2026-12-24",
-        "--effort",
-        "low",
-        "--impact",
-        "high",
         "--status",
         "in-progress",
         "--description",
@@ -286,14 +270,14 @@ fn an_invalid_row_of_actions_is_named_and_other_headings_get_a_proposal() {
 
     // Columns are remembered by the headings, and so are values once they are confirmed.
     let import = |row: &str, options: &[&str]| {
-        std::fs::write(&bad, format!("Task;Who;Priority\n{row}\n")).unwrap();
+        std::fs::write(&bad, format!("Task;Who;State;Effort\n{row};low\n")).unwrap();
         ana.run(&[&["action", "import", bad.to_str().unwrap()], options].concat()).code
     };
-    assert_eq!(import("Fix the fence;Me;high", &["--accept"]), 0);
-    assert_eq!(import("Lock the shed;me;P1", &[]), 3);
-    assert_eq!(import("Lock the shed;me;P1", &["--values", "p1=high"]), 0);
-    assert_eq!(import("Light the yard;me;P1", &[]), 0);
+    assert_eq!(import("Fix the fence;Me;in progress", &["--accept"]), 0);
+    assert_eq!(import("Lock the shed;me;Running", &[]), 3);
+    assert_eq!(import("Lock the shed;me;Running", &["--values", "running=in-progress"]), 0);
+    assert_eq!(import("Light the yard;me;Running", &[]), 0);
     let all = actions(ana);
-    let is_mapped = |it: &&Value| it["owner_name"] == "Ana" && it["impact"] == "high";
+    let is_mapped = |it: &&Value| it["owner_name"] == "Ana" && it["status"] == "in-progress";
     assert_eq!(all.as_array().unwrap().iter().filter(is_mapped).count(), 3, "{all}");
 }

@@ -25,7 +25,7 @@ use muster_model::{
     control::op::Secrecy,
     edit::{Agreement, Decision, Edit},
     ids::{ActionId, AssessmentId, NodeId, ReviewId},
-    plan::{ActionAssignee, ActionEntry, ActionOrigin, ActionState, Grade},
+    plan::{ActionAssignee, ActionEntry, ActionOrigin, ActionState},
     setting::{Setting, TargetLevel},
     signing,
     workspace::Workspace,
@@ -267,8 +267,6 @@ fn plan_edit(assessment: AssessmentId, review: ReviewId) -> Edit {
         ActionEntry::Node(Some(node_id("staffing.capacity"))),
         ActionEntry::Owner(Some(ActionAssignee::Named("Elmwick Crewing".to_owned()))),
         ActionEntry::Due(Some(day("2026-12-24"))),
-        ActionEntry::Effort(Some(Grade::Low)),
-        ActionEntry::Impact(Some(Grade::High)),
         ActionEntry::Status(ActionState::InProgress),
     ];
     let finding = "nobody knew the second channel".to_owned();

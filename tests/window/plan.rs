@@ -15,7 +15,7 @@ use muster_model::{
     ids::{ActionId, AssessmentId},
     plan::{
         Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionPlan, ActionState,
-        ActionStep, AuthoredEntry, Grade,
+        ActionStep, AuthoredEntry,
     },
     setting::{Setting, TargetLevel},
     time::Timestamp,
@@ -84,8 +84,6 @@ fn test_review() -> TestReview {
         ActionEntry::Node(Some(node_id("leadership.ownership"))),
         ActionEntry::Owner(Some(ActionAssignee::Member(me))),
         due("2020-01-01"),
-        ActionEntry::Effort(Some(Grade::Low)),
-        ActionEntry::Impact(Some(Grade::High)),
     ];
     add_action(&mut test_review, 1, &overdue);
     let of_third_party = [
@@ -305,7 +303,7 @@ fn an_action_is_written_with_the_keyboard_alone() {
     for part in ["Title(\"Test the backups\")", "Due(Some(Date(2027", "Review(Some("] {
         assert!(requested[0].contains(part), "{requested:?}");
     }
-    assert!(!requested[0].contains("Effort"), "empty fields are not written: {requested:?}");
+    assert!(!requested[0].contains("Cost"), "empty fields are not written: {requested:?}");
 }
 
 #[test]
@@ -538,8 +536,8 @@ fn an_action_made_from_a_gap_is_stored_completed_and_undone() {
     assert_eq!(stored.node, Some(node_id("leadership.ownership")));
     assert_eq!((stored.status, stored.owner.clone()), (ActionState::Open, None));
     assert!(stored.review.is_some());
-    // Title, description, impact, origin, question and review.
-    assert_eq!(stored.history.len(), 7, "only filled fields: {:?}", stored.history);
+    // Title, description, finding, origin, question and review.
+    assert_eq!(stored.history.len(), 6, "only filled fields: {:?}", stored.history);
 
     assert_eq!(stored.title, "Close the gap: Accountability for security");
     press_anywhere(&mut window, "Done: ");

@@ -14,7 +14,6 @@ use muster_model::{
     intent::{ChangeActions, CommentOnAction},
     plan::{
         Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionPlan, ActionState,
-        Grade,
     },
     rights::Permission,
     time::{Date, Timestamp},
@@ -64,8 +63,8 @@ pub(super) enum ActionCommand {
     },
     /// Import actions from a sheet (CSV, XLSX, XLS or ODS), as export and the Excel record write them
     ///
-    /// For a table from another tool, Muster proposes the sheet, the columns, and a meaning for each status, effort and
-    /// priority. If it isn't sure, it prints its proposal and asks; without a terminal it exits with 3. A confirmed
+    /// For a table from another tool, Muster proposes the sheet, the columns, and a meaning for each status.
+    /// If it isn't sure, it prints its proposal and asks; without a terminal it exits with 3. A confirmed
     /// mapping is remembered for tables with the same headings. The owner “me” is you.
     ///
     /// A row without id, as from Jira or Planner, updates state and due date of the action with its title, or else is new.
@@ -100,36 +99,12 @@ pub(super) struct ActionOptions {
     /// Cost, such as "3000 EUR" [default currency: that of the other costs]
     #[arg(long, value_name = "AMOUNT")]
     cost: Option<String>,
-    /// Effort
-    #[arg(long, value_enum)]
-    effort: Option<GradeArgument>,
-    /// Impact
-    #[arg(long, value_enum)]
-    impact: Option<GradeArgument>,
     /// Status
     #[arg(long, value_enum)]
     status: Option<StatusArgument>,
     /// Detailed description
     #[arg(long, value_name = "TEXT")]
     description: Option<String>,
-}
-
-/// Effort or impact, as an argument.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum GradeArgument {
-    Low,
-    Medium,
-    High,
-}
-
-impl From<GradeArgument> for Grade {
-    fn from(grade: GradeArgument) -> Self {
-        match grade {
-            GradeArgument::Low => Self::Low,
-            GradeArgument::Medium => Self::Medium,
-            GradeArgument::High => Self::High,
-        }
-    }
 }
 
 /// Status of an action, as an argument.
@@ -217,7 +192,7 @@ pub(super) struct SetAction {
     title: Option<String>,
     #[command(flatten)]
     fields: ActionOptions,
-    /// Clear a field: about, owner, due, cost, effort, impact, description or origin; can be repeated
+    /// Clear a field: about, owner, due, cost, description or origin; can be repeated
     #[arg(long, value_name = "FIELD", value_delimiter = ',')]
     clear: Vec<String>,
 }
@@ -391,8 +366,7 @@ impl PlanSession<'_> {
             let name = if name == "about" { "node" } else { name };
             let cleared =
                 ActionField::from_name(name).and_then(Action::cleared_entry).ok_or_else(|| {
-                    let remedy =
-                        "You can clear about, owner, due, cost, effort, impact, description, origin";
+                    let remedy = "You can clear about, owner, due, cost, description, origin";
                     Failure::usage(format!("There is no “{name}” to clear"), remedy)
                 })?;
             if entries.iter().any(|it| it.field() == cleared.field()) {
@@ -458,8 +432,6 @@ impl PlanSession<'_> {
                 cost.map_err(|why| Failure::usage(why, "Example: --cost \"3000 EUR\""))?,
             ));
         }
-        out.extend(fields.effort.map(|it| ActionEntry::Effort(Some(it.into()))));
-        out.extend(fields.impact.map(|it| ActionEntry::Impact(Some(it.into()))));
         out.extend(
             fields.status.map(|it| ActionEntry::Status(it.on_day(local_time::local_day(self.now)))),
         );

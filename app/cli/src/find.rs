@@ -495,7 +495,7 @@ pub(super) fn action<'a>(
     plan: Option<&'a ActionPlan>,
     wanted: &str,
 ) -> Result<&'a Action, Failure> {
-    let mut all = plan.map(ActionPlan::ranked_actions).unwrap_or_default();
+    let mut all = plan.map(ActionPlan::actions_as_added).unwrap_or_default();
     all.extend(plan.into_iter().flat_map(ActionPlan::routines));
     if all.is_empty() {
         let remedy = "Add one with `muster action add TITLE`";

@@ -11,7 +11,7 @@ use muster_model::{
         WriteJudgement,
     },
     judgement::{CheckMethod, JudgementKey, Severity},
-    plan::{ActionAssignee, ActionEntry, ActionState, Grade},
+    plan::{ActionAssignee, ActionEntry, ActionState},
     revision::ShownTexts,
     setting::{Setting, TargetLevel},
     time::Date,
@@ -109,7 +109,6 @@ struct PlannedAction {
     owner: &'static DemoPerson,
     /// Days until it is due. A negative number marks an action of the previous review that was done on that day.
     due_in_days: i64,
-    effort: Grade,
     cost: Option<&'static str>,
 }
 
@@ -119,7 +118,6 @@ const ACTIONS: [PlannedAction; 8] = [
         question: "technology.network",
         owner: JONAS,
         due_in_days: -140,
-        effort: Grade::Medium,
         cost: None,
     },
     PlannedAction {
@@ -127,7 +125,6 @@ const ACTIONS: [PlannedAction; 8] = [
         question: "technology.sign-in",
         owner: JONAS,
         due_in_days: -45,
-        effort: Grade::High,
         cost: None,
     },
     PlannedAction {
@@ -135,7 +132,6 @@ const ACTIONS: [PlannedAction; 8] = [
         question: "measurement.reporting",
         owner: MARA,
         due_in_days: -100,
-        effort: Grade::Low,
         cost: None,
     },
     PlannedAction {
@@ -143,7 +139,6 @@ const ACTIONS: [PlannedAction; 8] = [
         question: "staffing.on-call",
         owner: PRIYA,
         due_in_days: 60,
-        effort: Grade::Medium,
         cost: Some("18000 EUR"),
     },
     PlannedAction {
@@ -151,7 +146,6 @@ const ACTIONS: [PlannedAction; 8] = [
         question: "processes.emergency-communication",
         owner: TOMASZ,
         due_in_days: 60,
-        effort: Grade::Low,
         cost: Some("500 EUR"),
     },
     PlannedAction {
@@ -159,7 +153,6 @@ const ACTIONS: [PlannedAction; 8] = [
         question: "processes.incident-response",
         owner: TOMASZ,
         due_in_days: 79,
-        effort: Grade::Low,
         cost: Some("3000 EUR"),
     },
     PlannedAction {
@@ -167,7 +160,6 @@ const ACTIONS: [PlannedAction; 8] = [
         question: "staffing.on-call",
         owner: PRIYA,
         due_in_days: 120,
-        effort: Grade::Low,
         cost: Some("4000 EUR"),
     },
     PlannedAction {
@@ -175,7 +167,6 @@ const ACTIONS: [PlannedAction; 8] = [
         question: "technology.notification",
         owner: JONAS,
         due_in_days: 150,
-        effort: Grade::High,
         cost: Some("22000 EUR"),
     },
 ];
@@ -306,7 +297,6 @@ async fn plan_actions(facilitator: &DemoDevice, workspace: WorkspaceId) -> Resul
             ActionEntry::Node(Some(question.clone())),
             ActionEntry::Owner(Some(ActionAssignee::Member(find_member(&snapshot, action.owner)?))),
             ActionEntry::Due(Some(due)),
-            ActionEntry::Effort(Some(action.effort)),
             ActionEntry::Cost(action.cost.and_then(|it| it.parse().ok())),
         ];
         let planned_in = if due < today { previous } else { review.id };

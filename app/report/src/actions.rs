@@ -85,7 +85,7 @@ fn write_file(
         source,
         title: assessment.map_or_else(String::new, |it| it.title.clone()),
         actions: source
-            .current_actions()
+            .current_actions(today)
             .into_iter()
             .map(|it| ActionFacts::new(source, it, today))
             .collect(),
@@ -107,15 +107,13 @@ fn write_file(
 }
 
 /// Columns of a sheet of actions. The first ones are read by the import, the others are only for information.
-const COLUMNS: [&str; 16] = [
+const COLUMNS: [&str; 14] = [
     "id",
     "title",
     "status",
     "closed",
     "owner",
     "due",
-    "effort",
-    "impact",
     "node",
     "description",
     "origin",
@@ -135,7 +133,6 @@ pub(super) fn table_rows(actions: &[ActionFacts]) -> Vec<Vec<String>> {
 
 fn table_row(action: &ActionFacts) -> Vec<String> {
     let day = |it: Option<Date>| it.map(|it| it.to_string()).unwrap_or_default();
-    let grade = |it: Option<plan::Grade>| it.map_or("", plan::Grade::grade_name).to_owned();
     let (origin, origin_of) = match &action.origin {
         None => ("", String::new()),
         Some(plan::ActionOrigin::Gap(node)) => ("gap", node.to_string()),
@@ -149,8 +146,6 @@ fn table_row(action: &ActionFacts) -> Vec<String> {
         day(action.closed),
         action.owner.clone(),
         day(action.due),
-        grade(action.effort),
-        grade(action.impact),
         action.node.as_ref().map(ToString::to_string).unwrap_or_default(),
         action.description.clone(),
         origin.to_owned(),

@@ -72,7 +72,7 @@ pub(super) struct ReportFacts {
     /// Sentence about targets that were changed after the review was closed.
     #[serde(skip)]
     pub(super) later_targets: Option<String>,
-    /// Actions of the plan: open ones first, and among them those with the most impact for their effort.
+    /// Actions of the plan, in its order.
     #[serde(skip)]
     pub(super) actions: Vec<ActionFacts>,
     /// The findings with their actions, as they were signed.
@@ -169,6 +169,7 @@ impl ReportFacts {
         let source = ReportSource { review: &signed, ..source };
         let ReportSource { workspace, review, framework } = source;
         let plan = workspace.reported_plan(review);
+        let view = PlanView::reported(workspace, review);
         let result = review.result.as_deref();
         let results_page = results::ResultsPage::new(workspace, review, framework);
         Self {
@@ -189,8 +190,8 @@ impl ReportFacts {
             caveats: basis::describe_caveats(source),
             irregularities: participants::count_irregularities(source),
             later_targets: labels::later_targets(framework, review),
-            actions: actions::gather_actions(source, &plan),
-            plan: PlanView::reported(workspace, review),
+            actions: actions::gather_actions(source, &plan, &view),
+            plan: view,
             plan_day: plan.day,
             sign_off: signers::gather_signers(source),
             results_page,

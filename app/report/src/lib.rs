@@ -36,6 +36,7 @@ use muster_model::{
     framework::Framework,
     ids::{MemberId, ReviewId},
     plan::{Action, ActionAssignee},
+    time::Date,
     workspace::{Review, Workspace, visible::Visible},
 };
 
@@ -50,9 +51,12 @@ pub use self::{
 };
 use self::{facts::ReportFacts, record::RecordFacts};
 use muster_sync::node::{NodeHandle, command::CommandError};
-use muster_view::text::{
-    i18n::{self, Locale, tr},
-    workspace_language::translate_workspace,
+use muster_view::{
+    review::plan::PlanView,
+    text::{
+        i18n::{self, Locale, tr},
+        workspace_language::translate_workspace,
+    },
 };
 
 /// A report could not be made. Nothing was written.
@@ -128,12 +132,12 @@ impl<'a> ReportSource<'a> {
         self.workspace.reviews.get(&id).map_or_else(String::new, |it| it.title.clone())
     }
 
-    /// Returns the actions of the plan as it is now, in the order of their rank.
-    fn current_actions(self) -> Vec<&'a Action> {
+    /// Returns the actions of the plan as it is now, in its order.
+    fn current_actions(self, today: Date) -> Vec<&'a Action> {
         let Some(plan) = self.workspace.plans.get(&self.review.assessment) else {
             return Vec::new();
         };
-        plan.ranked_actions()
+        PlanView::new(self.workspace, self.review, today).arrange(plan)
     }
 
     /// Runs `work` on what the readers of a file may see, with Muster's texts and those of frameworks in `language`.

@@ -56,7 +56,7 @@ pub(super) struct RecordFacts {
     pub(super) questions: Vec<QuestionFacts>,
     /// Sentences about agreed answers and settings that came too late to count.
     pub(super) late_decisions: Vec<String>,
-    /// Actions of the current plan, in the order of their rank.
+    /// Actions of the current plan, in its order.
     pub(super) actions: Vec<RecordedAction>,
     /// Routines, including those that were stopped.
     pub(super) routines: Vec<RecordedAction>,
@@ -117,7 +117,7 @@ impl RecordFacts {
                 .map(|it| formatter.describe_late(it))
                 .collect(),
             actions: source
-                .current_actions()
+                .current_actions(plan_day)
                 .into_iter()
                 .map(|it| RecordedAction::new(source, it, plan_day))
                 .collect(),

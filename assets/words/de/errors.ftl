@@ -101,8 +101,6 @@ errors-sheet-cell = Zeile { $line }: { $column ->
     [id] Die ID ist ungültig oder kommt zweimal vor; bei einer neuen Maßnahme bleibt sie leer
     [title] Die Maßnahme braucht einen Titel
     [cost] Schreiben Sie die Kosten mit Währung und ohne Tausenderpunkt, etwa 3000 EUR
-    [effort] Der Aufwand muss gering, mittel oder hoch sein
-    [impact] Die Wirkung muss gering, mittel oder hoch sein
     [status] Der Status ist unbekannt
     [node] Die ID der Frage oder Dimension ist ungültig
     [origin] Der Anlass ist unbekannt

@@ -141,8 +141,6 @@ plan-field-cost = Kosten
 plan-field-asked = Stand erfragt
 plan-field-heard = Stand erhalten
 plan-field-routine = Wiederholung
-plan-field-effort = Aufwand
-plan-field-impact = Wirkung
 plan-field-status = Status
 
 plan-lacks-day = Das Fälligkeitsdatum ist ungültig

@@ -113,8 +113,6 @@ state-undo-field-node = der Bezug einer Maßnahme
 state-undo-field-owner = die Zuständigkeit für eine Maßnahme
 state-undo-field-due = die Frist einer Maßnahme
 state-undo-field-cost = die Kosten einer Maßnahme
-state-undo-field-effort = der Aufwand einer Maßnahme
-state-undo-field-impact = die Wirkung einer Maßnahme
 state-undo-field-status = der Status einer Maßnahme
 
 state-busy = Zu viel auf einmal

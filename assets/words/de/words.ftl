@@ -26,7 +26,6 @@
 #   sync           abgleichen, Abgleich    recovery code   Wiederherstellungscode
 #   site           Standort
 #   benchmark      Vergleichswert          perception gap  Wahrnehmungslücke
-#   effort         Aufwand                 impact          Wirkung
 #   exercise       Übung                   scenario        Szenario
 #   shared folder  geteilter Ordner        board           Management (Leitung is the role)
 #   baseline       Fragenauswahl           ladder          Stufenmodell
@@ -119,9 +118,6 @@ words-route-mail = E-Mail
 words-route-sheet = Tabelle
 words-route-web-page = Webformular
 
-words-grade-low = gering
-words-grade-medium = mittel
-words-grade-high = hoch
 words-status-open = offen
 words-status-in-progress = in Arbeit
 words-status-done = erledigt

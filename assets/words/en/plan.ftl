@@ -141,8 +141,6 @@ plan-field-cost = Cost
 plan-field-asked = Status asked for
 plan-field-heard = Status received
 plan-field-routine = Repeats
-plan-field-effort = Effort
-plan-field-impact = Impact
 plan-field-status = Status
 
 plan-lacks-day = The due date is invalid

@@ -113,8 +113,6 @@ state-undo-field-node = the question of an action
 state-undo-field-owner = the owner of an action
 state-undo-field-due = the due date of an action
 state-undo-field-cost = the cost of an action
-state-undo-field-effort = the effort of an action
-state-undo-field-impact = the impact of an action
 state-undo-field-status = the status of an action
 
 state-busy = Muster is busy

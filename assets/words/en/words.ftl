@@ -82,9 +82,6 @@ words-route-mail = mail
 words-route-sheet = sheet
 words-route-web-page = web form
 
-words-grade-low = low
-words-grade-medium = medium
-words-grade-high = high
 words-status-open = open
 words-status-in-progress = in progress
 words-status-done = done

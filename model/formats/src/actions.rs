@@ -1,6 +1,6 @@
 //! Import of actions from a sheet, such as an exported plan that was edited.
 //!
-//! Columns: `id, title, status, closed, owner, due, cost, effort, impact, node, description, origin, origin_of`, in any
+//! Columns: `id, title, status, closed, owner, due, cost, node, description, origin, origin_of`, in any
 //! order. A missing column changes nothing; an empty cell removes the value. Unknown columns are ignored, with a note.
 //! For any other table, the user confirms the meaning of its columns and values.
 
@@ -12,8 +12,7 @@ use std::{cmp::Reverse, collections::BTreeMap};
 use muster_model::{
     ids::{ActionId, NodeId},
     plan::{
-        Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, Grade,
-        MAX_TITLE,
+        Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, MAX_TITLE,
     },
     time::Date,
 };
@@ -33,8 +32,6 @@ use super::{
 
 /// Maximum number of reported problems.
 const MAX_PROBLEMS: usize = 200;
-/// Words for the effort and impact of an action.
-const GRADES: &str = "low, medium or high";
 
 /// The way to write a cost.
 const AMOUNT: &str = "an amount with its currency and no thousands separator, such as 3000 EUR";
@@ -79,7 +76,7 @@ impl ActionRow {
 pub struct ActionSheet {
     /// Rows in the order of the file.
     pub rows: Vec<ActionRow>,
-    /// Distinct values of status, effort and impact in the rows without an id.
+    /// Distinct statuses in the rows without an id.
     pub values: Vec<ActionValue>,
     /// Lines that are left out because they have neither id nor title.
     pub untitled: Vec<u32>,
@@ -128,8 +125,12 @@ pub const IGNORED: &str = "ignore";
 const PLAN_NAMES: [&str; 7] =
     ["actions", "action plan", "plan", "remediation plan", "roadmap", "maßnahmen", "maßnahmenplan"];
 
+/// Headings that mark a table as a plan, although their columns aren't imported.
+const RATING_NAMES: [&str; 8] =
+    ["effort", "impact", "priority", "prio", "severity", "aufwand", "wirkung", "priorität"];
+
 /// Headings that other tools give the columns, for a proposal.
-const OTHER_NAMES: [(&str, &[&str]); 8] = [
+const OTHER_NAMES: [(&str, &[&str]); 7] = [
     (
         "title",
         &[
@@ -195,7 +196,6 @@ const OTHER_NAMES: [(&str, &[&str]); 8] = [
             "abgeschlossen am",
         ],
     ),
-    ("impact", &["priority", "prio", "severity", "priorität"]),
 ];
 
 /// Returns the name that a heading probably means. Ids of other tools aren't those of actions.
@@ -281,7 +281,7 @@ fn propose_names(table: &SourceTable) -> Vec<&'static str> {
     {
         *name = "status";
     }
-    // Longer headings, such as “Implementation status” or “Effort (S/M/L)”, fill what is left.
+    // Longer headings, such as “Implementation status” or “Owner (name)”, fill what is left.
     for (column, heading) in table.header.iter().enumerate() {
         let last_word = heading.split('(').next().and_then(|it| it.split_whitespace().last());
         let name = propose(column, last_word.unwrap_or_default());
@@ -291,9 +291,9 @@ fn propose_names(table: &SourceTable) -> Vec<&'static str> {
             *free = name;
         }
     }
-    if !names.contains(&"title")
-        && ["owner", "due", "status", "effort", "impact"].iter().any(|it| names.contains(it))
-    {
+    let is_plan = ["owner", "due", "status"].iter().any(|it| names.contains(it))
+        || table.find_column(&RATING_NAMES).is_some();
+    if !names.contains(&"title") && is_plan {
         let described = find_described(table, &names);
         let letters = |column: usize| {
             let chars = table.rows.iter().flat_map(|it| it.cell(column).chars());
@@ -431,7 +431,7 @@ fn read_tables(bytes: &[u8], layout: &ActionLayout) -> Result<Vec<SourceTable>, 
 }
 
 /// Normalised names of the columns that are imported.
-const COLUMNS: [&str; 14] = [
+const COLUMNS: [&str; 12] = [
     "id",
     "title",
     "status",
@@ -439,8 +439,6 @@ const COLUMNS: [&str; 14] = [
     "owner",
     "due",
     "cost",
-    "effort",
-    "impact",
     "node",
     "description",
     "origin",
@@ -488,8 +486,10 @@ pub fn read_actions(
         let reader = ActionReader { columns: &columns, row, chosen: &layout.values, owner, today };
         match reader.read_action() {
             Ok(Some(row)) => {
-                for value in reader.values().filter(|_| row.id.is_none()) {
-                    let entry = values.entry((value.field, value.text.clone()));
+                if row.id.is_none()
+                    && let Some(value) = reader.status()
+                {
+                    let entry = values.entry(value.text.clone());
                     entry.and_modify(|it: &mut ActionValue| it.count += 1).or_insert(value);
                 }
                 rows.push(row);
@@ -583,27 +583,15 @@ impl ActionReader<'_> {
         Some(cell::unguard_cell(self.row.cell(column)).trim())
     }
 
-    /// Returns the values of the row that are mapped.
-    fn values(&self) -> impl Iterator<Item = ActionValue> {
-        let columns = [
-            (ActionField::Status, "status"),
-            (ActionField::Effort, "effort"),
-            (ActionField::Impact, "impact"),
-        ];
-        columns.into_iter().filter_map(|(field, column)| {
-            let read = |column| {
-                let text = self.cell(column).filter(|it| !it.is_empty())?;
-                Some(ActionValue::read(field, text, self.chosen))
-            };
-            let value = read(column)?;
-            // In Jira, work that won't be done has the status “Done” too. Its resolution tells them apart.
-            if value.choice == "done" { read("resolution").or(Some(value)) } else { Some(value) }
-        })
-    }
-
-    /// Returns the meaning of the row's value for `field`; `None` if it has no value.
-    fn meaning(&self, field: ActionField) -> Option<&'static str> {
-        self.values().find(|it| it.field == field).map(|it| it.choice)
+    /// Returns the row's status with its meaning; `None` if it names none.
+    fn status(&self) -> Option<ActionValue> {
+        let read = |column| {
+            let text = self.cell(column).filter(|it| !it.is_empty())?;
+            Some(ActionValue::read(text, self.chosen))
+        };
+        let value = read("status")?;
+        // In Jira, work that won't be done has the status “Done” too. Its resolution tells them apart.
+        if value.choice == "done" { read("resolution").or(Some(value)) } else { Some(value) }
     }
 
     fn cell_problem(&self, column: &str, text: &str, hint: &str) -> SheetProblem {
@@ -651,7 +639,7 @@ impl ActionReader<'_> {
         let closed = self.read_day("closed");
         let unread_closing = self.cell("closed").filter(|_| closed.is_err()).map(str::to_owned);
         let is_undated = !matches!(closed, Ok(Some(_)));
-        let has_status = self.meaning(ActionField::Status).is_some();
+        let has_status = self.status().is_some();
         Ok(Some(ActionRow {
             line: self.row.line,
             id,
@@ -664,10 +652,8 @@ impl ActionReader<'_> {
     }
 
     /// Reads the fields whose cells may not be understood.
-    fn read_fields(&self) -> [(ActionField, FieldReading); 7] {
+    fn read_fields(&self) -> [(ActionField, FieldReading); 5] {
         let due = self.read_day("due").map(|day| self.cell("due").map(|_| ActionEntry::Due(day)));
-        let grade = |field| Grade::from_name(self.meaning(field)?);
-        let (effort, impact) = (grade(ActionField::Effort), grade(ActionField::Impact));
         let node = |it: &str| it.parse::<NodeId>().ok();
         let node_hint = "the id of a question or dimension";
         [
@@ -675,14 +661,6 @@ impl ActionReader<'_> {
             (
                 ActionField::Cost,
                 self.optional_entry("cost", ActionEntry::Cost, |it| it.parse().ok(), AMOUNT),
-            ),
-            (
-                ActionField::Effort,
-                self.optional_entry("effort", ActionEntry::Effort, |_| effort, GRADES),
-            ),
-            (
-                ActionField::Impact,
-                self.optional_entry("impact", ActionEntry::Impact, |_| impact, GRADES),
             ),
             (ActionField::Node, self.optional_entry("node", ActionEntry::Node, node, node_hint)),
             (ActionField::Origin, self.read_origin()),
@@ -749,7 +727,7 @@ impl ActionReader<'_> {
             return Ok(None);
         }
         let day = self.read_day("closed").ok().flatten().unwrap_or(self.today);
-        let status = status_from_name(self.meaning(ActionField::Status).unwrap_or("open"), day);
+        let status = status_from_name(self.status().map_or("open", |it| it.choice), day);
         let hint = "open, in progress, done or dropped";
         let status =
             status.ok_or_else(|| self.cell_problem("status", "this can't be understood", hint))?;
@@ -815,7 +793,8 @@ mod tests {
     fn any_table_of_another_tool_gets_a_proposal_that_can_be_read() {
         for (text, names) in [
             ("Action;Thing;Owner\n1;Oil the gate;Bo\n", "ignore title owner"),
-            ("ID,Hazard,Impact,Owner\nH-1,Oil the gate,4,Bo\n", "ignore title impact owner"),
+            ("ID,Hazard,Impact,Owner\nH-1,Oil the gate,4,Bo\n", "ignore title ignore owner"),
+            ("Step,Effort,Impact\nOil the gate,low,high\n", "title ignore ignore"),
             (
                 "Risk name,Risk description,Planned finish\nOil the gate,It squeaks all night long,\n",
                 "title description due",
@@ -848,7 +827,7 @@ mod tests {
 
     #[test]
     fn each_distinct_value_gets_a_proposal_and_the_users_choice_wins() {
-        let bytes = b"Title,Status,Impact\na,Resolved,P1\nb,Resolved,3 - hoch\nc,open,\n";
+        let bytes = b"Title,Status\na,Parked\nb,3 - erledigt\nc,open\nd,Resolved\ne,Resolved\n";
         let owner = |it: &str| ActionAssignee::Named(it.to_owned());
         let read = |it: &ActionLayout| read_actions(bytes, it, &owner, Date::of_days(0)).unwrap();
         let mut layout = ActionLayout::default();
@@ -857,14 +836,16 @@ mod tests {
         assert_eq!(
             found.collect::<Vec<_>>(),
             [
-                ("3 - hoch", 1, "high", false),
-                ("P1", 1, NO_MEANING, false),
+                ("3 - erledigt", 1, "done", false),
+                ("Parked", 1, NO_MEANING, false),
                 ("Resolved", 2, "done", false),
                 ("open", 1, "open", true)
             ]
         );
-        layout.values.insert(values[1].key(), "high".to_owned());
-        assert!(read(&layout).rows[0].entries.contains(&ActionEntry::Impact(Some(Grade::High))));
+        layout.values.insert(values[1].key(), "in progress".to_owned());
+        assert!(
+            read(&layout).rows[0].entries.contains(&ActionEntry::Status(ActionState::InProgress))
+        );
     }
 
     #[test]
@@ -887,15 +868,23 @@ mod tests {
 
     #[test]
     fn a_german_sheet_gives_the_same_rows() {
-        let english = "id,title,status,closed,effort,origin,origin_of\n,Lock it,done,2026-11-01,low,finding,Open door\n\
-                       ,Oil it,in progress,,high,,\n";
+        let english = "id,title,status,closed,origin,origin_of\n,Lock it,done,2026-11-01,finding,Open door\n\
+                       ,Oil it,in progress,,,\n";
         let mut rows: Vec<Vec<String>> =
             english.lines().map(|it| it.split(',').map(str::to_owned).collect()).collect();
         SheetLanguage::German.translate_actions(&mut rows);
         let german = rows.iter().map(|it| it.join(";")).collect::<Vec<_>>().join("\n");
-        let beginning = "ID;Titel;Status;Abgeschlossen am;Aufwand;Anlass;Anlass im Einzelnen\n;Lock it;erledigt;";
+        let beginning =
+            "ID;Titel;Status;Abgeschlossen am;Anlass;Anlass im Einzelnen\n;Lock it;erledigt;";
         assert!(german.starts_with(beginning), "{german}");
         assert_eq!(read_rows(&german), read_rows(english));
+    }
+
+    #[test]
+    fn columns_for_effort_and_impact_are_ignored() {
+        let id = "05".repeat(16);
+        let rated = read_rows(&format!("id,title,status,effort,impact\n{id},a,open,low,vast\n"));
+        assert_eq!(rated.unwrap(), read_rows(&format!("id,title,status\n{id},a,open\n")).unwrap());
     }
 
     #[test]
@@ -936,12 +925,12 @@ mod tests {
     fn all_problems_are_reported_with_line_and_column() {
         let rows = "#,,open,,,,\nzz,a,open,,,,\n#,a,open,,soon,,\n,a,done,x,,,\n#,a,?,,,,\n#,a,open,,,huge,\n#,a,,,,,whim\n";
         let rows = rows.replace('#', &"05".repeat(16));
-        let result = read_rows(&format!("id,title,status,closed,due,effort,origin\n{rows}"));
+        let result = read_rows(&format!("id,title,status,closed,due,cost,origin\n{rows}"));
         let problems = result.unwrap_err();
         let places: Vec<&str> = problems.iter().filter_map(|it| it.split(':').next()).collect();
         assert_eq!(
             places,
-            ["line 2, title", "line 3, id", "line 6, status", "line 7, effort", "line 8, origin"]
+            ["line 2, title", "line 3, id", "line 6, status", "line 7, cost", "line 8, origin"]
         );
         assert!(read_rows("question,level\n").is_err());
         assert!(read_rows("title,status,description\na,open,\"not closed\nb,open,\n").is_err());

@@ -43,8 +43,6 @@ const ACTION_HEADINGS: GermanNames = &[
     ("owner", "Zuständig"),
     ("due", "Fällig"),
     ("cost", "Kosten"),
-    ("effort", "Aufwand"),
-    ("impact", "Wirkung"),
     ("node", "ID des Bezugs"),
     ("description", "Beschreibung"),
     ("origin", "Anlass"),
@@ -68,17 +66,12 @@ const WORDS: GermanNames = &[
     ("in progress", "in Arbeit"),
     ("done", "erledigt"),
     ("dropped", "verworfen"),
-    ("low", "gering"),
-    ("low", "niedrig"),
-    ("medium", "mittel"),
-    ("high", "hoch"),
     ("gap", "Lücke"),
     ("disagreement", "Abweichung"),
     ("finding", "Feststellung"),
 ];
 /// Columns whose cells contain [`WORDS`].
-const WORD_COLUMNS: [&str; 7] =
-    ["dont_know", "basis", "status", "effort", "impact", "origin", "overdue"];
+const WORD_COLUMNS: [&str; 5] = ["dont_know", "basis", "status", "origin", "overdue"];
 
 impl SheetLanguage {
     /// Returns the language with this code, or English.

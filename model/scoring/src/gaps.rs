@@ -7,14 +7,11 @@
 //! next step. For example, a domain at maturity level 1 lists its unmet questions of level 2. Those of level 3 are only
 //! counted.
 
-mod grade;
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
-pub use self::grade::Grade;
 use crate::{
     advice,
     framework::{
@@ -88,19 +85,9 @@ pub struct QuestionGap {
     pub steps: usize,
     /// Difference between the level numbers of target and current value, for scales with values.
     pub gap: Option<Exact>,
-    /// Its most useful open action. [`find_gaps`] doesn't know the plan and leaves it `None`.
+    /// Its first open action. [`find_gaps`] doesn't know the plan and leaves it `None`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub planned: Option<PlannedAction>,
-}
-
-/// An open action for a question.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct PlannedAction {
-    pub action: ActionId,
-    /// Estimated cost of doing it; `None` if it wasn't estimated.
-    pub effort: Option<Grade>,
-    /// Estimated benefit; `None` if it wasn't estimated.
-    pub impact: Option<Grade>,
+    pub planned: Option<ActionId>,
 }
 
 /// The next rung of a ladder, and what is missing for it.

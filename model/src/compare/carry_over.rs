@@ -141,7 +141,6 @@ fn has_content(entry: &ActionEntry) -> bool {
         ActionEntry::Due(it) | ActionEntry::Asked(it) | ActionEntry::Heard(it) => it.is_some(),
         ActionEntry::Cost(it) => it.is_some(),
         ActionEntry::Routine(it) => it.is_some(),
-        ActionEntry::Effort(it) | ActionEntry::Impact(it) => it.is_some(),
         ActionEntry::Finding(it) => it.is_some(),
         ActionEntry::Status(_) => true,
         ActionEntry::Removed => false,

@@ -150,12 +150,10 @@ fn trimmed(entry: &ActionEntry) -> ActionEntry {
         | ActionEntry::Review(_)
         | ActionEntry::Node(_)
         | ActionEntry::Due(_)
-        | ActionEntry::Effort(_)
         | ActionEntry::Cost(_)
         | ActionEntry::Asked(_)
         | ActionEntry::Heard(_)
         | ActionEntry::Routine(_)
-        | ActionEntry::Impact(_)
         | ActionEntry::Status(_)
         | ActionEntry::Removed => entry.clone(),
     }

@@ -1,4 +1,4 @@
-//! Tests of actions and their ranking.
+//! Tests of actions.
 
 use super::*;
 
@@ -16,38 +16,6 @@ fn action(title: &str, entries: impl IntoIterator<Item = ActionEntry>) -> Action
     let entries = entries.into_iter().chain([ActionEntry::Title(title.to_owned())]);
     let current_values = entries.map(|it| (it.field(), vec![authored(it)])).collect();
     Action::from_entries(id, current_values, Vec::new()).unwrap()
-}
-
-fn graded(title: &str, effort: Grade, impact: Grade) -> Action {
-    action(title, [ActionEntry::Effort(Some(effort)), ActionEntry::Impact(Some(impact))])
-}
-
-#[test]
-fn actions_are_ranked_by_benefit_and_due_date_with_closed_ones_last() {
-    let all = [
-        action("done", [ActionEntry::Status(ActionState::Done(day("2026-11-01")))]),
-        graded("much work, little help", Grade::High, Grade::Low),
-        action("nobody graded it, due late", [ActionEntry::Due(Some(day("2027-02-01")))]),
-        action("nobody graded it, due soon", [ActionEntry::Due(Some(day("2026-12-01")))]),
-        action("nobody graded it", []),
-        graded("little work, much help", Grade::Low, Grade::High),
-    ];
-    let plan = ActionPlan {
-        actions: all.into_iter().map(|it| (it.id, it)).collect(),
-        ..ActionPlan::default()
-    };
-    let order: Vec<&str> = plan.ranked_actions().iter().map(|it| it.title.as_str()).collect();
-    assert_eq!(
-        order,
-        [
-            "little work, much help",
-            "nobody graded it, due soon",
-            "nobody graded it, due late",
-            "nobody graded it",
-            "much work, little help",
-            "done",
-        ]
-    );
 }
 
 #[test]
@@ -88,8 +56,6 @@ fn current_entry_returns_the_value_of_each_field() {
         ActionEntry::Node(Some("backups".parse().unwrap())),
         ActionEntry::Owner(Some(ActionAssignee::Named("the port".to_owned()))),
         ActionEntry::Due(Some(day("2026-12-01"))),
-        ActionEntry::Effort(Some(Grade::Low)),
-        ActionEntry::Impact(Some(Grade::High)),
         ActionEntry::Status(ActionState::Dropped(day("2026-12-02"))),
         ActionEntry::Title("x".to_owned()),
     ];

@@ -178,7 +178,7 @@ fn the_record_says_which_of_two_conflicting_values_counts() {
     let (_folder, ana) = start_review(crate::devices::FRAMEWORK);
     ana.ok(&["action", "add", "Hire"]);
     let phone = ana.add_phone();
-    for (device, level, effort) in [(&ana, "2", "low"), (&phone, "4", "high")] {
+    for (device, level, owner) in [(&ana, "2", "Ida"), (&phone, "4", "Bo")] {
         device.ok(&["--offline", "answer", "S1", level]);
         device.ok(&[
             "--offline",
@@ -191,7 +191,7 @@ fn the_record_says_which_of_two_conflicting_values_counts() {
             "seen",
         ]);
         device.ok(&["--offline", "target", "S3", level]);
-        device.ok(&["--offline", "action", "set", "Hire", "--effort", effort]);
+        device.ok(&["--offline", "action", "set", "Hire", "--owner", owner]);
     }
     ana.sync_with(&phone);
     assert_has(
@@ -201,7 +201,7 @@ fn the_record_says_which_of_two_conflicting_values_counts() {
             "2 values were recorded at the same time; this one counts",
             "; another one counts",
             "(set by Ana); at the same time",
-            "Effort: conflicting values",
+            "Owner: conflicting values",
         ],
     );
 }
@@ -513,6 +513,31 @@ fn actions_are_counted_by_their_state_and_promise_no_tier() {
     let path = folder.path().join("plan.csv");
     ana.ok(&["action", "export", path.to_str().unwrap()]);
     assert_lacks(&(report + &fs::read_to_string(path).unwrap()), &["Strategic", "Optimised"]);
+}
+
+#[test]
+fn the_plan_has_one_order_everywhere() {
+    let (_folder, ana) = review_with_a_critic();
+    ana.ok(&["action", "add", "Zeta", "--due", "2099-03-01"]);
+    ana.ok(&["action", "add", "Alpha", "--due", "2099-01-01"]);
+    ana.ok(&["findings", "plan", "1", "--title", "Omega"]);
+    ana.ok(&["action", "set", "Omega", "--due", "2099-02-01"]);
+    let (list, report) = (ana.json(&["action", "list"]), ana.report());
+    for text in [
+        // The window draws this view.
+        format!("{}{}", list["plan"]["findings"], list["plan"]["other_actions"]),
+        list["actions"].to_string(),
+        ana.ok(&["action", "list"]),
+        ana.ok(&["action", "export", "-", "--format", "csv"]),
+        report.split_once("## Plan of action").unwrap().1.to_owned(),
+        export(&ana, "md", &["--summary"]),
+        export(&ana, "md", &["--update"]),
+        export(&ana, "pptx", &[]),
+        export(&ana, "json", &["--record"]),
+    ] {
+        let places = ["Omega", "Zeta", "Alpha"].map(|it| text.find(it).unwrap());
+        assert!(places.is_sorted(), "{text}");
+    }
 }
 
 #[test]

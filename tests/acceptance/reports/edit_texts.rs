@@ -173,9 +173,6 @@ fn action_entry_texts(entry: &ActionEntry) -> Vec<String> {
         ActionEntry::Asked(it) | ActionEntry::Heard(it) | ActionEntry::Due(it) => {
             it.iter().map(ToString::to_string).collect()
         }
-        ActionEntry::Effort(it) | ActionEntry::Impact(it) => {
-            it.iter().map(|it| it.grade_name().to_owned()).collect()
-        }
         ActionEntry::Status(it) => {
             let day = it.closed_on().map(|it| it.to_string());
             std::iter::once(it.status_name().replace(' ', "-")).chain(day).collect()

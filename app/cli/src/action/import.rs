@@ -41,10 +41,10 @@ pub(crate) struct ImportCommand {
     #[arg(long, value_name = "ROW", value_parser = mapping::parse_heading_row)]
     headings: Option<HeadingRow>,
     /// Meaning of the columns, from the left: title, description, question, owner, due, status, resolution, closed,
-    /// cost, effort, impact or ignore
+    /// cost or ignore
     #[arg(long, value_name = "NAME,…", value_delimiter = ',')]
     columns: Vec<String>,
-    /// Meaning of the table's values, such as Waiting=open,P1=high; also in-progress, done, dropped, low, medium, and
+    /// Meaning of the table's statuses, such as Waiting=open,Shipped=done; also in-progress, dropped, and
     /// skip, which keeps the words in the description
     #[arg(long, value_name = "VALUE=MEANING,…")]
     values: Vec<String>,

@@ -34,12 +34,10 @@ fn field_name(field: ActionField) -> &'static str {
         | ActionField::Review
         | ActionField::Owner
         | ActionField::Due
-        | ActionField::Effort
         | ActionField::Cost
         | ActionField::Asked
         | ActionField::Heard
         | ActionField::Routine
-        | ActionField::Impact
         | ActionField::Status => field.name(),
     }
 }
@@ -58,9 +56,13 @@ pub(super) fn list_actions(
             && (!args.overdue || it.is_overdue(as_of))
             && args.status.is_none_or(|status| status.matches(it.status))
     };
-    let all = current_plan(planning).map(plan::ActionPlan::ranked_actions).unwrap_or_default();
-    let shown: Vec<&Action> = all.iter().copied().filter(is_listed).collect();
     let view = planning.review.as_ref().map(|it| PlanView::new(planning.workspace(), it, as_of));
+    let all = match (current_plan(planning), &view) {
+        (Some(plan), Some(view)) => view.arrange(plan),
+        (Some(plan), None) => plan.actions_as_added(),
+        (None, _) => Vec::new(),
+    };
+    let shown: Vec<&Action> = all.iter().copied().filter(is_listed).collect();
     if all.is_empty() {
         out.line(
             "Nothing is planned yet. `muster action add TITLE --gap QUESTION` adds an action.",
@@ -272,8 +274,6 @@ pub(super) fn action_json<'a>(
         owner_name: action.owner.as_ref().map(|it| labels::action_owner(planning.workspace(), it)),
         due: action.due,
         cost: action.cost.clone(),
-        effort: action.effort,
-        impact: action.impact,
         status: labels::status_key(action.status),
         closed: action.status.closed_on(),
         overdue: action.is_overdue(today),

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use muster_model::{
-    gaps::Grade,
     ids::{ActionId, EnvelopeId, MemberId, NodeId, ReviewId},
     money::Money,
     plan::{ActionAssignee, ActionComment, ActionField, ActionOrigin},
@@ -120,8 +119,6 @@ pub(crate) struct ActionDetails<'a> {
     pub owner_name: Option<String>,
     pub due: Option<Date>,
     pub cost: Option<Money>,
-    pub effort: Option<Grade>,
-    pub impact: Option<Grade>,
     /// `open`, `in-progress`, `done` or `dropped`.
     pub status: String,
     pub closed: Option<Date>,

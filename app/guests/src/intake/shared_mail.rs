@@ -72,7 +72,7 @@ impl RequestContext<'_> {
         ));
         let review = workspace.reviews.get(&self.review.id)?;
         let brief = Brief::new(&workspace, review)?;
-        let actions = Brief::current(&workspace, review, self.today)?.roadmap.by_severity;
+        let actions = Brief::current(&workspace, review, self.today)?.roadmap.actions;
         let mut result = vec![format!("{}.", brief.headline)];
         result.extend(to_lines(brief.change.iter().chain(&brief.coverage)));
         let mut plan = vec![tr!("ask-result-plan", n = actions.len())];

@@ -11,7 +11,7 @@
 use std::collections::BTreeMap;
 
 use muster_model::{
-    plan::{ActionState, Grade},
+    plan::ActionState,
     time::{Date, Timestamp},
 };
 use muster_view::{
@@ -90,14 +90,6 @@ fn write_task(out: &mut CalendarLines, action: &ActionFacts) {
     write_description(out, action);
     if let Some(due) = action.due {
         out.write_line("DUE;VALUE=DATE", &format_day(due));
-    }
-    let priority = action.impact.map(|it| match it {
-        Grade::High => "1",
-        Grade::Medium => "5",
-        Grade::Low => "9",
-    });
-    if let Some(priority) = priority {
-        out.write_line("PRIORITY", priority);
     }
     let (status, completed_on) = match action.status {
         ActionState::Open => ("NEEDS-ACTION", None),

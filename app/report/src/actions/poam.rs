@@ -9,7 +9,7 @@
 use std::collections::BTreeMap;
 
 use muster_model::{
-    plan::{ActionOrigin, ActionState, Grade},
+    plan::{ActionOrigin, ActionState},
     time::{Date, Timestamp},
 };
 use muster_view::text::labels;
@@ -96,12 +96,9 @@ fn poam_item(action: &ActionFacts) -> Value {
 }
 
 fn action_props(action: &ActionFacts) -> Vec<Value> {
-    let grade = |it: Option<Grade>| it.map(|it| it.grade_name().to_owned());
     let all = [
         ("status", Some(labels::status_key(action.status))),
         ("cost", action.cost.as_ref().map(ToString::to_string)),
-        ("effort", grade(action.effort)),
-        ("impact", grade(action.impact)),
         ("closed", action.closed.map(|it| it.to_string())),
         ("about", action.node.as_ref().map(ToString::to_string)),
     ];

@@ -18,8 +18,6 @@ fn long_lines_of_a_calendar_are_folded_and_can_be_unfolded() {
         owner: "=cmd|'/c calc'!A1".to_owned(),
         due: Date::new(2026, 12, 1),
         cost: None,
-        effort: None,
-        impact: Some(plan::Grade::High),
         status: plan::ActionState::Open,
         closed: None,
         overdue: false,

@@ -140,8 +140,6 @@ fn action_details(action: &ActionFacts, written: &str) -> Vec<(String, String)> 
     let mut out = vec![
         pair(tr!("reports-about"), &action.about),
         pair(tr!("reports-came-from"), &describe_action_origin(action)),
-        pair(tr!("reports-impact"), action.impact.map_or("", labels::grade)),
-        pair(tr!("reports-effort"), action.effort.map_or("", labels::grade)),
         pair(tr!("reports-in-review"), &action.review_title),
         pair(tr!("reports-written"), written),
     ];

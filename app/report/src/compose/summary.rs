@@ -151,11 +151,7 @@ fn roadmap_columns(roadmap: &Roadmap) -> Vec<TextColumn> {
         if let Some(last) = columns.get_mut(MAX_LISTED - 1) {
             tr!("brief-later").clone_into(&mut last.heading);
             last.lines.extend(period.actions.iter().cloned());
-            if last.lines.len() > MAX_LISTED {
-                last.lines.sort_by_cached_key(|line| {
-                    roadmap.by_severity.iter().position(|it| it == line)
-                });
-            }
+            last.lines.sort_by_cached_key(|line| roadmap.actions.iter().position(|it| it == line));
         } else {
             columns
                 .push(TextColumn { heading: period.title.clone(), lines: period.actions.clone() });

@@ -4,10 +4,10 @@ use muster_model::{
     compare::retrospect::DatedPlan,
     ids::{ActionId, NodeId, ReviewId},
     money::Money,
-    plan::{Action, ActionOrigin, ActionState, Grade},
+    plan::{Action, ActionOrigin, ActionState},
     time::{Date, Timestamp},
 };
-use muster_view::text::labels;
+use muster_view::{review::plan::PlanView, text::labels};
 use serde::{Serialize, Serializer};
 
 use crate::ReportSource;
@@ -30,8 +30,6 @@ pub(crate) struct ActionFacts {
     pub owner: String,
     pub due: Option<Date>,
     pub cost: Option<Money>,
-    pub effort: Option<Grade>,
-    pub impact: Option<Grade>,
     #[serde(serialize_with = "serialize_status")]
     pub status: ActionState,
     /// Date on which it was done or dropped.
@@ -64,8 +62,6 @@ impl ActionFacts {
             owner: action.owner.as_ref().map_or_else(String::new, |it| source.owner_name(it)),
             due: action.due,
             cost: action.cost.clone(),
-            effort: action.effort,
-            impact: action.impact,
             status: action.status,
             closed: action.status.closed_on(),
             overdue: action.is_overdue(day),
@@ -74,8 +70,12 @@ impl ActionFacts {
     }
 }
 
-/// Collects the actions of a deliverable in the order of their rank.
-pub(super) fn gather_actions(source: ReportSource<'_>, plan: &DatedPlan) -> Vec<ActionFacts> {
+/// Collects the actions of a deliverable in the order of `view`.
+pub(super) fn gather_actions(
+    source: ReportSource<'_>,
+    plan: &DatedPlan,
+    view: &PlanView,
+) -> Vec<ActionFacts> {
     let DatedPlan { plan, day } = plan;
     let facts = |action| {
         let mut facts = ActionFacts::new(source, action, *day);
@@ -86,5 +86,5 @@ pub(super) fn gather_actions(source: ReportSource<'_>, plan: &DatedPlan) -> Vec<
         }
         facts
     };
-    plan.ranked_actions().into_iter().map(facts).collect()
+    view.arrange(plan).into_iter().map(facts).collect()
 }

@@ -242,12 +242,10 @@ fn is_duplicate(row: &ActionRow, action: &Action) -> bool {
         | ActionEntry::Review(_)
         | ActionEntry::Owner(_)
         | ActionEntry::Due(_)
-        | ActionEntry::Effort(_)
         | ActionEntry::Cost(_)
         | ActionEntry::Asked(_)
         | ActionEntry::Heard(_)
         | ActionEntry::Routine(_)
-        | ActionEntry::Impact(_)
         | ActionEntry::Status(_) => true,
         ActionEntry::Removed => false,
     };

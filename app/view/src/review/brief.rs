@@ -271,13 +271,11 @@ pub(super) fn followed_findings(
     plan: &DatedPlan,
     verdicts: &ActionPlan,
 ) -> Vec<(ReviewFinding, BriefFinding)> {
-    let is_final = workspace.has_final_findings(review);
     let review = with_signed_targets(workspace, review);
     let Some(now) = ScoredReview::new(workspace, &review) else { return Vec::new() };
     let source = BriefSource { workspace, now, before: None, plan: plan.clone() };
     let ranked = review.standings_for_findings(now.framework);
-    let mut listed = review.findings_among(&ranked);
-    listed.retain(|it| !is_final || it.state != FindingState::Resolved);
+    let listed = keep_followed(workspace, &review, review.findings_among(&ranked));
     let describe = |mut finding: ReviewFinding| {
         if let Some(verdict) = verdicts.verdict(review.id, &finding.id) {
             verdict.apply_to(&mut finding);
@@ -286,6 +284,18 @@ pub(super) fn followed_findings(
         (finding, described)
     };
     listed.into_iter().map(describe).collect()
+}
+
+/// Leaves out the `findings` that a finished review lists as resolved. The plan no longer follows them.
+fn keep_followed(
+    workspace: &Workspace,
+    review: &Review,
+    mut findings: Vec<ReviewFinding>,
+) -> Vec<ReviewFinding> {
+    if workspace.has_final_findings(review) {
+        findings.retain(|it| it.state != FindingState::Resolved);
+    }
+    findings
 }
 
 /// Returns `review` with the targets that it had when it was signed.

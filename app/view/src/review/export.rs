@@ -17,6 +17,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::brief::{Brief, BriefFinding};
+use super::plan::PlanView;
 use crate::text::labels;
 
 type Fields = Vec<(String, ExportedValue)>;
@@ -51,8 +52,11 @@ impl ExportSource<'_> {
     fn root(self) -> Fields {
         let Self { workspace, review, framework } = self;
         let questions = review.questions(framework).into_iter();
-        let actions =
-            workspace.plans.get(&review.assessment).into_iter().flat_map(|it| it.ranked_actions());
+        let actions = workspace
+            .plans
+            .get(&review.assessment)
+            .into_iter()
+            .flat_map(|it| PlanView::new(workspace, review, review.as_of).arrange(it));
         let mut root = fields([
             ("format", text("muster-review/1")),
             ("organisation", text(&workspace.name)),

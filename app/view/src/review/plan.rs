@@ -5,12 +5,16 @@
 
 mod routines;
 
+use std::collections::BTreeMap;
+
 use muster_model::{
     compare::retrospect::DatedPlan,
     ids::{ActionId, AssessmentId, ReviewId},
     judgement::FindingStatus,
     money::{CostTotal, Money},
-    plan::{Action, ActionAssignee, ActionPlan, ActionState, DecisionRequest, FollowUpKey},
+    plan::{
+        Action, ActionAssignee, ActionPlan, ActionState, DecisionRequest, FollowUpKey, sort_actions,
+    },
     time::{Date, Timestamp},
     workspace::{Review, ReviewState, Workspace},
 };
@@ -173,12 +177,14 @@ impl PlanView {
             }
             Some(_) | None => plan.plan.work().cloned().collect(),
         };
-        actions.sort_by_cached_key(|it| (it.added_at(), it.title.clone(), it.id));
+        let followed = rated.map(|it| followed_findings(workspace, it, plan, follow_ups));
+        let (listed, described): (Vec<_>, Vec<_>) = followed.into_iter().flatten().unzip();
+        sort_actions(&mut actions, &listed);
         let reviewed_on = rated.map(|it| signed.map_or(it.as_of, |it| it.day));
         let describe = |it: Action| PlanAction::new(workspace, it, plan, reviewed_on);
         let mut findings = Vec::new();
         if let Some(rated) = rated {
-            for (listed, finding) in followed_findings(workspace, rated, plan, follow_ups) {
+            for (listed, finding) in listed.iter().zip(described) {
                 let key = FollowUpKey::Verdict(rated.id, listed.id.clone());
                 findings.push(PlanFinding {
                     conflict: describe_conflict(follow_ups, &key),
@@ -206,6 +212,14 @@ impl PlanView {
     /// Returns all actions, those of the most important finding first.
     pub fn actions(&self) -> impl Iterator<Item = &PlanAction> + Clone {
         self.findings.iter().flat_map(|it| &it.actions).chain(&self.other_actions)
+    }
+
+    /// Returns the actions of `plan` in the order of this view, followed by those that were closed before the review.
+    pub fn arrange<'a>(&self, plan: &'a ActionPlan) -> Vec<&'a Action> {
+        let places: BTreeMap<ActionId, usize> = self.actions().map(|it| it.id).zip(0..).collect();
+        let mut actions = plan.actions_as_added();
+        actions.sort_by_key(|it| places.get(&it.id).copied().unwrap_or(usize::MAX));
+        actions
     }
 
     /// Returns the actions that are overdue.

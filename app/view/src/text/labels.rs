@@ -14,10 +14,7 @@ use muster_model::{
     ids::{DeviceId, MemberId, NodeId, OptionId, ReviewId, RungId},
     judgement::{FindingStatus, JudgementKey, JudgementValue, Severity},
     names::is_same_name,
-    plan::{
-        ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, AddressedFinding,
-        Grade,
-    },
+    plan::{ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, AddressedFinding},
     scoring::{Exact, Tier},
     setting::TargetLevel,
     time::{CalendarSpan, Date, Timestamp},
@@ -617,7 +614,6 @@ pub fn describe_entry(workspace: &Workspace, framework: &Framework, entry: &Acti
         ActionEntry::Asked(it) | ActionEntry::Heard(it) | ActionEntry::Due(it) => {
             it.map(format_day)
         }
-        ActionEntry::Effort(it) | ActionEntry::Impact(it) => it.map(|it| grade(it).to_owned()),
         ActionEntry::Status(it) => Some(match it.closed_on() {
             Some(closed) => tr!("words-status-on", status = status(*it), day = format_day(closed)),
             None => status(*it).to_owned(),
@@ -657,15 +653,6 @@ fn describe_addressed(
     }
 }
 
-/// Returns the label for an effort or impact.
-pub fn grade(grade: Grade) -> &'static str {
-    match grade {
-        Grade::Low => tr!("words-grade-low"),
-        Grade::Medium => tr!("words-grade-medium"),
-        Grade::High => tr!("words-grade-high"),
-    }
-}
-
 /// Returns the label for the state of an action.
 pub fn status(status: ActionState) -> &'static str {
     match status {
@@ -696,8 +683,6 @@ pub fn action_field(field: ActionField) -> &'static str {
         ActionField::Asked => tr!("plan-field-asked"),
         ActionField::Heard => tr!("plan-field-heard"),
         ActionField::Routine => tr!("plan-field-routine"),
-        ActionField::Effort => tr!("plan-field-effort"),
-        ActionField::Impact => tr!("plan-field-impact"),
         ActionField::Status => tr!("plan-field-status"),
     }
 }

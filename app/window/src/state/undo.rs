@@ -115,8 +115,6 @@ fn action_field_name(field: ActionField) -> &'static str {
         ActionField::Node => tr!("state-undo-field-node"),
         ActionField::Owner => tr!("state-undo-field-owner"),
         ActionField::Due => tr!("state-undo-field-due"),
-        ActionField::Effort => tr!("state-undo-field-effort"),
-        ActionField::Impact => tr!("state-undo-field-impact"),
         ActionField::Cost => tr!("state-undo-field-cost"),
         ActionField::Routine => tr!("state-undo-plan"),
         ActionField::Asked | ActionField::Heard | ActionField::Status => {

@@ -4,7 +4,7 @@ use super::*;
 use crate::{
     edit::{Agreement, Decision},
     ids::{ActionId, MemberId, ReviewId},
-    plan::{Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, Grade},
+    plan::{Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState},
     setting::{Setting, TargetLevel},
     workspace::BoardView,
 };
@@ -171,9 +171,6 @@ fn every_field_of_an_action_is_read_as_it_was_written() {
         ActionEntry::Owner(None),
         ActionEntry::Due(Some(day)),
         ActionEntry::Due(None),
-        ActionEntry::Effort(Some(Grade::Low)),
-        ActionEntry::Effort(None),
-        ActionEntry::Impact(Some(Grade::High)),
         ActionEntry::Status(ActionState::Open),
         ActionEntry::Status(ActionState::InProgress),
         ActionEntry::Status(ActionState::Done(day)),
@@ -201,12 +198,12 @@ fn an_action_notes_fields_of_a_newer_version() {
     let mut board = new_board();
     write(&mut board, A, &[plan(ActionEntry::Title("Test the backups".into()))]);
     assert!(!actions_of(&board)[&ACTION].has_newer_content);
-    for (field, text) in [("effort", r#"{"effort":"vast"}"#), ("mood", r#"{"mood":"good"}"#)] {
+    for (field, text) in [("cost", r#"{"cost":"vast"}"#), ("mood", r#"{"mood":"good"}"#)] {
         let entries = [(format!(r#"{{"action":["{ACTION}","{field}"]}}"#), text.to_owned())].into();
         let mut later = board.clone();
         let bytes = later.prepare_edit(Timestamp(1), board.heads(), entries).unwrap();
         assert_eq!(later.apply_edits([&decode(A, &bytes)]), BTreeMap::new());
         let action = &actions_of(&later)[&ACTION];
-        assert!(action.has_newer_content && action.effort.is_none(), "{field}");
+        assert!(action.has_newer_content && action.cost.is_none(), "{field}");
     }
 }

@@ -220,7 +220,7 @@ fn unknown_keys_variants_and_fields_of_boards_are_named() {
         {"setting":[REVIEW,{"judgement":{"check":"a"}}]} {"judgement":{"key":{"check":"a"},"value":{"check":{+"level":"level1","method":"^tested","seen":"a","date":DAY,"by":ID,"evidence":[]}}}}
         {"setting":[REVIEW,{"judgement":{"finding":"a"}}]} {"judgement":{"key":{"finding":"a"},"value":{"finding":{+"position":0,"questions":[],"title":"a","observation":"","next_step":"","severity":"^low","consequence":"","response":"","status":"^open"}}}}
         {"setting":[REVIEW,{"judgement":{"carried":"^list"}}]} {"judgement":{"key":{"carried":"list"},"value":{"carried":{+"since":"a","answers":{},"content":{"^list":{"last_number":0,"dismissed":{}}}}}}}
-        {"action":[ID,"^effort"]} {"^effort":"^low"}
+        {"action":[ID,"^due"]} {"^due":DAY}
         {"action":[ID,"status"]} {"status":"^open"}
         {"action":[ID,"status"]} {"^reported":{"^done":DAY}}
         {"action":[ID,"owner"]} {"owner":{+"kind":"^named","value":"a"}}

@@ -1,7 +1,5 @@
 //! The slide with the open actions on a time axis, and their cost.
 
-use std::cmp::Reverse;
-
 use muster_model::{money::CostTotal, time::Date};
 use muster_view::{
     review::{
@@ -30,7 +28,7 @@ const MAX_PERIODS: usize = 6;
 /// Longest title that leaves room for the owner, in characters.
 const MAX_TITLE: usize = 90;
 
-/// Composes the slide; `None` if no action is open. Actions of the most severe findings come first.
+/// Composes the slide; `None` if no action is open.
 pub(super) fn plan_slide(plan: &PlanView, brief: &Brief) -> Option<Slide> {
     let title = PlanStatement::outlook(plan)?.to_string();
     let finding_of = |action: &PlanAction| {
@@ -39,10 +37,7 @@ pub(super) fn plan_slide(plan: &PlanView, brief: &Brief) -> Option<Slide> {
             .find(|it| it.actions.iter().any(|it| it.id == action.id))
             .map(|it| &it.finding)
     };
-    let mut open: Vec<&PlanAction> = plan.actions().filter(|it| it.is_open()).collect();
-    open.sort_by_key(|it| {
-        (Reverse(finding_of(it).map(|it| it.severity)), it.due.is_none(), it.due)
-    });
+    let open: Vec<&PlanAction> = plan.actions().filter(|it| it.is_open()).collect();
     let (listed, rest) =
         open.split_at(if open.len() > MAX_ROWS { MAX_ROWS - 1 } else { open.len() });
     let last = listed.iter().filter_map(|it| it.due).max();

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use muster_formats::actions::{self, ActionValue, IGNORED, NO_MEANING};
 use muster_model::{
-    plan::{ActionEntry, ActionField, Grade},
+    plan::{ActionEntry, ActionField},
     time::Date,
 };
 
@@ -21,7 +21,7 @@ type View = MappingView<ActionChoice>;
 
 /// Names that the user can give to the columns of any table.
 // Not translated: names of columns in files.
-const COLUMN_NAMES: [&str; 12] = [
+const COLUMN_NAMES: [&str; 10] = [
     IGNORED,
     "title",
     "description",
@@ -32,8 +32,6 @@ const COLUMN_NAMES: [&str; 12] = [
     "resolution",
     "closed",
     "cost",
-    "effort",
-    "impact",
 ];
 /// Further names in Muster's own tables.
 // Not translated: names of columns in files.
@@ -47,11 +45,11 @@ pub(super) fn describe(file: &ActionFile) -> View {
     let mut view = View::of_sheet(&file.name, &file.table, columns.collect());
     view.action = tr!("mapping-import").into();
     view.leave_out(tr!("plan-import-untitled"), &file.content.untitled);
-    for values in file.content.values.chunk_by(|one, next| one.field == next.field) {
-        view.words.extend(values.first().map(|first| WordGroup {
-            title: labels::action_field(first.field).to_owned(),
-            words: values.iter().map(value_selector).collect(),
-        }));
+    if !file.content.values.is_empty() {
+        view.words.push(WordGroup {
+            title: labels::action_field(ActionField::Status).to_owned(),
+            words: file.content.values.iter().map(value_selector).collect(),
+        });
     }
     add_readings(file, &mut view);
     add_doubts(file, &mut view);
@@ -111,12 +109,10 @@ fn column_selector(file: &ActionFile, column: usize, heading: &str) -> Selector<
 fn value_selector(value: &ActionValue) -> Selector<ActionChoice> {
     let label = |meaning: &str| {
         let status = actions::status_from_name(meaning, Date::of_days(0)).map(labels::status);
-        status
-            .or(Grade::from_name(meaning).map(labels::grade))
-            .unwrap_or_else(|| tr!("plan-import-as-text"))
+        status.unwrap_or_else(|| tr!("plan-import-as-text"))
     };
     let choice = |meaning| ActionChoice::Value(value.key(), meaning);
-    let options = value.choices().map(|it| Offer::new(label(it), choice(it))).collect();
+    let options = ActionValue::choices().map(|it| Offer::new(label(it), choice(it))).collect();
     let state = match (value.is_certain, value.choice) {
         (true, NO_MEANING) => SelectorState::Unused,
         (true, _) => SelectorState::Set,
@@ -125,17 +121,10 @@ fn value_selector(value: &ActionValue) -> Selector<ActionChoice> {
     Selector { state, ..Selector::new(&value.text, options, Some(&choice(value.choice))) }
 }
 
-/// Shows in each cell the question, day, status or grade that it is read as.
+/// Shows in each cell the question, day or status that it is read as.
 fn add_readings(file: &ActionFile, view: &mut View) {
     let framework = &file.target.framework;
-    let fields = [
-        ActionField::Node,
-        ActionField::Due,
-        ActionField::Cost,
-        ActionField::Status,
-        ActionField::Effort,
-        ActionField::Impact,
-    ];
+    let fields = [ActionField::Node, ActionField::Due, ActionField::Cost, ActionField::Status];
     for field in fields {
         let Some(column) = file.column_of(field) else { continue };
         for row in &file.content.rows {
@@ -146,9 +135,6 @@ fn add_readings(file: &ActionFile, view: &mut View) {
                 Some(ActionEntry::Due(Some(day))) => Some(labels::format_day(*day)),
                 Some(ActionEntry::Status(status)) if row.has_status => {
                     Some(labels::status(*status).to_owned())
-                }
-                Some(ActionEntry::Effort(Some(grade)) | ActionEntry::Impact(Some(grade))) => {
-                    Some(labels::grade(*grade).to_owned())
                 }
                 Some(_) | None => None,
             };

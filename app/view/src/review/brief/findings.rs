@@ -9,7 +9,7 @@ use muster_model::{
     framework::{Framework, ScaleOption},
     ids::{Name, NodeId, OptionId},
     judgement::{JudgementKey, JudgementValue, Severity},
-    plan::{Action, ActionEntry, ActionOrigin, AddressedFinding, Grade, MAX_TITLE},
+    plan::{Action, ActionEntry, ActionOrigin, AddressedFinding, MAX_TITLE, sort_actions},
     revision::{ShownTexts, TextField},
     scoring::{
         QuestionValue,
@@ -82,7 +82,7 @@ impl BriefFinding {
 
     /// Returns the fields of an action that addresses the finding.
     pub fn action_entries(&self) -> Vec<ActionEntry> {
-        let mut entries = step_entries(&self.title, &self.next_step, self.severity);
+        let mut entries = step_entries(&self.title, &self.next_step);
         entries.extend([
             ActionEntry::Origin(Some(ActionOrigin::Finding(self.title.clone()))),
             ActionEntry::Finding(Some(AddressedFinding {
@@ -190,13 +190,8 @@ impl fmt::Display for Strength {
     }
 }
 
-/// Returns title, description and impact of an action that takes `next_step` for `subject`.
-fn step_entries(subject: &str, next_step: &str, severity: Severity) -> Vec<ActionEntry> {
-    let impact = match severity {
-        Severity::Critical | Severity::High => Grade::High,
-        Severity::Medium => Grade::Medium,
-        Severity::Low => Grade::Low,
-    };
+/// Returns title and description of an action that takes `next_step` for `subject`.
+fn step_entries(subject: &str, next_step: &str) -> Vec<ActionEntry> {
     // A step is never cut at a full stop, which may be that of an abbreviation.
     let step = next_step.lines().next().unwrap_or_default().trim_end_matches('.');
     let title = if (1..=MAX_STEP_TITLE).contains(&step.chars().count()) {
@@ -207,7 +202,6 @@ fn step_entries(subject: &str, next_step: &str, severity: Severity) -> Vec<Actio
     vec![
         ActionEntry::Title(title.chars().filter(|it| !it.is_control()).take(MAX_TITLE).collect()),
         ActionEntry::Description(next_step.to_owned()),
-        ActionEntry::Impact(Some(impact)),
     ]
 }
 
@@ -238,7 +232,7 @@ pub struct GapAdvice {
 impl GapAdvice {
     /// Returns the fields of an action that leads to the next level.
     pub fn action_entries(&self) -> Vec<ActionEntry> {
-        let mut entries = step_entries(&self.subject, &self.advice, self.severity);
+        let mut entries = step_entries(&self.subject, &self.advice);
         entries.push(ActionEntry::Origin(Some(ActionOrigin::Gap(self.question.clone()))));
         entries.push(ActionEntry::Node(Some(self.question.clone())));
         entries
@@ -561,8 +555,7 @@ fn titles_across_editions(
 }
 
 fn action_titles(source: &BriefSource<'_>, is_listed: impl Fn(&Action) -> bool) -> Vec<String> {
-    let mut titles: Vec<String> =
-        source.plan.plan.work().filter(|it| is_listed(it)).map(|it| it.title.clone()).collect();
-    titles.sort();
-    titles
+    let mut actions: Vec<&Action> = source.plan.plan.work().filter(|it| is_listed(it)).collect();
+    sort_actions(&mut actions, &[]);
+    actions.into_iter().map(|it| it.title.clone()).collect()
 }

@@ -1,20 +1,20 @@
 //! The roadmap: open actions by quarter, and the findings that they address.
 
-use std::{cmp::Reverse, collections::BTreeMap};
+use std::collections::BTreeMap;
 
 use muster_model::{
     compare::retrospect::{ActionTally, DatedPlan},
     findings::ReviewFinding,
     ids::NodeId,
     money::CostTotal,
-    plan::{Action, ActionAssignee, ActionState},
+    plan::{Action, ActionAssignee, ActionState, sort_actions},
     time::Date,
     workspace::{Review, Workspace},
 };
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::{BriefSource, Statement};
+use super::{BriefSource, Statement, keep_followed};
 use crate::text::{i18n::tr, labels};
 
 /// The plan in brief.
@@ -22,9 +22,9 @@ use crate::text::{i18n::tr, labels};
 pub struct Roadmap {
     /// Overdue actions, then each quarter, then those without a date.
     pub periods: Vec<RoadmapPeriod>,
-    /// The actions of all periods, those of the most severe findings first.
+    /// The actions of all periods, in the order of the plan.
     #[serde(skip)]
-    pub by_severity: Vec<String>,
+    pub actions: Vec<String>,
     /// The state of the plan with its date, and the findings that it addresses.
     pub status: Vec<Statement>,
     /// Titles of the earlier actions that were done since the previous review.
@@ -47,7 +47,7 @@ impl Roadmap {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct RoadmapPeriod {
     pub title: String,
-    /// Title and owner of each action, those of the most severe findings first.
+    /// Title and owner of each action, in the order of the plan.
     pub actions: Vec<String>,
 }
 
@@ -64,15 +64,12 @@ enum DuePeriod {
 
 pub(super) fn build_roadmap(source: &BriefSource<'_>, findings: &[ReviewFinding]) -> Roadmap {
     let DatedPlan { plan, day } = &source.plan;
-    let findings: Vec<&ReviewFinding> = findings.iter().filter(|it| it.state.is_open()).collect();
     let mut open: Vec<&Action> = plan.work().filter(|it| !it.is_closed()).collect();
-    open.sort_by_cached_key(|action| {
-        let severity =
-            findings.iter().filter(|it| it.is_addressed_by(action)).map(|it| it.severity).max();
-        (Reverse(severity), action.due, Reverse(action.impact), &action.title)
-    });
+    let followed = keep_followed(source.workspace, source.now.review, findings.to_vec());
+    sort_actions(&mut open, &followed);
+    let findings: Vec<&ReviewFinding> = findings.iter().filter(|it| it.state.is_open()).collect();
     let mut periods: BTreeMap<DuePeriod, Vec<String>> = BTreeMap::new();
-    let mut by_severity = Vec::new();
+    let mut actions = Vec::new();
     for action in &open {
         let text = match &action.owner {
             // The plain name: a mark for former members would change a signed page, and tell the board who left.
@@ -82,7 +79,7 @@ pub(super) fn build_roadmap(source: &BriefSource<'_>, findings: &[ReviewFinding]
             Some(ActionAssignee::Named(name)) => format!("{} ({name})", action.title),
             None => action.title.clone(),
         };
-        by_severity.push(text.clone());
+        actions.push(text.clone());
         periods.entry(DuePeriod::new(action.due, *day)).or_default().push(text);
     }
     let mut status =
@@ -104,7 +101,7 @@ pub(super) fn build_roadmap(source: &BriefSource<'_>, findings: &[ReviewFinding]
         source.before.as_ref().map(|it| it.actions.clone()).unwrap_or_default();
     let periods =
         periods.into_iter().map(|(it, actions)| RoadmapPeriod { title: it.title(), actions });
-    Roadmap { periods: periods.collect(), by_severity, status, done, dropped }
+    Roadmap { periods: periods.collect(), actions, status, done, dropped }
 }
 
 /// Counts the actions that were open at `review` or planned since; `None` if there are none.

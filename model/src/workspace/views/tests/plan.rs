@@ -8,7 +8,7 @@ use super::*;
 use crate::{
     gaps,
     ids::ActionId,
-    plan::{self, ActionAssignee, ActionEntry, ActionField, ActionState, Grade},
+    plan::{self, ActionAssignee, ActionEntry, ActionField, ActionState},
     workspace::snapshot_diff::SnapshotDiff,
 };
 
@@ -59,7 +59,7 @@ impl World {
 fn plan_text(workspace: &Workspace) -> String {
     let mut out = String::new();
     let Some(plan) = workspace.plans.get(&assessment_id()) else { return "no plan".to_owned() };
-    for it in plan.ranked_actions() {
+    for it in plan.actions_as_added() {
         let entries_text = |all: &[ActionEntry]| {
             let all: Vec<String> = all.iter().map(|it| format!("{it:?}")).collect();
             all.join(" ")
@@ -142,7 +142,7 @@ fn concurrent_values_of_a_field_conflict_until_it_is_set_again() {
     let owner = |name: &str| ActionEntry::Owner(Some(ActionAssignee::Named(name.to_owned())));
     world.plans_concurrently(
         ("fay", 1, owner("Dee")),
-        ("ana", 1, ActionEntry::Effort(Some(Grade::Low))),
+        ("ana", 1, ActionEntry::Description("Both sites".to_owned())),
     );
     world.plans_concurrently(("fay", 1, owner("Eli")), ("ana", 1, owner("Eli")));
     let workspace = world.views("ben").snapshot(&has_every_key);
@@ -230,7 +230,6 @@ fn an_action_is_linked_to_its_gap() {
         2,
         ActionEntry::Node(Some(node("joiners"))),
     );
-    world.plans("fay", 2, ActionEntry::Effort(Some(Grade::Low)));
     let workspace = world.views("ben").snapshot(&has_every_key);
     let review = &workspace.reviews[&review_id("q")];
     let (inputs, result) = (review.inputs.as_ref().unwrap(), review.result.as_ref().unwrap());
@@ -239,5 +238,5 @@ fn an_action_is_linked_to_its_gap() {
     let plan = &workspace.plans[&assessment_id()];
     plan::link_gaps(&mut gaps, plan);
     let joiners = gaps.questions.iter().find(|it| it.id.as_str() == "joiners").unwrap();
-    assert_eq!(joiners.planned.as_ref().map(|it| it.action), Some(action_id(2)));
+    assert_eq!(joiners.planned, Some(action_id(2)));
 }
