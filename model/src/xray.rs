@@ -59,8 +59,6 @@ pub enum XrayCheck {
     NeverTested,
     /// Evidence that is older than its period of validity.
     EvidenceOld,
-    /// Activities whose last date is too long ago.
-    Due,
     /// Questions with only one respondent.
     SingleRespondent,
     /// “Not applicable” answers without a reason.
@@ -77,7 +75,7 @@ pub enum XrayCheck {
 
 impl XrayCheck {
     /// Every check, the most important for the result first.
-    pub const ALL: [Self; 21] = [
+    pub const ALL: [Self; 20] = [
         Self::UnapprovedDevice,
         Self::Undecided,
         Self::NotSubmitted,
@@ -92,7 +90,6 @@ impl XrayCheck {
         Self::NotAgreed,
         Self::NeverTested,
         Self::EvidenceOld,
-        Self::Due,
         Self::SingleRespondent,
         Self::NoReason,
         Self::ManyNotApplicable,
@@ -237,13 +234,7 @@ impl<'a> XrayContext<'a> {
             XrayCheck::FindingToClose => FindingPlaces::from_questions(self.recovered_questions()),
             XrayCheck::NotAgreed => FindingPlaces::from_questions(self.not_agreed()),
             XrayCheck::NeverTested => FindingPlaces::from_questions(self.never_tested()),
-            // A due item with a description (`what`) is a recurring activity. One without is outdated evidence.
-            XrayCheck::EvidenceOld => {
-                FindingPlaces::from_questions(self.due_questions(&|it| it.what.is_empty()))
-            }
-            XrayCheck::Due => {
-                FindingPlaces::from_questions(self.due_questions(&|it| !it.what.is_empty()))
-            }
+            XrayCheck::EvidenceOld => FindingPlaces::from_questions(self.old_evidence()),
             XrayCheck::SingleRespondent => FindingPlaces::from_questions(self.single_respondent()),
             XrayCheck::NoReason => FindingPlaces::from_questions(self.no_reason()),
             XrayCheck::ManyNotApplicable => {
@@ -425,14 +416,13 @@ impl<'a> XrayContext<'a> {
         values.len() > 2 && height.zip(min_height).is_some_and(|(height, min)| height >= min)
     }
 
-    /// Returns the questions of due items that `filter` accepts, without those that have a planned action.
-    fn due_questions(&self, filter: &dyn Fn(&DueItem) -> bool) -> BTreeSet<NodeId> {
+    /// Returns the questions whose evidence is too old, without those that have a planned action.
+    fn old_evidence(&self) -> BTreeSet<NodeId> {
         if self.is_blind {
             return BTreeSet::new();
         }
         // Dates are optional, so a missing one is no weak point.
-        let is_due =
-            |it: &&DueItem| it.last.is_some() && filter(it) && !self.has_action(&it.question);
+        let is_due = |it: &&DueItem| it.last.is_some() && !self.has_action(&it.question);
         self.outcome.due_items.iter().filter(is_due).map(|it| it.question.clone()).collect()
     }
 

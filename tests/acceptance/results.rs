@@ -203,10 +203,11 @@ fn teams_that_answer_differently_have_a_perception_gap() {
 #[test]
 fn an_answer_without_a_test_date_is_listed_once_and_few_answers_give_no_advice() {
     let (_temp_dir, ana) = start_review("five-dimensions");
-    // P7 needs both a regular test and dated evidence. Both dates are missing, but the question is listed only once.
+    // P7 needs dated evidence. T5 only has a routine, which the plan lists.
+    ana.ok(&["answer", "T5", "4"]);
     ana.ok(&["answer", "P7", "4"]);
     let result = ana.ok(&["result"]);
-    let due: Vec<&str> = result.lines().filter(|it| it.starts_with("  P7 ")).collect();
+    let due: Vec<&str> = result.lines().filter(|it| it.contains("When was this last")).collect();
     assert_eq!(due.len(), 1, "{result}");
     assert!(result.contains("without the day they need"), "{result}");
 }

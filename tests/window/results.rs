@@ -33,8 +33,7 @@ fn open_reasons(node_state: NodeState) -> Harness<'static, App> {
     window
 }
 
-/// Presses the first question in the list “due again”. It lists practices that have to be repeated regularly, and
-/// whose answers lack the date of the last test.
+/// Presses the first question whose evidence lacks a date.
 fn open_due_question(window: &mut Harness<'_, App>) {
     let row = window
         .query_all_by_label_contains("When was this last ")
@@ -158,7 +157,7 @@ fn an_answer_that_needs_a_date_links_to_the_date_field() {
         open(TestReview::begin(Secrecy::Open, ReviewState::Open).answer_all(3).node_state());
     open_workspace_on(&mut window, Screen::Result);
     show_detail(&mut window, "Why this tier");
-    assert!(shows_text(&window, ": every 6 months"));
+    assert!(!shows_text(&window, ": every 6 months"), "routines are on Plan");
     open_due_question(&mut window);
     assert_eq!(window.state().state().screen, Screen::Answer);
     assert!(shows(&window, "last done or tested on"));

@@ -207,7 +207,6 @@ results-xray-agreement-outdated = Antwort seit der Vereinbarung geändert
 results-xray-not-agreed = Abweichende Antworten ohne Vereinbarung
 results-xray-never-tested = Hoher Reifegrad ohne Prüfung
 results-xray-evidence-old = Veraltete Nachweise
-results-xray-due = Überfällige wiederkehrende Aufgaben
 results-xray-single-respondent = Nur eine Person hat geantwortet
 results-xray-no-reason = „Nicht anwendbar“ ohne Begründung
 results-xray-many-not-applicable = Viele Antworten lauten „nicht anwendbar“
@@ -226,7 +225,6 @@ results-xray-why-agreement-outdated = Die Vereinbarung ist möglicherweise über
 results-xray-why-not-agreed = Ein Wert in der Mitte verdeckt, dass die Ansichten auseinandergehen.
 results-xray-why-never-tested = Ein so hoher Reifegrad sagt wenig aus, solange er nicht geprüft ist.
 results-xray-why-evidence-old = Alte Nachweise entsprechen möglicherweise nicht mehr der heutigen Praxis.
-results-xray-why-due = Diese Aufgaben wurden vor zu langer Zeit zuletzt erledigt. Sie können trotzdem freigeben.
 results-xray-why-single-respondent = Wo nur eine Person antwortet, kann sich keine Abweichung zeigen.
 results-xray-why-no-reason = Später ist nicht erkennbar, ob die Frage bewusst ausgelassen wurde.
 results-xray-why-many-not-applicable = Diese Fragen fließen nicht in die Werte ein. Das kann das Ergebnis schönen.
@@ -288,12 +286,10 @@ results-pin-result = die Zahlen
 results-pin-tier = die Stufe
 
 results-rhythm-evidence = Nachweis: gilt { $span }
-results-rhythm = { $what }: { $rhythm }
 results-overdue = { $n ->
     [one] zuletzt am { $day }, { $n } Tag überfällig
    *[other] zuletzt am { $day }, { $n } Tage überfällig
 }
-results-needs-day = Wann war das zuletzt? { $what }: { $rhythm }
 results-needs-day-tested = Wann wurde das zuletzt geprüft? Ein Nachweis gilt { $span }
 
 results-lack-changes = die freigegebenen Daten sind hier noch nicht vollständig angekommen

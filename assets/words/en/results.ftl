@@ -203,7 +203,6 @@ results-xray-agreement-outdated = An answer changed since the group agreed
 results-xray-not-agreed = Differing answers without an agreement
 results-xray-never-tested = A high level, never tested
 results-xray-evidence-old = Evidence has expired
-results-xray-due = Recurring tasks that are overdue
 results-xray-single-respondent = Only one person answered
 results-xray-no-reason = Not applicable, without a reason
 results-xray-many-not-applicable = Many answers are “not applicable”
@@ -222,7 +221,6 @@ results-xray-why-agreement-outdated = The group's decision may no longer apply.
 results-xray-why-not-agreed = A middle value hides that people see things differently.
 results-xray-why-never-tested = A level this high means little until it has been tested.
 results-xray-why-evidence-old = Old evidence may no longer reflect current practice.
-results-xray-why-due = These tasks were last done too long ago. You can sign all the same.
 results-xray-why-single-respondent = A single answer can't show a disagreement.
 results-xray-why-no-reason = Later readers can't tell whether it was left out on purpose.
 results-xray-why-many-not-applicable = These questions are excluded from the figures, which can inflate them.
@@ -284,12 +282,10 @@ results-pin-result = the figures
 results-pin-tier = the tier
 
 results-rhythm-evidence = Evidence: valid for { $span }
-results-rhythm = { $what }: { $rhythm }
 results-overdue = { $n ->
     [one] last on { $day }, { $n } day overdue
    *[other] last on { $day }, { $n } days overdue
 }
-results-needs-day = When was this last done? { $what }: { $rhythm }
 results-needs-day-tested = When was this last tested? Evidence is valid for { $span }
 
 results-lack-changes = not everything that was signed has arrived here

@@ -9,7 +9,7 @@
 //! A *voice* is one person's answer, or the combined answer of one team or role. The *main ladder* is the first ladder
 //! that is computed for the whole framework.
 
-mod cadence;
+mod due_evidence;
 mod evaluation;
 pub mod exact;
 pub mod explanation;
@@ -210,7 +210,7 @@ pub struct ReviewOutcome {
     pub provisional: Option<ProvisionalTiers>,
     /// Combined value of each question, with its source.
     pub questions: BTreeMap<NodeId, QuestionOutcome>,
-    /// Activities and evidence that are due again, in the order of the framework. They don't affect any figure.
+    /// Evidence that must be renewed, in the order of the framework. It doesn't affect any figure.
     pub due_items: Vec<DueItem>,
     /// Groups that an imported file rates as a whole. If there are any, no question has a level.
     pub rated_groups: BTreeSet<NodeId>,
@@ -228,13 +228,11 @@ impl ReviewOutcome {
     }
 }
 
-/// An activity that must be repeated, or evidence that must be renewed.
+/// Evidence that must be renewed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct DueItem {
     /// The question.
     pub question: NodeId,
-    /// Description of the activity, in the language that the framework prefers; empty if the item is evidence.
-    pub what: String,
     /// Period of validity in days.
     pub every_days: u32,
     /// Day of the latest evidence or test; `None` if there is none.

@@ -133,7 +133,7 @@ impl ResultPrinter<'_> {
         self.result.rounded.iter().try_for_each(|it| out.line(it))
     }
 
-    /// Prints activities and evidence to repeat: all of them, or the first few.
+    /// Prints the questions whose evidence must be renewed: all of them, or the first few.
     fn print_due_items(&self, detail: ResultDetail, out: &mut CliOutput) -> Result<(), Failure> {
         let due = &self.result.due_questions;
         // `due` is sorted: overdue questions first, then those whose test or evidence has no date.

@@ -62,17 +62,11 @@ fn remedy(check: XrayCheck, state: ReviewState) -> XrayRemedy {
         (XrayCheck::LateSubmission, _) | (XrayCheck::NotSubmitted, ReviewState::Revealed) => {
             XrayRemedy::AcceptLate
         }
-        (XrayCheck::NeverTested | XrayCheck::EvidenceOld | XrayCheck::Due, ReviewState::Open) => {
-            XrayRemedy::Test
-        }
+        (XrayCheck::NeverTested | XrayCheck::EvidenceOld, ReviewState::Open) => XrayRemedy::Test,
         (XrayCheck::NeverTested, ReviewState::Revealed) => XrayRemedy::Check,
-        (
-            XrayCheck::NeverTested
-            | XrayCheck::EvidenceOld
-            | XrayCheck::Due
-            | XrayCheck::BelowTarget,
-            _,
-        ) => XrayRemedy::PlanAction,
+        (XrayCheck::NeverTested | XrayCheck::EvidenceOld | XrayCheck::BelowTarget, _) => {
+            XrayRemedy::PlanAction
+        }
         (_, ReviewState::Closed) => XrayRemedy::NextReview,
         (XrayCheck::CheckNeeded, _) => XrayRemedy::Check,
         (XrayCheck::FindingToClose, _) => XrayRemedy::CloseFinding,
@@ -197,7 +191,6 @@ pub fn check_title(check: XrayCheck) -> &'static str {
         XrayCheck::NotAgreed => tr!("results-xray-not-agreed"),
         XrayCheck::NeverTested => tr!("results-xray-never-tested"),
         XrayCheck::EvidenceOld => tr!("results-xray-evidence-old"),
-        XrayCheck::Due => tr!("results-xray-due"),
         XrayCheck::SingleRespondent => tr!("results-xray-single-respondent"),
         XrayCheck::NoReason => tr!("results-xray-no-reason"),
         XrayCheck::ManyNotApplicable => tr!("results-xray-many-not-applicable"),
@@ -224,7 +217,6 @@ pub fn check_reason(check: XrayCheck) -> &'static str {
         XrayCheck::NotAgreed => tr!("results-xray-why-not-agreed"),
         XrayCheck::NeverTested => tr!("results-xray-why-never-tested"),
         XrayCheck::EvidenceOld => tr!("results-xray-why-evidence-old"),
-        XrayCheck::Due => tr!("results-xray-why-due"),
         XrayCheck::SingleRespondent => tr!("results-xray-why-single-respondent"),
         XrayCheck::NoReason => tr!("results-xray-why-no-reason"),
         XrayCheck::ManyNotApplicable => tr!("results-xray-why-many-not-applicable"),

@@ -1,4 +1,4 @@
-//! Lists activities and evidence that have to be repeated, on Result.
+//! Lists evidence that must be renewed, on Result.
 
 use egui::Ui;
 use muster_view::{review::results::DueQuestion, text::i18n::tr};
@@ -11,7 +11,7 @@ use crate::{
     widgets::{layout::section, list, text},
 };
 
-/// Draws the overdue questions, then those without the day of the last activity. Each is a button that leads to Answer.
+/// Draws the overdue questions, then those without a date. Each is a button that leads to Answer.
 ///
 /// `due` must be sorted so that the overdue questions, which have a day, come first. Each group lists `max_listed`
 /// questions until the user expands it.

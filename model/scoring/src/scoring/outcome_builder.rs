@@ -11,7 +11,7 @@ use std::{
 
 use super::{
     Coverage, DimensionOutcome, LadderOutcome, MeasureOutcome, QuestionOutcome, ReviewOutcome,
-    Tier, cadence,
+    Tier, due_evidence,
     evaluation::{Evaluation, EvaluationContext},
     explanation::{Clause, MeasureRule, ValueSource},
     ladder,
@@ -74,7 +74,7 @@ impl OutcomeBuilder<'_> {
             due_items: if scoring_plan.rates_groups() {
                 Vec::new()
             } else {
-                cadence::due_items(&scoring_plan.flat, inputs)
+                due_evidence::due_items(&scoring_plan.flat, inputs)
             },
             rated_groups: inputs.imported.groups.keys().cloned().collect(),
         }

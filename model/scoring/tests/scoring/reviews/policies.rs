@@ -254,32 +254,28 @@ fn an_outdated_test_is_no_proof() {
 }
 
 #[test]
-fn due_items_are_listed() {
+fn old_or_undated_evidence_is_due_and_recurring_activities_are_not() {
     let rule = "op: mean, blank: skip, na: exclude";
     let describe = |script: &str| {
         let outcome = score_review(&parse_framework(&pack_with_rule(rule)), &inputs(script));
         let mut out = String::new();
         for it in &outcome.due_items {
             let last = it.last.map_or("never".to_owned(), |it| it.to_string());
-            writeln!(
-                out,
-                "{} {} every {}: {last} {:?}",
-                it.question, it.what, it.every_days, it.overdue
-            )
-            .unwrap();
+            writeln!(out, "{} every {}: {last} {:?}", it.question, it.every_days, it.overdue)
+                .unwrap();
         }
         out
     };
-    let script =
-        "a: q0=4@2026-08-12 q1=4@2026-05-05 q3=4@2026-05-04 q4=4 q5=na q6=dk q7=4@2026-11-23";
-    expect![[r"
-        q0  every 100: 2026-08-12 Some(1)
-        q3 Drill every 200: 2026-05-04 Some(1)
-        q4 Drill every 200: never None
-        q7 Drill every 200: never None
-    "]]
-    .assert_eq(&describe(script));
-    assert_eq!(describe(""), "");
+    assert_eq!(
+        describe("a: q0=4@2026-08-12 q3=4@2026-05-04 q4=4"),
+        "q0 every 100: 2026-08-12 Some(1)\n"
+    );
+    for script in ["a: q0=4", "a: q0=4@2026-11-23"] {
+        assert_eq!(describe(script), "q0 every 100: never None\n");
+    }
+    for script in ["", "a: q0=4@2026-08-13", "a: q0=na", "a: q0=dk"] {
+        assert_eq!(describe(script), "");
+    }
 }
 
 #[test]
