@@ -1,8 +1,7 @@
 //! Measures how long the view of a result and each report take, for 50 and for 500 people. It prints a table.
 //!
 //! ```sh
-//! cargo build --release --workspace
-//! MUSTER_PDF=$PWD/target/release/muster-pdf cargo bench -p muster --bench report
+//! cargo bench -p muster --bench report
 //! ```
 #![expect(
     clippy::unwrap_used,
@@ -30,7 +29,7 @@ use muster_model::{
         Assessment, BoardView, LaneAccess, LaneView, Member, Review, ReviewState, Workspace,
     },
 };
-use muster_report::{ReportFormat, ReportOptions, ReportSource};
+use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource};
 use muster_view::review::brief::Brief;
 
 /// Time at which everything in the test data happens.
@@ -50,7 +49,6 @@ fn main() {
     if !std::env::args().any(|it| it == "--bench") {
         return;
     }
-    assert!(ReportFormat::Pdf.is_available(), "set MUSTER_PDF to the full path of muster-pdf");
     measure(
         ReviewSize { dimensions: 5, questions_per_dimension: 8, people: 5 },
         &[ReportFormat::Pdf],
@@ -76,7 +74,7 @@ impl fmt::Display for ReviewSize {
     }
 }
 
-/// Measures the view of a result of this size, the report as PDF, and the record or the slides in `formats`.
+/// Measures the view of a result of this size, and the usual file in each of `formats`.
 fn measure(size: ReviewSize, formats: &[ReportFormat]) {
     println!("{size}");
     let framework = Arc::new(framework(size));
@@ -84,13 +82,8 @@ fn measure(size: ReviewSize, formats: &[ReportFormat]) {
     let review = workspace.reviews.values().next().unwrap();
     let source = ReportSource { workspace: &workspace, review, framework: &framework };
     measure_view(source);
-    measure_report(source, "report", &ReportOptions::default(), ReportFormat::Pdf);
     for format in formats {
-        if *format == ReportFormat::Pptx {
-            measure_report(source, "slides", &ReportOptions::default(), *format);
-        } else {
-            measure_report(source, "record", &ReportOptions::record(), *format);
-        }
+        measure_report(source, *format);
     }
 }
 
@@ -121,15 +114,11 @@ fn median_duration<T>(work: impl Fn() -> T) -> Duration {
 }
 
 /// Writes one report, and prints its duration and size.
-fn measure_report(
-    source: ReportSource<'_>,
-    kind: &str,
-    options: &ReportOptions,
-    format: ReportFormat,
-) {
-    let title = format!("{kind}, {}", format.name());
+fn measure_report(source: ReportSource<'_>, format: ReportFormat) {
+    let options = ReportOptions { kind: ReportKind::usual_for(format), ..ReportOptions::default() };
+    let title = format!("{:?}, {}", options.kind, format.name());
     let start = Instant::now();
-    let result = muster_report::make_report(source, options, format);
+    let result = muster_report::make_report(source, &options, format);
     let duration = start.elapsed();
     match result {
         Ok(report) => {

@@ -204,28 +204,6 @@
   text(fill: warm-ink, words),
 )
 
-#let an-answer(it) = block(above: 7pt, below: 7pt, inset: (left: 21pt), {
-  if it.position != none { place(left, dx: -21pt, chip(it.position, str(it.level))) }
-  text(weight: 600, it.respondent)
-  text(": " + it.text)
-  for line in it.details { block(above: 4.6pt, below: 0pt, text(size: 8.6pt, fill: muted, line)) }
-})
-
-#let a-card(it) = block(
-  width: 100%,
-  above: 13pt,
-  below: 13pt,
-  // A few answers stay beside their question; many may go on over the page.
-  breakable: it.answers.len() > 8 or it.answers.any(answer => answer.details.map(line => line.len()).sum(default: 0) > 600),
-  inset: (left: 9pt, y: 1pt),
-  stroke: (left: 1.4pt + hair),
-  {
-    titled(it.level, 9.5pt, 0pt, 5pt, false, it.title)
-    if it.outcome != "" { block(above: 0pt, below: 5pt, text(fill: muted, size: 8.6pt, it.outcome)) }
-    for answer in it.answers { an-answer(answer) }
-  },
-)
-
 #let signatures(all) = for it in all {
   block(above: 34pt, breakable: false, grid(
     columns: (1fr, 1fr, 32mm),
@@ -254,7 +232,6 @@
   else if it.kind == "chart" {
     block(above: 10pt, below: 12pt, breakable: false, image(bytes(it.svg), format: "svg", alt: it.alt, width: calc.min(it.width * 0.75, 482) * 1pt))
   }
-  else if it.kind == "card" { a-card(it) }
   else if it.kind == "signatures" { signatures(it.items) }
 }
 
@@ -293,7 +270,7 @@
 
 #for section in data.sections {
   let body = {
-    if not data.one_page { titled(1, if section.id == "summary" { 11pt } else { 16pt }, 26pt, 12pt, true, section.title) }
+    if not data.one_page { titled(1, if section.is_summary { 11pt } else { 16pt }, 26pt, 12pt, true, section.title) }
     let kinds = ("heading", ..section.blocks.map(it => it.kind), "heading")
     for (n, it) in section.blocks.enumerate() {
       // A heading and its short introduction stay on the page of what they introduce.
@@ -301,5 +278,5 @@
       if introduces { block(sticky: true, a-block(it)) } else { a-block(it) }
     }
   }
-  if section.id == "summary" and not data.one_page { on-one-page(body); pagebreak(weak: true) } else { body }
+  if section.is_summary and not data.one_page { on-one-page(body); pagebreak(weak: true) } else { body }
 }

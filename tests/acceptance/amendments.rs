@@ -13,10 +13,10 @@ fn people_counted(device: &Device) -> Value {
 }
 
 fn assert_all_views_say(device: &Device, sentence: &str) {
-    let report = |format| vec!["report", "--record", "--format", format, "--out", "-"];
-    for args in
-        [vec!["review", "status"], vec!["result"], vec!["xray"], report("md"), report("json")]
-    {
+    for record in [device.record(), device.record_json().to_string()] {
+        assert!(record.contains(sentence), "{record}");
+    }
+    for args in [vec!["review", "status"], vec!["result"], vec!["xray"]] {
         let output = device.ok(&args);
         assert!(output.contains(sentence), "{args:?}: {output}");
     }

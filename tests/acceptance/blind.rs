@@ -203,10 +203,11 @@ fn output_does_not_depend_on_the_answers_of_others() {
         cleo.ok(&answer);
         reader.sync_with(cleo);
         assert!(reader.ok(&["history", "--question", QUESTION]).contains(note));
-        for options in [&["html"][..], &["md", "--record"], &["csv", "--record"]] {
+        for options in [&["md"][..], &["csv", "--record"]] {
             let args = [&["report", "--out", "-", "--format"], options].concat();
             outputs.push((args.join(" "), reader.ok(&args)));
         }
+        outputs.push(("report --record".to_owned(), reader.record()));
         outputs
     });
     for ((command, with_1), (_, with_5)) in outputs[0].iter().zip(&outputs[1]) {
@@ -256,10 +257,8 @@ fn a_report_names_a_former_facilitator_who_could_read_early() {
         ana.ok(&["--offline", "members", "role", "Ben", role]);
     }
     ana.ok(&["--offline", "review", "reveal", "--yes"]);
-    let path = ana.dir.join("report.md");
-    ana.ok(&["--offline", "report", "--record", "--out", path.to_str().unwrap()]);
-    let report = std::fs::read_to_string(path).unwrap();
-    let sentence = report.lines().find(|it| it.contains("and owners could")).unwrap();
+    let record = ana.record();
+    let sentence = record.split('<').find(|it| it.contains("and owners could")).unwrap();
     assert!(sentence.contains("Ben") && !sentence.contains("Cleo"), "{sentence}");
 }
 
@@ -280,10 +279,9 @@ fn blind_review_with_guest() -> (tempfile::TempDir, Device) {
 fn a_review_that_is_closed_without_a_reveal_stays_out_of_files_and_the_next_review() {
     let (_folder, ana) = blind_review_with_guest();
     ana.ok(&["review", "close", "--yes"]);
-    let report = |format| {
-        ana.ok(&["--review", "Blind", "report", "--record", "--format", format, "--out", "-"])
-    };
-    for format in ["md", "html", "csv", "json"] {
+    let report =
+        |format| crate::reports::deliverables::export(&ana, format, &["--review", "Blind"]);
+    for format in ["md", "xlsx", "csv", "json"] {
         assert!(!report(format).contains(BENS_NOTE), "{format}");
     }
     assert!(!crate::export::export_review(&ana).to_string().contains(BENS_NOTE));
@@ -297,7 +295,7 @@ fn a_review_that_is_closed_without_a_reveal_stays_out_of_files_and_the_next_revi
     assert_eq!((confirm(), trend()), (json!(0), false));
     ana.ok(&["--review", "Blind", "review", "reveal"]);
     assert_eq!((confirm(), trend()), (json!(1), true));
-    assert!(report("md").contains(BENS_NOTE));
+    assert!(report("xlsx").contains(BENS_NOTE));
 }
 
 #[test]

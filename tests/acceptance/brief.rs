@@ -7,7 +7,10 @@ use std::fs;
 use serde_json::Value;
 use tempfile::TempDir;
 
-use crate::devices::{Device, start_review};
+use crate::{
+    devices::{Device, start_review},
+    reports::deliverables::sections,
+};
 
 /// Records the level at position `index` for every question of `framework`, as the answers of `who`.
 fn answer_all(ana: &Device, framework: &str, who: &str, index: usize) {
@@ -117,7 +120,7 @@ fn the_report_of_a_short_form_lists_only_the_questions_that_were_asked() {
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["review", "open", "H1", "--open", "--short"]);
     ana.ok(&["answer", "L1", "3"]);
-    let report = report(&ana, &["--record", "--sections", "questions,answers"]);
+    let report = report(&ana, &[]) + &ana.record();
     assert!(report.contains(" of 46 "), "{report}");
     assert!(report.contains("Does top management formally oversee security?"), "{report}");
     assert!(!report.contains("Does security have a budget of its own?"), "{report}");
@@ -129,7 +132,9 @@ fn the_statement_of_applicability_has_every_control_with_its_justification() {
     answer_all(&ana, "iso-27001-2022", "me", 3);
     ana.ok(&["answer", "A.7.2", "--na", "We have no premises."]);
     ana.ok(&["review", "reveal", "--yes"]);
-    let report = report(&ana, &["--record", "--sections", "applicability"]);
+    assert!(ana.record().contains(">We have no premises.<"));
+    ana.ok(&["agree", "A.7.2", "--na", "We have no premises.", "--kind", "agreed"]);
+    let report = sections(&ana.report(), &["Statement of Applicability"]);
     assert_eq!(report.lines().filter(|it| it.starts_with("| A.")).count(), 93, "{report}");
     assert!(report.contains("| No | We have no premises. |"), "{report}");
 }
@@ -283,7 +288,7 @@ fn a_change_of_people_is_not_called_progress() {
     for (output, sentence) in [
         (ana.ok(&["result"]), "Other causes: +1.0."),
         (ana.ok(&["compare"]), "A change in who answered: +1.0 (46 questions higher)."),
-        (report(&ana, &["--sections", "summary,trend"]), "Other causes: +1.0."),
+        (sections(&report(&ana, &[]), &["Summary", "Since last time"]), "Other causes: +1.0."),
     ] {
         assert!(output.contains(sentence), "{output}");
         assert!(!output.contains("Improved") && !output.contains("has risen"), "{output}");

@@ -59,7 +59,10 @@ fn the_author_line_reaches_only_reviews_that_were_never_signed() {
 #[test]
 fn the_logo_is_used_until_it_is_removed_and_a_bad_file_changes_nothing() {
     let (_temp_dir, ana) = start_review(FRAMEWORK);
-    let has_logo = |options: &[&str]| report(&ana, "html", options).contains("data:image/png");
+    let has_logo = |options: &[&str]| {
+        let slides = crate::reports::deliverables::export(&ana, "pptx", options);
+        slides.contains("r:embed=\"logo\"")
+    };
     let set =
         ana.json(&["organisation", "defaults", "--logo", &write_file(&ana, "logo.png", LOGO)]);
     let bad = write_file(&ana, "logo.png", b"no picture");

@@ -252,7 +252,7 @@ fn decisions_made_before_the_closing_arrived_are_listed_as_late() {
         let line =
             "Ana recorded the agreed answer to S2 in “2026 H2”: level 2, Partial, agreed: second";
         assert!(history.contains(line) && history.contains("minutes, item 3"), "{history}");
-        let report = device.ok(&["report", "--record", "--out", "-", "--format", "md"]);
+        let report = device.record();
         assert!(report.contains("minutes, item 3"), "{report}");
     }
 }

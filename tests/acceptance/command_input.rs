@@ -78,12 +78,10 @@ fn dimensions_can_be_assigned_only_while_a_review_is_open() {
 
 #[test]
 fn a_list_may_have_spaces_after_its_commas() {
-    let (temp_dir, ana) = start_review("five-dimensions");
+    let (_temp_dir, ana) = start_review("five-dimensions");
     for question in ["S2", "S3"] {
         ana.ok(&["answer", question, "2"]);
     }
-    let file = temp_dir.path().join("gaps.md").display().to_string();
-    ana.ok(&["report", "--sections", "gaps, result", "--out", &file]);
     let action = ana.json(&["action", "add", "Fill the rota", "--about", "S2", "--owner", "Ben"]);
     let id = action["id"].as_str().unwrap();
     ana.ok(&["action", "set", id, "--clear", "owner, about"]);

@@ -1,6 +1,6 @@
 //! The ways into a new workspace: continuing in it, and importing Muster's own exports.
 
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::devices::{Device, Team};
 
@@ -48,17 +48,12 @@ fn finished_review() -> Team {
     team
 }
 
-fn record(device: &Device) -> Value {
-    let text = device.ok(&["report", "--record", "--format", "json", "--out", "-"]);
-    serde_json::from_str::<Value>(&text).unwrap()["body"].take()
-}
-
 #[test]
 fn a_respondent_continues_without_the_owner_and_without_any_notes() {
     let team = finished_review();
     let Team { ana, ben, .. } = &team;
     ben.sync_with(ana);
-    let original = record(ben);
+    let original = ben.record_json();
     assert!(original.to_string().contains(NOTE));
     ana.ok(&["review", "open", "Secret", "--assign", "me=all", "--assign", "Cleo=all"]);
     ana.ok(&["review", "close", "--yes"]);
@@ -73,7 +68,7 @@ fn a_respondent_continues_without_the_owner_and_without_any_notes() {
     assert_eq!((&done["left_behind"], &done["warnings"]), (&left, &json!([])));
     ben.ok(&["organisation", "remove", "Harbour", "--yes"]);
 
-    let copy = record(ben);
+    let copy = ben.record_json();
     assert_eq!(
         copy["result"]["dimensions"].as_array().unwrap(),
         original["result"]["dimensions"].as_array().unwrap()
@@ -92,14 +87,14 @@ fn a_respondent_continues_without_the_owner_and_without_any_notes() {
         done["recovery"].as_str().unwrap(),
         &[&bundle, "--me", "Ben"],
     );
-    assert_eq!(record(&restored)["review"]["fingerprint"], copy["review"]["fingerprint"]);
+    assert_eq!(restored.record_json()["review"]["fingerprint"], copy["review"]["fingerprint"]);
     ben.ok(&["review", "open", "Next"]);
 }
 
 /// Returns each answer of the record with its question and author, but without its time and route.
 fn answers(device: &Device) -> Vec<String> {
     let mut all = Vec::new();
-    for question in record(device)["questions"].as_array().unwrap() {
+    for question in device.record_json()["questions"].as_array().unwrap() {
         for it in question["answers"].as_array().unwrap() {
             let parts = ["value", "note", "basis"].map(|part| &it["counted"][part]);
             all.push(json!([question["id"], it["by"], parts]).to_string());

@@ -33,7 +33,6 @@ pub(crate) struct CommandOutput {
 #[derive(Debug, Clone)]
 pub(crate) struct Device {
     pub(crate) dir: PathBuf,
-    program: PathBuf,
 }
 
 /// A device that is online until the value is dropped. It is killed then.
@@ -65,19 +64,11 @@ impl Drop for OnlineDevice {
 
 impl Device {
     pub(crate) fn new(dir: impl Into<PathBuf>) -> Self {
-        Self { dir: dir.into(), program: PROGRAM.into() }
-    }
-
-    /// Returns the device with a program that has no `muster-pdf` beside it, as after `cargo run`. The program is a
-    /// link in `folder`, which has to be on the file system of the build.
-    pub(crate) fn without_neighbours(self, folder: &Path) -> Self {
-        let program = folder.join(Path::new(PROGRAM).file_name().unwrap());
-        fs::hard_link(PROGRAM, &program).unwrap();
-        Self { program, ..self }
+        Self { dir: dir.into() }
     }
 
     pub(crate) fn program(&self, args: &[&str]) -> Command {
-        let mut command = Command::new(&self.program);
+        let mut command = Command::new(PROGRAM);
         command.arg("--data-dir").arg(&self.dir).args(args);
         for name in [
             "DISPLAY",
@@ -230,9 +221,15 @@ impl Device {
         device
     }
 
-    /// Returns the record as Markdown.
+    /// Returns the text of the record as a workbook.
     pub(crate) fn record(&self) -> String {
-        self.ok(&["report", "--record", "--format", "md", "--out", "-"])
+        crate::reports::deliverables::export(self, "xlsx", &["--record"])
+    }
+
+    /// Returns the body of the record as JSON.
+    pub(crate) fn record_json(&self) -> Value {
+        let text = self.ok(&["report", "--record", "--format", "json", "--out", "-"]);
+        serde_json::from_str::<Value>(&text).unwrap()["body"].take()
     }
 
     /// Returns the Markdown report.

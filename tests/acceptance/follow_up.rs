@@ -56,9 +56,7 @@ fn concurrent_completions_of_a_routine_are_both_kept() {
         [0, 1, 2].map(|it| history[it]["figure"]["value"].clone()),
         ["50 %", "72 %", "80.5 %"]
     );
-    assert!(
-        ben.ok(&["report", "--record", "--format", "md", "--out", "-"]).contains("80.5 % of staff")
-    );
+    assert!(ben.record().contains("80.5 % of staff"));
 }
 
 #[test]

@@ -266,10 +266,6 @@ fn a_migrated_assessment_is_superseded_and_its_reviews_are_compared() {
     ana.ok(&["review", "open", "2026 H2", "--open"]);
     ana.ok(&["answer", "S1", "3"]);
     ana.ok(&["answer", "M3", "3"]);
-    let report = temp_dir.path().join("first.md");
-    ana.ok(&["report", "--sections", "trend", "--out", report.to_str().unwrap()]);
-    let report = fs::read_to_string(report).unwrap();
-    assert!(report.contains("There is no earlier review to compare with."), "{report}");
     ana.ok(&["review", "close", "--yes"]);
     let new_version = write_new_version(&ana, temp_dir.path());
     let listed = || ana.json(&["assessment", "list"])["assessments"].as_array().unwrap().clone();
@@ -301,9 +297,7 @@ fn a_migrated_assessment_is_superseded_and_its_reviews_are_compared() {
     assert_eq!((&old["reviews"], &new["reviews"]), (&json!(1), &json!(1)));
 
     ana.ok(&["answer", "S1", "4"]);
-    let report = temp_dir.path().join("trend.md");
-    ana.ok(&["report", "--sections", "trend", "--out", report.to_str().unwrap()]);
-    let report = fs::read_to_string(report).unwrap();
+    let report = crate::reports::deliverables::sections(&ana.report(), &["Since last time"]);
     assert!(report.contains("2026 H2") && report.contains("2027 H1"), "{report}");
     let compared = ana.ok(&["compare", "2026 H2", "2027 H1"]);
     assert!(compared.contains("\n  M3 "), "what was removed keeps its name: {compared}");

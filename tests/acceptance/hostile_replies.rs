@@ -129,7 +129,7 @@ fn pipes_and_links_in_a_folder_are_not_read() {
     for command in [
         &["answers", "import", pipe][..],
         &["framework", "import", pipe],
-        &["report", "--record", "--template", pipe, "--out", &format!("{pipe}.pptx")],
+        &["report", "--template", pipe, "--out", &format!("{pipe}.pptx")],
     ] {
         let output = review.ana.run(command);
         assert!(output.code == 1 && output.err.contains("is a pipe"), "{command:?}: {output:?}");

@@ -55,9 +55,8 @@ fn a_device_that_an_owner_admitted_reads_nothing_early_and_the_record_names_it()
 
     assert!(ana.record().contains("The signature of Ben came from a device that Ana admitted"));
     let sentence = "Answers of Ben came from a device that Ana admitted";
-    for format in ["md", "html", "json"] {
-        let report = ana.ok(&["report", "--record", "--format", format, "--out", "-"]);
-        assert!(report.contains(sentence), "{format}: {report}");
+    for record in [ana.record(), ana.record_json().to_string()] {
+        assert!(record.contains(sentence), "{record}");
     }
     let sheet = ana.ok(&["report", "--record", "--format", "csv", "--out", "-"]);
     assert_eq!(sheet.matches("from a device that Ana admitted").count(), 1, "{sheet}");

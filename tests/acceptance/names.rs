@@ -6,20 +6,15 @@ const NOTE: &str = "the boss is the problem";
 
 /// Returns the outputs that attribute answers or signatures to people.
 fn views(ana: &Device) -> Vec<String> {
-    let report = |format| {
-        vec!["report", "--record", "--format", format, "--sections", "answers,people", "--out", "-"]
-    };
     let commands = [
-        report("md"),
         vec!["report", "--record", "--format", "csv", "--out", "-"],
         vec!["disagreement", "--all"],
         vec!["history", "--question", "S2"],
         vec!["sign", "--list"],
     ];
-    // The first lines of a report name the state of the review.
-    let from_answers =
-        |text: String| text.split_once("\n## ").map_or(text.clone(), |it| it.1.to_owned());
-    commands.iter().map(|it| from_answers(ana.ok(it))).collect()
+    let record = ana.record_json();
+    let named = format!("{}{}", record["questions"], record["people"]);
+    std::iter::once(named).chain(commands.iter().map(|it| ana.ok(it))).collect()
 }
 
 #[test]
@@ -54,7 +49,7 @@ fn a_report_names_the_title_that_was_signed() {
     ana.ok(&["sign", "--yes"]);
     ana.ok(&["review", "rename", "2031"]);
     ana.ok(&["assessment", "rename", "Security", "--scope", "Whole group"]);
-    let report = ana.ok(&["report", "--format", "html", "--summary", "--out", "-"]);
+    let report = ana.ok(&["report", "--format", "md", "--summary", "--out", "-"]);
     assert!(report.contains("“2026 H1” is now “2031”"), "{report}");
     assert!(report.contains("“Whole group” was added later"), "{report}");
 }
@@ -70,7 +65,7 @@ fn names_that_look_alike_are_pointed_out() {
         &["members", "list"][..],
         &["workspace", "show"],
         &["review", "status"],
-        &["report", "--record", "--format", "md", "--out", "-"],
+        &["report", "--record", "--format", "json", "--out", "-"],
     ] {
         let output = ana.run(args);
         assert!(

@@ -55,9 +55,9 @@ impl User {
         }
     }
 
-    /// Returns the path of the page for the board. It is HTML, because PDF needs the second program.
+    /// Returns the path of the page for the board. It is Markdown, so that tests can read it.
     fn page(&self) -> String {
-        self.device.dir.with_extension("html").to_str().unwrap().to_owned()
+        self.device.dir.with_extension("md").to_str().unwrap().to_owned()
     }
 }
 

@@ -137,7 +137,7 @@ fn the_owner_of_an_action_reports_its_progress_and_may_update_the_answer() {
 }
 
 #[test]
-fn a_plan_is_exported_in_four_formats_without_executable_formulas() {
+fn a_plan_is_exported_in_three_formats_without_executable_formulas() {
     let team = Team::new(&[]);
     let Team { ana, .. } = &team;
     let file = |extension: &str| ana.dir.join(format!("plan.{extension}")).display().to_string();
@@ -145,7 +145,7 @@ fn a_plan_is_exported_in_four_formats_without_executable_formulas() {
     assert_eq!(none.code, 1);
     assert!(none.err.contains("There are no actions yet"), "{}", none.err);
     ana.ok(&["action", "add", "=cmd|'/c calc'!A1", "--owner", "@SUM(1)", "--due", "2026-12-24"]);
-    for extension in ["csv", "xlsx", "ics", "json"] {
+    for extension in ["csv", "xlsx", "ics"] {
         let output = ana.ok(&["action", "export", &file(extension)]);
         assert!(output.contains("1 action"), "{output}");
         let again = ana.run(&["action", "export", &file(extension)]);
@@ -154,12 +154,6 @@ fn a_plan_is_exported_in_four_formats_without_executable_formulas() {
     // An apostrophe keeps spreadsheets from running a text as a formula.
     let csv = std::fs::read_to_string(file("csv")).unwrap();
     assert!(csv.contains("'=cmd") && csv.contains("'@SUM") && !csv.contains(",=cmd"), "{csv}");
-    // The JSON is an OSCAL “plan of action and milestones”.
-    let poam: Value = serde_json::from_slice(&std::fs::read(file("json")).unwrap()).unwrap();
-    let body = &poam["plan-of-action-and-milestones"];
-    assert_eq!(body["poam-items"].as_array().unwrap().len(), 1);
-    assert_eq!(body["risks"][0]["deadline"], json!("2026-12-24T23:59:59Z"));
-    assert_eq!(body["poam-items"][0]["related-risks"][0]["risk-uuid"], body["risks"][0]["uuid"]);
     let wrong = ana.run(&["action", "export", &file("pdf")]);
     assert_eq!(wrong.code, 2);
     let nowhere = ana.run(&["action", "export", "/nowhere/at/all/plan.csv"]);

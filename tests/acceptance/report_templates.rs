@@ -14,7 +14,7 @@ use muster_report::{
 
 use crate::{
     devices::{FRAMEWORK, start_review},
-    reports::{FOUNDER, SampleReview, archive_files, contents::check_contents},
+    reports::{FOUNDER, SampleReview, archive_files, contents::check_contents, usual_options},
 };
 
 /// Review of which the tests make reports.
@@ -43,7 +43,9 @@ impl TemplateTest {
 
     /// Returns the files of a presentation in Muster's own design.
     fn presentation(&self) -> BTreeMap<String, String> {
-        archive_files(&self.report(&ReportOptions::default(), ReportFormat::Pptx).unwrap().bytes)
+        archive_files(
+            &self.report(&usual_options(ReportFormat::Pptx), ReportFormat::Pptx).unwrap().bytes,
+        )
     }
 
     /// Makes slides with `presentation` as their template.
@@ -51,7 +53,10 @@ impl TemplateTest {
         let file = tempfile::NamedTempFile::new().unwrap();
         fs::write(&file, presentation).unwrap();
         let template = Some(Arc::new(template::read_template(file.path())?));
-        self.report(&ReportOptions { template, ..ReportOptions::default() }, ReportFormat::Pptx)
+        self.report(
+            &ReportOptions { template, ..usual_options(ReportFormat::Pptx) },
+            ReportFormat::Pptx,
+        )
     }
 }
 
@@ -132,30 +137,4 @@ fn a_broken_template_in_the_data_directory_is_named_by_report_and_doctor() {
         assert!(text.contains(folder.to_str().unwrap()), "{text}");
         assert!(text.contains("not a PowerPoint presentation"), "{text}");
     }
-}
-
-#[test]
-fn a_wrong_path_of_muster_pdf_is_named_and_word_reports_its_missing_charts() {
-    let (temp_dir, ana) = start_review(FRAMEWORK);
-    ana.ok(&["answer", "S1", "2"]);
-    for (name, code) in [("review.pdf", 1), ("review.docx", 0)] {
-        let file = temp_dir.path().join(name);
-        let args = ["report", "--out", file.to_str().unwrap()];
-        let output = ana.run_with_variables(&[("MUSTER_PDF", "no-such-program")], &args);
-        assert_eq!((output.code, file.exists()), (code, code == 0), "{output:?}");
-        assert!(output.err.contains("no-such-program (set by MUSTER_PDF)"), "{output:?}");
-    }
-}
-
-#[test]
-fn without_muster_pdf_the_page_for_printing_is_offered() {
-    let (temp_dir, ana) = start_review(FRAMEWORK);
-    let programs = tempfile::TempDir::new_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
-    let ana = ana.without_neighbours(programs.path());
-    ana.ok(&["answer", "S1", "2"]);
-    let pdf = temp_dir.path().join("review.pdf");
-    let output = ana.run(&["report", "--out", pdf.to_str().unwrap()]);
-    assert_eq!((output.code, pdf.exists()), (1, false), "{output:?}");
-    assert!(output.err.contains("HTML"), "{output:?}");
-    ana.ok(&["report", "--out", pdf.with_extension("html").to_str().unwrap()]);
 }

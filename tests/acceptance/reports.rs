@@ -30,9 +30,7 @@ use muster_model::{
     signing,
     workspace::Workspace,
 };
-use muster_report::{
-    EmptySections, FinishedReport, ReportFormat, ReportOptions, ReportSection, ReportSource,
-};
+use muster_report::{FinishedReport, ReportFormat, ReportKind, ReportOptions, ReportSource};
 use muster_view::text::{i18n::Locale, workspace_language::translate_workspace};
 use muster_world::World;
 
@@ -152,13 +150,13 @@ impl SampleReview {
 
     fn report_by(&mut self, who: &str, format: ReportFormat) -> FinishedReport {
         let snapshot = self.snapshot(who);
-        make_report(&snapshot, self.review, &fullest(format), format)
+        make_report(&snapshot, self.review, &usual_options(format), format)
     }
 }
 
-/// Returns the options with the most content that `format` has: the record, except for slides.
-fn fullest(format: ReportFormat) -> ReportOptions {
-    if format == ReportFormat::Pptx { ReportOptions::default() } else { ReportOptions::record() }
+/// Returns the options of the report, the slides or the record, whichever comes in `format`.
+pub(crate) fn usual_options(format: ReportFormat) -> ReportOptions {
+    ReportOptions { kind: ReportKind::usual_for(format), ..ReportOptions::default() }
 }
 
 fn make_report(
@@ -190,11 +188,9 @@ fn readable_text(report: &FinishedReport, format: ReportFormat) -> String {
         ReportFormat::Xlsx | ReportFormat::Docx | ReportFormat::Pptx => {
             archive_files(&report.bytes).into_values().collect()
         }
-        ReportFormat::Pdf
-        | ReportFormat::Html
-        | ReportFormat::Csv
-        | ReportFormat::Json
-        | ReportFormat::Markdown => String::from_utf8_lossy(&report.bytes).into_owned(),
+        ReportFormat::Pdf | ReportFormat::Csv | ReportFormat::Json | ReportFormat::Markdown => {
+            String::from_utf8_lossy(&report.bytes).into_owned()
+        }
     }
 }
 
@@ -299,38 +295,22 @@ fn every_field_a_person_can_enter_is_in_the_json() {
 fn every_text_a_person_can_enter_is_in_the_record() {
     let mut sample = full_review();
     let ids = sample.world.framework.nodes().iter().map(|it| it.id.to_string()).collect::<Vec<_>>();
-    let everything = ReportOptions::record();
-    let snapshot = sample.snapshot(FOUNDER);
-    for format in [ReportFormat::Html, ReportFormat::Markdown, ReportFormat::Docx] {
-        let report = make_report(&snapshot, sample.review, &everything, format);
-        let text = readable_text(&report, format)
-            .replace('\\', "")
-            .replace("&#39;", "'")
-            .replace("&apos;", "'");
-        for needle in sample.edits.iter().flat_map(texts_in) {
-            // Formats for people show titles, labels and dates instead of ids, levels and times.
-            let has_other_form = ids.contains(&needle)
-                || needle.starts_with("level")
-                || ["dont-know", "majority"].contains(&needle.as_str())
-                || needle.parse::<u64>().is_ok()
-                || needle.chars().all(|it| it.is_ascii_hexdigit());
-            // Statuses are shown as words.
-            let needle = needle.replace("in-progress", "In progress").replace("done", "Done");
-            assert!(
-                has_other_form || text.contains(&needle),
-                "{} lacks “{needle}”: {text}",
-                format.name()
-            );
-        }
-        assert!(text.contains("Majority with dissent"), "{}", format.name());
-        assert!(text.contains("level 2"), "{}", format.name());
-        // The answers on which an agreed answer is based, and the authors of comments on an action.
-        let based = format!("Based on the answers of {FOUNDER} and {SECOND}");
-        assert!(text.contains(&based), "{text}");
-        assert!(text.contains(&format!("{SECOND}, 2")), "{text}");
-        for heading in ["Assessment created", "Scope", "Coverage", "Sent", "Invitations"] {
-            assert!(text.contains(heading), "{} lacks {heading}", format.name());
-        }
+    let text = sample.report_text(FOUNDER, ReportFormat::Xlsx);
+    // Only JSON lists the invitations.
+    let edits = sample.edits.iter().filter(|it| !matches!(it, Edit::Invite { .. }));
+    for needle in edits.flat_map(texts_in) {
+        // A workbook shows titles, labels and dates instead of ids, levels and times.
+        let has_other_form = ids.contains(&needle)
+            || needle.starts_with("level")
+            || ["dont-know", "majority", "in-progress"].contains(&needle.as_str())
+            || needle.parse::<u64>().is_ok()
+            || needle.chars().all(|it| it.is_ascii_hexdigit());
+        assert!(has_other_form || text.contains(&needle), "“{needle}” is missing: {text}");
+    }
+    for needle in
+        ["majority", "level 2", "In progress", "Assessment created", "Scope", "Coverage", "Sent"]
+    {
+        assert!(text.contains(needle), "{needle}");
     }
 }
 
@@ -341,21 +321,13 @@ fn sealed_answers_are_in_no_report_before_the_reveal() {
         // Each member, and the note of the other one.
         for (who, other) in [(FOUNDER, "walnut-biscuit"), (SECOND, "quince-marmalade")] {
             for format in ReportFormat::ALL.into_iter().filter(|it| *it != ReportFormat::Pdf) {
-                let mut text = sample.report_text(who, format);
-                if format.is_for_people() {
-                    text += &report_text(
-                        &sample.snapshot(who),
-                        sample.review,
-                        &ReportOptions::default(),
-                        format,
-                    );
-                }
+                let text = sample.report_text(who, format);
                 assert!(!text.contains(other), "{} of {who} contains {other}", format.name());
                 assert!(!text.contains("Early-Stage"), "{} contains a tier", format.name());
             }
         }
         let mut sample = sample.revealed();
-        let text = sample.report_text(FOUNDER, ReportFormat::Html);
+        let text = sample.report_text(FOUNDER, ReportFormat::Xlsx);
         assert!(secrecy == Secrecy::Strict || text.contains("walnut-biscuit"));
     }
 }
@@ -400,11 +372,9 @@ fn settings_of_a_review_are_in_the_json_and_the_record() {
     sample.edit(FOUNDER, Edit::Set { assessment, review: Some(sample.review), settings });
     let text = sample.report_text(FOUNDER, ReportFormat::Json);
     assert!(text.contains("\"baselines\":{") && text.contains("\"short\""), "{text}");
-    for format in [ReportFormat::Html, ReportFormat::Markdown, ReportFormat::Docx] {
-        let text = sample.report_text(FOUNDER, format);
-        for needle in ["Baselines", "short (set by Quenby Ashgrove)"] {
-            assert!(text.contains(needle), "{} lacks {needle}", format.name());
-        }
+    let text = sample.report_text(FOUNDER, ReportFormat::Xlsx);
+    for needle in ["Baselines", "short (set by Quenby Ashgrove)"] {
+        assert!(text.contains(needle), "{needle}");
     }
 }
 
@@ -458,7 +428,7 @@ fn the_language_of_a_report_depends_on_its_options_only_and_changes_no_fingerpri
         english.framework_of(reviews[0]).unwrap().node(&node_id("staffing.capacity")).unwrap();
     for format in ReportFormat::ALL.into_iter().filter(|it| *it != ReportFormat::Pdf) {
         for language in [Locale::English, Locale::German] {
-            let options = ReportOptions { language, ..fullest(format) };
+            let options = ReportOptions { language, ..usual_options(format) };
             let report = make_report(&english, sample.review, &options, format);
             assert!(
                 report == make_report(&german, sample.review, &options, format),
@@ -488,26 +458,18 @@ fn a_german_report_translates_all_texts_except_those_of_people() {
     let mut sample = full_review();
     let snapshot = sample.snapshot(FOUNDER);
     let german = ReportOptions { language: Locale::German, ..ReportOptions::record() };
-    for format in [ReportFormat::Html, ReportFormat::Markdown, ReportFormat::Docx] {
-        let text = report_text(&snapshot, sample.review, &german, format);
-        for needle in [
-            "Überblick",
-            "Mehrheit mit Gegenstimme",
-            "Auf Grundlage der Antworten von",
-            "Geltungsbereich",
-            "Freigabe",
-            "24.12.2026",
-            "walnut-biscuit",
-            "bring the rota of the night watch",
-        ] {
+    for format in [ReportFormat::Xlsx, ReportFormat::Markdown, ReportFormat::Docx] {
+        let options = ReportOptions { language: Locale::German, ..usual_options(format) };
+        let text = report_text(&snapshot, sample.review, &options, format);
+        for needle in
+            ["Überblick", "Geltungsbereich", "Freigabe", "17.11.2026", "Rehearse the radio silence"]
+        {
             assert!(text.contains(needle), "{} lacks {needle}: {text}", format.name());
         }
-        for needle in ["Majority with", "Based on", "Agreed answers", "Plan of action", "Sent"] {
+        for needle in ["majority with", "Agreed answers", "Plan of action", "Sent"] {
             assert!(!text.contains(needle), "{} says {needle}", format.name());
         }
     }
-    let page = report_text(&snapshot, sample.review, &german, ReportFormat::Html);
-    assert!(page.contains("<html lang=\"de\">"));
     // Formats for programs are the same in every language.
     for format in [ReportFormat::Json, ReportFormat::Csv] {
         let english = make_report(&snapshot, sample.review, &ReportOptions::record(), format);
@@ -516,31 +478,5 @@ fn a_german_report_translates_all_texts_except_those_of_people() {
             "{}",
             format.name()
         );
-    }
-}
-
-#[test]
-fn sections_can_be_chosen() {
-    let mut sample = full_review();
-    let snapshot = sample.snapshot(FOUNDER);
-    let sections = [ReportSection::Agreed].into_iter().collect();
-    let options = ReportOptions { sections, ..ReportOptions::record() };
-    let text = report_text(&snapshot, sample.review, &options, ReportFormat::Markdown);
-    assert!(text.contains("one is filled") && !text.contains("walnut-biscuit"), "{text}");
-}
-
-#[test]
-fn a_selected_section_explains_why_it_is_empty() {
-    let empty_sections = EmptySections::Explained;
-    let mut options = ReportOptions { empty_sections, ..ReportOptions::record() };
-    for secrecy in [Secrecy::Open, Secrecy::Blind] {
-        let mut world = World::new(FOUNDER);
-        let id = world.open_review(secrecy);
-        let snapshot = world.snapshot(FOUNDER);
-        for section in ReportSection::ALL {
-            options.sections = [section].into();
-            let parts = make_report(&snapshot, id, &options, ReportFormat::Markdown).counts.parts;
-            assert_eq!(parts, Some(1), "{} in a {secrecy:?} review", section.id());
-        }
     }
 }

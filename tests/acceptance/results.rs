@@ -73,20 +73,14 @@ fn the_advice_of_the_x_ray_resolves_its_findings() {
 
 #[test]
 fn reports_and_the_command_line_list_gaps_in_the_same_order() {
-    let (temp_dir, ana) = answered_review();
-    let report = || {
-        let path = temp_dir.path().join("report.md");
-        ana.ok(&["report", "--record", "--out", path.to_str().unwrap(), "--force"]);
-        fs::read_to_string(path).unwrap().replace('\\', "")
-    };
+    let (_temp_dir, ana) = answered_review();
     ana.ok(&["target", "all", "4"]);
     ana.ok(&["target", "T3", "5"]);
     let gaps = ana.json(&["gaps"]);
     let gaps = gaps["advice"].as_array().unwrap();
     assert_eq!(gaps.len(), 2, "S2 and T3: {gaps:?}");
-    let output = report();
-    let (_, listed) = output.split_once("## Gaps and next steps").unwrap();
-    let texts = gaps.iter().flat_map(|it| [&it["subject"], &it["advice"]]);
+    let listed = ana.record_json()["brief"]["gaps"].to_string();
+    let texts = gaps.iter().map(|it| &it["advice"]);
     let positions: Vec<usize> =
         texts.map(|it| listed.find(it.as_str().unwrap()).unwrap()).collect();
     assert!(positions.is_sorted(), "{gaps:?}: {listed}");
@@ -94,14 +88,12 @@ fn reports_and_the_command_line_list_gaps_in_the_same_order() {
 
 #[test]
 fn a_question_left_open_is_not_shown_as_settled() {
-    let (temp_dir, ana) = answered_review();
+    let (_temp_dir, ana) = answered_review();
     ana.ok(&["agree", "S2", "--kind", "left-open"]);
     let output = ana.ok(&["disagreement", "--all"]);
     assert!(output.contains("left open: no answer yet") && !output.contains("settled"), "{output}");
-    let path = temp_dir.path().join("report.md");
-    ana.ok(&["report", "--record", "--out", path.to_str().unwrap()]);
-    let report = fs::read_to_string(path).unwrap();
-    assert!(report.contains("eft open: no answer yet"), "{report}");
+    let record = ana.record();
+    assert!(record.contains("eft open"), "{record}");
 }
 
 #[test]

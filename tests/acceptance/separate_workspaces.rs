@@ -108,9 +108,8 @@ fn data_of_a_client_never_appears_for_another_nor_outlives_its_workspace() {
             assert!(!output.contains(NEEDLE), "{args:?}: {output}");
         }
     }
-    for format in ["html", "md", "csv", "json"] {
-        let report =
-            ["--workspace", "other client", "report", "--record", "--out", "-", "--format", format];
+    for format in ["md", "csv", "json"] {
+        let report = ["--workspace", "other client", "report", "--out", "-", "--format", format];
         let output = laptop.ok(&report).to_lowercase();
         assert!(output.contains("other") && !output.contains(NEEDLE), "{format}: {output}");
     }

@@ -118,15 +118,9 @@ fn an_older_sheet_replaces_newer_answers_only_if_confirmed() {
 }
 
 #[test]
-fn a_report_is_not_imported_as_answers_and_unknown_columns_are_reported() {
+fn unknown_columns_are_reported() {
     let (temp_dir, ana) = start_review(FRAMEWORK);
-    ana.ok(&["members", "add", "Emil", "--dimensions", "none"]);
-    ana.ok(&["answer", "S1", "2"]);
-    ana.ok(&["answer", "S1", "4", "--for", "Emil"]);
     let file = |name: &str| temp_dir.path().join(name).display().to_string();
-    ana.ok(&["report", "--out", &file("report.xlsx")]);
-    let output = ana.run(&["answers", "import", &file("report.xlsx")]);
-    assert_ne!(output.code, 0, "{output:?}");
     fs::write(file("own.csv"), "ID,Level,My remarks\nS3,3,ask Tom\n").unwrap();
     let output = ana.run(&["answers", "import", &file("own.csv"), "--for", "me"]);
     assert!(output.code == 0 && output.err.contains("no column “My remarks”"), "{output:?}");

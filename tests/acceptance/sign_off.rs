@@ -100,15 +100,13 @@ fn a_report_is_a_draft_until_all_have_signed_and_can_be_verified_without_a_works
         ana.ok(&["report", "--record", "--out", &text, "--force"]);
         (path, text)
     };
-    let (page, _) = report("r.md");
-    assert!(std::fs::read_to_string(&page).unwrap().contains("Draft: waiting for 2 signatures"));
+    assert!(ana.report().contains("Draft: waiting for 2 signatures"));
     sign(ben, "seen on site");
     ben.sync_with(ana);
     sign(ana, "");
-    let (page, _) = report("r.md");
-    let output = std::fs::read_to_string(&page).unwrap();
+    let output = ana.report();
     assert!(!output.contains("Draft"), "{output}");
-    assert!(output.contains("seen on site"), "{output}");
+    assert!(ana.record().contains("seen on site"));
 
     let (file, path) = report("r.json");
     let other_device = Device::new(ana.dir.join("nowhere"));

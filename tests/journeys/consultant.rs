@@ -49,7 +49,7 @@ fn hold_interviews(mut mara: User) -> User {
 }
 
 fn save_report(mara: &mut User) -> String {
-    mara.click_each(&["Share", "More formats and options", "HTML"]);
+    mara.click_each(&["Share", "More formats and options", "Markdown"]);
     std::fs::read_to_string(mara.save("Save report")).unwrap()
 }
 
@@ -96,7 +96,7 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
         report.contains("Assessed by Mara Okonjo: 1 subject tested")
             && report.contains("five different owners")
     );
-    for text in ["DRAFT", NOTE, "another client"] {
+    for text in ["Draft:", NOTE, "another client"] {
         assert!(!report.contains(text), "{text}");
     }
     let workspace = mara.workspace();

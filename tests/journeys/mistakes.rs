@@ -24,7 +24,7 @@ fn a_signed_review_is_corrected_taken_out_and_restored() {
     mara.click_each(&["See the result", "Finish review", "Sign and finish"]);
     mara.sees("Start the next review");
     assert_eq!(mara.tier(), "Early-Stage");
-    mara.click_each(&["Share", "More formats and options", "HTML"]);
+    mara.click_each(&["Share", "More formats and options", "Markdown"]);
     let report = mara.save("Save report");
     assert!(report.to_string_lossy().contains("-revision-2."), "{}", report.display());
     mara.click("Done");

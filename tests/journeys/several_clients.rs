@@ -21,7 +21,7 @@ fn finish_first_client(home: &Path) -> User {
 
 /// Saves the report from the open dialog Share. Returns the name and the content of the file.
 fn save_report(mara: &mut User) -> (String, String) {
-    mara.click_each(&["More formats and options", "HTML"]);
+    mara.click_each(&["More formats and options", "Markdown"]);
     let file = mara.save("Save report");
     (file.file_name().unwrap().to_str().unwrap().to_owned(), fs::read_to_string(file).unwrap())
 }
@@ -62,10 +62,13 @@ fn name_and_logo_are_entered_once_and_leave_a_signed_author_alone() {
     mara.click_each(&["Sign and finish", "Not now", "Share"]);
     let (name, report) = save_report(&mut mara);
     assert!(name.starts_with("quay-sons-report-"), "{name}");
-    for text in ["Prepared by Okonjo Advisory", "Mara Okonjo", "data:image/png"] {
+    for text in ["Prepared by Okonjo Advisory", "Mara Okonjo"] {
         assert!(report.contains(text), "{text}");
     }
-    assert!(!report.contains("Northwind") && !report.contains("DRAFT"));
+    assert!(!report.contains("Northwind") && !report.contains("Draft:"));
+    mara.click("Back to the preview");
+    let slides = fs::read(mara.save("Save slides")).unwrap();
+    assert!(String::from_utf8_lossy(&slides).contains("media/cover-logo"));
 
     let mut mara = mara.return_after(1);
     for text in ["Early-Stage · 2.0", "Strategic · 3.0", "Estimate", "Nothing is due for you."] {

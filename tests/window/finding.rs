@@ -164,7 +164,7 @@ fn without_a_file_dialog_the_window_asks_for_the_path_and_offers_to_open_the_sav
     window.get_by_label("File path").focus();
     window.run();
     window.key_press_modifiers(Modifiers::COMMAND, Key::A);
-    let missing_folder = folder.path().join("no such folder").join("report.html");
+    let missing_folder = folder.path().join("no such folder").join("report.pdf");
     window.event(egui::Event::Text(missing_folder.display().to_string()));
     window.run();
     press(&mut window, "Save");
@@ -172,7 +172,7 @@ fn without_a_file_dialog_the_window_asks_for_the_path_and_offers_to_open_the_sav
         &mut window,
         &format!("There is no folder {}", missing_folder.parent().unwrap().display()),
     );
-    let path = folder.path().join("report.html");
+    let path = folder.path().join("report.pdf");
     window.get_by_label("File path").focus();
     window.run();
     window.key_press_modifiers(Modifiers::COMMAND, Key::A);

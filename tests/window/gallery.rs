@@ -1,10 +1,7 @@
 //! Draws every widget and chart with long and unusual texts, and checks their accessible names and sizes.
 
 use egui_kittest::{Harness, kittest::Queryable as _};
-use muster_view::charts::{
-    heatmap::{HeatmapCell, HeatmapRow, draw_heatmap},
-    trend::{TrendReview, draw_trend},
-};
+use muster_view::charts::trend::{TrendReview, draw_trend};
 use muster_window::{
     theme::{self, icon},
     widgets::{
@@ -112,19 +109,6 @@ fn draw_charts(ui: &mut egui::Ui) {
         ui,
         &draw_trend("Overall", &titles_and_shares().map(review).collect::<Vec<_>>(), 480.0),
     );
-    let names: Vec<String> = NAMES.iter().map(|it| people::initials(it)).collect();
-    let cells = |from: usize| {
-        let level = |at: usize| HeatmapCell::Level {
-            step: (from + at) % 5,
-            number: ((from + at) % 5 + 1).to_string(),
-        };
-        let without_level =
-            [HeatmapCell::Sign { sign: "?", description: "doesn't know" }, HeatmapCell::Empty];
-        (0..3).map(level).chain(without_level).collect::<Vec<_>>()
-    };
-    let rows: Vec<HeatmapRow> =
-        (0..3).map(|at| HeatmapRow { title: titles[at].to_owned(), cells: cells(at) }).collect();
-    chart::show(ui, &draw_heatmap("Who said what", &names, &rows, 5));
 }
 
 #[test]

@@ -31,17 +31,18 @@ fn revealed() -> NodeState {
 }
 
 #[test]
-fn the_content_of_a_report_is_listed_before_it_is_written() {
+fn each_kind_of_file_offers_only_its_formats() {
     let (mut window, fake_node) = open_page(revealed(), DEFAULT_SIZE);
-    wait_for(&mut window, "Basis and method");
+    wait_for(&mut window, "Save report");
     assert!(shows(&window, "This is still a draft"));
-    let section = window.get_by_label("Basis and method");
-    assert_eq!(section.accesskit_node().toggled(), Some(Toggled::True));
-    press_anywhere(&mut window, "Basis and method");
-    let section = window.get_by_label("Basis and method");
-    assert_eq!(section.accesskit_node().toggled(), Some(Toggled::False));
+    let offered = |window: &Harness<'_, App>| {
+        ["PDF", "Word", "Markdown", "PowerPoint", "Excel"].map(|it| shows(window, it))
+    };
+    assert_eq!(offered(&window), [true, true, true, false, false]);
+    press_anywhere(&mut window, "Slides");
+    assert_eq!(offered(&window), [false, false, false, true, false]);
     press_anywhere(&mut window, "One page for the board");
-    assert!(!shows(&window, "Basis and method"));
+    assert_eq!(window.get_by_label("PDF").accesskit_node().toggled(), Some(Toggled::True));
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 }
 
@@ -58,8 +59,7 @@ fn while_answers_are_hidden_the_dialog_says_that_the_report_has_own_answers_only
     super::press_key(&mut window, egui::Key::Enter);
     wait_for(&mut window, "Answers are still being collected");
     press(&mut window, "More formats and options");
-    wait_for(&mut window, "Basis and method");
-    assert!(!shows(&window, "Since last time"));
+    wait_for(&mut window, "Save report");
 }
 
 #[test]
@@ -99,8 +99,8 @@ fn only_the_entry_of_the_record_leads_to_answers_with_names() {
     for button in ["Back to the preview", "Record, for members only"] {
         press(&mut window, button);
     }
-    wait_for(&mut window, "All answers");
-    assert!(shows_text(&window, "Don't hand it out") && !shows(&window, "PowerPoint"));
+    wait_for(&mut window, "Excel");
+    assert!(shows_text(&window, "Don't hand it out") && !shows(&window, "PDF"));
     for button in ["CSV", "Save record"] {
         press(&mut window, button);
     }
@@ -110,15 +110,15 @@ fn only_the_entry_of_the_record_leads_to_answers_with_names() {
     for button in ["Back to the preview", "More formats and options"] {
         press(&mut window, button);
     }
-    wait_for(&mut window, "All questions");
-    assert!(!["CSV", "JSON", "All answers"].iter().any(|it| shows(&window, it)));
+    wait_for(&mut window, "Word");
+    assert!(!["CSV", "JSON", "Excel"].iter().any(|it| shows(&window, it)));
 }
 
 #[test]
 fn the_options_fit_a_small_window() {
     for size in SMALL_SIZES {
         let (mut window, _) = open_page(revealed(), size);
-        wait_for(&mut window, "Basis and method");
+        wait_for(&mut window, "Save report");
         assert_fits(&window);
     }
 }

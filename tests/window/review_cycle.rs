@@ -33,8 +33,7 @@ use super::{
 };
 
 const MEMBERS: [&str; 3] = ["Mara", "Jonas", "Priya"];
-const FORMATS: [&str; 8] =
-    ["PDF", "HTML", "Word", "PowerPoint", "Excel", "CSV", "JSON", "Markdown"];
+const FORMATS: [&str; 7] = ["PDF", "Word", "Slides", "Excel", "CSV", "JSON", "Markdown"];
 
 /// Three members with a device each.
 struct Team {
@@ -141,7 +140,9 @@ impl Team {
 
         for (saved, format) in formats.iter().enumerate() {
             let (entry, save) = match *format {
-                "PowerPoint" => ("More formats and options", "Save report"),
+                "PDF" | "Word" | "Markdown" | "Slides" => {
+                    ("More formats and options", "Save report")
+                }
                 _ => ("Record, for members only", "Save record"),
             };
             for button in ["Back to the preview", entry, format] {
@@ -306,17 +307,18 @@ fn check_stored_result(team: &Team, first_reports: &Path, second_reports: &Path)
     let read_report = |folder: &Path, extension: &str| {
         let is_wanted = |it: &Path| it.extension().is_some_and(|it| it == extension);
         let mut paths = fs::read_dir(folder).unwrap().map(|it| it.unwrap().path());
-        fs::read_to_string(paths.find(|it| is_wanted(it)).unwrap()).unwrap()
+        fs::read(paths.find(|it| is_wanted(it)).unwrap()).unwrap()
     };
-    for extension in ["json", "html"] {
+    for extension in ["json", "pdf"] {
         let file = read_report(first_reports, extension);
-        signed_file::check_report(file.as_bytes(), Some(IssuerCode::of(mara.device))).unwrap();
+        signed_file::check_report(&file, Some(IssuerCode::of(mara.device))).unwrap();
     }
-    let markdown_report = |folder: &Path| read_report(folder, "md");
+    let markdown_report = |folder: &Path| String::from_utf8(read_report(folder, "md")).unwrap();
+    let record = String::from_utf8(read_report(first_reports, "json")).unwrap();
     let actions = mara.plans.values().flat_map(|it| it.actions.values());
     let action_title: String = actions.flat_map(|it| it.title.chars().take(20)).collect();
     for text in ["Nobody asked the night shift", "with my dissent", action_title.as_str()] {
-        assert!(markdown_report(first_reports).contains(text), "{text}");
+        assert!(record.contains(text), "{text}");
     }
     assert!(markdown_report(second_reports).contains("2026 H2"), "it names the previous review");
     assert_ne!(markdown_report(first_reports), markdown_report(second_reports));

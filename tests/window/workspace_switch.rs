@@ -52,7 +52,6 @@ fn a_saved_report_is_shown_only_in_its_workspace() {
     files::save_into(&window.ctx, folder.path());
     open_workspace_on(&mut window, Screen::Result);
     super::show_report_options(&mut window);
-    wait_for(&mut window, "All questions");
     press(&mut window, "Markdown");
     press(&mut window, "Save report");
     wait_for(&mut window, "Show in folder");

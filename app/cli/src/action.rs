@@ -69,9 +69,9 @@ pub(super) enum ActionCommand {
     ///
     /// A row without id, as from Jira or Planner, updates state and due date of the action with its title, or else is new.
     Import(import::ImportCommand),
-    /// Write all actions to a file: CSV, XLSX, ICS (calendar), or OSCAL plan of action and milestones (JSON)
+    /// Write all actions to a file: CSV, XLSX or ICS (calendar)
     Export {
-        /// File to write; the extension sets the format: .csv, .xlsx, .ics or .json. Or - for standard output, with
+        /// File to write; the extension sets the format: .csv, .xlsx or .ics. Or - for standard output, with
         /// --format
         #[arg(value_name = "FILE|-")]
         file: PathBuf,

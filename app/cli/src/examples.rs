@@ -391,12 +391,12 @@ const EXAMPLES: &CommandExamples = &[
         "report",
         &[
             ("Write a PDF", "muster report --out review.pdf"),
-            ("Tell the board where the plan stands", "muster report --update --out update.html"),
+            ("Tell the board where the plan stands", "muster report --update --out update.pdf"),
             ("Make slides for the board", "muster report --out board.pptx"),
             ("Write one page for the board", "muster report --summary --out board.pdf"),
             (
                 "Keep the record with all names, for members",
-                "muster report --record --out record.pdf",
+                "muster report --record --out record.xlsx",
             ),
         ],
     ),

@@ -38,7 +38,7 @@ use super::{
 /// Without FILE, it reads the whole log again, checks every signature and rebuilds every view. It needs no network.
 #[derive(Debug, clap::Args)]
 pub(super) struct VerifyCommand {
-    /// A report in PDF, HTML or JSON, as Muster saved it
+    /// A report in PDF or JSON, as Muster saved it
     #[arg(value_name = "FILE")]
     pub(super) file: Option<std::path::PathBuf>,
     /// Issuer code of the person who saved FILE
@@ -152,7 +152,7 @@ const SYNC_REMEDY: &str = "Sync with another device: it sends what is missing he
 
 /// Check this installation, and say what to do about each problem
 ///
-/// Besides the organisations' data, it checks the display, file dialogs, fonts, PDF, the keychain and the network. The
+/// Besides the organisations' data, it checks the display, file dialogs, fonts, the keychain and the network. The
 /// command changes nothing. It sends nothing either, except to try the relay of an organisation that uses one.
 #[derive(Debug, clap::Args)]
 pub(super) struct DoctorCommand {

@@ -684,10 +684,6 @@ mod tests {
             ("muster submit --workspace Quay", "muster send --organisation Quay"),
             ("muster review reveal", "muster review end-collecting"),
             ("muster review close", "muster review finish-unsigned"),
-            (
-                "muster report --out a.md --sections sign-off",
-                "muster report --out a.md --sections signatures",
-            ),
         ] {
             assert_eq!(parsed(old), parsed(new));
         }

@@ -1,7 +1,6 @@
 //! `muster report`: writes a report of a review to a file.
 
 use std::{
-    collections::BTreeSet,
     path::{Path, PathBuf},
     sync::Arc,
 };
@@ -9,8 +8,8 @@ use std::{
 use clap::ValueEnum;
 use muster_model::intent::RequestDecision;
 use muster_report::{
-    EmptySections, IssuerCode, ReportExtent, ReportFormat, ReportOptions, ReportSection, profile,
-    share::ShareReport, signed_file, template,
+    IssuerCode, ReportFormat, ReportKind, ReportOptions, profile, share::ShareReport, signed_file,
+    template,
 };
 use muster_system::local_time;
 use muster_view::review::{site_comparison, update::last_rating};
@@ -24,7 +23,6 @@ use super::{
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum ReportFormatArgument {
     Pdf,
-    Html,
     Docx,
     Pptx,
     Xlsx,
@@ -37,7 +35,6 @@ impl ReportFormatArgument {
     fn report_format(self) -> ReportFormat {
         match self {
             Self::Pdf => ReportFormat::Pdf,
-            Self::Html => ReportFormat::Html,
             Self::Docx => ReportFormat::Docx,
             Self::Pptx => ReportFormat::Pptx,
             Self::Xlsx => ReportFormat::Xlsx,
@@ -50,20 +47,23 @@ impl ReportFormatArgument {
 
 /// Write a report, the page or an update for the board, slides, or the record
 ///
-/// The report, the page (--summary) and the slides (PowerPoint) can be handed out: they don't say who answered what. They
+/// The extension of the file decides what you get: .pdf, .docx and .md give the report, .pptx the slides, and .xlsx, .csv
+/// and .json the record. The page and the update come in the same formats as the report.
+///
+/// The report, the page (--summary) and the slides can be handed out: they don't say who answered what. They
 /// name the author, the signers and the owners of actions, and the report lists the participants.
 ///
 /// The update (--update) is one page for the months between two reviews. It repeats the last rating, and says what is
 /// done, overdue and dropped today, what the plan costs, and which decision you ask for.
 ///
-/// The record (--record) is for members. It has every answer, note and comment with its author's name. Only the record can
-/// be written as CSV or JSON. Its answers in Excel and CSV can be imported again with `muster answers import`.
+/// The record is for members. It has every answer, note and comment with its author's name. Its answers in Excel and CSV
+/// can be imported again with `muster answers import`.
 ///
-/// This device signs PDF, HTML and JSON files, so that readers can check them with `muster verify`.
+/// This device signs PDF and JSON files, so that readers can check them with `muster verify`.
 ///
 /// On one device, the same review and options give the same file, byte for byte. Until every requested signature is there,
 /// each page is marked as a draft. Until collecting ends in a blind review, there is no result, and the record has only your own
-/// answers. Sections can be chosen for PDF, HTML, Word, Markdown and Excel.
+/// answers.
 #[derive(Debug, clap::Args)]
 pub(super) struct ReportCommand {
     /// Format of the file [default: by the extension of --out]
@@ -77,18 +77,14 @@ pub(super) struct ReportCommand {
     record: bool,
     #[command(flatten)]
     language: LanguageOption,
-    /// Sections: summary, findings, benchmarks, result, applicability, gaps, actions, trend, questions, people, method,
-    /// signatures; with --record also disagreement, agreed, answers, comments, devices [default: all]
-    #[arg(long, value_name = "SECTION,…", value_delimiter = ',')]
-    sections: Vec<ReportSection>,
     /// One page for the board
-    #[arg(long, conflicts_with = "sections")]
+    #[arg(long)]
     summary: bool,
     /// One page for the board about the plan as it stands today
-    #[arg(long, conflicts_with_all = ["sections", "summary", "record"])]
+    #[arg(long, conflicts_with_all = ["summary", "record"])]
     update: bool,
     /// The decision that the update asks for; its first line stands out. Later updates keep it, until you give an empty text
-    #[arg(long, value_name = "TEXT", requires = "update", conflicts_with_all = ["sections", "summary", "record"])]
+    #[arg(long, value_name = "TEXT", requires = "update", conflicts_with_all = ["summary", "record"])]
     decision: Option<String>,
     /// Your logo for the first page, a PNG or JPEG [default: from `muster organisation defaults`]
     #[arg(long, value_name = "FILE")]
@@ -115,7 +111,7 @@ impl ReportCommand {
     ) -> Result<(), Failure> {
         let file = &self.out;
         let format = self.chosen_format(file)?;
-        let mut options = self.options()?;
+        let mut options = self.options(format)?;
         match &self.template {
             Some(path) if format == ReportFormat::Pptx => {
                 let own =
@@ -130,7 +126,7 @@ impl ReportCommand {
             // This is checked first, because making the report can take minutes.
             files::check_can_write(file, self.force.into())?;
         }
-        if let Some(text) = self.decision.clone().filter(|_| format.has_extent(options.extent)) {
+        if let Some(text) = self.decision.clone() {
             store_decision(session, text).await?;
         }
         let context = session.context()?;
@@ -151,7 +147,6 @@ impl ReportCommand {
         };
         let outcome = session.run(&case, UserConsent::Missing).await?;
         if to_stdout {
-            outcome.warnings.iter().try_for_each(|it| out.note(it))?;
             return out.raw(&outcome.facts.content);
         }
         out.describe(&outcome)?;
@@ -177,41 +172,24 @@ impl ReportCommand {
     }
 
     /// Returns the options of the report, without the template.
-    fn options(&self) -> Result<ReportOptions, Failure> {
-        let extent = match (self.record, self.summary) {
-            (true, _) => ReportExtent::Record,
-            (false, true) => ReportExtent::Summary,
-            (false, false) if self.update => ReportExtent::Update(local_time::today()),
-            (false, false) => ReportExtent::Full,
+    fn options(&self, format: ReportFormat) -> Result<ReportOptions, Failure> {
+        let kind = if self.record {
+            ReportKind::Record
+        } else if self.summary {
+            ReportKind::Page
+        } else if self.update {
+            ReportKind::Update(local_time::today())
+        } else if self.sites {
+            ReportKind::ReportWithSites
+        } else {
+            ReportKind::usual_for(format)
         };
-        if !self.record
-            && let Some(section) = self.sections.iter().find(|it| it.is_record_only())
-        {
-            return Err(Failure::usage(
-                format!("Only the record has the section “{}”", section.id()),
-                "Add --record for a file that says who answered what, for members only",
-            ));
-        }
-        let sections: BTreeSet<ReportSection> = self.sections.iter().copied().collect();
+        kind.check_format(format).map_err(|err| Failure::Failed(err.advice()))?;
         let logo = match &self.logo {
             Some(path) => Some(profile::read_logo(path).map_err(Failure::Failed)?),
             None => None,
         };
-        // A section that the user asked for is never left out silently.
-        let (mut sections, empty_sections) = if sections.is_empty() {
-            (ReportOptions::default().sections, EmptySections::LeftOut)
-        } else {
-            (sections, EmptySections::Explained)
-        };
-        sections.extend(self.sites.then_some(ReportSection::Sites));
-        Ok(ReportOptions {
-            extent,
-            empty_sections,
-            sections,
-            logo,
-            template: None,
-            language: self.language.locale(),
-        })
+        Ok(ReportOptions { kind, logo, template: None, language: self.language.locale() })
     }
 }
 

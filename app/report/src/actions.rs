@@ -1,9 +1,8 @@
-//! The plan of action as a file: CSV, workbook, calendar, or OSCAL plan of action and milestones.
+//! The plan of action as a file: CSV, workbook or calendar.
 //!
 //! **Invariant:** the same plan gives the same bytes on the same day.
 
 pub(super) mod calendar;
-mod poam;
 
 use muster_formats::sheet;
 use muster_model::{plan, time::Date};
@@ -20,13 +19,11 @@ pub enum PlanFormat {
     Xlsx,
     /// Tasks and due days for a calendar.
     Ics,
-    /// An OSCAL plan of action and milestones.
-    Poam,
 }
 
 impl PlanFormat {
     /// All formats.
-    pub const ALL: [Self; 4] = [Self::Csv, Self::Xlsx, Self::Ics, Self::Poam];
+    pub const ALL: [Self; 3] = [Self::Csv, Self::Xlsx, Self::Ics];
 
     /// Returns its name for people.
     pub fn name(self) -> &'static str {
@@ -34,7 +31,6 @@ impl PlanFormat {
             Self::Csv => "CSV sheet",
             Self::Xlsx => "Excel workbook",
             Self::Ics => "Calendar",
-            Self::Poam => "OSCAL plan of action",
         }
     }
 
@@ -44,7 +40,6 @@ impl PlanFormat {
             Self::Csv => "csv",
             Self::Xlsx => "xlsx",
             Self::Ics => "ics",
-            Self::Poam => "json",
         }
     }
 }
@@ -56,14 +51,6 @@ pub struct FinishedPlan {
     pub bytes: Vec<u8>,
     /// Number of actions in the file.
     pub actions: usize,
-}
-
-/// Input of the writers for each format.
-struct PlanSource<'a> {
-    source: ReportSource<'a>,
-    /// Title of the assessment.
-    title: String,
-    actions: Vec<ActionFacts>,
 }
 
 /// Makes the file. Actions are overdue relative to `today`. The file is in English, whatever the window's language is.
@@ -81,29 +68,22 @@ fn write_file(
     today: Date,
 ) -> Result<FinishedPlan, ReportError> {
     let assessment = source.workspace.assessments.get(&source.review.assessment);
-    let plan = PlanSource {
-        source,
-        title: assessment.map_or_else(String::new, |it| it.title.clone()),
-        actions: source
-            .current_actions(today)
-            .into_iter()
-            .map(|it| ActionFacts::new(source, it, today))
-            .collect(),
-    };
+    let title = assessment.map_or("", |it| &it.title);
+    let actions = source.current_actions(today).into_iter();
+    let actions: Vec<ActionFacts> = actions.map(|it| ActionFacts::new(source, it, today)).collect();
     let bytes = match format {
-        PlanFormat::Csv => sheet::write_csv(&table_rows(&plan.actions)),
+        PlanFormat::Csv => sheet::write_csv(&table_rows(&actions)),
         PlanFormat::Xlsx => {
-            let sheet = workbook::WorkbookSheet::of_text("Actions", table_rows(&plan.actions));
-            workbook::write_sheets(&plan.title, &[sheet])?
+            let sheet = workbook::WorkbookSheet::of_text("Actions", table_rows(&actions));
+            workbook::write_sheets(title, &[sheet])?
         }
         PlanFormat::Ics => {
             let last = assessment.and_then(|it| source.workspace.last_review(it));
             let dates = site_dates(source.workspace, last.unwrap_or(source.review), today);
-            calendar::write_calendar(&plan.actions, &dates, &plan.title).into_bytes()
+            calendar::write_calendar(&actions, &dates, title).into_bytes()
         }
-        PlanFormat::Poam => poam::write_poam(&plan)?,
     };
-    Ok(FinishedPlan { bytes, actions: plan.actions.len() })
+    Ok(FinishedPlan { bytes, actions: actions.len() })
 }
 
 /// Columns of a sheet of actions. The first ones are read by the import, the others are only for information.

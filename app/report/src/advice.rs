@@ -5,18 +5,19 @@ use muster_view::text::{
     i18n::tr,
 };
 
-use super::{ReportError, ReportFormat, signed_file::ReportCheckError};
+use super::{ReportError, ReportKind, signed_file::ReportCheckError};
 
 impl ReportError {
     /// Explains the error. Nothing was written.
     pub fn advice(&self) -> Advice {
         let remedy = match self {
-            Self::NoPdfProgram => tr!("advice-report-install-pdf"),
-            Self::PdfProgram(_) => tr!("advice-report-pdf-program"),
-            Self::NoSections(_) => tr!("advice-report-no-sections"),
-            Self::OnlyRecord(_) => tr!("advice-report-only-record"),
-            Self::RecordAsSlides => tr!("advice-report-record-formats"),
-            Self::UpdateFormat => tr!("update-format-remedy"),
+            Self::WrongFormat(kind, _) => {
+                let all: Vec<&str> = kind.formats().iter().map(|it| it.extension()).collect();
+                return Advice::new(
+                    self.headline(),
+                    tr!("advice-report-formats", formats = all.join(", ")),
+                );
+            }
             Self::NoRating => tr!("update-no-rating-remedy"),
             Self::Format { .. } => tr!("advice-report-other"),
             Self::Template(_) => tr!("advice-report-template"),
@@ -29,14 +30,17 @@ impl ReportError {
     /// Describes the error. The sentence has no full stop.
     fn headline(&self) -> String {
         match self {
-            Self::NoPdfProgram => tr!("advice-headline-report-no-pdf-program").to_owned(),
-            Self::PdfProgram(why) => {
-                tr!("advice-headline-report-form", form = ReportFormat::Pdf.name(), why = why)
+            Self::WrongFormat(kind, format) => {
+                // Not translated: selectors of the message.
+                let kind = match kind {
+                    ReportKind::Page => "page",
+                    ReportKind::Report | ReportKind::ReportWithSites => "report",
+                    ReportKind::Update(_) => "update",
+                    ReportKind::Slides => "slides",
+                    ReportKind::Record => "record",
+                };
+                tr!("advice-headline-report-wrong-format", kind = kind, format = format.extension())
             }
-            Self::NoSections(format) => tr!("advice-headline-report-no-sections", form = *format),
-            Self::OnlyRecord(format) => tr!("advice-headline-report-only-record", form = *format),
-            Self::RecordAsSlides => tr!("advice-headline-report-record-slides").to_owned(),
-            Self::UpdateFormat => tr!("update-format").to_owned(),
             Self::NoRating => tr!("update-no-rating").to_owned(),
             Self::Format { format, why } => {
                 tr!("advice-headline-report-form", form = *format, why = why)

@@ -1,7 +1,6 @@
 //! Composes the document and the slides from the facts: sections, their order and their texts.
 
 mod actions;
-mod answers;
 mod appendix;
 mod applicability;
 mod context;
@@ -9,7 +8,6 @@ mod findings;
 mod gaps;
 mod method;
 mod people;
-mod record;
 mod result;
 mod sign_off;
 mod sites;
@@ -21,11 +19,10 @@ use muster_model::workspace::ReviewState;
 
 pub(super) use self::{
     actions::{describe_action_origin, describe_action_status},
-    appendix::{describe_level, participant_remarks, participant_table},
-    applicability::{applicability_table, recorded_applicability},
-    method::{method_facts, recorded_method_facts},
+    appendix::describe_level,
+    applicability::recorded_applicability,
+    method::recorded_method_facts,
     people::people_table,
-    record::compose_record,
     slides::compose_slides,
     summary::{check_table, opening},
     update::compose_update,
@@ -38,30 +35,24 @@ use muster_view::text::{
 use super::{
     document::{Block, CellAlign, Document, DocumentCell, DocumentColumn, DocumentSection, Table},
     facts::ReportFacts,
-    options::{EmptySections, ReportExtent, ReportOptions, ReportSection},
+    options::{ReportKind, ReportOptions, ReportSection},
     record::{QuestionFacts, RecordFacts},
 };
 
-/// Composes a deliverable.
+/// Composes the page or the report.
 pub(super) fn compose_document(facts: &ReportFacts, options: &ReportOptions) -> Document {
-    frame_sections(facts, options, |section| compose_section(facts, section))
-}
-
-/// Puts title, first page and footer around the sections of `options`.
-fn frame_sections(
-    facts: &ReportFacts,
-    options: &ReportOptions,
-    blocks_of: impl Fn(ReportSection) -> Vec<Block>,
-) -> Document {
-    let one_page = options.extent == ReportExtent::Summary;
-    let is_included = |it: &ReportSection| options.includes(*it);
+    let one_page = options.kind == ReportKind::Page;
+    let is_included = |it: &ReportSection| {
+        if one_page {
+            *it == ReportSection::Summary
+        } else {
+            *it != ReportSection::Sites || options.kind == ReportKind::ReportWithSites
+        }
+    };
     let compose = |section: ReportSection| {
-        let mut blocks = blocks_of(section);
+        let mut blocks = compose_section(facts, section);
         if one_page {
             blocks.extend(facts.review.later_changes.iter().cloned().map(Block::Aside));
-        }
-        if blocks.is_empty() && options.empty_sections == EmptySections::Explained {
-            blocks.push(Block::Text(explain_empty(facts, section)));
         }
         (!blocks.is_empty()).then_some(DocumentSection { section, blocks })
     };
@@ -96,35 +87,9 @@ fn compose_section(facts: &ReportFacts, section: ReportSection) -> Vec<Block> {
         ReportSection::Questions => appendix::compose_values(facts),
         ReportSection::Benchmarks => context::compose_context(facts),
         ReportSection::People => appendix::compose_participants(facts),
-        ReportSection::Disagreement
-        | ReportSection::Agreed
-        | ReportSection::Answers
-        | ReportSection::Comments
-        | ReportSection::Devices => Vec::new(),
         ReportSection::Method => method::compose_method(facts),
         ReportSection::SignOff => sign_off::compose_sign_off(facts),
     }
-}
-
-/// Explains why a section is empty.
-fn explain_empty(facts: &ReportFacts, section: ReportSection) -> String {
-    // These sections don't depend on people's answers, so a blind review doesn't hide them.
-    let is_never_hidden = matches!(
-        section,
-        ReportSection::Actions
-            | ReportSection::Agreed
-            | ReportSection::Comments
-            | ReportSection::Devices
-    );
-    if facts.review.hides_answers && !is_never_hidden {
-        return summary::explain_hidden_answers();
-    }
-    if section == ReportSection::Trend && facts.brief.as_ref().is_some_and(|it| it.trend.len() == 1)
-    {
-        return tr!("reports-no-trend").to_owned();
-    }
-    // A sentence such as “there are no gaps” would also be printed if the answers are merely missing.
-    tr!("reports-empty-section").to_owned()
 }
 
 pub(super) fn title(facts: &ReportFacts) -> String {
@@ -219,9 +184,4 @@ pub(super) fn question_title(question: &QuestionFacts) -> String {
     } else {
         format!("{} {}", question.reference, question.title)
     }
-}
-
-/// Returns `name`, or “Somebody” if the author is unknown.
-fn name_or_somebody(name: &str) -> &str {
-    if name.is_empty() { tr!("reports-somebody") } else { name }
 }

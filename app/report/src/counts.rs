@@ -4,11 +4,7 @@ use std::fmt;
 
 use muster_view::text::i18n::tr;
 
-use super::{
-    document::Document,
-    options::{ReportOptions, ReportSection},
-    record::RecordFacts,
-};
+use super::{document::Document, record::RecordFacts};
 
 /// Counts of a report's contents. A count is `None` if the format doesn't have it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -18,8 +14,7 @@ pub struct ReportCounts {
     pub questions: Option<usize>,
     /// People's answers.
     pub answers: Option<usize>,
-    /// Rows of answers. A sheet has a row for each answer and for each unanswered question. In a Word document, people
-    /// with the same answer share a row.
+    /// Rows of answers. A sheet has a row for each answer and for each unanswered question.
     pub rows: Option<usize>,
     /// Pages or slides.
     pub pages: Option<usize>,
@@ -38,10 +33,6 @@ impl fmt::Display for ReportCounts {
 }
 
 impl ReportCounts {
-    /// The counts of a workbook without answers.
-    pub(super) const NO_ANSWERS: Self =
-        Self { parts: None, questions: None, answers: None, rows: Some(0), pages: None };
-
     /// Returns the counts of JSON.
     pub(super) fn of_record(record: &RecordFacts) -> Self {
         Self {
@@ -53,23 +44,10 @@ impl ReportCounts {
         }
     }
 
-    /// Returns the counts of a CSV sheet.
+    /// Returns the counts of a sheet of answers.
     pub(super) fn of_rows(record: &RecordFacts) -> Self {
         let blank = record.questions.iter().filter(|it| it.answers.is_empty()).count();
         Self { rows: Some(record.answer_count() + blank), ..Self::of_record(record) }
-    }
-
-    /// Returns the counts of a workbook with the sections of `options`.
-    pub(super) fn of_sheets(record: &RecordFacts, options: &ReportOptions) -> Self {
-        if options.includes(ReportSection::Answers) {
-            return Self::of_rows(record);
-        }
-        Self::NO_ANSWERS
-    }
-
-    /// Returns the counts of a Word document.
-    pub(super) fn of_word_document(document: &Document) -> Self {
-        Self { rows: Some(document.answer_lines()), ..Self::of_document(document) }
     }
 
     /// Returns the counts of a presentation with this number of slides.
@@ -77,12 +55,12 @@ impl ReportCounts {
         Self { parts: None, questions: None, answers: None, rows: None, pages: Some(slides) }
     }
 
-    /// Returns the counts of HTML, Markdown and PDF.
+    /// Returns the counts of Word, Markdown and PDF.
     pub(super) fn of_document(document: &Document) -> Self {
         Self {
             parts: Some(document.sections.len()),
             questions: None,
-            answers: Some(document.answer_count()),
+            answers: None,
             rows: None,
             pages: None,
         }

@@ -1,11 +1,10 @@
-//! The report as a document without a file format: sections of headings, paragraphs, tables, charts, cards
-//! and notes.
+//! The report as a document without a file format: sections of headings, paragraphs, tables, charts and notes.
 //!
 //! **Invariant:** it contains only text and charts, so that the writers of file formats don't depend on the
 //! model.
 
 use muster_model::judgement::Severity;
-use muster_view::{charts::ChartScene, text::i18n::tr};
+use muster_view::{charts::ChartScene, colors::PAPER, text::i18n::tr};
 
 use super::{logo::Logo, options::ReportSection};
 
@@ -78,8 +77,6 @@ pub enum Block {
     Chart(ChartScene),
     /// An emphasised notice.
     Note(String),
-    /// A question with its answers.
-    Card(QuestionCard),
     /// Lines for signatures, each with a name.
     Signatures(Vec<String>),
 }
@@ -156,6 +153,12 @@ pub(crate) fn severity_colors(severity: Severity) -> [&'static str; 2] {
     }
 }
 
+/// Returns background and text colour of a level on paper, as `#rrggbb`.
+pub(crate) fn level_colors(position: ScalePosition) -> [String; 2] {
+    let fill = PAPER.level(position.index, position.count);
+    [fill, fill.readable_ink()].map(|it| it.to_string())
+}
+
 /// Returns `text`, or its first words and an ellipsis if it has more than `max` characters.
 pub(crate) fn shorten(text: &str, max: usize) -> String {
     if text.chars().count() <= max {
@@ -185,13 +188,6 @@ pub struct ScalePosition {
     pub index: usize,
     /// Number of levels.
     pub count: usize,
-}
-
-impl ScalePosition {
-    /// Describes the position of a tier: `2 of 3`.
-    pub fn describe(self) -> String {
-        tr!("reports-tier-of", n = self.index + 1, of = self.count)
-    }
 }
 
 /// Rows and columns.
@@ -253,36 +249,6 @@ impl DocumentCell {
     }
 }
 
-/// A question with its answers.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct QuestionCard {
-    /// Reference and text.
-    pub title: String,
-    /// The question's value in the result, and how it was derived from the answers.
-    pub outcome: String,
-    /// Position of the resulting level, if there is one.
-    pub position: Option<ScalePosition>,
-    /// People's answers, or the agreed answers.
-    pub answers: Vec<CardAnswer>,
-}
-
-/// An answer of one or several people, or an agreed answer.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct CardAnswer {
-    /// Names of the people; for an agreed answer, the kind of decision.
-    pub who: String,
-    /// Number of people; 0 for an agreed answer.
-    pub people: usize,
-    /// The answer as text.
-    pub text: String,
-    /// Position of the chosen level.
-    pub position: Option<ScalePosition>,
-    /// Number of the chosen level, which is shown beside its label.
-    pub level: Option<usize>,
-    /// Basis, reason, evidence and remarks; may be empty.
-    pub details: Vec<String>,
-}
-
 impl Document {
     /// Returns the two ends of the line above a single page: workspace and subtitle; mark and day.
     pub fn page_head(&self) -> [String; 2] {
@@ -290,48 +256,6 @@ impl Document {
         parts.map(|it| {
             it.into_iter().filter(|it| !it.is_empty()).cloned().collect::<Vec<_>>().join(" · ")
         })
-    }
-
-    /// Returns the number of answers in its cards.
-    pub fn answer_count(&self) -> usize {
-        self.card_answers().map(|it| it.people).sum()
-    }
-
-    /// Returns the number of lines with answers in its cards. People with equal answers share a line.
-    pub fn answer_lines(&self) -> usize {
-        self.card_answers().count()
-    }
-
-    fn card_answers(&self) -> impl Iterator<Item = &CardAnswer> {
-        let cards = self.blocks().filter_map(|it| match it {
-            Block::Card(card) => Some(&card.answers),
-            Block::Heading(_)
-            | Block::Text(_)
-            | Block::List(_)
-            | Block::Facts(_)
-            | Block::Headline(_)
-            | Block::Aside(_)
-            | Block::Findings(_)
-            | Block::Finding(_)
-            | Block::Request(_)
-            | Block::Figures(_)
-            | Block::Columns(_)
-            | Block::Table(_)
-            | Block::Chart(_)
-            | Block::Note(_)
-            | Block::Signatures(_) => None,
-        });
-        cards.flatten()
-    }
-
-    /// Returns every block, from the first to the last.
-    pub fn blocks(&self) -> impl Iterator<Item = &Block> {
-        self.sections.iter().flat_map(|it| &it.blocks)
-    }
-
-    /// Returns a summary of the content for each section.
-    pub fn outline(&self) -> Vec<(ReportSection, String)> {
-        self.sections.iter().map(|it| (it.section, it.describe())).collect()
     }
 }
 
@@ -344,35 +268,5 @@ impl DocumentSection {
         } else {
             title.to_owned()
         }
-    }
-
-    /// Returns a summary of the content: `2 tables, 1 chart, 51 questions`.
-    pub fn describe(&self) -> String {
-        let (mut tables, mut charts, mut cards, mut paragraphs) = (0, 0, 0, 0);
-        for block in &self.blocks {
-            match block {
-                Block::Table(_) | Block::Facts(_) | Block::Findings(_) | Block::Finding(_) => {
-                    tables += 1;
-                }
-                Block::Chart(_) => charts += 1,
-                Block::Card(_) => cards += 1,
-                Block::Text(_)
-                | Block::List(_)
-                | Block::Note(_)
-                | Block::Aside(_)
-                | Block::Request(_)
-                | Block::Figures(_)
-                | Block::Columns(_) => paragraphs += 1,
-                Block::Heading(_) | Block::Headline(_) | Block::Signatures(_) => {}
-            }
-        }
-        let counts = [
-            (cards, tr!("report-count-questions", n = cards)),
-            (charts, tr!("report-count-charts", n = charts)),
-            (tables, tr!("report-count-tables", n = tables)),
-            (paragraphs, tr!("report-count-paragraphs", n = paragraphs)),
-        ];
-        let shown = counts.into_iter().filter(|(n, _)| *n > 0).map(|(_, text)| text);
-        shown.collect::<Vec<_>>().join(", ")
     }
 }

@@ -16,6 +16,7 @@ use docx_rs::{
     WidthType,
 };
 use muster_model::judgement::Severity;
+use muster_pdf_call::PdfError;
 use muster_view::{
     charts::ChartScene,
     text::{i18n::tr, labels},
@@ -24,15 +25,12 @@ use muster_view::{
 use super::{
     ReportError,
     document::{
-        ALERT, Block, CardAnswer, CellAlign, CellEmphasis, Document, DocumentCell, FindingBlock,
-        KeyFigure, QuestionCard, RequestBox, Table, TextColumn, severity_colors,
+        ALERT, Block, CellAlign, CellEmphasis, Document, DocumentCell, FindingBlock, KeyFigure,
+        RequestBox, Table, TextColumn, level_colors, severity_colors,
     },
-    html::level_colors,
     logo::picture_size,
 };
 
-/// Style of an answer. The verification of the file counts paragraphs of this style.
-const ANSWER_STYLE: &str = "Answer";
 /// Style of a section's heading.
 const SECTION_STYLE: &str = "Heading1";
 /// Style of text in tables.
@@ -62,13 +60,12 @@ const LOGO_HEIGHT: u32 = 60;
 const LOGO_SPACE: f32 = 53.0;
 /// Maximum width of a logo, in pixels.
 const MAX_LOGO_WIDTH: u32 = 600;
-/// Maximum number of answers that are kept on one page with their question.
-const MAX_ANSWERS_ON_ONE_PAGE: usize = 8;
 
-/// Writes `document`. Also returns the reason if charts are described in words, because they could not be drawn.
-pub(super) fn write_docx(document: &Document) -> Result<(Vec<u8>, Option<String>), ReportError> {
+/// Writes `document`.
+pub(super) fn write_docx(document: &Document) -> Result<Vec<u8>, ReportError> {
+    let failed = |why| ReportError::Format { format: "Word document", why };
     let docx = empty_document(document);
-    let mut writer = DocxWriter { docx, paragraphs: 0, pictures: 0, scale: 100, chart_error: None };
+    let mut writer = DocxWriter { docx, paragraphs: 0, pictures: 0, scale: 100 };
     writer.title_block(document);
     for (nth, it) in document.sections.iter().enumerate() {
         if !document.one_page {
@@ -83,15 +80,15 @@ pub(super) fn write_docx(document: &Document) -> Result<(Vec<u8>, Option<String>
         let taken = if document.one_page && document.logo.is_some() { LOGO_SPACE } else { 0.0 };
         writer.scale = if is_summary { page_fit::find_scale(&it.blocks, taken) } else { 100 };
         for block in &it.blocks {
-            writer.block(block);
+            writer.block(block).map_err(|err| failed(err.to_string()))?;
         }
     }
     let mut out = Cursor::new(Vec::new());
     let mut built = writer.docx.build();
     repeat_headers(&mut built.document);
     let packed = built.pack(&mut out);
-    packed.map_err(|err| ReportError::Format { format: "Word document", why: err.to_string() })?;
-    Ok((out.into_inner(), writer.chart_error))
+    packed.map_err(|err| failed(err.to_string()))?;
+    Ok(out.into_inner())
 }
 
 /// Returns the name of the bookmark at the heading of a section.
@@ -187,8 +184,6 @@ fn styles() -> Vec<Style> {
         style("Subtitle", "Subtitle").color(MUTED).line_spacing(space(0, 200)),
         heading(SECTION_STYLE, "heading 1", 0).line_spacing(space(480, 160)),
         heading("Heading2", "heading 2", 1).line_spacing(space(200, 80)),
-        heading("Heading3", "heading 3", 2).line_spacing(space(220, 40)),
-        style(ANSWER_STYLE, ANSWER_STYLE).based_on("Normal").line_spacing(space(40, 40)),
         style("TOCHeading", "TOC Heading").bold().line_spacing(space(480, 120)),
         style("TOC1", "toc 1").based_on("Normal").line_spacing(space(0, 80)),
         style("More", "More").color(MUTED).based_on("Normal").line_spacing(space(0, 20)),
@@ -212,8 +207,6 @@ struct DocxWriter {
     pictures: u32,
     /// Size of the text and the charts of the current section, in percent.
     scale: u8,
-    /// Reason why a chart could not be drawn. Later charts aren't tried.
-    chart_error: Option<String>,
 }
 
 impl DocxWriter {
@@ -314,7 +307,7 @@ impl DocxWriter {
         self.push_paragraph(paragraph);
     }
 
-    fn block(&mut self, block: &Block) {
+    fn block(&mut self, block: &Block) -> Result<(), PdfError> {
         match block {
             Block::Heading(text) => self.push_styled("Heading2", text),
             Block::Text(text) => self.push_styled("Normal", text),
@@ -342,24 +335,18 @@ impl DocxWriter {
             Block::Figures(all) => self.figures(all),
             Block::Columns(all) => self.columns(all),
             Block::Table(table) => self.table(table),
-            Block::Chart(scene) => self.chart(scene),
-            Block::Card(card) => self.card(card),
+            Block::Chart(scene) => self.chart(scene)?,
             Block::Signatures(all) => self.signatures(all),
         }
+        Ok(())
     }
 
-    fn chart(&mut self, scene: &ChartScene) {
-        if self.chart_error.is_none() {
-            match muster_pdf_call::draw_png(scene.svg()) {
-                Ok(png) => {
-                    let scaled = |length| length * u32::from(self.scale) / 100;
-                    let (width, height) = (scaled(png.size.0), scaled(png.size.1));
-                    return self.push_picture(png.bytes.into_vec(), width, height);
-                }
-                Err(err) => self.chart_error = Some(err.to_string()),
-            }
-        }
-        self.push_styled("More", &scene.describe());
+    fn chart(&mut self, scene: &ChartScene) -> Result<(), PdfError> {
+        let png = muster_pdf_call::draw_png(scene.svg())?;
+        let scaled = |length| length * u32::from(self.scale) / 100;
+        let (width, height) = (scaled(png.size.0), scaled(png.size.1));
+        self.push_picture(png.bytes.into_vec(), width, height);
+        Ok(())
     }
 
     fn facts(&mut self, all: &[(String, String)]) {
@@ -513,40 +500,6 @@ impl DocxWriter {
                 }
                 CellEmphasis::Alert => line.add_run(text.bold().color(color_code(ALERT))),
             })
-        }
-    }
-
-    fn card(&mut self, card: &QuestionCard) {
-        self.push_styled("Heading3", &card.title);
-        if !card.outcome.is_empty() {
-            let outcome = self.paragraph().style("More").keep_next(true);
-            self.push_paragraph(outcome.add_run(text_run(&card.outcome)));
-        }
-        let is_short = card.answers.len() <= MAX_ANSWERS_ON_ONE_PAGE;
-        for (next, it) in (1..).zip(&card.answers) {
-            self.answer(it, card.answers.get(next).filter(|_| is_short));
-        }
-    }
-
-    /// Writes an answer. It is kept on the same page as `next`, if there is one.
-    fn answer(&mut self, answer: &CardAnswer, next: Option<&CardAnswer>) {
-        let keep_next = next.is_some();
-        let mut paragraph =
-            self.paragraph().style(ANSWER_STYLE).keep_next(keep_next).keep_lines(true);
-        if let (Some(position), Some(level)) = (answer.position, answer.level) {
-            let [fill, ink] = level_colors(position).map(|it| color_code(&it));
-            let chip = text_run(&format!(" {level} ")).bold().color(ink);
-            paragraph =
-                paragraph.add_run(chip.shading(Shading::new().fill(fill))).add_run(text_run("  "));
-        }
-        let paragraph = paragraph
-            .add_run(text_run(&answer.who).bold())
-            .add_run(text_run(&format!(": {}", answer.text)));
-        self.push_paragraph(paragraph);
-        for line in &answer.details {
-            let paragraph = self.paragraph().style("More").keep_next(keep_next);
-            let paragraph = paragraph.indent(Some(280), None, None, None).add_run(text_run(line));
-            self.push_paragraph(paragraph);
         }
     }
 

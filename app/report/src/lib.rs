@@ -1,8 +1,8 @@
-//! Reports about a review, as files in eight formats.
+//! Reports about a review, as files in seven formats.
 //!
 //! The page for the board, the slides and the report are *deliverables*. They are made from `facts`, which don't contain
 //! who answered what. The *record* has everything with names, and is made from `record`. `compose` builds a [`Document`]
-//! for PDF, HTML, Word and Markdown, and a deck of slides. CSV and JSON are forms of the record. `SENTENCES.md` lists
+//! for PDF, Word and Markdown, and a deck of slides. Excel, CSV and JSON are forms of the record. `SENTENCES.md` lists
 //! the printed sentences with their tests. The *update* between two reviews is a deliverable too, made from the plan of a day.
 //!
 //! **Invariant:** the same review and options give the same bytes, apart from the issuer's signature. No file contains
@@ -16,7 +16,6 @@ mod csv;
 pub mod document;
 mod docx;
 mod facts;
-mod html;
 mod issuer_code;
 mod json;
 pub mod logo;
@@ -46,7 +45,7 @@ pub use self::{
     document::Document,
     docx::plain::{PlainParagraph, write_plain_docx},
     issuer_code::{IssuerCode, MalformedCode},
-    options::{EmptySections, ReportExtent, ReportFormat, ReportOptions, ReportSection},
+    options::{ReportFormat, ReportKind, ReportOptions, ReportSection},
     record::{FORMAT, VERSION},
 };
 use self::{facts::ReportFacts, record::RecordFacts};
@@ -63,18 +62,8 @@ use muster_view::{
 #[derive(Debug, thiserror::Error)]
 #[error("{}", self.advice().headline)]
 pub enum ReportError {
-    /// The program `muster-pdf` isn't installed.
-    NoPdfProgram,
-    /// The program `muster-pdf` failed, for this reason.
-    PdfProgram(String),
-    /// Only some sections were requested, but the format (the value is its name) can't be limited to them.
-    NoSections(&'static str),
-    /// A deliverable was requested in a format (the value is its name) that only the record has.
-    OnlyRecord(&'static str),
-    /// The record was requested as slides.
-    RecordAsSlides,
-    /// The update was requested in a format that isn't a page.
-    UpdateFormat,
+    /// This kind of file doesn't come in this format.
+    WrongFormat(ReportKind, ReportFormat),
     /// The update was requested before there is a rating.
     NoRating,
     /// The library for the format failed.
@@ -99,8 +88,6 @@ pub struct FinishedReport {
     pub bytes: Vec<u8>,
     /// Counts of its contents.
     pub counts: ReportCounts,
-    /// Reason why a Word file describes its charts in words instead of showing them.
-    pub chart_error: Option<String>,
 }
 
 /// Input of a report.
@@ -140,6 +127,12 @@ impl<'a> ReportSource<'a> {
         PlanView::new(self.workspace, self.review, today).arrange(plan)
     }
 
+    /// Collects `facts` with the names that people had when the review was signed or closed.
+    fn gather<F>(self, facts: impl FnOnce(ReportSource<'_>) -> F) -> F {
+        let renamed = self.workspace.with_names_of(self.review);
+        facts(ReportSource { workspace: renamed.as_ref().unwrap_or(self.workspace), ..self })
+    }
+
     /// Runs `work` on what the readers of a file may see, with Muster's texts and those of frameworks in `language`.
     fn for_readers<R>(self, language: Locale, work: impl FnOnce(ReportSource<'_>) -> R) -> R {
         let mut workspace = translate_workspace(self.workspace, language.code(), None);
@@ -159,6 +152,7 @@ pub fn make_report(
     options: &ReportOptions,
     format: ReportFormat,
 ) -> Result<FinishedReport, ReportError> {
+    options.kind.check_format(format)?;
     let language = if format.is_for_people() { options.language } else { Locale::English };
     source.for_readers(language, |source| write_report(source, options, format))
 }
@@ -188,115 +182,59 @@ pub async fn make_signed_report(
     }
 }
 
-/// The content of a file.
-enum ReportContent {
-    Deliverable(Box<ReportFacts>),
-    Record(Box<RecordFacts>),
-}
-
-impl ReportContent {
-    /// Collects the content. People have the names that the review was signed or closed with.
-    fn new(source: ReportSource<'_>, extent: ReportExtent) -> Self {
-        let renamed = source.workspace.with_names_of(source.review);
-        let source =
-            ReportSource { workspace: renamed.as_ref().unwrap_or(source.workspace), ..source };
-        match extent {
-            ReportExtent::Summary | ReportExtent::Full | ReportExtent::Update(_) => {
-                Self::Deliverable(ReportFacts::new(source).into())
-            }
-            ReportExtent::Record => Self::Record(RecordFacts::new(source).into()),
-        }
-    }
-
-    fn document(&self, options: &ReportOptions) -> Document {
-        match self {
-            Self::Deliverable(facts) => compose::compose_document(facts, options),
-            Self::Record(record) => compose::compose_record(record, options),
-        }
-    }
-}
-
+/// Writes a file whose `format` fits the kind in `options`.
 fn write_report(
     source: ReportSource<'_>,
     options: &ReportOptions,
     format: ReportFormat,
 ) -> Result<FinishedReport, ReportError> {
-    if let ReportExtent::Update(day) = options.extent {
-        let update = compose::compose_update(source, options, day).ok_or(ReportError::NoRating)?;
-        return write_document(&update, format);
-    }
-    let mut requested = ReportSection::ALL.into_iter().filter(|it| options.includes(*it));
-    if options.is_partial() && requested.any(|it| !format.has_section(it)) {
-        return Err(ReportError::NoSections(format.name()));
-    }
-    let content = ReportContent::new(source, options.extent);
-    let (bytes, counts) = match (format, &content) {
-        (ReportFormat::Json | ReportFormat::Csv, ReportContent::Deliverable(_)) => {
-            return Err(ReportError::OnlyRecord(format.name()));
+    let (bytes, counts) = match format {
+        ReportFormat::Pdf => {
+            let document = compose_document(source, options)?;
+            let pdf = pdf::write_pdf(&document)?;
+            let counts = ReportCounts::of_document(&document);
+            (pdf.bytes.into_vec(), ReportCounts { pages: Some(pdf.pages), ..counts })
         }
-        (ReportFormat::Pptx, ReportContent::Record(_)) => return Err(ReportError::RecordAsSlides),
-        (ReportFormat::Json, ReportContent::Record(record)) => {
-            (json::write_json(record)?, ReportCounts::of_record(record))
+        ReportFormat::Docx => {
+            let document = compose_document(source, options)?;
+            (docx::write_docx(&document)?, ReportCounts::of_document(&document))
         }
-        (ReportFormat::Csv, ReportContent::Record(record)) => {
-            (csv::write_csv(record), ReportCounts::of_rows(record))
+        ReportFormat::Markdown => {
+            let document = compose_document(source, options)?;
+            (markdown::write_markdown(&document), ReportCounts::of_document(&document))
         }
-        (ReportFormat::Xlsx, ReportContent::Record(record)) => {
-            workbook::write_record(record, options)?
-        }
-        (ReportFormat::Xlsx, ReportContent::Deliverable(facts)) => {
-            workbook::write_workbook(facts, options)?
-        }
-        (ReportFormat::Pptx, ReportContent::Deliverable(facts)) => {
-            let deck = compose::compose_slides(facts, options);
+        ReportFormat::Pptx => {
+            let deck = compose::compose_slides(&source.gather(ReportFacts::new), options);
             let with_cover = deck.slides.len() + 1;
             let counts = ReportCounts::of_slides(with_cover);
             (slides::write_slides(&deck, options.template.as_deref())?, counts)
         }
-        (
-            ReportFormat::Pdf | ReportFormat::Html | ReportFormat::Docx | ReportFormat::Markdown,
-            _,
-        ) => {
-            return write_document(&content.document(options), format);
+        ReportFormat::Xlsx => workbook::write_record(&source.gather(RecordFacts::new))?,
+        ReportFormat::Csv => {
+            let record = source.gather(RecordFacts::new);
+            (csv::write_csv(&record), ReportCounts::of_rows(&record))
+        }
+        ReportFormat::Json => {
+            let record = source.gather(RecordFacts::new);
+            (json::write_json(&record)?, ReportCounts::of_record(&record))
         }
     };
-    Ok(FinishedReport { bytes, counts, chart_error: None })
+    Ok(FinishedReport { bytes, counts })
 }
 
-/// Writes `document` in one of the formats for text.
-fn write_document(
-    document: &Document,
-    format: ReportFormat,
-) -> Result<FinishedReport, ReportError> {
-    let (mut counts, mut chart_error) = (ReportCounts::of_document(document), None);
-    let bytes = match format {
-        ReportFormat::Html => html::write_html(document),
-        ReportFormat::Markdown => markdown::write_markdown(document),
-        ReportFormat::Docx => {
-            let bytes;
-            (bytes, chart_error) = docx::write_docx(document)?;
-            counts = ReportCounts::of_word_document(document);
-            bytes
-        }
-        ReportFormat::Pdf => {
-            let pdf = pdf::write_pdf(document)?;
-            counts.pages = Some(pdf.pages);
-            pdf.bytes.into_vec()
-        }
-        // Only an update has no other form than a document.
-        ReportFormat::Pptx | ReportFormat::Xlsx | ReportFormat::Csv | ReportFormat::Json => {
-            return Err(ReportError::UpdateFormat);
-        }
-    };
-    Ok(FinishedReport { bytes, counts, chart_error })
+fn compose_document(
+    source: ReportSource<'_>,
+    options: &ReportOptions,
+) -> Result<Document, ReportError> {
+    if let ReportKind::Update(day) = options.kind {
+        return compose::compose_update(source, options, day).ok_or(ReportError::NoRating);
+    }
+    Ok(compose::compose_document(&source.gather(ReportFacts::new), options))
 }
 
-/// Makes the document without a file, for a preview. An update without a rating is empty.
+/// Makes the page, the report or the update without a file, for a preview. An update without a rating is empty.
 pub fn document(source: ReportSource<'_>, options: &ReportOptions) -> Document {
     source.for_readers(options.language, |source| {
-        if let ReportExtent::Update(day) = options.extent {
-            return compose::compose_update(source, options, day).unwrap_or_default();
-        }
-        ReportContent::new(source, options.extent).document(options)
+        compose_document(source, options).unwrap_or_default()
     })
 }

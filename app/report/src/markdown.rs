@@ -4,7 +4,7 @@ use muster_view::text::{i18n::tr, labels};
 
 use super::document::{
     Block, CellAlign, CellEmphasis, Document, DocumentCell, DocumentColumn, DocumentSection,
-    FindingBlock, QuestionCard, Table,
+    FindingBlock, Table,
 };
 
 /// Writes `document`.
@@ -82,7 +82,6 @@ fn write_block(out: &mut String, it: &Block) {
         Block::Chart(scene) => {
             write_line(out, &format!("\n*{}*", escape_markdown(&scene.describe())));
         }
-        Block::Card(it) => write_card(out, it),
         Block::Signatures(all) => {
             for it in all {
                 let date = tr!("reports-date");
@@ -137,34 +136,6 @@ fn cell_markdown(cell: &DocumentCell) -> String {
         CellEmphasis::Finding(it) => format!("**{text}** ({})", labels::severity(it)),
         CellEmphasis::Strong | CellEmphasis::Alert if !text.is_empty() => format!("**{text}**"),
         CellEmphasis::Plain | CellEmphasis::Strong | CellEmphasis::Alert => text,
-    }
-}
-
-fn write_card(out: &mut String, card: &QuestionCard) {
-    write_line(out, &format!("\n#### {}", escape_markdown(&card.title)));
-    if !card.outcome.is_empty() {
-        write_line(out, &format!("\n{}", escape_markdown(&card.outcome)));
-    }
-    write_line(out, "");
-    for answer in &card.answers {
-        let people = if answer.people > 1 {
-            format!(" ({})", tr!("reports-count-people", n = answer.people))
-        } else {
-            String::new()
-        };
-        // The verification of the file counts people's answers by the plus sign. Agreed answers have a minus sign.
-        let bullet = if answer.people > 0 { "+" } else { "-" };
-        write_line(
-            out,
-            &format!(
-                "{bullet} **{}**{people}: {}",
-                escape_markdown(&answer.who),
-                escape_markdown(&answer.text)
-            ),
-        );
-        for detail in &answer.details {
-            write_line(out, &format!("  - {}", escape_markdown(detail)));
-        }
     }
 }
 

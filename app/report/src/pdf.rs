@@ -1,4 +1,4 @@
-//! A document as PDF, typeset by the program `muster-pdf`. It is tagged (PDF/UA-1) and has an outline. The same document
+//! A document as PDF. It is tagged (PDF/UA-1) and has an outline. The same document
 //! gives the same bytes.
 //!
 //! The typst source is compiled into Muster. Installed fonts are used only for characters that the shipped fonts lack.
@@ -12,16 +12,12 @@ use muster_pdf_call::{ByteBuf, FontSource, PdfError, TypesetJob, TypesetPdf};
 
 use super::{ReportError, document::Document, logo::LogoKind};
 
-impl From<PdfError> for ReportError {
-    fn from(err: PdfError) -> Self {
-        match err {
-            PdfError::NotInstalled => Self::NoPdfProgram,
-            PdfError::Failed(why) => Self::PdfProgram(why),
-        }
-    }
+pub(super) fn write_pdf(document: &Document) -> Result<TypesetPdf, ReportError> {
+    typeset_document(document)
+        .map_err(|err| ReportError::Format { format: "PDF", why: err.to_string() })
 }
 
-pub(super) fn write_pdf(document: &Document) -> Result<TypesetPdf, ReportError> {
+fn typeset_document(document: &Document) -> Result<TypesetPdf, PdfError> {
     let mut missing = characters_of(document);
     let shipped = muster_pdf_call::find_glyphs(missing.clone(), FontSource::Shipped)?;
     let is_visible =
@@ -36,7 +32,7 @@ pub(super) fn write_pdf(document: &Document) -> Result<TypesetPdf, ReportError> 
             Err(err) => tracing::warn!(%err, "the fonts of this computer can't be used"),
         }
     }
-    Ok(typeset(BTreeSet::new())?)
+    typeset(BTreeSet::new())
 }
 
 /// Returns the characters of `document`, and those of ASCII, which Muster may add.

@@ -18,12 +18,9 @@ use muster_view::{
 use serde::{Serialize, Serializer};
 
 pub(super) use self::{
-    actions::{ActionChange, FieldValue, RecordedAction},
+    actions::RecordedAction,
     people::{InvitationFacts, PersonFacts},
-    questions::{
-        AgreedAnswer, AnswerSpread, CommentFacts, LateAnswer, QuestionFacts, RespondentAnswer,
-        StatedAnswer,
-    },
+    questions::{CommentFacts, LateAnswer, QuestionFacts, RespondentAnswer, StatedAnswer},
     settings::{SettingFact, SettingFacts, StatedSetting},
     sign_off::SignOffFacts,
 };

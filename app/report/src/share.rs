@@ -19,8 +19,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::{
-    FinishedReport, IssuerCode, ReportError, ReportExtent, ReportFormat, ReportOptions,
-    ReportSource, make_signed_report,
+    FinishedReport, IssuerCode, ReportError, ReportFormat, ReportKind, ReportOptions, ReportSource,
+    make_signed_report,
     profile::{self, ProfileFile},
     template,
 };
@@ -84,7 +84,7 @@ impl UseCase for ShareReport {
 
     fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
         // An update says itself whether the last rating is signed.
-        if matches!(self.options.extent, ReportExtent::Update(_)) {
+        if matches!(self.options.kind, ReportKind::Update(_)) {
             return Ok(Preview::default());
         }
         let seen = context.seen()?;
@@ -92,7 +92,7 @@ impl UseCase for ShareReport {
             .map(|(headline, sentence)| Doubt::note(headline, sentence));
         let moved = plan_since_signing(seen, &self.review, context.today());
         let mut doubts = Vec::from_iter(state);
-        if self.options.extent == ReportExtent::Record {
+        if self.options.kind == ReportKind::Record {
             doubts.push(Doubt::note(tr!("reports-record-notice"), ""));
         } else {
             doubts.extend(moved.map(|it| Doubt::note(it, "")));
@@ -129,10 +129,10 @@ impl UseCase for ShareReport {
         done: Self::Done,
         _saved: &[EnvelopeId],
     ) -> Result<Outcome<ReportSaved>, CaseError> {
-        let (FinishedReport { bytes, counts, chart_error }, has_template) = done;
+        let (FinishedReport { bytes, counts }, has_template) = done;
         let issuer = self.format.is_signed().then(|| IssuerCode::of(self.workspace.device));
         let facts = ReportSaved {
-            record: self.options.extent == ReportExtent::Record,
+            record: self.options.kind == ReportKind::Record,
             file: self.file.as_ref().map(|it| it.display().to_string()).unwrap_or_default(),
             extension: self.format.extension(),
             bytes: bytes.len(),
@@ -153,7 +153,7 @@ impl UseCase for ShareReport {
         Ok(Outcome {
             headline: tr!("report-saved", path = &facts.file),
             details,
-            warnings: Vec::from_iter(chart_error.map(|it| tr!("report-charts-in-words", why = it))),
+            warnings: Vec::new(),
             follow_up: self.file.clone().map(FollowUp::Open),
             facts,
         })

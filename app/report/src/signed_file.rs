@@ -1,6 +1,6 @@
 //! Signatures of saved reports, and their verification without a workspace.
 //!
-//! The device that saves a report is its *issuer*, and signs the whole file. PDF and HTML carry the signature in a
+//! The device that saves a report is its *issuer*, and signs the whole file. A PDF carries the signature in a
 //! comment; `signed_json` has the form of the record.
 //!
 //! **Invariant:** a file is accepted only if it is, byte for byte, what the device with the reader's issuer code signed.
@@ -93,8 +93,7 @@ pub fn check_report(
     }
     let (signed, statement) = read_comment(bytes).ok_or(ReportCheckError::Unsigned)?;
     check_statement(&signed, &statement, expected)?;
-    let format = if bytes.starts_with(b"%PDF") { ReportFormat::Pdf } else { ReportFormat::Html };
-    Ok(GenuineReport { issuer: signed.author, format, record: None })
+    Ok(GenuineReport { issuer: signed.author, format: ReportFormat::Pdf, record: None })
 }
 
 /// Checks that the device with the code `expected` signed `statement`.
@@ -115,8 +114,6 @@ fn split_for_comment(bytes: &[u8], format: ReportFormat) -> Option<(Vec<u8>, Vec
         // A comment here moves no object, and the file still ends with the three lines that viewers look for.
         let (body, end) = split_before_last(bytes, b"startxref")?;
         Some(([body, b"%"].concat(), [b"\n", end].concat()))
-    } else if format == ReportFormat::Html {
-        Some(([bytes, b"<!-- "].concat(), b" -->\n".to_vec()))
     } else {
         None
     }

@@ -1,4 +1,4 @@
-//! Reports and plans as Excel workbooks: one table for each sheet, with a filter, and with figures as numbers.
+//! The record and plans as Excel workbooks: one table for each sheet, with a filter, and with figures as numbers.
 //!
 //! A chart refers to the cells beside it, so it updates when a user changes them.
 //!
@@ -17,9 +17,7 @@ use rust_xlsxwriter::{
     XlsxError,
 };
 
-use super::{
-    ReportCounts, ReportError, facts::ReportFacts, options::ReportOptions, record::RecordFacts,
-};
+use super::{ReportCounts, ReportError, record::RecordFacts};
 
 /// Maximum length of a cell in UTF-16 units, less the apostrophe that the import may need.
 const MAX_CELL: usize = 32_766;
@@ -94,25 +92,11 @@ impl WorkbookSheet {
     }
 }
 
-/// Writes the workbook of a deliverable.
-pub(super) fn write_workbook(
-    facts: &ReportFacts,
-    options: &ReportOptions,
-) -> Result<(Vec<u8>, ReportCounts), ReportError> {
-    let sheets = sheets::report_sheets(facts, options);
-    let counts = ReportCounts { parts: Some(sheets.len()), ..ReportCounts::NO_ANSWERS };
-    Ok((write_sheets(&facts.assessment.title, &sheets)?, counts))
-}
-
 /// Writes the workbook of the record.
-pub(super) fn write_record(
-    record: &RecordFacts,
-    options: &ReportOptions,
-) -> Result<(Vec<u8>, ReportCounts), ReportError> {
-    let sheets = record_sheets::record_sheets(record, options);
+pub(super) fn write_record(record: &RecordFacts) -> Result<(Vec<u8>, ReportCounts), ReportError> {
+    let sheets = record_sheets::record_sheets(record);
     let title = tr!("reports-record-title", title = &record.report.assessment.title);
-    let counts =
-        ReportCounts { parts: Some(sheets.len()), ..ReportCounts::of_sheets(record, options) };
+    let counts = ReportCounts { parts: Some(sheets.len()), ..ReportCounts::of_rows(record) };
     Ok((write_sheets(&title, &sheets)?, counts))
 }
 

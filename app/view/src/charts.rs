@@ -5,7 +5,6 @@
 //! purpose.
 
 pub mod bars;
-pub mod heatmap;
 pub mod scene;
 pub mod scores;
 mod svg;

@@ -1,9 +1,7 @@
 # Rat: was geschehen ist, und was nun zu tun ist.
 
-advice-report-install-pdf = Installieren Sie das Muster-Paket oder bauen Sie das Programm im Quellordner mit `cargo build --workspace`. Sie können auch einen HTML-Bericht im Browser als PDF drucken
-advice-report-pdf-program = Falls MUSTER_PDF gesetzt ist, korrigieren oder entfernen Sie den Wert. Wählen Sie sonst ein anderes Format und melden Sie den Fehler
 advice-report-other = Wählen Sie ein anderes Format und melden Sie den Fehler
-advice-report-no-sections = Wählen Sie für einen Teilbericht PDF, HTML, Word, Markdown oder Excel, oder exportieren Sie den ganzen Bericht
+advice-report-formats = Mögliche Formate: { $formats }
 advice-report-template = Korrigieren Sie die Präsentation, oder verwenden Sie stattdessen das Design von Muster
 
 advice-no-workspace-remedy = Treten Sie mit einer Einladung bei. Eine eigene Sicherung oder eine Übergabe stellen Sie mit dem Wiederherstellungscode wieder her: `muster restore PATH`
@@ -219,13 +217,13 @@ advice-headline-plan-comment = Ein Kommentar darf nicht leer sein und höchstens
 advice-headline-plan-no-action = Eine solche Maßnahme gibt es nicht
 advice-headline-plan-no-place = Im Rahmenwerk gibt es „{ $id }“ nicht
 
-advice-headline-report-no-pdf-program = Für PDF wird das Programm muster-pdf gebraucht; es liegt nicht neben muster
-advice-headline-report-no-sections = { $form }: Der Inhalt lässt sich nicht auf diese Abschnitte beschränken
+advice-headline-report-wrong-format = { $kind ->
+    [page] Die Seite gibt es nicht als { $format }
+    [update] Den Zwischenbericht gibt es nicht als { $format }
+    [slides] Die Folien gibt es nicht als { $format }
+    [record] Die Akte gibt es nicht als { $format }
+   *[report] Den Bericht gibt es nicht als { $format }
+}
 advice-headline-report-form = Der Bericht lässt sich nicht als { $form } schreiben; auf Englisch: { $why }
 advice-headline-report-template = Die Vorlage lässt sich nicht verwenden; auf Englisch: { $why }
 advice-headline-report-not-signed = Der Bericht ließ sich nicht signieren
-
-advice-headline-report-only-record = { $form }: Dieses Format zeigt, wer was geantwortet hat, und ist der Akte vorbehalten
-advice-report-only-record = Mit --record entsteht eine Datei für Mitglieder. Tabellen zum Weitergeben erhalten Sie als Excel-Datei
-advice-headline-report-record-slides = Die Akte gibt es nicht als Folien
-advice-report-record-formats = Wählen Sie ein anderes Format, oder lassen Sie --record weg

@@ -66,10 +66,6 @@ brief-planned = Geplant: { $names }
 brief-done = Erledigt: { $names }
 brief-done-since = Seit dem letzten Mal erledigt: { $names }
 brief-between = { $lower } bis { $upper }
-brief-gaps-lead = { $n ->
-    [one] Für ein Thema gibt es einen nächsten Schritt.
-   *[other] Für { $n } Themen gibt es einen nächsten Schritt, das wichtigste zuerst. Jeder Schritt ist ein Reifegrad.
-}
 brief-strengths = Was gut läuft
 brief-and-more = { $names }; und { $n } weitere
 brief-more = und { $n } weitere

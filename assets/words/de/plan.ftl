@@ -69,7 +69,6 @@ plan-being-written = Der Maßnahmenplan wird exportiert
 plan-form-csv = CSV-Tabelle
 plan-form-xlsx = Excel-Mappe
 plan-form-ics = Kalender
-plan-form-poam = OSCAL-Maßnahmenplan
 plan-save-as = Maßnahmenplan speichern: { $word }
 plan-read-again =
     { $n ->

@@ -5,30 +5,22 @@ report-save = Bericht speichern
 report-whole = Inhalt: { $counts }.
 report-saved = Gespeichert als { $path }
 report-own-template = Die Datei verwendet Ihre eigene Vorlage.
-report-no-pdf-program = PDF und die Diagramme in Word-Dateien brauchen das Programm muster-pdf; es liegt nicht neben muster.
-report-charts-in-words = Die Diagramme sind in Worten beschrieben, weil sie nicht gezeichnet werden konnten: { $why }.
 report-not-saved = Der Bericht wurde nicht gespeichert
 report-form = Format
 report-form-name = Dateiformat
-report-extent-full = Ganzer Bericht
-report-extent-summary = Eine Seite fürs Management
-report-extent = Umfang
-report-parts = Inhalt
-report-parts-all = Alles; bei diesem Format lassen sich keine Abschnitte wählen.
-report-parts-slides = Ergebnis, Veränderung, Feststellungen, Plan und Kosten sowie die erbetene Entscheidung.
-report-parts-summary = Ergebnis, Zusammenfassung, Diagramm, die ersten drei Feststellungen und der Fahrplan.
-report-parts-looking = Der Inhalt wird geprüft
-report-parts-empty = Noch ohne Inhalt: { $names }.
+report-kind-report = Ganzer Bericht
+report-kind-page = Eine Seite fürs Management
+report-kind-slides = Folien
+report-kind = Inhalt
+report-preview-waiting = Die Vorschau wird erstellt
 report-logo = Logo
 report-logo-choose = Logo wählen
 report-logo-out = Entfernen
 report-logo-about = Optional: ein PNG oder JPEG für die erste Seite.
 
-report-choose-section = Wählen Sie mindestens einen Abschnitt
 report-file-full = bericht
 report-file-summary = kurzfassung
 report-means-pdf = Seiten zum Drucken und Unterschreiben. Mit Tags für Screenreader.
-report-means-html = Eine eigenständige Seite für jeden Browser. Sie lädt keine externen Inhalte.
 report-means-docx = Ein bearbeitbares Dokument mit Unterschriftszeilen.
 report-means-pptx = Folien für das Management, mit bearbeitbaren Texten und Diagrammen. Die Notizen nennen die Quellen aller Zahlen.
 report-means-xlsx = Eine Mappe mit Tabellen zum Sortieren und Filtern.
@@ -50,13 +42,10 @@ report-section-result = Werte und Begründungen
 report-section-gaps = Lücken und nächste Schritte
 report-section-actions = Maßnahmenplan
 report-section-trend = Seit dem letzten Mal
-report-section-disagreement = Abweichende Einschätzungen
 report-section-agreed = Vereinbarte Antworten
-report-section-answers = Alle Antworten
 report-section-comments = Kommentare
 report-section-benchmarks = Im Vergleich mit anderen
 report-section-people = Personen
-report-section-devices = Geräte und Einladungen
 report-section-method = Grundlage und Methode
 report-section-sign-off = Freigabe
 report-count-parts = { $n ->
@@ -76,18 +65,6 @@ report-count-pages = { $n ->
    *[other] { $n } Seiten
 }
 
-report-count-charts = { $n ->
-    [one] { $n } Diagramm
-   *[other] { $n } Diagramme
-}
-report-count-tables = { $n ->
-    [one] { $n } Tabelle
-   *[other] { $n } Tabellen
-}
-report-count-paragraphs = { $n ->
-    [one] { $n } Absatz
-   *[other] { $n } Absätze
-}
 
 report-language = Sprache des Berichts
 report-language-about = Gilt für Texte von Muster und aus dem Rahmenwerk. Eingegebene Texte werden nicht übersetzt.
@@ -105,13 +82,13 @@ report-section-checks = Was geprüft wurde
 
 report-issuer = Ihr Ausstellercode lautet { $code }.
 report-issuer-means = Damit prüfen Empfänger Ihre Berichte mit „muster verify“. Nennen Sie ihn telefonisch oder persönlich.
-report-no-issuer = Empfänger können nicht prüfen, ob diese Datei echt ist. Speichern Sie dafür PDF oder HTML.
+report-no-issuer = Empfänger können nicht prüfen, ob diese Datei echt ist. Speichern Sie dafür ein PDF oder die Akte als JSON.
 report-check-genuine = Echt: Das Gerät mit diesem Ausstellercode hat diese { $format }-Datei gespeichert, und sie ist unverändert.
 report-check-covered = Geprüft: die ganze Datei mit allen Zahlen, Bezeichnungen und Namen. Das gilt nur, wenn Sie den Code getrennt von der Datei vom Aussteller erhalten haben.
 report-check-not-covered = Nicht geprüft: ob der Inhalt wahr, endgültig oder noch aktuell ist. Werte, Datumsangaben und Freigaben sind Angaben des Ausstellers.
 report-check-malformed-code = ein Ausstellercode hat 30 Ziffern; er ist nicht der Fingerabdruck im Bericht
 report-check-unsigned = Nicht bestätigt: Diese Datei hat keine Signatur, die Muster lesen kann
-report-check-unsigned-remedy = Jeder könnte sie geschrieben haben. Bitten Sie den Aussteller um einen PDF- oder HTML-Bericht, genau wie Muster ihn speichert
+report-check-unsigned-remedy = Jeder könnte sie geschrieben haben. Bitten Sie den Aussteller um einen PDF-Bericht, genau wie Muster ihn speichert
 report-check-newer = Nicht bestätigt: Diese Datei stammt angeblich von einer neueren Muster-Version
 report-check-newer-remedy = Aktualisieren Sie Muster und prüfen Sie erneut
 report-check-no-code = Nicht bestätigt: Der Ausstellercode fehlt

@@ -2,13 +2,7 @@
 
 reports-about = Betrifft
 reports-action = Maßnahme
-reports-action-before = (vorher: { $values })
-reports-action-newer-content = Diese Maßnahme hat Inhalte, die diese Version von Muster nicht lesen kann.
-reports-action-comment-at = { $name }, { $at }: { $text }
 reports-action-overdue = { $status }, überfällig
-reports-action-conflict =
-    { $field }: widersprüchliche Werte, { $values }. Der erste zählt, bis ein neuer eingetragen wird.
-reports-action-value-by = { $value } von { $name }
 reports-actions = { $n ->
     [one] { $n } Maßnahme: { $done } erledigt, { $dropped } verworfen, { $open } offen.
    *[other] { $n } Maßnahmen: { $done } erledigt, { $dropped } verworfen, { $open } offen.
@@ -18,99 +12,54 @@ reports-actions-late =
         [one] { $n } am { $day } überfällig.
        *[other] { $n } am { $day } überfällig.
     }
-reports-admits = Aufnahme ohne Bestätigung
-reports-agreed-reason = Begründung: { $text }
 reports-answer = Antwort
 reports-answered = Beantwortet
 reports-applicable = Anwendbar
 reports-approved-by = Freigegeben von
 reports-as-of = Nachweise beurteilt zum
 reports-assigned = Zugeteilt
-reports-based-on = Auf Grundlage der Antworten von { $names }
 reports-baselines = Fragenauswahl
 reports-basis = Grundlage
 reports-assessment-created = Bewertung begonnen
-reports-unanswered =
-    { $n ->
-        [one] { $n } Frage ohne Antwort:
-       *[other] { $n } Fragen ohne Antwort:
-    }
 reports-by = Von
-reports-by-on = { $name } am { $day }
 reports-came-from = Entstanden aus
 reports-changed = Seither geändert
-reports-changed-since = Seit der Freigabe geändert
 reports-comment = Kommentar
-reports-condition = Bedingung
-reports-conditions = Die Bedingungen jeder Stufe
 reports-contents = Inhalt
 reports-copyright = Urheberrecht
-reports-count-people =
-    { $n ->
-        [one] { $n } Person
-       *[other] { $n } Personen
-    }
 reports-counts = Zählt
 reports-coverage = Abdeckung
 reports-date = Datum
 reports-decision = Entscheidung
-reports-decision-agreed = Vereinbart
-reports-decision-facilitator = Entscheidung der Moderation
-reports-decision-left-open = Offen gelassen
-reports-decision-majority = Mehrheit mit Gegenstimme
-reports-devices = Geräte
-reports-devices-of = { $name } (seit { $day }): { $list }
 reports-dimension = Dimension
 reports-dimensions = Dimensionen
-reports-dissent = Gegenstimme von { $name }: { $text }
 reports-dissent-head = Gegenstimmen
-reports-does-not-apply = nicht anwendbar
 reports-draft = Entwurf: { $why }
 reports-draft-open = Entwurf: Der Durchgang ist nicht abgeschlossen und kann sich noch ändern
 reports-draft-unsigned = Entwurf: Dieser Durchgang ist nicht freigegeben
 reports-due = Fällig
-reports-evidence = Nachweise: { $list }
 reports-evidence-head = Nachweise
-reports-figure = Wert
-reports-figures = Jeder Wert und seine Regel
 reports-fingerprint = Fingerabdruck
-reports-found = Ist
 reports-framework = Rahmenwerk
 reports-framework-hash = Prüfsumme des Rahmenwerks
 reports-framework-version = { $title } (Fragebogenversion { $version })
-reports-from-to = Von–bis
 reports-guest = { $role }, Gast
 reports-submitted = Gesendet
 reports-highest = Höchster Wert
-reports-holds = Erfüllt
 reports-how = Zustandekommen
 reports-in-review = Im Durchgang
 reports-inputs-hash = Prüfsumme aller Eingaben
-reports-invitations = Einladungen
-reports-invited-by = von { $name }
-reports-invited-for = { $role }, für { $places }
 reports-is-sealed = versiegelt
-reports-late = Zu spät, zählt nicht: { $what }
 reports-late-decisions = Zu spät entschieden
-reports-late-back = Zu spät zurückgenommen: zählt weiter
-reports-left-out =
-    { $n ->
-        [one] { $n } ausgelassen
-       *[other] { $n } ausgelassen
-    }
 reports-missing-characters = Schriftzeichen
 reports-missing-characters-listed =
     { $n ->
-        [one] Für { $n } Zeichen hat dieser Computer keine Schrift. Es steht hier als □: { $codes }. Die Berichte in HTML und Word enthalten es.
-       *[other] Für { $n } Zeichen hat dieser Computer keine Schrift. Sie stehen hier als □: { $codes }. Die Berichte in HTML und Word enthalten sie.
+        [one] Für { $n } Zeichen hat dieser Computer keine Schrift. Es steht hier als □: { $codes }. Der Bericht in Word enthält es.
+       *[other] Für { $n } Zeichen hat dieser Computer keine Schrift. Sie stehen hier als □: { $codes }. Der Bericht in Word enthält sie.
     }
 reports-level = Reifegrad
 reports-licence = Lizenz
-reports-limit = Schwelle
 reports-lowest = Niedrigster Wert
-reports-map-legend = { $people }. ? heißt „weiß nicht“, N heißt „nicht anwendbar“.
-reports-margin = Abstand
-reports-median = Median
 reports-combining = Von mehreren Antworten auf eine Frage zählt { $method }, sofern keine Entscheidung oder Prüfung vorgeht.
 reports-combining-median = der Median
 reports-combining-mean = der Mittelwert
@@ -129,14 +78,11 @@ reports-rating-split = Antworten mindestens zwei Reifegrade auseinander
 reports-rating-split-decided = Antworten mindestens zwei Reifegrade auseinander; Bewertung durch Entscheidung festgelegt
 reports-further-steps = Nächste Schritte für weitere Themen, das wichtigste zuerst ({ $n } von { $of }). Jeder Schritt ist ein Reifegrad.
 reports-method = Alle Zahlen werden nach den Regeln des Rahmenwerks exakt aus dem maßgeblichen Wert jeder Frage berechnet. Der Fingerabdruck bezeichnet das Ergebnis in Muster. Er belegt nicht, dass diese Datei unverändert ist.
-reports-answers-changed = Seit der Vereinbarung geändert: die Antwort von { $names }
 reports-n-of = { $n } von { $of }
 reports-na = nicht anwendbar
 reports-name = Name
 reports-no = nein
 reports-no-answer = keine gewertete Antwort
-reports-no-condition = Keine Bedingungen: Dies ist die Einstiegsstufe
-reports-no-longer = Nicht mehr im Rahmenwerk
 reports-no-result = Es gibt noch kein Ergebnis.
 reports-single-score = Der Gesamtwert von { $review } steht allein: Für { $others } gibt es keinen vergleichbaren.
 reports-no-earlier-score = { $review } hat keinen vergleichbaren Wert für: { $names }.
@@ -151,7 +97,6 @@ reports-origin-finding = Eine Feststellung: { $text }
 reports-origin-gap = Eine Lücke
 reports-over-reviews = Entwicklung über die Durchgänge
 reports-owner = Zuständig
-reports-owner-decides = die Leitung entscheidet
 reports-people = Personen
 reports-person = Person
 reports-publisher = Fragebogen von
@@ -159,17 +104,14 @@ reports-question = Frage
 reports-question-text = Fragetext
 reports-reason = Begründung
 reports-result = Ergebnis
-reports-recorded-at = Festgehalten von { $name }, { $at }
 reports-remark = Wertung
 reports-remark-late = zu spät, zählt nicht: { $what }
 reports-remark-conflict = abweichender Wert von einem anderen Gerät: { $what }
 reports-removed = { $name } (am { $day } von { $by } entfernt)
 reports-replaces = Ersetzt
 reports-review = Durchgang
-reports-conflicting-answer = Abweichende Antwort von einem anderen Gerät derselben Person: { $what }
 reports-role = Rolle
 reports-secrecy = Sichtbarkeit
-reports-rule = Regel
 reports-scope = Geltungsbereich
 reports-score = Wert
 reports-sealed =
@@ -189,7 +131,6 @@ reports-secrecy-strict-broken = streng blind, aber einige Antworten waren vor de
 reports-result-seen = Ich habe das Ergebnis vom { $day } mit dem Fingerabdruck { $code } zur Kenntnis genommen.
 reports-set-by = { $value } (gesetzt von { $name })
 reports-set-too = { $one }; zur selben Zeit { $other }
-reports-settled = geklärt: siehe die vereinbarten Antworten
 reports-sheet-actions = Maßnahmen
 reports-sheet-answers = Antworten
 reports-sheet-actions-import = Maßnahmen für den Import
@@ -200,52 +141,16 @@ reports-sheet-questions = Fragen
 reports-sheet-gaps = Lücken
 reports-sheet-applicability = Anwendbarkeit
 reports-sheet-summary = Überblick
-reports-sign-here = { $name }: Name, Unterschrift
 reports-signature = Unterschrift
 reports-somebody = Jemand
 reports-source = Quelle
-reports-splits = die Antworten führen zu verschiedenen Stufen
 reports-splits-tier = Entscheidet über eine Stufe
-reports-conflict-other-counts =
-    { $n ->
-        [one] { $n } Wert wurde gleichzeitig festgehalten; bis zur Klärung zählt ein anderer
-       *[other] { $n } Werte wurden gleichzeitig festgehalten; bis zur Klärung zählt ein anderer
-    }
-reports-conflict-this-counts =
-    { $n ->
-        [one] { $n } Wert wurde gleichzeitig festgehalten; bis zur Klärung zählt dieser
-       *[other] { $n } Werte wurden gleichzeitig festgehalten; bis zur Klärung zählt dieser
-    }
 reports-state = Stand
 reports-status = Status
-reports-to-discuss =
-    { $n ->
-        [one] Bei { $n } Frage sind die Antworten verschieden oder unsicher.
-       *[other] Bei { $n } Fragen sind die Antworten verschieden oder unsicher: zuerst die, bei denen allein die
-            Antworten zu verschiedenen Stufen führen, dann die größte Spanne.
-    }
-reports-to-discuss-first = Die ersten { $most } von { $n }; alle stehen bei den Antworten.
-reports-to-discuss-table = Die größten Unterschiede
 reports-target = Ziel
 reports-targets = Ziele
 reports-tier = Stufe
-reports-tier-of = Stufe { $n } von { $of }
 reports-title = Titel
-reports-unsure =
-    { $n ->
-        [one] { $n } Person weiß es nicht
-       *[other] { $n } Personen wissen es nicht
-    }
-reports-not-applicable =
-    { $n ->
-        [one] { $n } Person hält die Frage für nicht anwendbar
-       *[other] { $n } Personen halten die Frage für nicht anwendbar
-    }
-reports-uses-left =
-    { $n ->
-        [one] noch { $n }-mal verwendbar, bis { $until }
-       *[other] noch { $n }-mal verwendbar, bis { $until }
-    }
 reports-value = Wert
 reports-answers-hidden = Dieser Durchgang ist blind, und die Antworten wurden nicht allen gezeigt. Das Ergebnis und die Antworten anderer fehlen deshalb.
 reports-watermark = ENTWURF
@@ -255,14 +160,10 @@ reports-when = Wann
 reports-where = Wo
 reports-which = Inhalt
 reports-who = Wer
-reports-who-said = Wer was gesagt hat
 reports-whole-framework = das ganze Rahmenwerk
-reports-why = Warum
-reports-written = Erfasst
 reports-yes = ja
 reports-cell-cut = … (hier gekürzt: Der Text hat { $n } Zeichen, mehr als die Zelle einer Arbeitsmappe fasst. Die anderen Formate enthalten ihn ganz.)
 reports-left-open = offen gelassen: noch keine Antwort
-reports-nothing-agreed = noch keine Antwort
 reports-score-before = Wert zuvor
 reports-slide-source = Quelle: Durchgang „{ $review }“, { $framework } { $version }, Nachweise beurteilt zum { $day }
 reports-record-notice = Nur für Mitglieder: Diese Akte zeigt, wer was geantwortet hat
@@ -292,7 +193,6 @@ reports-counted-early = { $n ->
 reports-confusable-names = Einige Mitglieder haben oder hatten Namen, die sich verwechseln lassen. Die Akte nennt sie.
 reports-of-one-person = einer Person
 reports-signed-with-note = { $signed }; mit einer Bemerkung in der Akte
-reports-empty-section = Dieser Abschnitt hat keine Einträge.
 reports-level-reached = Erreichter Reifegrad
 reports-participants = Teilnehmende, alphabetisch
 reports-justifications = Eine Begründung erscheint, wo die Moderation sie zur vereinbarten Antwort festgehalten hat.

@@ -63,7 +63,6 @@ results-share-report = Ganzen Bericht speichern
 results-share-slides = Folien speichern
 results-share-more = Weitere Formate und Optionen
 results-share-names = Keine dieser Dateien zeigt, wer was geantwortet hat.
-results-share-print = Seite und Bericht werden als Webseiten gespeichert. Ihr Browser druckt sie, auch als PDF.
 results-share-back = Zurück zur Vorschau
 results-share-close = Fertig
 results-share-finish = Zuerst abschließen

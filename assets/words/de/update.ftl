@@ -108,8 +108,6 @@ update-save = Zwischenbericht speichern…
 update-file = zwischenbericht
 update-no-rating = Es gibt noch kein Ergebnis, an das ein Zwischenbericht anknüpfen kann
 update-no-rating-remedy = Schließen Sie zuerst einen Durchgang ab
-update-format = Der Zwischenbericht lässt sich nicht in diesem Format speichern
-update-format-remedy = Wählen Sie PDF, Word, HTML oder Markdown
 
 # The next review.
 update-earlier-findings = Was aus den früheren Feststellungen wurde

@@ -145,15 +145,7 @@ words-span-years = { $n ->
     [one] { $n } Jahr
    *[other] { $n } Jahre
 }
-words-every-days = { $n ->
-    [one] jeden Tag
-   *[other] alle { $n } Tage
-}
 words-every-months = { $n ->
     [one] jeden Monat
    *[other] alle { $n } Monate
-}
-words-every-years = { $n ->
-    [one] jedes Jahr
-   *[other] alle { $n } Jahre
 }

@@ -1,9 +1,7 @@
 # Advice: what happened, and what to do now. The command line says the same, in English.
 
-advice-report-install-pdf = Install Muster's package, or build the program with `cargo build --workspace` in the source folder. Any browser can also print an HTML report to PDF
-advice-report-pdf-program = If MUSTER_PDF is set, correct or unset it. Otherwise choose another format, and report this problem
 advice-report-other = Choose another format, and report this problem
-advice-report-no-sections = Choose PDF, HTML, Word, Markdown or Excel for a partial report, or export the whole report
+advice-report-formats = Available formats: { $formats }
 advice-report-template = Correct the presentation, or go without it to use Muster's own design
 
 advice-no-workspace-remedy = Join it with an invitation. If this is your backup or a handover, restore it with the recovery code: `muster restore PATH`
@@ -213,13 +211,13 @@ advice-headline-plan-comment = A comment can't be empty, and can have at most { 
 advice-headline-plan-no-action = There is no such action
 advice-headline-plan-no-place = The framework has no “{ $id }”
 
-advice-headline-report-no-pdf-program = PDF needs the program muster-pdf, which was not found beside muster
-advice-headline-report-no-sections = { $form }: its content can’t be limited to these sections
+advice-headline-report-wrong-format = { $kind ->
+    [page] The page can't be saved as { $format }
+    [update] The update can't be saved as { $format }
+    [slides] The slides can't be saved as { $format }
+    [record] The record can't be saved as { $format }
+   *[report] The report can't be saved as { $format }
+}
 advice-headline-report-form = The report can't be written as { $form }: { $why }
 advice-headline-report-template = The template can't be used: { $why }
 advice-headline-report-not-signed = The report could not be signed
-
-advice-headline-report-only-record = { $form }: this format says who answered what, so only the record has it
-advice-report-only-record = Add --record for a file that stays with members. To hand out tables, choose Excel
-advice-headline-report-record-slides = The record can't be written as slides
-advice-report-record-formats = Choose another format, or leave out --record

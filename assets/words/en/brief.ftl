@@ -66,10 +66,6 @@ brief-planned = Planned: { $names }
 brief-done = Done: { $names }
 brief-done-since = Done since last time: { $names }
 brief-between = { $lower } to { $upper }
-brief-gaps-lead = { $n ->
-    [one] One subject has a next step.
-   *[other] { $n } subjects have a next step, the most important first. Each step is one level.
-}
 brief-strengths = What works
 brief-and-more = { $names }; and { $n } more
 brief-more = and { $n } more

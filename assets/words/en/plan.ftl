@@ -69,7 +69,6 @@ plan-being-written = The plan is being written
 plan-form-csv = CSV sheet
 plan-form-xlsx = Excel workbook
 plan-form-ics = Calendar
-plan-form-poam = OSCAL plan of action
 plan-save-as = Save the plan as { $word }
 plan-read-again =
     { $n ->

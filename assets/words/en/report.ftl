@@ -5,30 +5,22 @@ report-save = Save report
 report-whole = Contents: { $counts }.
 report-saved = Saved as { $path }
 report-own-template = It uses your own template.
-report-no-pdf-program = PDF and the charts in Word files need the program muster-pdf, which was not found beside muster.
-report-charts-in-words = Its charts are described in words, because they could not be drawn: { $why }.
 report-not-saved = The report was not saved
 report-form = Format
 report-form-name = File format
-report-extent-full = Whole report
-report-extent-summary = One page for the board
-report-extent = Length
-report-parts = Contents
-report-parts-all = Everything; this format has no sections to choose.
-report-parts-slides = Result, change, findings, plan and cost, and the decision you ask for.
-report-parts-summary = Result, summary, chart, the first three findings and the roadmap.
-report-parts-looking = Checking the contents
-report-parts-empty = Nothing to report yet: { $names }.
+report-kind-report = Whole report
+report-kind-page = One page for the board
+report-kind-slides = Slides
+report-kind = Contents
+report-preview-waiting = Preparing the preview
 report-logo = Logo
 report-logo-choose = Choose a logo
 report-logo-out = Remove
 report-logo-about = An optional PNG or JPEG for the first page.
 
-report-choose-section = Choose at least one section
 report-file-full = report
 report-file-summary = summary
 report-means-pdf = Pages to print and sign. Tagged for screen readers.
-report-means-html = A self-contained page for any browser. It loads no external content.
 report-means-docx = An editable document with signature lines.
 report-means-pptx = Slides for the board, with texts and charts that PowerPoint can edit. The notes name the sources of all figures.
 report-means-xlsx = A workbook with tables to sort and filter.
@@ -50,13 +42,10 @@ report-section-result = Scores and reasons
 report-section-gaps = Gaps and next steps
 report-section-actions = Plan of action
 report-section-trend = Since last time
-report-section-disagreement = Where people disagree
 report-section-agreed = Agreed answers
-report-section-answers = All answers
 report-section-comments = Comments
 report-section-benchmarks = Beside other organisations
 report-section-people = People
-report-section-devices = Devices and invitations
 report-section-method = Basis and method
 report-section-sign-off = Signatures
 report-count-parts = { $n ->
@@ -76,18 +65,6 @@ report-count-pages = { $n ->
    *[other] { $n } pages
 }
 
-report-count-charts = { $n ->
-    [one] { $n } chart
-   *[other] { $n } charts
-}
-report-count-tables = { $n ->
-    [one] { $n } table
-   *[other] { $n } tables
-}
-report-count-paragraphs = { $n ->
-    [one] { $n } paragraph
-   *[other] { $n } paragraphs
-}
 
 report-language = Language of the report
 report-language-about = Applies to texts from Muster and the framework. User text isn't translated.
@@ -105,13 +82,13 @@ report-section-checks = What was examined
 
 report-issuer = Your issuer code is { $code }.
 report-issuer-means = Readers need it to check your reports with “muster verify”. Tell them by phone or in person.
-report-no-issuer = Readers can't check whether this file is genuine. For that, save PDF or HTML.
+report-no-issuer = Readers can't check whether this file is genuine. For that, save a PDF, or the record as JSON.
 report-check-genuine = Genuine: the device with this issuer code saved this { $format } file, and it is unchanged.
 report-check-covered = Covered: the whole file, with every figure, label and name. This holds only if you got the code from the issuer, separately from the file.
 report-check-not-covered = Not covered: whether the content is true, final or still current. For the scores, the dates and who signed the review, you have the issuer's word.
 report-check-malformed-code = an issuer code has 30 digits; it isn't the fingerprint in the report
 report-check-unsigned = Not verified: this file has no signature that Muster can read
-report-check-unsigned-remedy = Anyone could have written it. Ask the issuer for a PDF or HTML report, exactly as Muster saves it
+report-check-unsigned-remedy = Anyone could have written it. Ask the issuer for a PDF report, exactly as Muster saves it
 report-check-newer = Not verified: this file claims to be from a newer Muster
 report-check-newer-remedy = Update Muster, then check it again
 report-check-no-code = Not verified: the issuer code is missing

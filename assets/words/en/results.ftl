@@ -63,7 +63,6 @@ results-share-report = Save full report
 results-share-slides = Save slides
 results-share-more = More formats and options
 results-share-names = None of these says who answered what.
-results-share-print = Page and report are saved as web pages. Your browser prints them, also to PDF.
 results-share-back = Back to the preview
 results-share-close = Done
 results-share-finish = Finish the review first

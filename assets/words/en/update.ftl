@@ -108,8 +108,6 @@ update-save = Save the update…
 update-file = update
 update-no-rating = There is no result for an update to start from
 update-no-rating-remedy = Finish a review first
-update-format = The update can't be written in this format
-update-format-remedy = Choose PDF, Word, HTML or Markdown
 
 # The next review.
 update-earlier-findings = What became of the earlier findings

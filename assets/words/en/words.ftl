@@ -109,15 +109,7 @@ words-span-years = { $n ->
     [one] { $n } year
    *[other] { $n } years
 }
-words-every-days = { $n ->
-    [one] every day
-   *[other] every { $n } days
-}
 words-every-months = { $n ->
     [one] every month
    *[other] every { $n } months
-}
-words-every-years = { $n ->
-    [one] every year
-   *[other] every { $n } years
 }

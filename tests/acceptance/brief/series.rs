@@ -393,7 +393,7 @@ fn featured_and_published_figures_stand_beside_the_own_answers() {
     ana.ok(&["answer", "S10", "20", "--for", "Ben"]);
     repeat_review(&ana, "H2", &["Ben"]);
     ana.ok(&["answer", "S10", "30", "--for", "Ben"]);
-    let report = report(&ana, &["--sections", "benchmarks"]).replace('\u{a0}', " ");
+    let report = report(&ana, &[]).replace('\u{a0}', " ");
     assert_says(
         &report,
         &["30 %, after 20 % in H1", "| Staffing levels | Partial |", "59 % [2]", "[2] AlertMedia"],

@@ -136,7 +136,7 @@ fn an_overruled_reply_says_who_changed_it() {
             assert_eq!(last.contains("changed by Ana"), is_changed, "{history}");
         }
         assert!(ana.ok(&["disagreement"]).contains("changed by Ana"));
-        assert!(ana.record().contains("Changed by Ana"));
+        assert!(ana.record().contains("changed by Ana"));
         let mut window = Window::open(&folder.path().join("ana"));
         window.go("Discuss");
         window.expect_texts(&["changed by Ana".to_owned()]);

@@ -22,7 +22,6 @@ pub(crate) fn check_contents(report: &FinishedReport, format: ReportFormat, lang
         ReportFormat::Json => count_json(bytes),
         ReportFormat::Csv => count_csv(bytes),
         ReportFormat::Xlsx => count_xlsx(bytes, language),
-        ReportFormat::Html => count_html(text(bytes)),
         ReportFormat::Markdown => count_markdown(text(bytes)),
         ReportFormat::Docx => count_docx(bytes),
         ReportFormat::Pptx => count_pptx(bytes),
@@ -53,10 +52,6 @@ pub(crate) fn check_actions(plan: &FinishedPlan, format: PlanFormat) {
             let ids = count("UID:muster-action-");
             assert_eq!((count("BEGIN:VTODO"), count("END:VTODO")), (ids, ids), "{unfolded}");
             ids
-        }
-        PlanFormat::Poam => {
-            let file: Value = serde_json::from_slice(bytes).unwrap();
-            file["plan-of-action-and-milestones"]["poam-items"].as_array().map_or(0, Vec::len)
         }
     };
     assert_eq!(found, plan.actions, "{}", format.name());
@@ -101,28 +96,15 @@ fn count_xlsx(bytes: &[u8], language: Locale) -> ReportCounts {
     ReportCounts { rows: Some(rows), ..NO_COUNTS }
 }
 
-fn count_html(text: &str) -> ReportCounts {
-    let people = text.split("data-people=\"").skip(1).filter_map(|it| it.split_once('"'));
-    let people = people.filter_map(|it| it.0.parse::<usize>().ok());
-    let parts = text.matches("<section id=").count();
-    ReportCounts { parts: Some(parts), answers: Some(people.sum()), ..NO_COUNTS }
-}
-
 fn count_markdown(text: &str) -> ReportCounts {
-    let answers = text.lines().filter(|it| it.starts_with("+ **")).map(|it| {
-        // The number of people is in brackets after the names.
-        let people = it.split_once("** (").and_then(|it| it.1.split_once(' '));
-        people.and_then(|it| it.0.parse::<usize>().ok()).unwrap_or(1)
-    });
     let parts = text.lines().filter(|it| it.starts_with("## ")).count();
-    ReportCounts { parts: Some(parts), answers: Some(answers.sum()), ..NO_COUNTS }
+    ReportCounts { parts: Some(parts), ..NO_COUNTS }
 }
 
-/// Counts the paragraphs with the style of answers.
+/// Counts the headings of sections. A single page has none.
 fn count_docx(bytes: &[u8]) -> ReportCounts {
-    let rows =
-        archive_files(bytes)["word/document.xml"].matches("<w:pStyle w:val=\"Answer\"").count();
-    ReportCounts { rows: Some(rows), ..NO_COUNTS }
+    let headings = archive_files(bytes)["word/document.xml"].matches("\"Heading1\"").count();
+    ReportCounts { parts: Some(headings.max(1)), ..NO_COUNTS }
 }
 
 fn count_pptx(bytes: &[u8]) -> ReportCounts {

@@ -7,11 +7,14 @@ use muster_model::{
     signing::{SignatureStatus, SignedPart},
     workspace::Workspace,
 };
-use muster_report::{ReportExtent, ReportFormat, ReportOptions, ReportSection, ReportSource};
+use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource};
 use muster_view::text::i18n::Locale;
+use serde_json::Value;
 use tempfile::TempDir;
 
-use super::{FOUNDER, SECOND, SampleReview, Secrecy, archive_files, full_review, report_text};
+use super::{
+    FOUNDER, SECOND, SampleReview, Secrecy, archive_files, full_review, report_text, usual_options,
+};
 use crate::devices::{Device, start_review};
 
 /// Returns the text of a file that `device` writes with `options`.
@@ -24,6 +27,17 @@ pub(crate) fn export(device: &Device, extension: &str, options: &[&str]) -> Stri
         return archive_files(&bytes).into_values().collect();
     }
     String::from_utf8(bytes).unwrap().replace('\\', "")
+}
+
+/// Returns the sections of a Markdown report that have these headings.
+#[track_caller]
+pub(crate) fn sections(report: &str, headings: &[&str]) -> String {
+    let section = |heading: &&str| {
+        let start = format!("{heading}\n");
+        let found = report.split("\n## ").find(|it| it.starts_with(&start));
+        found.unwrap_or_else(|| panic!("“{heading}” is missing: {report}"))
+    };
+    headings.iter().map(section).collect()
 }
 
 fn page_and_slides(device: &Device) -> String {
@@ -53,24 +67,16 @@ pub(crate) fn assert_only_counted(device: &Device, sentence: &str, details: &[&s
     assert_lacks(&(report + &short), details);
 }
 
-/// Returns the text of every deliverable in every format and language, without the section `left_out`. For PDF it is the
-/// document that the template gets.
-fn deliverables(
-    workspace: &Workspace,
-    id: ReviewId,
-    left_out: Option<ReportSection>,
-) -> Vec<String> {
+/// Returns the text of every deliverable in every format and language. For PDF it is the document that the template gets.
+fn deliverables(workspace: &Workspace, id: ReviewId) -> Vec<String> {
     let review = &workspace.reviews[&id];
     let source =
         ReportSource { workspace, review, framework: workspace.framework_of(review).unwrap() };
     let mut out = Vec::new();
     for language in [Locale::English, Locale::German] {
-        for extent in [ReportExtent::Summary, ReportExtent::Full] {
-            for format in ReportFormat::ALL.into_iter().filter(|it| it.has_extent(extent)) {
-                let mut options = ReportOptions { extent, language, ..ReportOptions::default() };
-                if format.has_sections() {
-                    options.sections.retain(|it| format.has_section(*it) && Some(*it) != left_out);
-                }
+        for kind in [ReportKind::Page, ReportKind::Report, ReportKind::Slides] {
+            for &format in kind.formats() {
+                let options = ReportOptions { kind, language, ..ReportOptions::default() };
                 out.push(if format == ReportFormat::Pdf {
                     format!("{:#?}", muster_report::document(source, &options))
                 } else {
@@ -94,10 +100,13 @@ fn swapping_the_names_of_respondents_changes_no_deliverable() {
         renamed
     };
     let swapped = renamed(SECOND, FOUNDER);
-    assert!(deliverables(&swapped, id, None) == deliverables(&workspace, id, None));
-    let people = Some(ReportSection::People);
-    assert!(deliverables(&renamed("Al", "Bo"), id, people) == deliverables(&workspace, id, people));
-    let record = |it| report_text(it, id, &ReportOptions::record(), ReportFormat::Markdown);
+    assert!(deliverables(&swapped, id) == deliverables(&workspace, id));
+    // Only the list of participants has their names.
+    let others = deliverables(&renamed("Alpha One", "Beta Two"), id);
+    for (other, text) in others.iter().zip(deliverables(&workspace, id)) {
+        assert!(*other == text.replacen(SECOND, "Alpha One", 1).replacen(FOUNDER, "Beta Two", 1));
+    }
+    let record = |it| report_text(it, id, &ReportOptions::record(), ReportFormat::Csv);
     assert_ne!(record(&swapped), record(&workspace));
 }
 
@@ -105,16 +114,10 @@ fn swapping_the_names_of_respondents_changes_no_deliverable() {
 fn assert_only_in_record(words: &[&str]) {
     let mut sample = full_review();
     let workspace = sample.snapshot(FOUNDER);
-    for text in deliverables(&workspace, sample.review, None) {
+    for text in deliverables(&workspace, sample.review) {
         assert_lacks(&text, words);
     }
-    for format in [
-        ReportFormat::Html,
-        ReportFormat::Markdown,
-        ReportFormat::Docx,
-        ReportFormat::Xlsx,
-        ReportFormat::Json,
-    ] {
+    for format in [ReportFormat::Xlsx, ReportFormat::Json] {
         let record = sample.report_text(FOUNDER, format);
         assert_has(&record, words);
         assert_has(&record, &["For members only"]);
@@ -140,7 +143,7 @@ fn notes_reasons_comments_and_ids_are_only_in_the_record() {
     let mut workspace = sample.snapshot(FOUNDER);
     Arc::make_mut(workspace.reviews.get_mut(&sample.review).unwrap()).inputs_hash =
         "c0ffee".to_owned();
-    for text in deliverables(&workspace, sample.review, None) {
+    for text in deliverables(&workspace, sample.review) {
         assert_lacks(&text, &["staffing.capacity", "level2", "c0ffee"]);
     }
 }
@@ -158,19 +161,16 @@ fn a_broken_signature_and_unreadable_answers_are_stated_without_the_respondent()
             action.has_newer_content = true;
         }
     }
-    let text = |options| report_text(&workspace, id, &options, ReportFormat::Markdown);
+    let text = |format| report_text(&workspace, id, &usual_options(format), format);
     assert_has(
-        &text(ReportOptions::default()),
+        &text(ReportFormat::Markdown),
         &["mismatch in the answers of one person", "Some answers are sealed"],
     );
     assert_has(
-        &text(ReportOptions::record()),
-        &[
-            "mismatch in the answers of Ludovic",
-            "1 person couldn't be read",
-            "content that this version of Muster",
-        ],
+        &text(ReportFormat::Xlsx),
+        &["mismatch in the answers of Ludovic", "1 person couldn't be read"],
     );
+    assert_has(&text(ReportFormat::Json), &["\"has_newer_content\":true"]);
 }
 
 #[test]
@@ -194,16 +194,16 @@ fn the_record_says_which_of_two_conflicting_values_counts() {
         device.ok(&["--offline", "action", "set", "Hire", "--owner", owner]);
     }
     ana.sync_with(&phone);
-    assert_has(
-        &export(&ana, "md", &["--record"]),
-        &[
-            "Conflicting answer from another",
-            "2 values were recorded at the same time; this one counts",
-            "; another one counts",
-            "(set by Ana); at the same time",
-            "Owner: conflicting values",
-        ],
-    );
+    assert_has(&ana.record(), &["conflicting value from another device"]);
+    let record = ana.record_json();
+    let agreed = &recorded_question(&record, "S2")["agreed"];
+    assert_eq!([&agreed[0]["counts"], &agreed[1]["counts"]], [true, false]);
+    assert_eq!(record["settings"]["targets"][0]["conflicting_values"][0]["by"], "Ana");
+    assert_eq!(record["actions"][0]["conflicts"]["owner"].as_array().unwrap().len(), 2);
+}
+
+fn recorded_question<'a>(record: &'a Value, reference: &str) -> &'a Value {
+    record["questions"].as_array().unwrap().iter().find(|it| it["reference"] == reference).unwrap()
 }
 
 #[test]
@@ -268,7 +268,7 @@ fn the_board_is_not_told_who_lowered_the_tier() {
     ana.ok(&["review", "finish", "--yes"]);
     assert_has(&ana.record(), &["the CEO ignores us", "Paul answers about 3 levels higher"]);
     assert_lacks(&page_and_slides(&ana), &["Özlem", "Paul", "CEO ignores"]);
-    for extension in ["md", "html", "docx", "xlsx"] {
+    for extension in ["md", "docx"] {
         let report = export(&ana, extension, &[]);
         let counts = ["Özlem", "Paul", "CEO ignores"].map(|it| report.matches(it).count());
         assert_eq!(counts, [1, 1, 0], "{extension}");
@@ -284,7 +284,7 @@ fn the_report_lists_participants_and_every_value_with_its_whole() {
     for name in ["Paul", "Özlem"] {
         ana.ok(&["answer", "T8", "--na", "none here", "--for", name]);
     }
-    let report = export(&ana, "md", &["--sections", "questions,people,method,sign-off"]);
+    let report = export(&ana, "md", &[]);
     let row = |id: &str| report.lines().find(|it| it.starts_with(&format!("| {id} "))).unwrap();
     assert_has(row("L1"), &["| 3 | Defined |"]);
     assert_has(row("L2"), &["| 2.5 | Partial |"]);
@@ -360,7 +360,8 @@ fn beside_checked_subjects_a_strength_says_that_it_was_not_checked() {
 fn a_long_step_is_printed_once_and_further_steps_are_few() {
     let (_folder, ana) = review_with_a_critic();
     ana.ok(&["findings", "plan", "T3"]);
-    let report = export(&ana, "md", &["--sections", "findings,gaps,actions"]);
+    let report =
+        sections(&export(&ana, "md", &[]), &["Findings", "Gaps and next steps", "Plan of action"]);
     assert_eq!(report.matches("Introduce an alerting service").count(), 1, "{report}");
     assert_has(&report, &["| Close the gap: Reaching people in danger |", "first (10 of "]);
 }
@@ -373,7 +374,7 @@ fn missing_earlier_scores_are_named_instead_of_drawn() {
     fs::write(&path, table.split_once("S1,").unwrap().0).unwrap();
     ana.ok(&["review", "import", &path, "--date", "2020-03-31", "--accept"]);
     assert_has(
-        &export(&ana, "md", &["--sections", "result,trend"]),
+        &export(&ana, "md", &[]),
         &["2020 H1 has no comparable score for: Staffing;", "no comparable one for 2020 H1."],
     );
 }
@@ -387,20 +388,12 @@ fn the_record_describes_the_spread_and_the_origin_of_answers() {
     ana.ok(&["action", "set", "Hire", "--title", "Train"]);
     ana.ok(&["review", "reveal", "--yes"]);
     ana.ok(&["answer", "L2", "2", "--for", "Paul"]);
-    assert_has(
-        &export(&ana, "md", &["--record"]),
-        &[
-            "39 questions have answers that differ",
-            "The first 20 of 39",
-            "| 2 | 2.5 | 1–4 |",
-            "Changed since it was agreed: the answer of Paul",
-            "recorded by Ana",
-            "Paul (Ana)",
-            "Too late to count: level 2",
-            "without an answer:\n\n- M8 ",
-            "Train (before: Hire), Ana on",
-        ],
-    );
+    assert_has(&ana.record(), &["recorded by Ana", "too late to count: level 2"]);
+    let record = ana.record_json();
+    assert_eq!(recorded_question(&record, "L2")["disagreement"]["n"], 2);
+    assert_eq!(recorded_question(&record, "L1")["agreed"][0]["changed_since"][0], "Paul");
+    assert_has(&record["sign_off"].to_string(), &["Paul (Ana)"]);
+    assert_has(&record["actions"][0]["history"].to_string(), &[r#""before":["Hire"]"#]);
 }
 
 #[test]
@@ -410,12 +403,12 @@ fn signers_are_named_and_changes_since_signing_are_only_counted() {
     ana.ok(&["sign", "--yes", "--note", "Paul is too kind"]);
     assert_has(&page_and_slides(&ana), &["signed by Ana", "Eva Lind"]);
     ana.ok(&["answer", "L2", "2", "--for", "Paul"]);
-    let report = export(&ana, "md", &["--sections", "sign-off"]);
+    let report = export(&ana, "md", &[]);
     assert_has(
         &report,
         &["Draft: ", "| Ana | signed ", "changed since: 1 answer; with a note in the record"],
     );
-    assert_lacks(&report, &["Paul"]);
+    assert_lacks(&sections(&report, &["Signatures"]), &["Paul"]);
     assert_has(&ana.record(), &["L2: Paul changed their answer", "Paul is too kind"]);
 }
 
@@ -434,7 +427,7 @@ fn a_signed_report_stays_the_same_when_the_review_is_closed_and_people_change() 
     ana.ok(&["members", "title", "Paul", "Director"]);
     ana.ok(&["members", "rename", "me", "Eva"]);
     ana.ok(&["--offline", "members", "remove", "Paul", "--yes"]);
-    assert_has(&export(&ana, "md", &["--review", "H1", "--record"]), &["Paul (removed on "]);
+    assert_has(&export(&ana, "xlsx", &["--review", "H1", "--record"]), &["Paul (removed on "]);
     for (now, before) in texts().lines().zip(signed.lines()) {
         assert_eq!(now, before);
     }
@@ -444,15 +437,12 @@ fn a_signed_report_stays_the_same_when_the_review_is_closed_and_people_change() 
 fn an_imported_review_is_a_source_and_not_a_person() {
     let (folder, ana) = review_with_a_critic();
     ana.ok(&["review", "import", &write_table(&folder, 2), "--date", "2020-03-31", "--accept"]);
-    let report = export(&ana, "md", &["--review", "2020 H1", "--sections", "result,people,method"]);
+    let report = export(&ana, "md", &["--review", "2020 H1"]);
     assert_has(&report, &["It has no participants.", "Imported review · 39 of 46 questions rated"]);
     assert_lacks(&report, &["Ana", "1 person", "Visibility"]);
     assert_lacks(&export(&ana, "md", &["--review", "2020 H1", "--summary"]), &["Self-assessment"]);
-    for (extension, sections) in
-        [("md", "answers,people"), ("xlsx", "answers,people"), ("csv", "answers")]
-    {
-        let record =
-            export(&ana, extension, &["--review", "2020 H1", "--record", "--sections", sections]);
+    for extension in ["xlsx", "csv"] {
+        let record = export(&ana, extension, &["--review", "2020 H1", "--record"]);
         assert_has(&record, &[".csv (imported)"]);
         assert_lacks(&record, &["Ana"]);
     }
@@ -477,7 +467,7 @@ fn a_statement_of_applicability_has_only_the_facilitators_words() {
         "--reason",
         "The insurer requires it.",
     ]);
-    for extension in ["md", "xlsx"] {
+    for extension in ["md", "docx"] {
         let report = export(&ana, extension, &[]);
         assert_has(&report, &["We have no premises.", "The insurer requires it."]);
         assert_lacks(&report, &["walnut", "quince"]);
@@ -505,7 +495,7 @@ fn actions_are_counted_by_their_state_and_promise_no_tier() {
         ana.ok(&["action", "add", title]);
         ana.ok(&["action", "set", title, "--status", status]);
     }
-    let report = export(&ana, "md", &["--sections", "actions"]);
+    let report = sections(&export(&ana, "md", &[]), &["Plan of action"]);
     assert_has(
         &report,
         &["4 actions: 1 done, 2 dropped, 1 open. 1 overdue on", "| Hire | Paul |", "Open, overdue"],
@@ -529,11 +519,11 @@ fn the_plan_has_one_order_everywhere() {
         list["actions"].to_string(),
         ana.ok(&["action", "list"]),
         ana.ok(&["action", "export", "-", "--format", "csv"]),
-        report.split_once("## Plan of action").unwrap().1.to_owned(),
+        sections(&report, &["Plan of action"]),
         export(&ana, "md", &["--summary"]),
         export(&ana, "md", &["--update"]),
         export(&ana, "pptx", &[]),
-        export(&ana, "json", &["--record"]),
+        ana.record_json()["actions"].to_string(),
     ] {
         let places = ["Omega", "Zeta", "Alpha"].map(|it| text.find(it).unwrap());
         assert!(places.is_sorted(), "{text}");
@@ -541,17 +531,21 @@ fn the_plan_has_one_order_everywhere() {
 }
 
 #[test]
-fn single_answers_are_written_only_if_the_record_is_asked_for() {
+fn the_format_picks_the_kind_and_a_wrong_pair_is_refused() {
     let (_folder, ana) = start_review(crate::devices::FRAMEWORK);
     let run = |more: &[&str]| ana.run(&[&["report", "--out", "-", "--format"], more].concat());
-    for args in [&["csv"][..], &["json"], &["md", "--sections", "answers"], &["pptx", "--record"]] {
-        let output = run(args);
-        assert!(
-            output.code != 0 && output.out.is_empty() && output.err.contains("--record"),
-            "{output:?}"
-        );
+    for (args, error) in [
+        (["pdf", "--record"], ["The record can't be saved as pdf", "xlsx, csv, json"]),
+        (["xlsx", "--summary"], ["The page can't be saved as xlsx", "pdf, docx, md"]),
+        (["pptx", "--update"], ["The update can't be saved as pptx", "pdf, docx, md"]),
+        (["csv", "--sites"], ["The report can't be saved as csv", "pdf, docx, md"]),
+    ] {
+        let output = run(&args);
+        assert!(output.code == 1 && output.out.is_empty(), "{output:?}");
+        assert_has(&output.err, &error);
     }
-    assert_has(&run(&["csv", "--record"]).err, &["For members only"]);
+    assert_has(&run(&["csv"]).err, &["For members only"]);
+    assert_lacks(&run(&["md"]).err, &["For members only"]);
 }
 
 #[test]
@@ -585,7 +579,7 @@ fn each_part_of_a_finding_has_its_own_paragraph() {
         "--response",
         "Agreed.",
     ]);
-    let text = export(&ana, "md", &["--sections", "findings"]);
+    let text = sections(&export(&ana, "md", &[]), &["Findings"]);
     assert_has(
         &text,
         &[

@@ -5,39 +5,37 @@ use std::{
     sync::Arc,
 };
 
-use muster_formats::sheet;
-use muster_model::{control::op::Secrecy, edit::Edit, time::Timestamp};
+use muster_model::{control::op::Secrecy, edit::Edit};
 use muster_report::{
-    ReportError, ReportExtent, ReportFormat, ReportOptions, ReportSection, ReportSource,
+    ReportFormat, ReportKind, ReportOptions, ReportSource,
     actions::{self, PlanFormat},
 };
 use muster_view::text::i18n::Locale;
 use muster_world::World;
 
 use super::{
-    FOUNDER, answer, contents::check_actions, full_review, fullest, level, make_report, node_id,
-    readable_text, report_text,
+    FOUNDER, answer, contents::check_actions, full_review, level, make_report, node_id,
+    readable_text, report_text, usual_options,
 };
 
 #[test]
 fn every_format_can_hold_a_text_of_any_length() {
     let mut sample = full_review();
     let mut snapshot = sample.snapshot(FOUNDER);
-    let review = Arc::make_mut(snapshot.reviews.get_mut(&sample.review).unwrap());
     // Commands refuse a text this long, so it is put into the snapshot directly.
     let long = format!("{} the end", "ä".repeat(40_000));
-    review.board.comments.push((node_id("staffing.capacity"), None, Timestamp(0), long));
+    let plan = Arc::make_mut(snapshot.plans.values_mut().next().unwrap());
+    plan.actions.values_mut().next().unwrap().description = long;
     for format in ReportFormat::ALL {
-        let report_file = make_report(&snapshot, sample.review, &fullest(format), format);
+        let report_file = make_report(&snapshot, sample.review, &usual_options(format), format);
         let text = readable_text(&report_file, format);
         let is_handled = match format {
             ReportFormat::Xlsx => text.contains("truncated: the text has 40008 characters"),
             ReportFormat::Pdf => report_file.counts.pages > Some(10),
-            ReportFormat::Html
-            | ReportFormat::Json
-            | ReportFormat::Markdown
-            | ReportFormat::Docx => text.contains("ä the end"),
-            // These formats have no comments.
+            ReportFormat::Json | ReportFormat::Markdown | ReportFormat::Docx => {
+                text.contains("ä the end")
+            }
+            // These formats have no descriptions of actions.
             ReportFormat::Csv | ReportFormat::Pptx => true,
         };
         assert!(is_handled, "{}", format.name());
@@ -52,37 +50,6 @@ fn the_same_review_gives_the_same_bytes() {
         let again = sample.report_by(FOUNDER, format);
         assert!(first == again, "{} differs", format.name());
     }
-}
-
-#[test]
-fn a_report_of_one_section_has_nothing_else_in_any_format() {
-    let mut sample = full_review();
-    let snapshot = sample.snapshot(FOUNDER);
-    let review = &snapshot.reviews[&sample.review];
-    let framework = snapshot.framework_of(review).unwrap();
-    let source = ReportSource { workspace: &snapshot, review, framework };
-    let summary = ReportOptions { extent: ReportExtent::Summary, ..ReportOptions::default() };
-    let people =
-        ReportOptions { sections: [ReportSection::People].into(), ..ReportOptions::default() };
-    for options in [&summary, &people] {
-        for format in [ReportFormat::Csv, ReportFormat::Json, ReportFormat::Pptx] {
-            let refused = muster_report::make_report(source, options, format).unwrap_err();
-            assert!(matches!(refused, ReportError::NoSections(_)), "{refused}");
-        }
-    }
-    let sheets = |options: &ReportOptions| {
-        let report_file = make_report(&snapshot, sample.review, options, ReportFormat::Xlsx);
-        assert_eq!(report_file.counts.rows, Some(0));
-        sheet::count_rows(&report_file.bytes).unwrap().into_keys().collect::<Vec<_>>()
-    };
-    assert_eq!(
-        (sheets(&summary), sheets(&people)),
-        (vec!["Summary".into()], vec!["People".into()])
-    );
-    // A CSV file can contain only answers.
-    let answers = ReportOptions { sections: [ReportSection::Answers].into(), ..summary.clone() };
-    let answers = ReportOptions { extent: ReportExtent::Record, ..answers };
-    make_report(&snapshot, sample.review, &answers, ReportFormat::Csv);
 }
 
 #[test]
@@ -106,7 +73,7 @@ fn a_plan_file_contains_every_action_and_no_formulas() {
                 archive.by_name("xl/sharedStrings.xml").unwrap().read_to_string(&mut text).unwrap();
                 text
             }
-            PlanFormat::Csv | PlanFormat::Ics | PlanFormat::Poam => {
+            PlanFormat::Csv | PlanFormat::Ics => {
                 String::from_utf8(report.bytes.clone()).unwrap().replace("\r\n ", "")
             }
         };
@@ -135,8 +102,7 @@ fn texts_of_people_become_neither_formulas_nor_scripts() {
     assert!(!text.contains(",=") && !text.contains("\"=") && !text.contains("\n="), "{text}");
     let book = report_text(&snapshot, review, &ReportOptions::record(), ReportFormat::Xlsx);
     assert!(!book.contains("<f>") && book.contains(">=1+1"), "{book}");
-    let page = report_text(&snapshot, review, &ReportOptions::record(), ReportFormat::Html);
-    assert!(!page.contains("<script") && page.contains("&lt;script&gt;"));
+    assert!(!book.contains("<script") && book.contains("&lt;script&gt;"));
 }
 
 #[test]
@@ -148,7 +114,7 @@ fn a_name_with_characters_that_the_font_lacks_is_accepted() {
     drop(world.edit(name, Edit::Answer { review, answers }).unwrap());
     let snapshot = world.snapshot(name);
     for format in ReportFormat::ALL {
-        let report = make_report(&snapshot, review, &fullest(format), format);
+        let report = make_report(&snapshot, review, &usual_options(format), format);
         assert!(!report.bytes.is_empty());
     }
 }
@@ -157,11 +123,11 @@ fn a_name_with_characters_that_the_font_lacks_is_accepted() {
 fn as_pdf_the_summary_is_one_page_in_every_language() {
     let mut sample = full_review();
     let snapshot = sample.snapshot(FOUNDER);
-    let pages = |language: Locale, extent: ReportExtent| {
-        let options = ReportOptions { language, extent, ..ReportOptions::default() };
+    let pages = |language: Locale, kind: ReportKind| {
+        let options = ReportOptions { language, kind, ..ReportOptions::default() };
         make_report(&snapshot, sample.review, &options, ReportFormat::Pdf).counts.pages
     };
-    assert!(pages(Locale::German, ReportExtent::Full) > Some(1));
-    assert_eq!(pages(Locale::German, ReportExtent::Summary), Some(1));
-    assert_eq!(pages(Locale::English, ReportExtent::Summary), Some(1));
+    assert!(pages(Locale::German, ReportKind::Report) > Some(1));
+    assert_eq!(pages(Locale::German, ReportKind::Page), Some(1));
+    assert_eq!(pages(Locale::English, ReportKind::Page), Some(1));
 }

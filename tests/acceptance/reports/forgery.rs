@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, fs};
 
 use muster_report::{
-    IssuerCode, ReportExtent, ReportFormat, ReportOptions,
+    IssuerCode, ReportFormat, ReportKind, ReportOptions,
     signed_file::{self, ReportCheckError, check_report},
 };
 use muster_sync::identity::{SignedStatement, Signer};
@@ -25,9 +25,9 @@ struct Issued {
 }
 
 impl Issued {
-    fn new(format: ReportFormat, extent: ReportExtent) -> Self {
+    fn new(format: ReportFormat, kind: ReportKind) -> Self {
         let mut sample = full_review();
-        let options = ReportOptions { extent, ..ReportOptions::default() };
+        let options = ReportOptions { kind, ..ReportOptions::default() };
         let report = make_report(&sample.snapshot(FOUNDER), sample.review, &options, format);
         let issued = Self::signed_with(1, format, report.bytes);
         assert_eq!(check_report(&issued.file, Some(issued.code())).unwrap().format, format);
@@ -79,24 +79,8 @@ impl Issued {
 }
 
 #[test]
-fn changing_any_word_or_figure_of_the_page_fails() {
-    let issued = Issued::new(ReportFormat::Html, ReportExtent::Summary);
-    let page = &issued.unsigned;
-    let starts_word =
-        |at: &usize| page[*at].is_ascii_alphanumeric() && !page[at - 1].is_ascii_alphanumeric();
-    let words: Vec<usize> = (1..page.len()).filter(starts_word).collect();
-    assert!(words.len() > 500);
-    for at in words {
-        let mut changed = page.clone();
-        changed[at] ^= 1;
-        issued.assert_forgeries_fail(changed);
-    }
-    issued.assert_damage_fails(page.len()..issued.file.len());
-}
-
-#[test]
 fn changing_or_extending_a_pdf_fails() {
-    let issued = Issued::new(ReportFormat::Pdf, ReportExtent::Summary);
+    let issued = Issued::new(ReportFormat::Pdf, ReportKind::Page);
     let end = issued.unsigned.len() - 30;
     for at in (0..end).step_by(end / 200) {
         let mut changed = issued.unsigned.clone();
@@ -133,7 +117,7 @@ fn with_valid_digests(mut file: Value) -> Vec<u8> {
 
 #[test]
 fn changing_any_field_of_the_record_fails() {
-    let whole = Issued::new(ReportFormat::Json, ReportExtent::Record);
+    let whole = Issued::new(ReportFormat::Json, ReportKind::Record);
     // Unanswered questions add only time.
     let mut record: Value = serde_json::from_slice(&whole.unsigned).unwrap();
     record["body"]["questions"].as_array_mut().unwrap().retain(|it| it["answers"] != json!([]));
@@ -161,7 +145,7 @@ fn changing_any_field_of_the_record_fails() {
 
 #[test]
 fn a_change_of_the_record_is_located_and_cannot_be_hidden() {
-    let issued = Issued::new(ReportFormat::Json, ReportExtent::Record);
+    let issued = Issued::new(ReportFormat::Json, ReportKind::Record);
     let text = String::from_utf8(issued.file.clone()).unwrap();
     let altered = text.replace("quince-marmalade", "quince-marmelade");
     assert_has(&issued.refusal(altered.as_bytes()).to_string(), &["staffing.capacity"]);
@@ -211,11 +195,7 @@ fn a_reader_needs_the_issuers_code_and_erasing_words_changes_no_verdict() {
     let mut signed = Vec::new();
     for format in ReportFormat::ALL {
         let file = path(&format!("before.{}", format.extension()));
-        let mut args = vec!["report", "--out", &file];
-        if !format.has_extent(ReportExtent::Full) {
-            args.push("--record");
-        }
-        let said = ana.ok(&args);
+        let said = ana.ok(&["report", "--out", &file]);
         assert_lacks(&String::from_utf8_lossy(&fs::read(&file).unwrap()), &[&code]);
         if said.contains(&code) {
             assert_refused(&[&file], "issuer code is missing");
@@ -226,7 +206,7 @@ fn a_reader_needs_the_issuers_code_and_erasing_words_changes_no_verdict() {
             assert_refused(&[&file, "--from", &code], "no signature");
         }
     }
-    assert_eq!(signed.len(), 3);
+    assert_eq!(signed.len(), 2);
 
     ana.ok(&["answer", "S2", "--erase-note", "--yes"]);
     ana.ok(&["report", "--record", "--out", &path("after.json")]);

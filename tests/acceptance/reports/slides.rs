@@ -8,7 +8,7 @@ use muster_model::{
     ids::ActionId,
     plan::{ActionAssignee, ActionEntry},
 };
-use muster_report::{ReportFormat, ReportOptions, logo::Logo};
+use muster_report::{ReportFormat, ReportKind, ReportOptions, logo::Logo};
 use muster_view::text::i18n::Locale;
 
 use super::{
@@ -18,7 +18,8 @@ use super::{
 /// Returns the files of a presentation about the sample.
 fn presentation(sample: &mut SampleReview, options: &ReportOptions) -> BTreeMap<String, String> {
     let snapshot = sample.snapshot(FOUNDER);
-    archive_files(&make_report(&snapshot, sample.review, options, ReportFormat::Pptx).bytes)
+    let options = ReportOptions { kind: ReportKind::Slides, ..options.clone() };
+    archive_files(&make_report(&snapshot, sample.review, &options, ReportFormat::Pptx).bytes)
 }
 
 /// Returns the text of the slide that contains `needle`, and that of its notes.
@@ -86,7 +87,7 @@ fn charts_of_a_later_review_compare_it_with_the_previous_one() {
     );
 
     let snapshot = sample.snapshot(FOUNDER);
-    let options = ReportOptions::default();
+    let options = ReportOptions::record();
     let book = make_report(&snapshot, sample.review, &options, ReportFormat::Xlsx);
     let book = archive_files(&book.bytes);
     assert_eq!(book["xl/charts/chart1.xml"].matches("<c:ser>").count(), 2);

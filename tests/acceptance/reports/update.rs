@@ -6,7 +6,7 @@ use muster_model::{
     plan::{ActionAssignee, ActionEntry, ActionState},
     time::Date,
 };
-use muster_report::{ReportExtent, ReportFormat, ReportOptions};
+use muster_report::{ReportFormat, ReportKind, ReportOptions};
 use muster_view::text::i18n::Locale;
 
 use super::{
@@ -72,7 +72,7 @@ fn the_update_follows_the_plan_while_signed_slides_keep_theirs() {
     assert!(export(&ana, "pptx", &[]) == slides);
     assert_has(&export(&ana, "docx", &["--update"]), &["Approve the guard."]);
     assert_lacks(
-        &export(&ana, "html", &["--update", "--decision", ""]),
+        &export(&ana, "md", &["--update", "--decision", ""]),
         &["Approve", "Fund the lock"],
     );
 
@@ -82,7 +82,7 @@ fn the_update_follows_the_plan_while_signed_slides_keep_theirs() {
     assert_has(&ana.ok(&["action", "list"]), &["from H1, and the plan already from H2"]);
     assert_has(&export(&ana, "md", &["--update"]), &["(H1, signed on ", "H2, is under way"]);
     assert_has(
-        &export(&ana, "md", &["--sections", "findings"]),
+        &export(&ana, "md", &[]),
         &[
             "## Findings\n\n### What became of",
             "The gate is open | Still open since H1 | Reported as done: Buy a lock",
@@ -137,10 +137,10 @@ fn an_update_needs_a_result_that_all_can_see() {
         framework: workspace.framework_of(review).unwrap(),
     };
     let options =
-        ReportOptions { extent: ReportExtent::Update(review.as_of), ..ReportOptions::default() };
+        ReportOptions { kind: ReportKind::Update(review.as_of), ..ReportOptions::default() };
     let refusal =
         |format| muster_report::make_report(source, &options, format).unwrap_err().to_string();
-    assert_has(&refusal(ReportFormat::Html), &["no result for an update"]);
+    assert_has(&refusal(ReportFormat::Markdown), &["no result for an update"]);
 }
 
 /// Returns an action that costs `number` euros. Its state and the length of its texts follow from that number.
@@ -163,7 +163,7 @@ fn every_action_is_listed_or_counted_on_one_page_and_the_costs_add_up() {
     let mut sample = SampleReview::new(Secrecy::Open);
     let (id, today) = (sample.review, muster_world::NOW.date().plus_months(3).unwrap());
     let assessment = sample.snapshot(FOUNDER).reviews[&id].assessment;
-    let options = ReportOptions { extent: ReportExtent::Update(today), ..ReportOptions::default() };
+    let options = ReportOptions { kind: ReportKind::Update(today), ..ReportOptions::default() };
     let digits =
         |text: &str| text.replace(|it: char| !it.is_ascii_digit(), "").parse().unwrap_or(0_usize);
     for count in 1..=60 {

@@ -13,7 +13,6 @@ static ISSUER: LazyLock<Identity> = LazyLock::new(|| Identity::from_seed([1; 32]
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     assert!(!is_genuine(bytes), "this issuer hasn't signed it");
     sign_and_check(bytes, ReportFormat::Pdf);
-    sign_and_check(bytes, ReportFormat::Html);
     if let Some(record) = with_new_digests(bytes) {
         sign_and_check(&record, ReportFormat::Json);
     }

@@ -16,8 +16,6 @@ pub(crate) enum PlanFormatArgument {
     Csv,
     Xlsx,
     Ics,
-    /// OSCAL plan of action and milestones
-    Poam,
 }
 
 impl PlanFormatArgument {
@@ -26,7 +24,6 @@ impl PlanFormatArgument {
             Self::Csv => PlanFormat::Csv,
             Self::Xlsx => PlanFormat::Xlsx,
             Self::Ics => PlanFormat::Ics,
-            Self::Poam => PlanFormat::Poam,
         }
     }
 }
@@ -49,7 +46,7 @@ impl PlanFile<'_> {
         let extension = self.path.extension().and_then(|it| it.to_str()).unwrap_or_default();
         let extension = extension.to_lowercase();
         PlanFormat::ALL.into_iter().find(|it| it.extension() == extension).ok_or_else(|| {
-            let remedy = "Add --format csv, xlsx, ics or poam, or give the file an extension: csv, xlsx, ics, json";
+            let remedy = "Add --format csv, xlsx or ics, or give the file one of these extensions";
             Failure::usage("Which format should the plan have?", remedy)
         })
     }

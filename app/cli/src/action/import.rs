@@ -2,7 +2,10 @@
 
 use std::{collections::BTreeSet, path::PathBuf, sync::Arc};
 
-use muster_formats::{HeadingRow, actions::ActionLayout};
+use muster_formats::{
+    HeadingRow,
+    actions::{ActionLayout, ActionValue},
+};
 use muster_model::{
     ids::ActionId,
     plan::{ActionAssignee, ActionEntry},
@@ -57,27 +60,18 @@ pub(crate) struct ImportCommand {
 }
 
 impl ImportCommand {
-    /// Gives the values of `file` the meanings of `--values`, in each column that has them.
+    /// Gives the values of `file` the meanings of `--values`.
     fn choose_values(&self, file: &mut ActionFile) -> Result<(), Failure> {
         let all = file.content.values.clone();
         for (text, word) in split_pairs(&self.values)? {
             let named = || all.iter().filter(|it| it.text.to_lowercase() == text.to_lowercase());
             let texts = all.iter().map(|it| it.text.clone());
-            let first = named().next().ok_or_else(|| unknown("value", text, texts))?;
-            let meaning = word.replace('-', " ");
-            let choices = named().filter_map(|value| {
-                Some(ActionChoice::Value(value.key(), value.choices().find(|it| *it == meaning)?))
-            });
-            let chosen: Vec<_> = choices.collect();
-            if chosen.is_empty() {
-                return Err(unknown(
-                    "meaning",
-                    word,
-                    first.choices().map(|it| it.replace(' ', "-")),
-                ));
-            }
-            for choice in chosen {
-                file.choose(choice);
+            named().next().ok_or_else(|| unknown("value", text, texts))?;
+            let meaning = ActionValue::choices().find(|it| *it == word.replace('-', " "));
+            let known = ActionValue::choices().map(|it| it.replace(' ', "-"));
+            let meaning = meaning.ok_or_else(|| unknown("meaning", word, known))?;
+            for value in named() {
+                file.choose(ActionChoice::Value(value.key(), meaning));
             }
         }
         Ok(())

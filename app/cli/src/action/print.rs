@@ -1,7 +1,7 @@
 //! Output of actions: a list, or one action with all details.
 
 use muster_model::{
-    plan::{self, Action, ActionEntry, ActionField, ActionStep, AuthoredEntry},
+    plan::{Action, ActionEntry, ActionField, ActionStep, AuthoredEntry},
     time::Date,
 };
 use muster_system::local_time;

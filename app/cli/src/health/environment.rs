@@ -1,9 +1,6 @@
-//! Checks of what Muster uses on this computer: display, file dialogs, fonts, PDF, keychain and network. Muster also
+//! Checks of what Muster uses on this computer: display, file dialogs, fonts, keychain and network. Muster also
 //! works without them, so none of the findings is an error.
 
-use std::collections::BTreeSet;
-
-use muster_pdf_call::FontSource;
 use muster_system::{
     desktop, installation,
     keychain::{self, KeychainError},
@@ -22,7 +19,7 @@ pub(super) fn check_environment(missing_scripts: &[&str]) -> Vec<HealthFinding> 
     if muster_demo::has_display() {
         findings.push(check_file_dialogs());
     }
-    findings.extend([check_fonts(missing_scripts), check_pdf(), check_keychain(), check_network()]);
+    findings.extend([check_fonts(missing_scripts), check_keychain(), check_network()]);
     findings
 }
 
@@ -53,17 +50,6 @@ fn check_fonts(missing: &[&str]) -> HealthFinding {
     good_finding("fonts", text).with_remedy(
         "If you need these scripts, install a font such as Noto and start Muster again",
     )
-}
-
-fn check_pdf() -> HealthFinding {
-    match muster_pdf_call::find_glyphs(BTreeSet::new(), FontSource::Shipped) {
-        Ok(_) => good_finding("PDF", "muster-pdf is installed, reports can be written as PDF"),
-        Err(err) => {
-            good_finding("PDF", format!("reports lack PDF and Word lacks charts: {err}")).with_remedy(
-                "Install Muster's package, or run `cargo build --workspace` in the source folder; check MUSTER_PDF if it is set",
-            )
-        }
-    }
 }
 
 fn check_keychain() -> HealthFinding {

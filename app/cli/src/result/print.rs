@@ -1,4 +1,4 @@
-//! Prints a result as text: the brief or the figures, activities to repeat, and the conditions of tiers.
+//! Prints a result as text: the brief or the figures, evidence to renew, and the conditions of tiers.
 
 use muster_model::scoring::ReviewOutcome;
 use muster_system::local_time;
@@ -10,7 +10,7 @@ use muster_view::{
 
 use crate::{failure::Failure, notes, out::CliOutput, session::ReviewContext};
 
-/// Maximum number of due activities that are printed without `--explain`.
+/// Maximum number of due questions that are printed without `--explain`.
 const MAX_LISTED: usize = 5;
 
 /// Length of a list in the output.

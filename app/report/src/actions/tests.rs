@@ -1,4 +1,4 @@
-//! Tests of plan files: hostile and extreme texts, and ids that are derived from names.
+//! Tests of plan files: hostile and extreme texts.
 
 use muster_model::ids::ActionId;
 
@@ -41,14 +41,4 @@ fn long_lines_of_a_calendar_are_folded_and_can_be_unfolded() {
     assert!(rows.iter().all(|it| it.len() == COLUMNS.len()));
     let sheet = String::from_utf8(sheet::write_csv(&rows)).unwrap();
     assert!(sheet.contains("'=cmd") && !sheet.contains(",=cmd"), "{sheet}");
-}
-
-#[test]
-fn an_id_derived_from_a_name_has_the_form_of_a_uuid() {
-    let id = poam::name_uuid("item", "a");
-    assert_eq!(id, poam::name_uuid("item", "a"));
-    assert_ne!(id, poam::name_uuid("risk", "a"));
-    let parts: Vec<&str> = id.split('-').collect();
-    assert_eq!(parts.iter().map(|it| it.len()).collect::<Vec<_>>(), [8, 4, 4, 4, 12]);
-    assert!(parts[2].starts_with('5') && parts[3].starts_with(['8', '9', 'a', 'b']), "{id}");
 }

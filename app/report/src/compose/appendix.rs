@@ -53,7 +53,7 @@ pub(super) fn compose_participants(facts: &ReportFacts) -> Vec<Block> {
 }
 
 /// Returns the names with their job titles; `None` if there are no participants.
-pub(crate) fn participant_table(facts: &ReportFacts) -> Option<Table> {
+fn participant_table(facts: &ReportFacts) -> Option<Table> {
     let rows = facts.participants.iter().map(|it| match it.job_title.as_str() {
         "" => cells([it.name.clone()]),
         title => cells([format!("{}, {title}", it.name)]),
@@ -67,7 +67,7 @@ pub(crate) fn participant_table(facts: &ReportFacts) -> Option<Table> {
 }
 
 /// Returns the sentences below the list of participants.
-pub(crate) fn participant_remarks(facts: &ReportFacts) -> Vec<String> {
+fn participant_remarks(facts: &ReportFacts) -> Vec<String> {
     let imported = facts.review.imported.then(|| tr!("reports-imported").to_owned());
     imported.into_iter().chain(facts.irregularities.iter().cloned()).collect()
 }

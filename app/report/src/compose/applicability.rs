@@ -15,7 +15,7 @@ pub(super) fn compose_applicability(facts: &ReportFacts) -> Vec<Block> {
 }
 
 /// Returns the statement of a deliverable, with only the facilitator's justifications.
-pub(crate) fn applicability_table(facts: &ReportFacts) -> Option<Table> {
+fn applicability_table(facts: &ReportFacts) -> Option<Table> {
     statement(facts, |it| it.justification.clone())
 }
 

@@ -15,17 +15,6 @@ pub(super) fn compose_gaps(facts: &ReportFacts) -> Vec<Block> {
     gaps.retain(|gap| !brief.findings.iter().any(|it| it.questions.contains(&gap.question)));
     let of = gaps.len();
     gaps.truncate(MAX_GAPS);
-    gap_blocks(facts, tr!("reports-further-steps", n = gaps.len(), of = of), &gaps)
-}
-
-/// Composes every gap, for the record.
-pub(super) fn recorded_gaps(facts: &ReportFacts) -> Vec<Block> {
-    let Some(brief) = &facts.brief else { return Vec::new() };
-    let gaps: Vec<&GapAdvice> = brief.gaps.iter().collect();
-    gap_blocks(facts, tr!("brief-gaps-lead", n = gaps.len()), &gaps)
-}
-
-fn gap_blocks(facts: &ReportFacts, lead: String, gaps: &[&GapAdvice]) -> Vec<Block> {
     let mut out: Vec<Block> = facts.later_targets.iter().cloned().map(Block::Text).collect();
     if !gaps.is_empty() {
         let has_targets = gaps.iter().any(|it| !it.target.is_empty());
@@ -47,7 +36,7 @@ fn gap_blocks(facts: &ReportFacts, lead: String, gaps: &[&GapAdvice]) -> Vec<Blo
             row.extend(cells([describe_advice(it)]));
             row
         };
-        out.push(Block::Text(lead));
+        out.push(Block::Text(tr!("reports-further-steps", n = gaps.len(), of = of)));
         out.push(table("", columns(&header), gaps.iter().copied().map(row).collect()));
     }
     out

@@ -2,9 +2,9 @@
 
 use muster_view::text::{i18n::tr, labels};
 
-use super::{RecordFacts, ReportFacts, cells, columns, pair, table};
+use super::{RecordFacts, ReportFacts, pair};
 use crate::{
-    document::{Block, CellAlign},
+    document::Block,
     record::{SettingFact, StatedSetting},
 };
 
@@ -18,7 +18,7 @@ pub(super) fn compose_method(facts: &ReportFacts) -> Vec<Block> {
 }
 
 /// Returns the origin of the framework, and the conditions under which it was answered.
-pub(crate) fn method_facts(facts: &ReportFacts, secrecy: &str) -> Vec<(String, String)> {
+fn method_facts(facts: &ReportFacts, secrecy: &str) -> Vec<(String, String)> {
     let framework = &facts.framework;
     let title =
         tr!("reports-framework-version", title = &framework.title, version = &framework.version);
@@ -53,46 +53,6 @@ pub(crate) fn recorded_method_facts(record: &RecordFacts) -> Vec<(String, String
     all.extend(settings.map(|it| pair(&it.title, &describe_setting(it))));
     all.retain(|(_, value)| !value.is_empty());
     all
-}
-
-/// Composes the section of the record, with the targets and the rule behind each figure.
-pub(super) fn recorded_method(record: &RecordFacts) -> Vec<Block> {
-    let mut out = vec![Block::Facts(recorded_method_facts(record))];
-    out.extend(target_table(record));
-    out.push(Block::Text(tr!("reports-method").to_owned()));
-    let Some(result) = &record.report.results_page.result else { return out };
-    out.extend((!result.rungs.is_empty()).then(|| super::result::rule_table(&result.rungs)));
-    let header = columns(&[
-        (tr!("reports-figure"), 34, CellAlign::Start),
-        (tr!("reports-value"), 12, CellAlign::End),
-        (tr!("reports-rule"), 50, CellAlign::Start),
-    ]);
-    let row = |it: &muster_view::review::results::FigureTrace| {
-        let left_out = tr!("reports-left-out", n = it.excluded.len());
-        let rule = if it.excluded.is_empty() {
-            it.rule.clone()
-        } else {
-            format!("{}; {left_out}", it.rule)
-        };
-        cells([it.title.clone(), it.value.clone(), rule])
-    };
-    out.push(table(tr!("reports-figures"), header, result.figures.iter().map(row).collect()));
-    out
-}
-
-/// Returns the targets as they were set, each with its author; `None` if there are none.
-fn target_table(record: &RecordFacts) -> Option<Block> {
-    let header = columns(&[
-        (tr!("reports-where"), 60, CellAlign::Start),
-        (tr!("reports-target"), 40, CellAlign::Start),
-    ]);
-    let rows: Vec<_> = record
-        .settings
-        .targets
-        .iter()
-        .map(|it| cells([it.title.clone(), describe_setting(it)]))
-        .collect();
-    (!rows.is_empty()).then(|| table(tr!("reports-targets"), header, rows))
 }
 
 /// Describes a setting, with any conflicting values that other members set concurrently.

@@ -3,10 +3,7 @@
 use muster_model::compare::causes::Cause;
 use muster_view::{
     charts::{scores, trend},
-    review::{
-        brief::{Brief, ScoreRow, ScoreTable, Statement, TrendPoint, cause_label, to_lines},
-        results::{ConditionResult, RungResult},
-    },
+    review::brief::{Brief, ScoreRow, ScoreTable, Statement, TrendPoint, cause_label, to_lines},
     text::i18n::tr,
 };
 
@@ -77,46 +74,6 @@ fn score_table(facts: &ReportFacts, scores: &ScoreTable) -> Block {
         }
     }
     table("", header, rows)
-}
-
-/// Returns the table of the tiers with their conditions.
-pub(super) fn rule_table(rungs: &[RungResult]) -> Block {
-    let header = columns(&[
-        (tr!("reports-tier"), 18, CellAlign::Start),
-        (tr!("reports-condition"), 46, CellAlign::Start),
-        (tr!("reports-found"), 12, CellAlign::End),
-        (tr!("reports-limit"), 12, CellAlign::End),
-        (tr!("reports-margin"), 12, CellAlign::End),
-        (tr!("reports-holds"), 20, CellAlign::Start),
-    ]);
-    let mut rows = Vec::new();
-    for rung in rungs {
-        if rung.conditions.is_empty() {
-            let none = || "–".to_owned();
-            rows.push(cells([
-                rung.name.clone(),
-                tr!("reports-no-condition").to_owned(),
-                none(),
-                none(),
-                none(),
-                rung.holds.label().to_owned(),
-            ]));
-        }
-        rows.extend(rung.conditions.iter().map(|it| condition_row(rung, it)));
-    }
-    table(tr!("reports-conditions"), header, rows)
-}
-
-fn condition_row(rung: &RungResult, condition: &ConditionResult) -> Vec<DocumentCell> {
-    let separator = if condition.detail.is_empty() { "" } else { ". " };
-    cells([
-        rung.name.clone(),
-        format!("{}{separator}{}", condition.text, condition.detail),
-        condition.value.clone(),
-        condition.limit.clone(),
-        condition.margin.clone(),
-        condition.holds.label().to_owned(),
-    ])
 }
 
 /// Returns the chart of the trend, or a sentence in place of a single dot; `None` without any score.

@@ -2,7 +2,7 @@
 
 use muster_view::text::{i18n::tr, labels, sign_off::SignOffRowState};
 
-use super::{RecordFacts, ReportFacts, cells, columns, table};
+use super::{ReportFacts, cells, columns, table};
 use crate::document::{Block, CellAlign};
 
 fn header() -> [(&'static str, u8, CellAlign); 3] {
@@ -26,31 +26,6 @@ pub(super) fn compose_sign_off(facts: &ReportFacts) -> Vec<Block> {
         out.push(table(&sign_off.headline, columns(&header()), rows.collect()));
     }
     out.extend(signature_lines(facts));
-    out
-}
-
-/// Composes the signatures of the record, with their notes and the changes since.
-pub(super) fn recorded_sign_off(record: &RecordFacts) -> Vec<Block> {
-    let sign_off = &record.sign_off;
-    let mut out: Vec<Block> = sign_off.guest_note.iter().cloned().map(Block::Text).collect();
-    if !sign_off.people.is_empty() {
-        let mut header = header().to_vec();
-        header.push((tr!("reports-note"), 24, CellAlign::Start));
-        let rows = sign_off
-            .people
-            .iter()
-            .map(|it| cells([&it.name, &it.text, &it.fingerprint, &it.note].map(String::clone)));
-        out.push(table(&sign_off.headline, columns(&header), rows.collect()));
-    }
-    let mut changes: Vec<String> =
-        sign_off.people.iter().flat_map(|it| it.changes.clone()).collect();
-    changes.sort();
-    changes.dedup();
-    if !changes.is_empty() {
-        out.push(Block::Heading(tr!("reports-changed-since").to_owned()));
-        out.push(Block::List(changes));
-    }
-    out.extend(signature_lines(&record.report));
     out
 }
 

@@ -78,7 +78,7 @@ fn block_height(block: &Block, scale: f32) -> f32 {
             table.rows.iter().map(row).sum::<f32>() + 24.0
         }
         // The summary has none of these.
-        Block::Facts(_) | Block::Finding(_) | Block::Card(_) | Block::Signatures(_) => 0.0,
+        Block::Facts(_) | Block::Finding(_) | Block::Signatures(_) => 0.0,
     }
 }
 

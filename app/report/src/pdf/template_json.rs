@@ -7,11 +7,11 @@ use muster_view::text::{i18n::tr, labels};
 use serde_json::{Value, json};
 
 use crate::{
+    ReportSection,
     document::{
-        Block, CardAnswer, CellAlign, CellEmphasis, Document, DocumentCell, FindingBlock,
-        QuestionCard, ScalePosition, Table, TextColumn, severity_colors,
+        Block, CellAlign, CellEmphasis, Document, DocumentCell, FindingBlock, ScalePosition, Table,
+        TextColumn, level_colors, severity_colors,
     },
-    html::level_colors,
 };
 
 /// Returns whether a character can be shown.
@@ -25,16 +25,14 @@ pub(super) fn template_data(
     logo: Option<&str>,
     has_glyph: HasGlyph<'_>,
 ) -> Value {
-    let mut writer =
-        TemplateWriter { has_glyph, missing: BTreeSet::new(), heading_level: 1, card_level: 1 };
+    let heading_level = if document.one_page { 1 } else { 2 };
+    let mut writer = TemplateWriter { has_glyph, missing: BTreeSet::new(), heading_level };
     let mut sections: Vec<Value> = document
         .sections
         .iter()
         .map(|it| {
-            writer.heading_level = if document.one_page { 1 } else { 2 };
-            writer.card_level = writer.heading_level;
             let blocks: Vec<Value> = it.blocks.iter().map(|it| writer.block(it)).collect();
-            json!({ "title": it.heading(), "id": it.section.id(), "blocks": blocks })
+            json!({ "title": it.heading(), "is_summary": it.section == ReportSection::Summary, "blocks": blocks })
         })
         .collect();
     let mut out = json!({
@@ -65,7 +63,7 @@ pub(super) fn template_data(
         let (n, codes) = (codes.len(), codes.join(", "));
         let text = tr!("reports-missing-characters-listed", n = n, codes = codes);
         let block = json!({ "kind": "note", "text": writer.text(&text) });
-        sections.push(json!({ "title": tr!("reports-missing-characters"), "id": "missing-characters", "blocks": [block] }));
+        sections.push(json!({ "title": tr!("reports-missing-characters"), "is_summary": false, "blocks": [block] }));
     }
     if let Some(object) = out.as_object_mut() {
         object.insert("sections".to_owned(), Value::Array(sections));
@@ -79,8 +77,6 @@ struct TemplateWriter<'a> {
     missing: BTreeSet<char>,
     /// Level of headings within the current section.
     heading_level: u8,
-    /// Level of a card's heading: `heading_level` until the section has had a heading, then one more.
-    card_level: u8,
 }
 
 impl TemplateWriter<'_> {
@@ -148,7 +144,6 @@ impl TemplateWriter<'_> {
                 "kind": "chart", "svg": self.printable(&scene.svg()), "alt": self.text(&scene.describe()),
                 "width": scene.width,
             }),
-            Block::Card(it) => self.card(it),
             Block::Signatures(all) => json!({ "kind": "signatures", "items": self.texts(all) }),
         }
     }
@@ -162,7 +157,6 @@ impl TemplateWriter<'_> {
 
     fn heading(&mut self, text: &str) -> Value {
         let level = self.heading_level;
-        self.card_level = level + 1;
         json!({ "kind": "heading", "text": self.text(text), "level": level })
     }
 
@@ -192,21 +186,6 @@ impl TemplateWriter<'_> {
         let rows: Vec<Vec<Value>> =
             it.rows.iter().map(|row| row.iter().map(&mut cell).collect()).collect();
         json!({ "kind": "table", "caption": self.text(&it.caption), "columns": columns, "rows": rows })
-    }
-
-    fn card(&mut self, it: &QuestionCard) -> Value {
-        let answers: Vec<Value> = it.answers.iter().map(|it| self.answer(it)).collect();
-        json!({
-            "kind": "card", "title": self.text(&it.title), "outcome": self.text(&it.outcome),
-            "answers": answers, "level": self.card_level,
-        })
-    }
-
-    fn answer(&mut self, it: &CardAnswer) -> Value {
-        json!({
-            "respondent": self.text(&it.who), "text": self.text(&it.text), "position": position_json(it.position),
-            "level": it.level, "details": self.texts(&it.details),
-        })
     }
 }
 
@@ -250,12 +229,11 @@ fn severity_json(severity: Severity) -> Value {
     json!({ "label": labels::severity(severity), "fill": fill, "ink": ink })
 }
 
-/// Returns the position of a level or tier: its index, the number of levels, the colours of background (`fill`) and
-/// text (`ink`), and a description such as “2 of 3”.
+/// Returns the colours of a level or tier: background (`fill`) and text (`ink`).
 fn position_json(position: Option<ScalePosition>) -> Value {
     position.map_or(Value::Null, |it| {
         let [fill, ink] = level_colors(it);
-        json!({ "index": it.index, "count": it.count, "fill": fill, "ink": ink, "description": it.describe() })
+        json!({ "fill": fill, "ink": ink })
     })
 }
 

@@ -18,7 +18,6 @@ use serde::Serialize;
 
 use crate::{
     ReportSource,
-    document::ScalePosition,
     facts::{ValueState, state_and_value},
 };
 
@@ -31,9 +30,6 @@ pub(crate) struct QuestionFacts {
     pub dimension: String,
     /// Number of levels of its scale; 0 for an open question.
     pub levels: usize,
-    /// Numbers of these levels, lowest level first.
-    #[serde(skip)]
-    pub numbers: Vec<usize>,
     /// Value of the question in the result.
     pub value: Option<Exact>,
     pub state: ValueState,
@@ -194,14 +190,6 @@ struct QuestionReader<'a> {
     comments: BTreeMap<&'a NodeId, Vec<CommentFacts>>,
 }
 
-impl QuestionFacts {
-    /// Returns the position of the level with the number `level`.
-    pub(crate) fn position_of(&self, level: Option<usize>) -> Option<ScalePosition> {
-        let index = self.numbers.iter().position(|it| Some(*it) == level)?;
-        Some(ScalePosition { index, count: self.levels })
-    }
-}
-
 impl<'a> QuestionReader<'a> {
     fn new(source: ReportSource<'a>) -> Self {
         let spreads = source.review.disagreements.iter().enumerate();
@@ -239,15 +227,12 @@ impl<'a> QuestionReader<'a> {
             .collect();
         let title = |it: &Node| framework.localized(&it.text).to_owned();
         let scale = node.and_then(|it| framework.scale_of(it));
-        let numbers: Vec<usize> =
-            scale.into_iter().flat_map(|it| it.numbered_levels().map(|it| it.0)).collect();
         QuestionFacts {
             id: id.clone(),
             reference: node.map_or_else(String::new, |it| it.reference.clone()),
             title: node.map_or_else(|| id.to_string(), title),
             dimension: dimension.map_or_else(String::new, title),
-            levels: numbers.len(),
-            numbers,
+            levels: scale.map_or(0, |it| it.numbered_levels().count()),
             value,
             state,
             explanation: outcome

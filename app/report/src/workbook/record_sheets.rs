@@ -1,50 +1,64 @@
 //! The sheets of the record: answers, agreed answers, comments and people, with names.
 
-use muster_view::text::{i18n::tr, labels};
+use muster_view::text::{i18n::tr, labels, recording};
 
 use super::{
     SheetCell, WorkbookSheet,
-    sheets::{action_sheet, method_sheet, result_sheets, select_sheets, sheet, table_sheet},
+    sheets::{action_sheet, method_sheet, result_sheets, sheet, table_sheet},
 };
 use crate::{
-    ReportOptions, ReportSection, actions, compose, csv,
-    record::{QuestionFacts, RecordFacts, StatedAnswer},
+    actions, compose, csv,
+    record::{QuestionFacts, RecordFacts, RespondentAnswer, StatedAnswer},
 };
 
-/// Returns the sheets of the sections in `options`, after one that says that the file is for members.
-pub(super) fn record_sheets(record: &RecordFacts, options: &ReportOptions) -> Vec<WorkbookSheet> {
+/// Returns the sheets that have rows, after one that says that the file is for members.
+pub(super) fn record_sheets(record: &RecordFacts) -> Vec<WorkbookSheet> {
     let mut sheets = result_sheets(&record.report);
     sheets.extend([
-        (
-            ReportSection::Applicability,
-            table_sheet(
-                tr!("reports-sheet-applicability"),
-                compose::recorded_applicability(record),
-            ),
-        ),
-        (ReportSection::Answers, answer_sheet(record)),
-        (ReportSection::Disagreement, question_sheet(record)),
-        (ReportSection::Agreed, agreed_sheet(record)),
-        (ReportSection::Agreed, late_decision_sheet(record)),
-        (ReportSection::Gaps, target_sheet(record)),
-        (ReportSection::Actions, action_sheet(&record.action_facts())),
-        (ReportSection::Actions, follow_up_sheet(record)),
-        (ReportSection::Comments, comment_sheet(record)),
-        (
-            ReportSection::People,
-            table_sheet(tr!("reports-sheet-people"), compose::people_table(record)),
-        ),
-        (ReportSection::SignOff, sign_off_sheet(record)),
-        (ReportSection::Method, method_sheet(compose::recorded_method_facts(record))),
-        (ReportSection::Actions, action_import_sheet(record)),
-        (
-            ReportSection::Answers,
-            WorkbookSheet::of_text(tr!("reports-sheet-import"), csv::answer_rows(record)),
-        ),
+        table_sheet(tr!("reports-sheet-applicability"), compose::recorded_applicability(record)),
+        answer_sheet(record),
+        question_sheet(record),
+        agreed_sheet(record),
+        late_decision_sheet(record),
+        target_sheet(record),
+        action_sheet(&record.action_facts()),
+        follow_up_sheet(record),
+        comment_sheet(record),
+        table_sheet(tr!("reports-sheet-people"), compose::people_table(record)),
+        sign_off_sheet(record),
+        method_sheet(compose::recorded_method_facts(record)),
+        action_import_sheet(record),
+        WorkbookSheet::of_text(tr!("reports-sheet-import"), csv::answer_rows(record)),
     ]);
-    let remarks = record.review.remarks.iter().map(|it| [SheetCell::text(it)]).collect();
-    let notice = sheet(tr!("reports-sheet-record"), [record.about], remarks);
-    std::iter::once(notice).chain(select_sheets(sheets, options)).collect()
+    sheets.retain(|it| !it.rows.is_empty());
+    sheets.insert(0, notice_sheet(record));
+    sheets
+}
+
+/// Returns the remarks on the review, on marked devices, and on answers that are missing from the file.
+fn notice_sheet(record: &RecordFacts) -> WorkbookSheet {
+    let mut remarks = record.review.remarks.clone();
+    remarks.extend(record.people.iter().flat_map(|it| &it.marked_devices).cloned());
+    if record.report.review.hides_answers {
+        remarks.push(tr!("reports-answers-hidden").to_owned());
+    } else if record.report.review.sealed {
+        let sealed = record.people.iter().filter(|it| it.sealed).count();
+        remarks.push(tr!("reports-sealed", n = sealed.max(1)));
+    }
+    let rows = remarks.into_iter().map(|it| [SheetCell::Text(it)]).collect();
+    sheet(tr!("reports-sheet-record"), [record.about], rows)
+}
+
+/// Returns the remarks on an answer, beginning with the member who recorded it for a guest.
+fn describe_remarks(answer: &RespondentAnswer) -> String {
+    let mut remarks = Vec::new();
+    if let Some(it) = answer.counted.as_ref().and_then(|it| it.recording.as_ref()) {
+        remarks.push(recording::describe(it.route, &it.by, it.date));
+        remarks.extend(it.changed_by.as_deref().map(recording::describe_change));
+    }
+    remarks.push(csv::describe_remarks(answer));
+    remarks.retain(|it| !it.is_empty());
+    remarks.join("; ")
 }
 
 /// Returns the cell with the number of a level.
@@ -86,7 +100,7 @@ fn answer_sheet(record: &RecordFacts) -> WorkbookSheet {
             rows.push(row(None, "", String::new()));
         }
         let answers = question.answers.iter();
-        rows.extend(answers.map(|it| row(it.counted.as_ref(), &it.by, csv::describe_remarks(it))));
+        rows.extend(answers.map(|it| row(it.counted.as_ref(), &it.by, describe_remarks(it))));
     }
     let header = [
         tr!("reports-number"),

@@ -1,4 +1,4 @@
-//! The sheets of a deliverable. The record has most of them too.
+//! The sheets of the record that hold the result and the plan.
 
 use muster_model::money::Money;
 use muster_view::{
@@ -8,61 +8,26 @@ use muster_view::{
 
 use super::{SheetCell, WorkbookSheet};
 use crate::{
-    ReportOptions, compose,
+    compose,
     document::Table,
     facts::{ActionFacts, ReportFacts},
-    options::{EmptySections, ReportSection},
+    options::ReportSection,
 };
 
 /// First year that Excel can store as a date.
 const FIRST_YEAR: u16 = 1900;
 
-/// Returns the sheets of a deliverable.
-pub(super) fn report_sheets(facts: &ReportFacts, options: &ReportOptions) -> Vec<WorkbookSheet> {
-    let mut sheets = result_sheets(facts);
-    sheets.extend([
-        (
-            ReportSection::Applicability,
-            table_sheet(tr!("reports-sheet-applicability"), compose::applicability_table(facts)),
-        ),
-        (ReportSection::Actions, action_sheet(&facts.actions)),
-        (ReportSection::People, participant_sheet(facts)),
-        (ReportSection::SignOff, signer_sheet(facts)),
-        (
-            ReportSection::Method,
-            method_sheet(compose::method_facts(facts, &facts.review.secrecy_text)),
-        ),
-    ]);
-    select_sheets(sheets, options)
-}
-
-/// Returns the sheets that are the same in a deliverable and in the record.
-pub(super) fn result_sheets(facts: &ReportFacts) -> Vec<(ReportSection, WorkbookSheet)> {
+/// Returns the sheets about the result.
+pub(super) fn result_sheets(facts: &ReportFacts) -> Vec<WorkbookSheet> {
     vec![
-        (ReportSection::Summary, summary_sheet(facts)),
-        (ReportSection::Findings, finding_sheet(facts)),
-        (
-            ReportSection::Checks,
-            table_sheet(ReportSection::Checks.title(), compose::check_table(facts)),
-        ),
-        (ReportSection::Result, dimension_sheet(facts)),
-        (ReportSection::Gaps, gap_sheet(facts)),
-        (ReportSection::Trend, trend_sheet(facts)),
-        (ReportSection::Questions, value_sheet(facts)),
+        summary_sheet(facts),
+        finding_sheet(facts),
+        table_sheet(ReportSection::Checks.title(), compose::check_table(facts)),
+        dimension_sheet(facts),
+        gap_sheet(facts),
+        trend_sheet(facts),
+        value_sheet(facts),
     ]
-}
-
-/// Keeps the sheets of the sections in `options`. Sheets without rows are left out, unless empty sections are to be
-/// explained.
-pub(super) fn select_sheets(
-    mut sheets: Vec<(ReportSection, WorkbookSheet)>,
-    options: &ReportOptions,
-) -> Vec<WorkbookSheet> {
-    let keeps_empty = options.empty_sections == EmptySections::Explained;
-    sheets.retain(|(section, sheet)| {
-        options.includes(*section) && (keeps_empty || !sheet.rows.is_empty())
-    });
-    sheets.into_iter().map(|(_, sheet)| sheet).collect()
 }
 
 pub(super) fn sheet<const N: usize>(
@@ -248,25 +213,6 @@ fn value_sheet(facts: &ReportFacts) -> WorkbookSheet {
         tr!("reports-level-reached"),
     ];
     sheet(ReportSection::Questions.title(), header, rows.collect())
-}
-
-fn participant_sheet(facts: &ReportFacts) -> WorkbookSheet {
-    let mut sheet = table_sheet(tr!("reports-sheet-people"), compose::participant_table(facts));
-    sheet.header = vec![tr!("reports-participants").to_owned()];
-    sheet.rows.extend(
-        compose::participant_remarks(facts).into_iter().map(|it| vec![SheetCell::Text(it)]),
-    );
-    sheet
-}
-
-fn signer_sheet(facts: &ReportFacts) -> WorkbookSheet {
-    let rows = facts
-        .sign_off
-        .people
-        .iter()
-        .map(|it| [&it.name, &it.text, &it.fingerprint].map(SheetCell::text));
-    let header = [tr!("reports-who"), tr!("reports-signature"), tr!("reports-fingerprint")];
-    sheet(tr!("report-section-sign-off"), header, rows.collect())
 }
 
 /// Returns a table of the document as a sheet.

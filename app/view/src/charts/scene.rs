@@ -26,31 +26,17 @@ pub enum ChartInk {
     Muted,
     /// Grid and axes.
     Grid,
-    /// Background of empty areas: the unfilled track of a bar, and empty cells.
+    /// Background of empty areas, such as the unfilled track of a bar.
     Well,
     /// The main data.
     Main,
     /// Areas of the main data, such as a possible range.
     MainSoft,
-    /// Background of a level or tier: `step` (0 is lowest) of `steps`.
-    Level {
-        step: usize,
-        steps: usize,
-    },
     /// Pale background of the part of an axis that belongs to a tier: `step` (0 is lowest) of `steps`.
     Band {
         step: usize,
         steps: usize,
     },
-    /// Text on the background of a level or tier.
-    OnLevel {
-        step: usize,
-        steps: usize,
-    },
-    /// Background of the person with this index.
-    Person(usize),
-    /// Text on the background of a person.
-    OnPerson(usize),
 }
 
 impl ChartInk {
@@ -62,11 +48,7 @@ impl ChartInk {
             Self::Grid => colors.edge,
             Self::Well => colors.well,
             Self::Main | Self::MainSoft => colors.accent,
-            Self::Level { step, steps } => colors.level(step, steps),
             Self::Band { step, steps } => colors.band(step, steps),
-            Self::OnLevel { step, steps } => colors.level(step, steps).readable_ink(),
-            Self::Person(index) => colors.person(index),
-            Self::OnPerson(index) => colors.person(index).readable_ink(),
         }
     }
 

@@ -131,37 +131,28 @@ fn escape_xml(text: &str) -> String {
 mod tests {
     use crate::charts::{
         ChartInk, ChartMark, ChartScene,
-        heatmap::{HeatmapCell, HeatmapRow, draw_heatmap},
         trend::{TrendReview, draw_trend},
     };
 
-    /// Returns a chart of each kind, with one item called `title`.
-    fn one_of_each(title: &str) -> Vec<ChartScene> {
-        let (title, value_label) = (title.to_owned(), "half".to_owned());
-        let row = HeatmapRow {
-            title: title.clone(),
-            cells: vec![HeatmapCell::Level { step: 1, number: value_label.clone() }],
+    /// Returns a chart whose items are called `title`.
+    fn chart(title: &str) -> ChartScene {
+        let point = TrendReview {
+            title: title.to_owned(),
+            share: Some(0.5),
+            value_label: "half".to_owned(),
         };
-        let point = TrendReview { title, share: Some(0.5), value_label };
-        vec![
-            draw_heatmap("Map", &["half".to_owned()], &[row], 5),
-            draw_trend("Trend", &[point.clone(), point], 400.0),
-        ]
+        draw_trend("Trend", &[point.clone(), point], 400.0)
     }
 
     #[test]
-    fn every_chart_has_a_drawing_and_a_description() {
-        for scene in one_of_each("Staffing") {
-            let description = scene.describe();
-            assert!(
-                description.contains("Staffing") && description.contains("half"),
-                "{description}"
-            );
-            let svg = scene.svg();
-            assert!(svg.contains(&format!("<desc>{description}</desc>")), "{svg}");
-            assert_eq!(svg.matches("<g>").count(), svg.matches("</g>").count());
-            assert!(!svg.contains("NaN") && !svg.contains("inf"), "{svg}");
-        }
+    fn a_chart_has_a_drawing_and_a_description() {
+        let scene = chart("Staffing");
+        let description = scene.describe();
+        assert!(description.contains("Staffing") && description.contains("half"), "{description}");
+        let svg = scene.svg();
+        assert!(svg.contains(&format!("<desc>{description}</desc>")), "{svg}");
+        assert_eq!(svg.matches("<g>").count(), svg.matches("</g>").count());
+        assert!(!svg.contains("NaN") && !svg.contains("inf"), "{svg}");
     }
 
     #[test]
@@ -173,12 +164,11 @@ mod tests {
 
     #[test]
     fn a_hostile_title_stays_text() {
-        for scene in one_of_each("<script>\u{1}\"&") {
-            let svg = scene.svg();
-            assert!(svg.starts_with("<svg "));
-            assert!(svg.contains("&lt;script&gt;&quot;&amp;"), "{svg}");
-            assert!(!svg.contains("<script"));
-            assert!(!svg.contains('\u{1}'));
-        }
+        let scene = chart("<script>\u{1}\"&");
+        let svg = scene.svg();
+        assert!(svg.starts_with("<svg "));
+        assert!(svg.contains("&lt;script&gt;&quot;&amp;"), "{svg}");
+        assert!(!svg.contains("<script"));
+        assert!(!svg.contains('\u{1}'));
     }
 }

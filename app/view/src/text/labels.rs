@@ -608,9 +608,7 @@ pub fn describe_entry(workspace: &Workspace, framework: &Framework, entry: &Acti
             it.as_ref().map(|it| describe_addressed(workspace, framework, it))
         }
         ActionEntry::Cost(it) => it.as_ref().map(super::money::format_money),
-        ActionEntry::Routine(it) => {
-            it.as_ref().map(|it| rhythm(CalendarSpan::Months(it.months.into())))
-        }
+        ActionEntry::Routine(it) => it.as_ref().map(|it| rhythm(it.months)),
         ActionEntry::Asked(it) | ActionEntry::Heard(it) | ActionEntry::Due(it) => {
             it.map(format_day)
         }
@@ -833,12 +831,8 @@ pub fn span(span: CalendarSpan) -> String {
 }
 
 /// Describes an interval: `every 6 months`.
-pub fn rhythm(every: CalendarSpan) -> String {
-    match every {
-        CalendarSpan::Days(n) => tr!("words-every-days", n = n),
-        CalendarSpan::Months(n) => tr!("words-every-months", n = n),
-        CalendarSpan::Years(n) => tr!("words-every-years", n = n),
-    }
+pub fn rhythm(months: u8) -> String {
+    tr!("words-every-months", n = months)
 }
 
 /// Formats a day in the current language.

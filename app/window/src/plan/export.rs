@@ -39,7 +39,6 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
             (PlanFormat::Csv, tr!("plan-form-csv")),
             (PlanFormat::Xlsx, tr!("plan-form-xlsx")),
             (PlanFormat::Ics, tr!("plan-form-ics")),
-            (PlanFormat::Poam, tr!("plan-form-poam")),
         ] {
             let name = tr!("plan-save-as", word = label);
             let button = Button::secondary(label).icon(icon::DOWNLOAD).name(&name);

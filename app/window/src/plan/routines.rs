@@ -5,7 +5,7 @@ use muster_model::{
     ids::ActionId,
     intent::{CompleteRoutine, WithdrawCompletion},
     plan::{Action, ActionEntry, ActionState, Routine, offered_routines, routine_entries},
-    time::{CalendarSpan, Date},
+    time::Date,
 };
 use muster_view::{
     review::plan::{PlanRoutine, PlanView},
@@ -171,8 +171,7 @@ impl Rows<'_, '_> {
         };
         draw_menu(ui, button, &name, |ui| {
             for months in INTERVALS {
-                let label =
-                    labels::capitalize(&labels::rhythm(CalendarSpan::Months(months.into())));
+                let label = labels::capitalize(&labels::rhythm(months));
                 if picker::list_entry(ui, months == it.months, &label).clicked() {
                     self.set(
                         action,

@@ -4,7 +4,7 @@ use std::{path::PathBuf, sync::Arc};
 
 use egui::Ui;
 use muster_model::{ids::ReviewId, intent::RequestDecision, rights::Permission, time::Date};
-use muster_report::{ReportExtent, ReportFormat, ReportOptions, share::ShareReport};
+use muster_report::{ReportFormat, ReportKind, ReportOptions, share::ShareReport};
 use muster_sync::node::command::Committed;
 use muster_system::{local_time, output_files::Overwrite};
 use muster_view::{
@@ -58,7 +58,7 @@ pub(super) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     let rated = cx.shown().and_then(|it| last_rating(it.workspace, it.review));
     let why_not = rated.is_none().then_some(tr!("update-no-rating"));
     if Button::secondary(tr!("update-title")).why_not(why_not).ui(ui).clicked() {
-        let (format, language) = (ReportFormat::for_printing(), i18n::current_locale());
+        let (format, language) = (ReportFormat::Pdf, i18n::current_locale());
         cx.drafts.update.form =
             rated.map(|it| UpdateForm { review: it.id, decision: None, format, language });
     }
@@ -134,16 +134,13 @@ fn draw_form(
         text::muted(ui, &tr!("update-request-old", day = labels::format_day_in_words(old.day)));
     }
     ui.add_space(theme::S);
-    // Not translated: names of formats.
-    let formats =
-        [(ReportFormat::Pdf, "PDF"), (ReportFormat::Docx, "Word"), (ReportFormat::Html, "HTML")];
+    let formats = ReportKind::Page.formats().iter().map(|it| (*it, it.short_name()));
     let languages = [
         (Locale::English, tr!("settings-language-english")),
         (Locale::German, tr!("settings-language-german")),
     ];
     ui.horizontal_wrapped(|ui| {
-        let available = formats.into_iter().filter(|it| it.0.is_available());
-        picker::one_of(ui, tr!("report-form-name"), &mut form.format, available);
+        picker::one_of(ui, tr!("report-form-name"), &mut form.format, formats);
         picker::one_of(ui, tr!("report-language"), &mut form.language, languages);
     });
 }
@@ -182,7 +179,7 @@ fn choose_file(ui: &Ui, cx: &mut PageContext<'_, Drafts>, form: &UpdateForm) {
         review: Arc::clone(review),
         framework: Arc::clone(framework),
         options: ReportOptions {
-            extent: ReportExtent::Update(today),
+            kind: ReportKind::Update(today),
             language,
             ..ReportOptions::default()
         },

@@ -13,7 +13,7 @@ use egui::{ScrollArea, Ui};
 use muster_formats::slide_template::SlideTemplate;
 use muster_model::{ids::ReviewId, rights::Permission, workspace::ReviewState};
 use muster_report::{
-    Document, ReportExtent, ReportFormat, ReportOptions, ReportSection,
+    Document, ReportFormat, ReportKind, ReportOptions,
     logo::Logo,
     share::{ReportSaved, ShareReport, review_note},
 };
@@ -23,7 +23,7 @@ use muster_view::{
     review::{brief::plan_since_signing, site_comparison},
     text::{
         advice::Advice,
-        i18n::{self, Locale, tr},
+        i18n::{Locale, tr},
     },
     use_case::{FollowUp, Outcome},
 };
@@ -49,23 +49,11 @@ const BUTTONS_WIDTH: f32 = 264.0;
 /// Width of the dialog from which the preview is beside the buttons.
 const MIN_TWO_COLUMN_WIDTH: f32 = 600.0;
 
-/// Content of the reports of a review.
-#[derive(Debug)]
-struct Contents {
-    /// Sections of a full report, each with a description of its content.
-    outline: Vec<(ReportSection, String)>,
-    /// The page for the board.
-    page: Document,
-}
-
-/// Inputs of the contents. They are computed again only if these change.
+/// Inputs of the preview. It is computed again only if these change.
 #[derive(Debug, Clone, PartialEq)]
-struct ContentsKey {
+struct PreviewKey {
     input: ReportInput,
-    /// Whether the outline is that of the record.
-    is_record: bool,
-    /// Language of the window, and that of the report.
-    locales: [Locale; 2],
+    language: Locale,
 }
 
 /// The part of the dialog beside its buttons.
@@ -90,7 +78,7 @@ pub struct ShareDraft {
     /// The review for whose finishing the user left the dialog. It opens again once that is done.
     finishing: Option<ReviewId>,
     options: ReportForm,
-    contents: BackgroundMemo<ContentsKey, Contents>,
+    preview: BackgroundMemo<PreviewKey, Document>,
     /// The dialog that chooses a logo: name of the file, and the logo.
     logo_dialog: Task<(String, Logo), String>,
     /// The dialog that chooses a template for slides: name of the file, and the template.
@@ -133,7 +121,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         }
     }
     if cx.drafts.share.view.is_some() {
-        cx.drafts.share.update_contents(ui, &input);
+        cx.drafts.share.update_preview(ui, &input);
         let result =
             dialog::show(ui, tr!("results-share-dialog"), 880.0, |ui| draw_dialog(ui, cx, &input));
         if result != DialogResult::Open {
@@ -199,9 +187,9 @@ fn draw_view(ui: &mut Ui, draft: &mut ShareDraft, input: &ReportInput) {
     if draft.view == Some(ShareView::Options) {
         return options::ui(ui, draft, input.data_dir.as_deref());
     }
-    match draft.contents.latest().filter(|it| it.0.input.review.id == input.review.id) {
-        Some((_, contents)) => preview::ui(ui, &contents.page),
-        None => drop(feedback::waiting(ui, tr!("report-parts-looking"))),
+    match draft.preview.latest().filter(|it| it.0.input.review.id == input.review.id) {
+        Some((_, page)) => preview::ui(ui, page),
+        None => drop(feedback::waiting(ui, tr!("report-preview-waiting"))),
     }
 }
 
@@ -222,14 +210,10 @@ fn draw_buttons(
         draft.running_export.is_running() || draft.requested.is_some() || draft.choosing.is_some();
     let why_not = missing_name.or(is_writing.then_some(tr!("report-being-written")));
     if !site_comparison::has_other_sites(&input.workspace.workspace, &input.review) {
-        draft.options.sections.remove(&ReportSection::Sites);
+        draft.options.compares_sites = false;
     } else if draft.view == Some(ShareView::Preview) {
-        field::tick_in(
-            ui,
-            tr!("sites-in-report"),
-            &mut draft.options.sections,
-            ReportSection::Sites,
-        );
+        let compares = &mut draft.options.compares_sites;
+        *compares ^= field::tick(ui, tr!("sites-in-report"), *compares).is_some();
     }
     if let Some(form) = draw_file_choice(ui, draft, why_not) {
         let naming = names::save_with_task(cx);
@@ -260,14 +244,14 @@ fn draw_file_choice(
 ) -> Option<ReportForm> {
     let options = &draft.options;
     if draft.view == Some(ShareView::Options) {
-        let label = if options.extent == ReportExtent::Record {
+        let label = if options.kind == ReportKind::Record {
             text::strong(ui, tr!("report-record"));
             text::muted(ui, tr!("report-record-means"));
             tr!("report-record-save")
         } else {
             tr!("report-save")
         };
-        let save = Button::primary(label).wide().why_not(why_not.or(options.why_not()));
+        let save = Button::primary(label).wide().why_not(why_not);
         let chosen = save.ui(ui).clicked().then(|| options.clone());
         if Button::ghost(tr!("results-share-back")).icon(icon::ARROW_LEFT).ui(ui).clicked() {
             draft.open();
@@ -275,28 +259,22 @@ fn draw_file_choice(
         return chosen;
     }
     let mut chosen = None;
-    let printable = ReportFormat::for_printing();
-    for (button, format, extent) in [
-        (Button::primary(tr!("results-share-page")), printable, ReportExtent::Summary),
-        (Button::secondary(tr!("results-share-report")), printable, ReportExtent::Full),
-        (Button::secondary(tr!("results-share-slides")), ReportFormat::Pptx, ReportExtent::Full),
+    for (button, format, kind) in [
+        (Button::primary(tr!("results-share-page")), ReportFormat::Pdf, ReportKind::Page),
+        (Button::secondary(tr!("results-share-report")), ReportFormat::Pdf, ReportKind::Report),
+        (Button::secondary(tr!("results-share-slides")), ReportFormat::Pptx, ReportKind::Slides),
     ] {
-        if button.wide().hint(data::format_name(format)).why_not(why_not).ui(ui).clicked() {
-            let mut sections = ReportForm::default().sections;
-            sections.extend(options.sections.get(&ReportSection::Sites));
-            chosen = Some(ReportForm { format, extent, sections, ..options.clone() });
+        if button.wide().hint(format.short_name()).why_not(why_not).ui(ui).clicked() {
+            chosen = Some(ReportForm { format, kind, ..options.clone() });
         }
     }
-    if printable != ReportFormat::Pdf {
-        text::small(ui, tr!("results-share-print"));
-    }
     text::small(ui, tr!("results-share-names"));
-    for (label, extent) in [
-        (tr!("results-share-more"), ReportExtent::Full),
-        (tr!("report-record"), ReportExtent::Record),
+    for (label, kind) in [
+        (tr!("results-share-more"), ReportKind::Report),
+        (tr!("report-record"), ReportKind::Record),
     ] {
         if Button::ghost(label).icon(icon::CHEVRON_RIGHT).ui(ui).clicked() {
-            draft.options.set_extent(extent);
+            draft.options.set_kind(kind);
             draft.view = Some(ShareView::Options);
         }
     }
@@ -326,21 +304,13 @@ impl ShareDraft {
         }
     }
 
-    /// Computes the contents on a background thread if their inputs have changed.
-    fn update_contents(&mut self, ui: &Ui, input: &ReportInput) {
-        let (locale, language) = (i18n::current_locale(), self.options.report_language());
-        let is_record = self.options.extent == ReportExtent::Record;
-        let key = ContentsKey { input: input.clone(), is_record, locales: [locale, language] };
-
-        let extent = if is_record { ReportExtent::Record } else { ReportExtent::Full };
-        let sections = ReportSection::ALL.into();
-        let full = ReportOptions { extent, sections, language: locale, ..ReportOptions::default() };
-        let page = ReportOptions { extent: ReportExtent::Summary, language, ..full.clone() };
+    /// Composes the page on a background thread if its inputs have changed.
+    fn update_preview(&mut self, ui: &Ui, input: &ReportInput) {
+        let language = self.options.report_language();
+        let key = PreviewKey { input: input.clone(), language };
+        let page = ReportOptions { kind: ReportKind::Page, language, ..ReportOptions::default() };
         let input = input.clone();
-        self.contents.update(ui.ctx(), key, move || {
-            let outline = i18n::with_locale(locale, || input.document(&full).outline());
-            Contents { outline, page: input.document(&page) }
-        });
+        self.preview.update(ui.ctx(), key, move || input.document(&page));
     }
 }
 

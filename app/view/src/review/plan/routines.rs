@@ -6,7 +6,7 @@ use muster_model::{
     judgement::CHECK_VALIDITY_DAYS,
     plan::{Action, ActionAssignee, ActionPlan, Completion},
     scoring::Exact,
-    time::{CalendarSpan, Date},
+    time::Date,
     workspace::{Review, Workspace},
 };
 use schemars::JsonSchema;
@@ -142,7 +142,7 @@ impl PlanRoutine {
 
     /// Describes the interval: `every 3 months`.
     pub fn rhythm(&self) -> String {
-        labels::rhythm(CalendarSpan::Months(self.months.into()))
+        labels::rhythm(self.months)
     }
 
     /// Returns the label of the field for its figure: `Hours to restore`.

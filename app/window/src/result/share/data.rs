@@ -1,16 +1,13 @@
 //! Model of the dialog Share: the chosen options with their names, and the input of a report.
 
-use std::{collections::BTreeSet, path::PathBuf, sync::Arc};
+use std::{path::PathBuf, sync::Arc};
 
 use muster_formats::slide_template::SlideTemplate;
 use muster_model::{
     framework::Framework,
     workspace::{Review, Workspace},
 };
-use muster_report::{
-    EmptySections, ReportExtent, ReportFormat, ReportOptions, ReportSection, logo::Logo,
-    share::ShareReport,
-};
+use muster_report::{ReportFormat, ReportKind, ReportOptions, logo::Logo, share::ShareReport};
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::output_files::Overwrite;
 use muster_view::{
@@ -24,10 +21,9 @@ use muster_view::{
 pub struct ReportForm {
     /// Format of the file.
     pub format: ReportFormat,
-    /// One page, the report, or the record.
-    pub extent: ReportExtent,
-    /// Sections of a full report.
-    pub sections: BTreeSet<ReportSection>,
+    pub kind: ReportKind,
+    /// Whether the full report compares the sites.
+    pub compares_sites: bool,
     /// The user's own logo, with the name of its file.
     pub logo: Option<(String, Logo)>,
     /// Presentation that supplies the masters and layouts of the slides, with the name of its file.
@@ -40,12 +36,10 @@ pub struct ReportForm {
 
 impl Default for ReportForm {
     fn default() -> Self {
-        let ReportOptions { extent, sections, .. } = ReportOptions::default();
-        let format = ReportFormat::for_printing();
         Self {
-            format,
-            extent,
-            sections,
+            format: ReportFormat::Pdf,
+            kind: ReportKind::Report,
+            compares_sites: false,
             logo: None,
             slide_template: None,
             uses_profile: true,
@@ -55,25 +49,21 @@ impl Default for ReportForm {
 }
 
 impl ReportForm {
-    /// Chooses the extent, and another format if the chosen one doesn't have it.
-    pub fn set_extent(&mut self, extent: ReportExtent) {
-        self.extent = extent;
-        if !self.format.has_extent(extent) {
-            self.format = ReportFormat::for_printing();
+    /// Chooses the kind, and another format if the chosen one doesn't have it.
+    pub fn set_kind(&mut self, kind: ReportKind) {
+        self.kind = kind;
+        if !kind.formats().contains(&self.format)
+            && let Some(usual) = kind.formats().first()
+        {
+            self.format = *usual;
         }
     }
 
-    /// Returns the options for creating the report, without sections that the format doesn't have.
+    /// Returns the options for creating the report.
     pub fn to_report_options(&self) -> ReportOptions {
-        let mut sections = ReportOptions::default().sections;
-        if self.format.has_sections() {
-            sections.clone_from(&self.sections);
-            sections.retain(|it| self.format.has_section(*it));
-        }
+        let has_sites = self.kind == ReportKind::Report && self.compares_sites;
         ReportOptions {
-            extent: self.extent,
-            sections,
-            empty_sections: EmptySections::LeftOut,
+            kind: if has_sites { ReportKind::ReportWithSites } else { self.kind },
             logo: self.logo.as_ref().map(|it| it.1.clone()),
             template: self.slide_template.as_ref().map(|it| Arc::clone(&it.1)),
             language: self.report_language(),
@@ -85,20 +75,15 @@ impl ReportForm {
         self.language.unwrap_or_else(i18n::current_locale)
     }
 
-    /// Returns the reason why no report can be written, if there is one.
-    pub fn why_not(&self) -> Option<&'static str> {
-        let options = self.to_report_options();
-        let is_empty = !ReportSection::ALL.into_iter().any(|it| options.includes(it));
-        is_empty.then_some(tr!("report-choose-section"))
-    }
-
     /// Returns the default name of the file.
     pub fn file_name(&self, workspace: &Workspace, review: &Review) -> String {
-        let kind = match self.extent {
-            ReportExtent::Full => tr!("report-file-full"),
-            ReportExtent::Summary => tr!("report-file-summary"),
-            ReportExtent::Update(_) => tr!("update-file"),
-            ReportExtent::Record => tr!("report-file-record"),
+        let kind = match self.kind {
+            ReportKind::Report | ReportKind::ReportWithSites | ReportKind::Slides => {
+                tr!("report-file-full")
+            }
+            ReportKind::Page => tr!("report-file-summary"),
+            ReportKind::Update(_) => tr!("update-file"),
+            ReportKind::Record => tr!("report-file-record"),
         };
         let site = site_name(workspace, review.assessment);
         let revision = match review.corrections.len() {
@@ -112,26 +97,10 @@ impl ReportForm {
     }
 }
 
-/// Returns the short name of a format.
-pub fn format_name(format: ReportFormat) -> &'static str {
-    // Not translated: names of formats.
-    match format {
-        ReportFormat::Pdf => "PDF",
-        ReportFormat::Html => "HTML",
-        ReportFormat::Docx => "Word",
-        ReportFormat::Pptx => "PowerPoint",
-        ReportFormat::Xlsx => "Excel",
-        ReportFormat::Csv => "CSV",
-        ReportFormat::Json => "JSON",
-        ReportFormat::Markdown => "Markdown",
-    }
-}
-
 /// Describes the purpose of a format.
 pub fn format_purpose(format: ReportFormat) -> &'static str {
     match format {
         ReportFormat::Pdf => tr!("report-means-pdf"),
-        ReportFormat::Html => tr!("report-means-html"),
         ReportFormat::Docx => tr!("report-means-docx"),
         ReportFormat::Pptx => tr!("report-means-pptx"),
         ReportFormat::Xlsx => tr!("report-means-xlsx"),
@@ -139,11 +108,6 @@ pub fn format_purpose(format: ReportFormat) -> &'static str {
         ReportFormat::Json => tr!("report-means-json"),
         ReportFormat::Markdown => tr!("report-means-markdown"),
     }
-}
-
-/// Describes the content of a format whose sections can't be chosen.
-pub fn fixed_content(format: ReportFormat) -> &'static str {
-    if format == ReportFormat::Pptx { tr!("report-parts-slides") } else { tr!("report-parts-all") }
 }
 
 /// Input of a report. Cloning it is cheap, so that it can be moved to another thread.

@@ -50,7 +50,6 @@ fn draw_block(ui: &mut Ui, block: &Block) {
         | Block::Finding(_)
         | Block::Figures(_)
         | Block::Table(_)
-        | Block::Card(_)
         | Block::Signatures(_) => {}
     }
 }
