@@ -337,7 +337,7 @@ pub struct SyncSummary {
 }
 
 /// Numbers of envelopes that were exchanged through folders.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, serde::Serialize)]
 pub struct FolderSummary {
     /// Envelopes that were new here.
     pub received: usize,

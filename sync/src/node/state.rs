@@ -283,7 +283,7 @@ pub struct PeerDevice {
 }
 
 /// The path of a connection.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Transport {
     /// Between two processes on this machine.
     ThisMachine,
