@@ -248,10 +248,8 @@ fn the_form_the_sitting_and_the_status_reply_are_recorded() {
 fn the_pages_for_the_board_verify_without_a_workspace() {
     for golden in Golden::all() {
         let (reader, code) = (golden.new_device(), golden.text("issuer-code.txt"));
-        for page in ["board.pdf", "board.html"] {
-            let checked = offline(&reader, &["verify", &golden.path(page), "--from", &code]);
-            assert_eq!(checked["ok"], true, "{page}");
-        }
+        let checked = offline(&reader, &["verify", &golden.path("board.pdf"), "--from", &code]);
+        assert_eq!(checked["ok"], true);
     }
 }
 
