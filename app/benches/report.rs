@@ -220,7 +220,6 @@ pub(crate) fn workspace(framework: &Arc<Framework>, people: u16) -> Workspace {
         demoted: None,
         seniority: number.into(),
         removed: None,
-        teams: Vec::new(),
         is_erased: false,
     };
     let id = AssessmentId::from_bytes([2; 16]);
@@ -295,7 +294,6 @@ fn review(framework: &Framework, assessment: AssessmentId, people: u16) -> Revie
         late_submissions: BTreeSet::new(),
         amendments: Vec::new(),
         corrections: Vec::new(),
-        opened_early: BTreeSet::new(),
         withheld: None,
         withdrawn_on: BTreeSet::new(),
         is_private: false,

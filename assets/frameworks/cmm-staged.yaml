@@ -35,7 +35,6 @@ scales:
 
 respondents:
   combine: median
-  by: person
   quorum: 1
   agreed: overrides
   na: majority

@@ -27,7 +27,6 @@ scales:
 # The lowest answer counts until the group agrees on a result. A gap that one person reports is never averaged away.
 respondents:
   combine: min
-  by: person
   quorum: 1
   agreed: overrides
   na: majority

@@ -32,7 +32,6 @@ scales:
 
 respondents:
   combine: median
-  by: person
   quorum: 1
   agreed: overrides
   na: majority

@@ -33,7 +33,6 @@ scales:
 
 respondents:
   combine: median
-  by: person
   quorum: 1
   agreed: overrides
   na: majority

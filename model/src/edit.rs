@@ -198,12 +198,6 @@ pub enum Edit {
         /// The role from now on.
         role: Role,
     },
-    /// Assigns a member to a team; an empty name removes them from it.
-    SetTeam {
-        member: MemberId,
-        /// Name of the team.
-        team: String,
-    },
     /// Removes a member with all their devices, or leaves the workspace if it is the user. Their earlier answers stay.
     Remove(MemberId),
     /// Removes a member, unless that has happened, and excludes their answers from all reviews that are neither signed

@@ -52,7 +52,7 @@ pub use self::{
     change_actions::{ChangeActions, CommentOnAction},
     change_device::{ApproveDevice, RevokeDevice},
     change_framework::ChangeFramework,
-    change_member::{RemoveMember, SetRole, SetTeam},
+    change_member::{RemoveMember, SetRole},
     change_settings::ChangeSettings,
     change_words::{EraseMember, EraseNotes, ShareNotes, WithdrawWords, WriteNote},
     check::{RecordCheck, WithdrawCheck},

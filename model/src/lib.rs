@@ -83,6 +83,6 @@ pub mod workspace;
 pub mod xray;
 
 pub use muster_scoring::{
-    advice, answer, disagreement, evidence, framework, gaps, ids, imported, judgement, leaning,
-    map_diff, scoring, setting, time,
+    advice, answer, disagreement, evidence, framework, gaps, ids, imported, judgement, map_diff,
+    scoring, setting, time,
 };

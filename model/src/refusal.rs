@@ -50,7 +50,6 @@ pub enum Refusal {
     NotRevealed,
     /// Questions are assigned to an observer.
     Observer,
-    StrictHasNoGuests,
     /// The answer has no words that this device could withdraw.
     NothingToWithdraw,
     /// The member was erased, so new words would be erased too.
@@ -234,7 +233,6 @@ pub enum LimitedText {
     SignOffNote,
     CorrectionReason,
     InvitationNote,
-    Team,
     /// The facilitator's summary of a review.
     Summary,
     /// The observation or next step of a finding.

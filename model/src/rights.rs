@@ -1,7 +1,7 @@
 //! Rights: the only place that turns role, state and secrecy into yes or no. [`Workspace::may`] says what the user may
 //! do now, and [`Visibility`] what they may see.
 //!
-//! A blind or strict review is *secret* until it is revealed. Closing it doesn't end that. While a review is secret,
+//! A blind review is *secret* until it is revealed. Closing it doesn't end that. While a review is secret,
 //! two rules hold:
 //!
 //! - On screen, a member sees the answers that [`Visibility`] allows.
@@ -82,10 +82,8 @@ pub enum Permission {
     Resolve(ReviewId, ConflictSubject),
     /// Choosing between conflicting values that aren't one member's own, such as those of an action.
     ChooseForGroup,
-    /// Writing mails that ask guests for their answers, and remind members.
+    /// Asking guests for their answers, and reminding members.
     Ask(ReviewId),
-    /// Asking guests by sheet or by form.
-    AskGuests(ReviewId),
     /// Reading and importing the replies of guests.
     ImportReplies,
     // Members, devices and invitations.
@@ -109,8 +107,6 @@ pub enum Permission {
     RevokeDevice(DeviceId),
     /// Giving a member another role.
     SetRole(MemberId),
-    /// Putting members into teams.
-    SetTeam,
     /// Removing a member, or leaving. The last owner can't leave.
     RemoveMember(MemberId),
     /// Removing another member, unless that has happened, and taking their answers out.
@@ -236,10 +232,9 @@ impl Workspace {
                     self.check_amendable(review)
                 }
             }
-            Permission::AskGuests(review) => self.may_ask_guests(review),
 
             // Members, devices and invitations.
-            Permission::AddGuest | Permission::SetTeam => at_least(Role::Facilitator),
+            Permission::AddGuest => at_least(Role::Facilitator),
             Permission::Invite(role) => self.may_invite(role),
             Permission::InviteDevice(member) => self.may_invite_device(member),
             Permission::RevokeInvitation(invite) => self.may_revoke_invitation(invite),
@@ -322,18 +317,16 @@ pub enum Visibility {
 }
 
 impl Visibility {
-    /// Returns the visibility for a member with `role` until the reveal. `None` stands for a device without a member.
-    pub fn before_reveal(secrecy: Secrecy, role: Option<Role>) -> Self {
-        match secrecy {
-            Secrecy::Open => Self::Shared,
-            Secrecy::Blind if role >= Some(Role::Facilitator) => Self::Early,
-            Secrecy::Blind | Secrecy::Strict => Self::OwnOnly,
-        }
-    }
-
-    /// Returns the visibility of a review. `reveal` is any record of its reveal, if there was one.
+    /// Returns the visibility of a review for a member with `role`, which is `None` for a device without a member.
+    /// `reveal` is any record of its reveal, if there was one.
     fn new<T>(secrecy: Secrecy, reveal: Option<&T>, role: Option<Role>) -> Self {
-        if reveal.is_some() { Self::Shared } else { Self::before_reveal(secrecy, role) }
+        if secrecy == Secrecy::Open || reveal.is_some() {
+            Self::Shared
+        } else if role >= Some(Role::Facilitator) {
+            Self::Early
+        } else {
+            Self::OwnOnly
+        }
     }
 }
 
@@ -343,7 +336,7 @@ impl ReviewRecord {
         Visibility::new(self.secrecy, self.reveal.as_ref(), role)
     }
 
-    /// Returns whether this is a blind or strict review that isn't revealed. It may be closed.
+    /// Returns whether this is a blind review that isn't revealed. It may be closed.
     pub fn is_secret(&self) -> bool {
         self.visibility(None) != Visibility::Shared
     }
@@ -355,7 +348,7 @@ impl Review {
         Visibility::new(self.secrecy, self.revealed.as_ref(), role)
     }
 
-    /// Returns whether this is a blind or strict review that isn't revealed. It may be closed.
+    /// Returns whether this is a blind review that isn't revealed. It may be closed.
     pub fn is_secret(&self) -> bool {
         self.visibility(None) != Visibility::Shared
     }

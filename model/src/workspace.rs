@@ -266,8 +266,6 @@ pub struct Member {
     pub demoted: Option<Timestamp>,
     /// Position in the order of admission; 0 is the founder.
     pub seniority: usize,
-    /// Teams of the member, the valid one first; several if different teams were set concurrently.
-    pub teams: Vec<TeamMembership>,
     /// Set for members who were removed or left. They have no devices; their earlier answers stay.
     pub removed: Option<AuthoredOperation>,
 }
@@ -278,30 +276,6 @@ impl Member {
     pub fn own_devices(&self) -> impl Iterator<Item = &DeviceCard> {
         self.devices.iter().filter(|it| it.recorder.is_none())
     }
-
-    /// Returns the team that counts.
-    pub fn team_name(&self) -> Option<&str> {
-        self.teams.first().map(|it| it.name.as_str()).filter(|it| !it.is_empty())
-    }
-
-    /// Returns concurrent values that differ from the one that counts.
-    pub fn conflicting_teams(&self) -> impl Iterator<Item = &TeamMembership> {
-        let counts = self.teams.first().map(|it| it.name.as_str());
-        self.teams.iter().filter(move |it| Some(it.name.as_str()) != counts)
-    }
-}
-
-/// Team of a member, with the author of the entry.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct TeamMembership {
-    /// Name of the team; empty for none.
-    pub name: String,
-    /// The member who set the team.
-    pub by: MemberId,
-    /// Time, as claimed by the author.
-    pub at: Timestamp,
-    /// The operation that says so.
-    pub op: EnvelopeId,
 }
 
 /// Permission to join, until it is used up, expired or revoked. The secret of its ticket isn't stored.
@@ -439,8 +413,6 @@ pub struct Review {
     pub amendments: Vec<Amendment>,
     /// The corrections that began revision 2 and each later one.
     pub corrections: Vec<corrections::Correction>,
-    /// Members whose answers to a strict review were opened by another reveal than the one that counts.
-    pub opened_early: BTreeSet<MemberId>,
     /// Devices that took an answer back, also the last answer of a member who then has no lane.
     pub withdrawn_on: BTreeSet<DeviceId>,
     /// Names and titles at the first signature or the closing; `None` until then.

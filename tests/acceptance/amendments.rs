@@ -24,35 +24,30 @@ fn assert_all_views_say(device: &Device, sentence: &str) {
 
 #[test]
 fn a_submission_that_arrives_after_the_reveal_counts_once_it_is_accepted() {
-    for secrecy in ["--blind", "--strict"] {
-        let team = Team::new(&[secrecy]);
-        let Team { ana, ben, .. } = &team;
-        for (device, level) in [(ana, "4"), (ben, "1")] {
-            device.ok(&["--offline", "answer", "S2", level]);
-            device.ok(&["--offline", "submit"]);
-        }
-        ana.ok(&["review", "reveal", "--yes"]);
-        ben.sync_with(ana);
-        ben.sync_with(ana);
-        assert_eq!(people_counted(ana), json!(1));
-        assert!(ana.ok(&["review", "status"]).contains("muster review accept-late \"Ben\""));
-        assert!(
-            ana.run(&["review", "close"]).err.contains("Late answers that don’t count yet: Ben")
-        );
-        assert_eq!(ben.run(&["review", "accept-late", "me"]).code, 1);
-
-        ana.ok(&["review", "accept-late", "Ben"]);
-        ben.sync_with(ana);
-        assert_eq!(people_counted(ana), json!(2));
-        assert_eq!(ana.json(&["result"]), ben.json(&["result"]));
-        assert_all_views_say(ben, "Ana accepted the late answers of Ben, sent without knowing");
-        assert!(!ana.ok(&["review", "status"]).contains("too late"));
-        assert_only_counted(
-            ana,
-            "Answers of 1 person were accepted after collecting had ended.",
-            &["late answers"],
-        );
+    let team = Team::new(&["--blind"]);
+    let Team { ana, ben, .. } = &team;
+    for (device, level) in [(ana, "4"), (ben, "1")] {
+        device.ok(&["--offline", "answer", "S2", level]);
+        device.ok(&["--offline", "submit"]);
     }
+    ana.ok(&["review", "reveal", "--yes"]);
+    ben.sync_with(ana);
+    assert_eq!(people_counted(ana), json!(1));
+    assert!(ana.ok(&["review", "status"]).contains("muster review accept-late \"Ben\""));
+    assert!(ana.run(&["review", "close"]).err.contains("Late answers that don’t count yet: Ben"));
+    assert_eq!(ben.run(&["review", "accept-late", "me"]).code, 1);
+
+    ana.ok(&["review", "accept-late", "Ben"]);
+    ben.sync_with(ana);
+    assert_eq!(people_counted(ana), json!(2));
+    assert_eq!(ana.json(&["result"]), ben.json(&["result"]));
+    assert_all_views_say(ben, "Ana accepted the late answers of Ben, sent without knowing");
+    assert!(!ana.ok(&["review", "status"]).contains("too late"));
+    assert_only_counted(
+        ana,
+        "Answers of 1 person were accepted after collecting had ended.",
+        &["late answers"],
+    );
 }
 
 #[test]

@@ -173,18 +173,6 @@ fn damage_and_repair(command: &str, expected: &str) {
 }
 
 #[test]
-fn a_strict_review_is_named_as_not_covered_until_its_answers_are_shown() {
-    let (_folder, ana, _code) = lone_consultant();
-    add_backup(&ana);
-    ana.ok(&["review", "close", "--yes"]);
-    ana.ok(&["review", "open", "Candid", "--strict"]);
-    ana.ok(&["answer", "S2", "2"]);
-    assert!(!is_backed_up(&ana) && ana.ok(&["doctor"]).contains("except for answers in “Candid”"));
-    ana.ok(&["review", "reveal", "--yes"]);
-    assert!(is_backed_up(&ana));
-}
-
-#[test]
 fn backups_are_explained_once_when_there_is_first_something_to_lose() {
     let (_folder, ana, _code) = lone_consultant();
     assert!(!ana.run(&["answer", "S1", "2"]).err.contains(ADVICE));

@@ -229,24 +229,24 @@ fn before_the_reveal_a_result_is_marked_as_based_on_own_answers_only() {
 }
 
 #[test]
-fn closing_and_removing_warn_of_answers_that_are_still_sealed() {
-    let team = Team::new(&["--strict"]);
-    let Team { ana, ben, .. } = &team;
+fn closing_warns_of_answers_that_are_still_sealed() {
+    let team = Team::new(&["--blind"]);
+    let Team { ana, ben, cleo, .. } = &team;
+    // Ben doesn't know that Cleo has become a facilitator, so she gets no key.
+    ana.ok(&["members", "role", "Cleo", "facilitator"]);
+    cleo.sync_with(ana);
     ben.ok(&["--offline", "answer", QUESTION, "3"]);
     ben.ok(&["--offline", "submit"]);
-    ben.sync_with(ana);
-    ana.ok(&["--offline", "review", "reveal", "--yes"]);
-    let close = ["--offline", "review", "close"];
-    let remove = ["--offline", "members", "remove", "Ben"];
-    let (waits, seals) = ("only another device can open: Ben", "Only devices of Ben can open");
-    assert!(ana.run(&close).err.contains(waits));
-    assert!(ana.run(&remove).err.contains(seals));
+    cleo.ok(&["bundle", "import", &ben.export_bundle("answers.bundle")]);
+    let revealed = cleo.ok(&["--offline", "review", "reveal", "--yes"]);
+    assert!(revealed.contains("Sealed answers open at the next exchange"), "{revealed}");
+    let (close, waits) = (["--offline", "review", "close"], "only another device can open: Ben");
+    assert!(cleo.run(&close).err.contains(waits));
 
     // Ben's device learns of the reveal, and passes its key on.
-    ben.sync_with(ana);
-    ben.sync_with(ana);
-    assert!(!ana.run(&remove).err.contains(seals));
-    assert!(!ana.run(&close).err.contains(waits));
+    ben.sync_with(cleo);
+    ben.sync_with(cleo);
+    assert!(!cleo.run(&close).err.contains(waits));
 }
 
 #[test]

@@ -246,15 +246,13 @@ fn a_summary_or_finding_waits_for_the_reveal_of_a_blind_review() {
 fn a_tier_that_rests_on_one_person_says_so_everywhere() {
     let (_temp_dir, ana) = review_with(&[("Benedikt", 2), ("Devika", 4)]);
     ana.ok(&["review", "reveal", "--yes"]);
-    let leaning = "Devika answers about 2 levels higher than the others on average.";
     let sentence = "The tier depends on one person's answers.";
     let before_signing = ana.run(&["sign"]).err;
     for output in
         [ana.ok(&["result"]), ana.ok(&["xray"]), before_signing, report(&ana, &["--summary"])]
     {
-        assert!(output.contains(sentence) && !output.contains(leaning), "{output}");
+        assert!(output.contains(sentence), "{output}");
     }
-    assert!(ana.ok(&["disagreement"]).contains(leaning));
 }
 
 #[test]

@@ -55,13 +55,17 @@ fn bundles_in_both_directions_give_both_devices_the_same_result() {
 
 #[test]
 fn a_device_stopped_during_the_reveal_publishes_its_key_with_the_next_bundle() {
-    let team = Team::new(&["--strict"]);
+    let team = Team::new(&["--blind"]);
+    // Ben doesn't know that Cleo has become a facilitator, so she gets no key.
+    team.ana.ok(&["members", "role", "Cleo", "facilitator"]);
+    team.cleo.sync_with(&team.ana);
     team.ben.ok(&["answer", "staffing.capacity", "2", "--note", "two vacancies"]);
-    team.ana.sync_with(&team.ben);
-    team.ana.ok(&["review", "reveal", "--yes"]);
+    team.ben.ok(&["--offline", "submit"]);
+    team.cleo.ok(&["bundle", "import", &team.ben.export_bundle("answers.bundle")]);
+    team.cleo.ok(&["review", "reveal", "--yes"]);
     let temp_dir = tempfile::tempdir().unwrap();
-    let [for_ben, for_ana] = ["for-ben", "for-ana"].map(|it| path(&temp_dir, it));
-    team.ana.ok(&["bundle", "export", &for_ben]);
+    let [for_ben, for_cleo] = ["for-ben", "for-cleo"].map(|it| path(&temp_dir, it));
+    team.cleo.ok(&["bundle", "export", &for_ben]);
 
     // Ben's device stores the reveal, but stops before it publishes the key of his answers.
     let mut replica = open_replica(&team.ben);
@@ -69,12 +73,12 @@ fn a_device_stopped_during_the_reveal_publishes_its_key_with_the_next_bundle() {
     assert!(replica.import_records(&opened.records).unwrap().refused.is_empty());
     drop(replica);
 
-    team.ben.ok(&["bundle", "export", &for_ana]);
-    let read = || team.ana.ok(&["history", "--question", "staffing.capacity"]);
+    team.ben.ok(&["bundle", "export", &for_cleo]);
+    let read = || team.cleo.ok(&["history", "--question", "staffing.capacity"]);
     assert!(!read().contains("two vacancies"), "Ben's device has not published its key yet");
-    team.ana.ok(&["bundle", "import", &for_ana]);
+    team.cleo.ok(&["bundle", "import", &for_cleo]);
     assert!(read().contains("two vacancies"), "{}", read());
-    assert_eq!(result(&team.ana), result(&team.ben));
+    assert_eq!(result(&team.cleo), result(&team.ben));
 }
 
 #[test]

@@ -29,7 +29,7 @@ fn a_clock_that_is_far_off_in_either_direction_is_doubted_but_half_a_year_is_not
 fn records_from_a_wrong_clock_neither_hide_it_nor_cast_doubt_on_a_right_one() {
     let mut world = World::new("ana");
     world.join("ana", "ben");
-    let review = world.open_review(Secrecy::Strict);
+    let review = world.open_review(Secrecy::Blind);
     world.sync_all();
     world.set_clock_ahead("ben", 3_650 * DAY);
     world.play_story(review, "ben: staffing.capacity=3\n ben: submits");

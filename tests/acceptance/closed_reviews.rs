@@ -30,7 +30,7 @@ fn fixed_result(device: &Device) -> Value {
 
 #[test]
 fn a_review_signed_in_june_and_closed_in_december_is_the_same_on_all_devices() {
-    for secrecy in [Secrecy::Open, Secrecy::Blind, Secrecy::Strict] {
+    for secrecy in [Secrecy::Open, Secrecy::Blind] {
         let mut world = World::new("ana");
         world.join("ana", "ben");
         let review = world.open_review(secrecy);
@@ -74,7 +74,7 @@ fn a_review_signed_in_june_and_closed_in_december_is_the_same_on_all_devices() {
 }
 
 #[test]
-fn a_strict_review_closed_on_one_device_and_revealed_on_another_is_readable_by_all() {
+fn a_blind_review_closed_on_one_device_and_revealed_on_another_is_readable_by_all() {
     for [closer, revealer] in [["ana", "fay"], ["fay", "ana"]] {
         let mut world = World::new("ana");
         for name in ["fay", "ben", "cleo"] {
@@ -83,7 +83,7 @@ fn a_strict_review_closed_on_one_device_and_revealed_on_another_is_readable_by_a
         let fay = world.snapshot("fay").me.unwrap();
         let role = muster_model::control::op::Role::Facilitator;
         world.edit("ana", Edit::SetRole { member: fay, role }).unwrap();
-        let review = world.open_review(Secrecy::Strict);
+        let review = world.open_review(Secrecy::Blind);
         world.sync_all();
         for name in ["ben", "cleo"] {
             world.play_story(review, &format!("{name}: staffing.capacity=3\n {name}: submits"));
@@ -183,9 +183,8 @@ fn no_command_changes_a_closed_review() {
         assert_eq!(fixed_result(ana), before, "{args:?}");
     }
     // These are allowed, and hold from the next review on.
-    let allowed: [&[&str]; 5] = [
+    let allowed: [&[&str]; 4] = [
         &["target", "staffing", "4"],
-        &["members", "team", "Ben", "Office"],
         &["members", "role", "Ben", "facilitator"],
         &["comment", QUESTION, "a word afterwards"],
         &["members", "remove", "Cleo", "--yes"],

@@ -9,7 +9,7 @@ const NOTE: &str = "on sick leave in May";
 
 /// Returns a team whose review was signed by Ana and finished.
 fn finished_review() -> Team {
-    let team = Team::new(&["--strict"]);
+    let team = Team::new(&["--blind"]);
     let Team { ana, ben, cleo, .. } = &team;
     cleo.ok(&["--offline", "answer", "staffing.skills", "--na", NOTE]);
     cleo.ok(&["--offline", "answer", "staffing.roles", "--dont-know"]);
@@ -29,7 +29,7 @@ fn finished_review() -> Team {
     ben.sync_with(ana);
     cleo.sync_with(ana);
     ana.ok(&["review", "reveal", "--yes"]);
-    for device in [ben, cleo, ben, cleo] {
+    for device in [ben, cleo] {
         device.sync_with(ana);
     }
     ana.ok(&[

@@ -81,42 +81,6 @@ fn only_the_facilitator_reads_other_answers_before_the_reveal_and_every_member_a
 }
 
 #[test]
-fn in_a_strict_review_answers_stay_sealed_until_their_author_receives_the_reveal() {
-    let (mut world, review) = world_with_review(Secrecy::Strict);
-    world.play_story(
-        review,
-        "
-        ben: staffing.capacity=2
-        cleo: staffing.capacity=4
-        ben: submits
-        cleo: submits
-        cleo -- ana
-        ben -- ana
-        ",
-    );
-    expect![[r"
-        ana: ana nothing · ben sealed (submitted) · cleo sealed (submitted)
-        ben: ana sealed · ben staffing.capacity=2 (submitted) · cleo sealed (submitted)
-        cleo: ana sealed · ben sealed · cleo staffing.capacity=4 (submitted)
-    "]]
-    .assert_eq(&world.describe(review));
-    world.play_story(review, "ana: reveals\n ana -- ben\n ben -- ana");
-    expect![[r"
-        ana: ana nothing · ben staffing.capacity=2 (submitted) · cleo sealed (submitted)
-        ben: ana nothing · ben staffing.capacity=2 (submitted) · cleo sealed (submitted)
-        cleo: ana sealed · ben sealed · cleo staffing.capacity=4 (submitted)
-    "]]
-    .assert_eq(&world.describe(review));
-    // Cleo's device receives the reveal, and publishes its key.
-    world.play_story(review, "cleo -- ben\n cleo -- ben\n ben -- ana");
-    expect![[r"
-        ana: ana nothing · ben staffing.capacity=2 (submitted) · cleo staffing.capacity=4 (submitted)
-        ben: ana nothing · ben staffing.capacity=2 (submitted) · cleo staffing.capacity=4 (submitted)
-        cleo: ana nothing · ben staffing.capacity=2 (submitted) · cleo staffing.capacity=4 (submitted)
-    "]].assert_eq(&world.describe(review));
-}
-
-#[test]
 fn answers_that_arrive_after_the_reveal_are_late_and_readable_by_all() {
     check_script(
         Secrecy::Blind,

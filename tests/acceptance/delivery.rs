@@ -141,41 +141,14 @@ fn a_member_who_never_sent_a_file_needs_the_result_too() {
 }
 
 #[test]
-fn a_strict_review_by_file_names_each_file_that_opens_its_answers() {
-    let folder = tempfile::tempdir().unwrap();
-    let ana = Device::new(folder.path().join("ana"));
-    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
-    ana.ok(&["assessment", "create", "--framework", FRAMEWORK, "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H1", "--strict", "--assign", "me=all"]);
-    let ben = join_by_file(&ana, "Ben");
-    answer_and_submit(&ben);
-    ana.ok(&["bundle", "import", &export_for(&ben, "Ana")]);
-    let revealed = ana.run(&["review", "reveal", "--yes"]);
-    assert!(revealed.out.contains("Sealed answers open at the next exchange"), "{revealed:?}");
-    assert!(
-        revealed.err.contains("Ben learns only by file that collecting has ended"),
-        "{revealed:?}"
-    );
-
-    let imported = ben.run(&["bundle", "import", &export_for(&ana, "Ben")]);
-    assert!(imported.err.contains("Ana needs one more file from you"), "{imported:?}");
-    ana.ok(&["bundle", "import", &export_for(&ben, "Ana")]);
-    assert!(!ana.ok(&["review", "status"]).contains("only by file"));
-    assert_eq!(ana.json(&["result"])["fingerprint"], ben.json(&["result"])["fingerprint"]);
-}
-
-#[test]
 fn only_a_facilitators_device_confirms_over_the_network() {
-    let team = Team::new(&["--strict"]);
+    let team = Team::new(&["--blind"]);
     answer_and_submit(&team.ben);
     team.ben.sync_with(&team.cleo);
     assert_eq!(state(&team.ben), "sent");
     assert!(team.ben.ok(&["review", "status"]).contains("Cleo has a copy"));
     team.ben.sync_with(&team.ana);
     assert_eq!(state(&team.ben), "delivered");
-    let status = team.ben.ok(&["workspace", "show"]);
-    assert!(status.contains("only you can open your answers"), "{status}");
-    assert!(!status.contains("have everything"), "{status}");
 }
 
 #[test]

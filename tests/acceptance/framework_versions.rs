@@ -336,19 +336,3 @@ fn two_frameworks_with_the_same_version_are_told_apart_by_their_hash() {
         "{all}"
     );
 }
-
-#[test]
-fn a_strict_review_of_a_newer_version_opens_without_the_guests() {
-    let temp_dir = tempfile::tempdir().unwrap();
-    let ana = Device::new(temp_dir.path().join("ana"));
-    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
-    ana.ok(&["assessment", "create", "--framework", "five-dimensions", "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
-    ana.ok(&["members", "add", "Dora", "--dimensions", "staffing"]);
-    ana.ok(&["review", "close", "--yes"]);
-    let new_version = write_new_version(&ana, temp_dir.path());
-    ana.ok(&["assessment", "migrate", "--to", &new_version, "--open", "2027 H1", "--strict"]);
-    let members = ana.json(&["assign", "--list", "--review", "2027 H1"])["assignments"].clone();
-    let with_questions = members.as_array().unwrap().iter().filter(|it| it["questions"] != 0);
-    assert_eq!(with_questions.map(|it| &it["name"]).collect::<Vec<_>>(), ["Ana"]);
-}

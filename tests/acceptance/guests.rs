@@ -63,7 +63,7 @@ fn the_answer_of_a_guest_counts_on_all_devices_and_names_its_recorder() {
 
 #[test]
 fn answers_are_recorded_for_guests_only_and_every_refusal_names_a_remedy() {
-    let team = Team::new(&["--strict"]);
+    let team = Team::new(&["--blind"]);
     let Team { ana, .. } = &team;
     let refused = |args: &[&str]| {
         let output = ana.run(args);
@@ -72,10 +72,7 @@ fn answers_are_recorded_for_guests_only_and_every_refusal_names_a_remedy() {
     };
     let answer = |name| refused(&["answer", QUESTION, "1", "--for", name]);
     let mut output = vec![answer("Ben"), answer("Jana")];
-    output.push(refused(&["members", "add", "Jana Novak", "--dimensions", "all"]));
     ana.ok(&["members", "add", "Jana Novak"]);
-    output.push(answer("Jana"));
-    output.push(refused(&["assign", "Jana", "staffing"]));
     output.push(refused(&["members", "role", "Jana", "facilitator"]));
     output.push(refused(&["members", "remove", "Jana Novak"]));
     expect_test::expect![[r#"
@@ -83,12 +80,6 @@ fn answers_are_recorded_for_guests_only_and_every_refusal_names_a_remedy() {
         Leave --for out for your own answers. For somebody without Muster: `muster members add NAME`.
         muster: Nobody here is called “Jana”.
         Add them first: `muster members add "Jana"`.
-        muster: A strict review has no guests: the facilitator who records their answers would know them before collecting ends.
-        Nothing was changed.
-        muster: A strict review has no guests: the facilitator who records their answers would know them before collecting ends.
-        Nothing was changed.
-        muster: A strict review has no guests: the facilitator who records their answers would know them before collecting ends.
-        Nothing was changed.
         muster: Guests can only answer: other roles need Muster on their own device.
         Nothing was changed.
         The network is switched off for this organisation. What Jana Novak wrote and this device hasn’t received yet will not count unless an owner accepts it: sync first.

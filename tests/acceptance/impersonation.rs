@@ -1,13 +1,13 @@
-//! An owner can admit a device for another member, undo a reveal or swap names. None of that goes unnoticed.
+//! An owner can admit a device for another member or swap names. Neither goes unnoticed.
 
 use crate::devices::{Device, Team};
 use crate::reports::deliverables::assert_only_counted;
 
 const NOTE: &str = "the boss is the problem";
 
-/// Returns a strict review in which Ben has submitted, and a device that Ana admitted for him. All have synced.
+/// Returns a blind review in which Ben has submitted, and a device that Ana admitted for him. All have synced.
 fn admit_device_for_ben() -> (Team, Device) {
-    let team = Team::new(&["--strict"]);
+    let team = Team::new(&["--blind"]);
     let Team { ana, ben, .. } = &team;
     ben.ok(&["answer", "S1", "1", "--note", NOTE]);
     ben.ok(&["--offline", "submit"]);
@@ -27,15 +27,10 @@ fn admit_device_for_ben() -> (Team, Device) {
     (team, spare)
 }
 
-fn reads_note(device: &Device, question: &str) -> bool {
-    device.ok(&["history", "--question", question]).contains(NOTE)
-}
-
 #[test]
-fn a_device_that_an_owner_admitted_reads_nothing_early_and_the_record_names_it() {
+fn a_device_that_an_owner_admitted_is_named_in_the_record() {
     let (team, spare) = admit_device_for_ben();
     let Team { ana, ben, .. } = &team;
-    assert!(!reads_note(&spare, "S1") && !reads_note(&spare, "S2"));
     // Neither the owner nor the device itself can remove the mark.
     for device in [ana, &spare] {
         assert_eq!(device.run(&["members", "approve", "spare", "--yes"]).code, 1);
@@ -71,7 +66,7 @@ fn a_device_that_an_owner_admitted_reads_nothing_early_and_the_record_names_it()
 }
 
 #[test]
-fn a_device_that_its_member_approves_reads_their_answers_and_loses_its_mark() {
+fn a_device_that_its_member_approves_loses_its_mark() {
     let (team, spare) = admit_device_for_ben();
     let Team { ana, ben, .. } = &team;
     spare.ok(&["answer", "S3", "5"]);
@@ -84,8 +79,7 @@ fn a_device_that_its_member_approves_reads_their_answers_and_loses_its_mark() {
     for device in [ben, &spare] {
         device.sync_with(ana);
     }
-    assert!(reads_note(&spare, "S1") && reads_note(&spare, "S2"));
-    assert!(!reads_note(ana, "S1") && !spare.record().contains("that Ana admitted"));
+    assert!(!spare.record().contains("that Ana admitted"));
 }
 
 #[test]
@@ -96,7 +90,6 @@ fn taking_back_all_answers_of_another_member_is_named_in_the_record() {
     for question in ["S1", "S2"] {
         spare.ok(&["answer", question, "--clear"]);
     }
-    spare.ok(&["--offline", "submit"]);
     spare.sync_with(ana);
     ana.ok(&["review", "reveal", "--yes"]);
     for device in [ben, &spare] {
@@ -107,38 +100,6 @@ fn taking_back_all_answers_of_another_member_is_named_in_the_record() {
         report.contains("Answers of Ben were taken back from a device that Ana admitted"),
         "{report}"
     );
-}
-
-#[test]
-fn a_reveal_that_an_owner_undoes_is_named_in_the_record() {
-    let team = Team::new(&["--strict"]);
-    let Team { ana, ben, .. } = &team;
-    let phone = ana.add_phone();
-    ben.ok(&["answer", "S1", "1", "--note", NOTE]);
-    ben.ok(&["--offline", "submit"]);
-    ben.sync_with(ana);
-    phone.sync_with(ana);
-    let honest = team.copy();
-    phone.ok(&["review", "reveal", "--yes"]);
-    ben.ok(&["bundle", "import", &phone.export_bundle("reveal.bundle")]);
-    phone.ok(&["bundle", "import", &ben.export_bundle("key.bundle")]);
-    assert!(reads_note(&phone, "S1"));
-    ana.ok(&["--offline", "members", "revoke-device", "phone", "--yes"]);
-    for (team, was_opened) in [(&team, true), (&honest, false)] {
-        team.ana.ok(&["review", "reveal", "--yes"]);
-        team.ben.sync_with(&team.ana);
-        let report = team.ana.record();
-        assert_eq!(
-            report.contains("Answers of Ben could be read before collecting officially ended"),
-            was_opened,
-            "{report}"
-        );
-        assert_eq!(report.contains("nobody, not even facilitators"), !was_opened, "{report}");
-        assert_eq!(
-            team.ana.report().contains("answers of 1 person could be read before"),
-            was_opened
-        );
-    }
 }
 
 #[test]

@@ -1,11 +1,11 @@
 //! Joining by file, with two devices that are never online together, and the messages for each possible
 //! error.
 
-use std::fmt::Write as _;
+use std::{fmt::Write as _, sync::Arc};
 
 use expect_test::expect;
 use muster_model::time::Timestamp;
-use muster_sync::ticket::Ticket;
+use muster_sync::ticket::{PackSource, Ticket};
 use serde_json::json;
 
 use crate::{
@@ -333,17 +333,14 @@ fn answers_in_a_request_file_wait_for_a_facilitator_once_collecting_has_ended() 
 }
 
 #[test]
-fn a_strict_review_tells_both_sides_that_it_needs_a_second_sitting() {
+fn an_invitation_without_its_pack_needs_a_second_sitting() {
     let devices = OfflineDevices::new();
     let OfflineDevices { ana, ben, .. } = &devices;
-    ana.ok(&["review", "remove", "2026 H2", "--yes"]);
-    ana.ok(&["review", "open", "Sealed", "--strict", "--assign", "Ana=all"]);
-    let invited = ana.run(&["--offline", "invite"]);
-    let joined = ben.run(&["join", invited.out.trim(), "--me", "Ben", "--by-file"]);
+    let mut ticket: Ticket = ana.ok(&["--offline", "invite"]).trim().parse().unwrap();
+    Arc::make_mut(ticket.questionnaire.as_mut().unwrap()).pack = PackSource::Withheld;
+    let joined = ben.run(&["join", &ticket.to_string(), "--me", "Ben", "--by-file"]);
     assert!(joined.code == 2 && joined.err.contains("--out FILE"), "{joined:?}");
-    for output in [invited, joined] {
-        assert!(output.err.contains("This strict review needs a second sitting"), "{output:?}");
-    }
+    assert!(joined.err.contains("This invitation needs a second sitting"), "{joined:?}");
 }
 
 #[test]

@@ -66,9 +66,7 @@ fn people(device: &Device) -> Value {
 
 #[test]
 fn a_correction_replaces_the_signed_result_and_is_no_progress() {
-    for (secrecy, ending) in
-        [("blind", "review finish"), ("open", "sign"), ("strict", "review finish")]
-    {
+    for (secrecy, ending) in [("blind", "review finish"), ("open", "sign")] {
         let (_temp_dir, ana) = start();
         run(
             &ana,

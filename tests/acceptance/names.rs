@@ -18,18 +18,16 @@ fn views(ana: &Device) -> Vec<String> {
 }
 
 #[test]
-fn names_and_teams_cannot_be_swapped_under_a_signature() {
+fn names_cannot_be_swapped_under_a_signature() {
     let (_folder, ana) = start_review(FRAMEWORK);
     for (name, level, note) in [("Ben", "1", NOTE), ("Cem", "5", "all is well")] {
         ana.ok(&["members", "add", name]);
         ana.ok(&["answer", "S2", level, "--for", name, "--via", "mail", "--note", note]);
     }
-    ana.ok(&["members", "team", "Ben", "IT"]);
     ana.ok(&["sign", "--yes"]);
     let signed = views(&ana);
-    assert!(signed[0].contains(NOTE) && signed[0].contains(", IT"), "{}", signed[0]);
+    assert!(signed[0].contains(NOTE), "{}", signed[0]);
 
-    ana.ok(&["members", "team", "Ben", "Sales"]);
     for [from, to] in [["Ben", "Other"], ["Cem", "Ben"], ["Other", "Cem"], ["me", "Eva"]] {
         ana.ok(&["members", "rename", from, to]);
     }

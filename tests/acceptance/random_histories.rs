@@ -9,7 +9,7 @@ use std::{fmt::Write as _, path::Path};
 use muster_model::intent::EditPlan;
 use muster_model::{
     answer::{Answer, AnswerValue},
-    control::op::{Role, Secrecy},
+    control::op::{RenameTarget, Role, Secrecy},
     edit::{Agreement, Decision, Edit},
     ids::{MemberId, NodeId, ReviewId},
     workspace::{ReviewState, Workspace},
@@ -92,8 +92,7 @@ impl NodeDevice {
 fn describe_shared_state(snapshot: &Workspace) -> String {
     let mut out = String::new();
     for it in snapshot.members.values() {
-        writeln!(out, "{} {:?} {:?} {}", it.name, it.role, it.team_name(), it.removed.is_some())
-            .unwrap();
+        writeln!(out, "{} {:?} {}", it.name, it.role, it.removed.is_some()).unwrap();
     }
     for it in snapshot.reviews.values() {
         let tier = it.result.as_ref().and_then(|it| it.tier.as_ref()).map(|it| &it.name);
@@ -148,7 +147,10 @@ async fn take_random_step(devices: &[NodeDevice], review: ReviewId, rng: &mut Se
         13 => (facilitator, Edit::CloseReview(review)),
         14 => (
             facilitator,
-            Edit::SetTeam { member: member_id, team: format!("team {}", rng.below(3)) },
+            Edit::Rename {
+                of: RenameTarget::Review(review),
+                to: format!("Review {}", rng.below(3)),
+            },
         ),
         15 => {
             let role = [Role::Observer, Role::Respondent, Role::Facilitator][rng.below(3)];
@@ -201,7 +203,7 @@ async fn play_history(team: &Path, seed: u64) -> Result<(), String> {
     let dimensions = framework.dimensions().iter().map(|it| it.id.clone());
     let assignments =
         dimensions.flat_map(|it| snapshot.members.keys().map(move |member| (*member, it.clone())));
-    let secrecy = [Secrecy::Open, Secrecy::Blind, Secrecy::Strict][rng.below(3)];
+    let secrecy = [Secrecy::Open, Secrecy::Blind][rng.below(2)];
     let (title, due, assignments) = ("2026 H2".to_owned(), None, assignments.collect());
     devices[0].edit(Edit::OpenReview { assessment, title, secrecy, due, assignments }).await;
     let review = devices[0].snapshot().current_review().unwrap().id;

@@ -73,7 +73,7 @@ fn closed_result(device: &Device) -> Value {
 fn a_closed_result_survives_the_concurrent_removal_of_a_respondent() {
     // Ana is the owner. Cleo, a facilitator, reveals, signs and closes the review, while Ana removes Ben or his device.
     for (removal, by_file) in [("remove", true), ("revoke-device", false)] {
-        let team = Team::new(&["--strict"]);
+        let team = Team::new(&["--blind"]);
         let Team { ana, ben, cleo, .. } = &team;
         ana.ok(&["members", "role", "Cleo", "facilitator"]);
         cleo.sync_with(ana);
@@ -81,7 +81,7 @@ fn a_closed_result_survives_the_concurrent_removal_of_a_respondent() {
         submit_answer(ben, "2");
         send_bundle(ben, cleo);
         cleo.ok(&["--offline", "review", "reveal", "--yes"]);
-        // Ben's device publishes its key.
+        // Cleo became a facilitator unknown to Ben, so his device has to publish its key.
         send_bundle(cleo, ben);
         send_bundle(ben, cleo);
         cleo.ok(&["--offline", "sign", "--yes"]);

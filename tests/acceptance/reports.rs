@@ -222,8 +222,6 @@ fn full_review() -> SampleReview {
     let settings = vec![Setting::Target { node: node_id("staffing.hiring-keeping"), target_level }];
     let assessment = snapshot.reviews[&sample.review].assessment;
     sample.edit(FOUNDER, Edit::Set { assessment, review: Some(sample.review), settings });
-    let team = "the quay crew".to_owned();
-    sample.edit(FOUNDER, Edit::SetTeam { member: second, team });
     sample.edit(FOUNDER, plan_edit(assessment, sample.review));
     sample.sync();
     // Members who can't edit actions can comment on them.
@@ -316,20 +314,18 @@ fn every_text_a_person_can_enter_is_in_the_record() {
 
 #[test]
 fn sealed_answers_are_in_no_report_before_the_reveal() {
-    for secrecy in [Secrecy::Blind, Secrecy::Strict] {
-        let mut sample = SampleReview::new(secrecy);
-        // Each member, and the note of the other one.
-        for (who, other) in [(FOUNDER, "walnut-biscuit"), (SECOND, "quince-marmalade")] {
-            for format in ReportFormat::ALL.into_iter().filter(|it| *it != ReportFormat::Pdf) {
-                let text = sample.report_text(who, format);
-                assert!(!text.contains(other), "{} of {who} contains {other}", format.name());
-                assert!(!text.contains("Early-Stage"), "{} contains a tier", format.name());
-            }
+    let mut sample = SampleReview::new(Secrecy::Blind);
+    // Each member, and the note of the other one.
+    for (who, other) in [(FOUNDER, "walnut-biscuit"), (SECOND, "quince-marmalade")] {
+        for format in ReportFormat::ALL.into_iter().filter(|it| *it != ReportFormat::Pdf) {
+            let text = sample.report_text(who, format);
+            assert!(!text.contains(other), "{} of {who} contains {other}", format.name());
+            assert!(!text.contains("Early-Stage"), "{} contains a tier", format.name());
         }
-        let mut sample = sample.revealed();
-        let text = sample.report_text(FOUNDER, ReportFormat::Xlsx);
-        assert!(secrecy == Secrecy::Strict || text.contains("walnut-biscuit"));
     }
+    let mut sample = sample.revealed();
+    let text = sample.report_text(FOUNDER, ReportFormat::Xlsx);
+    assert!(text.contains("walnut-biscuit"));
 }
 
 #[test]

@@ -1,5 +1,5 @@
 //! Results of a review: lists, reports and the X-ray agree, and their advice has the promised effect. Texts of invalid
-//! length are refused, and small teams have no result of their own.
+//! length are refused.
 
 use std::{collections::BTreeSet, fmt::Write as _, fs};
 
@@ -111,7 +111,6 @@ fn empty_and_overlong_texts_are_refused() {
         &["comment", "S2", ""],
         &["comment", "S2", &long_text],
         &["agree", "S2", "3", "--kind", "agreed", "--reason", &long_text],
-        &["members", "team", "me", &long_name],
     ];
     let mut output = String::new();
     for args in refused {
@@ -129,7 +128,6 @@ fn empty_and_overlong_texts_are_refused() {
         muster: A comment can't be empty, and can have at most 10000 characters.
         muster: A comment can't be empty, and can have at most 10000 characters.
         muster: The reason for an agreed answer can have at most 10000 characters.
-        muster: The name of a team can have at most 200 characters.
     "]]
     .assert_eq(&output);
     assert!(ana.ok(&["action", "list"]).contains("Budget"));
@@ -172,24 +170,6 @@ fn the_latest_two_reviews_are_compared_by_default() {
         .filter_map(|it| it["id"].as_str())
         .collect();
     assert_eq!(improved, ["staffing.capacity"]);
-}
-
-#[test]
-fn teams_that_answer_differently_have_a_perception_gap() {
-    let (temp_dir, ana) = answered_review();
-    ana.ok(&["members", "team", "Ana", "Harbour"]);
-    ana.ok(&["members", "team", "Jana", "Office"]);
-    let sheet = temp_dir.path().join("team.csv");
-    fs::write(&sheet, "question,level,dont_know\nS1,2,\nS2,2,\nS3,,yes\nS4,2,\n").unwrap();
-    // Case and surrounding spaces don't make another team.
-    let teams =
-        [("Ben", "harbour"), ("Cem", " HARBOUR "), ("Dora", "Harbour"), ("Emil", "Harbour")];
-    for (name, team) in teams {
-        ana.ok(&["members", "add", name, "--dimensions", "staffing"]);
-        ana.ok(&["answers", "import", sheet.to_str().unwrap(), "--for", name]);
-        ana.ok(&["members", "team", name, team]);
-    }
-    assert!(ana.ok(&["disagreement"]).contains("Perception gap: HARBOUR (n 5) and Office (n 1)"));
 }
 
 #[test]

@@ -135,7 +135,7 @@ fn answers_that_the_revoking_device_lacked_count_once_accepted() {
 
 #[test]
 fn concurrent_answers_on_an_old_and_a_new_laptop_are_shown_as_a_conflict() {
-    let team = Team::new(&["--strict"]);
+    let team = Team::new(&["--blind"]);
     let Team { ana, ben, .. } = &team;
     answer_all(ben, &[("S2", "3")]);
     ben.sync_with(ana);
@@ -145,8 +145,6 @@ fn concurrent_answers_on_an_old_and_a_new_laptop_are_shown_as_a_conflict() {
     answer_all(ben, &[("S1", "2")]);
     answer_all(&laptop, &[("S1", "4")]);
     ben.sync_with(ana);
-    let marked = ben.json(&["members", "list"])["marked_devices"][0]["device"].clone();
-    ben.ok(&["members", "approve", marked.as_str().unwrap(), "--yes"]);
     sync_twice(&[ben, &laptop], ana);
     ben.sync_with(ana);
     for device in [ben, &laptop] {
@@ -156,63 +154,52 @@ fn concurrent_answers_on_an_old_and_a_new_laptop_are_shown_as_a_conflict() {
     }
 }
 
-/// Reveals a review in which a member submitted answers on the device `old` and can't read them on `new`. Checks that
-/// they count once `old` syncs again, and that all devices report them as missing until then.
-///
-/// `other` is the device of another member, through which both sync.
-fn check_old_answers_count(old: &Device, new: &Device, other: &Device, revealer: &Device) {
+/// Lets Ben submit answers while Ana replaces her laptop and the recovery code, so that only his device can open them.
+/// Returns Ana's new device, which has received them through Cleo.
+fn submit_while_ana_moves(team: &Team) -> Device {
+    let Team { ana, ben, cleo, .. } = team;
+    answer_all(ben, &[("S1", "3"), ("S2", "3"), ("S3", "3")]);
+    ben.ok(&["--offline", "submit"]);
+    ben.sync_with(cleo);
+    let laptop = ana.laptop_id("Ana");
+    let phone = ana.add_phone();
+    phone.ok(&["--offline", "members", "revoke-device", &laptop, "--yes"]);
+    let code_file = ana.dir.with_file_name("recovery-code");
+    phone.ok(&["workspace", "new-recovery-code", "--recovery-out", code_file.to_str().unwrap()]);
+    cleo.ok(&["bundle", "import", &ana.export_bundle("phone.bundle")]);
+    sync_twice(&[cleo], &phone);
+    phone
+}
+
+#[test]
+fn answers_that_only_an_old_laptop_can_open_count_once_it_syncs() {
+    let team = Team::new(&["--blind"]);
+    let (ana, old) = (&submit_while_ana_moves(&team), &team.ben);
+    let ticket = ana.run_online(&["members", "reinvite", "Ben"]).trim().to_owned();
+    let new = &Device::new(old.dir.with_file_name("laptop"));
+    rejoin(ana, new, &ticket);
     assert!(new.ok(&["review", "status"]).contains("can only be read there"));
     answer_all(new, &[("S1", "5")]);
     new.ok(&["--offline", "submit"]);
-    new.sync_with(other);
-    let asked = revealer.run(&["--offline", "review", "reveal"]);
+    new.sync_with(ana);
+    let asked = ana.run(&["--offline", "review", "reveal"]);
     assert!(asked.code == 3 && asked.err.contains("only another device can open"), "{asked:?}");
-    revealer.ok(&["--offline", "review", "reveal", "--yes"]);
-    sync_twice(&[new], other);
-    for device in [new, other] {
+    ana.ok(&["--offline", "review", "reveal", "--yes"]);
+    sync_twice(&[new], ana);
+    for device in [new, ana] {
         assert!(device.ok(&["review", "status"]).contains("their device has to sync"));
         assert_eq!(device.json(&["result"])["sealed"], json!(true));
     }
     assert!(new.ok(&["review", "status"]).contains("the result is then final without them"));
-    let asked = revealer.run(&["--offline", "review", "close"]);
+    let asked = ana.run(&["--offline", "review", "close"]);
     assert!(asked.code == 3 && asked.err.contains("only another device can open"), "{asked:?}");
-    sync_twice(&[old, new], other);
-    for device in [old, new, other] {
+    old.sync_with(&team.cleo);
+    sync_twice(&[old, new], ana);
+    for device in [old, new, ana] {
         assert_eq!(counted_values(device), ["5", "3", "3"].map(Value::from));
         assert_eq!(device.json(&["result"])["sealed"], json!(false));
         assert!(!device.ok(&["review", "status"]).contains("too late"));
     }
-}
-
-#[test]
-fn answers_of_an_old_laptop_count_in_a_strict_review() {
-    let team = Team::new(&["--strict"]);
-    let Team { ana, ben, .. } = &team;
-    answer_all(ben, &[("S1", "3"), ("S2", "3"), ("S3", "3")]);
-    ben.ok(&["--offline", "submit"]);
-    ben.sync_with(ana);
-    let ticket = ana.run_online(&["members", "reinvite", "Ben"]).trim().to_owned();
-    let laptop = Device::new(ben.dir.with_file_name("laptop"));
-    rejoin(ana, &laptop, &ticket);
-    check_old_answers_count(ben, &laptop, ana, ana);
-}
-
-#[test]
-fn answers_of_an_owner_count_in_a_strict_review_after_a_restore() {
-    let team = Team::new(&["--strict"]);
-    let Team { ana, ben, .. } = &team;
-    let code_file = ana.dir.with_file_name("recovery-code");
-    ana.ok(&["workspace", "new-recovery-code", "--recovery-out", code_file.to_str().unwrap()]);
-    answer_all(ana, &[("S1", "3"), ("S2", "3"), ("S3", "3")]);
-    ana.ok(&["--offline", "submit"]);
-    ana.sync_with(ben);
-    let laptop = Device::new(ana.dir.with_file_name("laptop"));
-    let online = ben.serve();
-    let recover = [&LOOPBACK_ONLY[..], &["restore", &online.address, "--me", "Ana"]].concat();
-    let done = laptop.run_with_input(&std::fs::read_to_string(&code_file).unwrap(), &recover);
-    assert_eq!(done.code, 0, "{done:?}");
-    drop(online);
-    check_old_answers_count(ana, &laptop, ben, &laptop);
 }
 
 #[test]
@@ -248,13 +235,9 @@ fn a_member_removed_by_mistake_can_return_on_the_same_device() {
 
 #[test]
 fn the_reveal_names_members_whose_answers_were_lost_with_a_device() {
-    let team = Team::new(&["--strict"]);
-    let Team { ana, ben, cleo, .. } = &team;
-    for device in [ben, cleo] {
-        answer_all(device, &[("S1", "3")]);
-        device.ok(&["--offline", "submit"]);
-        device.sync_with(ana);
-    }
+    let team = Team::new(&["--blind"]);
+    let ana = submit_while_ana_moves(&team);
+    answer_all(&ana, &[("S1", "3")]);
     ana.ok(&["members", "revoke-device", &ana.laptop_id("Ben"), "--yes"]);
     for step in ["reveal", "close"] {
         let asked = ana.run(&["--offline", "review", step]);

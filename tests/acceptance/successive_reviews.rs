@@ -133,10 +133,10 @@ fn the_first_review_is_blind_and_later_ones_have_the_secrecy_of_the_last() {
     ana.ok(&["assessment", "create", "--framework", FRAMEWORK, "--title", "Security"]);
     for (args, secrecy) in [
         (&["1"][..], "blind"),
-        (&["2", "--strict"], "strict"),
-        (&["3"], "strict"),
-        (&["4", "--open"], "open"),
-        (&["5"], "open"),
+        (&["2", "--open"], "open"),
+        (&["3"], "open"),
+        (&["4", "--blind"], "blind"),
+        (&["5"], "blind"),
     ] {
         assert_eq!(ana.json(&[&["review", "open"], args].concat())["secrecy"], secrecy, "{args:?}");
     }

@@ -1,4 +1,4 @@
-//! Targets, gaps, facts and teams by command line, also on several devices.
+//! Targets, gaps and facts by command line, also on several devices.
 //!
 //! A *fact* is a number that a framework's rules use but no question asks for, such as days lost. In the JSON of
 //! `gaps`, a *gate* is the next rung of a ladder, with the questions that still fall short of it.
@@ -57,7 +57,7 @@ fn gaps_list_the_questions_of_the_next_rung_only() {
     assert!(refused.err.contains("MIL0, MIL1, MIL2, MIL3"), "{}", refused.err);
 }
 
-/// Framework with a fact in a rule. Each team counts as one respondent.
+/// Framework with a fact in a rule.
 const FACTS_PACK: &str = r#"
 muster_pack: 1
 id: counts
@@ -70,7 +70,7 @@ scales:
       - {id: low, label: {en: Low}, value: "1"}
       - {id: mid, label: {en: Middle}, value: "2"}
       - {id: high, label: {en: High}, value: "3"}
-respondents: {combine: median, by: team}
+respondents: {combine: median}
 measures:
   - {id: part, at: dimension, of: items, op: mean, blank: skip, na: exclude}
   - {id: whole, at: root, of: part, op: mean, blank: skip, na: exclude}
@@ -101,7 +101,7 @@ fn the_report_names_the_way_of_combining_answers_only_if_that_explains_the_ratin
     ] {
         let temp_dir = tempfile::tempdir().unwrap();
         let pack = temp_dir.path().join("counts.yaml");
-        std::fs::write(&pack, FACTS_PACK.replace("combine: median, by: team", rules)).unwrap();
+        std::fs::write(&pack, FACTS_PACK.replace("combine: median", rules)).unwrap();
         let ana = Device::new(temp_dir.path().join("ana"));
         ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
         ana.ok(&["assessment", "create", "--framework", pack.to_str().unwrap(), "--title", "A"]);
@@ -117,7 +117,7 @@ fn the_report_names_the_way_of_combining_answers_only_if_that_explains_the_ratin
 }
 
 #[test]
-fn facts_and_teams_change_the_result_on_every_device() {
+fn facts_change_the_result_on_every_device() {
     let temp_dir = tempfile::tempdir().unwrap();
     let pack = temp_dir.path().join("counts.yaml");
     std::fs::write(&pack, FACTS_PACK).unwrap();
@@ -136,11 +136,7 @@ fn facts_and_teams_change_the_result_on_every_device() {
     ana.ok(&["answer", "q", "high"]);
     ben.ok(&["answer", "q", "low"]);
     // Ben lacks the role for it, and the message names the members who have it.
-    for args in [
-        &["assessment", "set", "--fact", "days_lost=0"][..],
-        &["target", "part", "high"],
-        &["members", "team", "me", "IT"],
-    ] {
+    for args in [&["assessment", "set", "--fact", "days_lost=0"][..], &["target", "part", "high"]] {
         let refused = ben.run(&[&["--offline"], args].concat());
         assert_eq!(refused.code, 1, "{refused:?}");
         assert!(refused.err.contains("facilitator"), "{}", refused.err);
@@ -150,20 +146,13 @@ fn facts_and_teams_change_the_result_on_every_device() {
     assert_eq!(tier(&ana), Value::Null, "the fact is missing");
     ana.ok(&["assessment", "set", "--fact", "days_lost=2.5"]);
     assert_eq!(tier(&ana), json!("Calm"));
-    let before_teams = ana.json(&["result"])["fingerprint"].clone();
-    for who in ["Ana", "Ben"] {
-        ana.ok(&["members", "team", who, "IT"]);
-    }
     ana.ok(&["target", "part", "high"]);
     ben.sync_to(&online);
     let texts = [&ana, &ben].map(|it| it.ok(&["result", "--json"]));
     assert_eq!(texts[0], texts[1], "both are shown the same result");
-    assert_ne!(ana.json(&["result"])["fingerprint"], before_teams);
     for args in [&["target", "list"][..], &["gaps"], &["assessment", "show"], &["findings"]] {
         assert_eq!(ana.run(args), ben.run(args), "{args:?}");
     }
-    let members = ben.json(&["members", "list"]);
-    assert!(members["members"].as_array().unwrap().iter().all(|it| it["team"] == "IT"));
     let wrong = ana.run(&["assessment", "set", "--fact", "hours=1"]);
     assert!(wrong.err.contains("days_lost"), "{}", wrong.err);
 }
@@ -176,8 +165,6 @@ fn conflicting_settings_of_two_facilitators_are_shown_to_both() {
     ben.sync_with(ana);
     ana.ok(&["--offline", "target", "staffing", "4"]);
     ben.ok(&["--offline", "target", "staffing", "strategic"]);
-    ana.ok(&["--offline", "members", "team", "Cleo", "Plant"]);
-    ben.ok(&["--offline", "members", "team", "Cleo", "Office"]);
     ben.sync_with(ana);
     ana.sync_with(ben);
     let lists = [ana, ben].map(|it| it.ok(&["target", "list", "--json"]));
@@ -186,16 +173,12 @@ fn conflicting_settings_of_two_facilitators_are_shown_to_both() {
     assert_eq!(list["targets"][0]["conflicting_values"].as_array().unwrap().len(), 1, "{list}");
     let fingerprints = [ana, ben].map(|it| it.json(&["result"])["fingerprint"].clone());
     assert_eq!(fingerprints[0], fingerprints[1]);
-    let output = ana.ok(&["members", "list"]);
-    assert!(output.contains("Plant") && output.contains("Office"), "{output}");
     // Setting a value again resolves the conflict for both.
     ana.ok(&["--offline", "target", "staffing", "5"]);
-    ana.ok(&["--offline", "members", "team", "Cleo", "Plant"]);
     ben.sync_with(ana);
     let list = ben.json(&["target", "list"]);
     assert_eq!(list["targets"][0]["target"], json!({"option": "level5"}));
     assert_eq!(list["targets"][0]["conflicting_values"], json!([]));
-    assert!(!ben.ok(&["members", "list"]).contains("Office"));
 }
 
 #[test]

@@ -440,7 +440,7 @@ fn no_deliverable_says_who_answered_what(
     };
     let came_or_went = people(now).symmetric_difference(&people(before)).count();
     let stated = stated_causes(now);
-    assert!(came_or_went >= 3 || !stated.contains(&Cause::People), "law 8: one person's leaning");
+    assert!(came_or_went >= 3 || !stated.contains(&Cause::People), "law 8: one person's answers");
     if (1..3).contains(&came_or_went) {
         assert!(
             now.brief.moved.iter().all(|it| !it.causes.contains("Other")),

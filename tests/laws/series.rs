@@ -192,11 +192,11 @@ impl Series {
         self.rng.below(self.ledger.levels(question).len())
     }
 
-    /// Lets `person` answer, with a leaning of their own. Some answer only a part.
+    /// Lets `person` answer, with a bias of their own. Some answer only a part.
     fn draw_answers(&mut self, person: MemberId) {
-        let (leaning, tenths) = (self.rng.below(3), [10, 10, 10, 8, 4, 1][self.rng.below(6)]);
+        let (bias, tenths) = (self.rng.below(3), [10, 10, 10, 8, 4, 1][self.rng.below(6)]);
         for (nth, id) in self.ledger.answers.clone().into_keys().enumerate() {
-            let height = (self.maturity + leaning + self.rng.below(3)).saturating_sub(2).min(4);
+            let height = (self.maturity + bias + self.rng.below(3)).saturating_sub(2).min(4);
             let level = (height * (self.ledger.levels(&id).len() - 1)).div_ceil(4);
             let said = if self.rng.once_in(60) { Said::DontKnow } else { Said::Level(level) };
             if nth == 0 || self.rng.below(10) < tenths {

@@ -10,10 +10,7 @@ use egui_kittest::{
 use muster_model::{
     control::op::Secrecy,
     time::Timestamp,
-    workspace::{
-        ReviewState,
-        fixed_names::{FixedNames, FixedPerson},
-    },
+    workspace::{ReviewState, fixed_names::FixedNames},
 };
 use muster_view::text::screen::Screen;
 use muster_window::app::App;
@@ -90,7 +87,7 @@ fn closing_asks_about_a_clock_that_is_behind_the_records() {
 #[test]
 fn pages_of_a_closed_review_have_its_names_and_an_unfolded_row_has_the_current_one() {
     let mut test_review = TestReview::begin(Secrecy::Open, ReviewState::Closed);
-    let fixed = FixedPerson { name: "Jonas Earlier".to_owned(), team: None };
+    let fixed = "Jonas Earlier".to_owned();
     let people = BTreeMap::from([(person(&test_review.workspace, JONAS), fixed)]);
     test_review.review.fixed_names =
         Some(Arc::new(FixedNames { people, titles: Default::default() }));

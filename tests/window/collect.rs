@@ -184,15 +184,6 @@ fn the_reveal_names_who_gave_two_answers_without_showing_them() {
 }
 
 #[test]
-fn a_strict_review_says_that_only_what_is_submitted_counts() {
-    let test_review = TestReview::begin(Secrecy::Strict, ReviewState::Open);
-    let (mut window, _) =
-        open_page(with_submissions(answer_everything(test_review), &[MARA]).node_state());
-    press(&mut window, "End collecting");
-    assert!(shows_text(&window, "don’t count unless they send them first"));
-}
-
-#[test]
 fn a_respondent_can_neither_add_people_nor_end_collecting() {
     let (window, _) = open_page(as_role(blind(), Role::Respondent).node_state());
     for control in ["End collecting", "Add people", "Remind: Li Na", "Questions of Li Na"] {

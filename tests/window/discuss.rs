@@ -12,7 +12,6 @@ use muster_model::{
     control::op::{Role, Secrecy},
     edit::{Agreement, Decision},
     ids::EditId,
-    leaning::find_leanings,
     scoring::Firmness,
     workspace::{
         QuestionHistory, Review, ReviewState,
@@ -400,7 +399,7 @@ fn the_full_screen_shows_one_question_alone() {
 }
 
 #[test]
-fn one_of_several_who_answer_alike_is_not_singled_out() {
+fn a_person_who_decides_the_tier_is_not_named() {
     let (framework, mut split) = (framework(), revealed().answer_all(3));
     for question in framework.questions().into_iter().filter(|it| it.scale.is_some()) {
         for position in [MARA, JONAS] {
@@ -413,7 +412,7 @@ fn one_of_several_who_answer_alike_is_not_singled_out() {
     let mut review = Review::clone(workspace.current_review().unwrap());
     review.firmness = Firmness::new(&framework, review.inputs.as_deref().unwrap()).into();
     assert_eq!(
-        describe_influence(&review, &framework, &|_| "A colleague".to_owned()),
+        describe_influence(&review),
         "Without the answers of one person the tier would be Strategic."
     );
 }
@@ -424,25 +423,6 @@ fn the_form_of_a_check_opens_ready_for_typing() {
     press(&mut window, "Record a check");
     window.run_steps(2);
     assert!(shows(&window, "Save the check") && window.ctx.text_edit_focused());
-}
-
-#[test]
-fn a_person_who_matches_most_colleagues_has_no_leaning() {
-    let framework = framework();
-    for outlier in [1, 3] {
-        let mut test =
-            revealed().answer(LI_NA, QUESTION, level(2)).answer(PRIYA, QUESTION, level(2));
-        for question in framework.questions().into_iter().filter(|it| it.scale.is_some()) {
-            let id = question.id.as_str();
-            test = test.answer(MARA, id, level(outlier)).answer(JONAS, id, level(2));
-        }
-        let (window, _fake_node) = open_page(test);
-        let app = window.state();
-        let workspace = app.state().workspace(app.node_state()).unwrap();
-        let inputs = workspace.current_review().unwrap().inputs.as_deref().unwrap();
-        let named: Vec<_> = find_leanings(&framework, inputs).into_keys().collect();
-        assert_eq!(named, [person(workspace, MARA)]);
-    }
 }
 
 #[test]

@@ -335,7 +335,6 @@ fn members(number: u8, people: &[&str]) -> BTreeMap<MemberId, Member> {
                 joined: NOW,
                 demoted: None,
                 seniority: position,
-                teams: Vec::new(),
                 removed: None,
                 is_erased: false,
             };
@@ -446,7 +445,6 @@ pub(super) fn open_review(
         lanes: lanes.collect(),
         late_submissions: BTreeSet::new(),
         corrections: Vec::new(),
-        opened_early: BTreeSet::new(),
         withheld: None,
         withdrawn_on: BTreeSet::new(),
         is_private: false,

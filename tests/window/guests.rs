@@ -111,13 +111,6 @@ fn answers_of_a_guest_are_recorded_by_keyboard_and_marked_as_theirs() {
 }
 
 #[test]
-fn a_strict_review_offers_no_guests() {
-    let (mut window, _) = open(with_guest(Secrecy::Strict).node_state());
-    open_workspace_on(&mut window, Screen::Collect);
-    assert!(shows(&window, "Doesn't answer") && !shows(&window, "Interview: Jonas Weber"));
-}
-
-#[test]
 fn mail_drafts_are_written_for_all_who_have_not_answered_and_a_reply_is_recognised() {
     let data_folder = tempfile::tempdir().unwrap();
     let folder =

@@ -262,12 +262,12 @@ fn two_versions_of_one_framework_have_different_labels() {
 
 #[test]
 fn enter_starts_the_next_review_like_the_last_one_with_an_unused_title() {
-    let (mut window, fake_node) = open_after_closed_review(Secrecy::Strict);
+    let (mut window, fake_node) = open_after_closed_review(Secrecy::Open);
     assert!(shows(&window, "The same as in “2026 H2”"));
     press_key(&mut window, Key::Enter);
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 1, "{requested:?}");
-    assert!(requested[0].contains("title: \"2026 Q4\", secrecy: Strict, due: None"));
+    assert!(requested[0].contains("title: \"2026 Q4\", secrecy: Open, due: None"));
     assert_eq!(requested[0].matches("Name(\"leadership\")").count(), PEOPLE.len());
     assert_eq!(requested[0].matches("Name(\"staffing\")").count(), PEOPLE.len());
 }

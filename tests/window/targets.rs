@@ -1,5 +1,4 @@
-//! Tests of the targets on Plan: targets, gaps, baselines and facts. The teams on People are tested here too, because
-//! a framework can count them.
+//! Tests of the targets on Plan: targets, gaps, baselines and facts.
 
 use std::sync::Arc;
 
@@ -11,11 +10,10 @@ use muster_model::{
     control::op::{Role, Secrecy},
     edit::Edit,
     framework::{Framework, shipped_framework},
-    ids::EnvelopeId,
     setting::{ReviewSettings, TargetLevel},
-    workspace::{Review, ReviewState, TeamMembership},
+    workspace::{Review, ReviewState},
 };
-use muster_sync::node::{command::NetworkMode, state::NodeState};
+use muster_sync::node::state::NodeState;
 use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
@@ -24,10 +22,10 @@ use muster_window::{
 
 use super::{
     DEFAULT_SIZE, SMALL_SIZES, assert_fits, commit_unchecked,
-    fake_node::{self, FakeNode, NO_REQUESTS, NOW, set_own_role},
-    go_to, happens, open, open_new_workspace, open_sized, open_workspace_on, press, press_anywhere,
+    fake_node::{FakeNode, NO_REQUESTS, set_own_role},
+    go_to, happens, open_new_workspace, open_sized, open_workspace_on, press, press_anywhere,
     shows, shows_text,
-    test_review::{JONAS, PEOPLE, TestReview, framework, node_id, person},
+    test_review::{JONAS, TestReview, framework, node_id},
     type_into, wait_until,
 };
 
@@ -150,32 +148,6 @@ fn the_page_fits_a_small_window() {
         press_anywhere(&mut window, "Target per question: Leadership");
         assert_fits(&window);
     }
-}
-
-#[test]
-fn teams_of_members_are_entered_on_people() {
-    let mut workspace = fake_node::workspace(1, "Northwind", &PEOPLE);
-    let jonas = person(&workspace, JONAS);
-    let membership = |name: &str| TeamMembership {
-        name: name.to_owned(),
-        by: jonas,
-        at: NOW,
-        op: EnvelopeId::from_bytes([4; 32]),
-    };
-    workspace.members.get_mut(&jonas).unwrap().teams = vec![membership("IT"), membership("Plant")];
-    let (mut window, fake_node) = open(fake_node::node_state(vec![(workspace, NetworkMode::Off)]));
-    open_workspace_on(&mut window, Screen::Collect);
-    press(&mut window, "Show more about Li Na");
-    press(&mut window, "Show more about Jonas Weber");
-    let conflicts =
-        "Conflicting values: Plant by Jonas Weber. Save the team again to resolve this.";
-    assert!(shows(&window, conflicts));
-    press_anywhere(&mut window, "Save the team of Jonas Weber");
-    type_into(&mut window, "Team of Li Na", "Office");
-    press(&mut window, "Save the team of Li Na");
-    let requested = fake_node.requested();
-    assert!(requested[0].contains("team: \"IT\""), "{requested:?}");
-    assert!(requested[1].contains("team: \"Office\""), "{requested:?}");
 }
 
 /// Returns a framework whose second tier also depends on a fact, a number that a facilitator enters.

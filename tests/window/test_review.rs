@@ -204,12 +204,10 @@ impl TestReview {
         }
         let role_name = |it: &Member| muster_view::text::labels::role(it.role).to_lowercase();
         let roles = self.workspace.members.values().map(|it| (it.id, role_name(it))).collect();
-        let team = |it: &Member| Some((it.id, it.teams.first()?.name.clone()));
-        let teams = self.workspace.members.values().filter_map(team).collect();
         let settings = &self.review.settings;
         let targets = self.framework.question_targets(&settings.targets());
         let baselines = settings.baselines();
-        let inputs = ScoringInputs { roles, teams, targets, baselines, ..inputs };
+        let inputs = ScoringInputs { roles, targets, baselines, ..inputs };
         self.review.result = Some(Arc::new(scoring::score_review(&self.framework, &inputs)));
         self.review.disagreements =
             disagreement::find_disagreements(&self.framework, &inputs).into();

@@ -43,9 +43,7 @@ fn describe_result(synced: &SyncedWorkspace, review: &Review) -> Option<String> 
     let is_example = muster_demo::is_example(&synced.workspace.name);
     let note = delivery::describe_unsent_result(synced, review).filter(|_| !is_example)?;
     let stem = match ResultPart::of(&synced.workspace, review)? {
-        ResultPart::Reveal => "collecting-ended",
         ResultPart::Result => "result",
-        ResultPart::Key => "opened-answers",
         ResultPart::Signature => "signature",
     };
     Some(with_command(&synced.workspace, &note, stem))

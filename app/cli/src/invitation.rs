@@ -372,7 +372,7 @@ async fn revoke_invitation(
 
 /// Join an organisation with an invitation
 ///
-/// With --folder or --by-file you can answer an open review at once, unless it is strict. No other device has to be on.
+/// With --folder or --by-file you can answer an open review at once. No other device has to be on.
 ///
 /// Members can't see you before you join. --look shows what the invitation is for, without joining.
 #[derive(Debug, clap::Args)]

@@ -145,7 +145,6 @@ outputs! {
     InvitationRenewed: "members renew-invite";
     DeviceRevoked<'_>: "members revoke-device";
     RoleSet: "members role";
-    TeamSet<'_>: "members team";
     JobTitleSet<'_>: "members title";
     ProxySetting: "network";
     NetworkSetting<'_>: "network";

@@ -217,7 +217,7 @@ fn for_guests(context: &ReviewContext, last: &LastStep) -> Option<NextStep> {
 
 /// Returns the step that asks a guest after the end of collecting.
 fn for_late_guest(context: &ReviewContext, last: &LastStep) -> Option<NextStep> {
-    context.workspace().may(Permission::AskGuests(context.review.id)).ok()?;
+    context.workspace().may(Permission::Ask(context.review.id)).ok()?;
     if *last == LastStep::AddedGuest && !context.review.assignments.is_empty() {
         let effect = "gives them questions although collecting has ended; `muster ask NAME` then writes the mail";
         return Some(step("assign NAME all", effect));

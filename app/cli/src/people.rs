@@ -10,7 +10,7 @@ use muster_model::{
     control::op::WorkDecision,
     edit::Contact,
     ids::{MemberId, NodeId},
-    intent::{AddGuests, Assign, DecideRequest, RemoveMember, SetTeam},
+    intent::{AddGuests, Assign, DecideRequest, RemoveMember},
     jobs::Job,
     names::is_same_name,
     rights::Permission,
@@ -20,7 +20,7 @@ use muster_sync::{node::state::SyncedWorkspace, ticket};
 use muster_system::local_time;
 use muster_view::{
     review::assignment,
-    text::{explain, folder, i18n::tr, labels, marked_devices, members, remarks},
+    text::{explain, folder, labels, marked_devices, members, remarks},
     use_case::add_people::AddPeople,
 };
 
@@ -42,7 +42,7 @@ pub(super) enum MembersCommand {
     /// Add a guest: a person who doesn't use Muster, and whose answers you record
     ///
     /// Record them with `muster answer QUESTION LEVEL --for NAME`. A guest counts like any other member; the
-    /// disagreement map and the record say how each answer came. Strict reviews have no guests. A guest who was removed
+    /// disagreement map and the record say how each answer came. A guest who was removed
     /// comes back with their answers.
     Add {
         /// Name of the guest
@@ -91,17 +91,6 @@ pub(super) enum MembersCommand {
         /// New name
         #[arg(value_name = "NAME")]
         name: String,
-    },
-    /// Set the team of a member; some frameworks count each team as one respondent
-    Team {
-        /// Member: a name, or the beginning of a name or id
-        who: String,
-        /// Name of the team
-        #[arg(required_unless_present = "clear", conflicts_with = "clear")]
-        team: Option<String>,
-        /// Remove them from their team
-        #[arg(long)]
-        clear: bool,
     },
     /// Set the job title that reports show beside a member's name
     Title {
@@ -163,7 +152,7 @@ pub(super) enum MembersCommand {
     /// Approve a device that another member admitted for you, or that presented a replaced recovery code
     ///
     /// An owner can admit a device for any member, and could keep it. Until you approve such a device on an earlier one
-    /// of yours, the record says who admitted it, and it can't read your answers in strict reviews.
+    /// of yours, the record says who admitted it.
     Approve {
         /// Its name, or the beginning of its id
         device: String,
@@ -231,8 +220,7 @@ impl MembersCommand {
             | Self::Role { .. }
             | Self::Rename { .. }
             | Self::RenameDevice { .. }
-            | Self::Title { .. }
-            | Self::Team { .. } => false,
+            | Self::Title { .. } => false,
         }
     }
 
@@ -270,9 +258,6 @@ impl MembersCommand {
             }
             Self::Title { who, title } => {
                 super::findings::set_job_title(session, &who, title, out).await
-            }
-            Self::Team { who, team, .. } => {
-                set_team(session, &who, team.unwrap_or_default(), out).await
             }
             Self::Remove { who, with_answers, yes } => {
                 let intent = if with_answers {
@@ -335,7 +320,7 @@ async fn add_guest(
         .await?;
     out.describe(&outcome)?;
     if let (Ok(context), Some(guest)) = (session.context(), outcome.facts.member)
-        && context.workspace().may(Permission::AskGuests(context.review.id)).is_ok()
+        && context.workspace().may(Permission::Ask(context.review.id)).is_ok()
     {
         out.note(format!(
             "{}. `muster assign` changes that.",
@@ -362,44 +347,12 @@ fn describe_questions(context: &ReviewContext, member: MemberId) -> String {
     format!("{} ({workload})", assignment::describe(&context.framework, &nodes))
 }
 
-async fn set_team(
-    session: &CliSession,
-    who: &str,
-    team: String,
-    out: &mut CliOutput,
-) -> Result<(), Failure> {
-    let synced = session.synced_workspace()?;
-    synced.workspace.may(Permission::SetTeam)?;
-    let member = find::member(&synced.workspace, who)?;
-    let intent = SetTeam { member: member.id, team };
-    session.commit(&synced.workspace, &intent, UserConsent::Missing).await?;
-    let (id, team) = (member.id, intent.team.trim());
-    out.line(if team.is_empty() {
-        format!("{} is in no team any more", member.name)
-    } else {
-        format!("{} is in the team “{team}”", member.name)
-    })?;
-    if !synced.workspace.frameworks.values().any(|it| it.counts_teams()) {
-        out.line(tr!("people-teams-no-count"))?;
-    }
-    out.json(json::TeamSet { member: id, team: (!team.is_empty()).then_some(team) })
-}
-
-fn teams_json(member: &Member) -> json::MemberTeams<'_> {
-    let rivals = member.conflicting_teams().map(|it| json::RivalTeam { team: &it.name, by: it.by });
-    json::MemberTeams { team: member.team_name(), conflicting_teams: rivals.collect() }
-}
-
 fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Failure> {
     invitation::require_admission(synced)?;
     let workspace = &synced.workspace;
     let mut all: Vec<_> = workspace.members.values().collect();
     all.sort_by_key(|it| it.seniority);
-    let has_teams = all.iter().any(|it| it.team_name().is_some());
-    let mut header: Vec<String> =
-        ["name", "id", "role", "devices", "seen"].map(str::to_owned).into();
-    header.extend(has_teams.then(|| "team".to_owned()));
-    let mut rows = vec![header];
+    let mut rows = vec![["name", "id", "role", "devices", "seen"].map(str::to_owned).to_vec()];
     let mut json = Vec::new();
     for member in all {
         let peers = || members::peers(&synced.sync, member);
@@ -414,15 +367,13 @@ fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Fai
         };
         let mut devices: Vec<&str> = member.own_devices().map(|it| it.name.as_str()).collect();
         devices.extend(member.guest.then_some("guest"));
-        let mut row = vec![
+        rows.push(vec![
             member.name.clone(),
             member.id.short(),
             labels::role_within(member.role).to_owned(),
             devices.join(", "),
             presence,
-        ];
-        row.extend(has_teams.then(|| describe_team(workspace, member)));
-        rows.push(row);
+        ]);
         let devices =
             member.devices.iter().map(|it| json::MemberDevice { id: it.device, name: &it.name });
         json.push(json::ListedMember {
@@ -437,7 +388,6 @@ fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Fai
             has_everything,
             has_current_key: member.removed.is_none() && peers().all(|it| it.has_current_key),
             removed: member.removed.map(|it| json::Removal { at: it.at, by: it.by }),
-            teams: (!member.teams.is_empty()).then(|| teams_json(member)),
         });
     }
     out.table(&rows)?;
@@ -544,17 +494,6 @@ pub(super) fn warn_of_namesakes(workspace: &Workspace) -> Vec<String> {
         warnings.push(format!("{sentence}. Tell them apart: `muster members rename {id} NAME`"));
     }
     warnings
-}
-
-/// Returns the team of a member, followed by any other teams that were set for them concurrently.
-fn describe_team(workspace: &Workspace, member: &Member) -> String {
-    let mut text = member.team_name().unwrap_or("-").to_owned();
-    for it in member.conflicting_teams() {
-        let name = if it.name.is_empty() { "none" } else { &it.name };
-        text =
-            format!("{text}; at the same time {name} by {}", labels::member_name(workspace, it.by));
-    }
-    text
 }
 
 /// Assign dimensions or questions to a member

@@ -224,9 +224,6 @@ pub(super) struct SecrecyArguments {
     /// Respondents can't see each other's answers until collecting ends. Facilitators and owners can
     #[arg(long)]
     blind: bool,
-    /// No member, not even a facilitator or owner, can see other people's answers until collecting ends
-    #[arg(long)]
-    strict: bool,
     /// All members see answers as they come
     #[arg(long = "open")]
     not_blind: bool,
@@ -234,14 +231,13 @@ pub(super) struct SecrecyArguments {
 
 impl SecrecyArguments {
     /// Returns `suggested` with the secrecy that the arguments name, if they name one.
-    pub(super) fn apply(&self, workspace: &Workspace, suggested: OpenReview) -> OpenReview {
-        let secrecy = match (self.blind, self.strict, self.not_blind) {
-            (true, _, _) => Secrecy::Blind,
-            (_, true, _) => Secrecy::Strict,
-            (_, _, true) => Secrecy::Open,
-            (false, false, false) => return suggested,
+    pub(super) fn apply(&self, suggested: OpenReview) -> OpenReview {
+        let secrecy = match (self.blind, self.not_blind) {
+            (true, _) => Secrecy::Blind,
+            (_, true) => Secrecy::Open,
+            (false, false) => suggested.secrecy,
         };
-        suggested.with_secrecy(workspace, secrecy)
+        OpenReview { secrecy, ..suggested }
     }
 }
 
@@ -345,7 +341,7 @@ impl OpenCommand {
         if let Some(like) = &like {
             open = open.like(workspace, like);
         }
-        open = self.secrecy.apply(workspace, open);
+        open = self.secrecy.apply(open);
         (open.title, open.due, open.date) = (self.title.unwrap_or(open.title), self.due, self.date);
         let mut last = like.as_deref().or_else(|| assessment.last_review(workspace));
         if !self.assign.is_empty() {
@@ -418,8 +414,7 @@ fn print_status(
         labels::review_state(review.state),
         match review.secrecy {
             Secrecy::Open => String::new(),
-            Secrecy::Blind | Secrecy::Strict =>
-                format!(", {}", labels::secrecy_within(review.secrecy)),
+            Secrecy::Blind => format!(", {}", labels::secrecy_within(review.secrecy)),
         }
     ))?;
     if review.state == ReviewState::Open {

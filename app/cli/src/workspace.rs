@@ -15,7 +15,7 @@ use muster_sync::{
 };
 use muster_system::{desktop, keychain};
 use muster_view::{
-    text::{delivery, explain, i18n::tr, labels, network_mode, safety::check_code_file, versions},
+    text::{explain, i18n::tr, labels, network_mode, safety::check_code_file, versions},
     use_case::continue_workspace::ContinueWorkspace,
 };
 
@@ -431,13 +431,7 @@ pub(super) fn sync_status(synced: &SyncedWorkspace) -> String {
     let sync = &synced.sync;
     let all = sync.peers.len();
     let up_to_date = sync.peers.values().filter(|it| it.has_everything).count();
-    let others = (all > 0).then(|| {
-        if up_to_date > 0 && delivery::has_answers_sealed_for_others(&synced.workspace) {
-            delivery::describe_sealed_copies(up_to_date, all)
-        } else {
-            format!("{up_to_date} of {all} other devices have everything")
-        }
-    });
+    let others = (all > 0).then(|| format!("{up_to_date} of {all} other devices have everything"));
     let waiting = labels::count(sync.only_here, "change", "changes");
     let waiting = (sync.only_here > 0).then(|| format!("{waiting} only here"));
     let problem = super::network::describe_problem(sync);

@@ -307,10 +307,10 @@ impl UseCase for Ask {
 
     fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
         let seen = context.seen()?;
-        seen.may(match self.target {
-            _ if self.purpose == AskPurpose::Thanks => Permission::ImportReplies,
-            AskTarget::Outbox(_) | AskTarget::Mails(_) => Permission::Ask(self.review.id),
-            AskTarget::Sheets(_) => Permission::AskGuests(self.review.id),
+        seen.may(if self.purpose == AskPurpose::Thanks {
+            Permission::ImportReplies
+        } else {
+            Permission::Ask(self.review.id)
         })?;
         if self.purpose == AskPurpose::Thanks {
             people_to_thank(seen, &self.review)?;

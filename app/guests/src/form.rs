@@ -246,7 +246,7 @@ impl UseCase for WriteForm {
     type Facts = RequestsWritten;
 
     fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
-        context.seen()?.may(Permission::AskGuests(self.review.id))?;
+        context.seen()?.may(Permission::Ask(self.review.id))?;
         let (given, allowed) = (self.path.extension().unwrap_or_default(), extensions(self.tool));
         if !allowed.iter().any(|it| given.eq_ignore_ascii_case(it)) {
             return Err(Advice::new(tr!("ask-form-extension", extension = allowed[0]), "").into());

@@ -143,7 +143,7 @@ pub(super) struct ReviewFacts {
     pub(super) fingerprint: String,
     /// Hash behind the fingerprint; empty in the same cases.
     pub(super) inputs_hash: String,
-    /// Whether this is a blind or strict review that is not revealed. The record then contains only its author's answers.
+    /// Whether this is a blind review that is not revealed. The record then contains only its author's answers.
     pub(super) hides_answers: bool,
     /// Whether the device that made the report can't decrypt some of the answers that count.
     pub(super) sealed: bool,
@@ -247,8 +247,6 @@ fn secrecy_text(review: &Review) -> &'static str {
     match review.secrecy {
         Secrecy::Open => tr!("reports-secrecy-open"),
         Secrecy::Blind => tr!("reports-secrecy-blind"),
-        Secrecy::Strict if review.opened_early.is_empty() => tr!("reports-secrecy-strict"),
-        Secrecy::Strict => tr!("reports-secrecy-strict-broken"),
     }
 }
 

@@ -11,10 +11,7 @@ mod sign_off;
 use std::sync::Arc;
 
 use muster_model::{scoring::ReviewOutcome, time::Date, workspace::LaneView};
-use muster_view::{
-    review::brief,
-    text::{i18n::tr, labels, late::DecisionFormatter, promise, remarks, result_json},
-};
+use muster_view::text::{i18n::tr, labels, late::DecisionFormatter, promise, remarks, result_json};
 use serde::{Serialize, Serializer};
 
 pub(super) use self::{
@@ -45,8 +42,6 @@ pub(super) struct RecordFacts {
     /// The result; `None` while there is none or it may not be shown yet.
     #[serde(serialize_with = "serialize_result")]
     pub(super) result: Option<Arc<ReviewOutcome>>,
-    /// People who answer higher or lower than the others throughout, a sentence each.
-    pub(super) leanings: Vec<String>,
     pub(super) people: Vec<PersonFacts>,
     pub(super) invitations: Vec<InvitationFacts>,
     pub(super) settings: SettingFacts,
@@ -90,7 +85,6 @@ impl RecordFacts {
         let ReportSource { review, framework, .. } = source;
         let report = ReportFacts::new(source);
         let result = review.result.clone();
-        let inputs = review.inputs.as_deref().filter(|_| result.is_some());
         let name = |it| source.name_of(it);
         let formatter = DecisionFormatter { framework, name: &name };
         let plan_day = source.workspace.latest_plan(review).day;
@@ -100,9 +94,6 @@ impl RecordFacts {
             review: recorded_review(source, &report.review),
             report,
             result,
-            leanings: inputs
-                .map(|it| brief::describe_leanings(framework, it, &name))
-                .unwrap_or_default(),
             people: people::gather_people(source),
             invitations: people::gather_invitations(source),
             settings: settings::gather_settings(source),

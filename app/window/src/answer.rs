@@ -84,7 +84,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>) {
         let sentence = tr!("answer-on-their-way");
         return draw_empty_page(ui, cx, sentence);
     };
-    let guests = workspace.guests_in(review);
+    let guests = workspace.recordable_guests();
     let guest = cx.drafts.guest.filter(|it| guests.iter().any(|guest| guest.id == *it));
     cx.drafts.guest = guest;
     let context = AnswerContext { workspace, review, framework, guest, pending: &pending };

@@ -1,6 +1,6 @@
 //! Discuss: the questions that are worth a talk, one at a time, with the people on the levels that they chose.
 //!
-//! Further tabs show all questions, checks, the answers in words, and the differences between teams.
+//! Further tabs show all questions, checks, and the answers in words.
 //!
 //! No level is preselected. Unsaved input stays until it is recorded or discarded.
 
@@ -25,7 +25,7 @@ use muster_model::{
 use muster_sync::node::state::SyncedWorkspace;
 use muster_view::text::{i18n::tr, screen::Screen};
 
-use self::grid::data::{GridFilter, NameDisplay};
+use self::grid::data::NameDisplay;
 use crate::{
     command::Effect,
     page::{PageContext, keys, memo::PageMemo, question_list::QuestionScroll, rights},
@@ -75,7 +75,6 @@ enum DiscussTab {
     AllQuestions,
     Checks,
     InWords,
-    Teams,
 }
 
 /// Values by review and question.
@@ -169,10 +168,9 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
     draw_head(ui, cx, &page);
     match cx.drafts.page.tab {
         DiscussTab::ToDecide => agenda::ui(ui, cx, synced, &agenda),
-        DiscussTab::AllQuestions => grid::ui(ui, cx, synced, GridFilter::All),
+        DiscussTab::AllQuestions => grid::ui(ui, cx, synced),
         DiscussTab::InWords => answers::draw_in_words(ui, cx, &page),
         DiscussTab::Checks => checks::ui(ui, cx, synced),
-        DiscussTab::Teams => grid::ui(ui, cx, synced, GridFilter::Groups),
     }
 }
 
@@ -210,7 +208,7 @@ fn handle_keys(ui: &Ui, cx: &mut PageContext<'_, Drafts>) {
     }
 }
 
-/// Draws title, tabs and the line on who leans. In full screen the question takes their place.
+/// Draws title, tabs and the remark. In full screen the question takes their place.
 fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) {
     if cx.state.is_full_screen() && cx.drafts.page.tab == DiscussTab::ToDecide {
         return ui.add_space(theme::S);
@@ -245,9 +243,6 @@ fn draw_tabs(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) 
         !page.quotable.is_empty() && cx.review().is_some_and(|it| checks::may_judge(cx, it));
     if !page.in_words.is_empty() || may_quote {
         tabs.push((DiscussTab::InWords, tr!("agree-in-their-words")));
-    }
-    if page.has_teams {
-        tabs.push((DiscussTab::Teams, tr!("compare-between")));
     }
     if picker::one_of(ui, tr!("agree-which"), &mut cx.drafts.page.tab, tabs) {
         cx.shared.filter.clear();

@@ -33,7 +33,6 @@ ask-last-time = Letztes Mal: { $answer }
 ask-member = Bitte beantworten Sie Ihre Fragen in Muster. Falls dieser Durchgang dort fehlt, schicke ich ihn Ihnen gern als Datei.
 ask-promise-open = Alle, die dieser Organisation in Muster jetzt oder später angehören, sehen Ihre Reifegrade, auch ersetzte, mit Ihrem Namen.
 ask-promise-blind = Bis das Sammeln endet, können nur Moderation und Leitung Ihre Antworten und Kommentare lesen.
-ask-promise-strict = Bis das Sammeln endet, können nur Sie Ihre Antworten und Kommentare lesen.
 ask-promise-then = Danach sehen alle, die dieser Organisation in Muster jetzt oder später angehören, Ihre Reifegrade, auch ersetzte, mit Ihrem Namen.
 ask-promise-comments =
     Ihre Texte können nur die Teilnehmenden, Moderation und Leitung (auch künftige) und von diesen Benannte lesen und exportieren.

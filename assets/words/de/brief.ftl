@@ -93,15 +93,6 @@ brief-firm-decided = Ohne { $n ->
 }, hieße das Ergebnis { $tier }.
 brief-firm-undecided = Bei { $n } von { $of } Fragen liegen die Antworten mindestens zwei Reifegrade auseinander, ohne dass entschieden wurde.
 brief-firm-claims = Zu { $n } von { $of } Bewertungen ist weder ein Nachweis noch eine Prüfung erfasst.
-brief-one-person = Eine Person
-brief-leans-higher = { $n ->
-    [one] { $name } antwortet im Schnitt etwa einen Reifegrad höher als die anderen.
-   *[other] { $name } antwortet im Schnitt etwa { $n } Reifegrade höher als die anderen.
-}
-brief-leans-lower = { $n ->
-    [one] { $name } antwortet im Schnitt etwa einen Reifegrad niedriger als die anderen.
-   *[other] { $name } antwortet im Schnitt etwa { $n } Reifegrade niedriger als die anderen.
-}
 brief-way-higher = Höher
 brief-way-lower = Niedriger
 brief-caution-firmness-hidden = Die Gründe stehen im Ergebnis, sobald das Sammeln beendet ist.

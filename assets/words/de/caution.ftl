@@ -10,7 +10,6 @@ caution-summary-outdated = Das Ergebnis hat sich geändert, seit die Zusammenfas
 caution-unsubmitted = Nicht gesendet oder nicht angekommen: { $names }
 caution-unsubmitted-guests = Von { $names } liegen keine Antworten vor
 caution-unsubmitted-count = Was bisher beantwortet ist, zählt, soweit es hier angekommen ist. Spätere Antworten zählen nur, wenn die Moderation sie annimmt.
-caution-unsubmitted-sealed = Diese Antworten zählen nur, wenn sie vorher gesendet werden: Sonst kann sie niemand lesen.
 caution-unsubmitted-closing = Antworten, die hier nicht angekommen sind oder sich hier nicht öffnen lassen, zählen nicht.
 caution-undecided = Zwei Antworten auf dieselbe Frage: { $names }
 caution-undecided-means =
@@ -85,8 +84,6 @@ caution-answers-stay = Die Antworten von { $name } bleiben und zählen
 caution-answers-stay-means = Was von { $name } später eintrifft, zählt nur, wenn die Leitung es annimmt.
 caution-excluded = Die Antworten von { $name } zählen dann in { $reviews } nicht mehr
 caution-excluded-means = Der vollständige Bericht weist darauf hin.
-caution-key-holder = Nur Geräte von { $name } können die Antworten dieser Person in „{ $review }“ öffnen
-caution-key-holder-means = Beenden Sie zuerst das Sammeln und gleichen Sie mit diesen Geräten ab, sonst zählen diese Antworten nie.
 caution-revocation = „{ $device }“ von { $name } erhält nichts Neues mehr, behält aber, was es schon hat
 caution-revocation-means =
     Vorhandene Daten bleiben auf dem Gerät lesbar, künftige Änderungen nicht. Seine Änderungen, die Sie hier schon sehen,

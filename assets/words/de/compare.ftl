@@ -1,8 +1,5 @@
-# Vergleichen: die Karte, wer was gesagt hat, eine Frage daneben, Rollen und Teams.
+# Vergleichen: die Karte, wer was gesagt hat, eine Frage daneben.
 
-compare-between = Zwischen Teams
-compare-everybody = Alle
-compare-whose = Wessen Antworten angezeigt werden
 compare-sealed = Die Antworten bleiben verborgen, bis das Sammeln beendet ist. So beeinflusst niemand die anderen.
 compare-median = Median
 compare-range = Spanne
@@ -13,11 +10,7 @@ compare-somebody = Jemand
 compare-row-splits = { $question }: n { $n }, Median { $median }, entscheidet über eine Stufe
 compare-late = { $who } · { $known } · zu spät geändert, zählt nicht
 
-compare-no-pairs = Keine Frage wurde von zwei Teams beantwortet, daher gibt es nichts zu vergleichen.
-compare-pair = { $one } und { $other }
 compare-question = Frage
-compare-gap = Lücke
-compare-more-smaller = { $n } weitere mit kleinerer Lücke
 
 compare-early = Als Moderation lesen Sie die Antworten vorab. Die anderen sehen sie, wenn das Sammeln beendet ist.
 compare-some-sealed = Einige Antworten sind auf diesem Gerät noch nicht lesbar; ihre Spalten bleiben leer.
@@ -49,19 +42,4 @@ compare-without-answer-people =
        *[other] { $n } Personen haben nicht geantwortet
     }
 
-compare-n-people =
-    { $n ->
-        [one] { $name }: { $n } Person
-       *[other] { $name }: { $n } Personen
-    }
-compare-one-alone = Eine einzelne Person wäre erkennbar
-compare-team = Team { $name }
-compare-facts =
-    { $questions ->
-        [one] { $one } n = { $n }, { $other } n = { $m }, über { $questions } Frage
-       *[other] { $one } n = { $n }, { $other } n = { $m }, über { $questions } Fragen
-    }
-compare-not-told = Ohne Namen ausgeblendet: Eine einzelne Person wäre erkennbar.
-compare-average-same = Im Mittel bewerten beide gleich.
-compare-average-better = Im Mittel bewertet { $who } { $percent } % höher.
 compare-agree = Diese Frage besprechen

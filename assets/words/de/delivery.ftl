@@ -18,7 +18,6 @@ delivery-in-file-means = Senden Sie die Datei, falls noch nicht geschehen. { $na
 delivery-delivered = { $name } hat die Antworten
 delivery-delivered-means = Vielen Dank. Ihr Teil an „{ $title }“ ist erledigt.
 delivery-delivered-late = Sie kamen nach dem Ende des Sammelns an und zählen, sobald { $name } sie annimmt.
-delivery-delivered-strict = Sie bleiben bis zum Ende des Sammelns versiegelt. Tauschen Sie danach noch einmal Daten aus, damit sie geöffnet werden können.
 delivery-save-file = Datei für { $name } speichern
 delivery-save-again = Datei erneut speichern
 delivery-import = Erhaltene Datei importieren
@@ -32,21 +31,11 @@ delivery-signature = { $n ->
     [one] { $names } erhält Ihre Freigabe nur per Datei
    *[other] { $names } erhalten Ihre Freigabe nur per Datei
 }
-delivery-key = { $n ->
-    [one] { $names } braucht noch eine Datei von Ihnen, um Ihre Antworten zu öffnen
-   *[other] { $names } brauchen noch eine Datei von Ihnen, um Ihre Antworten zu öffnen
-}
-delivery-reveal = { $n ->
-    [one] { $names } erfährt nur per Datei, dass das Sammeln beendet ist
-   *[other] { $names } erfahren nur per Datei, dass das Sammeln beendet ist
-}
-delivery-reveal-means = Versiegelte Antworten öffnen sich, sobald die Befragten sie importiert und eine Datei zurückgesendet haben.
 delivery-result-means = Senden Sie die Datei, falls noch nicht geschehen.
 delivery-confirm = { $name } weiß vielleicht nicht, dass die Antworten angekommen sind
 delivery-confirm-means = Senden Sie zur Bestätigung eine kleine Datei zurück.
 delivery-gap = Diesem Gerät fehlen noch Änderungen, die { $name } hat
 delivery-gap-means = Das Bündel ließ sie aus. { $name } eine kleine Datei senden, damit die Antwort den Rest enthält, oder um ein Bündel mit allem bitten.
-delivery-up-to-date = { $n } von { $of } auf dem Stand, doch die eigenen Antworten öffnen nur eigene Geräte
 
 delivery-send-moved = Sie liegen in einem geteilten Ordner, der ersetzt wurde. Wählen Sie den neuen Ordner oder senden Sie eine Datei.
 delivery-uncollected = { $name } hat die Antworten nicht abgeholt

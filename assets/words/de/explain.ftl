@@ -118,21 +118,10 @@ explain-nobody-answered = nicht beantwortet
 explain-too-few-voices = { $heard } von { $needed } nötigen Antworten
 explain-respondents-not-applicable = { $n } von { $of } halten es für nicht anwendbar
 explain-one-answer = eine Antwort
-explain-one-team = ein Team
-explain-one-role = eine Rolle
 explain-of-answers = { $n ->
     [one] { $n } Antwort
    *[other] { $n } Antworten
 }
-explain-of-teams = { $n ->
-    [one] { $n } Team
-   *[other] { $n } Teams
-}
-explain-of-roles = { $n ->
-    [one] { $n } Rolle
-   *[other] { $n } Rollen
-}
-explain-all-weights-zero = die Antworten haben kein Gewicht
 explain-open-question = offene Frage
 explain-outside-baseline = außerhalb der Fragenauswahl
 explain-not-asked = nicht gefragt, wegen der Antwort auf eine andere Frage
@@ -181,8 +170,6 @@ explain-revoked-own = { $who } hat das eigene Gerät „{ $device }“ gesperrt
 explain-revoked = { $who } hat das Gerät „{ $device }“ von { $of } gesperrt
 explain-revoked-unknown = { $who } hat ein unbekanntes Gerät gesperrt
 explain-revoked-stand-in = { $who } hat das Erfassen für den Gast { $name } auf einem Gerät beendet
-explain-out-of-team = { $who } hat { $name } aus dem Team genommen
-explain-into-team = { $who } hat { $name } dem Team „{ $team }“ zugeordnet
 explain-newer = { $who } hat etwas getan, das diese Version von Muster nicht lesen kann
 explain-began = { $who } hat die Bewertung „{ $title }“ begonnen
 explain-opened = { $who } hat den Durchgang „{ $title }“ eröffnet
@@ -193,7 +180,6 @@ explain-imported = { $who } hat in { $review } Antworten aus einer Tabelle über
 explain-accepted-late = { $who } hat neue oder berichtigte Antworten von { $name } in { $review } angenommen
 explain-excluded-answers = { $who } hat die Antworten von { $name } aus { $review } ausgeschlossen
 explain-revealed = { $who } hat das Sammeln in { $review } beendet
-explain-opened-answers = { $who } hat die eigenen Antworten in { $review } geöffnet
 explain-closed = Abgeschlossen durch { $who }: { $review }
 explain-signed = Freigegeben durch { $who }: { $review }
 explain-withdrew-words = Zurückgezogen durch { $who }: eine Notiz zu { $review }
@@ -286,7 +272,6 @@ explain-refusal-review-closed = der Durchgang ist abgeschlossen
 explain-refusal-closed-to-settings = der Durchgang ist abgeschlossen: Legen Sie Fragenauswahl und Kennzahlen im nächsten fest
 explain-refusal-not-revealed = die Antworten wurden noch nicht allen gezeigt: niemand könnte prüfen, was Sie freigeben
 explain-refusal-observer = mit der Rolle Beobachtung können Sie nicht antworten
-explain-refusal-strict-has-no-guests = ein streng blinder Durchgang hat keine Gäste: wer ihre Antworten erfasst, würde sie vor dem Ende des Sammelns kennen
 explain-refusal-not-a-guest = { $name } antwortet mit Muster: nur Antworten von Gästen werden von anderen erfasst
 explain-refusal-guest-role = ein Gast antwortet nur: andere Rollen brauchen Muster auf einem eigenen Gerät
 explain-refusal-member-erased = diese Person wurde gelöscht, daher lassen sich keine Texte von ihr speichern
@@ -327,7 +312,6 @@ explain-limited-reason = die Begründung einer vereinbarten Antwort
 explain-limited-dissent = eine Gegenstimme
 explain-limited-sign-off-note = die Anmerkung unter einer Freigabe
 explain-limited-invitation-note = die Anmerkung zu einer Einladung
-explain-limited-team = der Name eines Teams
 explain-named-workspace = eine Organisation
 explain-named-member = ein Mitglied
 explain-named-device = ein Gerät
@@ -492,7 +476,6 @@ explain-earlier-title = Seit Freigabe oder Abschluss umbenannt: „{ $from }“ 
 explain-earlier-scope = Bei Freigabe oder Abschluss war kein Geltungsbereich genannt; „{ $to }“ kam später hinzu
 explain-lookalikes = Zwei Mitglieder haben Namen, die gleich aussehen: „{ $earlier }“ und, später beigetreten, „{ $later }“
 explain-name-passed-on = Den Namen „{ $name }“ trug auch das Mitglied, das hier „{ $other }“ heißt
-explain-opened-early = Antworten von { $names } waren vor dem maßgeblichen Ende des Sammelns lesbar, weil es auf einem anderen Gerät schon beendet worden war
 explain-clock = Die Uhr dieses Geräts zeigt den { $today }, andere Einträge stammen aber vom { $recorded }
 explain-clock-remedy = Prüfen Sie zuerst das Datum. Es wird dauerhaft festgehalten, und das Alter von Nachweisen kann davon abhängen.
 explain-late-own-agreed = { $place } (vereinbarte Antwort)

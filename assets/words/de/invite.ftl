@@ -109,7 +109,6 @@ invite-letter-answer-folder = 2. Geben Sie Ihren Namen ein, wählen Sie den gete
 invite-letter-answer-file = 2. Geben Sie Ihren Namen ein und antworten Sie. Speichern Sie zum Schluss die Datei mit Ihren Antworten und senden Sie sie zurück.
 invite-letter-command-answer = Auf der Befehlszeile: muster join EINLADUNG --me NAME --by-file
 invite-secret-answers = Senden Sie die Einladung nur an die jeweilige Person. Die Antworten kommen in einer Datei zurück, die Sie hier ablegen.
-invite-second-sitting-strict = Dieser streng blinde Durchgang braucht einen zweiten Termin: Die Fragen erscheinen erst nach der Aufnahme.
 invite-second-sitting = Diese Einladung braucht einen zweiten Termin: Die Fragen erscheinen erst nach der Aufnahme.
 invite-letter-review = Es geht um den Durchgang „{ $title }“.
 invite-can-guest = Wer diese Einladung hat, kann den Beitritt als { $name } anfragen, bis { $day }. Vor der Aufnahme vergleichen Sie sechs Wörter.

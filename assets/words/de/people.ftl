@@ -86,7 +86,6 @@ people-seen = zuletzt gesehen { $ago }
 people-never = noch nie mit diesem Gerät verbunden
 people-without-device = hat kein Gerät
 people-has-everything = Hat alles
-people-has-sealed = Aktuell
 people-has-lacks = { $n ->
     [one] { $n } Änderung von hier fehlt
    *[other] { $n } Änderungen von hier fehlen
@@ -137,15 +136,7 @@ people-sync = Abgleich
 people-rename = Umbenennen
 people-device-invited = Eingeladen, gilt bis { $day }
 
-people-team-none = keins
-people-team = Team
-people-team-by = { $team } von { $name }
-people-team-rivals = Widersprüchliche Werte: { $rivals }. Speichern Sie das Team erneut, um das zu klären.
-people-teams-count = In diesem Rahmenwerk hat jedes Team eine Stimme.
-people-teams-no-count = Kein verwendetes Rahmenwerk zählt nach Teams. Sie wirken sich daher nicht auf die Ergebnisse aus.
-people-team-of = Team von { $name }
-people-team-note-of = Team von { $name } speichern
-people-team-note = Speichern
+people-save = Speichern
 
 people-deed-role = Rolle ändern
 people-deed-leave = Verlassen

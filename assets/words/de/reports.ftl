@@ -91,7 +91,6 @@ reports-note = Anmerkung
 reports-now = Jetzt
 reports-number = Nr.
 reports-opened = Durchgang eröffnet
-reports-or = oder
 reports-origin-disagreement = Eine Abweichung
 reports-origin-finding = Eine Feststellung: { $text }
 reports-origin-gap = Eine Lücke
@@ -126,8 +125,6 @@ reports-secrecy-blind-named =
     blind: Wer antwortete, sah die Antworten der anderen während des Sammelns nicht; Moderation und Leitung konnten sie
     vorher lesen ({ $names })
 reports-secrecy-open = offen: Mitglieder konnten jede Antwort jederzeit lesen
-reports-secrecy-strict = streng blind: vor dem Ende des Sammelns konnte niemand die Antworten der anderen sehen, auch Moderation und Leitung nicht
-reports-secrecy-strict-broken = streng blind, aber einige Antworten waren vor dem maßgeblichen Ende des Sammelns lesbar
 reports-result-seen = Ich habe das Ergebnis vom { $day } mit dem Fingerabdruck { $code } zur Kenntnis genommen.
 reports-set-by = { $value } (gesetzt von { $name })
 reports-set-too = { $one }; zur selben Zeit { $other }
@@ -185,10 +182,6 @@ reports-counted-marked = { $n ->
 reports-counted-signers = { $n ->
     [one] Die Freigabe von { $n } Person stammt von einem Gerät, das sie nicht selbst aufgenommen hat.
    *[other] Die Freigabe von { $n } Personen stammt von einem Gerät, das sie nicht selbst aufgenommen haben.
-}
-reports-counted-early = { $n ->
-    [one] Die Antworten von { $n } Person waren vor dem maßgeblichen Ende des Sammelns lesbar.
-   *[other] Die Antworten von { $n } Personen waren vor dem maßgeblichen Ende des Sammelns lesbar.
 }
 reports-confusable-names = Einige Mitglieder haben oder hatten Namen, die sich verwechseln lassen. Die Akte nennt sie.
 reports-of-one-person = einer Person

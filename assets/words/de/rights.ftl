@@ -52,7 +52,6 @@ rights-invite = nur Moderation und Leitung laden ein
 rights-invite-leads = zur Moderation und zur Leitung lädt nur die Leitung ein
 rights-revoke-invitation = nur die einladende Person oder die Leitung kann eine Einladung zurückziehen
 rights-decide-request = darüber entscheidet die Leitung
-rights-set-team = nur Moderation und Leitung legen Teams fest
 rights-manage-members = das kann nur die Leitung
 rights-no-open-review = kein Durchgang ist offen, daher lässt sich noch keine Dimension zuteilen
 rights-bad-uses = eine Einladung lässt sich 1- bis { $most }-mal verwenden

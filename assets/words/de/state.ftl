@@ -89,7 +89,6 @@ state-undo-answers-of = { $n ->
 state-undo-answers-of-several = die Antworten mehrerer Personen
 state-undo-assignment = eine Zuteilung
 state-undo-asked-to-sign = wer um Freigabe gebeten ist
-state-undo-team = das Team von { $name }
 state-undo-role = eine Rolle
 state-undo-invitation = eine Einladung
 state-undo-name = der Name „{ $name }“

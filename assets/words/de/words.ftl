@@ -25,7 +25,7 @@
 #   device         Gerät                   relay           Relay
 #   sync           abgleichen, Abgleich    recovery code   Wiederherstellungscode
 #   site           Standort
-#   benchmark      Vergleichswert          perception gap  Wahrnehmungslücke
+#   benchmark      Vergleichswert
 #   exercise       Übung                   scenario        Szenario
 #   shared folder  geteilter Ordner        board           Management (Leitung is the role)
 #   baseline       Fragenauswahl           ladder          Stufenmodell
@@ -74,7 +74,6 @@ words-state-closed = abgeschlossen
 
 words-secrecy-open = Offen
 words-secrecy-blind = Blind
-words-secrecy-strict = Streng
 words-own-sealed = Antworten von einem anderen Ihrer Geräte sind auf diesem nicht lesbar. Sie zählen, bis Sie neu antworten.
 words-own-elsewhere =
     Antworten von einem anderen Ihrer Geräte sind nur dort lesbar. Sie zählen, sobald es abgleicht. Ist es verloren, sperren
@@ -87,9 +86,6 @@ words-own-lost =
 words-secrecy-means-open = Alle sehen jede Antwort sofort.
 words-secrecy-means-blind =
     Wer antwortet, sieht die Antworten der anderen erst nach dem Ende des Sammelns. Moderation und Leitung sehen sie schon vorher.
-words-secrecy-means-strict =
-    Vor dem Ende des Sammelns sieht niemand die Antworten der anderen, auch Moderation und Leitung nicht. Antworten,
-    die nur ein verlorenes Gerät lesen konnte, gehen verloren.
 
 words-level = Reifegrad { $n }
 words-level-label = Reifegrad { $n }, { $label }

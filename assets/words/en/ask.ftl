@@ -31,7 +31,6 @@ ask-last-time = Last time: { $answer }
 ask-member = Please open Muster and answer your questions there. If it doesn’t show this review, ask me to send it as a file.
 ask-promise-open = Everyone who has joined this organisation in Muster, or joins later, can see the levels you choose, even replaced ones, with your name.
 ask-promise-blind = Until collecting ends, only those who run the review or manage the organisation in Muster can read your answers and comments.
-ask-promise-strict = Until collecting ends, only you can read your answers and comments.
 ask-promise-then = After that, everyone who has joined this organisation in Muster, or joins later, can see the levels you choose, even replaced ones, with your name.
 ask-promise-comments =
     Only those who take part, those who run reviews or manage the organisation (now or later), and readers they name can read

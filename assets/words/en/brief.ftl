@@ -96,15 +96,6 @@ brief-firm-claims = { $n } of { $of } ratings { $n ->
     [one] is
    *[other] are
 } without evidence or a recorded check.
-brief-one-person = One person
-brief-leans-higher = { $n ->
-    [one] { $name } answers about one level higher than the others on average.
-   *[other] { $name } answers about { $n } levels higher than the others on average.
-}
-brief-leans-lower = { $n ->
-    [one] { $name } answers about one level lower than the others on average.
-   *[other] { $name } answers about { $n } levels lower than the others on average.
-}
 brief-way-higher = Higher
 brief-way-lower = Lower
 brief-caution-firmness-hidden = Result gives the reasons once collecting has ended.

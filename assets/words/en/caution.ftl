@@ -10,7 +10,6 @@ caution-summary-outdated = The result has changed since the summary was written
 caution-unsubmitted = Not sent or not delivered: { $names }
 caution-unsubmitted-guests = No answers are in from { $names }
 caution-unsubmitted-count = Their answers count if they have reached this device. Later ones count only if a facilitator accepts them.
-caution-unsubmitted-sealed = Their answers don’t count unless they send them first: nobody else can read them.
 caution-unsubmitted-closing = Answers that haven't reached this device, or can't be opened here, won't count.
 caution-undecided = Two answers to the same question: { $names }
 caution-undecided-means =
@@ -85,8 +84,6 @@ caution-answers-stay = Answers from { $name } stay and count
 caution-answers-stay-means = Changes by { $name } that arrive later count only if an owner accepts them.
 caution-excluded = The answers of { $name } will no longer count in { $reviews }
 caution-excluded-means = The full report will say so.
-caution-key-holder = Only devices of { $name } can open their answers in “{ $review }”
-caution-key-holder-means = End collecting and sync with them first, or these answers will never count.
 caution-revocation = “{ $device }” of { $name } gets nothing new, but keeps what it already has
 caution-revocation-means =
     Data already on the device stays readable there. It can’t read future changes. What it wrote and you can already see

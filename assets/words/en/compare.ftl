@@ -1,8 +1,5 @@
-# Compare: the map of who said what, one question beside it, roles and teams.
+# Compare: the map of who said what, one question beside it.
 
-compare-between = Between teams
-compare-everybody = Everyone
-compare-whose = Whose answers are shown
 compare-sealed = Answers stay hidden until collecting ends, so that early ones can't sway the rest.
 compare-median = Median
 compare-range = Range
@@ -13,11 +10,7 @@ compare-somebody = Somebody
 compare-row-splits = { $question }: n { $n }, median { $median }, decides a tier
 compare-late = { $who } · { $known } · changed too late to count
 
-compare-no-pairs = No two teams answered the same question, so there is nothing to compare.
-compare-pair = { $one } and { $other }
 compare-question = Question
-compare-gap = Gap
-compare-more-smaller = { $n } more with a smaller gap
 
 compare-early = As a facilitator, you are reading answers early. The others can read them when collecting ends.
 compare-some-sealed = Some answers can't be read on this device yet; their columns stay empty.
@@ -49,19 +42,4 @@ compare-without-answer-people =
        *[other] { $n } people gave no answer
     }
 
-compare-n-people =
-    { $n ->
-        [one] { $name }: { $n } person
-       *[other] { $name }: { $n } people
-    }
-compare-one-alone = A single person would be identifiable
-compare-team = Team { $name }
-compare-facts =
-    { $questions ->
-        [one] { $one } n = { $n }, { $other } n = { $m }, over { $questions } question
-       *[other] { $one } n = { $n }, { $other } n = { $m }, over { $questions } questions
-    }
-compare-not-told = Hidden while names are off: a single person would be identifiable.
-compare-average-same = On average, both give the same rating.
-compare-average-better = On average, { $who } rates { $percent } % higher.
 compare-agree = Discuss this question

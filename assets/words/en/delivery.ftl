@@ -18,7 +18,6 @@ delivery-in-file-means = Send it if you haven't yet. { $name } can confirm it wi
 delivery-delivered = { $name } has your answers
 delivery-delivered-means = Thank you. Your part is done for “{ $title }”.
 delivery-delivered-late = They came after collecting had ended, and count once { $name } accepts them.
-delivery-delivered-strict = They stay sealed until collecting ends. Exchange once more after that, so that they can be opened.
 delivery-save-file = Save file for { $name }
 delivery-save-again = Save file again
 delivery-import = Import a colleague's file
@@ -32,21 +31,11 @@ delivery-signature = { $n ->
     [one] { $names } gets your signature only by file
    *[other] { $names } get your signature only by file
 }
-delivery-key = { $n ->
-    [one] { $names } needs one more file from you to open your answers
-   *[other] { $names } need one more file from you to open your answers
-}
-delivery-reveal = { $n ->
-    [one] { $names } learns only by file that collecting has ended
-   *[other] { $names } learn only by file that collecting has ended
-}
-delivery-reveal-means = Sealed answers open once their authors have imported it and sent a file back.
 delivery-result-means = Send it if you haven't yet.
 delivery-confirm = { $name } may not know that the answers have arrived
 delivery-confirm-means = Send a small file back to confirm it.
 delivery-gap = This device still lacks changes that { $name } has
 delivery-gap-means = The bundle left them out. Send { $name } a small file, so that the reply holds the rest, or ask for a bundle with everything.
-delivery-up-to-date = { $n } of { $of } up to date, but only you can open your answers
 
 delivery-send-moved = They are in a shared folder that has been replaced. Choose the new folder, or send a file.
 delivery-uncollected = { $name } hasn't picked up your answers

@@ -118,18 +118,7 @@ explain-nobody-answered = not answered
 explain-too-few-voices = { $heard } of { $needed } required answers
 explain-respondents-not-applicable = { $n } of { $of } say it does not apply
 explain-one-answer = one answer
-explain-one-team = one team
-explain-one-role = one role
 explain-of-answers = { $n }
-explain-of-teams = { $n ->
-    [one] { $n } team
-   *[other] { $n } teams
-}
-explain-of-roles = { $n ->
-    [one] { $n } role
-   *[other] { $n } roles
-}
-explain-all-weights-zero = the answers carry no weight
 explain-open-question = open question
 explain-outside-baseline = outside the baseline
 explain-not-asked = not asked, because of the answer to another question
@@ -178,8 +167,6 @@ explain-revoked-own = { $who } revoked their own device “{ $device }”
 explain-revoked = { $who } revoked the device “{ $device }” of { $of }
 explain-revoked-unknown = { $who } revoked an unknown device
 explain-revoked-stand-in = { $who } stopped a device from recording for the guest { $name }
-explain-out-of-team = { $who } removed { $name } from their team
-explain-into-team = { $who } added { $name } to the team “{ $team }”
 explain-newer = { $who } did something that this version of Muster can't read
 explain-began = { $who } started the assessment “{ $title }”
 explain-opened = { $who } opened the review “{ $title }”
@@ -190,7 +177,6 @@ explain-imported = { $who } imported answers from a table into { $review }
 explain-accepted-late = { $who } accepted new or corrected answers of { $name } in { $review }
 explain-excluded-answers = { $who } took the answers of { $name } out of { $review }
 explain-revealed = { $who } ended collecting in { $review }
-explain-opened-answers = { $who } opened their answers to { $review }
 explain-closed = { $who } finished { $review }
 explain-signed = { $who } signed { $review }
 explain-withdrew-words = { $who } withdrew a note in { $review }
@@ -283,8 +269,6 @@ explain-refusal-review-closed = the review is finished
 explain-refusal-closed-to-settings = the review is finished: set baselines and counted numbers in the next one
 explain-refusal-not-revealed = the answers haven't been shown to all yet: nobody else could check what you sign
 explain-refusal-observer = observers can’t answer
-explain-refusal-strict-has-no-guests =
-    a strict review has no guests: the facilitator who records their answers would know them before collecting ends
 explain-refusal-not-a-guest = { $name } answers with Muster: only guests’ answers can be recorded by others
 explain-refusal-guest-role = guests can only answer: other roles need Muster on their own device
 explain-refusal-member-erased = this person was erased, so no words of theirs can be stored
@@ -329,7 +313,6 @@ explain-limited-reason = the reason for an agreed answer
 explain-limited-dissent = a dissent
 explain-limited-sign-off-note = the note under a signature
 explain-limited-invitation-note = the note on an invitation
-explain-limited-team = the name of a team
 explain-named-workspace = an organisation
 explain-named-member = a member
 explain-named-device = a device
@@ -496,7 +479,6 @@ explain-earlier-title = Renamed since the review was signed or finished: “{ $f
 explain-earlier-scope = The review was signed or finished without a scope; “{ $to }” was added later
 explain-lookalikes = Two members have names that look alike: “{ $earlier }”, and “{ $later }”, who joined later
 explain-name-passed-on = The name “{ $name }” has also belonged to the member who is called “{ $other }” here
-explain-opened-early = Answers of { $names } could be read before collecting officially ended, because it had already been ended on another device
 explain-clock = This device’s clock says { $today }, but other work in this organisation is dated { $recorded }
 explain-clock-remedy = Check the date first. It is recorded for good, and the age of evidence can depend on it.
 explain-late-own-agreed = { $place } (agreed answer)

@@ -108,7 +108,6 @@ invite-letter-answer-folder = 2. Enter your name, choose the shared folder “{ 
 invite-letter-answer-file = 2. Enter your name and answer. At the end, save the file with your answers and send it back.
 invite-letter-command-answer = On the command line: muster join INVITATION --me NAME --by-file
 invite-secret-answers = Send it only to its recipient. Their answers come back in a file, which you drop on this window.
-invite-second-sitting-strict = This strict review needs a second sitting: its questions appear only after the admission.
 invite-second-sitting = This invitation needs a second sitting: its questions appear only after the admission.
 invite-letter-review = This is for the review “{ $title }”.
 invite-can-guest = Anyone with this invitation can ask to join as { $name }, until { $day }. You compare six words before you accept.

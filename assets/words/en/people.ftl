@@ -86,7 +86,6 @@ people-seen = last seen { $ago }
 people-never = never seen by this device
 people-without-device = has no device
 people-has-everything = Has everything
-people-has-sealed = Up to date
 people-has-lacks = { $n ->
     [one] Missing { $n } of your changes
    *[other] Missing { $n } of your changes
@@ -137,15 +136,7 @@ people-sync = Sync
 people-rename = Rename
 people-device-invited = Invited, valid until { $day }
 
-people-team-none = none
-people-team = Team
-people-team-by = { $team } by { $name }
-people-team-rivals = Conflicting values: { $rivals }. Save the team again to resolve this.
-people-teams-count = Each team has one vote in this framework.
-people-teams-no-count = No framework in use counts by team, so teams don't affect results.
-people-team-of = Team of { $name }
-people-team-note-of = Save the team of { $name }
-people-team-note = Save
+people-save = Save
 
 people-deed-role = Change role
 people-deed-leave = Leave

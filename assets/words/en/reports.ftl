@@ -91,7 +91,6 @@ reports-note = Note
 reports-now = Now
 reports-number = No.
 reports-opened = Review opened
-reports-or = or
 reports-origin-disagreement = A disagreement
 reports-origin-finding = A finding: { $text }
 reports-origin-gap = A gap
@@ -123,8 +122,6 @@ reports-secrecy-blind = blind: while answers were collected, respondents could n
 reports-secrecy-blind-named =
     blind: while answers were collected, respondents could not see each other's; facilitators and owners could ({ $names })
 reports-secrecy-open = open: members could read every answer at any time
-reports-secrecy-strict = strictly blind: nobody, not even facilitators and owners, could see other people's answers until collecting ended
-reports-secrecy-strict-broken = strictly blind, but some answers could be read before collecting officially ended
 reports-result-seen = I have seen the result as of { $day }, with the fingerprint { $code }.
 reports-set-by = { $value } (set by { $name })
 reports-set-too = { $one }; at the same time { $other }
@@ -182,10 +179,6 @@ reports-counted-marked = { $n ->
 reports-counted-signers = { $n ->
     [one] The signature of { $n } person came from a device that was admitted on their behalf.
    *[other] The signatures of { $n } people came from a device that was admitted on their behalf.
-}
-reports-counted-early = { $n ->
-    [one] The answers of { $n } person could be read before collecting officially ended.
-   *[other] The answers of { $n } people could be read before collecting officially ended.
 }
 reports-confusable-names = Some members have, or have had, names that look alike. The record names them.
 reports-of-one-person = one person

@@ -52,7 +52,6 @@ rights-invite = only facilitators and owners can invite people
 rights-invite-leads = only owners can invite facilitators and owners
 rights-revoke-invitation = only the inviter or an owner can revoke this invitation
 rights-decide-request = only an owner can decide this
-rights-set-team = only facilitators and owners can assign teams
 rights-manage-members = only an owner can do this
 rights-no-open-review = no review is open, so no dimension can be assigned yet
 rights-bad-uses = an invitation can be used from 1 to { $most } times

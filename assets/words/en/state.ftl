@@ -89,7 +89,6 @@ state-undo-answers-of = { $n ->
 state-undo-answers-of-several = the answers of several people
 state-undo-assignment = an assignment
 state-undo-asked-to-sign = who is asked to sign
-state-undo-team = the team of { $name }
 state-undo-role = a role
 state-undo-invitation = an invitation
 state-undo-name = the name “{ $name }”

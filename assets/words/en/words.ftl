@@ -39,7 +39,6 @@ words-state-closed = finished
 
 words-secrecy-open = Open
 words-secrecy-blind = Blind
-words-secrecy-strict = Strict
 words-own-sealed = Answers that you gave on another device can't be read on this one. They count until you answer again.
 words-own-elsewhere =
     Answers that you gave on another device can only be read there. They count as soon as it syncs. If it is lost, revoke it
@@ -51,9 +50,6 @@ words-own-lost = Answers that you gave on a revoked device can’t be read any m
 words-secrecy-means-open = Everyone sees every answer immediately.
 words-secrecy-means-blind =
     Respondents can't see each other's answers until collecting ends. Facilitators and owners can.
-words-secrecy-means-strict =
-    Nobody, not even facilitators and owners, can see other people's answers until collecting ends. Answers that
-    only a lost device could read are lost.
 
 words-level = level { $n }
 words-level-label = level { $n }, { $label }

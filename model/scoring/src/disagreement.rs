@@ -1,11 +1,5 @@
 //! Disagreements: questions with the answers of all respondents, and how far these differ.
 
-mod perception;
-
-use std::collections::BTreeSet;
-
-pub use perception::{GroupBy, GroupPerception, GroupView, QuestionDifference, compare_groups};
-
 use crate::{
     answer::AnswerValue,
     framework::{Framework, Scale},
@@ -110,15 +104,6 @@ pub fn find_disagreements(framework: &Framework, inputs: &ScoringInputs) -> Vec<
     // The sort is stable, so equal ones keep the order of the framework.
     disagreements.sort_by(|(width, _), (other_width, _)| other_width.cmp(width));
     disagreements.into_iter().map(|(_, it)| it).collect()
-}
-
-/// Returns the disagreements among some members only. All figures are computed from their answers.
-pub fn disagreements_among(
-    framework: &Framework,
-    inputs: &ScoringInputs,
-    members: &BTreeSet<MemberId>,
-) -> Vec<Disagreement> {
-    find_disagreements(framework, &inputs.limited_to(members))
 }
 
 /// Returns whether two answers, if each were the only one, lead to different rungs on any ladder above the question.

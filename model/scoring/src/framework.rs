@@ -34,7 +34,7 @@ pub use rules::{
     EmptyConditionResult, EvidenceCondition, FactCondition, InputFilter, Ladder, LadderBlankPolicy,
     LadderCondition, LadderMode, LadderNaPolicy, Measure, MeasureCondition, MeasureSource,
     NaPolicy, NaRule, Operator, OptionField, RespondentRules, RoundMode, RoundingRule, RulePlace,
-    Rung, ShareMetCondition, UnmetException, UnmetLimit, VoiceUnit, WeightSource,
+    Rung, ShareMetCondition, UnmetException, UnmetLimit, WeightSource,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};

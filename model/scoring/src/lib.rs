@@ -62,7 +62,6 @@ pub mod gaps;
 pub mod ids;
 pub mod imported;
 pub mod judgement;
-pub mod leaning;
 pub mod map_diff;
 pub mod scoring;
 pub mod setting;

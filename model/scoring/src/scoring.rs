@@ -6,8 +6,7 @@
 //!
 //! **Invariant:** scoring uses exact numbers and no clock. Equal inputs give an equal [`ReviewOutcome`], to the byte.
 //!
-//! A *voice* is one person's answer, or the combined answer of one team or role. The *main ladder* is the first ladder
-//! that is computed for the whole framework.
+//! The *main ladder* is the first ladder that is computed for the whole framework.
 
 mod due_evidence;
 mod evaluation;
@@ -39,7 +38,7 @@ use serde::{Deserialize, Serialize};
 
 pub use exact::Exact;
 pub use figure::{FigureLimits, RoundedFigure};
-pub use firmness::{DecisiveAgreements, DecisivePerson, Firmness, NarrowMargin};
+pub use firmness::{DecisiveAgreements, Firmness, NarrowMargin};
 pub use scored_review::ScoredReview;
 pub(crate) use what_if::with_changes;
 pub use what_if::{AnswerChange, what_if};
@@ -74,7 +73,7 @@ pub struct ScoringInputs {
     pub agreed: BTreeMap<NodeId, AnswerValue>,
     /// Checks that count. Each replaces the answers and the agreed answer of its question.
     pub checks: BTreeMap<NodeId, Check>,
-    /// Name of each member's role in the workspace, for weights and for voices by role.
+    /// Name of each member's role in the workspace, for frameworks that ignore answers about one's own role.
     pub roles: BTreeMap<MemberId, String>,
     /// Questions with a conflict: a respondent's answer, or the agreed one, was edited concurrently on two devices.
     pub conflicts: BTreeSet<NodeId>,
@@ -82,8 +81,6 @@ pub struct ScoringInputs {
     pub assigned: Arc<BTreeSet<NodeId>>,
     /// Facts by name: numbers that are entered for a review apart from its questions, such as open audit findings.
     pub facts: BTreeMap<String, Exact>,
-    /// Team of each member, for comparisons and for voices by team; if it is empty, `roles` is used instead.
-    pub teams: BTreeMap<MemberId, String>,
     /// Target option by question. Questions without one aim at the best option.
     pub targets: BTreeMap<NodeId, OptionId>,
     /// Baselines that narrow the framework; empty for the whole framework. Answers to questions outside all of them
@@ -123,7 +120,6 @@ impl ScoringInputs {
             conflicts: BTreeSet::new(),
             assigned: Arc::default(),
             facts: BTreeMap::new(),
-            teams: BTreeMap::new(),
             targets: BTreeMap::new(),
             baselines: BTreeSet::new(),
             left_out: BTreeSet::new(),
@@ -131,17 +127,6 @@ impl ScoringInputs {
             imported_targets: ImportedFigures::default(),
             as_of,
         }
-    }
-
-    /// Returns the inputs with the answers of `members` only.
-    #[must_use]
-    pub fn limited_to(&self, members: &BTreeSet<MemberId>) -> Self {
-        let mut limited = self.clone();
-        for answers in limited.answers.values_mut() {
-            Arc::make_mut(answers).retain(|member, _| members.contains(member));
-        }
-        limited.answers.retain(|_, answers| !answers.is_empty());
-        limited
     }
 
     /// Returns the answers to `question`, if there are any.
@@ -159,7 +144,6 @@ impl ScoringInputs {
             conflicts,
             assigned,
             facts,
-            teams,
             targets,
             baselines,
             left_out,
@@ -172,8 +156,7 @@ impl ScoringInputs {
             && *checks == other.checks
             && (left_out, imported, imported_targets)
                 == (&other.left_out, &other.imported, &other.imported_targets)
-            && (teams, targets, baselines, as_of)
-                == (&other.teams, &other.targets, &other.baselines, &other.as_of);
+            && (targets, baselines, as_of) == (&other.targets, &other.baselines, &other.as_of);
         // Answers that share memory are equal. Others are treated as changed without comparing them.
         let may_differ = |one: Option<&Arc<QuestionAnswers>>,
                           other: Option<&Arc<QuestionAnswers>>| {

@@ -23,7 +23,7 @@ use crate::{
     workspace::{Review, Workspace},
 };
 
-/// Minimum number of people who came or went for their effect to be published. Below it, that is one person's leaning.
+/// Minimum number of people who came or went for their effect to be published. Below it, it shows how one person answers.
 const MIN_PEOPLE: usize = 3;
 
 /// Cause of a difference, in the order in which they are applied.
@@ -221,7 +221,6 @@ impl<'a> Transition<'a> {
         inputs.as_of = old.as_of;
         inputs.facts.clone_from(&old.facts);
         inputs.roles.extend(old.roles.clone());
-        inputs.teams.extend(old.teams.clone());
         let mut shared = Vec::new();
         for (was, id) in versions::unique_successors(before.framework, after.framework) {
             let (Some(old_scale), Some(scale)) = (before.scale(&was), after.scale(&id)) else {
@@ -322,7 +321,6 @@ impl<'a> Transition<'a> {
     /// Takes the later answers, except of people who chose a level both times.
     fn exchange_people(&mut self) {
         self.inputs.roles.clone_from(&self.after.inputs.roles);
-        self.inputs.teams.clone_from(&self.after.inputs.teams);
         let mut others: BTreeSet<MemberId> = BTreeSet::new();
         for it in &self.shared {
             let answers = self.inputs.answers_mut(it.id.clone());

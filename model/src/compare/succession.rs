@@ -12,7 +12,6 @@ use super::{
 };
 use crate::{
     answer::Answer,
-    control::op::Secrecy,
     framework::Framework,
     ids::{MemberId, NodeId},
     time::Date,
@@ -127,17 +126,11 @@ impl Workspace {
 
     /// Returns the assignments for the review after `last`, which uses the framework `to`.
     ///
-    /// They are those of `last`, except for removed questions and for members who may no longer answer. Guests are left
-    /// out too if the new review is strict.
-    pub fn next_assignments(
-        &self,
-        last: &Review,
-        to: &Framework,
-        secrecy: Secrecy,
-    ) -> BTreeSet<(MemberId, NodeId)> {
+    /// They are those of `last`, except for removed questions and for members who may no longer answer.
+    pub fn next_assignments(&self, last: &Review, to: &Framework) -> BTreeSet<(MemberId, NodeId)> {
         let Some(from) = self.framework_of(last) else { return BTreeSet::new() };
         let mut assigned = migrate_assignments(from, to, &last.assignments).assigned;
-        assigned.retain(|(member, _)| self.may_be_assigned(*member, secrecy).is_ok());
+        assigned.retain(|(member, _)| self.may_be_assigned(*member).is_ok());
         assigned
     }
 

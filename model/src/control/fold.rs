@@ -22,7 +22,6 @@ mod causal_index;
 mod closing;
 mod descriptions;
 mod disputes;
-mod early_openings;
 mod erasures;
 mod invitations;
 mod marks;
@@ -126,7 +125,6 @@ pub fn fold_history(
         };
         let mut control = settle_history(entries, past, read);
         let Some(recovery) = recoveries::next_to_release(&control, past) else {
-            control.find_early_openings(entries, past);
             control.hide_erased_names();
             control.expire_lasting_invites();
             return control;

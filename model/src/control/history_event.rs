@@ -79,8 +79,6 @@ pub enum EventKind {
     ExcludedAnswers(String, Option<String>),
     /// Opened the answers of a review to all members.
     Revealed(Option<String>),
-    /// Published the key to their own answers in a review, after the reveal.
-    OpenedAnswers(Option<String>),
     /// Closed the review of this title.
     Closed(Option<String>),
     /// Changed the members who are asked to sign a review off.
@@ -110,10 +108,6 @@ pub enum EventKind {
     RevokedUnknown,
     /// Revoked a stand-in device of the guest of this name.
     RevokedStandIn(String),
-    /// Removed a member from their team.
-    LeftTeam(String),
-    /// Added a member to a team.
-    JoinedTeam(String, String),
     /// Brought an owner back with the recovery code.
     Recovered(Option<String>),
     ReplacedRecoveryCode,

@@ -174,8 +174,6 @@ pub enum Secrecy {
     Open,
     /// Only facilitators and owners can read the answers of others before the reveal.
     Blind,
-    /// No member can read the answers of others before the reveal.
-    Strict,
 }
 
 /// Date of a review that is entered afterwards. It decides the review's place in its series and the day of its result.
@@ -356,8 +354,6 @@ pub enum ControlOp {
         /// Each respondent's lane.
         lanes: Vec<RevealedLane>,
     },
-    /// Publishes one's own lane key after a strict reveal.
-    PublishKey { review: ReviewId, key: [u8; 32] },
     /// Ends a review.
     CloseReview {
         review: ReviewId,
@@ -394,12 +390,6 @@ pub enum ControlOp {
         owner: MemberId,
         /// Signatures of the recovery key and of the device.
         proof: Vec<u8>,
-    },
-    /// Says in which team a member is.
-    SetTeam {
-        member: MemberId,
-        /// Name of the team; empty takes it back.
-        team: String,
     },
     /// Asks members to sign a review off, or withdraws such requests.
     AskToSign {
@@ -531,7 +521,6 @@ impl ControlOp {
         | Self::Submit { review, .. }
         | Self::DeliverReply { claim: ReplyClaim { review, .. }, .. }
         | Self::Reveal { review, .. }
-        | Self::PublishKey { review, .. }
         | Self::AcceptLate { review, .. }
         | Self::CorrectReview { review, .. }
         | Self::DiscardCorrection { review }

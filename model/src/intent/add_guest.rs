@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use super::{Assign, EditPlan, Intent, IntentContext, RevokeInvitation};
 use crate::{
     answer::AnswerRoute,
-    control::op::Secrecy,
     edit::{Contact, Edit, GuestEdit},
     framework::Framework,
     ids::{InviteId, NodeId, ReviewId},
@@ -26,7 +25,7 @@ const MAX_BY_DEFAULT: usize = 20;
 ///
 /// - the refusals of [`Permission::AddGuest`]
 /// - [`Refusal::BadName`], [`Refusal::OwnName`] or [`Refusal::NameTaken`] for the name
-/// - [`Refusal::NoOpenReview`], [`Refusal::AssignedUnknown`] or [`Refusal::StrictHasNoGuests`] for the dimensions
+/// - [`Refusal::NoOpenReview`] or [`Refusal::AssignedUnknown`] for the dimensions
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AddGuest {
     /// A name that no current member has. Spaces around it are dropped.
@@ -36,15 +35,9 @@ pub struct AddGuest {
 }
 
 impl AddGuest {
-    /// Adds a guest who answers [all dimensions](Workspace::dimensions_for_newcomer). While a strict review is open,
-    /// nothing is assigned: it has no guests.
+    /// Adds a guest who answers [all dimensions](Workspace::dimensions_for_newcomer).
     pub fn suggested(workspace: &Workspace, name: &str) -> Self {
-        let dimensions = if has_strict_review(workspace) {
-            Vec::new()
-        } else {
-            workspace.dimensions_for_newcomer()
-        };
-        Self { name: name.to_owned(), dimensions }
+        Self { name: name.to_owned(), dimensions: workspace.dimensions_for_newcomer() }
     }
 }
 
@@ -58,9 +51,6 @@ impl Intent for AddGuest {
             return Err(Refusal::name_taken(NamedItem::Member, &name));
         }
         let dimensions = workspace.checked_dimensions(&self.dimensions)?;
-        if !dimensions.is_empty() && has_strict_review(workspace) {
-            return Err(Refusal::StrictHasNoGuests);
-        }
         Ok(EditPlan::new(context, vec![Edit::Guest(GuestEdit::Add { name, dimensions })]))
     }
 }
@@ -119,7 +109,7 @@ impl Intent for AddGuests {
             guests.push(Contact { name, address: person.address.clone() });
         }
         if let Some((review, route)) = self.route {
-            context.workspace.may(Permission::AskGuests(review))?;
+            context.workspace.may(Permission::Ask(review))?;
             plan.edits.push(Edit::Guest(GuestEdit::SetRoute { review, route, guests }));
         }
         Ok(plan.then(Vec::from_iter(self.replaces.map(RevokeInvitation)).plan(context)?))
@@ -128,10 +118,6 @@ impl Intent for AddGuests {
 
 fn open_reviews(workspace: &Workspace) -> impl Iterator<Item = &Review> {
     workspace.reviews.values().map(AsRef::as_ref).filter(|it| it.state == ReviewState::Open)
-}
-
-fn has_strict_review(workspace: &Workspace) -> bool {
-    open_reviews(workspace).any(|it| it.secrecy == Secrecy::Strict)
 }
 
 impl Workspace {
@@ -173,7 +159,6 @@ impl Workspace {
         };
         let is_useful = open_reviews(self).any(is_long)
             && open_reviews(self).all(|it| !it.assignments.is_empty())
-            && !has_strict_review(self)
             && !self.questions_for_job(Job::General).is_empty();
         is_useful.then_some(Job::General)
     }
@@ -200,22 +185,22 @@ mod tests {
 
     use super::*;
     use crate::{
-        control::op::Role,
+        control::op::{Role, Secrecy},
         intent::tests::{REVIEW, TestWorkspace, member},
     };
 
-    fn with_assignment(secrecy: Secrecy) -> TestWorkspace {
-        let mut it = TestWorkspace::new(Role::Facilitator).with_review(secrecy, ReviewState::Open);
+    fn with_assignment() -> TestWorkspace {
+        let mut it =
+            TestWorkspace::new(Role::Facilitator).with_review(Secrecy::Blind, ReviewState::Open);
         let review = Arc::make_mut(it.0.reviews.get_mut(&REVIEW).unwrap());
         review.assignments.insert(member(0), ["staffing".parse().unwrap()].into());
         it
     }
 
     #[test]
-    fn a_guest_gets_all_dimensions_unless_the_review_is_strict_or_asks_all_members() {
+    fn a_guest_gets_all_dimensions_unless_the_review_asks_all_members() {
         let count = |it: TestWorkspace| AddGuest::suggested(&it.0, "Ida").dimensions.len();
-        assert_eq!(count(with_assignment(Secrecy::Blind)), 5);
-        assert_eq!(count(with_assignment(Secrecy::Strict)), 0);
+        assert_eq!(count(with_assignment()), 5);
         let unassigned =
             TestWorkspace::new(Role::Owner).with_review(Secrecy::Open, ReviewState::Open);
         assert_eq!(count(unassigned), 0);

@@ -21,8 +21,6 @@ pub enum Caution {
     ErasesNotes(String),
     /// These members haven't submitted. The reveal lets their answers count as far as they have arrived.
     UnsubmittedCount(Vec<MemberId>),
-    /// These members haven't submitted in a strict review, so the reveal leaves their answers out.
-    UnsubmittedStaySealed(Vec<MemberId>),
     /// These members haven't submitted, and their further answers won't count after the closing.
     UnsubmittedAtClosing(Vec<MemberId>),
     /// These [invited people](crate::workspace::Workspace::invited_people) aren't admitted yet.
@@ -138,13 +136,6 @@ pub enum Caution {
     },
     /// The answers of this member stop counting in the reviews that are neither signed nor closed.
     AnswersExcluded(MemberId),
-    /// Only the devices that are removed can open answers in a strict review.
-    OnlyKeyHolder {
-        /// Author of the answers.
-        member: MemberId,
-        /// The review in which they were submitted.
-        review: ReviewId,
-    },
     /// Some changes are known to be missing here. Those of the removed devices won't count when they arrive.
     ChangesMissing,
     /// The result leaves out entries that can't be read.

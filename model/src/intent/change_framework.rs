@@ -63,11 +63,11 @@ impl Intent for ChangeFramework {
         }
         let assessment = self.assessment(workspace, from);
         let assignments = if let ReviewedAssessment::Migrated(_) = assessment {
-            workspace.next_assignments(review, &self.to, review.secrecy)
+            workspace.next_assignments(review, &self.to)
         } else {
             let people = review.assignments.keys();
             people
-                .filter(|it| workspace.may_be_assigned(**it, review.secrecy).is_ok())
+                .filter(|it| workspace.may_be_assigned(**it).is_ok())
                 .flat_map(|member| self.to.dimensions().iter().map(|it| (*member, it.id.clone())))
                 .collect()
         };

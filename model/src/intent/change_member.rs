@@ -1,13 +1,13 @@
-//! Changing the role or the team of a member, and removing a member.
+//! Changing the role of a member, and removing a member.
 
 use super::{Caution, EditPlan, Intent, IntentContext};
 use crate::{
-    control::op::{Role, Secrecy},
+    control::op::Role,
     edit::Edit,
     ids::MemberId,
-    refusal::{LONGEST_NAME, LimitedText, Refusal},
+    refusal::Refusal,
     rights::Permission,
-    workspace::{LaneAccess, Member, Review, Workspace},
+    workspace::{Member, Workspace},
 };
 
 /// Gives a member another role.
@@ -51,34 +51,6 @@ impl Intent for SetRole {
     }
 }
 
-/// Puts a member into a team. Setting the same team again settles a conflict.
-///
-/// # Errors
-///
-/// - the refusals of [`Permission::SetTeam`]
-/// - [`Refusal::TooLong`] for the team's name
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct SetTeam {
-    /// A current or former member: the answers of both count by team.
-    pub member: MemberId,
-    /// Name of the team; empty for none.
-    pub team: String,
-}
-
-impl Intent for SetTeam {
-    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
-        context.workspace.may(Permission::SetTeam)?;
-        let (member, team) = (context.workspace.known_member(self.member)?, self.team.trim());
-        LimitedText::Team.check_length(team, LONGEST_NAME)?;
-        let is_same = member.team_name().unwrap_or_default() == team;
-        if is_same && member.conflicting_teams().next().is_none() {
-            return Ok(EditPlan::default());
-        }
-        let edit = Edit::SetTeam { member: member.id, team: team.to_owned() };
-        Ok(EditPlan::new(context, vec![edit]))
-    }
-}
-
 /// Removes a member with all their devices. The user leaves the workspace this way.
 ///
 /// # Errors
@@ -119,20 +91,11 @@ impl Intent for RemoveMember {
             Edit::Remove(id)
         };
         if is_present {
-            let sealed = workspace.reviews.values().find(|it| has_sealed_answers(it, id));
-            cautions.extend(sealed.map(|it| Caution::OnlyKeyHolder { member: id, review: it.id }));
             cautions.extend(owner_caution(workspace, member));
             cautions.extend(workspace.lacks_changes().then_some(Caution::ChangesMissing));
         }
         Ok(EditPlan::new(context, vec![edit]).with_cautions(cautions))
     }
-}
-
-/// Returns whether `member` submitted answers in a strict review that only their own devices can open.
-fn has_sealed_answers(review: &Review, member: MemberId) -> bool {
-    let lane = review.lanes.get(&member).filter(|it| it.submitted.is_some());
-    review.secrecy == Secrecy::Strict
-        && lane.is_some_and(|it| review.is_secret() || it.access == LaneAccess::Sealed)
 }
 
 /// Returns the consequence of taking the role from `member`, if they are another owner.

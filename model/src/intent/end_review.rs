@@ -2,7 +2,7 @@
 
 use super::{Caution, EditPlan, Intent, IntentContext};
 use crate::{
-    control::{fold::RejectReason, op::Secrecy},
+    control::fold::RejectReason,
     edit::Edit,
     ids::{MemberId, ReviewId},
     refusal::Refusal,
@@ -32,13 +32,7 @@ impl Intent for Reveal {
         if review.state == ReviewState::Closed {
             return Ok(plan);
         }
-        let missing = about(
-            workspace.awaited_members(review),
-            match review.secrecy {
-                Secrecy::Open | Secrecy::Blind => Caution::UnsubmittedCount,
-                Secrecy::Strict => Caution::UnsubmittedStaySealed,
-            },
-        );
+        let missing = about(workspace.awaited_members(review), Caution::UnsubmittedCount);
         Ok(plan.with_cautions(missing).with_cautions(unfinished_answers(workspace, review)))
     }
 }
@@ -155,7 +149,7 @@ fn lasting_findings(context: &IntentContext<'_>, review: &Review) -> Vec<XrayFin
 mod tests {
     use super::*;
     use crate::{
-        control::op::Role,
+        control::op::{Role, Secrecy},
         intent::tests::{REVIEW, TestWorkspace},
     };
 

@@ -50,7 +50,7 @@ impl Intent for ImportReplies {
 ///
 /// # Errors
 ///
-/// The refusals of [`AddGuest`] and [`Permission::AskGuests`], and [`Refusal::Answer`] for the first invalid answer.
+/// The refusals of [`AddGuest`] and [`Permission::Ask`], and [`Refusal::Answer`] for the first invalid answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ImportGuest {
     pub person: Contact,
@@ -66,7 +66,7 @@ impl Intent for ImportGuest {
     fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
         let (workspace, Self { person, review, route, date, answers }) =
             (context.workspace, self.clone());
-        workspace.may(Permission::AskGuests(review))?;
+        workspace.may(Permission::Ask(review))?;
         let running = workspace.review(review)?;
         let framework = workspace.framework_of(running).ok_or(Refusal::PackNotHere)?;
         let mut guest = AddGuest { name: person.name.clone(), dimensions: Vec::new() };

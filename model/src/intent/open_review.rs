@@ -106,19 +106,11 @@ impl OpenReview {
     /// Takes secrecy and assignments from `earlier`, without questions and members that are gone.
     #[must_use]
     pub fn like(self, workspace: &Workspace, earlier: &Review) -> Self {
-        let secrecy = earlier.secrecy;
         let assignments = match self.assessment.framework(workspace) {
-            Ok(framework) => workspace.next_assignments(earlier, framework, secrecy),
+            Ok(framework) => workspace.next_assignments(earlier, framework),
             Err(_) => BTreeSet::new(),
         };
-        Self { secrecy, assignments, ..self }
-    }
-
-    /// Changes the secrecy, and drops the assignments of members who can't take part then.
-    #[must_use]
-    pub fn with_secrecy(mut self, workspace: &Workspace, secrecy: Secrecy) -> Self {
-        self.assignments.retain(|(member, _)| workspace.may_be_assigned(*member, secrecy).is_ok());
-        Self { secrecy, ..self }
+        Self { secrecy: earlier.secrecy, assignments, ..self }
     }
 
     /// Checks the names of the review and of a new assessment, so that a form can refuse them before it asks for more.
@@ -143,7 +135,7 @@ impl OpenReview {
         }
         let framework = self.assessment.framework(workspace)?;
         for (member, node) in &self.assignments {
-            workspace.may_be_assigned(*member, self.secrecy)?;
+            workspace.may_be_assigned(*member)?;
             check_node(framework, node)?;
         }
         self.edit(workspace)
@@ -208,7 +200,7 @@ impl Intent for Assign {
         workspace.may(Permission::Assign(review))?;
         let shown = workspace.review(review)?;
         for node in &add {
-            workspace.may_be_assigned(member, shown.secrecy)?;
+            workspace.may_be_assigned(member)?;
             check_node(workspace.framework_of(shown).ok_or(Refusal::PackNotHere)?, node)?;
         }
         for nodes in [&mut add, &mut remove] {
@@ -244,7 +236,7 @@ mod tests {
 
     #[test]
     fn the_first_review_is_blind_and_later_ones_are_as_last_time() {
-        for secrecy in [Secrecy::Open, Secrecy::Blind, Secrecy::Strict] {
+        for secrecy in [Secrecy::Open, Secrecy::Blind] {
             let it = TestWorkspace::new(Role::Owner).with_review(secrecy, ReviewState::Closed);
             let suggested = |assessment| OpenReview::suggested(&it.0, assessment).secrecy;
             assert_eq!(suggested(ReviewedAssessment::Existing(ASSESSMENT)), secrecy);
@@ -253,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn guests_carry_over_unless_the_review_is_strict_and_observers_never() {
+    fn guests_carry_over_but_observers_do_not() {
         let mut it = TestWorkspace::new(Role::Owner)
             .with_member("Gus", Role::Respondent)
             .with_member("Olga", Role::Observer)
@@ -262,17 +254,9 @@ mod tests {
         let staffing = BTreeSet::from(["staffing".parse().unwrap()]);
         Arc::make_mut(it.0.reviews.get_mut(&REVIEW).unwrap()).assignments =
             (0..3).map(|it| (member(it), staffing.clone())).collect();
-        let assigned = |open: &OpenReview| -> BTreeSet<MemberId> {
-            open.assignments.iter().map(|it| it.0).collect()
-        };
         let open = OpenReview::suggested(&it.0, ReviewedAssessment::Existing(ASSESSMENT));
-        assert_eq!(assigned(&open), [member(0), member(1)].into());
-        assert_eq!(
-            assigned(&open.clone().with_secrecy(&it.0, Secrecy::Strict)),
-            [member(0)].into()
-        );
-        let strict = OpenReview { title: "2027".to_owned(), secrecy: Secrecy::Strict, ..open };
-        assert_eq!(it.plan(&strict), Err(Refusal::StrictHasNoGuests));
+        let assigned: BTreeSet<MemberId> = open.assignments.iter().map(|it| it.0).collect();
+        assert_eq!(assigned, [member(0), member(1)].into());
     }
 
     #[test]

@@ -48,8 +48,7 @@ impl GuestSource {
 ///
 /// # Errors
 ///
-/// - the refusals of [`Permission::Answer`], such as [`Refusal::ReviewClosed`], [`Refusal::NotAGuest`] or
-///   [`Refusal::StrictHasNoGuests`]
+/// - the refusals of [`Permission::Answer`], such as [`Refusal::ReviewClosed`] or [`Refusal::NotAGuest`]
 /// - [`Refusal::AnsweredInFuture`] for the date of the source
 /// - [`Refusal::Answer`] for the first invalid answer
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -301,7 +300,6 @@ mod tests {
         let (me, gus) = (Some(member(0)), Some(member(1)));
         assert_eq!(refusal(Role::Observer, Secrecy::Open, None), too_low(None));
         assert_eq!(refusal(Role::Respondent, Secrecy::Open, gus), too_low(gus));
-        assert_eq!(refusal(Role::Owner, Secrecy::Strict, gus), Refusal::StrictHasNoGuests);
         assert_eq!(
             refusal(Role::Owner, Secrecy::Open, me),
             Refusal::NotAGuest { name: "Mara".into() }

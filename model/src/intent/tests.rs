@@ -85,7 +85,6 @@ impl TestWorkspace {
             joined: NOW,
             demoted: None,
             seniority,
-            teams: Vec::new(),
             removed: None,
             is_erased: false,
         };
@@ -125,7 +124,6 @@ impl TestWorkspace {
             lanes: BTreeMap::new(),
             late_submissions: BTreeSet::new(),
             corrections: Vec::new(),
-            opened_early: BTreeSet::new(),
             withheld: None,
             withdrawn_on: BTreeSet::new(),
             is_private: false,

@@ -3,27 +3,16 @@
 use super::Permission;
 use crate::{
     answer::Answer,
-    control::{
-        fold::RejectReason,
-        op::{Role, Secrecy},
-    },
+    control::{fold::RejectReason, op::Role},
     ids::{MemberId, NodeId, ReviewId},
     refusal::Refusal,
-    workspace::{Member, Review, ReviewState, Workspace, conflict::ConflictSubject},
+    workspace::{Member, ReviewState, Workspace, conflict::ConflictSubject},
 };
 
 impl Member {
     /// Returns whether the member is still in the workspace, with a role that answers.
     pub fn may_answer(&self) -> bool {
         self.removed.is_none() && self.role >= Role::Respondent
-    }
-}
-
-impl Review {
-    /// Returns whether `member` can take part. A strict review has no guests: the facilitator who records their answers
-    /// would know them before the reveal.
-    pub fn admits(&self, member: &Member) -> bool {
-        member.may_answer() && !(member.guest && self.secrecy == Secrecy::Strict)
     }
 }
 
@@ -43,11 +32,10 @@ impl Workspace {
         self.is_guest(member) && self.my_role() >= Some(Role::Facilitator)
     }
 
-    /// Returns the guests whose answers in `review` the user can read and, until it is closed, record. They are sorted
-    /// by name.
-    pub fn guests_in(&self, review: &Review) -> Vec<&Member> {
+    /// Returns the guests whose answers the user can read and record, sorted by name.
+    pub fn recordable_guests(&self) -> Vec<&Member> {
         let mut guests: Vec<&Member> = self.members.values().collect();
-        guests.retain(|it| self.may_record_for(it.id) && review.admits(it));
+        guests.retain(|it| self.may_record_for(it.id) && it.may_answer());
         guests.sort_by_key(|it| it.name.to_lowercase());
         guests
     }
@@ -75,13 +63,13 @@ impl Workspace {
         review: ReviewId,
         guest: Option<MemberId>,
     ) -> Result<(), Refusal> {
-        let review = self.unclosed_review(review)?;
+        self.unclosed_review(review)?;
         let Some(guest) = guest else { return Ok(()) };
         let guest = self.guest(guest)?;
         if guest.removed.is_some() {
             return Err(RejectReason::MemberRemoved.into());
         }
-        if review.admits(guest) { Ok(()) } else { Err(Refusal::StrictHasNoGuests) }
+        if guest.may_answer() { Ok(()) } else { Err(Refusal::Observer) }
     }
 
     /// Checks that the user may submit, and that it has an effect. After the reveal it has one only for late answers that a facilitator
@@ -114,13 +102,6 @@ impl Workspace {
     pub(super) fn takes_agreements(&self, review: ReviewId) -> Result<(), Refusal> {
         let is_secret = self.unclosed_review(review)?.is_secret();
         if is_secret { Err(Refusal::AgreedBeforeReveal) } else { Ok(()) }
-    }
-
-    /// Checks that the user may ask for answers, and that `review` has guests.
-    pub(super) fn may_ask_guests(&self, review: ReviewId) -> Result<(), Refusal> {
-        self.may(Permission::Ask(review))?;
-        let is_strict = self.review(review)?.secrecy == Secrecy::Strict;
-        if is_strict { Err(Refusal::StrictHasNoGuests) } else { Ok(()) }
     }
 
     /// Checks that the user may choose between the values of a conflict. A member's own answer is theirs alone.

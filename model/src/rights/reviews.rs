@@ -14,29 +14,25 @@ use crate::{
 };
 
 impl Workspace {
-    /// Checks that questions can be assigned to `member` in a review with `secrecy`.
+    /// Checks that questions can be assigned to `member`.
     ///
     /// # Errors
     ///
     /// - [`Refusal::AssignedStranger`] or [`RejectReason::MemberRemoved`] if they aren't a member
     /// - [`Refusal::Observer`] for an observer
-    /// - [`Refusal::StrictHasNoGuests`] for a guest in a strict review
-    pub fn may_be_assigned(&self, member: MemberId, secrecy: Secrecy) -> Result<(), Refusal> {
+    pub fn may_be_assigned(&self, member: MemberId) -> Result<(), Refusal> {
         let member = self.members.get(&member).ok_or(Refusal::AssignedStranger)?;
         if member.removed.is_some() {
             Err(RejectReason::MemberRemoved.into())
         } else if member.role == Role::Observer {
             Err(Refusal::Observer)
-        } else if member.guest && secrecy == Secrecy::Strict {
-            Err(Refusal::StrictHasNoGuests)
         } else {
             Ok(())
         }
     }
 
     /// Returns the members who can read, or could read, other people's answers before the reveal of a blind `review`:
-    /// its facilitators and owners, also those who lost that role after it was opened. Empty for open and strict
-    /// reviews.
+    /// its facilitators and owners, also those who lost that role after it was opened. Empty for an open review.
     pub fn early_readers(&self, review: &Review) -> Vec<&Member> {
         if review.secrecy != Secrecy::Blind {
             return Vec::new();

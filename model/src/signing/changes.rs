@@ -29,7 +29,7 @@ pub enum ReviewChange {
     Fact(NodeId),
     /// The baselines that narrow the framework.
     Baselines,
-    /// The role or team of a member, which may affect weights.
+    /// The role of a member, which may decide whether their answers count.
     Person(MemberId),
     /// The assignment of a question, which affects coverage.
     Assigned(NodeId),
@@ -95,12 +95,7 @@ pub fn find_changes(signed: &Review, current: &Review) -> Vec<ReviewChange> {
     changes.extend(changed_settings(&signed.settings, &current.settings));
     if let (Some(old), Some(new)) = (&signed.inputs, &current.inputs) {
         let is_in_both = |it: &&MemberId| old.roles.contains_key(it) && new.roles.contains_key(it);
-        // The inputs hash covers teams only if the result depends on them. If it is unchanged, teams are ignored.
-        let teams_may_count = signed.inputs_hash != current.inputs_hash;
-        let differs = |it: &&MemberId| {
-            old.roles.get(*it) != new.roles.get(*it)
-                || (teams_may_count && old.teams.get(*it) != new.teams.get(*it))
-        };
+        let differs = |it: &&MemberId| old.roles.get(*it) != new.roles.get(*it);
         changes.extend(
             old.roles.keys().filter(is_in_both).filter(differs).map(|it| ReviewChange::Person(*it)),
         );

@@ -100,7 +100,7 @@ impl Workspace {
     ///
     /// Conflicts in answers can be resolved until the reveal, and conflicts in agreed answers until the closing.
     ///
-    /// In a blind or strict review, other members' answers are left out even if this device can decrypt them. Answers
+    /// In a blind review, other members' answers are left out even if this device can decrypt them. Answers
     /// of guests are included for facilitators and owners.
     pub fn conflicts(&self) -> Vec<Conflict> {
         let mut reviews: Vec<&Review> = self.reviews.values().map(AsRef::as_ref).collect();
@@ -124,7 +124,7 @@ impl Workspace {
         conflicts.find(|it| it.question == *question && subjects.contains(&it.subject))
     }
 
-    /// Returns the other members whose own devices wrote conflicting answers in a blind or strict review, each with the
+    /// Returns the other members whose own devices wrote conflicting answers in a blind review, each with the
     /// review.
     ///
     /// [`Self::conflicts`] leaves these out, because the answers are hidden until the reveal. Only those members can

@@ -11,49 +11,24 @@ use crate::ids::MemberId;
 /// Names and titles as the first signer knew them, or else the member who closed the review.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FixedNames {
-    pub people: BTreeMap<MemberId, FixedPerson>,
+    pub people: BTreeMap<MemberId, String>,
     /// Name of the workspace, title and scope of the assessment, and title of the review.
     pub titles: [String; 4],
 }
 
-/// Name and team of a member in a signed or closed review.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct FixedPerson {
-    pub name: String,
-    /// `None` if the member had no team. The review then uses the team that they are given later.
-    pub team: Option<String>,
-}
-
-impl FixedPerson {
-    fn differs_from(&self, member: &Member) -> bool {
-        self.name != member.name
-            || self.team.as_deref().is_some_and(|it| member.team_name() != Some(it))
-    }
-
-    fn apply_to(&self, member: &mut Member) {
-        member.name.clone_from(&self.name);
-        if let Some(team) = &self.team {
-            member.teams.truncate(1);
-            for it in &mut member.teams {
-                it.name.clone_from(team);
-            }
-        }
-    }
-}
-
 impl Workspace {
-    /// Returns the workspace with the names and teams that members have in `review`; `None` if these are the current
+    /// Returns the workspace with the names that members have in `review`; `None` if these are the current
     /// ones. Every view of a single review is made from this workspace.
     pub fn with_names_of(&self, review: &Review) -> Option<Self> {
         let people = &review.fixed_names.as_ref()?.people;
-        let differs = |it: &Member| people.get(&it.id).is_some_and(|fixed| fixed.differs_from(it));
+        let differs = |it: &Member| people.get(&it.id).is_some_and(|fixed| *fixed != it.name);
         if !self.members.values().any(differs) {
             return None;
         }
         let mut workspace = self.clone();
         for (id, fixed) in people {
             if let Some(member) = workspace.members.get_mut(id) {
-                fixed.apply_to(member);
+                member.name.clone_from(fixed);
             }
         }
         Some(workspace)

@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     answer::AnswerState,
-    control::op::{Role, Secrecy},
+    control::op::Role,
     framework::{Framework, Node},
     ids::{MemberId, NodeId},
     progress::Progress,
@@ -109,10 +109,7 @@ impl Workspace {
             return Vec::new();
         };
         let is_asked = review.assignments.is_empty() || review.assignments.contains_key(&member);
-        if is_asked
-            || person.joined < review.opened
-            || self.may_be_assigned(member, review.secrecy).is_err()
-        {
+        if is_asked || person.joined < review.opened || self.may_be_assigned(member).is_err() {
             return Vec::new();
         }
         let invite = self.invites.values().find(|invite| {
@@ -139,10 +136,9 @@ impl Workspace {
     }
 
     /// Returns whether the founder answered all their questions in `lane` before the first colleague was admitted.
-    /// A strict review is exempt, because its answers count only once they are submitted.
     fn was_completed_alone(&self, review: &Review, lane: &LaneView) -> bool {
         let is_founder = self.members.get(&lane.member).is_some_and(|it| it.seniority == 0);
-        if !is_founder || review.secrecy == Secrecy::Strict {
+        if !is_founder {
             return false;
         }
         let invites = self.invites.values().filter(|it| it.member != Some(lane.member));
@@ -171,7 +167,7 @@ impl Workspace {
             self.own_sealed_answers.get(&review.id) == Some(&OwnAnswersAccess::OnOtherDevice);
         let with_key_elsewhere = self.answers_only_on_old_device.get(&review.id);
         let is_unavailable = |lane: &&LaneView| {
-            // In a strict review, the author's device passes its key on when it learns of the reveal.
+            // The author of the reveal lacked the key. A device that has it publishes it when the reveal arrives.
             let awaits_key = review.revealed.is_some()
                 && lane.submitted.is_some()
                 && lane.access == LaneAccess::Sealed

@@ -389,7 +389,7 @@ impl WorkspaceViews {
                 let people = self.documents.lane_members(record);
                 people.into_iter().map(|it| (it, self.heads_with_awaited(record, it))).collect()
             }
-            (false, Secrecy::Blind | Secrecy::Strict) => self.heads_to_pin(review),
+            (false, Secrecy::Blind) => self.heads_to_pin(review),
         };
         let lanes = lanes.into_iter().filter(|(_, heads)| !heads.is_empty()).collect();
         let board = self.documents.heads(StreamId::board(record.assessment));

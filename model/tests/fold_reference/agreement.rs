@@ -128,9 +128,6 @@ impl Coverage {
         self.add("relays", usize::from(control.relay.is_some()));
         self.add("former devices", control.former.len());
         self.add("other roles", control.role_histories.values().map(|it| it.later.len()).sum());
-        self.add("teams", members().filter(|it| it.team_name().is_some()).count());
-        let has_conflict = members().filter(|it| it.conflicting_teams().next().is_some());
-        self.add("conflicting teams", has_conflict.count());
     }
 
     fn add_reviews(&mut self, control: &ControlState) {

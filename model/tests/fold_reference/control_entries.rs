@@ -13,7 +13,7 @@ use muster_model::{
 
 use crate::history::{
     CodeNumber, Device, HeadSet, HistoryEntry, NamedItem, OpIndex, Operation, code, device, due,
-    heads, key, node, person, published_key, revealed_key, team, ticket,
+    heads, key, node, person, revealed_key, ticket,
 };
 
 /// Milliseconds per day.
@@ -175,9 +175,6 @@ fn control_op(entries: &[HistoryEntry], entry: &HistoryEntry) -> ControlOp {
         Operation::ExcludeAnswers(review, who) => {
             ControlOp::ExcludeAnswers { review: review_at(*review), member: person(*who) }
         }
-        Operation::PublishKey(review, number) => {
-            ControlOp::PublishKey { review: review_at(*review), key: [published_key(*number); 32] }
-        }
         Operation::CloseReview(review, lanes) => {
             let lanes = lanes.iter().map(|(who, set)| (person(*who), heads(*set))).collect();
             let counted = CountedHeads { lanes, board: Vec::new() };
@@ -201,9 +198,6 @@ fn control_op(entries: &[HistoryEntry], entry: &HistoryEntry) -> ControlOp {
             proof: Vec::new(),
         },
         Operation::ChangeKey(number) => ControlOp::ChangeKey { key: key(*number) },
-        Operation::SetTeam(who, number) => {
-            ControlOp::SetTeam { member: person(*who), team: team(*number) }
-        }
         Operation::Rename(item, number) => {
             let of = match item {
                 NamedItem::Workspace => RenameTarget::Workspace,

@@ -116,15 +116,12 @@ pub(crate) enum Operation {
     AcceptLate(OpIndex, Device),
     /// Takes a removed person's answers out of a review.
     ExcludeAnswers(OpIndex, Device),
-    PublishKey(OpIndex, KeyNumber),
     /// Closes a review, and names the edits that count of each person.
     CloseReview(OpIndex, Vec<(Device, HeadSet)>),
     /// Asks the people in the first list to sign a review, and withdraws the request from those in the second.
     AskToSign(OpIndex, Vec<Device>, Vec<Device>),
     Sign(OpIndex),
     ChangeKey(KeyNumber),
-    /// Puts a person into a team, see [`team`].
-    SetTeam(Device, u8),
     /// Renames an item to “name N”, where N is the number.
     Rename(NamedItem, u8),
     /// Sets the due date of a review; 0 removes it.
@@ -217,19 +214,9 @@ pub(crate) fn revealed_key(heads: HeadSet) -> KeyNumber {
     100 + heads
 }
 
-/// Returns the number of the fake key in a `PublishKey` operation. The offset keeps it apart from other keys.
-pub(crate) fn published_key(key: KeyNumber) -> KeyNumber {
-    50 + key
-}
-
 pub(crate) fn heads(set: HeadSet) -> Vec<EditId> {
     let bits = (0..3).filter(|it| set & (1 << it) != 0);
     bits.map(|it| EditId::from_bytes(id_bytes("heads", it))).collect()
-}
-
-/// Returns the name of a team; 0 is none.
-pub(crate) fn team(number: u8) -> String {
-    if number == 0 { String::new() } else { format!("team {number}") }
 }
 
 /// Returns the address and the token of a relay.
@@ -277,7 +264,7 @@ fn begin_history(seed: u64, random: &mut RandomNumbers) -> Vec<HistoryEntry> {
         add_by_founder(Operation::Admit { device, ticket, is_proven: true });
     }
     let assessment = add_by_founder(Operation::CreateAssessment);
-    let secrecy = [Secrecy::Open, Secrecy::Blind, Secrecy::Strict][random.below(3)];
+    let secrecy = [Secrecy::Open, Secrecy::Blind, Secrecy::Blind][random.below(3)];
     add_by_founder(Operation::OpenReview(assessment, secrecy, vec![1, 2, 3, 5]));
     entries
 }
@@ -531,7 +518,7 @@ fn random_operation(
             vec![who, random.byte(PEOPLE)],
         ),
         24 => Operation::Assign { review, person: who, is_asked: random.once_in(2) },
-        25 | 26 => Operation::LaneKey {
+        25 | 26 | 29 => Operation::LaneKey {
             review,
             whose: who,
             key: random.byte(4),
@@ -540,10 +527,8 @@ fn random_operation(
         },
         27 => Operation::Submit { review, heads: random.byte(8), keeps_earlier: random.once_in(2) },
         28 => Operation::Reveal(review, vec![(who, random.byte(8)), (random.byte(PEOPLE), 0)]),
-        29 => Operation::PublishKey(review, random.byte(3)),
         30 => Operation::CloseReview(review, vec![(who, 7), (device % PEOPLE, 2)]),
-        31..=33 => Operation::SetTeam([1, 3, 5][random.below(3)], random.byte(3)),
-        34 | 35 => {
+        31..=35 => {
             let unwanted = if random.once_in(3) { vec![random.byte(PEOPLE)] } else { vec![] };
             Operation::AskToSign(review, vec![who], unwanted)
         }
@@ -625,7 +610,6 @@ pub(crate) fn without_operation(
             Operation::ExcludeAnswers(index, it) => {
                 Operation::ExcludeAnswers(new_index(index)?, it)
             }
-            Operation::PublishKey(index, it) => Operation::PublishKey(new_index(index)?, it),
             Operation::CloseReview(index, lanes) => {
                 Operation::CloseReview(new_index(index)?, lanes)
             }
@@ -656,7 +640,6 @@ pub(crate) fn without_operation(
             | Operation::ApproveDevice(_)
             | Operation::ReplaceRecovery(_)
             | Operation::CreateAssessment
-            | Operation::SetTeam(..)
             | Operation::SetRelay(..)
             | Operation::Rename(..)
             | Operation::ChangeKey(_)) => unchanged,

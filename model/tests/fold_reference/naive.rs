@@ -121,8 +121,6 @@ pub(crate) struct Person {
     pub(crate) first_role: Role,
     /// Later roles, each with its operation and the last operations that were written under the previous role.
     pub(crate) later_roles: Vec<(OpIndex, Role, Cutoffs)>,
-    /// Current teams, each with the operation that set it, in the order of reading. Several were set concurrently.
-    pub(crate) teams: Vec<(OpIndex, u8)>,
 }
 
 /// A device that was removed or revoked.
@@ -457,8 +455,7 @@ impl<'a> ReferenceFold<'a> {
             | Operation::Remove(..)
             | Operation::Revoke(..)
             | Operation::ConfirmLogs
-            | Operation::DecideWork(..)
-            | Operation::SetTeam(..)) => self.apply_to_rights(index, author, operation),
+            | Operation::DecideWork(..)) => self.apply_to_rights(index, author, operation),
             operation @ (Operation::Rename(..)
             | Operation::SetDue(..)
             | Operation::RemoveReview(_)

@@ -56,8 +56,6 @@ struct PersonSummary {
     role: Role,
     first_role: Role,
     later_roles: Vec<(Role, Cutoffs)>,
-    /// Teams, each with the operation that set it.
-    teams: Vec<(OpIndex, String)>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -147,7 +145,6 @@ impl Summary {
             role: it.role,
             first_role: it.first_role,
             later_roles: it.later_roles.iter().map(|(_, role, it)| (*role, it.clone())).collect(),
-            teams: it.teams.iter().map(|(index, team)| (*index, history::team(*team))).collect(),
         };
         let summarize_review = |at: OpIndex, it: &Review| ReviewSummary {
             name: name(NamedItem::Review(at)),
@@ -258,7 +255,6 @@ impl Numbers {
         };
         let devices = member.devices.iter();
         // The oldest first.
-        let teams = member.teams.iter().rev();
         PersonSummary {
             first_device: self.people[&member.id],
             name: corrected_name(&member.name),
@@ -269,7 +265,6 @@ impl Numbers {
             role: member.role,
             first_role: roles.first,
             later_roles: roles.later.iter().map(|it| (it.role, cutoffs(&it.cutoffs))).collect(),
-            teams: teams.map(|it| (self.indexes[&it.op], it.name.clone())).collect(),
         }
     }
 

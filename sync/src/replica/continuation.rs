@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::{
     answer::Answer,
-    control::op::{ControlOp, RenameTarget, ReviewDate, Secrecy},
+    control::op::{ControlOp, RenameTarget, ReviewDate},
     document::{BoardEdit, DocumentKind, Lane, SharedDocument},
     edit::{Agreement, Edit, SharedDecision},
     ids::{AssessmentId, MemberId, NodeId, ReviewId, StreamId},
@@ -106,7 +106,7 @@ impl Copier<'_> {
         }
 
         for member in members {
-            self.describe_member(member.id, &member.name, member.team_name())?;
+            self.rename_member(member.id, &member.name)?;
             if member.removed.is_some() && old.me != Some(member.id) {
                 let id = self.people.id(member.id);
                 let edit = if member.is_erased {
@@ -120,24 +120,14 @@ impl Copier<'_> {
         Ok(())
     }
 
-    /// Sets the name and the team of the member who stands for `original`.
-    fn describe_member(
-        &mut self,
-        original: MemberId,
-        name: &str,
-        team: Option<&str>,
-    ) -> Result<(), WriteError> {
+    /// Sets the name of the member who stands for `original`.
+    fn rename_member(&mut self, original: MemberId, name: &str) -> Result<(), WriteError> {
         let member = self.people.id(original);
         let current =
             self.replica.control().members.get(&member).ok_or(Refusal::AssignedStranger)?;
-        let (has_name, has_team) = (current.name == name, current.team_name() == team);
-        if !has_name {
+        if current.name != name {
             let op = ControlOp::Rename { of: RenameTarget::Member(member), to: name.to_owned() };
             self.replica.write_op(op, self.now)?;
-        }
-        if !has_team {
-            let team = team.unwrap_or_default().to_owned();
-            self.replica.write_op(ControlOp::SetTeam { member, team }, self.now)?;
         }
         Ok(())
     }
@@ -147,15 +137,12 @@ impl Copier<'_> {
         original: &Review,
         assessment: AssessmentId,
     ) -> Result<(), WriteError> {
-        let inputs = original.inputs.as_ref().ok_or(Refusal::PackNotHere)?;
-        // The closing fixes names and teams, so they have to be those of that time.
-        for (id, person) in original.fixed_names.iter().flat_map(|it| &it.people) {
-            let team = if original.lanes.contains_key(id) {
-                inputs.teams.get(id)
-            } else {
-                person.team.as_ref()
-            };
-            self.describe_member(*id, &person.name, team.map(String::as_str))?;
+        if original.inputs.is_none() {
+            return Err(Refusal::PackNotHere.into());
+        }
+        // The closing fixes names, so they have to be those of that time.
+        for (id, name) in original.fixed_names.iter().flat_map(|it| &it.people) {
+            self.rename_member(*id, name)?;
         }
         let assignments = original.assignments.iter().flat_map(|(member, nodes)| {
             nodes.iter().map(|node| (self.people.id(*member), node.clone()))
@@ -163,8 +150,7 @@ impl Copier<'_> {
         let opening = ControlOp::OpenReview {
             assessment,
             title: original.title.clone(),
-            // A strict review has no guests.
-            secrecy: if original.secrecy == Secrecy::Open { Secrecy::Open } else { Secrecy::Blind },
+            secrecy: original.secrecy,
             due: original.due,
             assignments: assignments.collect(),
             date: Some(ReviewDate { day: original.as_of, imported: original.is_imported() }),
@@ -219,7 +205,7 @@ impl Copier<'_> {
             if self.old.me == Some(lane.member) {
                 write(self.replica)?;
             } else {
-                self.replica.write_for_guest(self.people.id(lane.member), review, now, write)?;
+                self.replica.write_for_guest(self.people.id(lane.member), now, write)?;
             }
         }
         Ok(())

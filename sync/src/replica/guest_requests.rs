@@ -6,7 +6,7 @@
 //! stream, to the devices of facilitators and owners and to the recovery key.
 //!
 //! **Invariant:** a key is passed on only if it opens an entry. Otherwise a facilitator could name any key in an
-//! entry, such as another facilitator's lane key in a strict review, and would be sent a copy.
+//! entry, even one that they may not have, and would be sent a copy.
 
 use std::collections::{BTreeMap, BTreeSet};
 

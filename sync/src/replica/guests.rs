@@ -8,7 +8,7 @@ use muster_model::{
     answer::{Answer, Recording},
     control::{
         fold::RejectReason,
-        op::{ControlOp, DeviceCard, Role, Secrecy},
+        op::{ControlOp, DeviceCard, Role},
     },
     edit::{Edit, GuestEdit},
     ids::{DeviceId, EnvelopeId, MemberId, NodeId, ReviewId},
@@ -74,9 +74,8 @@ impl Replica {
                     answers,
                     Some(Recording { route, by, date, sent: None, changed_by: None }),
                 );
-                let mut ids = self.write_for_guest(guest, review, now, |it| {
-                    it.write_answers(review, &answers, now)
-                })?;
+                let mut ids =
+                    self.write_for_guest(guest, now, |it| it.write_answers(review, &answers, now))?;
                 ids.extend(self.accept_corrected_answers(review, Some(guest), now)?);
                 Ok(ids)
             }
@@ -96,7 +95,7 @@ impl Replica {
                 Ok(ids)
             }
             GuestEdit::Submit { guest, review } => {
-                self.write_for_guest(guest, review, now, |it| it.write_submission(review, now))
+                self.write_for_guest(guest, now, |it| it.write_submission(review, now))
             }
         }
     }
@@ -114,11 +113,7 @@ impl Replica {
             .reviews
             .values()
             .filter(|it| it.state == ReviewState::Open && it.removed.is_none());
-        let open_reviews: Vec<(ReviewId, Secrecy)> =
-            open_reviews.map(|it| (it.id, it.secrecy)).collect();
-        if !dimensions.is_empty() && open_reviews.iter().any(|it| it.1 == Secrecy::Strict) {
-            return refuse_edit(Refusal::StrictHasNoGuests);
-        }
+        let open_reviews: Vec<ReviewId> = open_reviews.map(|it| it.id).collect();
         // No current member has this name, so every match is a removed guest.
         let former_guests =
             control.members.values().filter(|it| it.guest && is_same_name(&it.name, &name));
@@ -128,7 +123,7 @@ impl Replica {
         self.admit_guest(admission, now, &mut ids)?;
         // The invitation assigns dimensions only to a new member, so a returning guest is assigned explicitly.
         if let Some(member) = member.filter(|_| !dimensions.is_empty()) {
-            for (review, _) in open_reviews {
+            for review in open_reviews {
                 let (add, remove) = (dimensions.to_owned(), Vec::new());
                 ids.push(self.write_op(ControlOp::Assign { review, member, add, remove }, now)?);
             }
@@ -221,29 +216,13 @@ impl Replica {
         self.admit_guest(admission, now, ids)
     }
 
-    /// Returns whether facilitators can't read the answers of `review` before the reveal.
-    pub(super) fn is_strict(&self, review: ReviewId) -> bool {
-        let record = self.control().review(review);
-        record.is_some_and(|it| it.secrecy == Secrecy::Strict)
-    }
-
-    /// Refuses `member` if they are a guest: strict reviews have none.
-    pub(super) fn refuse_guest(&self, member: MemberId) -> Result<(), WriteError> {
-        let is_guest = self.control().members.get(&member).is_some_and(|it| it.guest);
-        if is_guest { refuse_edit(Refusal::StrictHasNoGuests) } else { Ok(()) }
-    }
-
-    /// Runs `work`, which writes in `review`, as the guest `member`.
+    /// Runs `work` as the guest `member`.
     pub(super) fn write_for_guest(
         &mut self,
         member: MemberId,
-        review: ReviewId,
         now: Timestamp,
         work: impl FnOnce(&mut Self) -> WriteResult,
     ) -> WriteResult {
-        if self.is_strict(review) {
-            self.refuse_guest(member)?;
-        }
         let mut ids = Vec::new();
         let guest = self.stand_in_for(member, now, &mut ids)?;
         ids.extend(self.run_as(&guest, work)?);

@@ -6,7 +6,7 @@
 //! the current key is enough to read the whole history.
 //!
 //! A *lane key* seals one member's answers in one review. It travels in operations of the control history, which
-//! *announce* it. Before the reveal of a blind or strict review, an announcement holds a copy for each device that may
+//! *announce* it. Before the reveal of a blind review, an announcement holds a copy for each device that may
 //! read the lane. Otherwise it *publishes* the key: the operation holds the key itself, for all members.
 //!
 //! The recovery code gets copies like an owner's device ([`recovery`](super::recovery)).
@@ -382,17 +382,14 @@ impl Replica {
         let control = self.control();
         let Some(me) = self.me() else { return Vec::new() };
         let mut out = Vec::new();
-        for (id, review) in &control.reviews {
+        for review in control.reviews.values() {
             let Some(lane) = review.lanes.get(&me) else { continue };
             if review.is_secret() {
                 let keys = lane.keys.iter().filter_map(|it| self.state.keys.keyring.get(it));
                 out.extend(keys.filter_map(|it| self.share_own_lane_key(review, me, it)));
             } else if review.secrecy != Secrecy::Open {
-                // The review is revealed, but some keys may be unpublished: the reveal of a strict review publishes
-                // none, and that of a blind one only those that its author had.
-                let publish =
-                    |key: &ContentKey| ControlOp::PublishKey { review: *id, key: *key.as_bytes() };
-                out.extend(self.unpublished_keys(lane).map(publish));
+                // The reveal publishes only the keys that its author had.
+                out.extend(self.unpublished_keys(lane).map(|it| self.announce_key(review, me, it)));
             }
         }
         out.extend(self.announcements_to_repeat(me));
@@ -473,7 +470,7 @@ impl Replica {
     ) -> Option<ControlOp> {
         let (control, id) = (self.control(), key.id());
         let lane = record.lanes.get(&member)?;
-        let mut lacking = self.lane_readers(member, record.secrecy);
+        let mut lacking = self.control().lane_readers(member);
         lacking.retain(|it| {
             let copy = (id, it.device);
             let is_lane_members_device = control.member_id_of(&it.device) == Some(member);
@@ -516,7 +513,7 @@ impl Replica {
         key: &ContentKey,
     ) -> ControlOp {
         let (open, wraps) = if record.is_secret() {
-            let to = self.lane_readers(member, record.secrecy);
+            let to = self.control().lane_readers(member);
             (None, wrap_key_for_devices(&*self.crypto, key, to))
         } else {
             (Some(*key.as_bytes()), Vec::new())
@@ -533,7 +530,7 @@ impl Replica {
         key: &ContentKey,
     ) -> Option<ControlOp> {
         let (lane, id) = (record.lanes.get(&me)?, key.id());
-        let mut lacking = self.lane_readers(me, record.secrecy);
+        let mut lacking = self.control().lane_readers(me);
         lacking.retain(|it| !lane.wrapped_by_lane_member.contains(&(id, it.device)));
         if lacking.is_empty() {
             return None;
@@ -557,11 +554,6 @@ impl Replica {
         let wraps = wrap_key_for_devices(&*self.crypto, key, devices);
         let (review, key, open) = (record.id, key.id(), None);
         (!wraps.is_empty()).then_some(ControlOp::LaneKey { review, member, key, open, wraps })
-    }
-
-    /// Returns the devices to which this one may give a key of `member`'s lane before the reveal.
-    pub(super) fn lane_readers(&self, member: MemberId, secrecy: Secrecy) -> Vec<&DeviceCard> {
-        self.control().lane_readers(member, secrecy, self.identity.device_id())
     }
 }
 
@@ -607,8 +599,6 @@ fn published_keys(op: &ControlOp) -> Vec<[u8; 32]> {
         open.iter().copied().collect()
     } else if let ControlOp::Reveal { lanes, .. } = op {
         lanes.iter().filter_map(|it| it.key).collect()
-    } else if let ControlOp::PublishKey { key, .. } = op {
-        vec![*key]
     } else {
         Vec::new()
     }

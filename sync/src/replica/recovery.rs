@@ -1,8 +1,8 @@
 //! The recovery code: restoring a workspace with it, and replacing it.
 //!
-//! The code has a copy of every control key, and of the lane keys of all but strict reviews. A device on which it is
-//! entered opens these copies, and writes copies for itself, so that the code needn't be stored. Its admission is an
-//! operation that the code signed. The device writes that itself, or asks a member's device to.
+//! The code has a copy of every control key and lane key. A device on which it is entered opens these copies, and
+//! writes copies for itself, so that the code needn't be stored. Its admission is an operation that the code signed.
+//! The device writes that itself, or asks a member's device to.
 //!
 //! **Invariant:** a former owner's code opens nothing that is written after their removal or demotion. The code is
 //! replaced first, and that makes a new control key due.
@@ -184,8 +184,7 @@ impl Replica {
         })
     }
 
-    /// Returns the reviews with answers that this device opens and the recovery code doesn't, such as the user's own in a
-    /// strict review.
+    /// Returns the reviews with answers that this device opens and the recovery code doesn't.
     pub fn reviews_closed_to_code(&self) -> BTreeSet<ReviewId> {
         let control = self.control();
         let Some(code) = control.recovery_card() else { return BTreeSet::new() };

@@ -9,7 +9,7 @@
 use std::sync::Arc;
 
 use muster_model::{
-    control::op::{ControlBody, ControlEntry, ControlOp, ReplyClaim, Role, Secrecy},
+    control::op::{ControlBody, ControlEntry, ControlOp, ReplyClaim, Role},
     framework::Framework,
     ids::{AssessmentId, DeviceId, EnvelopeId, InviteId, MemberId, NodeId, ReviewId, StreamId},
     refusal::Refusal,
@@ -212,9 +212,7 @@ impl Replica {
             asked: Questionnaire::encode_asked(framework, &questions),
             readers: self.control().facilitator_cards().map(|it| it.recipient.clone()).collect(),
         };
-        if review.secrecy == Secrecy::Strict {
-            (questionnaire.pack, questionnaire.readers) = (PackSource::Withheld, Vec::new());
-        } else if questionnaire.shipped_framework().is_none() {
+        if questionnaire.shipped_framework().is_none() {
             let parts = split_pack(framework.hash(), &framework.canonical_bytes()).ok()?;
             let fits = parts.iter().map(Vec::len).sum::<usize>() <= MAX_PACK;
             questionnaire.pack = if fits { PackSource::Parts(parts) } else { PackSource::Withheld };

@@ -3,9 +3,9 @@
 //!
 //! **Invariant:** an answer that was submitted in time counts until its own member gives another one to that question.
 //!
-//! The hard case: Ben submits on device *old*, loses it, and answers some questions again on device *new*. In a strict
-//! review only *old* has the key of his earlier answers. *New* can't
-//! read them, so its submission adds to the earlier one instead of replacing it. The table shows which answers count.
+//! The hard case: Ben submits on device *old*, loses it, and answers some questions again on device *new*, which lacks
+//! the key of his earlier answers. If the facilitators have replaced their devices too, only *old* may have it. The
+//! submission of *new* adds to the earlier one instead of replacing it. The table shows which answers count.
 //! It holds for every role, and however *new* was admitted.
 //!
 //! | Device with the key of the earlier answers | What counts |

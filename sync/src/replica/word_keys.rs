@@ -121,7 +121,7 @@ impl Replica {
             return Ok(self.identity.reply_word_key(review));
         }
         let (control, own_card) = (self.control(), self.own_identity.device_card(""));
-        let mut readers = control.word_readers(stream, own_card.device);
+        let mut readers = control.word_readers(stream);
         readers.retain(|it| it.device != own_card.device);
         readers.push(&own_card);
         let devices: BTreeSet<DeviceId> = readers.iter().map(|it| it.device).collect();
@@ -149,11 +149,7 @@ impl Replica {
         key: &ContentKey,
     ) -> Result<(), WriteError> {
         let control = self.control();
-        let wraps = wrap_key_with_id(
-            &*self.crypto,
-            key,
-            control.word_readers(stream, self.identity.device_id()),
-        );
+        let wraps = wrap_key_with_id(&*self.crypto, key, control.word_readers(stream));
         let first = control.control_keys.first().and_then(|it| self.state.keys.keyring.get(it));
         let link =
             KeyRotationLink::seal(first.ok_or(Refusal::NoKey)?, key, self.crypto.random_bytes()?);
@@ -277,7 +273,7 @@ impl Replica {
         if me.is_none() || matches!(stream.scope, WordsScope::Plan(_)) {
             return Vec::new();
         }
-        let mut readers = control.word_readers(stream, self.identity.device_id());
+        let mut readers = control.word_readers(stream);
         if self.my_role() < Some(Role::Facilitator) {
             // The facilitator who reveals a blind review has all its keys, and serves the respondents at once.
             let is_blind = matches!(stream.scope, WordsScope::Answers(id) if control.reviews.get(&id).is_some_and(|it| it.secrecy == Secrecy::Blind));

@@ -51,7 +51,7 @@ impl Replica {
                 if self.me() == Some(member) {
                     write(self)
                 } else {
-                    self.write_for_guest(member, review, now, write)
+                    self.write_for_guest(member, now, write)
                 }
             }
             WordsEdit::Withdraw { review, member, question } => {

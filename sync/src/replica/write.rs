@@ -10,7 +10,6 @@ use std::collections::BTreeSet;
 use muster_model::{
     control::op::{
         ControlBody, ControlEntry, ControlOp as Op, DeviceCard, RevealedLane, ReviewDate, Role,
-        Secrecy,
     },
     edit::{Edit, GuestEdit},
     framework::Framework,
@@ -64,17 +63,6 @@ pub(super) type WriteResult = Result<Vec<EnvelopeId>, WriteError>;
 
 pub(super) fn refuse_edit<T>(why: impl Into<Refusal>) -> Result<T, WriteError> {
     Err(WriteError::Refused(why.into()))
-}
-
-/// Refuses team names and invitation notes that are too long.
-fn check_names(edit: &Edit) -> Result<(), Refusal> {
-    if let Edit::SetTeam { team, .. } = edit {
-        LimitedText::Team.check_length(team, LONGEST_NAME)?;
-    }
-    if let Edit::Invite { note, .. } = edit {
-        LimitedText::InvitationNote.check_length(note, LONGEST_NAME)?;
-    }
-    Ok(())
 }
 
 /// Returns whether `edit` changes a lane or board, and computes no pin or cutoff.
@@ -194,11 +182,11 @@ impl Replica {
                 self.write_follow_ups(assessment, entries, now)
             }
             Edit::Plan { assessment, entries } => self.write_plan(assessment, &entries, now),
-            Edit::SetTeam { member, team } => self.write_one(Op::SetTeam { member, team }, now),
             Edit::Accept(device) => self.admit_waiting(device, now),
             Edit::Refuse(device) => self.write_one(Op::Refuse { device }, now),
             Edit::RevokeInvite(invite) => self.write_one(Op::RevokeInvite { invite }, now),
             Edit::Invite { invite, role, member, dimensions, uses, expires, auto_admit, note } => {
+                LimitedText::InvitationNote.check_length(&note, LONGEST_NAME)?;
                 let op = Op::Invite {
                     invite,
                     role,
@@ -259,7 +247,6 @@ impl Replica {
 
     /// Refuses texts that are too long, and every edit by a removed member or a revoked device.
     fn check_edit(&self, edit: &Edit) -> Result<(), WriteError> {
-        check_names(edit)?;
         if self.is_provisional()
             && !matches!(
                 edit,
@@ -426,7 +413,6 @@ impl Replica {
         if self.is_provisional() {
             return Ok(reply_key);
         }
-        let secrecy = review_record.secrecy;
         let is_secret = review_record.is_secret();
         for op in self.announcements_to_take_over(review, me) {
             ids.push(self.write_op(op, now)?);
@@ -434,7 +420,7 @@ impl Replica {
         let control = self.control();
         let control_key = self.current_key()?;
         let readers: Vec<&DeviceCard> = if is_secret {
-            self.lane_readers(me, secrecy)
+            self.control().lane_readers(me)
         } else {
             control.device_cards().map(|(_, card)| card).chain(control.recovery_card()).collect()
         };
@@ -503,14 +489,11 @@ impl Replica {
     }
 
     fn write_assignment(&mut self, op: Op, now: Timestamp) -> WriteResult {
-        if let Op::Assign { review, member, add, .. } = &op {
+        if let Op::Assign { review, add, .. } = &op {
             for node in add {
                 if self.framework_of(*review)?.node(node).is_none() {
                     return refuse_edit(Refusal::AssignedUnknown { node: node.clone() });
                 }
-            }
-            if !add.is_empty() && self.is_strict(*review) {
-                self.refuse_guest(*member)?;
             }
         }
         self.write_one(op, now)
@@ -537,16 +520,13 @@ impl Replica {
     }
 
     fn open_review(&mut self, op: Op, now: Timestamp) -> WriteResult {
-        if let Op::OpenReview { assessment, title, assignments, secrecy, .. } = &op {
+        if let Op::OpenReview { assessment, title, assignments, .. } = &op {
             checked_name(title, NamedItem::Review)?;
             self.check_review_title(*assessment, title)?;
             let framework = self.assessment_framework(*assessment)?;
             for (member, node) in assignments {
                 if !self.control().members.contains_key(member) {
                     return refuse_edit(Refusal::AssignedStranger);
-                }
-                if *secrecy == Secrecy::Strict {
-                    self.refuse_guest(*member)?;
                 }
                 if framework.node(node).is_none() {
                     return refuse_edit(Refusal::AssignedUnknown { node: node.clone() });
@@ -586,12 +566,10 @@ impl Replica {
 
     /// Writes the reveal. It names each lane's heads that count, and publishes the lane keys that this device has.
     ///
-    /// In a strict review it publishes none: each respondent's device publishes its own keys when the reveal arrives. A
-    /// lane with several keys gets one entry per key.
+    /// A lane with several keys gets one entry per key.
     fn write_reveal(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
         let control = self.control();
         let review_record = control.reviews.get(&review).ok_or(Refusal::NoReview)?;
-        let is_strict = review_record.secrecy == Secrecy::Strict;
         let mut lanes = Vec::new();
         // The reveal pins the heads of each lane: the latest edits that count. A lane has none, and is left out, if its
         // member submitted nothing and its answers can't be read here.
@@ -599,12 +577,11 @@ impl Replica {
         for (member, heads) in pinned_heads.into_iter().filter(|(_, heads)| !heads.is_empty()) {
             let keys =
                 review_record.lanes.get(&member).map(|it| it.keys.as_slice()).unwrap_or_default();
-            let keys_to_publish = keys
+            let keys_to_publish: Vec<[u8; 32]> = keys
                 .iter()
                 .filter_map(|it| self.state.keys.keyring.get(it))
-                .map(|it| *it.as_bytes());
-            let keys_to_publish: Vec<[u8; 32]> =
-                if is_strict { Vec::new() } else { keys_to_publish.collect() };
+                .map(|it| *it.as_bytes())
+                .collect();
             if keys_to_publish.is_empty() {
                 lanes.push(RevealedLane { member, key: None, heads });
                 continue;

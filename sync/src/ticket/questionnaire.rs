@@ -36,7 +36,7 @@ pub struct Questionnaire {
 /// The place where an invited device finds the framework.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PackSource {
-    /// It arrives with the admission: the review is strict, or the pack is too large for a ticket.
+    /// It arrives with the admission, because it is too large for a ticket.
     Withheld,
     /// It is the shipped pack with this id.
     Shipped(String),
@@ -46,8 +46,7 @@ pub enum PackSource {
 
 impl Questionnaire {
     pub(super) fn is_answerable(&self) -> bool {
-        self.secrecy != Secrecy::Strict
-            && (matches!(self.pack, PackSource::Parts(_)) || self.shipped_framework().is_some())
+        matches!(self.pack, PackSource::Parts(_)) || self.shipped_framework().is_some()
     }
 
     /// Returns the shipped pack that it names, unless this program has another edition.

@@ -103,7 +103,6 @@ async fn a_facilitator_with_a_modified_program_changes_nothing_in_a_closed_revie
             remove: vec![question.clone()],
         },
         ControlOp::Submit { review, heads, keeps_earlier: false },
-        ControlOp::SetTeam { member: ben_id, team: "Office".to_owned() },
     ];
     let edits = board_edits(review, &question, high);
     // Mallory writes all of this twice: first as if the closing weren't known, then with knowledge of it.

@@ -11,7 +11,7 @@ use muster_model::{
     intent::PlannedInvitation,
     time::Timestamp,
     words::WordsEdit,
-    workspace::{LaneAccess, LaneView, Workspace, warning::Warning},
+    workspace::{LaneView, Workspace, warning::Warning},
 };
 use muster_sync::{
     bundle::{self, BundleLock},
@@ -198,8 +198,8 @@ async fn answers_changed_after_the_reveal_are_late_and_do_not_count() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_facilitator_can_neither_read_a_strict_review_early_nor_omit_or_replace_answers() {
-    let scene = AttackScene::new(Secrecy::Strict).await;
+async fn a_facilitator_can_neither_omit_nor_replace_answers() {
+    let scene = AttackScene::new(Secrecy::Blind).await;
     let AttackScene { ana, ben, review, workspace, .. } = &scene;
     let ana_address = ana.address().await;
     let mut mallory = scene.mallory().await;
@@ -213,9 +213,6 @@ async fn a_facilitator_can_neither_read_a_strict_review_early_nor_omit_or_replac
     ben.sync_with(ana).await;
     mallory.sync(&ana_address).await;
     let snapshot = mallory.replica.snapshot();
-    assert!(!format!("{snapshot:?}").contains("sealed by"), "no sealed answer is readable");
-    let bens_lane = &snapshot.reviews[review].lanes[&member(&snapshot, "Ben")];
-    assert_eq!(bens_lane.access, LaneAccess::Sealed);
 
     // A reveal that leaves Ben out and names other answers of Ana's.
     let me = mallory.identity.clone();

@@ -30,9 +30,7 @@ fn write(folder: &Path, name: &str, text: &str) -> String {
 
 #[test]
 fn every_way_of_answering_gives_the_same_promise() {
-    for (option, secrecy) in
-        [("--open", Secrecy::Open), ("--blind", Secrecy::Blind), ("--strict", Secrecy::Strict)]
-    {
+    for (option, secrecy) in [("--open", Secrecy::Open), ("--blind", Secrecy::Blind)] {
         for locale in [Locale::English, Locale::German] {
             let folder = tempfile::tempdir().unwrap();
             let ana = start(folder.path(), option);
@@ -44,45 +42,34 @@ fn every_way_of_answering_gives_the_same_promise() {
             };
             let run =
                 |args: &[&str]| ana.run_with_variables(&[("MUSTER_LANGUAGE", locale.code())], args);
-            let has_guests = secrecy != Secrecy::Strict;
-            if has_guests {
-                ana.ok(&["members", "add", "Dora", "--dimensions", "leadership"]);
-                check("interview", &run(&["answer", "L1", "--for", "Dora"]).err);
-                check("mail", run(&["ask", "Dora", "--text"]).out.split_once("\nL1 ").unwrap().0);
-                let (form, sheet) =
-                    (folder.path().join("form.gs"), folder.path().join("Dora.xlsx"));
-                run(&["ask", "Dora", "--form", "google", "--out", form.to_str().unwrap()]);
-                check("form", &fs::read_to_string(form).unwrap());
-                run(&["ask", "Dora", "--sheets", folder.path().to_str().unwrap()]);
-                check(
-                    "sheet",
-                    &muster_formats::sheet::read_titles(&fs::read(sheet).unwrap()).join(" "),
-                );
-            } else {
-                ana.invite(&["--role", "respondent"]);
-            }
+            ana.ok(&["members", "add", "Dora", "--dimensions", "leadership"]);
+            check("interview", &run(&["answer", "L1", "--for", "Dora"]).err);
+            check("mail", run(&["ask", "Dora", "--text"]).out.split_once("\nL1 ").unwrap().0);
+            let (form, sheet) = (folder.path().join("form.gs"), folder.path().join("Dora.xlsx"));
+            run(&["ask", "Dora", "--form", "google", "--out", form.to_str().unwrap()]);
+            check("form", &fs::read_to_string(form).unwrap());
+            run(&["ask", "Dora", "--sheets", folder.path().to_str().unwrap()]);
+            check(
+                "sheet",
+                &muster_formats::sheet::read_titles(&fs::read(sheet).unwrap()).join(" "),
+            );
             check("command line", &run(&["answer", "L1"]).err);
 
             let mut window = Window::open(&folder.path().join("ana"));
             window.set_language(locale);
             window.go("Answer");
             check("window", window.describe().split_once('?').unwrap().0);
-            if has_guests {
-                window.set_language(Locale::English);
-                window.go("Collect");
-                window.press("How Dora answers");
-                window.press("Interview");
-                window.press("Interview: Dora");
-                window.set_language(locale);
-                let shown = window.describe();
-                check(
-                    "interview in the window",
-                    shown
-                        .split(" | ")
-                        .find(|it| it.contains("Dora") && it.contains("Muster"))
-                        .unwrap(),
-                );
-            }
+            window.set_language(Locale::English);
+            window.go("Collect");
+            window.press("How Dora answers");
+            window.press("Interview");
+            window.press("Interview: Dora");
+            window.set_language(locale);
+            let shown = window.describe();
+            check(
+                "interview in the window",
+                shown.split(" | ").find(|it| it.contains("Dora") && it.contains("Muster")).unwrap(),
+            );
             window.close();
         }
     }

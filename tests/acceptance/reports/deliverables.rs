@@ -135,7 +135,6 @@ fn notes_reasons_comments_and_ids_are_only_in_the_record() {
         "one is filled",
         "bring the rota",
         "crews said yes",
-        "quay crew",
         "on the jetty",
         "disagreement",
     ]);
@@ -266,7 +265,7 @@ fn write_table(folder: &TempDir, level: usize) -> String {
 fn the_board_is_not_told_who_lowered_the_tier() {
     let (_folder, ana) = review_with_a_critic();
     ana.ok(&["review", "finish", "--yes"]);
-    assert_has(&ana.record(), &["the CEO ignores us", "Paul answers about 3 levels higher"]);
+    assert_has(&ana.record(), &["the CEO ignores us"]);
     assert_lacks(&page_and_slides(&ana), &["Özlem", "Paul", "CEO ignores"]);
     for extension in ["md", "docx"] {
         let report = export(&ana, extension, &[]);

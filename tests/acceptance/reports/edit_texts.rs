@@ -32,7 +32,6 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         Edit::FollowUp { assessment: _, entries } => {
             entries.iter().filter_map(|it| follow_up_text(it.1.as_ref()?)).collect()
         }
-        Edit::SetTeam { member: _, team } => vec![team.clone()],
         Edit::Comment { review: _, question, text } => vec![question.to_string(), text.clone()],
         Edit::CommentAction { assessment: _, action, text } => {
             vec![action.to_string(), text.clone()]

@@ -147,7 +147,7 @@ impl Team {
         let member = world.snapshot("bob").me.expect("he has joined");
         world.edit("ana", Edit::SetRole { member, role: Role::Owner }).expect("she is an owner");
         world.sync_devices("ana", "bob", Interruption::Never);
-        let secrecy = rng.one_of(&[Secrecy::Blind, Secrecy::Strict, Secrecy::Open]).copied();
+        let secrecy = rng.one_of(&[Secrecy::Blind, Secrecy::Blind, Secrecy::Open]).copied();
         let review = world.open_review(secrecy.unwrap_or(Secrecy::Blind));
         let mut team = Self {
             backups: backup::of_owners(seed, world.recovery_code()),

@@ -7,7 +7,9 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use muster_model::{
     answer::{Answer, AnswerValue},
-    control::op::{ControlBody, ControlOp as Op, CountedHeads, DeviceCard, Role, WrappedKey},
+    control::op::{
+        ControlBody, ControlOp as Op, CountedHeads, DeviceCard, RenameTarget, Role, WrappedKey,
+    },
     document::{Board, BoardEdit, DocumentKind, Lane, SharedDocument},
     edit::{Agreement, Decision},
     ids::{
@@ -304,8 +306,9 @@ impl Insider {
         let edit_bytes = self.agreement(target);
         records.extend(self.forge_edit(Kind::Board, board, &key, &edit_bytes));
         self.control_key = Some(key);
-        let team = Op::SetTeam { member: target.attacker, team: FORGED.to_owned() };
-        records.extend(self.forge_op(team));
+        let rename =
+            Op::Rename { of: RenameTarget::Member(target.attacker), to: FORGED.to_owned() };
+        records.extend(self.forge_op(rename));
         records
     }
 

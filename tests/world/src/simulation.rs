@@ -168,8 +168,6 @@ struct Simulation {
     /// Names of the guests that were added, or tried to.
     guests: Vec<String>,
     answers: Vec<WrittenAnswer>,
-    /// Devices that their member hasn't admitted or approved, each with the first such device that led to it.
-    marked: BTreeMap<String, String>,
     /// Members who were removed, or lost a device or a right.
     restricted: BTreeSet<String>,
     review: ReviewId,
@@ -258,7 +256,6 @@ impl Simulation {
             max_devices: scenario.devices + scenario::LATER_DEVICES,
             guests: Vec::new(),
             answers: Vec::new(),
-            marked: BTreeMap::new(),
             restricted: BTreeSet::new(),
             review,
             secrecy: scenario.secrecy,

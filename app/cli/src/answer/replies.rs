@@ -299,7 +299,7 @@ fn ask_about(workspace: &Workspace, previewed: &PreviewedResponse) -> Option<Fai
         ),
         IntakeObstacle::NotAGuest
         | IntakeObstacle::Removed
-        | IntakeObstacle::Strict
+        | IntakeObstacle::Observer
         | IntakeObstacle::NotOpen => {
             let reason =
                 describe::obstacle(workspace, previewed).filter(|_| response.has_answers())?;

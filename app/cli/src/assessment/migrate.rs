@@ -103,7 +103,7 @@ impl MigrateCommand {
         let suggested =
             OpenReview::suggested(workspace, ReviewedAssessment::Migrated(migrate.clone()));
         let title = self.open.clone().unwrap_or_default();
-        let open = OpenReview { title, due: self.due, ..self.secrecy.apply(workspace, suggested) };
+        let open = OpenReview { title, due: self.due, ..self.secrecy.apply(suggested) };
         if self.open.is_some() {
             open.check_names(workspace)?;
         }
@@ -253,7 +253,7 @@ impl<'a> MigrationPlan<'a> {
             .last_review
             .map(|it| migrate_assignments(self.before, &self.after, &it.assignments));
         let mut gone = migrated.unwrap_or_default().gone;
-        gone.retain(|(member, _)| self.workspace.may_be_assigned(*member, next.secrecy).is_ok());
+        gone.retain(|(member, _)| self.workspace.may_be_assigned(*member).is_ok());
         MigratedAssignments { assigned: next.assignments.clone(), gone }
     }
 

@@ -3,7 +3,6 @@
 use muster_model::{
     answer::{Answer, AnswerValue, Recording},
     checks::CheckReason,
-    disagreement::GroupPerception,
     edit::Agreement,
     ids::{
         ActionId, AssessmentId, DeviceId, EditId, EnvelopeId, MemberId, NodeId, OptionId, ReviewId,
@@ -257,8 +256,6 @@ pub(crate) struct DisagreementList<'a> {
     /// Whether this device can't read some answers.
     pub sealed: bool,
     pub disagreements: Vec<DisputedQuestion<'a>>,
-    pub group_differences: Vec<GroupPerception>,
-    pub leanings: Vec<String>,
     pub conflicts: Vec<MemberConflicts<'a>>,
 }
 

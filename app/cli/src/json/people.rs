@@ -84,14 +84,6 @@ pub(crate) struct RequestRefused<'a> {
     pub name: &'a str,
 }
 
-/// A member's team.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct TeamSet<'a> {
-    pub member: MemberId,
-    pub team: Option<&'a str>,
-}
-
 /// A device of a member.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -116,8 +108,6 @@ pub(crate) struct ListedMember<'a> {
     pub has_current_key: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub removed: Option<Removal>,
-    #[serde(flatten)]
-    pub teams: Option<MemberTeams<'a>>,
 }
 
 /// Time and author of a member's removal.
@@ -125,22 +115,6 @@ pub(crate) struct ListedMember<'a> {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct Removal {
     pub at: Timestamp,
-    pub by: MemberId,
-}
-
-/// The team of a member who was ever put into one.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct MemberTeams<'a> {
-    pub team: Option<&'a str>,
-    pub conflicting_teams: Vec<RivalTeam<'a>>,
-}
-
-/// A team that was set concurrently.
-#[derive(Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct RivalTeam<'a> {
-    pub team: &'a str,
     pub by: MemberId,
 }
 

@@ -2,11 +2,10 @@
 
 use muster_model::{
     answer::{Answer, AnswerState, AnswerValue},
-    disagreement::{Disagreement, GroupPerception},
+    disagreement::Disagreement,
     ids::{MemberId, NodeId, OptionId},
 };
 use muster_view::{
-    review::brief,
     review::{
         discussion::{self, AgreementState},
         participation,
@@ -21,8 +20,6 @@ use crate::{
     session::{CliSession, ReviewContext},
 };
 
-/// Maximum number of questions that are printed for each pair of compared teams.
-const MAX_LISTED: usize = 5;
 /// Maximum number of people without an answer whose names are printed.
 const MAX_NAMES: usize = 10;
 
@@ -62,17 +59,6 @@ impl DisagreementCommand {
             let n = labels::count(minor.len(), "question", "questions");
             out.line(format!("{n} with a smaller difference: `muster disagreement --all`"))?;
         }
-        let inputs = context.review.inputs.as_deref();
-        let name = |it| labels::lane_name(context.workspace(), &context.review, it);
-        let leanings = inputs.map(|it| brief::describe_leanings(&context.framework, it, &name));
-        let leanings = leanings.unwrap_or_default();
-        leanings.iter().try_for_each(|it| out.line(it))?;
-        let differences = inputs
-            .map(|it| discussion::group_differences(&context.framework, it))
-            .unwrap_or_default();
-        for it in &differences {
-            print_group_difference(&context, it, out)?;
-        }
         if let Some(sentence) = promise::describe_unread_notes(context.workspace(), &context.review)
         {
             out.line(sentence)?;
@@ -85,8 +71,6 @@ impl DisagreementCommand {
             review: context.review.id,
             sealed: context.review.sealed,
             disagreements,
-            group_differences: differences,
-            leanings,
             conflicts: conflicts_json(&context),
         })
     }
@@ -206,28 +190,6 @@ fn answers_without_level<'a>(
             Some((*member, answer))
         })
         .collect()
-}
-
-fn print_group_difference(
-    context: &ReviewContext,
-    perception: &GroupPerception,
-    out: &mut CliOutput,
-) -> Result<(), Failure> {
-    let (one, other) = (&perception.groups.0, &perception.groups.1);
-    let questions = labels::count(perception.questions.len(), "question", "questions");
-    out.line(format!(
-        "\nPerception gap: {one} (n {}) and {other} (n {}), over {questions}",
-        perception.people.0, perception.people.1
-    ))?;
-    out.line(format!("    {}", discussion::describe_average(&perception.mean, one, other)))?;
-    for row in perception.questions.iter().filter(|it| !it.difference.is_zero()).take(MAX_LISTED) {
-        let name = context.framework.node(&row.question);
-        let name = name.map_or_else(|| row.question.to_string(), labels::short_name);
-        let (first, second) =
-            (discussion::describe_view(&row.sides.0), discussion::describe_view(&row.sides.1));
-        out.line(format!("    {name}  {one} {first}, {other} {second}"))?;
-    }
-    Ok(())
 }
 
 fn disagreement_json<'a>(

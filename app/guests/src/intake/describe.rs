@@ -96,7 +96,7 @@ pub fn obstacle(workspace: &Workspace, preview: &PreviewedResponse) -> Option<St
         IntakeObstacle::UnclearReview => tr!("ask-which-review").to_owned(),
         IntakeObstacle::NotAGuest => tr!("ask-not-a-guest", name = name),
         IntakeObstacle::Removed => tr!("ask-removed", name = name),
-        IntakeObstacle::Strict => refusal::headline(&Refusal::StrictHasNoGuests),
+        IntakeObstacle::Observer => refusal::headline(&Refusal::Observer),
         IntakeObstacle::NotOpen => {
             let review = workspace.reviews.get(&preview.response.review);
             tr!("ask-not-open", review = review.map_or("", |it| it.title.as_str()))

@@ -127,8 +127,8 @@ pub enum IntakeObstacle {
     NotAGuest,
     /// The member was removed.
     Removed,
-    /// A strict review has no guests.
-    Strict,
+    /// The respondent is an observer.
+    Observer,
     /// The review is revealed or closed.
     NotOpen,
 }
@@ -597,8 +597,8 @@ impl RecordedAnswers<'_> {
             Some(IntakeObstacle::Removed)
         } else if !member.guest && !self.is_own(response) {
             Some(IntakeObstacle::NotAGuest)
-        } else if !review.admits(member) {
-            Some(IntakeObstacle::Strict)
+        } else if !member.may_answer() {
+            Some(IntakeObstacle::Observer)
         } else if review.state != ReviewState::Open && !takes_late_replies {
             Some(IntakeObstacle::NotOpen)
         } else {

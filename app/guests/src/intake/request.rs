@@ -67,7 +67,7 @@ pub fn missing<'a>(
     review: &Review,
     framework: &'a Framework,
 ) -> Vec<MissingRespondent<'a>> {
-    let is_asked = |it: &&Member| review.admits(it) && Some(it.id) != workspace.me;
+    let is_asked = |it: &&Member| it.may_answer() && Some(it.id) != workspace.me;
     let mut members: Vec<&Member> = workspace.members.values().filter(is_asked).collect();
     members.sort_by_key(|it| it.seniority);
     let unanswered = |member: &'a Member| {

@@ -37,12 +37,6 @@ fn person_row(person: &PersonFacts) -> Vec<DocumentCell> {
     if person.guest {
         role = tr!("reports-guest", role = role);
     }
-    let teams: Vec<&str> =
-        person.teams.iter().map(String::as_str).filter(|it| !it.is_empty()).collect();
-    if !teams.is_empty() {
-        role.push_str(", ");
-        role.push_str(&teams.join(&format!(" {} ", tr!("reports-or"))));
-    }
     if let Some(alarm) = &person.alarm {
         role.push_str(": ");
         role.push_str(alarm);

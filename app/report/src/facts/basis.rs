@@ -4,7 +4,7 @@ use muster_model::{
     advice::QuestionStanding,
     answer::AnswerRoute,
     compare::retrospect::ImportedScores,
-    framework::{AgreedAnswerRule, CombineMethod, RespondentRules, VoiceUnit},
+    framework::{AgreedAnswerRule, CombineMethod, RespondentRules},
     workspace::Review,
 };
 use muster_view::text::i18n::tr;
@@ -48,8 +48,7 @@ pub(super) fn describe_caveats(source: ReportSource<'_>) -> Vec<String> {
 
 /// Names the statistic that makes one rating of several answers; `None` if that alone wouldn't explain the ratings.
 fn describe_combining(review: &Review, rules: &RespondentRules) -> Option<String> {
-    let counts_all_alike =
-        rules.by == VoiceUnit::Person && rules.role_weights.is_empty() && !rules.self_excluded;
+    let counts_all_alike = !rules.self_excluded;
     let decisions_count = rules.agreed == AgreedAnswerRule::Overrides;
     let has_several = review.result.as_ref()?.questions.values().any(|it| it.n > 1);
     let method = match rules.combine {

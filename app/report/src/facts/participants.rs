@@ -75,13 +75,11 @@ pub(super) fn count_irregularities(source: ReportSource<'_>) -> Vec<String> {
             }
         };
     }
-    let early = &review.opened_early;
     let sentences = [
         (late.len(), tr!("reports-counted-late", n = late.len())),
         (excluded.len(), tr!("reports-counted-excluded", n = excluded.len())),
         (marked.len(), tr!("reports-counted-marked", n = marked.len())),
         (signers.len(), tr!("reports-counted-signers", n = signers.len())),
-        (early.len(), tr!("reports-counted-early", n = early.len())),
         (
             remarks::describe_lookalikes_in(workspace, review).len(),
             tr!("reports-confusable-names").to_owned(),

@@ -22,8 +22,6 @@ pub(crate) struct PersonFacts {
     pub role: Role,
     /// Whether the member is a guest, whose answers other members record.
     pub guest: bool,
-    /// Teams of the member, with the one that counts first; several after conflicting changes.
-    pub teams: Vec<String>,
     pub devices: Vec<DeviceFacts>,
     /// Sentences about their current and former devices that another member admitted or the recovery code restored.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -96,7 +94,6 @@ fn person_facts(source: ReportSource<'_>, member: &Member) -> PersonFacts {
         job_title: job_title.unwrap_or_default().to_owned(),
         role: member.role,
         guest: member.guest,
-        teams: member.teams.iter().map(|it| it.name.clone()).collect(),
         devices: member.own_devices().map(device_facts).collect(),
         marked_devices: marks
             .map(|it| marked_devices::describe_admission(it, &|it| source.name_of(it)))

@@ -134,10 +134,7 @@ pub fn make_explicit(workspace: &Workspace, framework: &Framework, review: &Revi
         return Vec::new();
     }
     let add = Vec::from_iter(effective_nodes(framework, review, []));
-    let members = workspace
-        .members
-        .keys()
-        .filter(|it| workspace.may_be_assigned(**it, review.secrecy).is_ok());
+    let members = workspace.members.keys().filter(|it| workspace.may_be_assigned(**it).is_ok());
     members
         .map(|it| Assign { review: review.id, member: *it, add: add.clone(), remove: Vec::new() })
         .collect()
@@ -166,10 +163,7 @@ pub fn questions_with(
     people: usize,
     now: Timestamp,
 ) -> Vec<NodeId> {
-    let members = workspace
-        .members
-        .keys()
-        .filter(|it| workspace.may_be_assigned(**it, review.secrecy).is_ok());
+    let members = workspace.members.keys().filter(|it| workspace.may_be_assigned(**it).is_ok());
     let invites = workspace
         .invites
         .values()

@@ -39,7 +39,7 @@ pub use self::{
     context::{BarrierText, FeaturedAnswers, PeerComparison, quotable_answers},
     examination::{BriefCheck, describe_check_reason, describe_standing_judgement, method_label},
     findings::{BriefFinding, GapAdvice, Strength},
-    firmness::{describe_leaning, describe_leanings, doubts_before_signing},
+    firmness::doubts_before_signing,
     headline::describe_headline,
     overall::OverallScore,
     rating::{ShortRating, settled_tier},

@@ -1,17 +1,14 @@
-//! Questions that the group should discuss, the state of their agreed answers, and differences between teams.
+//! Questions that the group should discuss, and the state of their agreed answers.
 
 use muster_model::{
     answer::AnswerRoute,
-    disagreement::{Disagreement, GroupBy, GroupPerception, GroupView, compare_groups},
+    disagreement::Disagreement,
     edit::Decision,
-    framework::{Framework, Node},
-    ids::{MemberId, NodeId},
-    leaning::find_leanings,
-    scoring::{Exact, ScoringInputs},
+    framework::Node,
+    ids::NodeId,
     workspace::{LaneAccess, Review},
 };
 
-use super::brief::{describe_leaning, describe_leanings};
 use crate::text::{i18n::tr, labels};
 
 /// State of the agreed answer to a question.
@@ -108,32 +105,10 @@ pub fn is_from_interviews(review: &Review, question: &NodeId) -> bool {
         && answers.all(|it| it.recording.is_some_and(|it| it.route == AnswerRoute::Interview))
 }
 
-/// Says whose answers decide the tier, or else who answers higher or lower than the others.
-/// One of several who lean alike isn't singled out. `name` returns an empty text for an anonymous person.
-pub fn describe_influence(
-    review: &Review,
-    framework: &Framework,
-    name: &dyn Fn(MemberId) -> String,
-) -> String {
-    if let Some(person) = &review.firmness.person {
-        let (name, tier) = (name(person.member), &person.tier.name);
-        if let (Some(own), Some(inputs)) = (&person.leaning, review.inputs.as_deref())
-            && find_leanings(framework, inputs).values().filter(|it| *it == own).count() > 1
-        {
-            return tr!("agree-without-one", tier = tier);
-        }
-        let (name, without) = match name.as_str() {
-            "" => (tr!("brief-one-person"), tr!("agree-without-one", tier = tier)),
-            name => (name, tr!("agree-without", name = name, tier = tier)),
-        };
-        let leaning = person.leaning.as_ref().map(|it| describe_leaning(name, it));
-        return leaning.into_iter().chain([without]).collect::<Vec<_>>().join(" ");
-    }
-    let sentences = review.inputs.as_deref().map(|it| describe_leanings(framework, it, name));
-    match sentences.unwrap_or_default() {
-        all if all.len() > 2 => tr!("agree-many-lean", n = all.len()),
-        all => all.join(" "),
-    }
+/// Says that the tier depends on one person's answers, without naming them; empty if it doesn't.
+pub fn describe_influence(review: &Review) -> String {
+    let tier = review.firmness.without_one_person.as_ref();
+    tier.map_or_else(String::new, |it| tr!("agree-without-one", tier = &it.name))
 }
 
 /// Returns whether people differ on a question, or gave no level.
@@ -175,37 +150,4 @@ pub fn describe_disagreement(disagreement: &Disagreement) -> Vec<String> {
         out.push(tr!("compare-not-applicable", n = disagreement.not_applicable));
     }
     out
-}
-
-/// Returns the differences between teams.
-pub fn group_differences(framework: &Framework, inputs: &ScoringInputs) -> Vec<GroupPerception> {
-    compare_groups(framework, inputs, GroupBy::Team)
-}
-
-/// Returns a sentence about the mean difference: the group that gives higher answers, and by how much.
-pub fn describe_average(mean: &Exact, first: &str, second: &str) -> String {
-    let percent = (mean * &Exact::count(100)).rounded(0);
-    match (percent.is_zero(), percent.is_negative()) {
-        (true, _) => tr!("compare-average-same").to_owned(),
-        (false, false) => tr!("compare-average-better", who = first, percent = percent.to_string()),
-        (false, true) => {
-            tr!("compare-average-better", who = second, percent = (-&percent).to_string())
-        }
-    }
-}
-
-/// Returns median, number of people and range: `2 (n 3, 2–3)`.
-pub fn describe_view(view: &GroupView) -> String {
-    let median = labels::format_figure(&view.median);
-    match view.range.as_ref().filter(|(low, high)| low != high) {
-        Some((low, high)) => {
-            format!(
-                "{median} (n {}, {}–{})",
-                view.n,
-                labels::format_figure(low),
-                labels::format_figure(high)
-            )
-        }
-        None => format!("{median} (n {})", view.n),
-    }
 }

@@ -19,7 +19,7 @@ pub fn without_answer<'a>(
         let nodes = review.assignments.get(&member.id);
         nodes.is_some_and(|nodes| path.iter().any(|it| nodes.contains(*it)))
     };
-    let may_answer = |it: &Member| workspace.may_be_assigned(it.id, review.secrecy).is_ok();
+    let may_answer = |it: &Member| workspace.may_be_assigned(it.id).is_ok();
     let has_assignments = !review.assignments.is_empty();
     let is_asked = |it: &Member| if has_assignments { is_assigned(it) } else { may_answer(it) };
     // A member whose answers this device can't decrypt may have answered, so they aren't listed.

@@ -33,9 +33,6 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         Caution::UnsubmittedCount(it) => {
             unsubmitted(workspace, it, tr!("caution-unsubmitted-count"))
         }
-        Caution::UnsubmittedStaySealed(it) => {
-            unsubmitted(workspace, it, tr!("caution-unsubmitted-sealed"))
-        }
         Caution::UnsubmittedAtClosing(it) => {
             unsubmitted(workspace, it, tr!("caution-unsubmitted-closing"))
         }
@@ -175,9 +172,6 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         Caution::Removal(member) => members::removal(workspace, *member),
         Caution::AnswersStay { member, .. } => members::answers_stay(workspace, *member),
         Caution::AnswersExcluded(member) => members::answers_excluded(workspace, *member),
-        Caution::OnlyKeyHolder { member, review } => {
-            members::only_key_holder(workspace, *member, *review)
-        }
         Caution::Revocation(device) => members::revocation(workspace, *device),
         Caution::ChangesMissing => {
             Advice::new(tr!("caution-changes-missing"), tr!("caution-changes-missing-means"))

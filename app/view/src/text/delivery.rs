@@ -2,7 +2,6 @@
 //! calls for.
 
 use muster_model::{
-    control::op::Secrecy,
     ids::{DeviceId, MemberId},
     time::Timestamp,
     workspace::{Member, Review, ReviewState, Workspace},
@@ -128,8 +127,6 @@ fn describe_pickup(workspace: &Workspace, review: &Review, facilitator: &str) ->
 fn describe_remainder(review: &Review, facilitator: &str) -> String {
     if review.state != ReviewState::Open {
         tr!("delivery-delivered-late", name = facilitator)
-    } else if review.secrecy == Secrecy::Strict {
-        tr!("delivery-delivered-strict").to_owned()
     } else {
         tr!("delivery-delivered-means", title = &review.title)
     }
@@ -138,12 +135,8 @@ fn describe_remainder(review: &Review, facilitator: &str) -> String {
 /// Part of a result that the user's device has, and that others need.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ResultPart {
-    /// The end of collecting in a strict review, to which respondents reply with their keys.
-    Reveal,
     /// The closed review, or a request to sign.
     Result,
-    /// The key to the answers of a respondent in a strict review.
-    Key,
     /// The signature of a respondent.
     Signature,
 }
@@ -154,14 +147,8 @@ impl ResultPart {
         let me = workspace.own_member()?;
         let sign_off = workspace.sign_offs.get(&review.id);
         let has_signed = sign_off.is_some_and(|it| it.signature_of(me.id).is_some());
-        let is_unsealing = review.secrecy == Secrecy::Strict && !review.is_secret();
         if !is_facilitator(me) {
-            let has_submitted = review.lanes.get(&me.id).is_some_and(|it| it.submitted.is_some());
-            let key = (is_unsealing && has_submitted).then_some(Self::Key);
-            return has_signed.then_some(Self::Signature).or(key);
-        }
-        if is_unsealing && review.sealed {
-            return Some(Self::Reveal);
+            return has_signed.then_some(Self::Signature);
         }
         let is_asking = sign_off.is_some_and(|it| it.waiting_members().next().is_some());
         (has_signed || is_asking || review.state == ReviewState::Closed).then_some(Self::Result)
@@ -180,7 +167,7 @@ pub fn describe_unsent_result(synced: &SyncedWorkspace, review: &Review) -> Opti
         let mut devices = sync.peers.values().filter(|it| it.member == member.id).peekable();
         devices.peek().is_some() && devices.all(|it| it.lacks > 0 || it.last_seen.is_none())
     };
-    let is_for_all = matches!(part, ResultPart::Reveal | ResultPart::Result);
+    let is_for_all = part == ResultPart::Result;
     let others = workspace.members.values().filter(|it| Some(it.id) != workspace.me);
     let recipients = others.filter(|it| it.removed.is_none() && (is_for_all || is_facilitator(it)));
     let behind: Vec<&Member> = recipients.filter(is_behind).collect();
@@ -191,16 +178,15 @@ pub fn describe_unsent_result(synced: &SyncedWorkspace, review: &Review) -> Opti
     };
     let names: Vec<&str> = behind.iter().map(|it| it.name.as_str()).collect();
     let (n, names) = (names.len(), labels::join_names(&names));
-    let send = tr!("delivery-result-means");
-    let (headline, sentence) = match part {
-        ResultPart::Reveal => {
-            (tr!("delivery-reveal", names = names, n = n), tr!("delivery-reveal-means"))
-        }
-        ResultPart::Result => (tr!("delivery-result", names = names, n = n), send),
-        ResultPart::Key => (tr!("delivery-key", names = names, n = n), send),
-        ResultPart::Signature => (tr!("delivery-signature", names = names, n = n), send),
+    let headline = match part {
+        ResultPart::Result => tr!("delivery-result", names = names, n = n),
+        ResultPart::Signature => tr!("delivery-signature", names = names, n = n),
     };
-    Some(DeliveryNote { headline, sentence: sentence.to_owned(), file: Some(file) })
+    Some(DeliveryNote {
+        headline,
+        sentence: tr!("delivery-result-means").to_owned(),
+        file: Some(file),
+    })
 }
 
 /// Describes why the sender of an imported bundle should get a file back, if so.
@@ -246,23 +232,4 @@ pub fn describe_received_answers(workspace: &Workspace, device: DeviceId) -> &'s
         }
         Some(_) | None => tr!("delivery-reply-too-late"),
     }
-}
-
-/// Returns whether the user has answers in a strict review that isn't revealed.
-///
-/// Other members' devices carry them, but neither they nor the recovery code can open them, so those devices are never
-/// said to have everything.
-pub fn has_answers_sealed_for_others(workspace: &Workspace) -> bool {
-    let Some(me) = workspace.me else { return false };
-    let mut reviews = workspace.reviews.values();
-    reviews.any(|it| {
-        it.secrecy == Secrecy::Strict
-            && it.state == ReviewState::Open
-            && it.lanes.get(&me).is_some_and(|lane| !lane.answers.is_empty())
-    })
-}
-
-/// Says that `n` of `of` others are up to date, for the case of [`has_answers_sealed_for_others`].
-pub fn describe_sealed_copies(n: usize, of: usize) -> String {
-    tr!("delivery-up-to-date", n = n, of = of)
 }

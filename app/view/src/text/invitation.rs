@@ -1,7 +1,6 @@
 //! The text that goes with a ticket, and tells the invited person what to do.
 
 use muster_model::{
-    control::op::Secrecy,
     intent::Invitee,
     progress::required_questions,
     time::Date,
@@ -149,12 +148,12 @@ pub fn describe_past_due(ticket: &Ticket, today: Date) -> Option<String> {
 
 /// Says that the holder of `ticket` has to come back for the questions, if so. Over the network they arrive at once.
 pub fn describe_second_sitting(ticket: &Ticket) -> Option<&'static str> {
-    let is_strict = ticket.questionnaire.as_ref()?.secrecy == Secrecy::Strict;
+    ticket.questionnaire.as_ref()?;
     let is_by_network = ticket.folder.is_none() && !ticket.hosts.is_empty();
     if is_by_network || ticket.answerable_questionnaire().is_some() {
         return None;
     }
-    Some(if is_strict { tr!("invite-second-sitting-strict") } else { tr!("invite-second-sitting") })
+    Some(tr!("invite-second-sitting"))
 }
 
 /// Returns the name in the greeting of an [`InvitationText::letter`], in whichever language it was written.

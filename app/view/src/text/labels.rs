@@ -309,7 +309,6 @@ pub fn secrecy(secrecy: Secrecy) -> &'static str {
     match secrecy {
         Secrecy::Open => tr!("words-secrecy-open"),
         Secrecy::Blind => tr!("words-secrecy-blind"),
-        Secrecy::Strict => tr!("words-secrecy-strict"),
     }
 }
 
@@ -323,7 +322,6 @@ pub fn secrecy_means(secrecy: Secrecy) -> &'static str {
     match secrecy {
         Secrecy::Open => tr!("words-secrecy-means-open"),
         Secrecy::Blind => tr!("words-secrecy-means-blind"),
-        Secrecy::Strict => tr!("words-secrecy-means-strict"),
     }
 }
 

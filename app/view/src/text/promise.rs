@@ -13,7 +13,6 @@ pub fn describe(secrecy: Secrecy) -> String {
     let readers = match secrecy {
         Secrecy::Open => tr!("ask-promise-open").to_owned(),
         Secrecy::Blind => format!("{} {}", tr!("ask-promise-blind"), tr!("ask-promise-then")),
-        Secrecy::Strict => format!("{} {}", tr!("ask-promise-strict"), tr!("ask-promise-then")),
     };
     format!("{readers} {} {}", tr!("ask-promise-comments"), tr!("ask-promise-reports"))
 }
@@ -51,7 +50,7 @@ mod tests {
 
     #[test]
     fn every_promise_says_that_replaced_levels_stay_readable() {
-        let written = [Secrecy::Open, Secrecy::Blind, Secrecy::Strict].map(describe);
+        let written = [Secrecy::Open, Secrecy::Blind].map(describe);
         for promise in written.into_iter().chain([describe_interview()]) {
             assert!(promise.contains("even replaced ones"), "{promise}");
         }

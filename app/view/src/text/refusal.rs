@@ -38,7 +38,6 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::ClosedToSettings => tr!("explain-refusal-closed-to-settings"),
         Refusal::NotRevealed => tr!("explain-refusal-not-revealed"),
         Refusal::Observer => tr!("explain-refusal-observer"),
-        Refusal::StrictHasNoGuests => tr!("explain-refusal-strict-has-no-guests"),
         Refusal::NotAGuest { name } => return tr!("explain-refusal-not-a-guest", name = name),
         Refusal::NothingToWithdraw => tr!("explain-refusal-nothing-to-withdraw"),
         Refusal::MemberErased => tr!("explain-refusal-member-erased"),
@@ -182,9 +181,7 @@ fn describe_role_needed(permission: Permission) -> &'static str {
         Permission::Agree(_) => tr!("rights-agree"),
         Permission::Comment(_) => tr!("rights-comment"),
         Permission::Resolve(..) | Permission::ChooseForGroup => tr!("rights-choose-for-group"),
-        Permission::Ask(_) | Permission::AskGuests(_) => {
-            tr!("rights-ask")
-        }
+        Permission::Ask(_) => tr!("rights-ask"),
         Permission::ImportReplies => tr!("rights-import-replies"),
         // Members, devices and invitations.
         Permission::AddGuest => tr!("rights-add-guest"),
@@ -192,7 +189,6 @@ fn describe_role_needed(permission: Permission) -> &'static str {
         Permission::Invite(Role::Facilitator | Role::Owner) => tr!("rights-invite-leads"),
         Permission::RevokeInvitation(_) => tr!("rights-revoke-invitation"),
         Permission::DecideRequest(_) => tr!("rights-decide-request"),
-        Permission::SetTeam => tr!("rights-set-team"),
         Permission::InviteDevice(_)
         | Permission::RenewInvitation
         | Permission::DecideWork
@@ -248,7 +244,6 @@ fn limited_text_name(it: LimitedText) -> &'static str {
         LimitedText::Summary => tr!("brief-limited-summary"),
         LimitedText::Finding => tr!("brief-limited-finding"),
         LimitedText::Title => tr!("brief-limited-title"),
-        LimitedText::Team => tr!("explain-limited-team"),
     }
 }
 

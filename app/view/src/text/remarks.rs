@@ -34,9 +34,6 @@ pub fn describe_interventions(
 ) -> Vec<String> {
     let mut remarks = describe_amendments(&review.amendments, name);
     remarks.extend(marked_devices::describe_uses(workspace, review, name));
-    let names: Vec<String> = review.opened_early.iter().copied().map(name).collect();
-    remarks
-        .extend((!names.is_empty()).then(|| tr!("explain-opened-early", names = names.join(", "))));
     remarks
 }
 

@@ -60,11 +60,11 @@ fn translate_erased_names(workspace: &mut Workspace, language: &str) {
         member.name = member.name.replace(german, wanted).replace(ERASED_NAME, wanted);
         for review in workspace.reviews.values_mut() {
             let fixed = review.fixed_names.as_ref().and_then(|it| it.people.get(&member.id));
-            if fixed.is_some_and(|it| it.name != member.name)
+            if fixed.is_some_and(|it| *it != member.name)
                 && let Some(names) = &mut Arc::make_mut(review).fixed_names
-                && let Some(person) = Arc::make_mut(names).people.get_mut(&member.id)
+                && let Some(name) = Arc::make_mut(names).people.get_mut(&member.id)
             {
-                person.name.clone_from(&member.name);
+                name.clone_from(&member.name);
             }
         }
     }

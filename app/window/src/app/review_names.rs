@@ -31,7 +31,7 @@ impl ReviewNames {
         original: &Arc<NodeState>,
         state: &WindowState,
     ) -> Arc<NodeState> {
-        // Collect changes names and teams, so it needs the current ones. It renames its rows itself.
+        // Collect changes names, so it needs the current ones. It renames its rows itself.
         let shows_review =
             matches!(state.screen, Screen::Answer | Screen::Discuss | Screen::Result);
         let is_projected = state.is_full_screen();

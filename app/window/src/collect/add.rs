@@ -278,7 +278,7 @@ fn draw_question_choice(
 fn draw_route_choice(ui: &mut Ui, cx: &PageContext<'_, Drafts>, form: &mut AddForm) {
     // Without a review there is nothing to ask, so people can only be invited.
     let Some(review) = cx.review() else { return };
-    if let Some(reason) = cx.why_not(Permission::AskGuests(review.id)) {
+    if let Some(reason) = cx.why_not(Permission::Ask(review.id)) {
         form.route = None;
         text::small(ui, &format!("{reason}."));
         return;

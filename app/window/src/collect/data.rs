@@ -135,7 +135,6 @@ impl CollectContext<'_> {
         let state = match (review.state, review.secrecy) {
             (ReviewState::Open, Secrecy::Open) => tr!("collect-state-visible"),
             (ReviewState::Open, Secrecy::Blind) => tr!("collect-state-blind"),
-            (ReviewState::Open, Secrecy::Strict) => tr!("collect-state-strict"),
             (ReviewState::Revealed, _) => tr!("collect-state-ended"),
             (ReviewState::Closed, _) => tr!("collect-state-closed"),
         };
@@ -187,8 +186,7 @@ impl CollectPage {
             answer_check: AnswerCheck::new(workspace, review),
             lost: lost_changes(workspace),
             takes_replies: context.may(Permission::ImportReplies)
-                && review.state != ReviewState::Closed
-                && review.secrecy != Secrecy::Strict,
+                && review.state != ReviewState::Closed,
             has_colleagues: rows.iter().any(|it| !it.is_me && it.route.is_none()),
             former: roster::former_rows(context.synced, &rows, context.now),
             rows,
@@ -319,8 +317,6 @@ fn menu(context: &CollectContext<'_>, rows: &[CollectRow]) -> Vec<Offer> {
     }
     if context.may(Permission::Ask(review)) {
         menu.extend(reminder(rows));
-    }
-    if context.may(Permission::AskGuests(review)) {
         let guests = members_where(rows, |it| {
             it.stage.is_missing() && it.stage != RowStage::Blocked && it.route.is_some()
         });

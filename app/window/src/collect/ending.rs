@@ -68,9 +68,7 @@ fn draw_end_dialog(
     let (meaning, confirm) = match (review.state, review.secrecy) {
         (ReviewState::Closed, _) => (tr!("overview-reveal-means"), tr!("collect-show-now")),
         (_, Secrecy::Open) => (tr!("overview-end-means"), tr!("overview-end-now")),
-        (_, Secrecy::Blind | Secrecy::Strict) => {
-            (tr!("collect-end-means"), tr!("overview-end-now"))
-        }
+        (_, Secrecy::Blind) => (tr!("collect-end-means"), tr!("overview-end-now")),
     };
     let result = dialog::show(ui, &title, 500.0, |ui| {
         dialog::head(ui, &title, meaning);

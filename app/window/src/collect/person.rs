@@ -1,4 +1,4 @@
-//! The part of a row on Collect that unfolds: a member's role, mail address, team and devices.
+//! The part of a row on Collect that unfolds: a member's role, mail address and devices.
 //!
 //! Two people compare the *verification words* of a device to check that they mean the same one.
 
@@ -11,7 +11,7 @@ use muster_guests::intake::sender::is_address;
 use muster_model::{
     control::op::RenameTarget,
     ids::MemberId,
-    intent::{ApproveDevice, SetTeam},
+    intent::ApproveDevice,
     rights::Permission,
     workspace::{Member, ReviewState},
 };
@@ -43,7 +43,6 @@ pub struct PersonDraft {
     pub(super) unfolded: BTreeSet<MemberId>,
     /// A row that the table scrolls to when it is drawn next.
     pub(super) sought: Option<MemberId>,
-    teams: BTreeMap<MemberId, String>,
     addresses: BTreeMap<MemberId, String>,
 }
 
@@ -85,7 +84,6 @@ pub(super) fn ui(
             draw_line(ui, tr!("people-sync"), |ui| drop(text::body(ui, received)));
         }
         draw_address(ui, cx, row, member);
-        draw_team(ui, cx, member, details.team_conflict.as_deref());
         for device in &details.devices {
             ui.push_id(device.id, |ui| draw_device(ui, cx, member, device, chosen));
         }
@@ -176,72 +174,6 @@ fn draw_device(
     }
 }
 
-/// A value that is edited in place.
-struct InlineField<'a> {
-    /// Names of the field and of its button, for screen readers.
-    name: &'a str,
-    save_name: &'a str,
-    saved: &'a str,
-    /// Whether saving is offered even for an unchanged value.
-    is_in_conflict: bool,
-}
-
-impl InlineField<'_> {
-    /// Draws the field, and keeps a changed text in `typed`. Returns the text when the user saves it.
-    fn ui(
-        &self,
-        ui: &mut Ui,
-        typed: &mut BTreeMap<MemberId, String>,
-        member: MemberId,
-    ) -> Option<String> {
-        let mut value = typed.remove(&member).unwrap_or_else(|| self.saved.to_owned());
-        let width = (ui.available_width() - 120.0).clamp(100.0, 260.0);
-        let field = field::bare(ui, self.name, "", width, &mut value);
-        let is_entered = field.lost_focus() && ui.input(|it| it.key_pressed(egui::Key::Enter));
-        let is_changed = value != self.saved;
-        let save = Button::secondary(tr!("people-team-note")).name(self.save_name);
-        if (is_changed || self.is_in_conflict) && (save.ui(ui).clicked() || is_entered) {
-            return Some(value);
-        }
-        if is_changed {
-            dialog::mark_unsaved_text(ui);
-            typed.insert(member, value);
-        }
-        None
-    }
-}
-
-fn draw_team(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
-    member: &Member,
-    conflict: Option<&str>,
-) {
-    let saved = member.team_name().unwrap_or_default();
-    if cx.why_not(Permission::SetTeam).is_some() {
-        if !saved.is_empty() {
-            draw_line(ui, tr!("people-team"), |ui| drop(text::body(ui, saved)));
-        }
-        return;
-    }
-    let field = InlineField {
-        name: &tr!("people-team-of", name = &member.name),
-        save_name: &tr!("people-team-note-of", name = &member.name),
-        saved,
-        is_in_conflict: conflict.is_some(),
-    };
-    draw_line(ui, tr!("people-team"), |ui| {
-        if let Some(team) = field.ui(ui, &mut cx.drafts.person.teams, member.id) {
-            cx.commit(&SetTeam { member: member.id, team });
-        }
-        if let Some(sentence) = conflict {
-            text::small(ui, sentence);
-        } else if cx.framework().is_some_and(|it| it.counts_teams()) {
-            text::small(ui, tr!("people-teams-count"));
-        }
-    });
-}
-
 /// Draws the address that requests go to. It is stored with the requests of a review, so it needs an unfinished one.
 fn draw_address(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &CollectRow, member: &Member) {
     let (Some(review), Some(book)) = (cx.review(), cx.drafts.page.requests.book.clone()) else {
@@ -251,14 +183,9 @@ fn draw_address(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &CollectRow,
     if !is_asked || cx.why_not(Permission::ImportReplies).is_some() {
         return;
     }
-    let field = InlineField {
-        name: &tr!("people-mail-of", name = &member.name),
-        save_name: &tr!("people-mail-save", name = &member.name),
-        saved: book.address(review.id, member.id),
-        is_in_conflict: false,
-    };
+    let saved = book.address(review.id, member.id);
     draw_line(ui, tr!("ask-address"), |ui| {
-        let Some(address) = field.ui(ui, &mut cx.drafts.person.addresses, member.id) else {
+        let Some(address) = draw_address_field(ui, &mut cx.drafts.person, member, saved) else {
             return;
         };
         if address.trim().is_empty() || is_address(&address) {
@@ -274,4 +201,27 @@ fn draw_address(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, row: &CollectRow,
             cx.drafts.person.addresses.insert(member.id, address);
         }
     });
+}
+
+/// Draws the field, and keeps a changed text in `draft`. Returns the text when the user saves it.
+fn draw_address_field(
+    ui: &mut Ui,
+    draft: &mut PersonDraft,
+    member: &Member,
+    saved: &str,
+) -> Option<String> {
+    let mut value = draft.addresses.remove(&member.id).unwrap_or_else(|| saved.to_owned());
+    let width = (ui.available_width() - 120.0).clamp(100.0, 260.0);
+    let field = field::bare(ui, &tr!("people-mail-of", name = &member.name), "", width, &mut value);
+    if value == saved {
+        return None;
+    }
+    let is_entered = field.lost_focus() && ui.input(|it| it.key_pressed(egui::Key::Enter));
+    let save_name = tr!("people-mail-save", name = &member.name);
+    if Button::secondary(tr!("people-save")).name(&save_name).ui(ui).clicked() || is_entered {
+        return Some(value);
+    }
+    dialog::mark_unsaved_text(ui);
+    draft.addresses.insert(member.id, value);
+    None
 }

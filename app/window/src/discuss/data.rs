@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use muster_model::{
     disagreement::Disagreement,
     framework::Framework,
-    ids::{MemberId, NodeId, ReviewId, WorkspaceId},
+    ids::{NodeId, ReviewId, WorkspaceId},
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_view::{
@@ -20,7 +20,7 @@ use muster_view::{
 };
 
 use crate::{
-    discuss::grid::data::{GridCard, NameDisplay, groups, review_note},
+    discuss::grid::data::{GridCard, NameDisplay, review_note},
     page::agenda::undecided_count,
 };
 
@@ -30,7 +30,7 @@ pub use form::{AgreementChoice, AgreementForm};
 /// The parts of the page that don't depend on the current question.
 #[derive(Debug, Clone, PartialEq)]
 pub struct DiscussPage {
-    /// Sentences on people who lean, or on answers that are read early or sealed; may be empty.
+    /// Sentences on a tier that depends on one person, or on answers that are read early or sealed; may be empty.
     pub remark: String,
     /// Number of questions that are left to decide.
     pub undecided: usize,
@@ -38,8 +38,6 @@ pub struct DiscussPage {
     pub in_words: Vec<GridCard>,
     /// The texts that the report can quote, by question, each with whether it does.
     pub quotable: Vec<(NodeId, BTreeMap<String, bool>)>,
-    /// Whether there are teams to compare.
-    pub has_teams: bool,
 }
 
 impl DiscussPage {
@@ -50,17 +48,12 @@ impl DiscussPage {
         framework: &Framework,
         names: NameDisplay,
     ) -> Self {
-        let name = |member: MemberId| match names {
-            NameDisplay::Shown => labels::lane_name(workspace, review, member),
-            NameDisplay::Hidden => String::new(),
-        };
-        let influence = || discussion::describe_influence(review, framework, &name);
+        let influence = || discussion::describe_influence(review);
         let questions = framework.questions().into_iter().filter(|it| it.scale.is_none());
         let cards = questions.filter_map(|it| {
-            let card = GridCard::of_all(workspace, review, &it.id, names)?;
+            let card = GridCard::new(workspace, review, &it.id, names)?;
             Some(GridCard { text: framework.localized(&it.text).to_owned(), ..card })
         });
-        let teams = review.inputs.as_deref().map(|it| groups::group_choices(it, names));
         let remark = review_note(workspace, review).map_or_else(influence, str::to_owned);
         let unread = promise::describe_unread_notes(workspace, review).unwrap_or_default();
         let quotable = quotable_answers(workspace, framework, review).into_iter();
@@ -69,7 +62,6 @@ impl DiscussPage {
             quotable: quotable.map(|(question, texts)| (question.id.clone(), texts)).collect(),
             undecided: undecided_count(review),
             in_words: cards.filter(|it| !it.answers.is_empty()).collect(),
-            has_teams: teams.is_some_and(|it| !it.is_empty()),
         }
     }
 }

@@ -1,21 +1,18 @@
-//! The parts of Discuss that compare answers: the grid of all questions, and the differences between teams.
+//! The grid on Discuss, which compares the answers to all questions.
 //!
 //! The *map* is the table of the grid: a row for each question, and a cell for each person's answer.
 
 mod answer;
 pub mod data;
-mod group_differences;
 
 use std::sync::Arc;
 
 use egui::{Align, Frame, Layout, Margin, Panel, ScrollArea, Ui, Vec2};
 use muster_model::{
     edit::Decision,
-    framework::Framework,
     ids::{NodeId, ReviewId},
     plan::ActionOrigin,
     rights::Permission,
-    workspace::Review,
 };
 use muster_sync::node::state::SyncedWorkspace;
 use muster_view::text::{i18n::tr, labels};
@@ -34,27 +31,20 @@ use crate::{
     widgets::{
         Button, ToggleState, focus, level,
         people::{self, PersonBadge},
-        picker, status,
+        status,
         strip::{self, StripDot},
         table::{self, RowOrder},
         text, to_f32,
     },
 };
 use answer::draw_answer;
-use data::{
-    GridCard, GridColumn, GridFilter, GridPage, GridRow, GridSelection, NameDisplay,
-    groups::{self, GroupComparison, RespondentGroup},
-};
+use data::{GridCard, GridColumn, GridPage, GridRow, NameDisplay};
 
 /// Choices in the grid, and cached models.
 #[derive(Debug, Default)]
 pub struct GridDraft {
     /// Whether the names of respondents are hidden, in all parts of Discuss.
     pub hides_names: bool,
-    /// Team whose answers are shown; those of all people if `None`.
-    group: Option<RespondentGroup>,
-    /// Disagreements within `group`, and differences between groups.
-    comparison: Option<GroupComparison>,
     order: RowOrder<GridColumn>,
     page: PageMemo<GridPageKey, GridPage>,
     card: PageMemo<(GridPageKey, NodeId), Option<GridCard>>,
@@ -72,9 +62,7 @@ impl GridDraft {
 #[derive(Debug, Clone, PartialEq)]
 struct GridPageKey {
     review: ReviewId,
-    filter: GridFilter,
     names: NameDisplay,
-    group: Option<RespondentGroup>,
     order: RowOrder<GridColumn>,
 }
 
@@ -86,35 +74,25 @@ const CELL_SIZE: f32 = 28.0;
 const FIGURE_COLUMNS: [(GridColumn, f32); 3] =
     [(GridColumn::Count, 30.0), (GridColumn::Median, 58.0), (GridColumn::Range, 60.0)];
 
-/// Draws the grid, or the differences between teams.
-pub(crate) fn ui(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_, Drafts>,
-    synced: &Arc<SyncedWorkspace>,
-    filter: GridFilter,
-) {
+/// Draws the grid.
+pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Arc<SyncedWorkspace>) {
     let Some((review, framework)) = cx.review().zip(cx.framework()) else { return };
     let workspace = synced.workspace.as_ref();
     let draft = &mut cx.drafts.grid;
-    update_comparison(draft, review, framework);
     let (names, order) = (draft.names(), draft.order);
-    let comparison = draft.comparison.clone();
-    let selection = GridSelection { filter, names, comparison: comparison.as_ref(), order };
-    let group = draft.group.clone();
-    let key = GridPageKey { review: review.id, filter, names, group, order };
+    let key = GridPageKey { review: review.id, names, order };
     let page = draft.page.get_or_compute(synced, key.clone(), || {
-        GridPage::new(workspace, review, framework, &selection)
+        GridPage::new(workspace, review, framework, names, order)
     });
     let words = cx.shared.filter.words();
     let matches = |it: &&GridRow| words.are_in_question(Some(framework), &it.id, &it.text);
     let rows: Vec<&GridRow> = page.rows.iter().filter(matches).collect();
-    let ids = if words.is_empty() { page.ids() } else { rows.iter().map(|it| &it.id).collect() };
+    let ids: Vec<&NodeId> = rows.iter().map(|it| &it.id).collect();
     handle_keys(ui, cx, &ids);
-    let shows_groups = filter == GridFilter::Groups;
     let chosen = cx.state.question.as_ref().filter(|it| ids.contains(it)).or(ids.first().copied());
     let cards = &mut cx.drafts.grid.card;
     let card = chosen.map(|it| {
-        let compute = || GridCard::new(workspace, review, framework, it, &selection);
+        let compute = || GridCard::new(workspace, review, it, names);
         cards.get_or_compute(synced, (key, it.clone()), compute)
     });
     if let Some(card) = card.as_deref().and_then(Option::as_ref) {
@@ -122,14 +100,8 @@ pub(crate) fn ui(
     }
     let frame = Frame::new().inner_margin(Margin { left: 24, right: 8, top: 0, bottom: 8 });
     let central = egui::CentralPanel::default().frame(frame).show(ui, |ui| {
-        if shows_groups {
-            return group_differences::ui(ui, &page.pairs, chosen);
-        }
         ui.horizontal_wrapped(|ui| {
             cx.shared.filter.ui(ui, 180.0);
-            if !page.choices.is_empty() {
-                draw_group_choice(ui, cx, &page);
-            }
             discuss::draw_unanimous_button(ui, cx, page.unanimous);
         });
         draw_map(ui, &mut cx.drafts.grid, &page, &rows, chosen)
@@ -137,19 +109,6 @@ pub(crate) fn ui(
     if let Some(pressed) = central.inner {
         cx.push_effect(Effect::ShowQuestion(Some(pressed)));
     }
-}
-
-/// Computes the comparison again if its inputs or the chosen group changed.
-fn update_comparison(draft: &mut GridDraft, review: &Review, framework: &Arc<Framework>) {
-    let names = draft.names();
-    let can_choose = |group: &RespondentGroup| {
-        let choices = review.inputs.as_deref().map(|it| groups::group_choices(it, names));
-        choices.into_iter().flatten().any(|it| it.group == *group && it.why_not.is_none())
-    };
-    // Once names are hidden, a group of one person is deselected, because it would identify that person.
-    draft.group = draft.group.take().filter(can_choose);
-    draft.comparison =
-        GroupComparison::new(review, framework, draft.group.clone(), draft.comparison.take());
 }
 
 /// Draws the current question beside the map, or below it in a narrow window.
@@ -180,25 +139,6 @@ fn handle_keys(ui: &Ui, cx: &mut PageContext<'_, Drafts>, listed: &[&NodeId]) {
     if let Some(id) = listed.get(next) {
         cx.push_effect(Effect::ShowQuestion(Some((*id).clone())));
     }
-}
-
-/// Draws the choice between the answers of all people and those of a team.
-fn draw_group_choice(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &GridPage) {
-    let group = &mut cx.drafts.grid.group;
-    let chosen = page.choices.iter().find(|it| Some(&it.group) == group.as_ref());
-    let combo = picker::drop_down("respondent group")
-        .width(150.0)
-        .selected_text(chosen.map_or(tr!("compare-everybody"), |it| it.label.as_str()))
-        .show_ui(ui, |ui| {
-            picker::value_entry(ui, group, None, tr!("compare-everybody"));
-            for it in &page.choices {
-                ui.add_enabled_ui(it.why_not.is_none(), |ui| {
-                    let row = picker::value_entry(ui, group, Some(it.group.clone()), &it.label);
-                    row.on_disabled_hover_text(it.why_not.unwrap_or_default());
-                });
-            }
-        });
-    picker::finish_page_list(ui, combo.response, tr!("compare-whose"));
 }
 
 /// Draws the questions with the answers of each person. Returns the question that was pressed.

@@ -10,7 +10,7 @@ use muster_sync::node::{
 };
 use muster_system::local_time;
 use muster_view::text::{
-    delivery, folder,
+    folder,
     i18n::{self, tr},
     screen::Screen,
     silence::{Silence, format_day_of},
@@ -95,7 +95,7 @@ pub fn statements(
         parts.push(StatusEntry::new(Urgency::Risk, tr!("state-backup-emptied")));
     }
     let others = other_people(workspace, sync);
-    let up_to_date = if has_doubts { None } else { describe_up_to_date(workspace, &others) };
+    let up_to_date = if has_doubts { None } else { describe_up_to_date(&others) };
     if others.is_empty() {
         let devices =
             if sync.peers.is_empty() { tr!("state-nobody-else") } else { tr!("state-own-devices") };
@@ -216,17 +216,11 @@ pub fn other_people(workspace: &Workspace, sync: &SyncState) -> BTreeMap<MemberI
 }
 
 /// Names the people who have every change, if there are any.
-fn describe_up_to_date(
-    workspace: &Workspace,
-    others: &BTreeMap<MemberId, OtherPerson>,
-) -> Option<String> {
+fn describe_up_to_date(others: &BTreeMap<MemberId, OtherPerson>) -> Option<String> {
     let names: Vec<&str> =
         others.values().filter(|it| it.has_everything).map(|it| it.name.as_str()).collect();
     match names.as_slice() {
         [] => None,
-        some if delivery::has_answers_sealed_for_others(workspace) => {
-            Some(delivery::describe_sealed_copies(some.len(), others.len()))
-        }
         all if all.len() == others.len() && all.len() > 1 => {
             Some(tr!("state-everybody-has").to_owned())
         }
@@ -277,7 +271,6 @@ mod tests {
                 joined: NOW,
                 demoted: None,
                 seniority: usize::from(at),
-                teams: Vec::new(),
                 removed: None,
                 is_erased: false,
             };

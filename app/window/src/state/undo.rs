@@ -42,8 +42,6 @@ pub enum UndoSubject {
     Assignment,
     /// Requests to sign.
     AskedToSign,
-    /// Team of the person with this name.
-    Team(String),
     /// A role.
     Role,
     /// An invitation.
@@ -86,7 +84,6 @@ impl UndoSubject {
             Self::Agreed(n) => return tr!("state-undo-agreed-many", n = *n),
             Self::Assignment => tr!("state-undo-assignment"),
             Self::AskedToSign => tr!("state-undo-asked-to-sign"),
-            Self::Team(name) => return tr!("state-undo-team", name = name),
             Self::Role => tr!("state-undo-role"),
             Self::Invitation => tr!("state-undo-invitation"),
             Self::Target => tr!("state-undo-target"),
@@ -219,8 +216,7 @@ impl UndoHistory {
                 let role = workspace.members.get(member)?.role;
                 (Edit::SetRole { member: *member, role }, UndoSubject::Role)
             }
-            Edit::SetTeam { .. }
-            | Edit::Rename { .. }
+            Edit::Rename { .. }
             | Edit::SetDue { .. }
             | Edit::RemoveReview(_)
             | Edit::RestoreReview(_) => undo_correction(workspace, edit)?,
@@ -425,13 +421,9 @@ pub fn written_answers(edit: &Edit) -> Option<WrittenAnswers<'_>> {
     }
 }
 
-/// Returns the edit that undoes a correction of a name, a team, a due date or a review.
+/// Returns the edit that undoes a correction of a name, a due date or a review.
 fn undo_correction(workspace: &Workspace, edit: &Edit) -> Option<(Edit, UndoSubject)> {
-    if let Edit::SetTeam { member, .. } = edit {
-        let person = workspace.members.get(member)?;
-        let team = person.team_name().unwrap_or_default().to_owned();
-        Some((Edit::SetTeam { member: *member, team }, UndoSubject::Team(person.name.clone())))
-    } else if let Edit::Rename { of, to } = edit {
+    if let Edit::Rename { of, to } = edit {
         let before = current_name(workspace, *of)?;
         Some((Edit::Rename { of: *of, to: before }, UndoSubject::Name(to.trim().to_owned())))
     } else if let Edit::SetDue { review, .. } = edit {

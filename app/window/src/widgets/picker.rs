@@ -4,7 +4,7 @@ use std::{fmt::Debug, hash::Hash};
 
 use egui::{ComboBox, Id, Response, Role, Sense, Stroke, StrokeKind, Ui, Vec2, WidgetInfo};
 
-use super::{ToggleState, focus, paint};
+use super::{ToggleState, paint};
 use crate::{
     theme::{
         self,
@@ -125,15 +125,6 @@ pub fn value_entry<T: PartialEq>(ui: &mut Ui, current: &mut T, value: T, text: &
 pub fn finish_form_list(ui: &Ui, list: Response, name: &str) {
     if is_chosen_by_key(ui) {
         list.request_focus();
-    }
-    list.accessible_name(name);
-}
-
-/// Sets the accessible name of a drop-down list on a page with its own keys. The list loses the focus after a choice
-/// with the keyboard, so that Enter goes to the page.
-pub fn finish_page_list(ui: &Ui, list: Response, name: &str) {
-    if is_chosen_by_key(ui) {
-        focus::release(ui.ctx());
     }
     list.accessible_name(name);
 }

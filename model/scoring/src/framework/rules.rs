@@ -1,9 +1,7 @@
 //! Scoring rules as they are written in a pack. Rules for combining respondents are here; measures and ladders have
 //! their own files.
 //!
-//! A *voice* is one person's answer to a question, or the combined answer of one team or role ([`VoiceUnit`]).
-
-use std::collections::BTreeMap;
+//! A *voice* is one person's answer to a question.
 
 use serde::{Deserialize, Serialize};
 
@@ -41,10 +39,6 @@ pub use measures::{
 pub struct RespondentRules {
     /// Statistic over the voices.
     pub combine: CombineMethod,
-    /// Unit whose answers count as one voice.
-    pub by: VoiceUnit,
-    /// Weight of the voices of each role or team, by its name; 1 if left out.
-    pub role_weights: BTreeMap<String, Exact>,
     /// Minimum number of voices for a value.
     pub quorum: u32,
     /// Whether the agreed answer replaces the statistic.
@@ -54,8 +48,8 @@ pub struct RespondentRules {
     /// A question is flagged as a disagreement if its lowest and highest answer differ by at least this much.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub flag_spread: Option<Exact>,
-    /// Whether answers of a role or team about itself are ignored. The tag `about:ciso` on a question, or on a node above
-    /// it, says that the question is about the role or team “ciso”.
+    /// Whether answers of a role about itself are ignored. The tag `about:ciso` on a question, or on a node above
+    /// it, says that the question is about the role “ciso”.
     pub self_excluded: bool,
 }
 
@@ -63,8 +57,6 @@ impl Default for RespondentRules {
     fn default() -> Self {
         Self {
             combine: CombineMethod::Median,
-            by: VoiceUnit::Person,
-            role_weights: BTreeMap::new(),
             quorum: 1,
             agreed: AgreedAnswerRule::Overrides,
             na: NaRule::Majority,
@@ -79,7 +71,7 @@ word_enum!(
     CombineMethod {
         /// The middle value, or the mean of the two middle values.
         Median,
-        /// The weighted mean.
+        /// The mean.
         Mean,
         /// The lowest.
         Min,
@@ -87,18 +79,6 @@ word_enum!(
         Max,
         /// The most frequent value, or the lowest of several.
         Mode,
-    }
-);
-
-word_enum!(
-    /// Unit whose answers to a question count as one voice.
-    VoiceUnit {
-        /// Each person.
-        Person,
-        /// Each team, by its own median.
-        Team,
-        /// Each role, by its own median.
-        Role,
     }
 );
 

@@ -5,9 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{
-    Condition, Framework, Measure, NaPolicy, Node, RulePlace, Rung, Scale, ScaleOption, VoiceUnit,
-};
+use super::{Condition, Framework, Measure, NaPolicy, Node, RulePlace, Rung, Scale, ScaleOption};
 use crate::{
     ids::{Name, NodeId, OptionId, ReviewId},
     judgement::JudgementValue,
@@ -128,12 +126,6 @@ impl Framework {
             }
         }
         names
-    }
-
-    /// Returns whether results depend on teams.
-    pub fn counts_teams(&self) -> bool {
-        let rule = &self.pack().respondents;
-        rule.by == VoiceUnit::Team || rule.self_excluded
     }
 
     /// Returns whether targets affect the result.

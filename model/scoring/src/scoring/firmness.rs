@@ -6,14 +6,10 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use super::{
-    AnswerChange, Exact, ScoringInputs, Tier, leave_one_out,
+    AnswerChange, ScoringInputs, Tier, leave_one_out,
     trial::{Trial, TrialChanges, TrialQuestion},
 };
-use crate::{
-    framework::Framework,
-    ids::{MemberId, NodeId},
-    leaning,
-};
+use crate::{framework::Framework, ids::NodeId};
 
 /// Maximum number of answers in a narrow margin. In simulated organisations, this margin found four of five wrong tiers.
 const MAX_MARGIN: usize = 3;
@@ -25,8 +21,8 @@ const MAX_DIMENSIONS: usize = 10;
 pub struct Firmness {
     pub margin: Option<NarrowMargin>,
     pub agreements: Option<DecisiveAgreements>,
-    /// The person without whom the tier would be lowest, or else would be another.
-    pub person: Option<DecisivePerson>,
+    /// The lowest other tier that leaving out one person leads to. Answers to questions that only they answered are kept.
+    pub without_one_person: Option<Tier>,
 }
 
 /// A few answers that would give a lower tier if each were one level lower.
@@ -47,16 +43,6 @@ pub struct DecisiveAgreements {
     pub tier: Tier,
 }
 
-/// A person without whose answers the tier would be another. Answers to questions that only they answered are kept.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct DecisivePerson {
-    pub member: MemberId,
-    /// The tier without them.
-    pub tier: Tier,
-    /// Whole levels by which they answer higher than the others, or lower if negative; `None` if they don't.
-    pub leaning: Option<Exact>,
-}
-
 impl Firmness {
     /// Examines the result of `inputs`. Without a tier in the headline, it finds nothing.
     pub fn new(framework: &Framework, inputs: &ScoringInputs) -> Self {
@@ -65,14 +51,14 @@ impl Firmness {
         let Some(mut trial) = trial.flatten() else { return firmness };
         let Some(tier) = trial.tier() else { return firmness };
         firmness.agreements = decisive_agreements(framework, inputs, &trial, &tier);
-        firmness.person = decisive_person(framework, inputs, &tier);
+        firmness.without_one_person = tier_without_one_person(framework, inputs, &tier);
         firmness.margin = narrow_margin(&mut trial, &tier);
         firmness
     }
 
     /// Returns whether a few answers, the agreed answers or one person decide the tier.
     pub fn is_fragile(&self) -> bool {
-        self.margin.is_some() || self.agreements.is_some() || self.person.is_some()
+        self.margin.is_some() || self.agreements.is_some() || self.without_one_person.is_some()
     }
 }
 
@@ -98,23 +84,13 @@ fn decisive_agreements(
     Some(DecisiveAgreements { questions: questions.cloned().collect(), tier: other_tier })
 }
 
-fn decisive_person(
+fn tier_without_one_person(
     framework: &Framework,
     inputs: &ScoringInputs,
     tier: &Tier,
-) -> Option<DecisivePerson> {
-    let mut tiers = leave_one_out::tiers_without(framework, inputs);
-    tiers.retain(|it| it.1 != *tier);
-    if tiers.is_empty() {
-        return None;
-    }
-    let leanings = leaning::find_leanings(framework, inputs);
-    let decisive = tiers.into_iter().map(|(member, tier)| DecisivePerson {
-        member,
-        tier,
-        leaning: leanings.get(&member).cloned(),
-    });
-    decisive.min_by_key(|it| (it.tier.rank, it.leaning.is_none(), it.member))
+) -> Option<Tier> {
+    let tiers = leave_one_out::tiers_without(framework, inputs).into_iter();
+    tiers.filter(|it| it != tier).min_by_key(|it| it.rank)
 }
 
 /// Tries every single answer, then sets of two and three that take the most from the scores of the weakest dimensions.

@@ -290,9 +290,9 @@ impl<'a> FlatFramework<'a> {
             .collect()
     }
 
-    /// Returns the roles or teams that a node is about, from its own `about:ROLE` tags and those of its ancestors. A
+    /// Returns the roles that a node is about, from its own `about:ROLE` tags and those of its ancestors. A
     /// framework may ignore their answers there, so that respondents don't rate themselves.
-    pub(crate) fn groups_concerned(&self, node_index: usize) -> BTreeSet<&'a str> {
+    pub(crate) fn roles_concerned(&self, node_index: usize) -> BTreeSet<&'a str> {
         let mut about = BTreeSet::new();
         let mut current = self.flat_node(node_index);
         while let Some(flat_node) = current {

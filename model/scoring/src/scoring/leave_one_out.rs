@@ -18,9 +18,9 @@ use super::{
     respondents::{self, QuestionItem},
 };
 use crate::{
+    answer::AnswerValue,
     framework::{Framework, Node},
     ids::MemberId,
-    leaning,
 };
 
 /// Everything that measures and ladders take from the answers to one question.
@@ -60,10 +60,7 @@ impl QuestionSummary {
 
 /// Returns the tier without each person. A person may be missing if the tier stays the same, and is missing if it can't
 /// be determined without them.
-pub(super) fn tiers_without(
-    framework: &Framework,
-    inputs: &ScoringInputs,
-) -> Vec<(MemberId, Tier)> {
+pub(super) fn tiers_without(framework: &Framework, inputs: &ScoringInputs) -> Vec<Tier> {
     let scoring_plan = ScoringPlan::new(framework.pack(), inputs);
     let flat = &scoring_plan.flat;
     let Some((ladder_position, main_ladder)) = flat.main_ladder() else { return Vec::new() };
@@ -89,9 +86,7 @@ pub(super) fn tiers_without(
         }
         let evaluation = Evaluation::new(context, items, dates);
         let rank = evaluation.ladder_at(ladder_position, flat.root()).and_then(|it| it.reached);
-        if let Some(tier) = rank.and_then(|it| ladder::tier_at(flat, main_ladder, it)) {
-            tiers.push((member, tier));
-        }
+        tiers.extend(rank.and_then(|it| ladder::tier_at(flat, main_ladder, it)));
     }
     tiers
 }
@@ -107,8 +102,7 @@ fn changed_questions(
     for node_index in 0..flat.root() {
         let Some(node) = flat.node(node_index) else { continue };
         let Some(answers) = inputs.answers_to(&node.id) else { continue };
-        let with_level =
-            answers.iter().filter(|it| leaning::level_position(framework, node, it.1).is_some());
+        let with_level = answers.iter().filter(|it| is_level(framework, node, &it.1.value));
         // Two are enough to tell for each person whether another one chose a level.
         let raters: Vec<MemberId> = with_level.map(|it| *it.0).take(2).collect();
         let with_all = QuestionSummary::new(flat, inputs, node_index);
@@ -143,4 +137,11 @@ fn without_answers<T>(
         inputs.answers_mut(question.id.clone()).extend(answer.map(|it| (member, it)));
     }
     result
+}
+
+/// Returns whether `value` is a level on the scale of `question`.
+fn is_level(framework: &Framework, question: &Node, value: &AnswerValue) -> bool {
+    framework
+        .scale_of(question)
+        .is_some_and(|scale| scale.levels().any(|it| value.option() == Some(&it.id)))
 }

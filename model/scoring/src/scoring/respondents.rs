@@ -1,9 +1,8 @@
 //! First stage of scoring: combines the answers of all respondents into one value per question.
 //!
-//! A *voice* is one person's answer, or the combined answer of one team or role, as the framework defines it. The
-//! *figure* of an option is its value, or its position if the scale has no values. An *item* (`QuestionItem`) is a
-//! question with its combined value. A *proof* is what a framework may require before an answer counts as met:
-//! evidence, a reason, a document or a test.
+//! A *voice* is one person's answer. The *figure* of an option is its value, or its position if the scale has no
+//! values. An *item* (`QuestionItem`) is a question with its combined value. A *proof* is what a framework may require
+//! before an answer counts as met: evidence, a reason, a document or a test.
 //!
 //! A check replaces the voices. Otherwise an agreed answer does, if the framework says so.
 //! A question with `depends_on` is only *asked* after
@@ -398,7 +397,7 @@ impl<'a> QuestionContext<'a> {
     fn combine_answers(&self, tally: &AnswerTally) -> (QuestionState, ValueSource) {
         let rule = &self.flat.pack.respondents;
         let voices = self.collect_voices(tally);
-        let (with_value, not_applicable) = (voices.count, voices.not_applicable);
+        let (with_value, not_applicable) = (voices.count, tally.not_applicable);
         let total = with_value + not_applicable;
         if total == 0 {
             let is_unknown = tally.dont_know > 0;
@@ -422,18 +421,17 @@ impl<'a> QuestionContext<'a> {
             return (QuestionState::NotApplicable(how), how);
         }
         let how = match with_value {
-            1 => ValueSource::One(voices.unit),
-            _ => ValueSource::Several(rule.combine, with_value, voices.unit),
+            1 => ValueSource::One,
+            _ => ValueSource::Several(rule.combine, with_value),
         };
         match self.combine_voices(&voices) {
             Some(combined) => (QuestionState::Value(combined), how),
-            None => (QuestionState::Blank, ValueSource::AllWeightsZero),
+            None => (QuestionState::Blank, ValueSource::NotAnswered),
         }
     }
 
     fn combine_voices(&self, voices: &WeightedVoices) -> Option<CombinedValue> {
-        let mut weighted_figures: Vec<&(Exact, Exact)> =
-            voices.weighted_figures.iter().filter(|(_, weight)| !weight.is_zero()).collect();
+        let mut weighted_figures: Vec<&(Exact, Exact)> = voices.weighted_figures.iter().collect();
         weighted_figures.sort();
         let figure = combine_figures(self.flat.pack.respondents.combine, &weighted_figures)?;
         let option = match voices.single_option {

@@ -121,7 +121,6 @@ impl<'a> Trial<'a> {
                 checks: copy_entry(&self.inputs.checks, &it.question),
                 targets: copy_entry(&self.inputs.targets, &it.question),
                 roles: self.inputs.roles.clone(),
-                teams: self.inputs.teams.clone(),
                 ..ScoringInputs::new(self.inputs.as_of)
             };
             with_changes(self.framework, &inputs, std::slice::from_ref(it))

@@ -97,12 +97,13 @@ fn every_statement_on_firmness_is_true_when_the_review_is_scored_again() {
             }
             score_review(&framework, &others).tier
         };
-        if let Some(it) = &firmness.person {
-            assert_eq!(tier_without(it.member).as_ref(), Some(&it.tier));
-            assert_ne!(outcome.tier.as_ref(), Some(&it.tier));
+        let mut tiers = (1..5).map(|it| tier_without(MemberId::from_bytes([it; 16])));
+        if firmness.without_one_person.is_some() {
+            assert!(tiers.any(|it| it == firmness.without_one_person));
+            assert_ne!(outcome.tier, firmness.without_one_person);
             seen[2] += 1;
         } else {
-            assert!((1..5).all(|it| tier_without(MemberId::from_bytes([it; 16])) == outcome.tier));
+            assert!(tiers.all(|it| it == outcome.tier));
         }
     }
     assert!(seen.iter().all(|it| *it >= 3), "too few teams had each statement: {seen:?}");

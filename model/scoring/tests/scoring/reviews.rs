@@ -213,8 +213,8 @@ fn the_only_one_of_500_people_with_a_record_decides_the_tier() {
             .extend((0..500).map(|it| (person(it), Arc::new(answer("4")))));
     }
     inputs.answers_mut(id("p")).insert(person(321), answer("4@2026-11-21").into());
-    let found = Firmness::new(&parse_framework(FIVE), &inputs).person.unwrap();
-    assert_eq!((found.member, found.tier.id.as_str()), (person(321), "strategic"));
+    let tier = Firmness::new(&parse_framework(FIVE), &inputs).without_one_person.unwrap();
+    assert_eq!(tier.id.as_str(), "strategic");
 }
 
 #[test]
@@ -394,11 +394,11 @@ fn a_result_explains_its_conditions_and_figures() {
           Evidence { kind: exercise record, at_least: 1, days: 365 } Some(false) [0 1 -1] [NotRecorded]
         stopped by Some("strategic")
         MeasureRule { op: Mean, n: 5, blank: Block }: ["Leadership 4", "Staffing 2.59", "Processes 3", "Technology 1.59", "Measurement 3"]
-        l: Several(Median, 2, Person) n=2 na=0
-        m: One(Person) n=1 na=1
-        p: One(Person) n=1 na=0
-        s: One(Person) n=1 na=0
-        t: One(Person) n=1 na=0
+        l: Several(Median, 2) n=2 na=0
+        m: One n=1 na=1
+        p: One n=1 na=0
+        s: One n=1 na=0
+        t: One n=1 na=0
     "#]].assert_eq(&out);
 }
 
@@ -506,29 +506,29 @@ fn answers_of_several_respondents_are_combined_into_one_value() {
         format!("{value}: {}", source_text(&it))
     };
     let three = "a: q0=1\nb: q0=2\nc: q0=5";
-    assert_eq!(combine("{}", three), "2: Several(Median, 3, Person)");
-    assert_eq!(combine("{combine: mean}", three), "8/3: Several(Mean, 3, Person)");
-    assert_eq!(combine("{combine: min}", three), "1: Several(Min, 3, Person)");
-    assert_eq!(combine("{combine: max}", three), "5: Several(Max, 3, Person)");
+    assert_eq!(combine("{}", three), "2: Several(Median, 3)");
+    assert_eq!(combine("{combine: mean}", three), "8/3: Several(Mean, 3)");
+    assert_eq!(combine("{combine: min}", three), "1: Several(Min, 3)");
+    assert_eq!(combine("{combine: max}", three), "5: Several(Max, 3)");
     assert_eq!(
         combine("{combine: mode}", "a: q0=5\nb: q0=5\nc: q0=1\nd: q0=1"),
-        "1: Several(Mode, 4, Person)"
+        "1: Several(Mode, 4)"
     );
-    assert_eq!(combine("{}", "a: q0=2\nb: q0=5"), "3.5: Several(Median, 2, Person)");
-    assert_eq!(combine("{}", "a: q0=2"), "2: One(Person)");
+    assert_eq!(combine("{}", "a: q0=2\nb: q0=5"), "3.5: Several(Median, 2)");
+    assert_eq!(combine("{}", "a: q0=2"), "2: One");
     assert_eq!(combine("{}", "a: q0=dk"), "blank: NobodyKnows");
-    assert_eq!(combine("{}", "a: q0=2\nb: q0=dk"), "2: One(Person)");
+    assert_eq!(combine("{}", "a: q0=2\nb: q0=dk"), "2: One");
     assert_eq!(
         combine("{quorum: 2}", "a: q0=2\nb: q0=dk"),
         "blank: TooFewVoices { counted: 1, needed: 2 }"
     );
     assert_eq!(
         combine("{flag_spread: 3}", "a: q0=2\nb: q0=5"),
-        "3.5: Several(Median, 2, Person); Spread(3)"
+        "3.5: Several(Median, 2); Spread(3)"
     );
     assert_eq!(combine("{}", "a: q0=2\nb: q0=5\nagreed: q0=4"), "4: Agreed");
-    assert_eq!(combine("{agreed: none}", "a: q0=2\nagreed: q0=4"), "2: One(Person)");
-    assert_eq!(combine("{}", "a: q0=na\nb: q0=5"), "5: One(Person)");
+    assert_eq!(combine("{agreed: none}", "a: q0=2\nagreed: q0=4"), "2: One");
+    assert_eq!(combine("{}", "a: q0=na\nb: q0=5"), "5: One");
     assert_eq!(
         combine("{}", "a: q0=na\nb: q0=5\nc: q0=na"),
         "n/a: NotApplicableByRespondents { n: 2, of: 3 }"
@@ -537,14 +537,6 @@ fn answers_of_several_respondents_are_combined_into_one_value() {
         combine("{na: any}", "a: q0=na\nb: q0=5"),
         "n/a: NotApplicableByRespondents { n: 1, of: 2 }"
     );
-    assert_eq!(combine("{na: all}", "a: q0=na\nb: q0=5\nc: q0=na"), "5: One(Person)");
+    assert_eq!(combine("{na: all}", "a: q0=na\nb: q0=5\nc: q0=na"), "5: One");
     assert_eq!(combine("{}", "a: q0=9"), "blank: NotAnswered");
-    let roles = "role: a=it b=it c=hr\n";
-    let voices = format!("{roles}a: q0=1\nb: q0=1\nc: q0=5");
-    assert_eq!(combine("{by: role}", &voices), "3: Several(Median, 2, Role)");
-    assert_eq!(
-        combine("{combine: mean, role_weights: {hr: 3}}", &voices),
-        "3.4: Several(Mean, 3, Person)"
-    );
-    assert_eq!(combine("{role_weights: {hr: 3}}", &voices), "5: Several(Median, 3, Person)");
 }

@@ -38,8 +38,8 @@ pub struct ReviewClosing {
     pub by: MemberId,
     /// Heads of the board. Later decisions don't count in the review.
     pub board: Vec<EditId>,
-    /// Role and team of each member, as the author of the closing knew them.
-    pub people: BTreeMap<MemberId, (Role, Option<String>)>,
+    /// Role of each member, as the author of the closing knew it.
+    pub people: BTreeMap<MemberId, Role>,
 }
 
 /// Operations about one review, in the order of the history.
@@ -133,7 +133,7 @@ impl ClosedReview<'_> {
 
     /// Returns the reveals that count in the review although their authors didn't know of `closing`.
     ///
-    /// - The author of `closing` had seen no reveal: at most one reveal counts. In a blind or strict review it is the
+    /// - The author of `closing` had seen no reveal: at most one reveal counts. In a blind review it is the
     ///   first one, so that the answers become readable. In a review without secrecy it is the first one whose result
     ///   has more signatures than the closing's.
     /// - The author had seen a reveal, and the result is unsigned: all reveals count that the author of any closing had

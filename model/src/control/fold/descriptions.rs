@@ -73,12 +73,6 @@ impl EventDescriber<'_> {
             Op::Remove { member, .. } if Some(*member) == self.author => EventKind::Left,
             Op::Remove { member, .. } => EventKind::Removed(self.member_name(*member)),
             Op::Revoke { cutoff } => self.describe_revocation(cutoff.device),
-            Op::SetTeam { member, team } if team.is_empty() => {
-                EventKind::LeftTeam(self.member_name(*member))
-            }
-            Op::SetTeam { member, team } => {
-                EventKind::JoinedTeam(self.member_name(*member), single_line(team))
-            }
             Op::Recover { card, owner, .. }
                 if *owner == MemberId::of_first_device(card.device)
                     && !self.control.members.contains_key(owner) =>
@@ -119,7 +113,6 @@ impl EventDescriber<'_> {
             Op::AcceptLate { review, member } => self.describe_acceptance(*review, *member),
             Op::ExcludeAnswers { review, member } => self.describe_exclusion(*review, *member),
             Op::Reveal { review, .. } => EventKind::Revealed(self.review_title(*review)),
-            Op::PublishKey { review, .. } => EventKind::OpenedAnswers(self.review_title(*review)),
             Op::CloseReview { review, .. } => EventKind::Closed(self.review_title(*review)),
             Op::AskToSign { review, add, remove } => {
                 let (add, remove) = (self.member_names(add), self.member_names(remove));

@@ -4,14 +4,12 @@
 //! lost laptop, and could keep that device. So such a device is *marked* until an unmarked device of the same member
 //! approves it. A device that the recovery code admitted is marked too.
 //!
-//! A mark takes no rights away. It is shown beside what the device wrote, and it keeps the keys of a strict review from
-//! the device. It stays when the device is revoked.
+//! A mark takes no rights away. It is shown beside what the device wrote, and stays when the device is revoked.
 
 use super::state::ControlState;
 use crate::{
-    control::op::{DeviceCard, Role, Secrecy},
+    control::op::{DeviceCard, Role},
     ids::{DeviceId, MemberId},
-    rights::Visibility,
     time::Timestamp,
 };
 
@@ -27,8 +25,6 @@ pub struct DeviceMark {
     pub at: Timestamp,
     /// Whether it is the first device of a former guest, or inherited the mark of that one. It changes no rights or keys.
     pub is_first: bool,
-    /// The device that was marked first. Devices that it invited inherit its mark, and are in the same hands.
-    pub(super) origin: DeviceId,
 }
 
 /// The way in which a device came in without its member's approval.
@@ -41,10 +37,10 @@ pub enum MarkReason {
 }
 
 impl DeviceMark {
-    /// Marks the device of `card` as the origin of a mark. Its name is reduced to one line.
+    /// Marks the device of `card`. Its name is reduced to one line.
     pub fn new(member: MemberId, card: &DeviceCard, reason: MarkReason, at: Timestamp) -> Self {
         let device_name = super::rules::single_line(&card.name);
-        Self { member, device_name, reason, at, is_first: false, origin: card.device }
+        Self { member, device_name, reason, at, is_first: false }
     }
 
     /// Returns the other member who could be using the device. `None` if the member restored it with their own code.
@@ -79,11 +75,7 @@ impl ControlState {
             return Some(DeviceMark { is_first, ..mark(MarkReason::AdmittedBy(inviting_member)) });
         }
         let inherited = self.marks.get(&inviter)?;
-        Some(DeviceMark {
-            is_first: inherited.is_first,
-            origin: inherited.origin,
-            ..mark(inherited.reason)
-        })
+        Some(DeviceMark { is_first: inherited.is_first, ..mark(inherited.reason) })
     }
 
     /// Returns the member who holds the keys of a current or former `device`: for a stand-in device, its recorder.
@@ -100,29 +92,11 @@ impl ControlState {
             && !self.marks.contains_key(device)
     }
 
-    /// Returns the devices to which `sender` may give a key of `member`'s lane before the reveal.
-    ///
-    /// In a blind review these are the member's own, those of facilitators and owners, and the recovery code. In a
-    /// strict review they are only devices that the member is known to hold: unmarked ones, and those that share the
-    /// origin of their mark with `sender`.
-    pub fn lane_readers(
-        &self,
-        member: MemberId,
-        secrecy: Secrecy,
-        sender: DeviceId,
-    ) -> Vec<&DeviceCard> {
-        let cards = self.device_cards();
-        if secrecy != Secrecy::Strict {
-            let reads_early =
-                |role: Role| Visibility::before_reveal(secrecy, Some(role)) != Visibility::OwnOnly;
-            let readers = cards.filter(|(it, _)| it.id == member || reads_early(it.role));
-            return readers.map(|(_, card)| card).chain(self.recovery_card()).collect();
-        }
-        let origin = |device: &DeviceId| self.marks.get(device).map(|it| it.origin);
-        let is_trusted = |card: &&DeviceCard| {
-            let is_held = origin(&card.device).is_none_or(|it| Some(it) == origin(&sender));
-            card.device == sender || card.recorder.is_none() && is_held
-        };
-        cards.filter(|(it, _)| it.id == member).map(|(_, card)| card).filter(is_trusted).collect()
+    /// Returns the devices that may read `member`'s lane in a blind review before the reveal: the member's own, those of
+    /// facilitators and owners, and the recovery code.
+    pub fn lane_readers(&self, member: MemberId) -> Vec<&DeviceCard> {
+        let readers =
+            self.device_cards().filter(|(it, _)| it.id == member || it.role >= Role::Facilitator);
+        readers.map(|(_, card)| card).chain(self.recovery_card()).collect()
     }
 }

@@ -157,8 +157,7 @@ impl Receipts {
     ) -> bool {
         let (ControlOp::LaneKey { review, .. }
         | ControlOp::Submit { review, .. }
-        | ControlOp::DeliverReply { claim: ReplyClaim { review, .. }, .. }
-        | ControlOp::PublishKey { review, .. }) = &entry.body.op
+        | ControlOp::DeliverReply { claim: ReplyClaim { review, .. }, .. }) = &entry.body.op
         else {
             return false;
         };

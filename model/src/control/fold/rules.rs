@@ -77,7 +77,7 @@ pub enum RejectReason {
     Observer,
     /// The lane's own member never announced this key.
     ForeignKey,
-    /// A lane key is published in a blind or strict review before the reveal.
+    /// A lane key is published in a blind review before the reveal.
     SealedReview,
     /// The author has no lane in the review.
     NoLane,
@@ -204,7 +204,6 @@ impl PendingOperation<'_> {
             ControlOp::ExcludeAnswers { review, member } => {
                 self.exclude_answers(author?, *review, *member)
             }
-            ControlOp::PublishKey { review, key } => self.publish_key(author?, *review, *key),
             ControlOp::CloseReview { review, counted } => {
                 self.close_review(author?, *review, counted)
             }
@@ -220,7 +219,6 @@ impl PendingOperation<'_> {
             ControlOp::Remove { member, cutoffs } => self.apply_removal(author?, *member, cutoffs),
             ControlOp::Revoke { cutoff } => self.apply_revocation(author?, cutoff),
             ControlOp::RenewInvite { invite } => self.renew_invite(author?, *invite),
-            ControlOp::SetTeam { member, team } => self.set_team(author?, *member, team),
             ControlOp::AskToSign { review, add, remove } => {
                 self.apply_sign_requests(author?, *review, add, remove)
             }

@@ -116,8 +116,6 @@ pub struct ControlState {
     pub(super) refused: BTreeSet<(InviteId, DeviceId)>,
     /// Operations about each review.
     pub(super) review_ops: BTreeMap<ReviewId, ReviewOps>,
-    /// Every change of a team, in the order of the history: operation, member, and name of the team (empty for none).
-    pub(super) team_changes: Vec<(EnvelopeId, MemberId, String)>,
     /// Names over time of everything that was renamed, except devices.
     pub(super) name_histories: BTreeMap<RenameTarget, NameHistory>,
 }
@@ -226,8 +224,6 @@ pub struct ReviewRecord {
     pub earlier_revisions: Vec<EarlierRevision>,
     /// Accepted late submissions and excluded answers, in the order of the history.
     pub amendments: Vec<Amendment>,
-    /// Members of a strict review who published a key without having seen the reveal that takes effect.
-    pub opened_early: BTreeSet<MemberId>,
     /// Names and titles at the first signature or the closing; `None` until then.
     pub fixed_names: Option<Arc<FixedNames>>,
     /// Set while the review is removed. The record is kept, because later reviews may inherit settings made in this
@@ -444,7 +440,6 @@ impl ControlState {
     pub(super) fn find_unreadable_answers(&mut self) {
         let code = self.recovery_card().map(|it| it.device);
         for review in self.reviews.values_mut().map(Arc::make_mut) {
-            let code = code.filter(|_| review.secrecy != Secrecy::Strict);
             for lane in review.lanes.values_mut().map(Arc::make_mut) {
                 let is_recoverable =
                     |key: KeyId| code.is_some_and(|it| lane.wraps.contains_key(&(key, it)));

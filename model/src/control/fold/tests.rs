@@ -44,7 +44,7 @@ const DAY: u64 = 86_400_000;
 /// is a list, and `-` an empty one. Invitations, keys and edits get any name where they are first used.
 ///
 /// Workspace and members:
-/// - `founds NAME`, `makes MEMBER ROLE`, `removes MEMBER`, `revokes DEVICE [LAST_OPERATION…]`, `teams MEMBER TEAM`
+/// - `founds NAME`, `makes MEMBER ROLE`, `removes MEMBER`, `revokes DEVICE [LAST_OPERATION…]`
 /// - `invites INVITATION ROLE [for MEMBER] [to QUESTIONS] [uses N] [until DAY] [auto] [note WORD]`; `auto` lets any member admit
 /// - `uninvites INVITATION`, `renews INVITATION`, `asks-for DEVICE INVITATION`, `admits DEVICE INVITATION`, `refuses DEVICE`
 /// - `recovers DEVICE [with CODE] [as MEMBER]`, by default as Ana; `replaces-code CODE`, `rekeys KEY`
@@ -53,10 +53,10 @@ const DAY: u64 = 86_400_000;
 /// - `keeps DEVICE OPERATION…` accepts late work
 ///
 /// Assessments and reviews, each called by the label of the operation that began it:
-/// - `begins TITLE`, `opens ASSESSMENT open|blind|strict [MEMBER=QUESTIONS…]`, `assigns REVIEW MEMBER ADDED [REMOVED]`
+/// - `begins TITLE`, `opens ASSESSMENT open|blind [MEMBER=QUESTIONS…]`, `assigns REVIEW MEMBER ADDED [REMOVED]`
 /// - `keys REVIEW MEMBER KEY [openly] [DEVICE…]` passes on the member's lane key: to these devices, or `openly` to all
 /// - `submits REVIEW EDITS`, or `adds REVIEW EDITS` if the device can't read what the member submitted before
-/// - `reveals REVIEW MEMBER=EDITS…`, `publishes REVIEW KEY`, `closes REVIEW [MEMBER=EDITS…] [board=EDITS]`
+/// - `reveals REVIEW MEMBER=EDITS…`, `closes REVIEW [MEMBER=EDITS…] [board=EDITS]`
 /// - `accepts REVIEW MEMBER` accepts a late submission, `excludes REVIEW MEMBER` takes answers out
 /// - `approvers REVIEW ADDED [REMOVED]`, `signs REVIEW [NOTE]`, `corrects REVIEW [REASON]`
 /// - `renames KIND ID NAME`, `dates REVIEW DAY`, `drops REVIEW`, `restores REVIEW`
@@ -160,7 +160,7 @@ fn parse_opening(words: &[&str]) -> ControlOp {
     let secrecy = match *secrecy {
         "open" => Secrecy::Open,
         "blind" => Secrecy::Blind,
-        _ => Secrecy::Strict,
+        other => panic!("unknown secrecy: {other}"),
     };
     ControlOp::OpenReview {
         assessment: AssessmentId::of_op(op(assessment)),
@@ -299,7 +299,6 @@ fn parse_operation(author: &str, verb: &str, words: &[&str]) -> ControlOp {
         "reveals" => parse_reveal(words),
         "accepts" => ControlOp::AcceptLate { review: review(), member: member(words[1]) },
         "excludes" => ControlOp::ExcludeAnswers { review: review(), member: member(words[1]) },
-        "publishes" => ControlOp::PublishKey { review: review(), key: bytes(words[1]) },
         "closes" => {
             ControlOp::CloseReview { review: review(), counted: parse_counted_heads(&words[1..]) }
         }
@@ -324,7 +323,6 @@ fn parse_operation(author: &str, verb: &str, words: &[&str]) -> ControlOp {
         "replaces-code" => ControlOp::ReplaceRecovery { recovery: card(words[0]) },
         "vouches" => ControlOp::ConfirmRecovery { recovery: op(words[0]) },
         "approves" => ControlOp::ApproveDevice { device: device(words[0]) },
-        "teams" => ControlOp::SetTeam { member: member(words[0]), team: words[1..].join(" ") },
         "approvers" => ControlOp::AskToSign {
             review: review(),
             add: words[1].split('+').filter(|it| *it != "-").map(member).collect(),
@@ -395,10 +393,7 @@ pub(crate) fn control_text(control: &ControlState) -> String {
     for it in by_seniority(control) {
         let devices: Vec<&str> = it.devices.iter().map(|card| card.name.as_str()).collect();
         let gone = if it.removed.is_some() { " removed" } else { "" };
-        let teams: Vec<&str> = it.teams.iter().map(|it| it.name.as_str()).collect();
-        let teams =
-            if teams.is_empty() { String::new() } else { format!(" in {}", teams.join(" | ")) };
-        writeln!(out, "{} {:?} on {}{gone}{teams}", it.name, it.role, devices.join(" ")).unwrap();
+        writeln!(out, "{} {:?} on {}{gone}", it.name, it.role, devices.join(" ")).unwrap();
     }
     for request in control.requests.values() {
         writeln!(out, "{} waits", request.name).unwrap();

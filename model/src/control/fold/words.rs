@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::state::{ControlState, ReviewRecord};
 use crate::{
-    control::op::{DeviceCard, RenameTarget, Role, Secrecy},
+    control::op::{DeviceCard, RenameTarget, Role},
     ids::{DeviceId, MemberId, ReviewId},
     words::{ERASED_NAME, WordsScope, WordsStream},
     workspace::Member,
@@ -45,12 +45,8 @@ impl ControlState {
 
     /// Returns whether `reader` may read the words of other people's answers in `review`.
     pub(crate) fn reads_notes(&self, review: &ReviewRecord, reader: &Member) -> bool {
-        let is_facilitator = reader.role >= Role::Facilitator;
-        if review.is_secret() {
-            is_facilitator && review.secrecy != Secrecy::Strict
-        } else {
-            is_facilitator || self.takes_part(review, reader.id)
-        }
+        reader.role >= Role::Facilitator
+            || !review.is_secret() && self.takes_part(review, reader.id)
     }
 
     /// Returns whether `member` was named as a reader, or has answers that count. Until those are fixed, being asked
@@ -68,16 +64,8 @@ impl ControlState {
         }
     }
 
-    /// Returns the devices to which `sender` may give a key of `stream`, including the recovery code.
-    pub fn word_readers(&self, stream: WordsStream, sender: DeviceId) -> Vec<&DeviceCard> {
-        if let WordsScope::Answers(id) = stream.scope
-            && self
-                .reviews
-                .get(&id)
-                .is_some_and(|it| it.is_secret() && it.secrecy == Secrecy::Strict)
-        {
-            return self.lane_readers(stream.member, Secrecy::Strict, sender);
-        }
+    /// Returns the devices that may get a key of `stream`, including the recovery code.
+    pub fn word_readers(&self, stream: WordsStream) -> Vec<&DeviceCard> {
         let readers = self.members.values().filter(|it| self.reads_words(stream, it));
         readers.flat_map(Member::own_devices).chain(self.recovery_card()).collect()
     }

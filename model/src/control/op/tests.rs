@@ -62,7 +62,7 @@ fn review_ops() -> Vec<ControlOp> {
         ControlOp::OpenReview {
             assessment: AssessmentId::from_bytes([0xa5; 16]),
             title,
-            secrecy: Secrecy::Strict,
+            secrecy: Secrecy::Blind,
             due: Date::new(2026, 12, 1),
             assignments: vec![(member, node())],
             date: Date::new(2026, 6, 1).map(|day| ReviewDate { day, imported: true }),
@@ -80,7 +80,6 @@ fn review_ops() -> Vec<ControlOp> {
             review,
             lanes: vec![RevealedLane { member, key: None, heads: heads.clone() }],
         },
-        ControlOp::PublishKey { review, key: [0x70; 32] },
         ControlOp::CloseReview {
             review,
             counted: CountedHeads { lanes: vec![(member, heads.clone())], board: heads },
@@ -99,7 +98,6 @@ fn rights_ops() -> Vec<ControlOp> {
         ControlOp::Revoke { cutoff: cutoff.clone() },
         ControlOp::RenewInvite { invite: InviteId::from_bytes([0x11; 32]) },
         ControlOp::Recover { card: card(), owner: member, proof: vec![1, 2] },
-        ControlOp::SetTeam { member, team: "IT".to_owned() },
         ControlOp::ReplaceRecovery { recovery: recovery_card() },
         ControlOp::ConfirmLogs { devices: vec![card().device] },
         ControlOp::ApproveDevice { device: card().device },

@@ -24,8 +24,6 @@ pub(super) struct FingerprintInputs<'a> {
     pub(super) lanes: BTreeMap<MemberId, Vec<EditId>>,
     pub(super) board: &'a BoardView,
     pub(super) settings: &'a ReviewSettings,
-    /// Team of each member; empty unless the result depends on teams.
-    pub(super) teams: &'a BTreeMap<MemberId, String>,
     pub(super) as_of: Date,
 }
 
@@ -41,7 +39,7 @@ impl FingerprintInputs<'_> {
         let settings = (baselines, setting_values(facts), setting_values(targets));
         let scored = hash_value(
             "muster inputs v1",
-            &(self.framework, &self.lanes, agreed, self.as_of, settings, self.teams),
+            &(self.framework, &self.lanes, agreed, self.as_of, settings),
         );
         let mut judgement = setting_values(judgement);
         // Merely beginning a correction doesn't change the fingerprint.

@@ -1,6 +1,6 @@
 //! Reviews as they are shown: lanes, shared decisions and result. They are only computed again after a change.
 //!
-//! The result of a closed review must not change. So it uses the board, roles and teams as of its closing. Targets are
+//! The result of a closed review must not change. So it uses the board and roles as of its closing. Targets are
 //! the exception, if no score depends on them: they are plans for the future, and can still be set.
 
 use std::{
@@ -125,43 +125,6 @@ impl ReviewSource<'_> {
         let scopes = settings::setting_scopes(self.control, assessment, review);
         settings::effective_settings(self.control, &page, &scopes, review)
     }
-
-    /// Returns the team of each member with a lane: at the closing of the review if results depend on teams. Otherwise
-    /// it is the team that was fixed with the member's name, else today's.
-    fn member_teams(
-        &self,
-        framework: &Framework,
-        record: &ReviewRecord,
-        lanes: &BTreeMap<MemberId, LaneView>,
-    ) -> BTreeMap<MemberId, String> {
-        let fixed_team = |it: &MemberId| record.fixed_names.as_ref()?.people.get(it)?.team.clone();
-        let team = |it: &MemberId| {
-            let team = if framework.counts_teams() {
-                let (_, team) = role_and_team(self.control, record, *it)?;
-                team?
-            } else if let Some(team) = fixed_team(it) {
-                team
-            } else {
-                self.control.members.get(it)?.team_name()?.to_owned()
-            };
-            Some((*it, team))
-        };
-        let mut teams: BTreeMap<MemberId, String> = lanes.keys().filter_map(team).collect();
-        // “IT” and “it” are the same team. All devices choose the same spelling.
-        let mut spellings: BTreeMap<String, String> = BTreeMap::new();
-        for name in teams.values() {
-            let spelling = spellings.entry(name.to_lowercase()).or_insert_with(|| name.clone());
-            if *name < *spelling {
-                spelling.clone_from(name);
-            }
-        }
-        for name in teams.values_mut() {
-            if let Some(spelling) = spellings.get(&name.to_lowercase()) {
-                name.clone_from(spelling);
-            }
-        }
-        teams
-    }
 }
 
 /// Reviews as they were computed last, with the keys that tell whether they are still up to date.
@@ -183,8 +146,8 @@ struct CachedReview {
 #[derive(Debug, PartialEq, Eq)]
 struct ReviewCacheKey {
     record: Arc<ReviewRecord>,
-    /// Role and team of each participant and of this device's member.
-    people: Vec<Option<(Role, Option<String>)>>,
+    /// Role of each participant and of this device's member.
+    people: Vec<Option<Role>>,
     /// The reviews whose settings apply to this one.
     scopes: settings::SettingScopes,
     me: Option<MemberId>,
@@ -204,17 +167,14 @@ impl ReviewCacheKey {
         record: &Arc<ReviewRecord>,
         people: &BTreeSet<MemberId>,
     ) -> Self {
-        let role_and_team = |it: &MemberId| {
-            let member = source.control.members.get(it)?;
-            Some((member.role, member.team_name().map(str::to_owned)))
-        };
+        let role = |it: &MemberId| Some(source.control.members.get(it)?.role);
         let lane = |it: MemberId| {
             let revision = source.documents.revision(StreamId::lane(record.id, it));
             (it, (revision, (source.readable)(record.id, it)))
         };
         Self {
             record: Arc::clone(record),
-            people: people.iter().chain(&source.me).map(role_and_team).collect(),
+            people: people.iter().chain(&source.me).map(role).collect(),
             scopes: settings::setting_scopes(source.control, record.assessment, Some(record.id)),
             me: source.me,
             is_only_reader: source.is_only_reader(),
@@ -320,16 +280,10 @@ fn board_heads(record: &ReviewRecord) -> Option<&[EditId]> {
     record.closing.as_ref().map(|it| it.board.as_slice())
 }
 
-/// Returns the role and team of `member`: as of the first closing that knew them, if there was one.
-fn role_and_team(
-    control: &ControlState,
-    record: &ReviewRecord,
-    member: MemberId,
-) -> Option<(Role, Option<String>)> {
-    let at_closing = record.all_closings().find_map(|it| it.people.get(&member)).cloned();
-    let current =
-        || control.members.get(&member).map(|it| (it.role, it.team_name().map(str::to_owned)));
-    at_closing.or_else(current)
+/// Returns the role of `member`: as of the first closing that knew them, if there was one.
+fn role_in_review(control: &ControlState, record: &ReviewRecord, member: MemberId) -> Option<Role> {
+    let at_closing = record.all_closings().find_map(|it| it.people.get(&member)).copied();
+    at_closing.or_else(|| control.members.get(&member).map(|it| it.role))
 }
 
 /// Returns the framework to score `record` with; `None` if it is missing, or only a newer program can score it.
@@ -372,7 +326,6 @@ fn build_review(
         late_submissions: record.late_submissions(),
         amendments: shown_amendments(record),
         corrections: record.earlier_revisions.iter().map(|it| it.correction.clone()).collect(),
-        opened_early: record.opened_early.clone(),
         withheld: None,
         withdrawn_on: cached.values().flat_map(|it| &it.summary.withdrawn_on).copied().collect(),
         fixed_names: record.fixed_names.clone(),
@@ -410,17 +363,13 @@ fn set_fingerprint(
     cached: &BTreeMap<MemberId, CachedLane>,
     counted: &ReviewSettings,
 ) {
-    let framework = review_framework(source, record);
     let counting = cached.iter().filter(|(_, it)| !it.heads.is_empty());
-    let counts_teams = framework.is_some_and(|it| it.counts_teams());
-    let counted_teams = review.inputs.as_ref().filter(|_| counts_teams);
     let assessment = source.control.assessments.get(&record.assessment);
     let inputs_hash = FingerprintInputs {
         framework: assessment.map_or(FrameworkHash::from_bytes([0; 32]), |it| it.framework),
         lanes: counting.map(|(member, it)| (*member, it.heads.clone())).collect(),
         board: &review.board,
         settings: counted,
-        teams: counted_teams.map_or(&BTreeMap::new(), |it| &it.teams),
         as_of: review.as_of,
     }
     .hash();
@@ -474,7 +423,7 @@ fn scoring_inputs(
     lanes.retain(|_, it| !has_only_notes(it));
     let readable = || lanes.values().filter(|it| it.access != LaneAccess::Sealed);
     let role = |it: &LaneView| {
-        let (role, _) = role_and_team(source.control, record, it.member)?;
+        let role = role_in_review(source.control, record, it.member)?;
         let original = review.origin().and_then(|origin| origin.roles.get(&it.member));
         Some((it.member, original.map_or(role.name(), String::as_str).to_owned()))
     };
@@ -487,7 +436,6 @@ fn scoring_inputs(
         conflicts: review.board.conflicts.keys().cloned().collect(),
         assigned: assigned.unwrap_or_else(find_assigned),
         facts: settings.facts().into_iter().map(|(id, it)| (id.into(), it)).collect(),
-        teams: source.member_teams(framework, record, &lanes),
         targets: framework.question_targets(&settings.targets()),
         baselines: settings.baselines(),
         left_out: settings.left_out().into_keys().cloned().collect(),

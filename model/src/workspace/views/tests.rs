@@ -66,7 +66,7 @@ scales:
       - {id: "2", label: {en: two}, value: "2"}
       - {id: "3", label: {en: three}, value: "3"}
       - {id: "4", label: {en: four}, value: "4"}
-respondents: {combine: median, by: person, quorum: 1, agreed: overrides, na: majority}
+respondents: {combine: median, quorum: 1, agreed: overrides, na: majority}
 measures:
   - {id: dimension, at: dimension, of: items, op: mean, weight: item, blank: skip, na: exclude}
   - {id: overall, at: root, of: dimension, op: mean, weight: none, blank: skip, na: exclude}

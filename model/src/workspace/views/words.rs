@@ -172,10 +172,10 @@ impl ShownWords {
             }
         }
         for (member, name) in &self.erased {
-            if let Some(person) =
+            if let Some(fixed) =
                 review.fixed_names.as_mut().and_then(|it| Arc::make_mut(it).people.get_mut(member))
             {
-                person.name.clone_from(name);
+                fixed.clone_from(name);
             }
         }
     }

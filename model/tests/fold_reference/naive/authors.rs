@@ -245,7 +245,6 @@ impl ReferenceFold<'_> {
             | Operation::Assign { .. }
             | Operation::Submit { .. }
             | Operation::Reveal(..)
-            | Operation::PublishKey(..)
             | Operation::AcceptLate(..)
             | Operation::SetDue(..)
             | Operation::AskToSign(..)
@@ -258,9 +257,8 @@ impl ReferenceFold<'_> {
     /// Returns whether the operation is a lane key or submission that survives the concurrent `removal`: the author of
     /// a reveal or closing had seen the operation, but not the removal.
     fn has_receipt(&self, index: OpIndex, removal: OpIndex) -> bool {
-        let (Operation::LaneKey { review, .. }
-        | Operation::Submit { review, .. }
-        | Operation::PublishKey(review, _)) = self.entries[index].operation
+        let (Operation::LaneKey { review, .. } | Operation::Submit { review, .. }) =
+            self.entries[index].operation
         else {
             return false;
         };

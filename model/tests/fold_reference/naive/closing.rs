@@ -78,7 +78,7 @@ impl ReferenceFold<'_> {
 
     /// Returns the reveals that count although their authors didn't know the closing.
     ///
-    /// - The author of the closing had seen no reveal: at most one counts. In a blind or strict review it is the first
+    /// - The author of the closing had seen no reveal: at most one counts. In a blind review it is the first
     ///   one, so that the answers become readable. In a review without secrecy it is the first one with more signatures
     ///   than the closing, so that the result with more signatures stays.
     /// - The author had seen a reveal, and the result is unsigned: all reveals count that the author of any closing had

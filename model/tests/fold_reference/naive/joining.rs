@@ -180,7 +180,6 @@ impl ReferenceFold<'_> {
             removed: None,
             first_role: role,
             later_roles: Vec::new(),
-            teams: Vec::new(),
         });
     }
 

@@ -13,9 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_model::control::op::{Role, Secrecy};
 
 use super::{Author, Conclusion, Lane, ReferenceFold, Review};
-use crate::history::{
-    Device, HeadSet, HistoryEntry, KeyNumber, OpIndex, Operation, published_key, revealed_key,
-};
+use crate::history::{Device, HeadSet, HistoryEntry, KeyNumber, OpIndex, Operation, revealed_key};
 
 impl ReferenceFold<'_> {
     pub(super) fn apply_to_reviews(
@@ -50,12 +48,6 @@ impl ReferenceFold<'_> {
             Operation::Reveal(review, named) => {
                 author.require(Role::Facilitator)?;
                 self.reveal(Conclusion { review, index, by: me }, named)
-            }
-            Operation::PublishKey(review, key) => {
-                let review = self.reviews.get_mut(&review)?;
-                review.revealed?;
-                review.lanes.get_mut(&me)?.published_keys.insert(published_key(key));
-                Some(())
             }
             Operation::CloseReview(review, named) => {
                 author.require(Role::Facilitator)?;

@@ -62,16 +62,6 @@ impl ReferenceFold<'_> {
                 self.confirmations.push(index);
                 Some(())
             }
-            Operation::SetTeam(target, team) => {
-                author.require(Role::Facilitator)?;
-                let person = self.person_index(target)?;
-                // It replaces the teams that its author knew. Concurrent ones stay as a conflict.
-                let known = &self.causal_pasts[index];
-                let teams = &mut self.people[person].teams;
-                teams.retain(|(set_by, _)| !known.contains(set_by));
-                teams.push((index, team));
-                Some(())
-            }
             _ => None,
         }
     }

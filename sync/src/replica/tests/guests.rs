@@ -219,14 +219,7 @@ fn a_guest_who_joins_takes_over_their_answers() {
 #[test]
 fn guests_are_rejected_where_they_are_not_allowed() {
     let mut ana = new_workspace();
-    let me = ana.snapshot().me.unwrap();
     let jana = add_guest(&mut ana, "Jana");
-    let review = open_review(&mut ana, Secrecy::Strict, &[me]);
-    let levels = levels();
-    assert_eq!(
-        refusal(record_answer(&mut ana, jana, review, &levels[1])),
-        Refusal::StrictHasNoGuests
-    );
     let promotion = Edit::SetRole { member: jana, role: Role::Owner };
     assert_eq!(refusal(ana.commit_edit(promotion, NOW)), Refusal::GuestRole);
     let namesake = Edit::Guest(GuestEdit::Add { name: "jana ".to_owned(), dimensions: Vec::new() });

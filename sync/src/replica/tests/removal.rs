@@ -133,9 +133,7 @@ fn a_removed_member_reads_nothing_new_and_their_answers_remain() {
 
 #[test]
 fn a_removed_member_reads_no_later_answer_in_any_review() {
-    for (secrecy, revealed) in
-        [(Secrecy::Open, false), (Secrecy::Blind, true), (Secrecy::Strict, true)]
-    {
+    for (secrecy, revealed) in [(Secrecy::Open, false), (Secrecy::Blind, true)] {
         let mut ana = new_workspace();
         let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
         let mut cleo = join(&mut ana, "Cleo", 3, JoinAs::NewMember);
@@ -158,8 +156,6 @@ fn a_removed_member_reads_no_later_answer_in_any_review() {
             let shown = it.snapshot();
             people.map(|member| only_review(&shown).lanes[&member].answers.clone())
         };
-        // In a strict review each respondent publishes the key of their own lane after the reveal.
-        sync(&mut ana, &mut ben);
         let before = lanes(&mut ben);
         assert!(before == lanes(&mut ana), "{secrecy:?}");
 

@@ -84,35 +84,32 @@ impl TwoDevices {
 
 #[test]
 fn corrections_on_two_unconnected_devices_all_count() {
-    for secrecy in [Secrecy::Blind, Secrecy::Strict] {
-        let mut devices = TwoDevices::new(secrecy);
-        answer(&mut devices.laptop, devices.review, 1, &[(0, 3), (1, 3), (2, 3)]);
-        devices.laptop.commit_edit(Edit::Submit(devices.review), NOW).unwrap();
-        sync(&mut devices.laptop, &mut devices.phone);
-        answer(&mut devices.laptop, devices.review, 2, &[(0, 1)]);
-        answer(&mut devices.phone, devices.review, 3, &[(1, 4)]);
-        send_records(&mut devices.laptop, &mut devices.ana);
-        send_records(&mut devices.phone, &mut devices.ana);
-        assert_eq!(devices.reveal(), [1, 4, 3], "{secrecy:?}");
-    }
+    let mut devices = TwoDevices::new(Secrecy::Blind);
+    answer(&mut devices.laptop, devices.review, 1, &[(0, 3), (1, 3), (2, 3)]);
+    devices.laptop.commit_edit(Edit::Submit(devices.review), NOW).unwrap();
+    sync(&mut devices.laptop, &mut devices.phone);
+    answer(&mut devices.laptop, devices.review, 2, &[(0, 1)]);
+    answer(&mut devices.phone, devices.review, 3, &[(1, 4)]);
+    send_records(&mut devices.laptop, &mut devices.ana);
+    send_records(&mut devices.phone, &mut devices.ana);
+    assert_eq!(devices.reveal(), [1, 4, 3]);
 }
 
 #[test]
 fn answers_given_before_learning_of_the_submission_count_too() {
-    for secrecy in [Secrecy::Blind, Secrecy::Strict] {
-        let mut devices = TwoDevices::new(secrecy);
+    for learns_of_it in [false, true] {
+        let mut devices = TwoDevices::new(Secrecy::Blind);
         answer(&mut devices.laptop, devices.review, 1, &[(0, 3), (1, 3)]);
         devices.laptop.commit_edit(Edit::Submit(devices.review), NOW).unwrap();
         answer(&mut devices.phone, devices.review, 2, &[(2, 4)]);
         send_records(&mut devices.laptop, &mut devices.ana);
-        if secrecy == Secrecy::Strict {
-            // Ana can't read the answer, so a device of Ben's has to submit it.
+        if learns_of_it {
             sync(&mut devices.ana, &mut devices.phone);
             assert!(!devices.phone.write_due_operations(NOW).unwrap(), "it is submitted only once");
         } else {
             send_records(&mut devices.phone, &mut devices.ana);
         }
-        assert_eq!(devices.reveal(), [3, 3, 4], "{secrecy:?}");
+        assert_eq!(devices.reveal(), [3, 3, 4], "{learns_of_it}");
     }
 }
 
@@ -154,8 +151,12 @@ fn recover_on_new_device(host: &mut Replica, code: &str) -> Replica {
     open_and_sync(host, identity)
 }
 
-fn approve(old: &mut Replica, new: &Replica) {
-    old.commit_edit(Edit::ApproveDevice(new.identity().device_id()), NOW).unwrap();
+/// The owner comes back like that, and replaces the code without having opened its copies of lane keys.
+fn recover_without_lane_keys(host: &mut Replica, code: &str) -> Replica {
+    let mut new = recover_on_new_device(host, code);
+    new.replace_recovery_code(NOW).unwrap();
+    sync(host, &mut new);
+    new
 }
 
 fn open_and_sync(host: &mut Replica, identity: Identity) -> Replica {
@@ -176,26 +177,30 @@ struct DeviceReplacement {
 }
 
 impl DeviceReplacement {
-    /// Ben, a respondent in a strict review, is invited again.
+    /// Ben, a respondent, is invited again. Ana has lost the device that could read his answers.
     fn of_respondent() -> Self {
         let mut ana = new_workspace();
+        let code = ana.replace_recovery_code(NOW).unwrap();
         let mut old = join(&mut ana, "Ben", 2, JoinAs::NewMember);
         let ben = old.snapshot().me.unwrap();
-        let review = open_review(&mut ana, Secrecy::Strict, &[ben]);
+        let review = open_review(&mut ana, Secrecy::Blind, &[ben]);
         submit_three_answers(&mut old, &mut ana, review);
-        let new = admit_new_device(&mut ana, ben);
-        Self { old, new, other: ana, member: ben, review }.answer_again()
+        let mut cleo = join(&mut ana, "Cleo", 3, JoinAs::NewMember);
+        let mut other = recover_without_lane_keys(&mut cleo, &code);
+        other.commit_edit(Edit::RevokeDevice(ana.identity().device_id()), NOW).unwrap();
+        let new = admit_new_device(&mut other, ben);
+        Self { old, new, other, member: ben, review }.answer_again()
     }
 
-    /// Ana, the owner, comes back with the recovery code. It has no copy of her key in a strict review.
+    /// Ana, the owner and only facilitator, comes back with the recovery code.
     fn of_owner() -> Self {
         let mut old = new_workspace();
         let code = old.replace_recovery_code(NOW).unwrap();
         let mut ben = join(&mut old, "Ben", 2, JoinAs::NewMember);
         let ana = old.snapshot().me.unwrap();
-        let review = open_review(&mut old, Secrecy::Strict, &[ana]);
+        let review = open_review(&mut old, Secrecy::Blind, &[ana]);
         submit_three_answers(&mut old, &mut ben, review);
-        let new = recover_on_new_device(&mut ben, &code);
+        let new = recover_without_lane_keys(&mut ben, &code);
         Self { old, new, other: ben, member: ana, review }.answer_again()
     }
 
@@ -272,12 +277,6 @@ fn answers_submitted_on_an_old_device_count_once_it_returns() {
                 assert!(only_review(&devices.other.snapshot()).sealed, "{state:?}");
             }
             devices.sync_old_device();
-            if state == ReviewState::Open {
-                // Before the reveal, the old device gives its key only to one that it approved.
-                assert_eq!(devices.other.snapshot().answers_only_on_old_device, absent);
-                approve(&mut devices.old, &devices.new);
-                devices.sync_old_device();
-            }
             assert_eq!(devices.other.snapshot().answers_only_on_old_device, BTreeMap::new());
             if state == ReviewState::Open {
                 devices.owner_edits(Edit::Reveal(devices.review));
@@ -297,7 +296,7 @@ fn concurrent_answers_on_an_old_and_a_new_device_are_in_conflict() {
         let mut ana = new_workspace();
         let mut old = join(&mut ana, "Ben", 2, JoinAs::NewMember);
         let ben = old.snapshot().me.unwrap();
-        let review = open_review(&mut ana, Secrecy::Strict, &[ben]);
+        let review = open_review(&mut ana, Secrecy::Blind, &[ben]);
         submit_three_answers(&mut old, &mut ana, review);
         let mut new = admit_new_device(&mut ana, ben);
         answer(&mut old, review, 5, &[(0, 1)]);
@@ -307,7 +306,6 @@ fn concurrent_answers_on_an_old_and_a_new_device_are_in_conflict() {
         }
         sync(&mut new, &mut ana);
         sync(&mut old, &mut ana);
-        approve(&mut old, &new);
         for _ in 0..2 {
             sync(&mut old, &mut ana);
             sync(&mut new, &mut ana);

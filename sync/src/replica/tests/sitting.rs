@@ -15,7 +15,7 @@ use super::{
 use crate::{
     bundle::{BundleError, RequestFile},
     replica::{Reply, Sitting},
-    ticket::{PackSource, ProofPurpose},
+    ticket::ProofPurpose,
 };
 
 /// Ana owns the workspace, and Cleo is a respondent. `ticket` asks for three questions.
@@ -318,11 +318,8 @@ fn a_replaced_invitation_keeps_the_answers() {
 }
 
 #[test]
-fn a_ticket_carries_a_pack_that_is_not_shipped_and_none_for_a_strict_review() {
-    let mut it = Invited::new(Secrecy::Strict);
-    assert_eq!(it.ticket.questionnaire.as_ref().unwrap().pack, PackSource::Withheld);
-    assert!(it.ticket.answerable_questionnaire().is_none());
-
+fn a_ticket_carries_a_pack_that_is_not_shipped() {
+    let mut it = Invited::new(Secrecy::Blind);
     let mut pack: serde_json::Value =
         serde_json::from_slice(&framework::shipped_frameworks()[0].canonical_bytes()).unwrap();
     pack["id"] = "house".into();

@@ -1,5 +1,6 @@
 //! Tests of documents that are stored and loaded on demand.
 
+use muster_model::control::op::RenameTarget;
 use std::sync::{
     Arc,
     atomic::{AtomicUsize, Ordering},
@@ -83,7 +84,8 @@ fn the_result_comes_from_the_stored_documents() {
     let (shown, history) = (ana.snapshot(), ana.history(id, &first_question(), None));
     let (mut ana, reads) = reopen_counting(ana, usize::MAX);
     assert_eq!(ana.snapshot(), shown);
-    let edit = Edit::SetTeam { member: member_id(&mut ana), team: "IT".to_owned() };
+    let edit =
+        Edit::Rename { of: RenameTarget::Member(member_id(&mut ana)), to: "Anna".to_owned() };
     ana.commit_edit(edit, NOW).unwrap();
     ana.snapshot();
     assert_eq!(reads(), 0);

@@ -159,11 +159,7 @@ fn signed_fingerprint(replica: &mut Replica) -> String {
 fn no_key_of_a_later_respondent_opens_earlier_words() {
     const OF_ANSWERS: &str = "evidence note reason";
     const ALL: &str = "comment dissent evidence note reason";
-    for (secrecy, early) in [
-        (Secrecy::Open, [OF_ANSWERS; 2]),
-        (Secrecy::Blind, [OF_ANSWERS, ""]),
-        (Secrecy::Strict, [""; 2]),
-    ] {
+    for (secrecy, early) in [(Secrecy::Open, [OF_ANSWERS; 2]), (Secrecy::Blind, [OF_ANSWERS, ""])] {
         let mut team = Team::answered(secrecy);
         assert_eq!([&mut team.ana, &mut team.cleo].map(decryptable), early, "{secrecy:?}");
         team.finish();
@@ -246,7 +242,7 @@ fn a_later_reply_gives_no_part_of_an_interview_new_readers() {
 
 #[test]
 fn a_note_and_a_level_merge_and_two_notes_conflict() {
-    let Team { mut ben, review, .. } = Team::new(Secrecy::Strict);
+    let Team { mut ben, review, .. } = Team::new(Secrecy::Blind);
     write(&mut ben, review, answer(1, "first"));
     let mut phone = join(&mut ben, "Ben", 5, JoinAs::OwnDevice);
     let me = member_id(&mut ben);
@@ -403,7 +399,7 @@ fn a_facilitator_erases_only_what_they_recorded_and_an_owner_anything() {
     let envelopes = ana.index().all_ids().map(|(id, _)| id).collect();
     let forged = ControlOp::WithdrawWords { review, member, envelopes };
     cleo.commit_op(forged.clone(), NOW).unwrap();
-    cleo.write_for_guest(member, review, NOW, |it| it.write_one(forged, NOW)).unwrap();
+    cleo.write_for_guest(member, NOW, |it| it.write_one(forged, NOW)).unwrap();
     sync(&mut ana, &mut cleo);
     assert_eq!(decryptable(&mut ana), "first third");
     ana.commit_edit(withdraw(2), NOW).unwrap();

@@ -49,7 +49,6 @@ pub(super) fn open_all(world: &mut World, holders: &[Identity]) -> BTreeSet<Enve
                 Ok(ControlOp::Reveal { lanes, .. }) => {
                     published.extend(lanes.iter().filter_map(|it| it.key));
                 }
-                Ok(ControlOp::PublishKey { key, .. }) => published.push(key),
                 Ok(_) | Err(_) => {}
             }
         }

@@ -71,7 +71,6 @@ impl Simulation {
             let snapshot = self.world.snapshot(&name);
             self.check_no_forgery(&name, &snapshot)?;
             self.check_sealed(&name, &snapshot)?;
-            self.check_marked_reads_nothing(&name, &snapshot)?;
             self.check_signed(&name, &snapshot)?;
             self.check_texts(&name, &snapshot)?;
         }
@@ -95,8 +94,7 @@ impl Simulation {
                     given_roles.is_some_and(|it| it.contains(&role))
                 }
             };
-            if !people.contains(&member.name) || !role_is_fine || member.team_name() == Some(FORGED)
-            {
+            if !people.contains(&member.name) || !role_is_fine {
                 return Err(format!("{name} is shown {member:?}"));
             }
         }
@@ -242,7 +240,7 @@ impl Simulation {
         Ok(())
     }
 
-    /// Returns whether Ana can reveal the review. After closing, that is possible only for blind and strict ones.
+    /// Returns whether Ana can reveal the review. After closing, that is possible only for a blind one.
     fn can_be_revealed(&mut self) -> bool {
         let snapshot = self.world.snapshot("ana");
         let Some(review) = snapshot.reviews.get(&self.review) else { return false };

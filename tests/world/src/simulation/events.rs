@@ -291,7 +291,6 @@ impl Simulation {
             let person = self.person_of_device.get(&host).cloned().unwrap_or_default();
             self.world.device(&host).disk_fault.cancel();
             self.world.join_own_device(&host, &name);
-            self.inherit_mark(&host, &name);
             self.add_device(&host, &name, &person)?;
         }
         Ok(())
@@ -305,9 +304,6 @@ impl Simulation {
         if self.names.len() < self.max_devices && is_known && !self.has_removals {
             self.world.device("ana").disk_fault.cancel();
             self.world.reinvite("ana", &name, &person);
-            if person != "ana" {
-                self.marked.insert(name.clone(), name.clone());
-            }
             self.add_device("ana", &name, &person)?;
         }
         Ok(())

@@ -122,7 +122,6 @@ impl Simulation {
         if self.names.len() < self.max_devices {
             let person = self.person_of_device.get(&original).cloned().unwrap_or_default();
             self.world.clone_machine(&original, &name);
-            self.inherit_mark(&original, &name);
             self.add_device(&name, &name, &person)?;
         }
         Ok(())
@@ -133,45 +132,17 @@ impl Simulation {
         let (source, name) = (self.name(from), format!("p{}", self.names.len()));
         if self.names.len() < self.max_devices {
             self.world.restore_founder(&source, &name);
-            self.marked.insert(name.clone(), name.clone());
             self.add_device(&name, &name, "ana")?;
         }
         Ok(())
     }
 
-    pub(super) fn inherit_mark(&mut self, host: &str, name: &str) {
-        self.marked.extend(self.marked.get(host).cloned().map(|it| (name.to_owned(), it)));
-    }
-
     pub(super) fn approve_device(&mut self, who: usize) -> Result<(), String> {
         let snapshot = self.world.snapshot(&self.name(who));
-        let Some((device, mark)) = snapshot.marks.iter().find(|(it, _)| snapshot.may_approve(it))
-        else {
+        let Some(device) = snapshot.marks.keys().find(|it| snapshot.may_approve(it)) else {
             return Ok(());
         };
-        let origin = self.marked.get(&mark.device_name).cloned();
-        self.marked.retain(|_, it| Some(&*it) != origin.as_ref());
         self.edit(who, Edit::ApproveDevice(*device))
-    }
-
-    /// Checks that before the reveal of a strict review, a marked device reads only what devices in the same hands wrote.
-    pub(super) fn check_marked_reads_nothing(
-        &self,
-        name: &str,
-        snapshot: &Workspace,
-    ) -> Result<(), String> {
-        let origin = self.marked.get(name);
-        if self.secrecy != Secrecy::Strict || self.revealed || origin.is_none() {
-            return Ok(());
-        }
-        let shown = format!("{:?}", snapshot.reviews);
-        let mut foreign = self.answers.iter().filter(|it| self.marked.get(&it.device) != origin);
-        match foreign.find(|it| shown.contains(&format!("\"{}\"", it.note))) {
-            Some(it) => {
-                Err(format!("{name} isn't approved, and reads {} of {}", it.note, it.device))
-            }
-            None => Ok(()),
-        }
     }
 
     /// Checks that Ana finds each saved answer in the history of its author, and returns their number, and that of

@@ -122,7 +122,7 @@ impl Scenario {
     /// Generates a scenario.
     pub fn generate(seed: u64, devices: usize, steps: usize) -> Self {
         let mut rng = SeededRng::new(seed);
-        let secrecies = [Secrecy::Blind, Secrecy::Strict, Secrecy::Open, Secrecy::Blind];
+        let secrecies = [Secrecy::Blind, Secrecy::Blind, Secrecy::Open, Secrecy::Blind];
         let secrecy = *rng.one_of(&secrecies).unwrap_or(&Secrecy::Blind);
         // Some scenarios have no reveal, so that sealed answers are checked until the end.
         let reveals = !rng.once_in(3);

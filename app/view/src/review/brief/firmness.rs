@@ -2,15 +2,12 @@
 
 use muster_model::{
     basis::EvidenceCounts,
-    framework::Framework,
-    ids::MemberId,
-    leaning,
-    scoring::{Exact, ScoringInputs},
+    scoring::Exact,
     workspace::{Review, Workspace},
 };
 
 use super::{ScoredReview, Statement, headline, reasons, scores::MAX_DIGITS};
-use crate::text::i18n::{self, tr};
+use crate::text::i18n::{self};
 
 /// Maximum number of sentences.
 const MAX_DOUBTS: usize = 3;
@@ -38,7 +35,8 @@ pub(super) fn describe_firmness(now: ScoredReview<'_>) -> Vec<Statement> {
             tier: it.tier.name.clone(),
         }));
         doubts.extend(
-            (has_people && firmness.person.is_some()).then_some(Statement::OnePersonDecides),
+            (has_people && firmness.without_one_person.is_some())
+                .then_some(Statement::OnePersonDecides),
         );
     }
     let (n, changed) = count_carried(now);
@@ -119,31 +117,4 @@ fn count_undecided(now: ScoredReview<'_>) -> usize {
         .filter_map(|it| it.range.as_ref())
         .filter(|(low, high)| high - low >= Exact::whole(2))
         .count()
-}
-
-/// Says that `name` answers so many `levels` higher than the others, or lower if they are negative.
-pub fn describe_leaning(name: &str, levels: &Exact) -> String {
-    let n: usize = levels.display(0).trim_start_matches('-').parse().unwrap_or(1);
-    if levels.is_negative() {
-        tr!("brief-leans-lower", name = name, n = n)
-    } else {
-        tr!("brief-leans-higher", name = name, n = n)
-    }
-}
-
-/// Returns a sentence for each person who answers higher or lower than the others throughout. `name` returns an empty
-/// text for an anonymous person.
-pub fn describe_leanings(
-    framework: &Framework,
-    inputs: &ScoringInputs,
-    name: &dyn Fn(MemberId) -> String,
-) -> Vec<String> {
-    let describe = |(member, levels): (MemberId, Exact)| match name(member).as_str() {
-        "" => describe_leaning(tr!("brief-one-person"), &levels),
-        name => describe_leaning(name, &levels),
-    };
-    let mut sentences: Vec<String> =
-        leaning::find_leanings(framework, inputs).into_iter().map(describe).collect();
-    sentences.sort();
-    sentences
 }

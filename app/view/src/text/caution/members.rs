@@ -1,7 +1,7 @@
 //! Sentences about the cautions that concern members and their devices.
 
 use muster_model::{
-    ids::{DeviceId, MemberId, ReviewId},
+    ids::{DeviceId, MemberId},
     workspace::Workspace,
 };
 
@@ -45,12 +45,6 @@ pub(super) fn answers_excluded(workspace: &Workspace, member: MemberId) -> Advic
     let (name, reviews) = (plain_name(workspace, member), titles.join(", "));
     let headline = tr!("caution-excluded", name = name, reviews = reviews);
     Advice::new(headline, tr!("caution-excluded-means"))
-}
-
-pub(super) fn only_key_holder(workspace: &Workspace, member: MemberId, review: ReviewId) -> Advice {
-    let title = workspace.reviews.get(&review).map_or("", |it| it.title.as_str());
-    let headline = tr!("caution-key-holder", name = plain_name(workspace, member), review = title);
-    Advice::new(headline, tr!("caution-key-holder-means"))
 }
 
 pub(super) fn revocation(workspace: &Workspace, device: DeviceId) -> Advice {

@@ -1,10 +1,10 @@
 //! Sentences about the state of conditions and figures, such as “2 of 5 are answered”.
 //!
 //! The requirement of a condition is worded in the sibling module `conditions`. A *place* is a node of the framework,
-//! such as a dimension. A *voice* is one person's answer, or the combined answer of one team or role.
+//! such as a dimension.
 
 use muster_model::{
-    framework::{CombineMethod, VoiceUnit},
+    framework::CombineMethod,
     scoring::{
         Exact,
         explanation::{Clause, ListedNames, ValueExplanation, ValueNote, ValueSource},
@@ -174,14 +174,11 @@ fn describe_source(it: ValueSource) -> String {
         ValueSource::NotApplicableByRespondents { n, of } => {
             return tr!("explain-respondents-not-applicable", n = n, of = of);
         }
-        ValueSource::One(VoiceUnit::Person) => tr!("explain-one-answer"),
-        ValueSource::One(VoiceUnit::Team) => tr!("explain-one-team"),
-        ValueSource::One(VoiceUnit::Role) => tr!("explain-one-role"),
-        ValueSource::Several(combine, n, voice) => return describe_combination(combine, n, voice),
-        ValueSource::AllWeightsZero => tr!("explain-all-weights-zero"),
+        ValueSource::One => tr!("explain-one-answer"),
+        ValueSource::Several(combine, n) => return describe_combination(combine, n),
         // An open question that takes a number always has the median of people's numbers.
         ValueSource::MedianOfNumbers(n) => {
-            return describe_combination(CombineMethod::Median, n, VoiceUnit::Person);
+            return describe_combination(CombineMethod::Median, n);
         }
         ValueSource::OpenQuestion => tr!("explain-open-question"),
         ValueSource::OutsideBaseline => tr!("explain-outside-baseline"),
@@ -192,12 +189,8 @@ fn describe_source(it: ValueSource) -> String {
     .to_owned()
 }
 
-fn describe_combination(combine: CombineMethod, n: usize, voice: VoiceUnit) -> String {
-    let of = match voice {
-        VoiceUnit::Person => tr!("explain-of-answers", n = n),
-        VoiceUnit::Team => tr!("explain-of-teams", n = n),
-        VoiceUnit::Role => tr!("explain-of-roles", n = n),
-    };
+fn describe_combination(combine: CombineMethod, n: usize) -> String {
+    let of = tr!("explain-of-answers", n = n);
     match combine {
         CombineMethod::Median => tr!("explain-median", of = of),
         CombineMethod::Mean => tr!("explain-mean", of = of),

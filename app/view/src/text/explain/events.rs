@@ -65,8 +65,6 @@ pub fn describe_event(it: &HistoryEvent) -> String {
         Kind::Revoked(device, of) => describe_revoked_device(who, device, of.as_deref()),
         Kind::RevokedUnknown => tr!("explain-revoked-unknown", who = who),
         Kind::RevokedStandIn(name) => tr!("explain-revoked-stand-in", who = who, name = name),
-        Kind::LeftTeam(name) => tr!("explain-out-of-team", who = who, name = name),
-        Kind::JoinedTeam(name, it) => tr!("explain-into-team", who = who, name = name, team = it),
         Kind::Renamed { what, from, to } => {
             describe_renaming(who, *what, from.as_deref().unwrap_or("?"), to)
         }
@@ -82,7 +80,6 @@ pub fn describe_event(it: &HistoryEvent) -> String {
         | Kind::AcceptedLate(..)
         | Kind::ExcludedAnswers(..)
         | Kind::Revealed(_)
-        | Kind::OpenedAnswers(_)
         | Kind::Closed(_)
         | Kind::AskedToSign { .. }
         | Kind::Signed(_)
@@ -132,7 +129,6 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         Kind::AcceptedLate(name, it) => describe_acceptance(who, name, &title(it)),
         Kind::ExcludedAnswers(name, it) => describe_exclusion(who, name, &title(it)),
         Kind::Revealed(it) => tr!("explain-revealed", who = who, review = title(it)),
-        Kind::OpenedAnswers(it) => tr!("explain-opened-answers", who = who, review = title(it)),
         Kind::Closed(it) => tr!("explain-closed", who = who, review = title(it)),
         Kind::SharedWords(name, it) => {
             tr!("explain-shared-words", who = who, name = name, review = title(it))
@@ -175,8 +171,6 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         | Kind::Revoked(..)
         | Kind::RevokedUnknown
         | Kind::RevokedStandIn(_)
-        | Kind::LeftTeam(_)
-        | Kind::JoinedTeam(..)
         | Kind::Recovered(_)
         | Kind::ReplacedRecoveryCode
         | Kind::AdmittedDevice { .. }

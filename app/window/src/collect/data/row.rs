@@ -156,7 +156,7 @@ fn invitation_row(context: &CollectContext<'_>, invite: &Invite) -> CollectRow {
     let may_revoke = context.may(Permission::RevokeInvitation(invite.id));
     let is_personal = !invite.note.is_empty() && invite.uses_left == 1;
     let mut routes = Vec::new();
-    if may_revoke && is_personal && context.may(Permission::AskGuests(context.review.id)) {
+    if may_revoke && is_personal && context.may(Permission::Ask(context.review.id)) {
         let replace =
             |it| Offer::new(route_label(Some(it)), CollectAction::ReplaceInvitation(invite.id, it));
         routes.extend(GUEST_ROUTES.map(replace));
@@ -176,7 +176,7 @@ fn member_row(
     dimensions: &[(NodeId, String)],
 ) -> CollectRow {
     let CollectContext { workspace, review, .. } = *context;
-    let may_answer = workspace.may_be_assigned(member.id, review.secrecy).is_ok();
+    let may_answer = workspace.may_be_assigned(member.id).is_ok();
     // A late joiner is assigned the questions of their invitation only when their answers are accepted.
     let missed = if review.late_submissions.contains(&member.id) {
         workspace.missed_assignment(review, member.id)
@@ -272,9 +272,7 @@ fn guest_route(context: &CollectContext<'_>, guest: MemberId) -> AnswerRoute {
 }
 
 fn route_offers(context: &CollectContext<'_>, member: &Member) -> Vec<Offer> {
-    if !member.guest
-        || member.removed.is_some()
-        || !context.may(Permission::AskGuests(context.review.id))
+    if !member.guest || member.removed.is_some() || !context.may(Permission::Ask(context.review.id))
     {
         return Vec::new();
     }
@@ -364,7 +362,7 @@ fn member_state(
             None | Some(_) => tr!("collect-done"),
         };
         (RowStage::Done, counted(word))
-    } else if workspace.may_be_assigned(member.id, review.secrecy).is_err() {
+    } else if workspace.may_be_assigned(member.id).is_err() {
         (RowStage::Absent, tr!("collect-absent").to_owned())
     } else if let Some(n) = unassigned() {
         (RowStage::Waiting, tr!("overview-unassigned-counts", n = n))
@@ -431,7 +429,7 @@ fn remaining_questions(context: &CollectContext<'_>, row: &CollectRow) -> Option
     if row.stage != RowStage::Done || !row.gets_mail() || !context.may(Permission::Ask(review.id)) {
         return None;
     }
-    workspace.may_be_assigned(member, review.secrecy).ok()?;
+    workspace.may_be_assigned(member).ok()?;
     let questions = questions_for(review, framework, member);
     let progress =
         Progress::count(framework, &questions, |it| review.answer_of(member, it).is_some());
@@ -446,9 +444,7 @@ fn member_menu(context: &CollectContext<'_>, member: &Member) -> Vec<Offer> {
     let mut menu = Vec::new();
     if member.guest && context.may(Permission::Answer(review.id, Some(id))) {
         menu.push(Offer::new(tr!("collect-record"), CollectAction::Answer(Some(id))));
-    } else if workspace.may_record_for(id)
-        && review.admits(member)
-        && review.lanes.contains_key(&id)
+    } else if workspace.may_record_for(id) && member.may_answer() && review.lanes.contains_key(&id)
     {
         menu.push(Offer::new(tr!("notes-read"), CollectAction::Answer(Some(id))));
     }

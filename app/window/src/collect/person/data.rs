@@ -1,4 +1,4 @@
-//! Model of an unfolded row on Collect: a member's role, team and devices, and the changes that they have received.
+//! Model of an unfolded row on Collect: a member's role and devices, and the changes that they have received.
 //!
 //! **Invariant:** a member is shown with “has everything” only if one of their devices has reported it. An exchange
 //! without errors isn't enough.
@@ -16,7 +16,6 @@ use muster_sync::{
 };
 use muster_system::local_time;
 use muster_view::text::{
-    delivery,
     i18n::tr,
     labels,
     marked_devices::{self, DeviceToApprove},
@@ -36,8 +35,6 @@ pub struct PersonDetails {
     pub summary: String,
     /// Statement about the changes of this device that they have; `None` for the user, guests and former members.
     pub received: Option<String>,
-    /// Sentence about teams that were set concurrently, if there are any.
-    pub team_conflict: Option<String>,
     pub devices: Vec<DeviceRow>,
     /// Unused invitations for a further device: their state, and the offer to withdraw or reactivate them.
     pub invitations: Vec<(String, Offer)>,
@@ -83,8 +80,7 @@ impl PersonDetails {
         Self {
             summary: format!("{} · {presence}", labels::role(member.role)),
             received: (is_peer && member.own_devices().next().is_some())
-                .then(|| describe_received(workspace, sync, member)),
-            team_conflict: describe_team_conflict(workspace, member),
+                .then(|| describe_received(sync, member)),
             devices: member.own_devices().map(|it| device_row(workspace, sync, it, now)).collect(),
             invitations,
         }
@@ -98,24 +94,9 @@ pub fn devices_to_approve(workspace: &Workspace, member: MemberId) -> Vec<Device
     devices
 }
 
-fn describe_team_conflict(workspace: &Workspace, member: &Member) -> Option<String> {
-    let mut values = Vec::new();
-    for rival in member.conflicting_teams() {
-        let team = if rival.name.is_empty() { tr!("people-team-none") } else { &rival.name };
-        let name = labels::member_label(workspace, rival.by).name;
-        values.push(tr!("people-team-by", team = team, name = name));
-    }
-    (!values.is_empty()).then(|| tr!("people-team-rivals", rivals = values.join(", ")))
-}
-
-fn describe_received(workspace: &Workspace, sync: &SyncState, member: &Member) -> String {
+fn describe_received(sync: &SyncState, member: &Member) -> String {
     if peers(sync, member).any(|it| it.has_everything) {
-        let is_sealed = delivery::has_answers_sealed_for_others(workspace);
-        return if is_sealed {
-            tr!("people-has-sealed").to_owned()
-        } else {
-            tr!("people-has-everything").to_owned()
-        };
+        return tr!("people-has-everything").to_owned();
     }
     let known = peers(sync, member).filter(|it| it.online || it.last_seen.is_some());
     // They also lack changes that exist only on this device.
@@ -140,12 +121,7 @@ fn device_row(
         }
         Some(_) | None => tr!("people-never").to_owned(),
     };
-    let has_everything = peer.is_some_and(|it| {
-        it.has_everything
-            && (workspace.me == Some(it.member)
-                || !delivery::has_answers_sealed_for_others(workspace))
-    });
-    let presence = if has_everything {
+    let presence = if peer.is_some_and(|it| it.has_everything) {
         tr!("people-device-has-everything", there = presence)
     } else {
         presence

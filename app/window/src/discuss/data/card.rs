@@ -95,7 +95,7 @@ impl AgreeCard {
     ) -> Option<Self> {
         let node = framework.node(question)?;
         let scale = framework.scale_of(node)?;
-        let comparison = GridCard::of_all(workspace, review, question, names)?;
+        let comparison = GridCard::new(workspace, review, question, names)?;
         let agreed = review.board.agreed.get(question).and_then(|it| it.first());
         let chosen_levels = level_choices(workspace, review, question);
         let denied = scale.na == Permission::Deny;

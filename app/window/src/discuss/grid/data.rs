@@ -1,15 +1,13 @@
 //! Model of the grid: a row for each question with all answers, the current question, and the notice of a blind phase.
 
-pub mod groups;
-
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use muster_model::{
     answer::{Answer, AnswerValue},
     disagreement::Disagreement,
     edit::Decision,
     framework::{Framework, Node},
-    ids::{MemberId, NodeId, OptionId},
+    ids::{NodeId, OptionId},
     workspace::{
         LaneAccess, LaneView, Review, Workspace,
         visible::{Reading, has_private_words},
@@ -28,17 +26,7 @@ use muster_view::{
     },
 };
 
-use self::groups::{GroupChoice, GroupComparison, GroupPair};
 use crate::widgets::table::RowOrder;
-
-/// Filter of the questions.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum GridFilter {
-    /// All questions with answers.
-    All,
-    /// Questions that teams answer differently.
-    Groups,
-}
 
 /// Whether the names of respondents are shown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -75,32 +63,6 @@ impl GridColumn {
     }
 }
 
-/// Choices of the user in the grid, and the comparison computed for the chosen group.
-///
-/// Without a comparison the answers of all people are shown.
-#[derive(Debug, Clone, Copy)]
-pub struct GridSelection<'a> {
-    /// Filter of the questions.
-    pub filter: GridFilter,
-    /// Whether names are shown.
-    pub names: NameDisplay,
-    /// Comparison for the chosen team, or for all people.
-    pub comparison: Option<&'a GroupComparison>,
-    /// Order of the questions.
-    pub order: RowOrder<GridColumn>,
-}
-
-impl GridSelection<'_> {
-    fn includes(&self, member: MemberId) -> bool {
-        let people = self.comparison.and_then(|it| it.people.as_ref());
-        people.is_none_or(|it| it.contains(&member))
-    }
-
-    fn disagreements<'b>(&'b self, review: &'b Review) -> &'b [Disagreement] {
-        self.comparison.map_or(&review.disagreements, |it| &it.disagreements)
-    }
-}
-
 /// The page.
 #[derive(Debug, Clone, PartialEq)]
 pub struct GridPage {
@@ -112,10 +74,6 @@ pub struct GridPage {
     pub rows: Vec<GridRow>,
     /// Number of questions without an agreed answer on which all respondents are unanimous.
     pub unanimous: usize,
-    /// Teams to choose from.
-    pub choices: Vec<GroupChoice>,
-    /// Differences between teams, if they are shown.
-    pub pairs: Vec<GroupPair>,
 }
 
 /// A question.
@@ -202,45 +160,24 @@ impl GridPage {
         workspace: &Workspace,
         review: &Review,
         framework: &Framework,
-        selection: &GridSelection<'_>,
+        names: NameDisplay,
+        order: RowOrder<GridColumn>,
     ) -> Self {
-        let names = selection.names;
-        let mut people = shown_people(workspace, review);
-        people.retain(|it| selection.includes(it.id));
-        let disagreements = selection.disagreements(review);
-        let mut shown: Vec<&Disagreement> = match selection.filter {
-            GridFilter::All => disagreements.iter().collect(),
-            GridFilter::Groups => Vec::new(),
-        };
-        sort_questions(&mut shown, selection.order, framework);
-        let inputs = review.inputs.as_deref();
-        let comparison = selection.comparison.filter(|_| selection.filter == GridFilter::Groups);
+        let people = shown_people(workspace, review);
+        let mut shown: Vec<&Disagreement> = review.disagreements.iter().collect();
+        sort_questions(&mut shown, order, framework);
         let source = GridSource { workspace, review, framework };
         let mut rows: Vec<GridRow> =
             shown.into_iter().filter_map(|it| GridRow::new(source, &people, it, names)).collect();
-        if selection.order == RowOrder::Unsorted {
+        if order == RowOrder::Unsorted {
             rows.sort_by_key(|it| it.agreement.is_some());
         }
         Self {
             rows,
             shows_names: names == NameDisplay::Shown,
             unanimous: review.unanimous_answers().len(),
-            choices: inputs.map(|it| groups::group_choices(it, names)).unwrap_or_default(),
-            pairs: comparison
-                .map(|it| GroupPair::all(&it.group_differences, framework, names))
-                .unwrap_or_default(),
             people,
         }
-    }
-
-    /// Returns the ids of the questions listed, each once, in the order shown.
-    pub fn ids(&self) -> Vec<&NodeId> {
-        if self.pairs.is_empty() {
-            return self.rows.iter().map(|it| &it.id).collect();
-        }
-        let compared = self.pairs.iter().flat_map(|it| &it.rows).map(|it| &it.id);
-        let mut seen: BTreeSet<&NodeId> = BTreeSet::new();
-        self.rows.iter().map(|it| &it.id).chain(compared).filter(|it| seen.insert(*it)).collect()
     }
 }
 
@@ -394,27 +331,14 @@ fn describe_recording(
 }
 
 impl GridCard {
-    /// Computes the card of `question` with the answers of all people.
-    pub fn of_all(
+    /// Computes the card of `question`.
+    pub fn new(
         workspace: &Workspace,
         review: &Review,
         question: &NodeId,
         names: NameDisplay,
     ) -> Option<Self> {
-        let (filter, order) = (GridFilter::All, RowOrder::Unsorted);
-        let selection = GridSelection { filter, names, comparison: None, order };
-        Self::new(workspace, review, workspace.framework_of(review)?, question, &selection)
-    }
-
-    /// Computes the card of `question`.
-    pub fn new(
-        workspace: &Workspace,
-        review: &Review,
-        framework: &Framework,
-        question: &NodeId,
-        selection: &GridSelection<'_>,
-    ) -> Option<Self> {
-        let names = selection.names;
+        let framework = workspace.framework_of(review)?;
         let node = framework.node(question)?;
         let scale = framework.scale_of(node);
         let numbers: Vec<usize> = scale
@@ -422,7 +346,6 @@ impl GridCard {
             .flat_map(|it| it.numbered_levels().map(|(number, _)| number))
             .collect();
         let mut respondents = shown_people(workspace, review);
-        respondents.retain(|it| selection.includes(it.id));
         respondents.sort_by_key(|it| (it.seniority, it.id));
         let answers = respondents.into_iter().filter_map(|who| {
             let lane = review.lanes.get(&who.id)?;
@@ -438,12 +361,10 @@ impl GridCard {
         }
         let dots: Vec<(PersonLabel, usize)> =
             answers.iter().filter_map(|it| Some((it.who.clone(), it.level?))).collect();
-        let mut disagreements = selection.disagreements(review).iter();
-        let disagreement = disagreements.find(|it| it.question == *question);
+        let disagreement = review.disagreements.iter().find(|it| it.question == *question);
         let mut findings = disagreement.map(describe_disagreement).unwrap_or_default();
         let missing = participation::without_answer(workspace, review, question).into_iter();
-        let missing: Vec<&str> =
-            missing.filter(|it| selection.includes(it.id)).map(|it| it.name.as_str()).collect();
+        let missing: Vec<&str> = missing.map(|it| it.name.as_str()).collect();
         if names == NameDisplay::Shown && !missing.is_empty() {
             findings.push(tr!("compare-without-answer", names = labels::join_names(&missing)));
         } else if !missing.is_empty() {

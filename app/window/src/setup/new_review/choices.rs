@@ -48,7 +48,7 @@ pub(super) fn ui(
     });
     ui.add_space(theme::M);
     section(ui, tr!("new-review-who-sees"), |ui| {
-        for it in [Secrecy::Blind, Secrecy::Strict, Secrecy::Open] {
+        for it in [Secrecy::Blind, Secrecy::Open] {
             let is_chosen = page.intent.secrecy == it;
             if picker::option(ui, labels::secrecy(it), labels::secrecy_means(it), is_chosen) {
                 form.secrecy = Some(it);

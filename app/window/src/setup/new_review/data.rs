@@ -141,16 +141,16 @@ impl NewReviewPage {
             }
         };
         let default = defaults::review(workspace, assessment, today);
-        let (default_title, secrecy) =
-            (default.title.clone(), form.secrecy.unwrap_or(default.secrecy));
+        let default_title = default.title.clone();
         let intent = OpenReview {
             title: or_default(form.title.as_deref().unwrap_or_default(), &default_title),
             due: day::parse_due_day(&form.due, today),
-            ..default.with_secrecy(workspace, secrecy)
+            secrecy: form.secrecy.unwrap_or(default.secrecy),
+            ..default
         };
         let same_as = intent.assessment.last_review(workspace).filter(|last| {
             subject == ReviewSubject::Existing(last.assessment)
-                && last.secrecy == secrecy
+                && last.secrecy == intent.secrecy
                 && baselines == last.settings.baselines()
         });
         let frameworks =

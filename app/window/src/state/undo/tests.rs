@@ -71,7 +71,6 @@ fn review(option: Option<&str>) -> Review {
         lanes: BTreeMap::from([(ME, lane(option))]),
         late_submissions: BTreeSet::new(),
         corrections: Vec::new(),
-        opened_early: BTreeSet::new(),
         withheld: None,
         withdrawn_on: BTreeSet::new(),
         is_private: false,

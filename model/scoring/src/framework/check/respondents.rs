@@ -1,6 +1,6 @@
 //! Checks of the rules that combine the answers of several respondents.
 //!
-//! The *quorum* is the number of voices that a question needs for a value. With `self_excluded`, a role or team has no
+//! The *quorum* is the number of voices that a question needs for a value. With `self_excluded`, a role has no
 //! voice in questions about itself, which carry a tag such as `about:ciso`.
 
 use super::PackChecker;
@@ -15,9 +15,6 @@ impl PackChecker<'_, '_, '_> {
                 "the number of answers that a question needs is out of range",
                 "use 1 to 1000",
             );
-        }
-        for (role, weight) in &rule.role_weights {
-            self.check_not_negative(&path.with_key("role_weights").with_key(role), weight);
         }
         if let Some(spread) = &rule.flag_spread {
             self.check_not_negative(&path.with_key("flag_spread"), spread);

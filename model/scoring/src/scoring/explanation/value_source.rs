@@ -1,11 +1,8 @@
 //! Source of a question's value, such as “median of 3”.
 //!
-//! A *voice* is one person's answer, or the combined answer of one team or role, as the framework defines it.
+//! A *voice* is one person's answer.
 
-use crate::{
-    framework::{CombineMethod, VoiceUnit},
-    scoring::Exact,
-};
+use crate::{framework::CombineMethod, scoring::Exact};
 
 /// Source of a question's value, with notes.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -45,12 +42,10 @@ pub enum ValueSource {
         /// Total number of voices.
         of: usize,
     },
-    /// The answer of one respondent, team or role.
-    One(VoiceUnit),
-    /// Several voices combined: the method, the number of voices, and their unit.
-    Several(CombineMethod, usize, VoiceUnit),
-    /// All voices have weight 0.
-    AllWeightsZero,
+    /// The answer of one respondent.
+    One,
+    /// Several voices combined: the method, and the number of voices.
+    Several(CombineMethod, usize),
     /// The median of this many answers to an open question that takes a number.
     MedianOfNumbers(usize),
     /// An open question, which has no value.
@@ -72,7 +67,7 @@ pub enum ValueNote {
     Unproven,
     /// Several devices of one respondent have different answers.
     DevicesDiffer,
-    /// Number of answers that were ignored because respondents gave them about their own role or team.
+    /// Number of answers that were ignored because respondents gave them about their own role.
     AboutOneself(usize),
     /// Difference between the lowest and the highest answer.
     Spread(Exact),

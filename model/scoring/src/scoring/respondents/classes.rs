@@ -15,8 +15,8 @@ use crate::{
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct AnswerClass<'a> {
     choice: Choice<'a>,
-    /// Role and team of the author, if the framework uses them.
-    groups: Option<[Option<&'a String>; 2]>,
+    /// Role of the author, if the framework uses it.
+    role: Option<&'a String>,
     /// For each proof that the question may need, whether the answer has it.
     proofs: Vec<bool>,
     evidence_days: Vec<Date>,
@@ -39,7 +39,6 @@ pub(crate) fn interchangeable_members(
 ) -> Vec<Vec<MemberId>> {
     let Some(question) = QuestionContext::new(flat, inputs, node_index) else { return Vec::new() };
     let (node, scale) = (question.node, question.scale.scale);
-    let uses_groups = question.depends_on_authors() || flat.pack.respondents.self_excluded;
     let by_tag = scale.options.iter().flat_map(|it| &it.met_if).map(|it| it.needs);
     let needed: Vec<ProofKind> = by_tag.chain(node.met_needs).collect();
     let mut classes: BTreeMap<AnswerClass<'_>, Vec<MemberId>> = BTreeMap::new();
@@ -58,7 +57,7 @@ pub(crate) fn interchangeable_members(
         };
         let class = AnswerClass {
             choice,
-            groups: uses_groups.then(|| [inputs.roles.get(member), inputs.teams.get(member)]),
+            role: inputs.roles.get(member).filter(|_| flat.pack.respondents.self_excluded),
             proofs: needed.iter().map(|it| question.has_proof(answer, *it)).collect(),
             evidence_days: node
                 .evidence

@@ -1,5 +1,4 @@
-//! Voices of a question, and their combination. A voice is the answer of one person, or the combined answer of one team
-//! or role, as the framework defines it.
+//! Voices of a question, and their combination. A voice is the answer of one person.
 //!
 //! The *figure* of a voice is the value of its option, or the position of the option if the scale has no values.
 
@@ -8,9 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::QuestionContext;
 use crate::{
     answer::{Answer, AnswerValue},
-    framework::{CombineMethod, VoiceUnit},
+    framework::CombineMethod,
     ids::{MemberId, OptionId},
-    scoring::{Exact, exact},
+    scoring::Exact,
 };
 
 /// Numbers of answers to a question.
@@ -18,12 +17,9 @@ use crate::{
 pub(super) struct AnswerTally {
     /// Number of answers for each option, by its position.
     pub(super) counts: Vec<usize>,
-    /// Option of each member, `None` for “not applicable”. It is only filled if the framework groups or weights answers
-    /// by team or role.
-    option_by_member: Vec<(MemberId, Option<usize>)>,
     pub(super) not_applicable: usize,
     pub(super) dont_know: usize,
-    /// Answers ignored because they are about the respondent's own role or team.
+    /// Answers ignored because they are about the respondent's own role.
     pub(super) about_oneself: usize,
 }
 
@@ -74,12 +70,6 @@ impl RespondentSet {
 }
 
 impl QuestionContext<'_> {
-    /// Returns whether it matters which respondent gave an answer.
-    pub(super) fn depends_on_authors(&self) -> bool {
-        let rule = &self.flat.pack.respondents;
-        rule.by != VoiceUnit::Person || !rule.role_weights.is_empty()
-    }
-
     /// Counts the answers, and adds their authors to `respondents`.
     pub(super) fn tally_answers(&self, respondents: &mut RespondentSet) -> AnswerTally {
         let scale = self.scale.scale;
@@ -93,16 +83,15 @@ impl QuestionContext<'_> {
         let blank_option = option_position(&scale.blank_option);
         let option_ids: Vec<&[u8]> =
             scale.options.iter().map(|it| it.id.as_str().as_bytes()).collect();
-        let depends_on_authors = self.depends_on_authors();
         let excludes_self = self.flat.pack.respondents.self_excluded;
-        let groups_concerned = if excludes_self {
-            self.flat.groups_concerned(self.node_index)
+        let roles_concerned = if excludes_self {
+            self.flat.roles_concerned(self.node_index)
         } else {
             BTreeSet::new()
         };
         for (member, answer) in self.answers.into_iter().flatten() {
             respondents.add_answer(*member, answer);
-            if !groups_concerned.is_empty() && self.is_about(&groups_concerned, member) {
+            if !roles_concerned.is_empty() && self.is_about(&roles_concerned, member) {
                 tally.about_oneself += 1;
                 continue;
             }
@@ -122,31 +111,24 @@ impl QuestionContext<'_> {
                 }
                 AnswerValue::Text(_) | AnswerValue::Number(_) => continue,
             };
-            let option = match choice {
+            match choice {
                 RespondentVote::Level(option) => {
                     if let Some(count) = tally.counts.get_mut(option) {
                         *count += 1;
                     }
-                    Some(option)
                 }
-                RespondentVote::NotApplicable(reason) if !self.na_counts(reason) => continue,
-                RespondentVote::NotApplicable(_) => {
-                    tally.not_applicable += 1;
-                    None
+                RespondentVote::NotApplicable(reason) => {
+                    tally.not_applicable += usize::from(self.na_counts(reason));
                 }
-            };
-            if depends_on_authors {
-                tally.option_by_member.push((*member, option));
             }
         }
         respondents.end_question();
         tally
     }
 
-    /// Returns whether the question concerns the role or team of `member`.
-    fn is_about(&self, groups_concerned: &BTreeSet<&str>, member: &MemberId) -> bool {
-        let groups = [&self.inputs.roles, &self.inputs.teams].map(|it| it.get(member));
-        groups.into_iter().flatten().any(|it| groups_concerned.contains(it.as_str()))
+    /// Returns whether the question concerns the role of `member`.
+    fn is_about(&self, roles_concerned: &BTreeSet<&str>, member: &MemberId) -> bool {
+        self.inputs.roles.get(member).is_some_and(|it| roles_concerned.contains(it.as_str()))
     }
 
     /// Converts the answers to voices with figures and weights.
@@ -161,84 +143,16 @@ impl QuestionContext<'_> {
         };
         let first_option = chosen().next().map(|(option, _)| option);
         let single_option = if chosen().count() == 1 { first_option } else { None };
-        let rule = &self.flat.pack.respondents;
-        let mut voices = WeightedVoices {
-            single_option,
-            figures,
-            weighted_figures: Vec::new(),
-            count: 0,
-            not_applicable: 0,
-            unit: VoiceUnit::Person,
-        };
-        if !self.depends_on_authors() {
-            // All voices for one option are added as one entry, with their number as weight.
-            for (option, n) in chosen() {
-                if let Some(figure) = figure(option) {
-                    voices.weighted_figures.push((figure, Exact::count(*n)));
-                    voices.count += n;
-                }
+        let mut voices =
+            WeightedVoices { single_option, figures, weighted_figures: Vec::new(), count: 0 };
+        // All voices for one option are added as one entry, with their number as weight.
+        for (option, n) in chosen() {
+            if let Some(figure) = figure(option) {
+                voices.weighted_figures.push((figure, Exact::count(*n)));
+                voices.count += n;
             }
-            voices.not_applicable = tally.not_applicable;
-            return voices;
         }
-        if rule.by == VoiceUnit::Person {
-            for (member, option) in &tally.option_by_member {
-                if let Some(figure) = option.and_then(figure) {
-                    voices.weighted_figures.push((figure, self.weight_of(self.group_of(member))));
-                    voices.count += 1;
-                }
-            }
-            voices.not_applicable = tally.not_applicable;
-            return voices;
-        }
-        self.group_voices(tally, figure, &mut voices);
         voices
-    }
-
-    /// Combines each team or role into one voice: the median of its members, or “not applicable” if more than half of
-    /// them say so.
-    fn group_voices(
-        &self,
-        tally: &AnswerTally,
-        figure: impl Fn(usize) -> Option<Exact>,
-        voices: &mut WeightedVoices,
-    ) {
-        let rule = &self.flat.pack.respondents;
-        voices.unit = rule.by;
-        let mut groups: BTreeMap<(Option<&str>, Option<MemberId>), VoiceGroup> = BTreeMap::new();
-        for (member, option) in &tally.option_by_member {
-            // A member without a group is a voice of their own.
-            let name = self.group_of(member);
-            let group = groups.entry((name, name.is_none().then_some(*member))).or_default();
-            match option {
-                Some(option) => group.figures.extend(figure(*option)),
-                None => group.not_applicable += 1,
-            }
-        }
-        for ((name, _), VoiceGroup { mut figures, not_applicable }) in groups {
-            figures.sort();
-            match exact::median(&figures) {
-                Some(median) if not_applicable <= figures.len() => {
-                    voices.weighted_figures.push((median, self.weight_of(name)));
-                    voices.count += 1;
-                }
-                Some(_) | None => voices.not_applicable += usize::from(not_applicable > 0),
-            }
-        }
-    }
-
-    /// Returns the team or role of a member.
-    fn group_of(&self, member: &MemberId) -> Option<&str> {
-        let groups = match self.flat.pack.respondents.by {
-            VoiceUnit::Team if !self.inputs.teams.is_empty() => &self.inputs.teams,
-            VoiceUnit::Person | VoiceUnit::Team | VoiceUnit::Role => &self.inputs.roles,
-        };
-        groups.get(member).map(String::as_str)
-    }
-
-    fn weight_of(&self, group: Option<&str>) -> Exact {
-        let weight = group.and_then(|it| self.flat.pack.respondents.role_weights.get(it));
-        weight.cloned().unwrap_or_else(Exact::one)
     }
 }
 
@@ -249,13 +163,6 @@ impl QuestionContext<'_> {
 fn option_position_by_id(option_ids: &[&[u8]], id: &[u8]) -> Option<usize> {
     let found = option_ids.iter().position(|it| std::ptr::eq(*it, id));
     found.or_else(|| option_ids.iter().position(|it| it.last() == id.last() && *it == id))
-}
-
-/// Answers of one team or role.
-#[derive(Default)]
-struct VoiceGroup {
-    figures: Vec<Exact>,
-    not_applicable: usize,
 }
 
 /// Kind of figures that represent options.
@@ -273,13 +180,10 @@ pub(super) struct WeightedVoices {
     pub(super) weighted_figures: Vec<(Exact, Exact)>,
     /// Number of voices with a figure.
     pub(super) count: usize,
-    /// Number of voices for “not applicable”.
-    pub(super) not_applicable: usize,
     /// Option that all of them chose, if there is only one.
     pub(super) single_option: Option<usize>,
     /// Meaning of the figures in `weighted_figures`.
     pub(super) figures: FigureKind,
-    pub(super) unit: VoiceUnit,
 }
 
 /// Combines weighted figures, which must be sorted.

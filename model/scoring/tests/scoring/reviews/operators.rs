@@ -180,12 +180,12 @@ fn a_claim_without_the_required_proof_is_not_met() {
         (met_and_source("q2"), met_and_source("q3"))
     };
     let (q2, q3) = describe("a: q1=full q2=most q3=full q4=full");
-    let claimed = "One(Person); Unproven";
+    let claimed = "One; Unproven";
     assert_eq!(q2, (Some(false), claimed.to_owned()));
     assert_eq!(q3, (Some(false), claimed.to_owned()));
     let (q2, q3) = describe("a: q1=full q2=most@doc q3=full@2026-11-21 q4=full");
-    assert_eq!(q2, (Some(true), "One(Person)".to_owned()));
-    assert_eq!(q3, (Some(true), "One(Person)".to_owned()));
+    assert_eq!(q2, (Some(true), "One".to_owned()));
+    assert_eq!(q3, (Some(true), "One".to_owned()));
     let (q2, q3) = describe("a: q1=full q2=most@2026-11-23 q3=full@doc q4=full");
     assert_eq!((q2.0, q3.0), (Some(false), Some(false)));
 }
@@ -310,7 +310,7 @@ fn a_question_can_depend_on_another_answer() {
     assert_eq!(how(""), "NotYetAsked");
     assert_eq!(how("a: q1=none q4=full"), "NotAsked");
     assert_eq!(how("a: q1=full"), "NotAnswered");
-    assert_eq!(how("a: q1=full q4=part"), "One(Person)");
+    assert_eq!(how("a: q1=full q4=part"), "One");
     assert_eq!(how("a: q1=full q4=part\nagreed: q1=none"), "NotAsked");
 }
 

@@ -1,4 +1,4 @@
-//! Tests of the rules for missing and “not applicable” answers, targets, baselines, teams, answers about oneself, proof,
+//! Tests of the rules for missing and “not applicable” answers, targets, baselines, answers about oneself, proof,
 //! and items that are due again.
 //!
 //! In the scripts, which [`inputs`] explains, `a: q1=4 q2=na` means that the person `a` answers `q1` with option 4, and
@@ -168,7 +168,7 @@ fn a_baseline_narrows_the_framework_and_loses_no_answer() {
     assert_eq!(source_text(&outcome.questions[&id("q5")]), "OutsideBaseline");
     // Without the baseline, all questions and their answers count again.
     let outcome = score_review(&framework, &whole);
-    assert_eq!(source_text(&outcome.questions[&id("q5")]), "One(Person)");
+    assert_eq!(source_text(&outcome.questions[&id("q5")]), "One");
     assert_eq!(outcome.coverage.applicable, 10);
     // With an unknown baseline there is no result.
     let unknown = ScoringInputs { baselines: [id("gone")].into(), ..narrowed };
@@ -188,45 +188,12 @@ fn answers_about_oneself_can_be_ignored() {
         source_text(&outcome.questions[&id(question)])
     };
     let script = "role: a=ciso b=it\na: q0=4 q1=4\nb: q0=1 q1=1";
-    assert_eq!(how(script, "q0"), "One(Person); AboutOneself(1)");
-    assert_eq!(how(script, "q1"), "Several(Median, 2, Person)");
+    assert_eq!(how(script, "q0"), "One; AboutOneself(1)");
+    assert_eq!(how(script, "q1"), "Several(Median, 2)");
     assert_eq!(how("role: a=ciso\na: q0=4", "q0"), "NotAnswered; AboutOneself(1)");
     let problems = Framework::parse(pack.replace("about:ciso", "aboutness").as_bytes(), "a.yaml");
     let problems: Vec<String> = problems.unwrap_err().iter().map(ToString::to_string).collect();
     assert!(problems[0].contains("no question says whom it is about"), "{problems:?}");
-}
-
-#[test]
-fn a_team_is_one_voice_with_the_median_of_its_members() {
-    let rule = |rule: &str, script: &str, teams: &[(&str, &str)]| {
-        let measure = "{id: m, at: root, of: items, op: mean, blank: skip, na: exclude}";
-        let framework = parse_framework(&pack(measure, &format!("respondents: {rule}")));
-        let teams = teams.iter().map(|(who, team)| (member(who), (*team).to_owned()));
-        let inputs = ScoringInputs { teams: teams.collect(), ..inputs(script) };
-        let it = score_review(&framework, &inputs).questions[&id("q1")].clone();
-        match &it.value {
-            QuestionValue::Value { value: Some(value), .. } => {
-                format!("{value}: {}", source_text(&it))
-            }
-            QuestionValue::Value { .. } | QuestionValue::NotApplicable | QuestionValue::Blank => {
-                source_text(&it)
-            }
-        }
-    };
-    let script = "role: a=x b=x c=x\na: q1=4\nb: q1=4\nc: q1=0";
-    let teams = [("a", "north"), ("b", "north"), ("c", "south")];
-    assert_eq!(rule("{by: team}", script, &teams), "2: Several(Median, 2, Team)");
-    assert_eq!(rule("{by: role}", script, &teams), "4: One(Role)");
-    assert_eq!(rule("{by: person}", script, &teams), "4: Several(Median, 3, Person)");
-    assert_eq!(
-        rule("{by: team, combine: mean, role_weights: {south: 3}}", script, &teams),
-        "1: Several(Mean, 2, Team)"
-    );
-    assert_eq!(
-        rule("{by: team, quorum: 3}", script, &teams),
-        "TooFewVoices { counted: 2, needed: 3 }"
-    );
-    assert_eq!(rule("{by: team}", script, &[]), "4: One(Team)", "else by role");
 }
 
 #[test]

@@ -1,6 +1,5 @@
 //! Property tests of scoring, with random frameworks and answers.
 
-use muster_scoring::leaning::find_leanings;
 use proptest::{prelude::*, strategy::ValueTree as _, test_runner::TestRunner};
 
 use super::*;
@@ -404,14 +403,12 @@ proptest! {
 }
 
 /// Rules that combine the answers of several people.
-const RESPONDENT_RULES: [&str; 8] = [
+const RESPONDENT_RULES: [&str; 6] = [
     "combine: median",
     "combine: mean",
     "combine: min, na: any",
     "combine: max, na: all",
     "combine: mode, quorum: 2",
-    "by: team",
-    "role_weights: {it: 3}",
     "self_excluded: true",
 ];
 /// Keys that make a question depend on more than the levels chosen for it.
@@ -424,10 +421,10 @@ const QUESTION_RULES: [&str; 4] = [
 const GROUP_ANSWERS: [&str; 9] =
     ["a", "b", "c", "d", "d@doc", "d@2026-11-20", "d@2025-01-01", "b@2026-11-01", "na"];
 
-/// A random pack, and the answers of two to seven people with roles and teams.
+/// A random pack, and the answers of two to seven people with roles.
 fn group_review() -> impl Strategy<Value = (String, ScoringInputs)> {
     let answers = prop::collection::vec(prop::option::weighted(0.8, 0..GROUP_ANSWERS.len()), 9);
-    let people = prop::collection::vec((0_usize..2, 0_usize..2, answers), 2..8);
+    let people = prop::collection::vec((0_usize..2, answers), 2..8);
     let parts = (small_framework(), 0..RESPONDENT_RULES.len(), 0..QUESTION_RULES.len(), people);
     parts.prop_map(|(small, rule, question_rule, people)| {
         let pack = small
@@ -439,10 +436,9 @@ fn group_review() -> impl Strategy<Value = (String, ScoringInputs)> {
             .replace("tags: [first]", "tags: [first, about:it]")
             .replace("id: d1q0, ", &format!("id: d1q0, {}", QUESTION_RULES[question_rule]));
         let mut inputs = no_answers();
-        for (number, (role, team, answers)) in (1_u8..).zip(people) {
+        for (number, (role, answers)) in (1_u8..).zip(people) {
             let person = MemberId::from_bytes([number; 16]);
             inputs.roles.insert(person, ["it", "hr"][role].to_owned());
-            inputs.teams.insert(person, ["north", "south"][team].to_owned());
             for (question, choice) in small.question_ids().iter().zip(answers) {
                 let given = choice.map(|it| (person, Arc::new(answer(GROUP_ANSWERS[it]))));
                 inputs.answers_mut(id(question)).extend(given);
@@ -452,10 +448,9 @@ fn group_review() -> impl Strategy<Value = (String, ScoringInputs)> {
     })
 }
 
-/// Finds the decisive person by scoring the whole review without each of them.
-fn naive_decisive_person(framework: &Framework, inputs: &ScoringInputs) -> Option<DecisivePerson> {
+/// Finds the lowest other tier by scoring the whole review without each person.
+fn naive_tier_without_one(framework: &Framework, inputs: &ScoringInputs) -> Option<Tier> {
     let with_all = score_review(framework, inputs).tier?;
-    let leanings = find_leanings(framework, inputs);
     let decisive = inputs.roles.keys().filter_map(|person| {
         let mut others = inputs.clone();
         for answers in others.answers.values_mut() {
@@ -463,21 +458,24 @@ fn naive_decisive_person(framework: &Framework, inputs: &ScoringInputs) -> Optio
                 Arc::make_mut(answers).remove(person);
             }
         }
-        let tier = score_review(framework, &others).tier.filter(|it| *it != with_all)?;
-        Some(DecisivePerson { member: *person, tier, leaning: leanings.get(person).cloned() })
+        score_review(framework, &others).tier.filter(|it| *it != with_all)
     });
-    decisive.min_by_key(|it| (it.tier.rank, it.leaning.is_none(), it.member))
+    decisive.min_by_key(|it| it.rank)
 }
 
 #[test]
-fn the_decisive_person_is_the_one_found_by_scoring_without_each() {
+fn the_tier_without_one_person_is_the_one_found_by_scoring_without_each() {
     let (strategy, mut runner) = (group_review(), TestRunner::deterministic());
     let mut found = 0;
     for _ in 0..cases(300).max(300) {
         let (pack, inputs) = strategy.new_tree(&mut runner).unwrap().current();
         let framework = parse_framework(&pack);
-        let expected = naive_decisive_person(&framework, &inputs);
-        assert_eq!(Firmness::new(&framework, &inputs).person, expected, "{pack}\n{inputs:?}");
+        let expected = naive_tier_without_one(&framework, &inputs);
+        assert_eq!(
+            Firmness::new(&framework, &inputs).without_one_person,
+            expected,
+            "{pack}\n{inputs:?}"
+        );
         found += usize::from(expected.is_some());
     }
     assert!(found >= 10, "only {found} reviews had a decisive person");

@@ -20,5 +20,5 @@ fn what_if_applies_changes_to_a_copy_of_the_answers() {
     let framework = parse_framework(&without_agreement);
     let change = AnswerChange { question: id("s"), to: id("4"), proven: true };
     let after = what_if(&framework, &super::inputs("a: l=1"), &[change]);
-    assert_eq!(source_text(&after.questions[&id("s")]), "Several(Median, 2, Person)");
+    assert_eq!(source_text(&after.questions[&id("s")]), "Several(Median, 2)");
 }

@@ -11,7 +11,7 @@ use super::PendingOperation;
 use crate::{
     control::op::RenameTarget,
     ids::{EnvelopeId, MemberId, ReviewId},
-    workspace::fixed_names::{FixedNames, FixedPerson},
+    workspace::fixed_names::FixedNames,
 };
 
 impl PendingOperation<'_> {
@@ -52,8 +52,8 @@ impl PendingOperation<'_> {
         }
     }
 
-    /// Returns the name and team of each member whom the author of `op` knew.
-    fn people_known_to(&self, op: EnvelopeId) -> BTreeMap<MemberId, FixedPerson> {
+    /// Returns the name of each member whom the author of `op` knew.
+    fn people_known_to(&self, op: EnvelopeId) -> BTreeMap<MemberId, String> {
         let admissions =
             self.control.admissions.iter().filter(|(_, it)| self.follows_from(op, it.op));
         let known: BTreeSet<MemberId> =
@@ -61,11 +61,7 @@ impl PendingOperation<'_> {
         let members = self.control.members.values().filter(|it| known.contains(&it.id));
         let people = members.map(|member| {
             let name = self.name_known_to(op, RenameTarget::Member(member.id), &member.name);
-            let mut teams = self.control.team_changes.iter().rev();
-            let team =
-                teams.find(|(change, of, _)| *of == member.id && self.follows_from(op, *change));
-            let team = team.map(|(_, _, team)| team.clone()).filter(|it| !it.is_empty());
-            (member.id, FixedPerson { name, team })
+            (member.id, name)
         });
         people.collect()
     }

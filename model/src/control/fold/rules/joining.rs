@@ -1,4 +1,4 @@
-//! Rules for founding a workspace, for invitations, joining, teams and the relay.
+//! Rules for founding a workspace, for invitations, joining and the relay.
 //!
 //! An invitation that is revoked or used up lets no new member in. But one device may revoke it or use it up while
 //! another concurrently admits a person with it. Then it depends on the author of the admission:
@@ -20,7 +20,7 @@ use crate::{
         op::{ControlOp, DeviceCard, Role},
     },
     ids::{DeviceId, EnvelopeId, InviteId, MemberId, NodeId},
-    workspace::{Invite, JoinRequest, Member, TeamMembership},
+    workspace::{Invite, JoinRequest, Member},
 };
 
 /// Maximum number of devices that wait with one ticket. The holder of a ticket can send any number of requests.
@@ -71,7 +71,6 @@ impl PendingOperation<'_> {
             joined: self.timestamp(),
             demoted: None,
             seniority: self.control.members.len(),
-            teams: Vec::new(),
             removed: None,
             is_erased: false,
         };
@@ -290,23 +289,6 @@ impl PendingOperation<'_> {
         self.admit_device(card, member);
         self.control.marks.extend(mark.map(|it| (card.device, it)));
         self.restore_assignments(member, self.open_reviews());
-        Ok(())
-    }
-
-    /// Sets the team of a member. Concurrent values are all kept, the latest in the order of the history first.
-    pub(super) fn set_team(
-        &mut self,
-        author: OperationAuthor,
-        member: MemberId,
-        team: &str,
-    ) -> Result<(), RejectReason> {
-        author.require_facilitator()?;
-        let (id, at, past) = (self.id, self.timestamp(), self.context.past);
-        let target = self.control.members.get_mut(&member).ok_or(RejectReason::NoSuchMember)?;
-        let name = single_line_or_empty(team);
-        target.teams.retain(|it| !past.includes(id, it.op));
-        self.control.team_changes.push((id, member, name.clone()));
-        target.teams.insert(0, TeamMembership { name, by: author.member, at, op: id });
         Ok(())
     }
 

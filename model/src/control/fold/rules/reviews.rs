@@ -94,7 +94,6 @@ impl PendingOperation<'_> {
             signed: Vec::new(),
             earlier_revisions: Vec::new(),
             amendments: Vec::new(),
-            opened_early: BTreeSet::new(),
             fixed_names: None,
             removed: None,
         };
@@ -246,9 +245,6 @@ impl PendingOperation<'_> {
         }
         let is_over = self.is_excluded_by_closing(claim.review);
         let review = self.review(claim.review)?;
-        if review.secrecy == Secrecy::Strict {
-            return Err(RejectReason::SealedReview);
-        }
         let lane = review.lane_mut(member);
         // As with any lane key, a concurrent closing leaves the late answers readable.
         if !lane.keys.contains(&claim.key) {
@@ -281,7 +277,7 @@ impl PendingOperation<'_> {
     ///
     /// - The first reveal (`is_first`) pins the heads of each lane.
     /// - A second reveal, concurrent with the first, also pins the heads that were in time for it.
-    /// - A reveal after the closing (`follows_closing`) is for a blind or strict review that was closed without one. It
+    /// - A reveal after the closing (`follows_closing`) is for a blind review that was closed without one. It
     ///   keeps the heads that the closing pinned, and adds the submitted ones.
     pub(super) fn apply_reveal(
         &mut self,
@@ -349,22 +345,6 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Publishes the key of the author's own lane after the reveal. In a strict review no other member has it.
-    pub(super) fn publish_key(
-        &mut self,
-        author: OperationAuthor,
-        review: ReviewId,
-        key: [u8; 32],
-    ) -> Result<(), RejectReason> {
-        let review = self.review_record(review)?;
-        if review.reveal.is_none() {
-            return Err(RejectReason::NotRevealed);
-        }
-        let lane = review.lanes.get_mut(&author.member).ok_or(RejectReason::NoLane)?;
-        Arc::make_mut(lane).published_keys.insert(key);
-        Ok(())
-    }
-
     /// Ends a review. From here on nothing that counts in it changes.
     pub(super) fn close_review(
         &mut self,
@@ -385,7 +365,7 @@ impl PendingOperation<'_> {
         // The closing is recorded even if it is rejected below: `closing.rs` chooses among all concurrent ones.
         let ops = self.control.review_ops.entry(id).or_default();
         ops.closings.push(AuthoredOperation { op, at, by: author.member });
-        let (people, deadline_ops) = (self.known_roles_and_teams(), self.deadline_ops());
+        let (people, deadline_ops) = (self.known_roles(), self.deadline_ops());
         let review = self.review(id)?;
         if review.closing.is_some() {
             return Err(RejectReason::Closed);
@@ -417,17 +397,14 @@ impl PendingOperation<'_> {
         std::iter::once(self.id).chain(confirmations).collect()
     }
 
-    /// Returns the role and team of each member, as the author of this operation knew them.
-    fn known_roles_and_teams(&self) -> BTreeMap<MemberId, (Role, Option<String>)> {
+    /// Returns the role of each member, as the author of this operation knew it.
+    fn known_roles(&self) -> BTreeMap<MemberId, Role> {
         let is_known = |op: EnvelopeId| self.follows_from(self.id, op);
         let histories = self.control.role_histories.iter();
         let people = histories.map(|(member, roles)| {
             let role =
                 roles.later.iter().rfind(|it| is_known(it.op)).map_or(roles.first, |it| it.role);
-            let mut teams = self.control.team_changes.iter().rev();
-            let team = teams.find(|(op, of, _)| of == member && is_known(*op));
-            let team = team.map(|(_, _, team)| team.clone()).filter(|it| !it.is_empty());
-            (*member, (role, team))
+            (*member, role)
         });
         people.collect()
     }

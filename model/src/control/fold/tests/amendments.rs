@@ -136,6 +136,6 @@ fn names_are_fixed_as_the_first_signer_or_else_the_closing_knew_them() {
         let control = state_after(text);
         assert_eq!(control.members[&member("ben")].name, "Bo");
         let fixed = review(&control).fixed_names.as_ref().unwrap();
-        assert_eq!(fixed.people[&member("ben")].name, name, "{text}");
+        assert_eq!(fixed.people[&member("ben")], name, "{text}");
     }
 }

@@ -8,7 +8,7 @@ use expect_test::{Expect, expect};
 
 use super::*;
 
-/// Ana founds, Fay and Gus facilitate, Ben and Cleo answer; `r` is a strict review, `q` an open one.
+/// Ana founds, Fay and Gus facilitate, Ben and Cleo answer; `r` is a blind review, `q` an open one.
 const TEAM: &str = "
     g ana founds Acme
     tf ana invites f facilitator uses 2
@@ -18,7 +18,7 @@ const TEAM: &str = "
     ben ana admits ben b
     cleo ana admits cleo b
     x ana begins Programme
-    r ana @100 opens x strict ben=it cleo=it
+    r ana @100 opens x blind ben=it cleo=it
     q ana @100 opens x open ben=it cleo=it
     kb ben keys r ben kb ben
     sb ben submits r b
@@ -55,7 +55,7 @@ fn a_concurrent_reveal_and_closing_give_the_same_result_regardless_of_seniority(
         let control = state_after(&format!(
             "v {revealer} <sb @120 reveals r ben=b
              c {closer} <kb @130 closes r board=-
-             m ana teams ben IT"
+             m ana renames member ben Benno"
         ));
         let review = review(&control, "r");
         assert_eq!(
@@ -106,7 +106,6 @@ fn operations_concurrent_with_the_closing_have_no_effect() {
         x3 ana <sb reveals q ben=-
         x4 ben <sb submits r other
         x5 ana <sb removes cleo
-        x6 ana <sb teams ben Office
         x7 ana <sb makes ben facilitator
         x8 ana <sb admits dan b
         ",
@@ -126,20 +125,17 @@ fn operations_concurrent_with_the_closing_have_no_effect() {
 }
 
 #[test]
-fn a_closing_records_the_roles_and_teams_that_its_author_knew() {
+fn a_closing_records_the_roles_that_its_author_knew() {
     let control = state_after(
         "
-        t ana teams ben IT
         v fay reveals r ben=b
         c fay closes r board=-
-        x1 ana <v teams ben Office
-        x2 ana makes ben facilitator
-        x3 ana teams ben Plant
+        x ana <v makes ben facilitator
         ",
     );
     let people = &review(&control, "r").closing.as_ref().unwrap().people;
-    assert_eq!(people[&member("ben")], (Role::Respondent, Some("IT".to_owned())));
-    assert_eq!(control.members[&member("ben")].team_name(), Some("Plant"));
+    assert_eq!(people[&member("ben")], Role::Respondent);
+    assert_eq!(control.members[&member("ben")].role, Role::Facilitator);
 }
 
 #[test]

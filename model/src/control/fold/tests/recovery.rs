@@ -161,18 +161,12 @@ fn only_an_unmarked_device_of_the_same_member_approves() {
 }
 
 #[test]
-fn the_keys_of_a_strict_review_reach_only_devices_that_the_member_holds() {
+fn the_keys_of_a_blind_review_reach_the_member_the_facilitators_and_the_recovery_code() {
     let control = fold(FURTHER_DEVICES);
-    let readers = |secrecy: Secrecy, sender: &str| {
-        let cards = control.lane_readers(member("ben"), secrecy, device(sender));
-        let mut names: Vec<&str> = cards.iter().map(|it| it.name.as_str()).collect();
-        names.sort_unstable();
-        names.join(" ")
-    };
-    assert_eq!(readers(Secrecy::Strict, "ben"), "ben phone");
-    assert_eq!(readers(Secrecy::Strict, "x"), "ben phone x y");
-    assert_eq!(readers(Secrecy::Strict, "z"), "ben phone z");
-    assert_eq!(readers(Secrecy::Blind, "ben"), "ana ben bo cy fay phone recovery x y z");
+    let cards = control.lane_readers(member("ben"));
+    let mut names: Vec<&str> = cards.iter().map(|it| it.name.as_str()).collect();
+    names.sort_unstable();
+    assert_eq!(names.join(" "), "ana ben bo cy fay phone recovery x y z");
 }
 
 #[test]

@@ -69,7 +69,6 @@ fn a_correction_needs_a_facilitator_a_closing_and_answers_that_are_no_secret() {
         ("open\n c fay closes r\n k ben corrects r", RejectReason::NotFacilitator),
         ("open\n c ana closes r\n k fay <r corrects r", RejectReason::NotClosed),
         ("blind\n c fay closes r\n k fay corrects r", RejectReason::NotClosed),
-        ("strict\n c fay closes r\n k fay corrects r", RejectReason::NotClosed),
     ] {
         let (review, rejected) = fold(&format!("r fay opens x {text}"));
         assert_eq!(

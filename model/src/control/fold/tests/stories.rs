@@ -49,7 +49,6 @@ fn every_operation_is_an_event() {
         x5 fay assigns x2 cleo room it
         x6 ben submits x2 h1
         x7 fay reveals x2 ben=h1
-        x8 cleo publishes x2 kc
         x9 fay closes x2
         y1 ana rekeys k1
         y2 ana rekeys k2
@@ -81,7 +80,6 @@ fn every_operation_is_an_event() {
         fay: Assigned { member: "cleo", add: NameSummary { first: ["room"], more: 0 }, remove: NameSummary { first: ["it"], more: 0 }, review: Some("2026 H2") }
         ben: Submitted(Some("2026 H2"))
         fay: Revealed(Some("2026 H2"))
-        cleo: OpenedAnswers(Some("2026 H2"))
         fay: Closed(Some("2026 H2"))
         ana: SetKey
         ana: ChangedKey
@@ -427,21 +425,17 @@ fn a_lane_key_is_announced_by_its_owner_and_passed_on_by_anybody() {
         x5 fay keys x2 ben kb cleo
         x6 fay keys x2 ben kb openly
         x7 ben keys x2 ben kb2 ben
-        x8 fay publishes x2 kf
         x9 fay reveals x2 ben=-
         y1 cleo keys x2 ben kb openly
         y2 fay reveals x2 ben=-
-        y3 ben publishes x2 kb2
-        y4 cleo publishes x2 kc
+        y3 ben keys x2 ben kb2 openly
         ",
         expect![[r#"
             “2026 H2” Revealed as of 1970-01-01
               ben: it; 2 keys, 3 open, counts
             void: cleo: PassedKey("ben", Some("2026 H2")): ForeignKey
             void: fay: PassedKey("ben", Some("2026 H2")): SealedReview
-            void: fay: OpenedAnswers(Some("2026 H2")): NotRevealed
             void: fay: Revealed(Some("2026 H2")): AlreadyRevealed
-            void: cleo: OpenedAnswers(Some("2026 H2")): NoLane
         "#]],
     );
 }
@@ -514,41 +508,4 @@ fn names_are_one_printable_line() {
     let control = Story::from_script("g a\u{202e}na founds Ac\u{0}me\u{200b}").fold();
     assert_eq!(control.name, "Acme");
     assert_eq!(control.members.values().next().unwrap().name, "ana");
-}
-
-#[test]
-fn concurrent_team_changes_are_both_kept_until_a_later_one_replaces_them() {
-    check_team(
-        "
-        t1 fay teams ben IT desk
-        t2 fay <t1 teams ben Plant
-        t3 ana <t1 teams ben Office
-        t4 ben teams cleo Mine
-        t5 cleo teams cleo
-        ",
-        expect![[r#"
-            ana Owner on ana
-            fay Facilitator on fay
-            ben Respondent on ben in Plant | Office
-            cleo Respondent on cleo
-            otto Observer on otto
-            void: ben: JoinedTeam("cleo", "Mine"): NotFacilitator
-            void: cleo: LeftTeam("cleo"): NotFacilitator
-        "#]],
-    );
-    check_team(
-        "
-        t1 fay teams ben IT desk
-        t2 fay <t1 teams ben Plant
-        t3 ana <t1 teams ben Office
-        t4 ana teams ben
-        ",
-        expect![[r"
-            ana Owner on ana
-            fay Facilitator on fay
-            ben Respondent on ben in 
-            cleo Respondent on cleo
-            otto Observer on otto
-        "]],
-    );
 }

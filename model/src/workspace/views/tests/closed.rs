@@ -54,7 +54,7 @@ fn signed_and_closed() -> World {
 #[test]
 fn nothing_written_after_the_closing_counts() {
     type Change = fn(&mut World);
-    let changes: [(&str, Change); 12] = [
+    let changes: [(&str, Change); 11] = [
         ("an answer", |it| {
             it.answers("ben r restore=1");
         }),
@@ -83,9 +83,6 @@ fn nothing_written_after_the_closing_counts() {
         }),
         ("a reveal", |it| {
             it.does("n1 ana reveals r ben=later");
-        }),
-        ("a team", |it| {
-            it.does("n1 ana teams ben Office");
         }),
         ("a role", |it| {
             it.does("n1 ana makes cleo facilitator");

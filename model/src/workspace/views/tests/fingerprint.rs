@@ -35,7 +35,6 @@ fn equal_inputs_always_have_the_same_fingerprint() {
         lanes: [(member, vec![EditId::from_bytes([3; 32])])].into(),
         board: &BoardView { agreed, ..BoardView::default() },
         settings: &settings,
-        teams: &[(member, "Plant".to_owned())].into(),
         as_of: "2026-12-31".parse().unwrap(),
     };
     let hash = inputs.hash();

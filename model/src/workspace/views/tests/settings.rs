@@ -8,14 +8,12 @@ use expect_test::expect;
 use super::*;
 use crate::{
     control::op::ReviewDate,
-    disagreement::GroupBy,
     setting::{ReviewSettings, Setting, TargetLevel},
 };
 
-/// Returns the framework of the other tests with baselines and a fact, and with answers combined by team.
+/// Returns the framework of the other tests with baselines and a fact.
 fn extended_pack() -> Framework {
     let text = PACK
-        .replace("by: person", "by: team")
         .replace("min: \"3\"}]}", "min: \"3\"}, {facts: {id: days_lost, max: \"2\"}}]}")
         .replace("scale: level}", "scale: level, tags: [long]}")
         .replacen("tags: [long]", "tags: [short]", 1)
@@ -231,54 +229,6 @@ fn a_missing_fact_leaves_the_tier_undetermined() {
     assert_eq!(tier(&world), "High");
     world.sets("fay", Some("q"), fact("3"));
     assert_eq!(tier(&world), "Low");
-}
-
-#[test]
-fn the_answers_of_a_team_count_as_one() {
-    let mut world = world();
-    world.answers("ben q restore=4").answers("cleo q restore=1").answers("fay q restore=1");
-    let value = |world: &World| {
-        let workspace = world.views("ana").snapshot(&has_every_key);
-        let review = Arc::clone(&workspace.reviews[&review_id("q")]);
-        let question = &review.result.as_ref().unwrap().questions[&node("restore")];
-        assert_eq!(question.how.notes, []);
-        (format!("{:?}: {:?}", question.how.source, question.value), review)
-    };
-    let (alone, before) = value(&world);
-    expect![
-        "Several(Median, 2, Team): Value { value: Some(Exact(Small(7, 4))), met: None, credit: None }"
-    ]
-    .assert_eq(&alone);
-    let described = Story::from_script(&format!(
-        "{TEAM}\n n fay opens x open ben=restore\n t fay teams cleo IT\n u fay teams fay IT\n"
-    ));
-    let teams = described
-        .entries
-        .into_values()
-        .filter(|it| matches!(it.body.op, ControlOp::SetTeam { .. }));
-    world.control.extend(teams);
-    let (together, after) = value(&world);
-    expect![
-        "Several(Median, 2, Team): Value { value: Some(Exact(Small(5, 2))), met: None, credit: None }"
-    ]
-    .assert_eq(&together);
-    assert_ne!(before.inputs_hash, after.inputs_hash);
-}
-
-#[test]
-fn teams_are_compared_also_if_no_result_depends_on_them() {
-    let mut world = World::from_story(TEAM);
-    world.answers("ben q restore=4").answers("cleo q restore=1").answers("fay q restore=1");
-    let review = |world: &World| {
-        Arc::clone(&world.views("ana").snapshot(&has_every_key).reviews[&review_id("q")])
-    };
-    let before = review(&world);
-    world.does("t1 fay teams ben it").does("t2 fay teams cleo IT").does("t3 fay teams fay Plant");
-    let after = review(&world);
-    let teams = GroupBy::Team.members_by_group(after.inputs.as_ref().unwrap());
-    let sizes: Vec<(&str, usize)> = teams.iter().map(|(name, it)| (*name, it.len())).collect();
-    assert_eq!(sizes, [("IT", 2), ("Plant", 1)]);
-    assert_eq!((&before.fingerprint, &before.result), (&after.fingerprint, &after.result));
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Tests of keys after removals, changes of role and forks: who receives which key, and invalid keys.
 
 use super::*;
+use muster_model::control::op::RenameTarget;
 
 #[test]
 fn concurrent_removals_by_two_owners_end_with_a_key_that_no_removed_member_has() {
@@ -244,29 +245,23 @@ fn an_invalid_copy_of_a_lane_key_does_not_lock_out_its_readers() {
 }
 
 #[test]
-fn a_later_facilitator_can_read_blind_but_not_strict_answers_while_the_author_is_offline() {
-    for secrecy in [Secrecy::Blind, Secrecy::Strict] {
-        let mut ana = new_workspace();
-        let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
-        let member = ben.snapshot().me.unwrap();
-        let review = open_review(&mut ana, secrecy, &[member]);
-        sync(&mut ana, &mut ben);
-        answer_all(&mut ben, review, 2);
-        sync(&mut ana, &mut ben);
+fn a_later_facilitator_can_read_blind_answers_while_the_author_is_offline() {
+    let mut ana = new_workspace();
+    let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
+    let member = ben.snapshot().me.unwrap();
+    let review = open_review(&mut ana, Secrecy::Blind, &[member]);
+    sync(&mut ana, &mut ben);
+    answer_all(&mut ben, review, 2);
+    sync(&mut ana, &mut ben);
 
-        let mut cleo = join(&mut ana, "Cleo", 3, JoinAs::NewMember);
-        let edit = Edit::SetRole { member: cleo.snapshot().me.unwrap(), role: Role::Facilitator };
-        ana.commit_edit(edit, NOW).unwrap();
-        sync(&mut ana, &mut cleo);
-        let access = only_review(&cleo.snapshot()).lanes[&member].access;
-        let expected =
-            if secrecy == Secrecy::Strict { LaneAccess::Sealed } else { LaneAccess::Readable };
-        assert_eq!(access, expected);
-        // Nothing is left to pass on.
-        assert!(
-            !ana.write_due_operations(NOW).unwrap() && !cleo.write_due_operations(NOW).unwrap()
-        );
-    }
+    let mut cleo = join(&mut ana, "Cleo", 3, JoinAs::NewMember);
+    let edit = Edit::SetRole { member: cleo.snapshot().me.unwrap(), role: Role::Facilitator };
+    ana.commit_edit(edit, NOW).unwrap();
+    sync(&mut ana, &mut cleo);
+    let access = only_review(&cleo.snapshot()).lanes[&member].access;
+    assert_eq!(access, LaneAccess::Readable);
+    // Nothing is left to pass on.
+    assert!(!ana.write_due_operations(NOW).unwrap() && !cleo.write_due_operations(NOW).unwrap());
 }
 
 #[test]
@@ -388,12 +383,11 @@ fn envelopes_sealed_with_an_undeclared_key_are_ignored() {
     assert!(ben.state.keys.keyring.contains(&undeclared_key));
     assert_eq!(only_review(&ben.snapshot()).state, ReviewState::Open, "Ana could not read it");
     // Ben's operations don't build on it, so that no other member waits for an operation that they can't read.
-    ben.commit_edit(Edit::SetTeam { member: ben_id, team: "Harbour".to_owned() }, NOW).unwrap();
+    let rename = Edit::Rename { of: RenameTarget::Member(ben_id), to: "Benno".to_owned() };
+    ben.commit_edit(rename, NOW).unwrap();
     sync(&mut ana, &mut ben);
     assert_eq!(ben.snapshot().events, ana.snapshot().events);
-    let team_of =
-        |it: &mut Replica, member| it.snapshot().members[&member].team_name().map(str::to_owned);
-    assert_eq!(team_of(&mut ana, ben_id).as_deref(), Some("Harbour"));
+    assert_eq!(ana.snapshot().members[&ben_id].name, "Benno");
     assert!(!ana.state.keys.keyring.contains(&undeclared_key));
 }
 

@@ -169,7 +169,6 @@ fn refusals_exist_in_both_languages() {
         Refusal::ClosedToSettings,
         Refusal::NotRevealed,
         Refusal::Observer,
-        Refusal::StrictHasNoGuests,
         Refusal::NotAGuest { name: text("Ben") },
         Refusal::GuestRole,
         Refusal::NotAdmitted,
