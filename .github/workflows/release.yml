@@ -77,12 +77,10 @@ jobs:
       - uses: actions/checkout@v4
       - run: |
           rustup toolchain install --profile minimal --target aarch64-apple-darwin,x86_64-apple-darwin "$RUSTUP_TOOLCHAIN"
-          cargo build --release --locked -p muster -p muster-pdf --target aarch64-apple-darwin --target x86_64-apple-darwin
+          cargo build --release --locked -p muster --target aarch64-apple-darwin --target x86_64-apple-darwin
           app=Muster.app/Contents
           mkdir -p $app/MacOS $app/Resources muster.iconset dist
-          for it in muster muster-pdf; do
-            lipo -create target/{aarch64,x86_64}-apple-darwin/release/$it -output $app/MacOS/$it
-          done
+          lipo -create target/{aarch64,x86_64}-apple-darwin/release/muster -output $app/MacOS/muster
           python3 app/packaging/licences $app/Resources aarch64-apple-darwin
           mv $app/Resources/sbom.cdx.json dist/muster-macos.cdx.json
           for size in 128 256; do cp assets/desktop/muster-$size.png muster.iconset/icon_${size}x$size.png; done

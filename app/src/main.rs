@@ -30,5 +30,8 @@ impl Window for DesktopWindow {
 }
 
 fn main() -> ExitCode {
+    if muster_pdf::is_typesetter() {
+        return muster_pdf::main();
+    }
     muster_cli::main(std::env::args_os(), &DesktopWindow)
 }

@@ -100,7 +100,6 @@ SectionEnd
 Section Uninstall
   !insertmacro RemoveProgram
   Delete "$INSTDIR\muster-launcher.exe"
-  Delete "$INSTDIR\muster-pdf.exe"
   Delete "$INSTDIR\LICEN*"
   Delete "$INSTDIR\README.md"
   Delete "$INSTDIR\uninstall.exe"

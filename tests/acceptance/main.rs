@@ -147,6 +147,7 @@ mod tables;
 #[cfg(test)]
 mod targets;
 #[cfg(test)]
+mod typesetting;
 mod unfinished_steps;
 #[cfg(test)]
 mod unseen_parts;

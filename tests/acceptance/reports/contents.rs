@@ -26,7 +26,7 @@ pub(crate) fn check_contents(report: &FinishedReport, format: ReportFormat, lang
         ReportFormat::Docx => count_docx(bytes),
         ReportFormat::Pptx => count_pptx(bytes),
         ReportFormat::Pdf => {
-            ReportCounts { pages: Some(muster_pdf_call::count_pages(bytes).unwrap()), ..NO_COUNTS }
+            ReportCounts { pages: Some(crate::typesetting::count_pages(bytes)), ..NO_COUNTS }
         }
     };
     // A file shows only some of the counts. Each of them must be stated, and right.

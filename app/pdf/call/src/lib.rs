@@ -1,12 +1,12 @@
-//! Calls to `muster-pdf`, the program that typesets PDF files and draws charts as pictures.
+//! Calls to the typesetter, which makes PDF files and draws charts as pictures.
 //!
-//! It is installed beside `muster`, and started once for each call. It reads one [`PdfRequest`] from its standard input
-//! and writes one `Result<_, PdfError>` to its standard output, both encoded with postcard. The request follows its
-//! length, and the caller keeps the standard input open. The input ends with the caller, even if that is killed, and
-//! then the program ends too.
+//! For each call, Muster starts itself with [`TYPESETTER_ARGUMENT`]. A child process can be stopped at a time limit,
+//! returns its memory when it ends, and loses no work if it crashes. Only the program links Typst; its libraries and
+//! their tests depend on this small package.
 //!
-//! As a program of its own it isn't needed to build or run the rest of Muster. A report's memory is returned when it
-//! ends, and a crash loses no work.
+//! The child reads one [`PdfRequest`] from its standard input and writes one `Result<_, PdfError>` to its standard
+//! output, both encoded with postcard. The request follows its length, and the caller keeps the standard input open.
+//! The input ends with the caller, even if that is killed, and then the child ends too.
 
 use std::{
     collections::BTreeSet,
@@ -22,11 +22,9 @@ use std::{
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 pub use serde_bytes::ByteBuf;
 
-/// The program's only argument. It refuses requests of another version.
-pub const VERSION_ARGUMENT: &str = concat!("--for-muster-", env!("CARGO_PKG_VERSION"));
+/// The hidden argument that starts Muster as the typesetter.
+pub const TYPESETTER_ARGUMENT: &str = "--typesetter";
 
-/// Environment variable with the path of the program, if it isn't beside `muster`.
-const PATH_VARIABLE: &str = "MUSTER_PDF";
 /// Time limit for typesetting. A report of 600 pages takes four seconds.
 const TYPESET_LIMIT: Duration = Duration::from_mins(5);
 /// Time limit for all other calls.
@@ -35,8 +33,6 @@ const SHORT_LIMIT: Duration = Duration::from_secs(30);
 /// Failure of a call.
 #[derive(Debug, thiserror::Error, Serialize, Deserialize)]
 pub enum PdfError {
-    #[error("the program muster-pdf is not installed")]
-    NotInstalled,
     #[error("{0}")]
     Failed(String),
 }
@@ -46,7 +42,6 @@ pub enum PdfError {
 pub enum PdfRequest {
     FindGlyphs(BTreeSet<char>, FontSource),
     Typeset(TypesetJob),
-    CountPages(ByteBuf),
     DrawPng(String),
 }
 
@@ -87,24 +82,6 @@ pub struct DrawnPng {
     pub size: (u32, u32),
 }
 
-/// Returns the path of the program: the value of `MUSTER_PDF`, or else the file beside the running program if it exists.
-pub fn find_program() -> Option<PathBuf> {
-    path_from_environment().or_else(|| {
-        let running = env::current_exe().ok()?;
-        let mut folder = running.parent()?;
-        // Cargo puts test programs one folder below the programs that it builds.
-        if cfg!(debug_assertions) && folder.ends_with("deps") {
-            folder = folder.parent()?;
-        }
-        Some(folder.join(format!("muster-pdf{}", env::consts::EXE_SUFFIX)))
-            .filter(|it| it.is_file())
-    })
-}
-
-fn path_from_environment() -> Option<PathBuf> {
-    env::var_os(PATH_VARIABLE).filter(|it| !it.is_empty()).map(PathBuf::from)
-}
-
 /// Returns those of `characters` that the fonts of `source` can show.
 pub fn find_glyphs(
     characters: BTreeSet<char>,
@@ -118,17 +95,12 @@ pub fn typeset(job: TypesetJob) -> Result<TypesetPdf, PdfError> {
     call_program(&PdfRequest::Typeset(job))
 }
 
-/// Parses a PDF file and returns its number of pages.
-pub fn count_pages(pdf: &[u8]) -> Result<usize, PdfError> {
-    call_program(&PdfRequest::CountPages(ByteBuf::from(pdf)))
-}
-
 /// Draws an SVG picture with the shipped fonts.
 pub fn draw_png(svg: String) -> Result<DrawnPng, PdfError> {
     call_program(&PdfRequest::DrawPng(svg))
 }
 
-/// Reads the request in the program, and ends the program as soon as its caller has ended.
+/// Reads the request in the typesetter, and ends that process as soon as its caller has ended.
 #[expect(clippy::exit, reason = "typesetting can't be interrupted, and its result has no reader")]
 pub fn receive_request() -> io::Result<Vec<u8>> {
     read_request(io::stdin(), || process::exit(1))
@@ -151,16 +123,28 @@ fn read_request(
     Ok(request)
 }
 
-fn call_program<T: DeserializeOwned>(request: &PdfRequest) -> Result<T, PdfError> {
-    let program = find_program().ok_or(PdfError::NotInstalled)?;
-    let limit = if matches!(request, PdfRequest::Typeset(_)) { TYPESET_LIMIT } else { SHORT_LIMIT };
-    send_request(&program, request, limit).map_err(|why| {
-        let origin = path_from_environment().map(|_| format!(" (set by {PATH_VARIABLE})"));
-        PdfError::Failed(format!("{}{} {why}", program.display(), origin.unwrap_or_default()))
-    })?
+/// Returns the path that starts Muster again.
+fn own_program() -> io::Result<PathBuf> {
+    let running = env::current_exe()?;
+    // Cargo builds tests and benchmarks as `deps/NAME-HASH`, and the program beside that folder.
+    if let Some(folder) = running.parent().filter(|it| it.ends_with("deps"))
+        && folder.with_file_name(".cargo-lock").exists()
+    {
+        return Ok(folder.with_file_name("muster").with_extension(env::consts::EXE_EXTENSION));
+    }
+    // This link still works after an update has replaced the file.
+    Ok(if cfg!(target_os = "linux") { PathBuf::from("/proc/self/exe") } else { running })
 }
 
-/// Returns the reply of `program`. An error completes a sentence that begins with the program's name.
+fn call_program<T: DeserializeOwned>(request: &PdfRequest) -> Result<T, PdfError> {
+    let limit = if matches!(request, PdfRequest::Typeset(_)) { TYPESET_LIMIT } else { SHORT_LIMIT };
+    own_program()
+        .map_err(|err| format!("can't be started: {err}"))
+        .and_then(|program| send_request(&program, request, limit))
+        .map_err(|why| PdfError::Failed(format!("the typesetter {why}")))?
+}
+
+/// Returns the reply of `program`. An error completes a sentence that begins with "the typesetter".
 fn send_request<T: DeserializeOwned>(
     program: &Path,
     request: &PdfRequest,
@@ -168,7 +152,7 @@ fn send_request<T: DeserializeOwned>(
 ) -> Result<T, String> {
     let request = postcard::to_stdvec(request).map_err(|err| format!("can't be called: {err}"))?;
     let input = [&request.len().to_le_bytes(), request.as_slice()].concat();
-    let output = run_with_input(Command::new(program).arg(VERSION_ARGUMENT), input, limit);
+    let output = run_with_input(Command::new(program).arg(TYPESETTER_ARGUMENT), input, limit);
     let Output { status, stdout, stderr } = output
         .map_err(|err| format!("can't be started: {err}"))?
         .ok_or_else(|| format!("was stopped after {} seconds without a result", limit.as_secs()))?;
@@ -176,7 +160,7 @@ fn send_request<T: DeserializeOwned>(
         let message = String::from_utf8_lossy(&stderr);
         return Err(format!("failed ({status}) {}", message.trim()).trim_end().to_owned());
     }
-    postcard::from_bytes(&stdout).map_err(|_err| "did not reply like muster-pdf".to_owned())
+    postcard::from_bytes(&stdout).map_err(|_err| "gave an unreadable reply".to_owned())
 }
 
 /// Runs `command`. Returns `None` if it was killed because its output didn't end within `limit`.
@@ -208,7 +192,7 @@ fn in_thread<T: Send + 'static>(
     work: impl FnOnce() -> T + Send + 'static,
 ) -> io::Result<mpsc::Receiver<T>> {
     let (sender, receiver) = mpsc::sync_channel(1);
-    thread::Builder::new().name("muster-pdf pipe".to_owned()).spawn(move || sender.send(work()))?;
+    thread::Builder::new().name("typesetter pipe".to_owned()).spawn(move || sender.send(work()))?;
     Ok(receiver)
 }
 
@@ -248,10 +232,10 @@ mod tests {
     }
 
     #[test]
-    fn a_wrong_program_is_described() {
+    fn a_failure_is_described() {
         let request = PdfRequest::DrawPng(String::new());
         let error = |path| send_request::<u8>(Path::new(path), &request, SHORT_LIMIT).unwrap_err();
-        assert_eq!(error("true"), "did not reply like muster-pdf");
+        assert_eq!(error("true"), "gave an unreadable reply");
         assert_eq!(error("false"), "failed (exit status: 1)");
         assert!(error("/no/such/program").starts_with("can't be started: "));
     }

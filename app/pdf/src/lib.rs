@@ -1,7 +1,4 @@
-//! The program `muster-pdf`. It answers one request of `muster`; `muster_pdf_call` describes how.
-
-// Windows would otherwise open a console for each request.
-#![cfg_attr(windows, windows_subsystem = "windows")]
+//! The typesetter: a child process of Muster that answers one request. [`muster_pdf_call`] describes how.
 
 mod fonts;
 mod typeset;
@@ -12,42 +9,36 @@ use std::{
     process::ExitCode,
 };
 
-use muster_pdf_call::{ByteBuf, DrawnPng, PdfError, PdfRequest, VERSION_ARGUMENT};
+use muster_pdf_call::{DrawnPng, PdfError, PdfRequest, TYPESETTER_ARGUMENT};
 use resvg::{
     tiny_skia::{Pixmap, Transform},
     usvg::{Options, Tree},
 };
 
-fn main() -> ExitCode {
+/// Returns whether this process was started as the typesetter.
+pub fn is_typesetter() -> bool {
+    std::env::args_os().nth(1).is_some_and(|it| it == TYPESETTER_ARGUMENT)
+}
+
+/// Answers the request on the standard input.
+pub fn main() -> ExitCode {
     let Err(err) = answer_request() else { return ExitCode::SUCCESS };
     drop(writeln!(io::stderr(), "{err}"));
     ExitCode::FAILURE
 }
 
 fn answer_request() -> Result<(), Box<dyn Error>> {
-    if std::env::args_os().nth(1).is_none_or(|it| it != VERSION_ARGUMENT) {
-        let version = env!("CARGO_PKG_VERSION");
-        return Err(
-            format!("Only Muster {version} can use this program: see `muster report`.").into()
-        );
-    }
     let input = muster_pdf_call::receive_request()?;
     let reply = match postcard::from_bytes(&input)? {
         PdfRequest::FindGlyphs(characters, source) => {
             postcard::to_stdvec(&Ok::<_, PdfError>(fonts::find_glyphs(characters, source)))
         }
         PdfRequest::Typeset(job) => postcard::to_stdvec(&typeset::typeset(&job)),
-        PdfRequest::CountPages(pdf) => postcard::to_stdvec(&count_pages(pdf)),
         PdfRequest::DrawPng(svg) => postcard::to_stdvec(&draw_png(&svg)),
     };
     let mut output = io::stdout();
     output.write_all(&reply?)?;
     Ok(output.flush()?)
-}
-
-fn count_pages(pdf: ByteBuf) -> Result<usize, PdfError> {
-    let file = hayro_syntax::Pdf::new(pdf.into_vec());
-    Ok(file.map_err(|err| PdfError::Failed(format!("{err:?}")))?.pages().len())
 }
 
 fn draw_png(svg: &str) -> Result<DrawnPng, PdfError> {
