@@ -1,7 +1,7 @@
 # Packages for a tag such as v0.1.0, as a draft that a maintainer publishes.
 #
 # The scripts for Linux and Windows were tried on Debian, and the Windows program under Wine. This workflow has never run,
-# nor has anything for macOS or Flatpak. Nothing is signed, so Windows and macOS warn before the first start.
+# nor has anything for macOS. Nothing is signed, so Windows and macOS warn before the first start.
 name: release
 on:
   push:
@@ -22,35 +22,6 @@ jobs:
       - run: app/packaging/release dist
       - uses: actions/upload-artifact@v4
         with: { name: linux, path: dist/* }
-
-  flatpak:
-    needs: linux
-    runs-on: ubuntu-latest
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
-        with: { name: linux, path: dist }
-      - run: |
-          sudo apt-get update && sudo apt-get install -y flatpak flatpak-builder
-          flatpak remote-add --user --if-not-exists flathub https://dl.flathub.org/repo/flathub.flatpakrepo
-          # An id has to be a name that its publisher owns.
-          id=io.github.$(tr -- '-' '_' <<< "${{ github.repository_owner }}").muster
-          mkdir deb && dpkg-deb -x dist/*.deb deb
-          cat > "$id.json" <<END
-          {
-            "id": "$id", "runtime": "org.freedesktop.Platform", "runtime-version": "25.08", "sdk": "org.freedesktop.Sdk",
-            "command": "muster", "rename-desktop-file": "muster.desktop", "rename-icon": "muster",
-            "rename-mime-file": "muster.xml", "rename-appdata-file": "muster.metainfo.xml",
-            "finish-args": ["--share=network", "--share=ipc", "--socket=wayland", "--socket=fallback-x11", "--device=dri",
-              "--talk-name=org.freedesktop.secrets"],
-            "modules": [{ "name": "muster", "buildsystem": "simple",
-              "build-commands": ["cp -r usr/bin usr/share /app/"], "sources": [{ "type": "dir", "path": "deb" }] }]
-          }
-          END
-          flatpak-builder --user --install-deps-from=flathub --repo=repo build "$id.json"
-          flatpak build-bundle repo muster.flatpak "$id"
-      - uses: actions/upload-artifact@v4
-        with: { name: flatpak, path: muster.flatpak }
 
   windows:
     runs-on: ubuntu-latest
@@ -103,7 +74,7 @@ jobs:
 
   publish:
     if: github.ref_type == 'tag'
-    needs: [linux, flatpak, windows-start, macos]
+    needs: [linux, windows-start, macos]
     runs-on: ubuntu-latest
     steps:
       - uses: actions/download-artifact@v4
