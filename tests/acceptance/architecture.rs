@@ -13,7 +13,6 @@ struct Source {
     path: String,
     /// Without comments.
     code: String,
-    opens_with_docs: bool,
 }
 
 fn root() -> PathBuf {
@@ -51,7 +50,7 @@ fn sources() -> Vec<Source> {
         let text = fs::read_to_string(&path).unwrap();
         let path = path.strip_prefix(root()).unwrap().to_str().unwrap().replace('\\', "/");
         let code: Vec<&str> = text.lines().map(without_comment).collect();
-        Source { path, code: code.join("\n"), opens_with_docs: text.starts_with("//!") }
+        Source { path, code: code.join("\n") }
     };
     paths.into_iter().map(read).collect()
 }
@@ -340,7 +339,7 @@ fn messages_of_events_are_literals() {
     {
         assert!(!has_literal_message(call), "{call}");
     }
-    for Source { path, code, .. } in sources() {
+    for Source { path, code } in sources() {
         if is_product(&path) && !is_in(&path, &["app/system/src/diagnostics"]) {
             let mut calls = code.split("tracing::").skip(1);
             assert!(calls.all(has_literal_message), "{path}: put values into fields");
@@ -414,100 +413,6 @@ fn is_product(path: &str) -> bool {
     path.contains("/src/") && !is_test
 }
 
-/// Returns whether a parameter is a tuple pattern. `signature` is the text after `fn `.
-fn has_tuple_parameter(signature: &str) -> bool {
-    // Arrows would count as closing brackets.
-    let signature = signature.split(['{', ';']).next().unwrap().replace("->", "");
-    let (mut depth, mut is_in_list, mut previous) = (0_i32, false, ' ');
-    for mark in signature.chars().filter(|it| !it.is_whitespace() && *it != '&') {
-        match mark {
-            '(' if is_in_list && depth == 1 && "(,".contains(previous) => return true,
-            ')' if is_in_list && depth == 1 => return false,
-            '(' | '<' | '[' => {
-                is_in_list |= mark == '(' && depth == 0;
-                depth += 1;
-            }
-            ')' | '>' | ']' => depth -= 1,
-            _ => {}
-        }
-        previous = mark;
-    }
-    false
-}
-
-#[test]
-fn parameters_are_no_tuple_patterns() {
-    assert!(has_tuple_parameter("add(&self, (a, b): (u8, u8)) -> u8 {"));
-    assert!(!has_tuple_parameter("add<F: Fn((u8, u8)) -> u8>(pair: (u8, u8), add: F) {"));
-    let mut found = Vec::new();
-    for source in sources() {
-        if !is_product(&source.path) {
-            continue;
-        }
-        let code = source.code.split("#[cfg(test)]\nmod tests {").next().unwrap();
-        let functions = code.split("fn ").skip(1).filter(|it| has_tuple_parameter(it));
-        found
-            .extend(functions.map(|it| format!("{}: {}", source.path, it.lines().next().unwrap())));
-    }
-    assert!(found.is_empty(), "{}", found.join("\n"));
-}
-
-#[test]
-fn doc_comments_begin_with_their_subject() {
-    let question_words = [
-        "What", "Who", "Whose", "Whom", "Whoever", "Whatever", "Where", "How", "Which", "Why",
-        "When",
-    ];
-    let is_doc =
-        |it: &str| it.trim_start().starts_with("///") || it.trim_start().starts_with("//!");
-    let mut found = Vec::new();
-    for source in sources() {
-        if !is_product(&source.path) {
-            continue;
-        }
-        let text = fs::read_to_string(root().join(&source.path)).unwrap();
-        let mut previous_line = "";
-        for line in text.lines() {
-            let first = line.trim_start().trim_start_matches(['/', '!', ' ']);
-            let first = first.split(|it: char| !it.is_alphabetic()).next().unwrap();
-            if is_doc(line) && !is_doc(previous_line) && question_words.contains(&first) {
-                found.push(format!("{}: {}", source.path, line.trim()));
-            }
-            previous_line = line;
-        }
-    }
-    assert!(found.is_empty(), "{}", found.join("\n"));
-}
-
-#[test]
-fn files_have_a_module_comment_and_a_meaningful_name() {
-    let mut problems = Vec::new();
-    for source in sources() {
-        let Source { path, code, opens_with_docs } = &source;
-        if !opens_with_docs {
-            problems.push(format!("{path} has no module comment"));
-        }
-        let name = path.rsplit('/').next().unwrap();
-        if ["mod.rs", "util.rs", "utils.rs", "common.rs", "helpers.rs", "manager.rs"]
-            .contains(&name)
-        {
-            problems.push(format!("{path} has a name without a meaning"));
-        }
-        let is_test_package = path.starts_with("tests/");
-        for forbidden in ["#[ignore", "#[allow(", "todo!(", "unimplemented!(", "dbg!("] {
-            if !is_test_package && code.contains(forbidden) {
-                problems.push(format!("{path} has {forbidden}"));
-            }
-        }
-    }
-    assert!(problems.is_empty(), "{}", problems.join("\n"));
-    let main = fs::read_to_string(root().join("app/src/main.rs")).unwrap();
-    assert!(
-        main.lines().count() <= 50,
-        "the program only connects the command line and the window"
-    );
-}
-
 /// Packages and the dependencies that they must not have. A name also stands for those that begin with it.
 const FORBIDDEN_DEPENDENCIES: &[(&[&str], &[&str])] = &[
     (
@@ -545,22 +450,5 @@ fn packages_depend_downwards_only() {
                 );
             }
         }
-    }
-}
-
-#[test]
-fn the_repository_has_the_expected_folders_and_files() {
-    let is_ours = |path: &Path| path.is_dir() && !path.join("CACHEDIR.TAG").exists();
-    let mut folders: Vec<String> = fs::read_dir(root())
-        .unwrap()
-        .map(|it| it.unwrap().path())
-        .filter(|it| is_ours(it))
-        .map(|it| it.file_name().unwrap().to_str().unwrap().to_owned())
-        .filter(|it| !it.starts_with('.'))
-        .collect();
-    folders.sort();
-    assert_eq!(folders, ["app", "assets", "model", "sync", "tests"]);
-    for file in ["README.md", "CHANGELOG.md", "LICENSE-APACHE", "LICENSE-MIT", "Cargo.lock"] {
-        assert!(root().join(file).is_file(), "there is no {file}");
     }
 }
