@@ -11,6 +11,7 @@
 
 mod contact_sheet;
 mod dialog_rules;
+mod picture;
 
 use std::{
     path::{Path, PathBuf},
@@ -31,6 +32,8 @@ use muster_window::{
     bridge::{NodeBridge, NodeThread},
     theme,
 };
+
+pub use picture::Picture;
 
 /// Size of the window in most tests.
 pub const DEFAULT_SIZE: Vec2 = vec2(1280.0, 720.0);

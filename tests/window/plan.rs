@@ -75,7 +75,7 @@ fn due(text: &str) -> ActionEntry {
 }
 
 /// Returns a review with three actions: an overdue one of the user, one of a third party, and a closed one.
-fn test_review() -> TestReview {
+pub(super) fn test_review() -> TestReview {
     let mut test_review =
         TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2).priya_disagrees(4);
     let me = test_review.workspace.me.unwrap();

@@ -1,0 +1,98 @@
+//! Compares the main pages, drawn from fixed data, with `tests/pictures`. `UPDATE_EXPECT=1` updates the pictures.
+
+use std::{env, path::Path};
+
+use egui::{Shape, Vec2, epaint::ClippedShape, vec2};
+use egui_kittest::Harness;
+use muster_model::{control::op::Secrecy, workspace::ReviewState};
+use muster_view::text::screen::Screen;
+use muster_window::{
+    app::App,
+    state::settings::WindowSettings,
+    theme::{self, Appearance, Contrast},
+};
+use muster_window_tests::Picture;
+
+use super::{
+    DEFAULT_SIZE, fake_node, open_sized, open_workspace_on, plan,
+    test_review::{JONAS, MARA, TestReview, level},
+};
+
+const PAGES: [Screen; 5] =
+    [Screen::Collect, Screen::Answer, Screen::Discuss, Screen::Result, Screen::Plan];
+
+fn open_page(screen: Screen, size: Vec2, adjust: fn(&mut WindowSettings)) -> Harness<'static, App> {
+    let node_state = if screen == Screen::Welcome {
+        fake_node::node_state(Vec::new())
+    } else if matches!(screen, Screen::Collect | Screen::Answer) {
+        TestReview::begin(Secrecy::Open, ReviewState::Open)
+            .answer(MARA, "leadership.ownership", level(3))
+            .answer(JONAS, "staffing.capacity", level(2))
+            .node_state()
+    } else {
+        plan::test_review().node_state()
+    };
+    let (mut window, _) = open_sized(node_state, size);
+    window.ctx.set_fonts(theme::fonts());
+    adjust(&mut window.state_mut().state_mut().settings);
+    if screen != Screen::Welcome {
+        open_workspace_on(&mut window, screen);
+    }
+    window.run();
+    window
+}
+
+/// Compares each of `screens` with its picture, whose name ends in `suffix`.
+fn check(screens: &[Screen], suffix: &str, size: Vec2, adjust: fn(&mut WindowSettings)) {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
+    let mut changed = Vec::new();
+    for screen in screens {
+        let window = open_page(*screen, size, adjust);
+        let picture = Picture::render(&window.ctx, window.output().shapes.clone());
+        let name = format!("{screen:?}{suffix}.png").to_lowercase();
+        let expected = root.join("tests/pictures").join(&name);
+        if Picture::load(&expected).is_some_and(|it| it.looks_like(&picture)) {
+            continue;
+        }
+        if env::var_os("UPDATE_EXPECT").is_some() {
+            picture.save(&expected);
+        } else {
+            picture.save(&root.join(".ci/out").join(&name));
+            changed.push(name);
+        }
+    }
+    assert!(changed.is_empty(), "{changed:?} in .ci/out differ from tests/pictures");
+}
+
+#[test]
+fn pages_look_as_in_their_pictures() {
+    check(&PAGES, "", DEFAULT_SIZE, |_| {});
+    check(&[Screen::Welcome, Screen::Home, Screen::Exchange], "", DEFAULT_SIZE, |_| {});
+}
+
+#[test]
+fn narrow_dark_pages_look_as_in_their_pictures() {
+    check(&PAGES, "-narrow-dark", vec2(720.0, 640.0), |it| it.appearance = Appearance::Dark);
+}
+
+#[test]
+fn large_text_in_high_contrast_looks_as_in_its_pictures() {
+    check(&[Screen::Answer, Screen::Result], "-large", DEFAULT_SIZE, |it| {
+        it.text_percent = 150;
+        it.contrast = Contrast::High;
+    });
+}
+
+#[test]
+fn a_missing_headline_is_noticed() {
+    let window = open_page(Screen::Result, DEFAULT_SIZE, |_| {});
+    let mut shapes = window.output().shapes.clone();
+    let complete = Picture::render(&window.ctx, shapes.clone());
+    let line_height = |it: &ClippedShape| {
+        let Shape::Text(text) = &it.shape else { return 0.0 };
+        text.galley.rows[0].height()
+    };
+    let headline = shapes.iter_mut().max_by(|a, b| line_height(a).total_cmp(&line_height(b)));
+    headline.unwrap().shape = Shape::Noop;
+    assert!(!Picture::render(&window.ctx, shapes).looks_like(&complete));
+}
