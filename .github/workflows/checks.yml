@@ -29,12 +29,9 @@ jobs:
     timeout-minutes: ${{ inputs.nightly && 300 || 90 }}
     env:
       # These parts compile libraries or tools in their own way. The others read the cache that `tests` saves.
-      CACHE: ${{ contains(fromJSON('["lints", "dependencies", "fuzz", "wine", "macos"]'), matrix.part) && matrix.part || 'tests' }}
+      CACHE: ${{ contains(fromJSON('["lints", "docs", "dependencies", "fuzz", "wine", "macos"]'), matrix.part) && matrix.part || 'tests' }}
     steps:
       - uses: actions/checkout@v4
-        with:
-          # The upgrade builds 0.1.0 from the history.
-          fetch-depth: ${{ matrix.part != 'upgrade' && 1 || 0 }}
       - run: rustup toolchain install --profile minimal --component clippy,rustfmt "$RUSTUP_TOOLCHAIN"
       - name: Set up the nightly checks
         if: inputs.nightly

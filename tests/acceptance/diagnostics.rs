@@ -19,6 +19,12 @@ fn a_log_of_the_whole_demo_contains_none_of_its_names_or_notes() {
     let log = fs::read_to_string(first.dir.join("diagnostics.log")).unwrap();
     assert!(log.contains("a workspace was opened") && log.contains("a round is over"), "{log}");
 
+    // The demo takes long, so its other promises are checked here too.
+    assert_eq!(devices.len(), 4);
+    for device in devices {
+        let result = Device::new(device["data_dir"].as_str().unwrap()).json(&["result"]);
+        assert_eq!(result["fingerprint"].as_str().unwrap(), demo["fingerprint"]);
+    }
     crate::clients::check_example_is_between_two_reviews(&first);
 
     let file = temp_dir.path().join("report.txt");
