@@ -46,11 +46,11 @@ fn draw_png(svg: &str) -> Result<DrawnPng, PdfError> {
     for font in fonts::SHIPPED_FILES {
         options.fontdb_mut().load_font_data(font.to_vec());
     }
-    let tree = Tree::from_str(svg, &options).map_err(|err| PdfError::Failed(err.to_string()))?;
+    let tree = Tree::from_str(svg, &options).map_err(|err| PdfError(err.to_string()))?;
     let size = tree.size().to_int_size();
     let pixels = size.scale_by(2.0).and_then(|it| Pixmap::new(it.width(), it.height()));
-    let mut pixels = pixels.ok_or_else(|| PdfError::Failed("a chart is too large".to_owned()))?;
+    let mut pixels = pixels.ok_or_else(|| PdfError("a chart is too large".to_owned()))?;
     resvg::render(&tree, Transform::from_scale(2.0, 2.0), &mut pixels.as_mut());
-    let png = pixels.encode_png().map_err(|err| PdfError::Failed(err.to_string()))?;
+    let png = pixels.encode_png().map_err(|err| PdfError(err.to_string()))?;
     Ok(DrawnPng { bytes: png.into(), size: (size.width(), size.height()) })
 }

@@ -18,7 +18,7 @@ pub(crate) fn typeset(job: &TypesetJob) -> Result<TypesetPdf, PdfError> {
     let world = TypstWorld::new(job)?;
     let document = typst::compile::<PagedDocument>(&world).output.map_err(|it| to_error(&it))?;
     let standards = PdfStandards::new(&[PdfStandard::Ua_1])
-        .map_err(|err| PdfError::Failed(err.message().to_string()))?;
+        .map_err(|err| PdfError(err.message().to_string()))?;
     let midnight = |(year, month, day)| Datetime::from_ymd_hms(year, month, day, 0, 0, 0);
     let options = PdfOptions {
         ident: Smart::Custom(job.identity.clone()),
@@ -63,12 +63,12 @@ impl TypstWorld {
 /// Converts typst's first messages to an error.
 fn to_error(all: &[SourceDiagnostic]) -> PdfError {
     let why: Vec<String> = all.iter().take(3).map(|it| it.message.to_string()).collect();
-    PdfError::Failed(why.join("; "))
+    PdfError(why.join("; "))
 }
 
 /// Returns typst's id of the file `name`.
 fn file_id(name: &str) -> Result<FileId, PdfError> {
-    let path = VirtualPath::new(name).map_err(|err| PdfError::Failed(format!("{err:?}")))?;
+    let path = VirtualPath::new(name).map_err(|err| PdfError(format!("{err:?}")))?;
     Ok(FileId::new(RootedPath::new(VirtualRoot::Project, path)))
 }
 

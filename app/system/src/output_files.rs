@@ -55,12 +55,6 @@ pub fn write_file(path: &Path, bytes: &[u8]) -> io::Result<()> {
     read_back(path, bytes)
 }
 
-/// Writes the file at `path`, which must not exist.
-pub fn write_new_file(path: &Path, bytes: &[u8]) -> io::Result<()> {
-    write_beside(path, bytes)?.persist_noclobber(path)?;
-    read_back(path, bytes)
-}
-
 /// Checks that `bytes` can be written into the folder of `path`, and leaves nothing there.
 pub fn check_can_write(path: &Path, bytes: &[u8]) -> io::Result<()> {
     write_beside(path, bytes).map(drop)
@@ -149,8 +143,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let (file, taken) = (folder.path().join("report"), folder.path().join("folder"));
         fs::create_dir_all(taken.join("inner")).unwrap();
-        write_new_file(&file, b"first").unwrap();
-        write_new_file(&file, b"second").unwrap_err();
+        write_file(&file, b"first").unwrap();
         write_file(&taken, b"third").unwrap_err();
         assert_eq!(fs::read(&file).unwrap(), b"first");
         assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 2);

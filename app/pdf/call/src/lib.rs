@@ -32,10 +32,8 @@ const SHORT_LIMIT: Duration = Duration::from_secs(30);
 
 /// Failure of a call.
 #[derive(Debug, thiserror::Error, Serialize, Deserialize)]
-pub enum PdfError {
-    #[error("{0}")]
-    Failed(String),
-}
+#[error("{0}")]
+pub struct PdfError(pub String);
 
 /// A call. Each variant belongs to the function of the same name.
 #[derive(Debug, Serialize, Deserialize)]
@@ -141,7 +139,7 @@ fn call_program<T: DeserializeOwned>(request: &PdfRequest) -> Result<T, PdfError
     own_program()
         .map_err(|err| format!("can't be started: {err}"))
         .and_then(|program| send_request(&program, request, limit))
-        .map_err(|why| PdfError::Failed(format!("the typesetter {why}")))?
+        .map_err(|why| PdfError(format!("the typesetter {why}")))?
 }
 
 /// Returns the reply of `program`. An error completes a sentence that begins with "the typesetter".
