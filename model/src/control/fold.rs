@@ -49,7 +49,7 @@ use self::{
     rules::PendingOperation,
 };
 use crate::{
-    control::op::{ControlEntry, DeviceCard},
+    control::op::{ControlEntry, ControlOp, DeviceCard},
     ids::{EnvelopeId, InviteId, KeyId, MemberId, WorkspaceId},
     workspace::HistoryLine,
 };
@@ -267,10 +267,15 @@ fn read_operations(
             continue;
         }
         read_operation(&mut control, &mut effective_revocations, context, entry);
-        if let Some(card) = entry.body.op.admitted_card()
-            && let Some(seniority) = control.seniority(&card.device)
+        let admitted = if let ControlOp::AdmitAs { device, .. } = entry.body.op {
+            Some(device)
+        } else {
+            entry.body.op.admitted_card().map(|it| it.device)
+        };
+        if let Some(device) = admitted
+            && let Some(seniority) = control.seniority(&device)
         {
-            queue.admit_device(card.device, seniority);
+            queue.admit_device(device, seniority);
         }
         queue.release_followers(entry.id, &|device| control.seniority(device));
     }
