@@ -79,7 +79,7 @@ fn the_bytes_of_messages_stay_as_they_are() {
     check_frame(
         &hello,
         &expect![
-            "2d000000000909090909090909aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa01050201"
+            "2b000000000909090909090909aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa0105"
         ],
     );
     check_frame(&summary, &expect!["1600000001010101010101010101020202020202020202020202"]);

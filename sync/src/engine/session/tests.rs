@@ -208,8 +208,8 @@ fn equal_replicas_need_one_round_trip() {
     check_log(
         &pair,
         &expect![[r"
-        ← hello, 44 B
-        → hello, 44 B
+        ← hello, 42 B
+        → hello, 42 B
         ← round over, equal: true
         → round over, equal: true
     "]],
@@ -226,8 +226,8 @@ fn syncing_one_offline_answer_takes_few_bytes() {
     check_log(
         &pair,
         &expect![[r"
-        ← hello, 44 B
-        → hello, 44 B
+        ← hello, 42 B
+        → hello, 42 B
         ← summary of 50, 1002 B
         → summary of 50, 1002 B
         ← 1 buckets of 1, 25 B

@@ -238,11 +238,11 @@ fn unknown_operations_and_envelopes_are_named() {
         is_counted(team, "an operation");
         team.write_operation((ControlOp::SetDue { review, due: None }, "more"));
         is_counted(team, "a field of an operation");
-        team.write_operation((15_u8, member, 99_u8, 0_u8));
+        team.write_operation((14_u8, member, 99_u8, 0_u8));
         is_counted(team, "a role");
         team.write_operation((7_u8, review, "title", 99_u8, [0_u8; 3]));
         is_counted(team, "a secrecy");
-        team.write_operation((24_u8, 99_u8, "name"));
+        team.write_operation((22_u8, 99_u8, "name"));
         is_counted(team, "a renamed item");
         team.write(EnvelopeKind::Other(200), StreamId::CONTROL, b"new");
         is_counted(team, "a kind of envelope");

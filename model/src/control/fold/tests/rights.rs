@@ -261,15 +261,15 @@ fn of_two_owners_who_remove_each_other_the_senior_stays() {
     );
 }
 
+/// No two of them are mutual, so seniority decides nothing. A device keeps to one side (see `disputes`).
 #[test]
-fn a_ring_of_removals_is_broken_by_the_most_senior() {
+fn a_ring_of_removals_has_no_effect() {
     check(
         "a ana <k removes bo\nb bo <k removes cy\nc cy <k removes ana",
         expect![[r#"
-        ana Owner on  removed
-        bo Owner on  removed
-        void: bo: Removed("cy"): AuthorRemoved
-        a new key is due
+        void: ana: Removed("bo"): Circular
+        void: bo: Removed("cy"): Circular
+        void: cy: Removed("ana"): Circular
     "#]],
     );
 }
