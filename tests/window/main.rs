@@ -39,8 +39,6 @@ mod mapping;
 mod member_changes;
 mod network;
 mod new_review;
-// A Mac has other names for its keys, which the pages show.
-#[cfg(not(target_os = "macos"))]
 mod pictures;
 mod plan;
 mod result_changes;
