@@ -8,7 +8,7 @@ use super::i18n::Locale;
 pub enum Guide {
     /// A member who answers their questions with Muster.
     Respondent,
-    /// A person who answers by mail, by sheet or on a web page.
+    /// A person who answers by mail, sheet or form.
     Guest,
     /// A member who prepares a review and leads the discussion.
     Facilitator,
