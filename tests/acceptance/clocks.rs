@@ -31,8 +31,10 @@ fn records_from_a_wrong_clock_neither_hide_it_nor_cast_doubt_on_a_right_one() {
     world.join("ana", "ben");
     let review = world.open_review(Secrecy::Blind);
     world.sync_all();
+    world.play_story(review, "ben: staffing.capacity=3");
+    world.sync_all();
     world.set_clock_ahead("ben", 3_650 * DAY);
-    world.play_story(review, "ben: staffing.capacity=3\n ben: submits");
+    world.play_story(review, "ben: submits");
     world.sync_all();
     for (name, is_doubted) in [("ben", true), ("ana", false)] {
         let now = world.clock_time(name);

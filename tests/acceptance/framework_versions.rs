@@ -298,7 +298,7 @@ fn a_migrated_assessment_is_superseded_and_its_reviews_are_compared() {
 
     ana.ok(&["answer", "S1", "4"]);
     let report = crate::reports::deliverables::sections(&ana.report(), &["Since last time"]);
-    assert!(report.contains("2026 H2") && report.contains("2027 H1"), "{report}");
+    assert!(report.contains("| 2026 H2 | Now |") && report.contains("| 3 | 4 |"), "{report}");
     let compared = ana.ok(&["compare", "2026 H2", "2027 H1"]);
     assert!(compared.contains("\n  M3 "), "what was removed keeps its name: {compared}");
 

@@ -27,14 +27,12 @@ fn a_person_alone_gets_a_result_for_the_board() {
         assert!(!seen.to_lowercase().contains(word), "“{word}” is in: {seen}");
     }
 
-    // Without the program for PDF, the page is a web page.
     let bytes = std::fs::read(page).unwrap();
     let shown = mara.read();
     let (_, rest) = shown.split_once("Your issuer code is ").unwrap();
     let (code, _) = rest.split_once('.').unwrap();
     muster_report::signed_file::check_report(&bytes, code.parse().ok()).unwrap();
-    let text = String::from_utf8_lossy(&bytes);
-    assert!(text.starts_with("%PDF") || (text.contains("Strategic") && text.contains("Northwind")));
+    assert!(bytes.starts_with(b"%PDF"));
 }
 
 #[test]

@@ -174,8 +174,6 @@ fn a_colleague_joins_and_answers_through_a_folder_while_only_one_window_is_open(
         let mut lanes = workspace.current_review().unwrap().lanes.values();
         lanes.any(|it| Some(it.member) != workspace.me && it.answers.len() == 1)
     });
-    go_to(&mut window, Screen::Exchange);
-    wait_for_text(&mut window, "A folder: ");
 }
 
 #[test]

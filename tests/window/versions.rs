@@ -23,7 +23,7 @@ fn review() -> TestReview {
 
 #[test]
 fn older_data_is_refused_in_one_sentence_and_the_user_starts_afresh() {
-    let old = Path::new(env!("CARGO_MANIFEST_DIR")).join("../golden/0.2.0");
+    let old = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/golden/0.2.0");
     let original = fs::read_dir(old.join("data/workspaces")).unwrap().next().unwrap().unwrap();
     let data_dir = tempfile::tempdir().unwrap();
     let copy = data_dir.path().join("workspaces").join(original.file_name());

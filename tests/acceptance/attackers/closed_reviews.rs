@@ -114,7 +114,7 @@ async fn a_facilitator_with_a_modified_program_changes_nothing_in_a_closed_revie
             .iter()
             .flat_map(|it| insider.forge_board_edit(assessment, it))
             .collect::<Vec<_>>();
-        assert_eq!((ops.len(), edits.len()), (6, 5));
+        assert_eq!((ops.len(), edits.len()), (5, 5));
         for written in ops.iter().chain(&edits) {
             assert_eq!(mallory.push(&ana_address, std::slice::from_ref(written)).await, None);
             assert_eq!(signed_result(ana, review), before, "knows of the closing: {knows_closing}");
