@@ -8,8 +8,6 @@
 
 use std::{cmp::Ordering, collections::BTreeSet};
 
-use serde::{Deserialize, Serialize};
-
 use crate::{
     edit::Edit,
     ids::{AssessmentId, FrameworkHash, ReviewId},
