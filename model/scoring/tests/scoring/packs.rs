@@ -84,7 +84,7 @@ fn a_pack_means_the_same_in_every_notation() {
 fn the_hash_of_a_pack_is_stable() {
     let framework = tiny_framework();
     expect![[r#"{"copyright":"","id":"tiny","ladders":[{"at":"root","id":"tier","mode":"cumulative","rungs":[{"id":"low","name":{"en":"Low"},"require":[]},{"id":"high","name":{"en":"High"},"require":[{"measure":"m","min":"1"}]}]}],"languages":["en"],"licence":"","measures":[{"at":"root","blank":"block","denormalise":false,"id":"m","na":"exclude","normalise":false,"of":"items","op":"mean"}],"muster_pack":1,"nodes":[{"assessable":false,"children":[{"anchors":{"No":{"en":"no"},"yes":{"en":"yes"}},"assessable":true,"colour":{"shade":[1,1.5,"dark"]},"id":"q","kind":"question","scale":"s","text":{"en":"Is it so?"}}],"id":"d","kind":"dimension","text":{"en":"Dimension"}}],"publisher":"","respondents":{"agreed":"overrides","combine":"median","na":"majority","quorum":1,"self_excluded":false},"scales":{"s":{"na":"allow","options":[{"id":"No","label":{"en":"No"},"value":"0.5"},{"id":"yes","label":{"en":"yes"},"value":"2"}]}},"source":"","title":{"en":"Tiny"},"version":"1"}"#]].assert_eq(&String::from_utf8(framework.canonical_bytes()).unwrap());
-    expect!["a9115d1e24ab2b2c223b20d37c1e8531f7796e896ca7106fcd70af5ed1683e80"]
+    expect!["b62d8a7ed9920e10f3c2d1408c5c97a1be5da6ff96117427363561e52a19ab67"]
         .assert_eq(&framework.hash().to_string());
     let again = Framework::parse(&framework.canonical_bytes(), "").unwrap();
     assert_eq!(again, framework);

@@ -130,7 +130,7 @@ fn a_closing_records_the_roles_that_its_author_knew() {
         "
         v fay reveals r ben=b
         c fay closes r board=-
-        x ana <v makes ben facilitator
+        x1 ana <v makes ben facilitator
         ",
     );
     let people = &review(&control, "r").closing.as_ref().unwrap().people;

@@ -97,7 +97,7 @@ fn plausible_history(operations: &[RandomOperation]) -> Story {
             4 => format!("invites u{} respondent auto", verb / 128),
             5 => format!("admits dan u{}", verb / 128),
             6 => format!("uninvites u{}", verb / 128),
-            _ => format!("publishes x2 k{other}"),
+            _ => format!("keys x2 {other} k{other} openly"),
         };
         story.add_line(&format!("m{} {who} <{} {what}", number + 1, parents.join(",")));
     }
