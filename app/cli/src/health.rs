@@ -13,7 +13,7 @@ use muster_sync::{
     files::FileStatus,
     node::{
         command::{NetworkMode, VerifyReport},
-        state::SyncedWorkspace,
+        state::{NodeState, SyncedWorkspace},
     },
 };
 use muster_system::{data_location::DataLocation, diagnostics};
@@ -376,6 +376,28 @@ fn check_version(workspace: &Workspace) -> Option<HealthFinding> {
     Some(bad_finding("workspace", format!("“{}”: {text}", workspace.name)))
 }
 
+fn check_unopened(node_state: &NodeState) -> Vec<HealthFinding> {
+    let mut findings = Vec::new();
+    for (path, format) in &node_state.other_formats {
+        let sentence = versions::describe_other_workspace(*format);
+        findings.push(good_finding("workspace", format!("{sentence}: {}", path.display())));
+    }
+    for unopened in &node_state.unopened {
+        let text = format!("{}: {}", unopened.path.display(), unopened.sentence);
+        let locked = unopened.locked.is_some();
+        findings.push(if unopened.needs_keychain {
+            bad_finding("locked", text).with_remedy(super::safety::keychain_remedy())
+        } else if locked {
+            good_finding("locked", text)
+                .with_remedy("Give its passphrase with `--unlock -` or `--passphrase-file FILE`")
+        } else {
+            bad_finding("damaged", text)
+                .with_remedy("Join again with a new invitation. Other members have what is missing")
+        });
+    }
+    findings
+}
+
 fn check_workspaces(session: &CliSession) -> Vec<HealthFinding> {
     let node_state = session.node_state();
     let mut findings = Vec::new();
@@ -420,23 +442,7 @@ fn check_workspaces(session: &CliSession) -> Vec<HealthFinding> {
         findings.extend(check_clock(&synced.workspace));
     }
     findings.extend(folders::check_folders(&node_state));
-    for (path, format) in &node_state.other_formats {
-        let sentence = versions::describe_other_workspace(*format);
-        findings.push(good_finding("workspace", format!("{sentence}: {}", path.display())));
-    }
-    for unopened in &node_state.unopened {
-        let text = format!("{}: {}", unopened.path.display(), unopened.sentence);
-        let locked = unopened.locked.is_some();
-        findings.push(if unopened.needs_keychain {
-            bad_finding("locked", text).with_remedy(super::safety::keychain_remedy())
-        } else if locked {
-            good_finding("locked", text)
-                .with_remedy("Give its passphrase with `--unlock -` or `--passphrase-file FILE`")
-        } else {
-            bad_finding("damaged", text)
-                .with_remedy("Join again with a new invitation. Other members have what is missing")
-        });
-    }
+    findings.extend(check_unopened(&node_state));
     if findings.is_empty() {
         findings.push(good_finding("workspaces", "none yet"));
     }

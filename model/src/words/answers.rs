@@ -175,10 +175,10 @@ impl AnswerWords {
             let [value, evidence] = [AnswerField::Value, AnswerField::Evidence].map(|field| {
                 self.current(question, field, &|it| is_up_to(it, edit)).first().copied()
             });
-            let mut version = self.join(level, [first, value, evidence]);
+            let mut version = Self::join(level, [first, value, evidence]);
             for note in own.filter(|_| level.answer.is_some()) {
                 history.push(PastAnswer { value: version, counts: false, is_late: past.is_late });
-                version = written_as(self.join(level, [Some(note), value, evidence]), note);
+                version = written_as(Self::join(level, [Some(note), value, evidence]), note);
             }
             history.push(PastAnswer { value: version, ..past });
         }
@@ -199,8 +199,9 @@ impl AnswerWords {
             let fits_level = |it| it == own || !edits.contains(&it) && fits(it);
             let [notes, values, evidence] =
                 FIELDS.map(|it| self.current(question, it, &fits_level));
-            let with_note =
-                |note| self.join(level, [note, values.first().copied(), evidence.first().copied()]);
+            let with_note = |note| {
+                Self::join(level, [note, values.first().copied(), evidence.first().copied()])
+            };
             rivals.extend(notes.iter().skip(1).map(|it| written_as(with_note(Some(*it)), it)));
             *level = with_note(notes.first().copied());
         }
@@ -208,7 +209,7 @@ impl AnswerWords {
     }
 
     /// Returns `version` with a text for each of [`FIELDS`]. Evidence counts only if its kind and date are the level's.
-    fn join(&self, version: &AnswerVersion, texts: [Option<&Text>; 3]) -> AnswerVersion {
+    fn join(version: &AnswerVersion, texts: [Option<&Text>; 3]) -> AnswerVersion {
         let Some(stored) = &version.answer else { return version.clone() };
         let level = Arc::clone(stored);
         let mut answer = Answer::clone(&level);

@@ -18,7 +18,6 @@ mod history;
 #[cfg(test)]
 #[expect(
     clippy::needless_pass_by_value,
-    clippy::too_many_lines,
     clippy::wildcard_enum_match_arm,
     reason = "one arm for each operation, and most of the rules are about few operations"
 )]

@@ -110,7 +110,7 @@ fn the_encoding_is_stable() {
         1056040404040404040404040404040404040404040404040404
     "]]
     .assert_eq(&describe_bytes(&lane_envelope(b"level 3")));
-    expect![[r#"
+    expect![[r"
         workspace ab80b495b324d887c8269f4445a500d1720b4472c724e8147e44dbf2d8e4ae55
         id 14791e44f0d67e1a335c8d01e3e8bd4228aedb1331c1986501dedb16750618d6
         len 250
@@ -120,7 +120,7 @@ fn the_encoding_is_stable() {
         d1720b4472c724e8147e44dbf2d8e4ae55050505050505050505050505050505
         05057a861bad5937df089d367abbf0106c37f861af3c17e8d8364962dd377177
         1056040404040404040404040404040404040404040404040404
-    "#]]
+    "]]
     .assert_eq(&describe_bytes(&second_envelope(EnvelopeKind::Words, b"a note").without_payload()));
 }
 

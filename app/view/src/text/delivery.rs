@@ -125,10 +125,10 @@ fn describe_pickup(workspace: &Workspace, review: &Review, facilitator: &str) ->
 
 /// Says what is left to do after `facilitator` has received the answers.
 fn describe_remainder(review: &Review, facilitator: &str) -> String {
-    if review.state != ReviewState::Open {
-        tr!("delivery-delivered-late", name = facilitator)
-    } else {
+    if review.state == ReviewState::Open {
         tr!("delivery-delivered-means", title = &review.title)
+    } else {
+        tr!("delivery-delivered-late", name = facilitator)
     }
 }
 

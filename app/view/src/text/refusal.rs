@@ -142,7 +142,6 @@ pub fn headline(it: &Refusal) -> String {
 }
 
 /// Names the roles that have a permission.
-#[expect(clippy::too_many_lines, reason = "one arm for each permission")]
 fn describe_role_needed(permission: Permission) -> &'static str {
     match permission {
         Permission::SetDue(_) => tr!("rights-set-due"),

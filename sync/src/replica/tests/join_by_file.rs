@@ -138,6 +138,6 @@ fn other_files_are_rejected_with_the_reason() {
         refused(&newer),
         BundleError::OtherFormat(muster_model::version::OtherFormat::Newer)
     );
-    let long = [&file[..46], &[0x40; 0x4042]].concat();
+    let long = [&file[..46], &vec![0x40; 0x4042]].concat();
     assert_eq!(refused(&long), BundleError::TooLarge);
 }
