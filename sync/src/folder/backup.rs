@@ -111,14 +111,22 @@ impl FolderSync {
         Ok(())
     }
 
-    /// Returns the files of those dated copies of `device` that newer, complete ones replace.
-    pub(super) fn surplus_copies(&self, device: DeviceId) -> BTreeSet<String> {
+    /// Returns the files of those dated copies of this device that newer, complete ones replace.
+    ///
+    /// The last copy from before an order to erase stays until the user agrees to the order. Only a device that is
+    /// restored without the order can make it void.
+    pub(super) fn surplus_copies(&self, replica: &Replica) -> BTreeSet<String> {
+        let pending = replica.pending_erasures(&[self]);
+        let mut orders: Vec<EnvelopeId> = pending.into_iter().flat_map(|it| it.orders).collect();
         let (mut days, mut surplus) = (BTreeSet::new(), BTreeSet::new());
-        for (name, files) in self.copies_of(device).into_iter().rev() {
-            if days.len() >= KEPT_DAYS || days.contains(name.day) {
+        for (name, files) in self.copies_of(replica.identity().device_id()).into_iter().rev() {
+            let coverage = Coverage::of(files.values().copied());
+            let is_replaced = days.len() >= KEPT_DAYS || days.contains(name.day);
+            if is_replaced && orders.iter().all(|it| coverage.lists(it)) {
                 surplus.extend(files.into_keys().cloned());
-            } else if Coverage::of(files.into_values()).0.len() >= name.record_count {
+            } else if coverage.0.len() >= name.record_count {
                 days.insert(name.day);
+                orders.retain(|it| coverage.lists(it));
             }
         }
         &surplus - &self.restorable_copy

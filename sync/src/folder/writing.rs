@@ -244,7 +244,7 @@ impl FolderSync {
     ) -> Result<Vec<FolderAction>, CommandError> {
         let writer = Writer::of(replica, self);
         self.note_restorable_copy(replica)?;
-        self.retire_files(&writer, attachments, now);
+        self.retire_files(replica, &writer, attachments, now);
         let difference = self.compare(replica, &writer, attachments, now);
         self.own_envelopes = replica.own_envelopes().saturating_sub(difference.own_missing);
         let is_complete = difference.due.is_empty() && !replica.has_unsent_changes();
@@ -314,7 +314,13 @@ impl FolderSync {
 
     /// Retires files with erased content, own files that later members can't open, and all small own files if there
     /// are too many.
-    fn retire_files(&mut self, writer: &Writer, attachments: &Attachments<'_>, now: Timestamp) {
+    fn retire_files(
+        &mut self,
+        replica: &Replica,
+        writer: &Writer,
+        attachments: &Attachments<'_>,
+        now: Timestamp,
+    ) {
         let is_small = |path: &str, file: &KnownFile| {
             let length = file.stamp.and_then(|it| usize::try_from(it.length).ok());
             writer.owns(path)
@@ -324,7 +330,7 @@ impl FolderSync {
                 && length.is_some_and(|it| it < MAX_RECORD_BYTES / 2)
         };
         let small_count = self.files.iter().filter(|(path, file)| is_small(path, file)).count();
-        let surplus = self.surplus_copies(writer.device);
+        let surplus = self.surplus_copies(replica);
         for (path, file) in &mut self.files {
             let is_merged = small_count > MAX_SMALL_FILES && is_small(path, file);
             let FileContent::Bundle(index) = &mut file.content else { continue };

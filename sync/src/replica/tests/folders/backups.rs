@@ -95,6 +95,31 @@ fn a_dated_copy_brings_back_what_the_thief_of_an_owners_laptop_erased() {
 }
 
 #[test]
+fn the_last_copy_from_before_an_order_stays_until_the_user_agrees() {
+    let mut ana = Client::new(new_workspace(), FolderKind::Backup);
+    let review = open_review(&mut ana.replica, Secrecy::Open, &[]);
+    let mut files = Files::new();
+    ana.visit(&mut files);
+    let before_the_note = files.keys().find(|it| it.contains("/c-")).unwrap().clone();
+    words::write(&mut ana.replica, review, words::answer(1, "note"));
+    ana.visit(&mut files);
+    let (member, records) = (member_id(&mut ana.replica), all_records(&mut ana.replica));
+    let mut thief = open_copy(&ana.replica, ana.replica.identity().clone(), &records);
+    let order = WordsEdit::Withdraw { review, member, question: words::question(0) };
+    thief.commit_edit(Edit::Words(order), NOW).unwrap();
+    send_records(&mut thief, &mut ana.replica);
+    for (day, level) in (1..6).zip([0, 1, 2, 1, 0]) {
+        answer_all(&mut ana.replica, review, level);
+        ana.turn(&mut files, Urgency::Now, day * DAY);
+        assert!(files.contains_key(&before_the_note), "day {day}");
+    }
+    let pending = ana.replica.pending_erasures(&[&ana.folder]).remove(0);
+    ana.replica.confirm_erasures(&pending.orders).unwrap();
+    ana.turn(&mut files, Urgency::Now, 6 * DAY);
+    assert!(!files.contains_key(&before_the_note));
+}
+
+#[test]
 fn a_backup_keeps_three_dated_copies_and_survives_the_loss_of_any_file() {
     let mut ana = new_workspace();
     let review = open_review(&mut ana, Secrecy::Open, &[]);
