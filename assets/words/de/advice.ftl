@@ -16,7 +16,7 @@ advice-ticket-refused-remedy = Bitten Sie um eine neue Einladung
 advice-request-refused-remedy = Erstellen Sie eine neue Einladung, wenn die Person beitreten soll
 advice-network-off-remedy = Schalten Sie es mit `muster network lan` ein, oder für einen einzelnen Abgleich mit `muster sync --once`
 advice-other-version =
-    Auf dem einladenden Gerät läuft eine inkompatible Version von Muster
+    Auf dem anderen Gerät läuft eine inkompatible Version von Muster
 advice-other-version-remedy = Verwenden Sie auf beiden Geräten dieselbe Version
 advice-no-relay-remedy =
     Legen Sie eines mit `muster network relay https://relay.example.org` fest; ergänzen Sie `--token -`, falls es ein Token verlangt

@@ -15,7 +15,7 @@ advice-unreachable-remedy =
 advice-ticket-refused-remedy = Ask for a new invitation
 advice-request-refused-remedy = To let them join, create a new invitation for them
 advice-network-off-remedy = Switch it on with `muster network lan`, or for one exchange with `muster sync --once`
-advice-other-version = The device that created the invitation runs an incompatible version of Muster
+advice-other-version = The other device runs an incompatible version of Muster
 advice-other-version-remedy = Use the same version on both devices
 advice-no-relay-remedy =
     Set one with `muster network relay https://relay.example.org`; add `--token -` if it requires a token
