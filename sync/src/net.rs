@@ -300,11 +300,8 @@ impl NetworkEndpoint {
             |it: &&SocketAddr| network_policy::may_be_dialled(self.policy.mode, it, &own);
         let sockets = address.sockets.iter().filter(may_be_dialled).copied().map(TransportAddr::Ip);
         let target = EndpointAddr::new(id).with_addrs(sockets);
-        // An address may name any relay, but only relays that the user chose are contacted. If it names none of them,
-        // the device is looked for at each.
-        let named = address.relay.as_ref().filter(|it| self.relays.contains(it));
-        let relays = self.relays.iter().filter(|it| named.is_none_or(|named| named == *it));
-        let relays = relays.filter_map(|it| it.as_str().parse().ok());
+        // The device may have moved since it gave its address, so it is looked for at every allowed relay, and no other.
+        let relays = self.relays.iter().filter_map(|it| it.as_str().parse().ok());
         Ok(target.with_addrs(relays.map(TransportAddr::Relay)))
     }
 

@@ -72,7 +72,7 @@ impl NetworkPolicy {
         if self.allowed_relays().is_empty() { names } else { names.with_system_defaults() }.build()
     }
 
-    fn relay_mode(&self) -> Result<RelayMode, NetError> {
+    pub(super) fn relay_mode(&self) -> Result<RelayMode, NetError> {
         if self.mode == NetworkMode::Public {
             return Ok(RelayMode::Default);
         }

@@ -26,6 +26,8 @@ const CHECK_TIMEOUT: Duration = Duration::from_secs(6);
 /// Time that an endpoint gets to connect before the first trial.
 const FIRST_CHECK_AFTER: Duration = Duration::from_secs(1);
 const CHECK_INTERVAL: Duration = Duration::from_secs(20);
+/// Interval while a name can't be resolved, as on a network that is still starting. These trials reach no relay.
+const NAME_CHECK_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Result of a trial connection.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -138,7 +140,12 @@ pub(super) async fn watch_relay(
             sleep(FIRST_CHECK_AFTER).await;
             while let Some(check) = check_relay(&policy).await {
                 report(check.problem.map_or(RelayStatus::Connecting, RelayStatus::Failed));
-                sleep(CHECK_INTERVAL).await;
+                if check.problem.is_none() {
+                    reconnect(&endpoint, &policy).await;
+                }
+                let lacks_name =
+                    matches!(check.problem, Some(RelayProblem::Name | RelayProblem::ProxyName));
+                sleep(if lacks_name { NAME_CHECK_INTERVAL } else { CHECK_INTERVAL }).await;
             }
         };
         tokio::select! {
@@ -149,6 +156,17 @@ pub(super) async fn watch_relay(
             return;
         }
         report(RelayStatus::Connecting);
+    }
+}
+
+/// Lets `endpoint` try the relays again with the current name servers. iroh reads those only when an interface changes,
+/// which can be before the system has set them.
+async fn reconnect(endpoint: &Endpoint, policy: &NetworkPolicy) {
+    let (Ok(resolver), Ok(mode)) = (endpoint.dns_resolver(), policy.relay_mode()) else { return };
+    resolver.reset();
+    // Inserting a known relay makes iroh probe all of them at once.
+    if let Some(relay) = mode.relay_map().relays::<Vec<_>>().pop() {
+        endpoint.insert_relay(relay.url.clone(), relay).await;
     }
 }
 
