@@ -211,17 +211,16 @@ fn an_invitation_is_also_a_code_and_a_file_and_is_shown_again() {
 }
 
 #[test]
-fn an_invitation_of_an_earlier_session_is_replaced_when_it_is_sent_again() {
+fn an_invitation_of_an_earlier_session_stays_valid_when_it_is_sent_again() {
     let (mut window, fake_node) = open_collect(online(with_invitation(|_| {})));
     press(&mut window, "Send again: Tom");
-    assert_eq!(fake_node.requested().len(), 1, "one transaction makes one and revokes the other");
+    assert_eq!(fake_node.requested().len(), 1);
     reply::<MakeTickets>(&mut window, &fake_node, Ok(vec![Ticket { secret: [3; 16], ..ticket() }]));
-    assert!(fake_node.requested()[0].contains("RevokeInvite("));
-    assert!(shows(&window, "The earlier invitation no longer works."));
+    assert!(!fake_node.requested()[0].contains("RevokeInvite("));
 }
 
 #[test]
-fn an_invitation_that_names_an_earlier_way_is_replaced_when_it_is_sent_again() {
+fn an_invitation_that_names_an_earlier_way_is_repeated_when_it_is_sent_again() {
     let by_folder = Ticket { folder: Some("Security review".to_owned()), ..ticket() };
     for earlier in [by_folder, Ticket { hosts: Vec::new(), ..ticket() }] {
         let (mut window, fake_node) = invite_tom(online(with_invitation(|_| {})), earlier);
@@ -232,7 +231,7 @@ fn an_invitation_that_names_an_earlier_way_is_replaced_when_it_is_sent_again() {
             &fake_node,
             Ok(vec![Ticket { secret: [3; 16], ..ticket() }]),
         );
-        assert!(shows(&window, "The earlier invitation no longer works."));
+        assert_eq!(fake_node.requested().len(), 2);
     }
 }
 

@@ -47,7 +47,6 @@ invite-ready = { $n ->
     [one] Einladung senden
    *[other] { $n } Einladungen senden
 }
-invite-replaced = Die frühere Einladung gilt nicht mehr.
 invite-done = Fertig
 invite-write-mail = E-Mail schreiben
 invite-more-for = { $name } auf anderem Weg einladen

@@ -46,7 +46,6 @@ invite-ready = { $n ->
     [one] Send the invitation
    *[other] Send { $n } invitations
 }
-invite-replaced = The earlier invitation no longer works.
 invite-done = Done
 invite-write-mail = Write mail
 invite-more-for = Other ways to invite { $name }

@@ -150,7 +150,7 @@ impl PlannedInvitation {
     }
 }
 
-/// Revokes an invitation, so that its ticket admits no further device.
+/// Revokes an invitation and its unused [repeats](Invite::repeats), so that their tickets admit no further device.
 ///
 /// # Errors
 ///
@@ -161,7 +161,14 @@ pub struct RevokeInvitation(pub InviteId);
 impl Intent for RevokeInvitation {
     fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
         context.workspace.may(Permission::RevokeInvitation(self.0))?;
-        Ok(EditPlan::new(context, vec![Edit::RevokeInvite(self.0)]))
+        let workspace = context.workspace;
+        let repeats = workspace.invites.values().filter(|other| {
+            other.is_open()
+                && workspace.invites.get(&self.0).is_some_and(|it| other.repeats(it))
+                && workspace.may(Permission::RevokeInvitation(other.id)).is_ok()
+        });
+        let ids = std::iter::once(self.0).chain(repeats.map(|it| it.id));
+        Ok(EditPlan::new(context, ids.map(Edit::RevokeInvite).collect()))
     }
 }
 
@@ -177,6 +184,23 @@ pub struct RenewInvitation(pub InviteId);
 impl Invite {
     /// The expiry of an invitation that lasts while the open reviews collect answers: the last day of the year 9999.
     pub const WHILE_COLLECTING: Timestamp = Timestamp(253_402_214_400_000);
+
+    /// Returns whether it has a use left and isn't revoked. It may have expired.
+    pub fn is_open(&self) -> bool {
+        self.uses_left > 0 && !self.revoked
+    }
+
+    /// Returns whether both invite one named person on the same terms, as after sending an invitation again.
+    pub fn repeats(&self, other: &Self) -> bool {
+        let is_single = |it: &Self| matches!((it.uses_left, it.joined.len()), (1, 0) | (0, 1));
+        self.id != other.id
+            && !self.note.is_empty()
+            && is_single(self)
+            && is_single(other)
+            && (&self.note, &self.dimensions) == (&other.note, &other.dimensions)
+            && (self.role, self.member, self.auto_admit)
+                == (other.role, other.member, other.auto_admit)
+    }
 
     /// Returns what its ticket still allows.
     pub fn terms(&self) -> PlannedInvitation {

@@ -74,6 +74,23 @@ impl Review {
 }
 
 impl Workspace {
+    /// Returns whether `invite` stands for a new member who has yet to join. Of several that [repeat](Invite::repeats)
+    /// each other, only one does, and none once the person has joined.
+    pub fn awaits_newcomer(&self, invite: &Invite) -> bool {
+        let is_member =
+            |device| self.device_of_member(device).is_some_and(|it| it.0.removed.is_none());
+        let rank = |it: &Invite| {
+            (self.requests.values().any(|request| request.invite == it.id), it.expires, it.id)
+        };
+        let mut repeats = self.invites.values().filter(|it| it.repeats(invite));
+        invite.member.is_none()
+            && invite.is_open()
+            && !repeats.any(|other| {
+                other.joined.iter().any(|it| is_member(it.0))
+                    || other.is_open() && rank(other) > rank(invite)
+            })
+    }
+
     /// Returns the names of the people who are invited to `review` and aren't admitted yet, sorted. An invitation
     /// without a name gives an empty one. After collecting, only those who ask to join remain: they may have answered.
     pub fn invited_people(&self, review: &Review) -> Vec<String> {
@@ -90,7 +107,9 @@ impl Workspace {
                 continue;
             }
             let mut waiting = self.requests.values().filter(|it| it.invite == invite.id).peekable();
-            if review.state == ReviewState::Open && invite.uses_left > 0 && waiting.peek().is_none()
+            if review.state == ReviewState::Open
+                && self.awaits_newcomer(invite)
+                && waiting.peek().is_none()
             {
                 names.push(invite.note.clone());
             }

@@ -278,10 +278,14 @@ impl Replica {
     }
 
     /// Returns whether a device is admitted without a decision by an owner: the invitation allows it, or the user
-    /// made it for a device of their own, and it hasn't expired.
+    /// made it for a device of their own, and it hasn't expired. A person who was invited twice gets one such admission.
     fn admits_immediately(&self, invite: &Invite, now: Timestamp) -> bool {
         let is_own_device = invite.member == Some(invite.by) && invite.member == self.me();
-        now < invite.expires && invite.uses_left > 0 && (invite.auto_admit || is_own_device)
+        let is_second_use =
+            self.control().invites.values().any(|it| it.uses_left == 0 && it.repeats(invite));
+        now < invite.expires
+            && invite.uses_left > 0
+            && (invite.auto_admit && !is_second_use || is_own_device)
     }
 
     fn invite_preview(&self, invite: &Invite, card: &DeviceCard, now: Timestamp) -> InvitePreview {

@@ -164,10 +164,8 @@ pub fn questions_with(
     now: Timestamp,
 ) -> Vec<NodeId> {
     let members = workspace.members.keys().filter(|it| workspace.may_be_assigned(**it).is_ok());
-    let invites = workspace
-        .invites
-        .values()
-        .filter(|it| it.member.is_none() && !it.revoked && it.uses_left > 0 && it.expires > now);
+    let invites =
+        workspace.invites.values().filter(|it| workspace.awaits_newcomer(it) && it.expires > now);
     let of_newcomers = invites.map(|it| effective_nodes(framework, review, &it.dimensions));
     let mut counts: BTreeMap<&NodeId, usize> = BTreeMap::new();
     for nodes in members.map(|it| nodes_of(framework, review, *it)).chain(of_newcomers) {

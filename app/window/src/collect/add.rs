@@ -389,7 +389,7 @@ fn plan_additions(
                 ticket.invitee = Invitee::DeviceOf(guest);
             }
             let terms = plan_ticket(workspace, &ticket, cx.now)?;
-            Ok(WantedInvitation { recipient: person.clone(), terms, replaces: None })
+            Ok(WantedInvitation { recipient: person.clone(), terms })
         };
         return people.iter().map(plan).collect::<Result<_, _>>().map(Additions::Invitations);
     };

@@ -11,7 +11,7 @@ use muster_guests::intake::{mail_draft::MailDraft, outbox, request::RequestText}
 use muster_model::{
     edit::Contact,
     ids::InviteId,
-    intent::{CreateTicket, Invitee, Rename, RevokeInvitation},
+    intent::{CreateTicket, Invitee, Rename},
     workspace::Workspace,
 };
 use muster_sync::{node::state::SyncedWorkspace, ticket::Ticket};
@@ -57,8 +57,6 @@ pub struct InviteDraft {
     made: BTreeMap<InviteId, (Contact, Ticket)>,
     /// Those of them that the dialog lists.
     shown: Vec<InviteId>,
-    /// Whether one of those replaces an earlier invitation.
-    has_replaced: bool,
     failure: Option<Advice>,
     /// The invitation whose QR code is shown.
     expanded: Option<InviteId>,
@@ -100,7 +98,7 @@ pub fn add_own_device(cx: &mut PageContext<'_, Drafts>) {
 }
 
 /// Shows an invitation again. If its ticket has expired, is no longer known or names an earlier way of exchange, a new
-/// invitation replaces it.
+/// invitation repeats it. The earlier one stays valid.
 pub(crate) fn send_again(cx: &mut PageContext<'_, Drafts>, id: InviteId) {
     let Some((workspace, invite)) = cx.workspace().and_then(|it| Some((it, it.invites.get(&id)?)))
     else {
@@ -125,7 +123,7 @@ pub(crate) fn send_again(cx: &mut PageContext<'_, Drafts>, id: InviteId) {
     let name = guest.map_or(&invite.note, |it| &it.name).clone();
     let recipient = Contact { name, address: cx.drafts.invite.address_of(id) };
     match data::plan_ticket(workspace, &ticket, cx.now) {
-        Ok(terms) => begin(cx, vec![WantedInvitation { recipient, terms, replaces: Some(id) }]),
+        Ok(terms) => begin(cx, vec![WantedInvitation { recipient, terms }]),
         Err(reason) => cx.show_failure(Advice::new(reason, "")),
     }
 }
@@ -149,12 +147,10 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, activity: SyncActivity)
     }
 }
 
-/// Writes the wanted invitations, revokes those that they replace, and saves typed names, all in one transaction.
+/// Writes the wanted invitations and saves typed names, in one transaction.
 fn request_tickets(cx: &mut PageContext<'_, Drafts>, workspace: &Workspace) {
     let wanted = std::mem::take(&mut cx.drafts.invite.wanted);
-    let replaced: Vec<_> =
-        wanted.iter().filter_map(|it| it.replaces.map(RevokeInvitation)).collect();
-    let plan = cx.plan(&cx.drafts.invite.renames).and_then(|it| Ok(it.then(cx.plan(&replaced)?)));
+    let plan = cx.plan(&cx.drafts.invite.renames);
     let invitations = wanted.iter().map(|it| it.terms.clone()).collect();
     cx.drafts.invite.making = wanted;
     cx.drafts.invite.tickets = match plan {
@@ -169,7 +165,6 @@ fn receive_tickets(cx: &mut PageContext<'_, Drafts>) {
     match draft.tickets.take() {
         Some(Ok(tickets)) => {
             for (wanted, ticket) in making.into_iter().zip(tickets) {
-                draft.has_replaced = wanted.replaces.is_some();
                 draft.shown.push(ticket.invite_id());
                 draft.made.insert(ticket.invite_id(), (wanted.recipient, ticket));
             }
@@ -223,15 +218,12 @@ fn draw_invitations(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &Sync
             layout::rule(ui);
             text::small(ui, &first.sentence);
         }
-        if cx.drafts.invite.has_replaced {
-            text::small(ui, tr!("invite-replaced"));
-        }
         dialog::only_button(ui, Button::primary(tr!("invite-done")))
     });
     if result != DialogResult::Open {
         let draft = &mut cx.drafts.invite;
         draft.shown.clear();
-        (draft.failure, draft.expanded, draft.has_replaced) = (None, None, false);
+        (draft.failure, draft.expanded) = (None, None);
     }
 }
 

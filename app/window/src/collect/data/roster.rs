@@ -23,7 +23,7 @@ pub(super) fn current_rows(synced: &SyncedWorkspace, now: Timestamp) -> Vec<Coll
     let invites = workspace
         .invites
         .values()
-        .filter(|it| it.member.is_none() && why_unusable(it, now).is_none());
+        .filter(|it| workspace.awaits_newcomer(it) && why_unusable(it, now).is_none());
     sort(
         members
             .map(|it| member_row(synced, it))

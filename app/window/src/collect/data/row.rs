@@ -130,8 +130,7 @@ pub(super) fn rows(
         workspace.members.values().filter(takes_part).map(|it| member_row(context, it, dimensions));
     // An invitation that expired during collecting stays listed, so that it can be sent again.
     let since = if context.is_collecting() { review.opened.min(context.now) } else { context.now };
-    let is_awaited =
-        |it: &&Invite| it.member.is_none() && !it.revoked && it.uses_left > 0 && it.expires > since;
+    let is_awaited = |it: &&Invite| workspace.awaits_newcomer(it) && it.expires > since;
     let invites = workspace.invites.values().filter(is_awaited);
     roster::sort(members.chain(invites.map(|it| invitation_row(context, it))))
 }

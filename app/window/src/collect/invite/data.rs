@@ -22,8 +22,6 @@ use muster_view::text::{
 pub struct WantedInvitation {
     pub recipient: Contact,
     pub terms: PlannedInvitation,
-    /// An earlier invitation that is revoked together with making this one.
-    pub replaces: Option<InviteId>,
 }
 
 impl WantedInvitation {
@@ -31,7 +29,7 @@ impl WantedInvitation {
     pub fn for_device(workspace: &Workspace, terms: PlannedInvitation) -> Self {
         let name =
             terms.member.map(|it| labels::member_label(workspace, it).name).unwrap_or_default();
-        Self { recipient: Contact { name, address: String::new() }, terms, replaces: None }
+        Self { recipient: Contact { name, address: String::new() }, terms }
     }
 }
 
