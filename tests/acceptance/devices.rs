@@ -80,6 +80,8 @@ impl Device {
         ] {
             command.env_remove(name);
         }
+        // The tests decide when devices meet, and don't wait for absent ones.
+        command.env("MUSTER_SYNC", "manual");
         command.stdin(Stdio::null());
         command
     }

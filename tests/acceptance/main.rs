@@ -48,6 +48,7 @@ mod join_file;
 mod languages;
 mod malformed_input;
 mod mapped_tables;
+mod meeting;
 mod membership;
 mod mistakes;
 mod names;

@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use muster_world::run_in_parallel;
 use serde_json::{Value, json};
 
-use crate::devices::{Device, Team};
+use crate::devices::{CommandOutput, Device, Team};
 
 const QUESTION: &str = "staffing.capacity";
 
@@ -171,4 +171,51 @@ fn a_person_chooses_between_conflicting_answers_and_both_stay_in_the_history() {
     }
     check_same_result(&team);
     phone.ok(&["submit"]);
+}
+
+/// Runs a command that must succeed, and lets it sync as it does for users.
+fn run_syncing(device: &Device, args: &[&str]) -> CommandOutput {
+    let args = [&["--bind", "127.0.0.1"], args].concat();
+    let output = device.run_with_variables(&[("MUSTER_SYNC", "")], &args);
+    assert_eq!(output.code, 0, "{args:?}: {output:?}");
+    output
+}
+
+#[test]
+fn commands_send_and_fetch_by_themselves_but_answering_stays_local() {
+    let team = Team::new(&[]);
+    let Team { ana, ben, cleo, .. } = &team;
+    let _online = ana.serve();
+    let history = ["history", "--question", QUESTION];
+    run_syncing(ben, &["answer", QUESTION, "2", "--note", "two vacancies"]);
+    run_syncing(ben, &["answer", "S1", "2"]);
+    assert!(!ana.ok(&history).contains("two vacancies"));
+
+    let sent = run_syncing(ben, &["send"]);
+    assert!(sent.out.contains("Ana has your answers"), "{sent:?}");
+    assert!(!cleo.run_online(&history).contains("two vacancies"), "sync is manual here");
+    for device in [ana, cleo] {
+        let read = run_syncing(device, &history);
+        assert!(read.out.contains("two vacancies") && !read.err.contains("sync"), "{read:?}");
+    }
+    run_syncing(cleo, &["comment", QUESTION, "one is filled"]);
+    assert!(ana.ok(&["comment", QUESTION]).contains("one is filled"));
+}
+
+#[test]
+fn send_says_why_it_could_not_deliver() {
+    let team = Team::new(&[]);
+    team.ben.ok(&["answer", QUESTION, "2"]);
+    let sent = run_syncing(&team.ben, &["send"]);
+    assert!(sent.err.contains("Can't reach any other device. Changes since 20"), "{sent:?}");
+    assert!(sent.out.contains("`muster serve` keeps trying"), "{sent:?}");
+}
+
+#[test]
+fn send_reports_a_delivery_by_the_process_that_runs_the_network() {
+    let team = Team::new(&[]);
+    let _online = [team.ana.serve(), team.ben.serve()];
+    team.ben.ok(&["answer", QUESTION, "2"]);
+    let sent = run_syncing(&team.ben, &["send"]);
+    assert!(sent.out.contains("Ana has your answers"), "{sent:?}");
 }

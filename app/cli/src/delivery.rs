@@ -60,7 +60,7 @@ fn describe_submission(synced: &SyncedWorkspace, review: &Review) -> Option<Stri
         && synced.sync.mode != NetworkMode::Off
         && !synced.workspace.is_provisional
     {
-        text.push_str(" `muster sync` tries the network.");
+        text.push_str(" `muster send` tries again, and `muster serve` keeps trying.");
     }
     Some(text)
 }

@@ -109,6 +109,9 @@ const AFTER_HELP: &str = "\
 For troubleshooting: `muster address` shows where this device can be reached. \
 `muster doctor --report FILE` saves a report for support.
 
+Commands that read or send shared data first sync with the devices that are online, for a few seconds at most. \
+Answering never waits. MUSTER_SYNC=manual turns this off, for scripts that call `muster sync` themselves.
+
 How to name things:
   question   its id, its reference, or a unique suffix of either
   level      the id, the label or the number of an option
@@ -132,7 +135,7 @@ Muster prints no colours of its own; help obeys NO_COLOR.";
 enum NetworkNeed {
     /// The command connects to other devices.
     Network,
-    /// The command reads and writes on this device only.
+    /// The command starts without the network. It may still [sync briefly](network::automatic).
     NoNetwork,
 }
 
@@ -541,9 +544,16 @@ async fn run_in_session(
     if !matches!(command, DataCommand::Serve(_)) {
         session.close_on_signal()?;
     }
+    let syncs = command.syncs_automatically();
+    if syncs {
+        tokio::select! {
+            result = network::automatic::fetch_changes(session, out) => result?,
+            never = session.print_events_if_verbose() => match never {},
+        }
+    }
     let initial_repairs = session.repair_notices();
     for notice in
-        initial_repairs.iter().chain(&session.folder_news()).chain(&session.removal_warning())
+        initial_repairs.iter().chain(&session.received_news()).chain(&session.removal_warning())
     {
         out.note(notice)?;
     }
@@ -561,6 +571,9 @@ async fn run_in_session(
         result = command.run(session, out) => result,
         never = session.print_events_if_verbose() => match never {},
     };
+    if syncs {
+        network::automatic::send_changes(session, out).await?;
+    }
     if let Some(state_before) = state_before {
         for sentence in session.new_late_changes(&state_before) {
             out.note(sentence)?;
@@ -600,6 +613,56 @@ impl DataCommand {
             || matches!(self, Self::Restore(command) if command.needs_network())
             || matches!(self, Self::Invite(_) | Self::Sync(_) | Self::Address(_));
         if needs_network { NetworkNeed::Network } else { NetworkNeed::NoNetwork }
+    }
+
+    /// Returns whether the command reads or sends shared state, and so syncs briefly before and after its work.
+    /// Answering never does.
+    fn syncs_automatically(&self) -> bool {
+        use evidence::EvidenceCommand::{Get, List};
+        match self {
+            Self::Members(command) => !command.needs_network(),
+            Self::Evidence(command) => matches!(command, Get { .. } | List { .. }),
+            Self::Workspace(command) => matches!(
+                command,
+                workspace::WorkspaceCommand::Rename { .. }
+                    | workspace::WorkspaceCommand::NewRecoveryCode { .. }
+            ),
+            Self::Assign(_)
+            | Self::Assessment(_)
+            | Self::Review(_)
+            | Self::Ask(_)
+            | Self::Submit(_)
+            | Self::Agree(_)
+            | Self::Check(_)
+            | Self::Comment(_)
+            | Self::Result(_)
+            | Self::Xray(_)
+            | Self::Sign(_)
+            | Self::Report(_)
+            | Self::Findings(_)
+            | Self::Compare(_)
+            | Self::Target(_)
+            | Self::Gaps(_)
+            | Self::Action(_)
+            | Self::Disagreement(_)
+            | Self::Conflicts(_)
+            | Self::Export(_)
+            | Self::History(_) => true,
+            Self::Answer(_)
+            | Self::Answers(_)
+            | Self::Folder(_)
+            | Self::Invite(_)
+            | Self::Join(_)
+            | Self::Restore(_)
+            | Self::Erasure(_)
+            | Self::Framework(_)
+            | Self::Sync(_)
+            | Self::Serve(_)
+            | Self::Address(_)
+            | Self::Network(_)
+            | Self::Bundle(_)
+            | Self::Verify(_) => false,
+        }
     }
 
     /// Returns whether the command receives changes of other devices while it runs.

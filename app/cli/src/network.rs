@@ -1,5 +1,6 @@
 //! `muster sync` and `muster address`: exchange with other devices. `muster network` is in `mode`.
 
+pub(super) mod automatic;
 pub(super) mod mode;
 
 use std::{sync::Arc, time::Duration};

@@ -718,13 +718,14 @@ fn note_submission_state(
     before.sealed_note().map_or(Ok(()), |it| out.note(it))
 }
 
-/// Writes the user's submission to the folders, and prints where it is then. Returns the same as JSON.
+/// Sends the user's submission by folder and network, and prints where it is then. Returns the same as JSON.
 async fn send_submission(
     session: &CliSession,
     context: &ReviewContext,
     out: &mut CliOutput,
 ) -> Result<Option<json::AnswerDelivery>, Failure> {
     session.node().exchange_folders(context.workspace().id).await?;
+    crate::network::automatic::deliver_answers(session, context.review.id, out).await?;
     let synced = session.synced_workspace()?;
     let review = synced.workspace.reviews.get(&context.review.id).unwrap_or(&context.review);
     if let Some(line) = delivery::describe(&synced, review) {

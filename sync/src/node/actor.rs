@@ -47,6 +47,8 @@ const TICK: Duration = Duration::from_millis(200);
 const TICKS_PER_CLEAN_UP: u64 = 300;
 /// Ticks between two looks at the proxy setting, which another process may change.
 const TICKS_PER_PROXY_CHECK: u64 = 10;
+/// Ticks between two attempts to start a network that another process runs.
+const TICKS_PER_TAKE_OVER: u64 = 10;
 /// Most messages handled in one pass of the loop. The records that they bring are then stored together.
 const MAX_BATCH: usize = 512;
 
@@ -219,6 +221,9 @@ impl NodeActor {
             open.read_external_changes().await;
             if was_suspended {
                 open.resume_network();
+            }
+            if ticks.is_multiple_of(TICKS_PER_TAKE_OVER) {
+                open.take_over_network().await;
             }
             open.on_tick(ticks);
             open.follow_workspace_relay().await;

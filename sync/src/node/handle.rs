@@ -681,6 +681,28 @@ impl NodeHandle {
         .await
     }
 
+    /// Like [`Self::sync_until_idle`], but gives up on absent devices within seconds, or once another has responded.
+    /// Starts the workspace's network if its mode allows that, even in a node that was loaded without networks.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`Self::sync_until_idle`].
+    pub async fn sync_briefly(
+        &self,
+        workspace: WorkspaceId,
+        time_limit: Duration,
+    ) -> Result<SyncSummary, CommandError> {
+        self.run_async(move |actor| {
+            Box::pin(async move { actor.open_workspace(workspace)?.allow_network().await })
+        })
+        .await?;
+        self.run_deferred(move |actor, reply_sender| match actor.open_workspace(workspace) {
+            Ok(open) => open.sync_briefly(time_limit, reply_sender),
+            Err(err) => send_reply(reply_sender, Err(err)),
+        })
+        .await
+    }
+
     /// Reads the folders, and syncs with all reachable devices. Returns `None` if nothing more can be fetched: the
     /// workspace has no other device, or none was reached and a shared folder was read.
     ///

@@ -44,14 +44,22 @@ pub(super) struct PendingReplies {
     recent_transfer: Option<(Duration, SyncSummary)>,
 }
 
+/// Time to search for other devices, if none is reached.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum PeerSearch {
+    /// Pending dials are waited for too.
+    AtLeast(Duration),
+    /// The search ends with the first device, which has the changes of those that are connected to it.
+    AtMost(Duration),
+}
+
 /// A sync command that waits until nothing is left to exchange.
 #[derive(Debug)]
 struct IdleWait {
     reply_sender: ReplySender<SyncSummary>,
     begun: Duration,
     deadline: Duration,
-    /// Shortest time to search for other devices, if none is reached.
-    min_search_time: Duration,
+    search: PeerSearch,
     last_activity: Duration,
     summary: SyncSummary,
     reached: BTreeSet<DeviceId>,
@@ -105,14 +113,14 @@ impl PendingReplies {
         reply_sender: ReplySender<SyncSummary>,
         now: Duration,
         time_limit: Duration,
-        min_search_time: Duration,
+        search: PeerSearch,
     ) {
         let summary = self.take_recent_transfer(now);
         self.idle_waits.push(IdleWait {
             reply_sender,
             begun: now,
             deadline: now.saturating_add(time_limit),
-            min_search_time,
+            search,
             last_activity: now,
             summary,
             reached: BTreeSet::new(),
@@ -235,11 +243,13 @@ impl IdleWait {
     /// Returns whether everything is exchanged with all devices that can be reached.
     fn is_complete(&self, progress: &SyncProgress) -> bool {
         let silence = progress.now.saturating_sub(self.last_activity);
-        let search_done = if self.reached.is_empty() {
-            progress.now.saturating_sub(self.begun) >= self.min_search_time
-                && !progress.has_pending_dials
-        } else {
-            !progress.expects_connection
+        let elapsed = progress.now.saturating_sub(self.begun);
+        let search_done = match self.search {
+            PeerSearch::AtLeast(time) if self.reached.is_empty() => {
+                elapsed >= time && !progress.has_pending_dials
+            }
+            PeerSearch::AtLeast(_) => !progress.expects_connection,
+            PeerSearch::AtMost(time) => elapsed >= time || progress.is_connected,
         };
         // If a device was reached but no round has finished yet, the connection may be slow: wait up to `MAX_SILENCE`.
         let round_wait_done =

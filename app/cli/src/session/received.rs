@@ -1,5 +1,7 @@
 //! News and warnings about the changes that a command received from other devices.
 
+use std::sync::Arc;
+
 use muster_model::{
     control::fold::RejectReason, ids::WorkspaceId, rights::Permission, workspace::Workspace,
 };
@@ -17,21 +19,24 @@ const RENEW_INVITE_ADVICE: &str = "`muster invite --list` shows the invitation, 
 const ACCEPT_LATE_ADVICE: &str = "`muster review accept-late MEMBER` lets them count";
 
 impl CliSession {
-    /// Returns the news that the folders brought when the session was opened.
-    pub(crate) fn folder_news(&self) -> Vec<String> {
+    /// Returns the news that folders and peers have brought since the session was opened.
+    pub(crate) fn received_news(&self) -> Vec<String> {
         let (before, current) = (&self.initial_state, self.node_state());
         let mut sentences = Vec::new();
-        let mut has_folders = false;
+        let mut has_changes = false;
         for (id, synced) in &current.workspaces {
-            let old = before.workspaces.get(id).filter(|_| !synced.sync.folders.is_empty());
+            let old = before
+                .workspaces
+                .get(id)
+                .filter(|old| !Arc::ptr_eq(&old.workspace, &synced.workspace));
             if self.has_just_joined(*id) {
                 sentences.push(invitation::describe_joined(&synced.workspace));
             } else if let Some(old) = old {
-                has_folders = true;
+                has_changes = true;
                 sentences.extend(describe_news(&old.workspace, &synced.workspace));
             }
         }
-        if has_folders {
+        if has_changes {
             sentences.extend(self.new_late_changes(before));
         }
         // Without a workspace, the request is the error of every command that needs one.

@@ -264,6 +264,7 @@ impl OpenWorkspace {
             self.pending_replies.note_round_end(self.context.now());
             // A removal is published as a state, which the front ends explain.
             if *reason != DisconnectReason::Removed
+                && !self.is_refusal_by_newcomer(&endpoint, reason)
                 && self.disconnects.get(&endpoint) != Some(reason)
             {
                 self.warn(format!("another device hung up: {reason}"));
@@ -282,7 +283,8 @@ impl OpenWorkspace {
         endpoint: [u8; 32],
         reason: Option<DisconnectReason>,
     ) {
-        let unusual = reason.filter(|it| !it.is_ordinary());
+        let unusual =
+            reason.filter(|it| !it.is_ordinary() && !self.is_refusal_by_newcomer(&endpoint, it));
         let says_removed = unusual == Some(DisconnectReason::Removed);
         let previous = match unusual {
             Some(reason) => self.disconnects.insert(endpoint, reason),

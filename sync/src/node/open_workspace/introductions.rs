@@ -1,7 +1,7 @@
 //! Introductions between members' devices that don't know each other yet.
 //!
 //! A device that is turned away as a stranger dials again at once, and first shows its admission. Only if it is turned
-//! away again does the user learn of it.
+//! away again does the user learn of it, unless the other device has just joined.
 
 use tokio::sync::oneshot;
 
@@ -21,6 +21,17 @@ impl OpenWorkspace {
         let Some(network) = &mut self.network else { return false };
         let was_tried = network.introductions.remove(&endpoint);
         is_needed && !was_tried && network.introductions.insert(endpoint)
+    }
+
+    /// Returns whether `reason` only means that a device which has just joined lacks the list of members.
+    pub(super) fn is_refusal_by_newcomer(
+        &self,
+        endpoint: &[u8; 32],
+        reason: &DisconnectReason,
+    ) -> bool {
+        *reason == DisconnectReason::Stranger
+            && self.is_member_endpoint(endpoint)
+            && self.network.as_ref().is_some_and(|it| !it.initial_members.contains(endpoint))
     }
 
     /// Returns the introduction for the next dial to `endpoint`, if one is planned.

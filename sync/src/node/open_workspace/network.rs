@@ -43,6 +43,8 @@ pub(in crate::node) struct NetworkState {
     address: DeviceAddress,
     /// Health that was last reported.
     health: NetworkHealth,
+    /// The other members' devices when the network started.
+    pub(super) initial_members: BTreeSet<[u8; 32]>,
     /// Devices that turned this one away as a stranger, and get an introduction with the next dial.
     pub(super) introductions: BTreeSet<[u8; 32]>,
     pub(super) relay_trial: Option<RelayTrial>,
@@ -84,6 +86,21 @@ impl OpenWorkspace {
         started
     }
 
+    /// Lets this process run the network, if the settings allow one.
+    pub(in crate::node) async fn allow_network(&mut self) -> Result<(), CommandError> {
+        self.context.options.network = true;
+        self.update_network().await
+    }
+
+    /// Starts the network once the process that ran it has ended.
+    pub(in crate::node) async fn take_over_network(&mut self) {
+        if self.network_problem == Some(CommandError::NetworkBusy.to_string())
+            && let Err(err) = self.update_network().await
+        {
+            tracing::trace!(%err, "the network is still unavailable");
+        }
+    }
+
     async fn start_network(&mut self) -> Result<(), CommandError> {
         let Some(lock) = FileLock::try_take(&self.dir.network_lock())? else {
             return Err(CommandError::NetworkBusy);
@@ -113,6 +130,7 @@ impl OpenWorkspace {
             discovery_names: BTreeSet::new(),
             address,
             health: NetworkHealth::default(),
+            initial_members: self.member_endpoints().into_keys().collect(),
             introductions: BTreeSet::new(),
             relay_trial: None,
             tasks,

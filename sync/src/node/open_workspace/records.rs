@@ -49,6 +49,10 @@ impl OpenWorkspace {
         if was_changed {
             self.check_recovery_code();
             let state = self.current_state();
+            // `muster send` may be waiting for this in another process.
+            if !self.links.is_empty() && state.sync.deliveries != self.synced.sync.deliveries {
+                self.save_last_seen();
+            }
             if !state.is_same(&self.synced) {
                 self.synced = Arc::new(state);
             }

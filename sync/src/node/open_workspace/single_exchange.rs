@@ -12,7 +12,7 @@ use crate::{
     engine::{peers::PeerInput, session::SessionInput},
     node::{
         command::{CommandError, DeviceAddress, NetworkMode, SyncSummary},
-        pending_replies::{ReplySender, SyncProgress, send_reply},
+        pending_replies::{PeerSearch, ReplySender, SyncProgress, send_reply},
     },
 };
 
@@ -22,6 +22,8 @@ const SEARCH_LAN: Duration = Duration::from_secs(4);
 const SEARCH_RELAY: Duration = Duration::from_secs(12);
 /// Like [`SEARCH_LAN`], for devices on this machine.
 const SEARCH_LOCAL: Duration = Duration::from_millis(1_500);
+/// Search time of a brief exchange without a relay. It allows for discovery on the local network.
+const SEARCH_BRIEF: Duration = Duration::from_secs(2);
 
 impl OpenWorkspace {
     /// Remembers an address that the user gave and dials it.
@@ -45,11 +47,6 @@ impl OpenWorkspace {
         time_limit: Duration,
         reply_sender: ReplySender<SyncSummary>,
     ) {
-        let order = self.endpoints_by_last_seen();
-        let now = self.context.now();
-        let Some(network) = &mut self.network else {
-            return send_reply(reply_sender, Err(self.reason_offline()));
-        };
         let min_search_time = match self.mode {
             NetworkMode::Relay | NetworkMode::Public => SEARCH_RELAY,
             NetworkMode::Lan => SEARCH_LAN,
@@ -57,8 +54,32 @@ impl OpenWorkspace {
             NetworkMode::Loopback if !self.requested_devices.is_empty() => SEARCH_LAN,
             NetworkMode::Off | NetworkMode::Loopback => SEARCH_LOCAL,
         };
+        self.begin_exchange(PeerSearch::AtLeast(min_search_time), time_limit, reply_sender);
+    }
+
+    /// Exchanges with the devices that respond promptly.
+    pub(in crate::node) fn sync_briefly(
+        &mut self,
+        time_limit: Duration,
+        reply_sender: ReplySender<SyncSummary>,
+    ) {
+        let search = PeerSearch::AtMost(self.mode.response_time().max(SEARCH_BRIEF));
+        self.begin_exchange(search, time_limit, reply_sender);
+    }
+
+    fn begin_exchange(
+        &mut self,
+        search: PeerSearch,
+        time_limit: Duration,
+        reply_sender: ReplySender<SyncSummary>,
+    ) {
+        let order = self.endpoints_by_last_seen();
+        let now = self.context.now();
+        let Some(network) = &mut self.network else {
+            return send_reply(reply_sender, Err(self.reason_offline()));
+        };
         let actions = network.peers.begin_dialling_all(now, &order);
-        self.pending_replies.wait_for_idle(reply_sender, now, time_limit, min_search_time);
+        self.pending_replies.wait_for_idle(reply_sender, now, time_limit, search);
         self.note_connected_members();
         // The reply waits for a round (a full comparison with one peer). One that finished earlier counts too.
         if self.links.values().any(|it| it.has_finished_round) {

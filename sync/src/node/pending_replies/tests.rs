@@ -11,9 +11,13 @@ fn ms(ms: u64) -> Duration {
 /// `reached` are the devices that answer. `checks` are times in milliseconds, each with whether known devices may still
 /// answer.
 fn reply_time(reached: &[u8], checks: &[(u64, bool)]) -> Option<u64> {
+    reply_time_with(PeerSearch::AtLeast(ms(1_500)), reached, checks)
+}
+
+fn reply_time_with(search: PeerSearch, reached: &[u8], checks: &[(u64, bool)]) -> Option<u64> {
     let mut replies = PendingReplies::default();
     let (reply_sender, mut receiver) = oneshot::channel();
-    replies.wait_for_idle(reply_sender, ms(0), ms(60_000), ms(1_500));
+    replies.wait_for_idle(reply_sender, ms(0), ms(60_000), search);
     for n in reached {
         replies.note_device(ms(10), DeviceId::from_bytes([*n; 32]));
         replies.note_round_end(ms(20));
@@ -24,7 +28,7 @@ fn reply_time(reached: &[u8], checks: &[(u64, bool)]) -> Option<u64> {
         replies.send_due(SyncProgress {
             now: ms(*now),
             idle: true,
-            is_connected: true,
+            is_connected: !reached.is_empty(),
             expects_connection: has_pending_dials,
             has_pending_dials,
             is_admitted: true,
@@ -46,11 +50,19 @@ fn a_sync_ends_when_the_requested_peers_were_reached() {
 }
 
 #[test]
+fn a_brief_sync_does_not_wait_for_absent_devices() {
+    let (search, checks) =
+        (PeerSearch::AtMost(ms(1_500)), [(200, true), (500, true), (1_600, true)]);
+    assert_eq!(reply_time_with(search, &[1], &checks), Some(500));
+    assert_eq!(reply_time_with(search, &[], &checks), Some(1_600));
+}
+
+#[test]
 fn a_slow_connection_must_be_quiet_for_longer() {
     let mut replies = PendingReplies::default();
     let (reply_sender, mut receiver) = oneshot::channel();
     assert_eq!(replies.time_until_idle(ms(0), ms(1)), None, "there is no pending reply");
-    replies.wait_for_idle(reply_sender, ms(0), ms(60_000), ms(1_500));
+    replies.wait_for_idle(reply_sender, ms(0), ms(60_000), PeerSearch::AtLeast(ms(1_500)));
     replies.note_device(ms(100), DeviceId::from_bytes([1; 32]));
     replies.note_round_end(ms(100));
     assert_eq!(replies.time_until_idle(ms(150), ms(0)), Some(ms(200)));
@@ -87,7 +99,7 @@ fn an_interrupted_transfer_is_not_taken_for_complete() {
     let sync_result = |reconnects_at: Option<u64>| {
         let mut replies = PendingReplies::default();
         let (reply_sender, mut receiver) = oneshot::channel();
-        replies.wait_for_idle(reply_sender, ms(0), ms(30_000), ms(1_500));
+        replies.wait_for_idle(reply_sender, ms(0), ms(30_000), PeerSearch::AtLeast(ms(1_500)));
         replies.note_device(ms(10), ben);
         replies.note_transfer(ms(500), 1, 0);
         replies.note_interruption(ben);
@@ -124,7 +136,7 @@ fn an_interrupted_transfer_is_not_taken_for_complete() {
 fn an_incomplete_sync_does_not_count_as_done() {
     let mut replies = PendingReplies::default();
     let (reply_sender, mut receiver) = oneshot::channel();
-    replies.wait_for_idle(reply_sender, ms(0), ms(60_000), ms(1_500));
+    replies.wait_for_idle(reply_sender, ms(0), ms(60_000), PeerSearch::AtLeast(ms(1_500)));
     replies.note_device(ms(10), DeviceId::from_bytes([1; 32]));
     let workspace = WorkspaceId::from_bytes([7; 32]);
     let mut check = |replies: &mut PendingReplies, now| {
@@ -157,7 +169,7 @@ fn transfers_just_before_a_wait_are_counted() {
         let mut replies = PendingReplies::default();
         replies.note_transfer(ms(transferred_at), 2, 40);
         let (reply_sender, mut receiver) = oneshot::channel();
-        replies.wait_for_idle(reply_sender, ms(waiting_from), ms(0), ms(0));
+        replies.wait_for_idle(reply_sender, ms(waiting_from), ms(0), PeerSearch::AtLeast(ms(0)));
         let workspace = WorkspaceId::from_bytes([1; 32]);
         replies.send_due(SyncProgress {
             now: ms(waiting_from),
@@ -236,7 +248,7 @@ fn a_peer_gets_time_to_request_the_files_of_new_answers() {
     for (sent, peer_lacks_file, end) in [(1, true, 5_000), (0, true, 500), (1, false, 500)] {
         let mut replies = PendingReplies::default();
         let (reply_sender, mut receiver) = oneshot::channel();
-        replies.wait_for_idle(reply_sender, ms(0), ms(60_000), ms(0));
+        replies.wait_for_idle(reply_sender, ms(0), ms(60_000), PeerSearch::AtLeast(ms(0)));
         replies.note_device(ms(10), DeviceId::from_bytes([1; 32]));
         replies.note_transfer(ms(15), 0, sent);
         replies.note_round_end(ms(20));

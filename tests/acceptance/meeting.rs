@@ -1,0 +1,93 @@
+//! Devices that meet at an awkward moment: during a join, after a reminder, or while another process runs the network.
+
+use std::{sync::Arc, time::Duration};
+
+use muster_sync::{
+    identity::Identity,
+    net::{IncomingConnection, NetworkEndpoint},
+    node::{
+        command::NetworkMode,
+        state::{NodeEvent, NodeState},
+    },
+    replica::JoinRequest,
+};
+use tempfile::TempDir;
+use tokio::time::timeout;
+
+use crate::{
+    attackers::TestNode,
+    devices::{Device, FRAMEWORK, start_review},
+};
+
+const DAY: u64 = 86_400_000;
+const TIMEOUT: Duration = Duration::from_mins(1);
+
+async fn start_owner(temp_dir: &TempDir) -> TestNode {
+    let ana = TestNode::start(temp_dir, "ana").await;
+    let (name, me, device) = ("Harbour".to_owned(), "Ana".to_owned(), "desk".to_owned());
+    ana.node.create_workspace(name, me, device).await.unwrap();
+    ana
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_newcomer_who_lacks_the_list_of_members_causes_no_warning() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = start_owner(&temp_dir).await;
+    let ticket = ana.ticket(1, DAY).await;
+    let mut events = ana.node.subscribe_events();
+    let ben = Identity::from_seed([77; 32]);
+    let net =
+        NetworkEndpoint::bind(ben.endpoint_secret(), NetworkMode::Loopback, None).await.unwrap();
+    let request = JoinRequest::to_join(&ticket, ben.device_card("pad"), "Ben", ben.signer());
+    net.ask_to_join(&ana.address().await, request.to_bytes()).await.unwrap();
+    ana.node.dial(ticket.workspace, net.address()).await.unwrap();
+    // Ana's second introduction shows that she was turned away after the first.
+    for _ in 0..2 {
+        let incoming = timeout(TIMEOUT, net.accept()).await.unwrap();
+        assert!(matches!(incoming, Some(IncomingConnection::Introduction { .. })));
+    }
+    while let Ok(event) = events.try_recv() {
+        assert!(!matches!(event, NodeEvent::Warning { .. }), "{event:?}");
+    }
+    let state = Arc::clone(&ana.node.watch_state().borrow());
+    assert_eq!(
+        state.workspaces[&ticket.workspace].sync.peers[&ben.device_id()].last_disconnect,
+        None
+    );
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_window_that_opened_during_a_command_goes_online_after_it() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let command = start_owner(&temp_dir).await;
+    let workspace = command.ticket(1, DAY).await.workspace;
+    let window = TestNode::start(&temp_dir, "ana").await;
+    assert!(window.node.sync_until_idle(workspace, 1).await.is_err(), "the network is in use");
+    command.node.stop().await;
+    let is_online = |it: &Arc<NodeState>| it.workspaces[&workspace].sync.address.is_some();
+    timeout(TIMEOUT, window.node.watch_state().wait_for(is_online)).await.unwrap().unwrap();
+}
+
+#[test]
+fn a_person_who_was_invited_twice_is_awaited_and_admitted_once() {
+    let (temp_dir, ana) = start_review(FRAMEWORK);
+    let tickets = [(); 2].map(|()| ana.invite(&["--note", "Tom"]));
+    let count_awaited = || ana.ok(&["review", "status"]).matches("Tom").count();
+    assert_eq!(count_awaited(), 1);
+    let _online = ana.serve();
+    Device::new(temp_dir.path().join("tom")).run_online(&["join", &tickets[0], "--me", "Thomas"]);
+    assert_eq!(count_awaited(), 0);
+    let eve = Device::new(temp_dir.path().join("eve"));
+    let asked = eve.run(&["--bind", "127.0.0.1", "join", &tickets[1], "--me", "Eve"]);
+    assert_eq!(asked.code, 3, "an owner has to decide: {asked:?}");
+}
+
+#[test]
+fn withdrawing_an_invitation_withdraws_its_reminder_too() {
+    let (_temp_dir, ana) = start_review(FRAMEWORK);
+    let tickets = ["Tom", "Tom", "Uma"].map(|it| ana.invite(&["--note", it]));
+    let id = tickets[0].parse::<muster_sync::ticket::Ticket>().unwrap().invite_id();
+    ana.run_online(&["invite", "--revoke", &id.to_string()]);
+    let status = ana.ok(&["review", "status"]);
+    assert!(!status.contains("Tom") && status.contains("Uma"), "{status}");
+}
