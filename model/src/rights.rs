@@ -117,6 +117,8 @@ pub enum Permission {
     UseRecoveryCode,
     /// Replacing the recovery code by a new one.
     ReplaceRecoveryCode,
+    /// Changing how members' devices sync.
+    SetSync,
 
     // Targets and actions.
     /// Setting targets from this review on; `None` before the first review.
@@ -240,6 +242,7 @@ impl Workspace {
             Permission::RevokeInvitation(invite) => self.may_revoke_invitation(invite),
             Permission::DecideWork
             | Permission::RenewInvitation
+            | Permission::SetSync
             | Permission::ReplaceRecoveryCode => at_least(Role::Owner),
             Permission::DecideRequest(device) => self.may_decide_request(device),
             Permission::ApproveDevice(device) => self.may_approve_device(device),

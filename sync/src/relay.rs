@@ -1,6 +1,7 @@
 //! The user's own relay: its address, and the access token that it asks for. Both are validated when they are parsed.
 //! Also the proxy on the way to any relay, and the state of the connection.
 
+mod direct_sync;
 mod proxy;
 mod status;
 
@@ -10,6 +11,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub use self::{
+    direct_sync::{Consent, DirectSync, RelayOperator},
     proxy::{Proxy, ProxyUrl},
     status::{RelayProblem, RelayStatus, RelayStep},
 };

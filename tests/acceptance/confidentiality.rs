@@ -94,7 +94,6 @@ fn data_directories_and_bundles_contain_no_readable_text() {
     let relay = ["--offline", "network", "relay", "https://relay.quillwater.example"];
     let output = ana.run_with_input("tinfoil-halyard\n", &[&relay[..], &["--token", "-"]].concat());
     assert_eq!(output.code, 0, "{output:?}");
-    ana.ok(&["--offline", "network", "off"]);
     // The token is stored, encrypted.
     let output = ana.json(&["--offline", "network"]);
     assert_eq!(output["relay"]["has_token"], serde_json::json!(true), "{output}");

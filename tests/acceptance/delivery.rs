@@ -121,9 +121,7 @@ fn a_result_and_a_signature_by_file_are_named_until_they_have_arrived() {
     ben.ok(&["bundle", "import", &export_for(&ana, "Ben")]);
     assert!(!ben.ok(&["review", "status"]).contains("only by file"));
     // A network that never reached Ana doesn't bring her the signature.
-    ben.ok(&["--offline", "network", "lan"]);
     let signed = ben.run(&["--bind", "127.0.0.1", "sign", "--yes"]);
-    ben.ok(&["--offline", "network", "off"]);
     assert!(signed.err.contains("Ana gets your signature only by file"), "{signed:?}");
 
     ana.ok(&["bundle", "import", &export_for(&ben, "Ana")]);

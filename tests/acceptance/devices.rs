@@ -82,6 +82,8 @@ impl Device {
         }
         // The tests decide when devices meet, and don't wait for absent ones.
         command.env("MUSTER_SYNC", "manual");
+        // Whatever a test switches on, it never contacts the public relays.
+        command.env("MUSTER_NO_PUBLIC_RELAYS", "1");
         command.stdin(Stdio::null());
         command
     }

@@ -76,6 +76,7 @@ mod sign_off;
 #[cfg(test)]
 mod status_requests;
 mod successive_reviews;
+mod switches;
 mod synchronisation;
 mod tables;
 mod targets;

@@ -40,7 +40,7 @@ fn switching_the_network_off_ends_a_running_server_and_is_stored() {
     let mut online = ana.serve();
     ana.ok(&["network", "off"]);
     assert!(online.wait_until_end().success());
-    ana.ok(&["network", "loopback"]);
+    ana.ok(&["network", "lan"]);
     let mut online = ana.serve();
     ana.ok(&["network", "off"]);
     assert!(online.wait_until_end().success());
@@ -216,19 +216,4 @@ fn doctor_names_the_failing_step_on_the_way_to_the_relay() {
     assert!(doctor.out.contains("WRONG  relay, proxy: the proxy does not answer"), "{doctor:?}");
     assert!(!doctor.out.contains("relay, connection") && !doctor.out.contains("sesame"));
     assert!(!ana.ok(&["--offline", "doctor"]).contains("relay, "));
-}
-
-#[test]
-fn a_member_learns_the_relay_of_the_workspace_and_stays_off_until_choosing_it() {
-    let temp_dir = tempfile::tempdir().unwrap();
-    let [ana, ben] = ["ana", "ben"].map(|it| Device::new(temp_dir.path().join(it)));
-    let file = |name: &str| temp_dir.path().join(name).to_str().unwrap().to_owned();
-    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
-    ben.ok(&["join", &ana.invite(&[]), "--me", "Ben", "--out", &file("ben.request")]);
-    ana.ok(&["network", "relay", "https://relay.invalid"]);
-    ana.ok(&["members", "accept", &file("ben.request")]);
-    ben.ok(&["bundle", "import", &file("ben.muster-bundle")]);
-    let network = ben.json(&["network"]);
-    assert_eq!((&network["mode"], &network["relays"]), (&json!("off"), &json!([])));
-    assert_eq!(ben.json(&["network", "relay"])["relays"], json!(["https://relay.invalid"]));
 }

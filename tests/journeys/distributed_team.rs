@@ -16,10 +16,10 @@ fn invite_colleagues(team: &Team) {
     mara.type_into("Names and mail addresses", &COLLEAGUES.join("\n"));
     mara.give_names();
     mara.click("Invite");
-    mara.choose_folder("Through a shared folder", &team.shared_folder());
+    mara.sync_through_folder(&team.shared_folder());
     let invitations = COLLEAGUES.map(|it| mara.copy(&format!("Copy text: {it}")));
     mara.click("Done");
-    assert_eq!(mara.take_clicks(), 7 + COLLEAGUES.len());
+    assert_eq!(mara.take_clicks(), 8 + COLLEAGUES.len());
     drop(mara);
 
     for (name, invitation) in COLLEAGUES.into_iter().zip(invitations) {

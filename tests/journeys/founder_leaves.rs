@@ -56,7 +56,7 @@ fn handed_over_team() -> Team {
     let mut mara = team.start("Mara");
     start_with(&mut mara, "Ben");
     mara.click("Invite");
-    mara.choose_folder("Through a shared folder", &team.shared_folder());
+    mara.sync_through_folder(&team.shared_folder());
     let invitation = mara.copy("Copy text");
     drop(mara);
     team.accept("Ben", &invitation);

@@ -25,8 +25,8 @@ fn invite_ben(team: &Team, way: Way) -> String {
     }
     mara.click("Invite");
     match way {
-        Way::Folder => mara.choose_folder("Through a shared folder", &team.shared_folder()),
-        Way::File => mara.click("By file"),
+        Way::Folder => mara.sync_through_folder(&team.shared_folder()),
+        Way::File => mara.click_each(&["Directly, wherever they are", "Continue"]),
     }
     mara.sees("until collecting ends");
     mara.copy("Copy text")

@@ -91,7 +91,7 @@ fn a_leader_gets_signed_slides_and_compares_the_next_review() {
     mara.type_into("Names and mail addresses", "Ben");
     mara.give_names();
     mara.click("Invite");
-    mara.choose_folder("Through a shared folder", &team.shared_folder());
+    mara.sync_through_folder(&team.shared_folder());
     let invitation = mara.copy("Copy text");
     mara.click("Done");
     let mut clicks = mara.take_clicks();

@@ -144,7 +144,7 @@ fn an_interviewee_who_is_invited_later_stays_one_person() {
     mara.type_into("Names and mail addresses", "Ben");
     mara.sees("Ben already takes part without Muster");
     mara.click("Invite");
-    mara.choose_folder("Through a shared folder", &team.shared_folder());
+    mara.sync_through_folder(&team.shared_folder());
     mara.sees("Copy text");
     let workspace = mara.workspace();
     let ben = workspace.members.values().find(|it| it.guest).unwrap().id;

@@ -112,6 +112,12 @@ impl User {
         self.choose_path(button, "Folder path", folder);
     }
 
+    /// Turns the shared folder on in the question before the first invitation.
+    pub(super) fn sync_through_folder(&mut self, folder: &Path) {
+        self.choose_folder("Also through a shared folder", folder);
+        self.click("Continue");
+    }
+
     /// Clicks a button that asks for a file, and chooses `file`.
     pub(super) fn choose_file(&mut self, button: &str, file: &Path) {
         self.choose_path(button, "File path", file);

@@ -39,22 +39,6 @@ fn the_status_line_shows_a_failure_before_unsent_changes_and_the_page_has_both()
 }
 
 #[test]
-fn the_network_mode_is_changed_only_if_another_one_is_pressed() {
-    let (mut window, fake_node) = open_page(node_state(workspace(), NetworkMode::Off, |_| {}));
-    window.get_by_label_contains("This network: members' devices find").click_accesskit();
-    window.run();
-    let requested = fake_node.requested();
-    assert_eq!(requested.len(), 1);
-    assert!(
-        requested[0].starts_with("SetMode") && requested[0].ends_with("mode: Lan }"),
-        "{requested:?}"
-    );
-    window.get_by_label("Off: no network traffic; folders and files still work").click_accesskit();
-    window.run();
-    assert_eq!(fake_node.requested().len(), 1, "the current mode isn't requested");
-}
-
-#[test]
 fn an_invalid_address_can_not_be_dialled() {
     let (mut window, fake_node) = open_page(node_state(workspace(), NetworkMode::Lan, |_| {}));
     press_anywhere(&mut window, "Connect by address");

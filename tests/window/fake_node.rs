@@ -31,7 +31,7 @@ use muster_report::{make_report, share::ShareReport};
 use muster_sync::{
     identity::{Identity, SignedStatement},
     node::{
-        command::{Committed, NetworkMode, SyncSummary},
+        command::{Committed, DirectSync, NetworkMode, SyncSummary},
         state::{NodeEvent, NodeState, PeerDevice, SyncState, SyncedWorkspace, UnopenedWorkspace},
     },
     request_book::{
@@ -464,6 +464,7 @@ pub(super) fn open_review(
 /// online, the third was seen an hour ago, and further ones were never connected.
 pub(super) fn sync_state(workspace: &Workspace, mode: NetworkMode) -> SyncState {
     let mut sync = SyncState { mode, only_here: 2, ..SyncState::default() };
+    sync.switches.direct = (mode == NetworkMode::Lan).then_some(DirectSync::LocalNetwork);
     sync.safety.key = muster_sync::identity::KeyProtection::Keychain;
     for member in workspace.members.values().filter(|it| Some(it.id) != workspace.me) {
         let is_second = member.seniority == 1;

@@ -7,7 +7,10 @@ use std::{
 };
 
 use egui::{Key, Modifiers};
-use egui_kittest::{Harness, kittest::Queryable as _};
+use egui_kittest::{
+    Harness,
+    kittest::{NodeT as _, Queryable as _},
+};
 use muster_model::time::Timestamp;
 use muster_sync::{
     folder::{FileFlaw, FolderKind, FolderProblem, SkippedFile},
@@ -135,7 +138,10 @@ fn begin_with_folder(home: &Path, role: &str) -> (Harness<'static, App>, PathBuf
     press(&mut window, "More options");
     press(&mut window, role);
     press(&mut window, "Invite");
-    choose_folder(&mut window, "Through a shared folder", &shared);
+    choose_folder(&mut window, "Also through a shared folder", &shared);
+    wait_for(&mut window, "Security review");
+    wait_until(&mut window, |it| !it.get_by_label("Continue").accesskit_node().is_disabled());
+    press_anywhere(&mut window, "Continue");
     wait_for(&mut window, "Send the invitation");
     (window, shared)
 }
@@ -207,8 +213,12 @@ fn a_request_in_the_folder_waits_for_an_owner_after_a_wrong_folder_was_refused()
 }
 
 #[test]
-fn the_first_invitation_asks_for_the_way_and_files_need_no_setting() {
-    for (way, request) in [("By file", "MakeTicket"), ("In the same office", "SetMode")] {
+fn the_first_invitation_asks_how_to_sync_and_suggests_the_public_relays() {
+    for (clicks, direct) in [
+        (&[][..], "PublicRelays }"),
+        (&["Directly, wherever they are"], "Off }"),
+        (&["Own relay or this network only", "This network: "], "LocalNetwork }"),
+    ] {
         let (mut window, fake_node) = open_on(Screen::Collect, team(|it| it.peers.clear()));
         enter_people(&mut window, "Ben");
         press(&mut window, "Invite");
@@ -216,9 +226,11 @@ fn the_first_invitation_asks_for_the_way_and_files_need_no_setting() {
         assert!(shows(&window, "1 person: Ben"), "the list is kept");
         press(&mut window, "Invite");
         assert_eq!(fake_node.requested(), NO_REQUESTS);
-        press(&mut window, way);
+        for name in clicks.iter().chain(&["Continue"]) {
+            press_anywhere(&mut window, name);
+        }
         let requested = fake_node.requested();
-        assert!(requested.len() == 1 && requested[0].starts_with(request), "{requested:?}");
+        assert!(requested.len() == 1 && requested[0].ends_with(direct), "{requested:?}");
     }
 }
 

@@ -25,7 +25,7 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
-use muster_sync::node::command::NodeOptions;
+use muster_sync::node::command::{NetworkMode, NodeOptions};
 use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
@@ -60,7 +60,11 @@ pub fn open_with_bridge(bridge: Box<dyn NodeBridge>) -> Harness<'static, App> {
 }
 
 /// Opens the window over a real node, which wakes it.
-pub fn open_with_node(options: NodeOptions) -> Harness<'static, App> {
+pub fn open_with_node(mut options: NodeOptions) -> Harness<'static, App> {
+    // Whatever a test switches on, no packet leaves this machine.
+    if options.mode != Some(NetworkMode::Loopback) {
+        options.mode = Some(NetworkMode::Off);
+    }
     let this_thread = thread::current();
     let mut window = open_with_bridge(Box::new(
         NodeThread::start(options, move || this_thread.unpark()).unwrap(),

@@ -1,38 +1,55 @@
-//! Tests of the network switch: confirmations before traffic leaves the local network.
+//! Tests of the switches for sync: confirmations before traffic leaves the local network.
 
 use std::sync::Arc;
 
 use egui::accesskit::Role;
 use egui_kittest::{
     Harness,
-    kittest::{By, Queryable as _},
+    kittest::{By, NodeT as _, Queryable as _},
 };
+use muster_model::control::op;
 use muster_sync::node::{
-    command::{NetworkMode, Relay, RelayProblem, RelayStatus},
-    state::NodeState,
+    command::{Consent, DirectSync, NetworkMode, RelayProblem, RelayStatus},
+    state::{NodeState, SyncSwitches},
 };
 use muster_view::text::screen::Screen;
-use muster_window::{app::App, state::Overlay};
+use muster_window::app::App;
 
 use super::{
+    collect_rows::{node_state, with_role},
     fake_node, go_to, open, open_workspace, press, press_anywhere, press_key, press_shortcut,
     shows, shows_text, type_into,
 };
 
-/// Chooses a network mode on the page that the status leads to.
-pub(super) fn choose_mode(window: &mut Harness<'_, App>, name: &str) {
-    press_anywhere(window, "Status: ");
-    press_anywhere(window, &format!("{name}: "));
+const DIRECT: &str = "Directly, wherever they are";
+const FOLDER: &str = "Also through a shared folder";
+
+/// Opens Sync and backup for a member with `role`.
+fn open_switches(
+    role: op::Role,
+    switches: SyncSwitches,
+) -> (Harness<'static, App>, fake_node::FakeNode) {
+    let state = node_state(with_role(role), NetworkMode::Lan, |it| it.switches = switches.clone());
+    let (mut window, fake_node) = open(state);
+    open_workspace(&mut window, 1);
+    go_to(&mut window, Screen::Exchange);
+    (window, fake_node)
+}
+
+fn both_on() -> SyncSwitches {
+    SyncSwitches {
+        direct: Some(DirectSync::PublicRelays),
+        folder: Some("Security review".to_owned()),
+        ..SyncSwitches::default()
+    }
 }
 
 #[test]
 fn choosing_an_own_relay_asks_for_its_address_and_token() {
-    let (mut window, fake_node) = open(fake_node::several_workspaces());
-    open_workspace(&mut window, 2);
-    choose_mode(&mut window, "Own relay");
-    assert_eq!(window.state().state().overlay, Overlay::OwnRelay);
-    assert!(fake_node.requested().is_empty(), "the mode stays until there is an address");
-    assert!(shows(&window, "Use your own relay"));
+    let (mut window, fake_node) = open_switches(op::Role::Owner, SyncSwitches::default());
+    press_anywhere(&mut window, DIRECT);
+    press_anywhere(&mut window, "Own relay: ");
+    assert!(window.get_by_label("Use for everyone").accesskit_node().is_disabled());
 
     let address = "Address of the relay";
     window.get_by_role_and_label(Role::TextInput, address).focus();
@@ -45,57 +62,55 @@ fn choosing_an_own_relay_asks_for_its_address_and_token() {
     window.get(token()).type_text("open-sesame");
     window.run();
     assert!(shows(&window, "The token can be read in transit"));
-    press(&mut window, "Use this relay");
+    press(&mut window, "Use for everyone");
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 1);
     assert!(
-        requested[0].starts_with("SetRelay") && requested[0].contains("relay.example.org"),
+        requested[0].starts_with("SetDirectSync") && requested[0].contains("relay.example.org"),
         "{requested:?}"
     );
     assert!(!requested[0].contains("sesame"), "a token is never printed");
-    assert_eq!(window.state().state().overlay, Overlay::None);
 }
 
 #[test]
-fn a_saved_relay_is_used_without_a_dialog() {
-    let mut node_state = fake_node::several_workspaces();
-    let id = fake_node::workspace_id(2);
-    if let Some(shown) = node_state.workspaces.get_mut(&id) {
-        let url = "https://relay.example.org".parse().unwrap();
-        Arc::make_mut(shown).sync.relay = Some(Relay { url, token: None });
-    }
-    let (mut window, fake_node) = open(node_state);
-    window.state_mut().state_mut().open(id);
-    window.run();
-    choose_mode(&mut window, "Own relay");
-    let requested = fake_node.requested();
-    assert!(requested.len() == 1 && requested[0].ends_with("mode: Relay }"), "{requested:?}");
-}
-
-#[test]
-fn public_relays_are_confirmed_once_after_an_explanation() {
-    let (mut window, fake_node) = open(fake_node::several_workspaces());
-    let switch = |window: &mut Harness<'static, App>| {
-        open_workspace(window, 2);
-        choose_mode(window, "Public relays");
-    };
-    switch(&mut window);
-    assert!(shows(&window, "Use the public relays?"));
-    assert!(shows_text(&window, "They can't read or alter anything"));
+fn public_relays_are_turned_on_after_an_explanation() {
+    let (mut window, fake_node) = open_switches(op::Role::Owner, SyncSwitches::default());
+    press_anywhere(&mut window, DIRECT);
+    assert!(shows_text(&window, "They see addresses, never the content"));
     press_key(&mut window, egui::Key::Enter);
-    assert!(shows(&window, "Use the public relays?"), "Enter decides nothing");
-    press(&mut window, "Cancel");
-    assert!(fake_node.requested().is_empty());
+    assert!(fake_node.requested().is_empty(), "Enter decides nothing");
+    press(&mut window, "Use for everyone");
+    assert!(fake_node.requested()[0].ends_with("direct: PublicRelays }"));
+}
 
-    switch(&mut window);
-    press(&mut window, "Use public relays");
-    let is_public = |it: &String| it.ends_with("mode: Public }");
-    assert!(fake_node.requested().iter().all(is_public) && fake_node.requested().len() == 1);
-    assert!(window.state().state().settings.public_relays_known);
+#[test]
+fn only_an_owner_turns_a_switch_off() {
+    for (switch, request) in [(DIRECT, "direct: Off"), (FOLDER, "TurnFolderOff")] {
+        let (window, _) = open_switches(op::Role::Facilitator, both_on());
+        assert!(window.get_by_label(switch).accesskit_node().is_disabled());
+        let (mut window, fake_node) = open_switches(op::Role::Owner, both_on());
+        press_anywhere(&mut window, switch);
+        assert!(fake_node.requested().is_empty());
+        press(&mut window, "Turn off");
+        assert!(fake_node.requested()[0].contains(request));
+    }
+}
 
-    switch(&mut window);
-    assert_eq!(fake_node.requested().len(), 2, "the second time nothing is asked");
-    assert_eq!(window.state().state().overlay, Overlay::None);
+#[test]
+fn a_member_is_asked_for_the_folder_and_the_relay_until_they_answer() {
+    let (mut window, fake_node) = open_switches(op::Role::Respondent, both_on());
+    assert!(shows_text(&window, "Your team syncs through the shared folder “Security review”"));
+    press(&mut window, "Don't use it here");
+    assert!(fake_node.requested()[0].starts_with("DeclineTeamFolder"));
+
+    let mut switches = SyncSwitches { is_folder_declined: true, ..both_on() };
+    let (mut window, fake_node) = open_switches(op::Role::Respondent, switches.clone());
+    press(&mut window, "Allow on this computer");
+    assert!(fake_node.requested()[0].ends_with("operator: Public, consent: Given }"));
+
+    switches.relay_consent = Some(Consent::Declined);
+    let (window, _) = open_switches(op::Role::Respondent, switches);
+    assert!(!shows_text(&window, "Your team") && shows(&window, "Allow on this computer"));
 }
 
 #[test]

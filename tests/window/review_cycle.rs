@@ -15,7 +15,6 @@ use muster_model::{
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_report::{IssuerCode, signed_file};
-use muster_sync::node::command::NetworkMode;
 use muster_view::text::screen::Screen;
 use muster_window::{app::App, files};
 use tempfile::TempDir;
@@ -54,7 +53,6 @@ impl Team {
             let (mara, jonas, priya) =
                 join!(start_online(&mara), start_online(&jonas), start_online(&priya));
             let workspace = synced_workspace(&mara).id;
-            mara.set_mode(workspace, NetworkMode::Loopback).await.unwrap();
             let first = make_ticket(&mara, workspace, JoiningPerson::NewRespondent).await;
             let second = make_ticket(&mara, workspace, JoiningPerson::NewRespondent).await;
             join!(join_with(&jonas, first, "Jonas"), join_with(&priya, second, "Priya"));

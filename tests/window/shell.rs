@@ -1,7 +1,5 @@
 //! Tests of everything around the pages: keys, palette, help, sidebar, status line, messages, and an idle window.
 
-use std::sync::Arc;
-
 use egui::{Modifiers, accesskit::Role};
 use egui_kittest::{
     Harness,
@@ -39,19 +37,6 @@ fn the_status_line_names_peers_and_unsent_changes() {
     press(&mut window, "Status: 2 changes will be sent later");
     let line = "Saved here · Jonas Weber has everything · 2 changes will be sent later · 2 of 5 others seen today";
     assert!(shows(&window, line));
-}
-
-#[test]
-fn the_status_leads_to_the_network_mode() {
-    let (mut window, fake_node) = open(fake_node::several_workspaces());
-    open_workspace(&mut window, 2);
-    super::network::choose_mode(&mut window, "This network");
-    let requested = fake_node.requested();
-    assert_eq!(requested.len(), 1);
-    assert!(requested[0].ends_with("mode: Lan }"), "{requested:?}");
-    let node_state = Arc::clone(&fake_node.state().node_state);
-    let synced_workspace = window.state().state().synced_workspace(&node_state).unwrap();
-    assert_eq!(synced_workspace.sync.mode, NetworkMode::Off, "the node decides when it changes");
 }
 
 #[test]

@@ -508,7 +508,7 @@ const EXAMPLES: &CommandExamples = &[
         &[
             ("Exchange within this network only", "muster network lan"),
             ("Use your company's proxy", "muster network --proxy http://proxy.example.org:8080"),
-            ("Stop all exchange", "muster network off"),
+            ("Sync by folder or file only", "muster network off"),
         ],
     ),
     (

@@ -13,7 +13,7 @@ use muster_sync::{
 };
 use muster_system::local_time;
 use muster_view::{
-    text::{advice::Advice, folder},
+    text::{advice::Advice, folder, i18n::tr},
     use_case::add_folder::{AddFolder, is_same_place},
 };
 
@@ -55,6 +55,9 @@ pub(super) enum FolderCommand {
     Remove {
         /// The folder, as `muster folder list` shows it
         path: PathBuf,
+        /// Turn sync through a shared folder off on all devices, as an owner
+        #[arg(long)]
+        for_all: bool,
     },
 }
 
@@ -71,7 +74,8 @@ impl FolderCommand {
             }
             Self::Move { old, new } => move_folder(session, old, new, out).await,
             Self::List => list_folders(session, out).await,
-            Self::Remove { path } => remove_folder(session, &path, out).await,
+            Self::Remove { path, for_all: true } => turn_off(session, &path, out).await,
+            Self::Remove { path, for_all: false } => remove_folder(session, &path, out).await,
         }
     }
 }
@@ -143,6 +147,24 @@ async fn list_folders(session: &CliSession, out: &mut CliOutput) -> Result<(), F
     }
     session.mark_folders_reported();
     out.json(json::FolderList { folders: folders_json(&synced) })
+}
+
+async fn turn_off(session: &CliSession, path: &Path, out: &mut CliOutput) -> Result<(), Failure> {
+    let (synced, place) = (session.synced_workspace()?, path.display());
+    if !synced
+        .sync
+        .folders
+        .iter()
+        .any(|it| it.kind == FolderKind::Shared && is_same_place(&it.path, path))
+    {
+        return Err(Failure::usage(
+            format!("{place} is not the shared folder"),
+            "`muster folder list` shows it",
+        ));
+    }
+    session.node().turn_folder_off(synced.workspace.id).await?;
+    out.line(tr!("state-folder-off-means"))?;
+    out.json(json::FolderRemoved { removed: place.to_string() })
 }
 
 async fn remove_folder(

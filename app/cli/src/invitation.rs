@@ -107,6 +107,9 @@ pub(super) struct InviteCommand {
     /// Overwrite the file if it exists
     #[arg(long)]
     force: bool,
+    /// Agree to sync through a public relay, unless the organisation has chosen how to connect
+    #[arg(long)]
+    yes: bool,
     /// List the invitations instead
     #[arg(long, conflicts_with_all = ["revoke", "own_device", "qr", "out"])]
     list: bool,
@@ -140,29 +143,14 @@ impl InviteCommand {
         if let Some(path) = &self.out {
             files::check_can_write(path, self.force.into())?;
         }
-        let needs_network = shared_folder(&synced.sync).is_none();
-        let is_off = needs_network && synced.sync.mode == NetworkMode::Off;
-        let turns_network_on = is_off && session.mode().is_none();
-        let mode = session.mode().unwrap_or(NetworkMode::Lan);
-        if is_off && mode != NetworkMode::Off {
-            // The ticket contains this device's address, so the device goes online first. The mode is stored only once
-            // the ticket exists.
-            session.node().go_online(workspace, mode).await?;
-        }
-        if needs_network {
+        super::network::mode::choose_before_inviting(session, self.yes.into(), out).await?;
+        if shared_folder(&synced.sync).is_none() {
             let relay = super::network::wait_for_relay(session, workspace).await;
             if let Some(why) = super::network::explain_missing_relay(relay) {
                 out.note(format!("This device can be reached in this network only: {why}"))?;
             }
         }
         let ticket = session.node().make_ticket(workspace, invitation.clone()).await?;
-        if turns_network_on {
-            session.node().set_mode(workspace, NetworkMode::Lan).await?;
-            out.note(
-                "So that the invitation can be used, Muster may use this network for this organisation from now on. \
-                 `muster network off` undoes this.",
-            )?;
-        }
         if !self.own_device && invitation.member.is_some() {
             out.note(tr!("invite-known-guest", name = &invitation.note))?;
         } else if !self.own_device {
@@ -250,8 +238,9 @@ None if ticket.hosts.is_empty() => format!(
             "It names no device, so it works by file only: `muster join INVITATION{options} --out FILE`. A shared folder is \
              easier: `muster folder add PATH`, then invite again."
         ),
-        None => "It works while `muster serve` or the window runs here and can be reached. For people elsewhere, use a \
-                 shared folder: `muster folder add PATH`, then invite again."
+        None if ticket.required_mode().uses_relay() => "It works from anywhere while `muster serve` or the window runs here.".to_owned(),
+        None => "It works while `muster serve` or the window runs here and can be reached. For people elsewhere: \
+                 `muster network public`, then invite again."
             .to_owned(),
     }
 }
@@ -560,9 +549,6 @@ impl JoinCommand {
         };
         if outcome.facts.joined {
             out.describe(&outcome)?;
-            if mode == NetworkMode::Lan {
-                out.note("`muster network off` switches the network off again.")?;
-            }
             return out.json(outcome);
         }
         let headline = outcome.headline.clone();

@@ -565,6 +565,15 @@ async fn run_in_session(
     let deliveries_before =
         (!matches!(command, DataCommand::Submit(_))).then(|| session.initial_state());
     let reminds = !matches!(command, DataCommand::Members(people::MembersCommand::Dispute { .. }));
+    let is_about_sync = matches!(
+        command,
+        DataCommand::Sync(_)
+            | DataCommand::Network(_)
+            | DataCommand::Restore(_)
+            | DataCommand::Invite(_)
+            | DataCommand::Bundle(_)
+            | DataCommand::Submit(_)
+    );
     let is_about_erasures = matches!(command, DataCommand::Erasure(_));
     let last_step = next_step::LastStep::of(&command);
     let result = tokio::select! {
@@ -596,6 +605,9 @@ async fn run_in_session(
     for synced in session.node_state().workspaces.values().filter(|it| it.sync.read_only.is_none())
     {
         answer::open_replies::drop_erased(session, &synced.workspace).await?;
+    }
+    if is_about_sync {
+        network::mode::print_questions(session, out)?;
     }
     if !is_about_erasures {
         erasure::print_notices(session, out)?;

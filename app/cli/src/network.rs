@@ -30,7 +30,7 @@ const RELAY_TIMEOUT: Duration = Duration::from_secs(10);
 ///
 /// With a shared folder, the network is used only if it is on, or with --to or --once.
 ///
-/// Otherwise, if no network mode was chosen yet, the network is on while this command runs: the local network, or this
+/// Otherwise, if no owner has chosen a network yet, the network is on while this command runs: the local network, or this
 /// machine only with --bind 127.0.0.1. A network that was switched off with `muster network off` stays off, unless --once
 /// is given.
 #[derive(Debug, clap::Args)]
@@ -103,7 +103,8 @@ impl SyncCommand {
         let before = session.synced_workspace()?;
         let workspace = before.workspace.id;
         let dialled_endpoints: Vec<[u8; 32]> = to.iter().map(|it| it.endpoint).collect();
-        let remedy = "To exchange this once, add --once. `muster network lan` switches it on";
+        let remedy =
+            "To exchange this once, add --once. An owner switches it on with `muster network`";
         go_online(session, workspace, self.once.into(), remedy).await?;
         let devices = before.workspace.members.values().flat_map(Member::own_devices);
         if to.is_empty() && devices.count() < 2 {
@@ -251,7 +252,7 @@ pub(super) async fn go_online(
     }
     let synced = session.synced_workspace()?;
     if synced.sync.mode == NetworkMode::Off {
-        if synced.sync.is_mode_chosen && consent == UserConsent::Missing {
+        if synced.sync.switches.direct.is_some() && consent == UserConsent::Missing {
             let headline = format!("The network of “{}” is switched off", synced.workspace.name);
             return Err(Failure::decision(headline, remedy));
         }

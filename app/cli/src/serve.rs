@@ -21,7 +21,7 @@ use super::{
 };
 
 /// Help for switching a network on, permanently or for one run.
-const SWITCH_ON: &str = "To switch it on: `muster network lan`. For this machine only, and this run: `--bind 127.0.0.1`";
+const SWITCH_ON: &str = "An owner switches it on: `muster network public` or `muster network lan`. For this machine only, and this run: `--bind 127.0.0.1`";
 
 /// Stay online and exchange with every member who connects, until interrupted
 ///
@@ -70,6 +70,7 @@ impl ServeCommand {
             let headline = "An address belongs to one organisation, and there are several";
             return Err(Failure::usage(headline, "Name it with --organisation"));
         }
+        super::network::mode::print_questions(session, out)?;
         for workspace in &served {
             let (workspace, node_state) = (*workspace, session.node_state());
             let current = node_state.workspaces.get(&workspace).ok_or(CommandError::NoWorkspace)?;

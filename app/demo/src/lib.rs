@@ -14,7 +14,7 @@ mod story_thread;
 use std::path::{Path, PathBuf};
 
 use muster_model::{ids::WorkspaceId, refusal::Refusal, workspace::Workspace};
-use muster_sync::node::command::{CommandError, NetworkMode};
+use muster_sync::node::command::CommandError;
 use muster_view::text::{
     advice::{self, Advice},
     i18n::tr,
@@ -114,10 +114,7 @@ pub async fn create_example_workspace(
     let [founder, ..] = &content::PEOPLE;
     let device = DemoDevice::start(temporary.path(), founder, DemoNetwork::Off).await?;
     // The other members aren't reachable any more.
-    let (workspace, mode) = (result.workspace, NetworkMode::Off);
-    device.run(async |node| node.set_mode(workspace, mode).await).await?;
-    let shared = temporary.path().join(content::SHARED_FOLDER);
-    device.run(async |node| node.remove_folder(workspace, shared).await).await?;
+    device.run(async |node| node.turn_folder_off(result.workspace).await).await?;
     device.stop().await;
     device::move_workspaces(&temporary.path().join(founder.folder), data_dir)?;
     Ok(result.workspace)

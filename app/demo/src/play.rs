@@ -160,7 +160,6 @@ async fn set_up_workspace(
     let [title, me, device] = [name, founder.name, founder.device].map(str::to_owned);
     let created = facilitator.run(async |node| node.create_workspace(title, me, device).await);
     let workspace = created.await?.workspace;
-    facilitator.run(async |node| node.set_mode(workspace, NetworkMode::Loopback).await).await?;
     let framework = default_framework()?;
     let (title, scope) = (ASSESSMENT.to_owned(), SCOPE.to_owned());
     let create = CreateAssessment { framework: Arc::clone(&framework), title, scope };

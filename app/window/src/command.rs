@@ -12,7 +12,7 @@ use muster_model::{
     intent::EditPlan,
 };
 use muster_sync::node::{
-    command::{AttachedFile, Committed, NetworkMode, Relay},
+    command::{AttachedFile, Committed, NetworkMode},
     state::NodeState,
 };
 use muster_view::text::{i18n::tr, screen::Screen};
@@ -66,13 +66,6 @@ pub enum Effect {
     SetFullScreen(bool),
     /// Shows a question on the pages that show one question at a time.
     ShowQuestion(Option<NodeId>),
-    /// Sets the network mode of the workspace shown. A dialog comes first if the mode needs an address or a
-    /// confirmation.
-    SetMode(NetworkMode),
-    /// Sets the user's own relay for the workspace shown.
-    UseRelay(Relay),
-    /// Remembers that the user has read what public relays learn.
-    ConfirmPublicRelays,
     /// Copies a text to the clipboard. The second value describes it in the message that follows.
     Copy(String, &'static str),
     /// Shows a message with a headline and a remedy.
@@ -132,14 +125,6 @@ pub enum WindowCommand {
     Redo,
     /// Exchanges changes with all folders, and with all members that can be reached.
     SyncNow,
-    /// Switches the network off for this workspace.
-    NetworkOff,
-    /// Exchanges changes of this workspace within the local network.
-    NetworkLan,
-    /// Opens the dialog for the user's own relay.
-    NetworkRelay,
-    /// Exchanges changes of this workspace through public relays.
-    NetworkPublic,
     /// Enlarges the text.
     Larger,
     /// Reduces the text.
@@ -188,10 +173,6 @@ impl WindowCommand {
             Self::Redo,
             Self::SyncNow,
             Self::ImportReview,
-            Self::NetworkLan,
-            Self::NetworkRelay,
-            Self::NetworkPublic,
-            Self::NetworkOff,
             Self::Details,
             Self::Messages,
             Self::Palette,
@@ -227,10 +208,6 @@ impl WindowCommand {
             Self::Undo => tr!("command-find-do-undo"),
             Self::Redo => tr!("command-find-do-redo"),
             Self::SyncNow => tr!("command-find-do-sync-now"),
-            Self::NetworkOff => tr!("command-find-do-network-off"),
-            Self::NetworkLan => tr!("command-find-do-network-lan"),
-            Self::NetworkRelay => tr!("command-find-do-network-relay"),
-            Self::NetworkPublic => tr!("command-find-do-network-public"),
             Self::Larger => tr!("command-find-do-larger"),
             Self::Smaller => tr!("command-find-do-smaller"),
             Self::NormalSize => tr!("command-find-do-normal-size"),
@@ -256,10 +233,6 @@ impl WindowCommand {
             Self::Undo => (tr!("command-do-undo"), icon::UNDO_2),
             Self::Redo => (tr!("command-do-redo"), icon::REDO_2),
             Self::SyncNow => (tr!("command-do-sync-now"), icon::REFRESH_CW),
-            Self::NetworkOff => (tr!("command-do-network-off"), icon::WIFI_OFF),
-            Self::NetworkLan => (tr!("command-do-network-lan"), icon::WIFI),
-            Self::NetworkRelay => (tr!("command-do-network-relay"), icon::NETWORK),
-            Self::NetworkPublic => (tr!("command-do-network-public"), icon::GLOBE),
             Self::Larger => (tr!("command-do-larger"), icon::PLUS),
             Self::Smaller => (tr!("command-do-smaller"), icon::MINUS),
             Self::NormalSize => (tr!("command-do-normal-size"), icon::TYPE),
@@ -289,10 +262,6 @@ impl WindowCommand {
             Self::NormalSize => KeyShortcut::ctrl(ShortcutKey::Num0),
             Self::Quit => KeyShortcut::ctrl(ShortcutKey::Q),
             Self::Messages
-            | Self::NetworkOff
-            | Self::NetworkLan
-            | Self::NetworkRelay
-            | Self::NetworkPublic
             | Self::FollowSystem
             | Self::Light
             | Self::Dark
@@ -307,7 +276,6 @@ impl WindowCommand {
         let no_workspace =
             state.workspace(node_state).is_none().then_some(tr!("command-why-workspace-first"));
         let synced = state.synced_workspace(node_state);
-        let mode = synced.map(|it| it.sync.mode);
         match self {
             Self::Go(screen) => screen::why_not(screen, state, node_state),
             Self::Undo => why_no_undo(UndoDirection::Undo, state, node_state),
@@ -318,13 +286,7 @@ impl WindowCommand {
                 });
                 no_workspace.or(has_no_way.then_some(tr!("command-why-network-off")))
             }
-            Self::NetworkOff => no_workspace
-                .or((mode == Some(NetworkMode::Off)).then_some(tr!("command-why-off-already"))),
-            Self::NetworkLan => no_workspace
-                .or((mode == Some(NetworkMode::Lan)).then_some(tr!("command-why-on-already"))),
-            Self::NetworkPublic => no_workspace
-                .or((mode == Some(NetworkMode::Public)).then_some(tr!("command-why-on-already"))),
-            Self::Verify | Self::NetworkRelay | Self::ImportReview => no_workspace,
+            Self::Verify | Self::ImportReview => no_workspace,
             Self::Larger => (state.settings.text_percent >= MAX_TEXT_PERCENT)
                 .then_some(tr!("command-why-largest")),
             Self::Smaller => (state.settings.text_percent <= MIN_TEXT_PERCENT)

@@ -13,6 +13,7 @@ pub mod agenda;
 pub mod answer_check;
 pub mod cautions;
 pub mod day_field;
+pub mod direct_sync;
 pub mod early_reading;
 pub mod evidence;
 pub mod filter;

@@ -8,7 +8,6 @@ pub mod drafts;
 pub mod dropped_files;
 pub mod erasures;
 mod guide;
-mod network;
 mod overlays;
 pub mod routing;
 mod search;
@@ -26,7 +25,7 @@ use self::drafts::ShellContext;
 use crate::{
     command::{Effect, WindowCommand},
     files, home,
-    setup::folders,
+    setup::{exchange::switches, folders},
     state::toasts::ToastOffer,
     theme::{self, icon},
     widgets::{
@@ -142,6 +141,8 @@ fn draw_banner(ui: &mut Ui, cx: &mut ShellContext<'_>) {
         && cx.state.screen != Screen::Exchange
     {
         panel.show(ui, |ui| folders::draw_banner(ui, &mut cx.for_setup(), folder));
+    } else if let Some(question) = synced.and_then(|it| it.sync_questions().into_iter().next()) {
+        panel.show(ui, |ui| switches::draw_banner(ui, &mut cx.for_setup(), question));
     } else if let Some(workspace) = cx.workspace()
         && cx.state.screen == Screen::Result
         && muster_demo::is_example(&workspace.name)

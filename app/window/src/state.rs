@@ -41,10 +41,6 @@ pub enum Overlay {
     Help,
     /// Messages of this session.
     Messages,
-    /// The dialog for the user's own relay.
-    OwnRelay,
-    /// The dialog that explains what public relays learn.
-    PublicRelays,
 }
 
 /// Whether the workspace has conflicting values, computed once for each snapshot.

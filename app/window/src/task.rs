@@ -187,7 +187,6 @@ pub fn window_advice(err: &CommandError) -> Advice {
         | CommandError::Unopened(_)
         | CommandError::Relay(_)
         | CommandError::OtherVersion
-        | CommandError::NoRelay
         | CommandError::Ticket(_)
         | CommandError::Request(_)
         | CommandError::Network(_)

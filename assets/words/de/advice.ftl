@@ -18,8 +18,6 @@ advice-network-off-remedy = Schalten Sie es mit `muster network lan` ein, oder f
 advice-other-version =
     Auf dem anderen Gerät läuft eine inkompatible Version von Muster
 advice-other-version-remedy = Verwenden Sie auf beiden Geräten dieselbe Version
-advice-no-relay-remedy =
-    Legen Sie eines mit `muster network relay https://relay.example.org` fest; ergänzen Sie `--token -`, falls es ein Token verlangt
 advice-network-broken-remedy = Ihre Arbeit ist auf diesem Gerät gespeichert und wird abgeglichen, sobald das Netz wieder verfügbar ist
 advice-network-busy-remedy =
     Lassen Sie es laufen: Es gleicht Ihre Änderungen automatisch ab. Um von hier abzugleichen, beenden Sie es zuerst

@@ -7,7 +7,6 @@ errors-unreachable = Unter den Adressen in der Einladung antwortet kein Gerät
 errors-ticket-refused = Die Einladung wurde nicht angenommen: { $why }
 errors-request-refused = Die Beitrittsanfrage wurde nicht angenommen: { $why }
 errors-network-off = Das Netz ist für diese Organisation ausgeschaltet
-errors-no-relay = Für diese Organisation ist kein Relay festgelegt
 errors-network-broken = Das Netz lässt sich nicht verwenden: { $why }
 errors-network-busy = Muster läuft schon auf diesem Datenordner und gleicht für ihn ab
 errors-data-dir = Der Ordner { $path } lässt sich nicht verwenden: { $why }

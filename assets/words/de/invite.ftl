@@ -3,20 +3,7 @@
 invite-saved = Die Einladung liegt in { $path }
 invite-saved-about = Die Datei nur an Eingeladene weitergeben
 invite-another-place = Wählen Sie einen anderen Speicherort
-invite-way-question = Auf welchem Weg sollen die Antworten kommen?
-invite-way-folder = Über einen geteilten Ordner
-invite-way-folder-means =
-    Für Personen an verschiedenen Orten. Wählen Sie einen Ordner, auf den alle zugreifen können: in OneDrive, SharePoint,
-    Google Drive, Dropbox, Nextcloud oder auf einem Netzlaufwerk. Niemand muss gleichzeitig online sein, und der Anbieter
-    kann nichts lesen.
-invite-way-recommended = Empfohlen
-invite-way-office = Im selben Büro
-invite-way-office-means = Die Geräte finden einander in diesem Netz, solange Muster auf beiden geöffnet ist.
-invite-way-relay = Über ein eigenes Relay
-invite-way-relay-means = Wenn die Organisation eines betreibt. Muster muss auf beiden Geräten gleichzeitig geöffnet sein.
-invite-way-files = Per Datei
-invite-way-files-means = Bei jedem Schritt eines Durchgangs gehen Dateien per E-Mail oder auf einem USB-Stick hin und her.
-invite-way-later = Die Wahl gilt für alle mit Muster und lässt sich später ändern.
+invite-way-question = Wie soll Muster abgleichen?
 invite-way-change = Ändern
 invite-way-change-name = Den Weg der Antworten ändern
 invite-by-folder = Antworten gehen über den geteilten Ordner „{ $name }“.

@@ -75,7 +75,6 @@ join-folder-cancel = Anfrage zurückziehen
 join-done = Sie sind „{ $name }“ beigetreten
 join-done-as = Sie sind „{ $name }“ beigetreten (Rolle: { $role })
 join-done-waiting = Ihre Anfrage muss erst angenommen werden. Ihre Wörter lauten: { $words }
-join-done-network = Damit Ihre Antworten ankommen, darf Muster für diese Organisation ab jetzt dieses Netzwerk nutzen
 join-done-folder = Das Team nutzt auch den geteilten Ordner „{ $name }“. Fügen Sie ihn hinzu, wenn Sie Zugriff darauf haben
 join-done-other-name = Die Einladung gilt für ein weiteres Gerät von { $me }; der Name { $typed } wird nicht verwendet
 join-through-relay = Die Einladung führt über das eigene Relay der einladenden Person, { $url }

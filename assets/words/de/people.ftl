@@ -18,13 +18,8 @@ people-accept = Aufnehmen
 people-accept-whom = { $name } aufnehmen
 people-refuse = Ablehnen
 people-refuse-whom = { $name } ablehnen
-people-folders = Ordner
-people-folders-about =
-    Mit einem geteilten Ordner (OneDrive, SharePoint, Google Drive, Dropbox, Nextcloud oder Netzlaufwerk) müssen die
-    Mitglieder nie gleichzeitig online sein. Muster legt dort alles verschlüsselt ab.
 people-folder-copy-steps = Anleitung kopieren
 people-folder-steps = Anleitung
-people-folder-add-shared = Geteilten Ordner hinzufügen
 people-folder-choose-shared = Geteilten Ordner wählen
 people-folder-choose-backup = Sicherungsordner wählen
 people-folder-choosing = Die Ordnerauswahl ist geöffnet
@@ -52,8 +47,6 @@ people-folder-remove-shared =
     Mitglieder können ihn weiter verwenden.
 people-folder-remove-backup = Diese Sicherung wird dann nicht mehr aktualisiert. Ihre Dateien bleiben.
 people-folder-remove = Nicht mehr verwenden
-people-network = Netz
-people-change-relay = Relay ändern
 people-by-file = Als Datei
 people-by-file-about = Ohne Netz überträgt ein verschlüsseltes Bündel die Änderungen per USB-Stick oder E-Mail. Beim Einlesen wird nichts überschrieben.
 people-write-bundle = Bündel erstellen
@@ -73,8 +66,6 @@ people-address-wrong = Die Adresse ist ungültig
 people-connect = Verbinden
 people-notes = Gut zu wissen
 
-people-relay = Das Relay ist { $url }
-people-relay-token = Das Relay ist { $url }, mit Token
 people-me = { $name } (ich)
 people-left = ausgetreten am { $day }
 people-removed = entfernt von { $by } am { $day }

@@ -47,6 +47,7 @@ rights-majority-without-dissent = eine Mehrheitsentscheidung muss nennen, wer wi
 
 ## Members, devices and invitations
 
+rights-set-sync = nur die Leitung kann ändern, wie Muster abgleicht
 rights-add-guest = Gäste fügen nur Moderation und Leitung hinzu
 rights-invite = nur Moderation und Leitung laden ein
 rights-invite-leads = zur Moderation und zur Leitung lädt nur die Leitung ein

@@ -39,7 +39,7 @@ settings-device-hint = Laptop
 settings-names-about = Vorschlag für die nächste Organisation; die anderen sehen ihn dort.
 
 settings-network = Netz
-settings-network-about = { $mode }: { $means }. { $here }
+settings-network-about = { $mode }. { $here }
 settings-network-out = Nicht oder nicht mehr dabei.
 settings-network-here = Dabei als { $me } ({ $role }); dieses Gerät heißt „{ $device }“.
 settings-device-unnamed = ohne Namen

@@ -18,9 +18,6 @@ shell-example-remove = Beispiel entfernen
 shell-no-relay = Relay nicht verbunden
 shell-status = Status: { $status }
 
-shell-relay-dialog = Eigenes Relay
-shell-relay-title = Ein eigenes Relay verwenden
-shell-relay-about = Ein Relay verbindet Geräte, die sich anders nicht erreichen; die Hilfe erklärt den Betrieb. Das Relay von Leitung oder Moderation gilt für alle Mitglieder.
 shell-relay-address = Adresse des Relays
 shell-relay-address-hint = https://relay.example.org
 shell-relay-token = Token
@@ -28,12 +25,7 @@ shell-relay-token-keep = Leer lassen, um das bisherige zu behalten
 shell-relay-token-hint = Falls erforderlich
 shell-relay-address-missing = Geben Sie zuerst die Adresse ein
 shell-relay-wrong = Ungültiges Relay
-shell-relay-use = Dieses Relay verwenden
 shell-relay-open = Das Token wird unverschlüsselt übertragen
-shell-public-dialog = Öffentliche Relays
-shell-public-title = Die öffentlichen Relays verwenden?
-shell-public-about = Sie können jederzeit zurückwechseln. Diese Frage erscheint nur einmal.
-shell-public-use = Öffentliche Relays verwenden
 
 shell-recovery-dialog = Wiederherstellungscode
 shell-recovery-title = Ihr Wiederherstellungscode

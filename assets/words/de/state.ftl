@@ -46,15 +46,38 @@ state-days-ago = { $n ->
 state-on-day = am { $day }
 
 state-mode-off = Aus
-state-mode-off-means = kein Netzverkehr; Ordner und Dateien funktionieren weiter
 state-mode-lan = Dieses Netz
-state-mode-lan-means = die Geräte der Mitglieder finden sich hier, verschlüsselt und ohne Server
+state-mode-lan-means = Für Personen im selben Büro.
 state-mode-relay = Eigenes Relay
-state-mode-relay-means = auch Geräte anderswo, über ein Relay, das die Organisation betreibt
+state-mode-relay-means = Wenn Ihre Organisation eines betreibt.
 state-mode-public = Öffentliche Relays
-state-mode-public-means = auch Geräte anderswo, über öffentliche Relays von n0 (number 0)
+state-mode-public-means = Betrieben von der Firma number 0, ohne Gewähr. Sie sehen Adressen, nie den Inhalt.
 state-mode-loopback = Dieser Rechner
-state-mode-loopback-means = nur Programme auf diesem Computer, wie beim Start verlangt
+state-switches = Abgleich
+state-direct = Direkt, von überall
+state-direct-lan = Direkt, nur in diesem Netz
+state-direct-means = Über ein öffentliches Relay finden sich Ihre Computer; es sieht ihre Adressen, nie den Inhalt.
+state-direct-options = Eigenes Relay oder nur dieses Netz
+state-direct-continue = Weiter
+state-direct-save = Für alle verwenden
+state-direct-change = Ändern
+state-direct-change-name = Ändern, wie sich Geräte verbinden
+state-direct-change-means = Wer jetzt offline ist, erhält diese Änderung per Ordner, per Datei oder in Ihrem Netz.
+state-direct-off-means = Die Geräte gleichen dann nur per Ordner oder Datei ab. Nur so erfahren sie auch, dass Sie es wieder einschalten.
+state-with-no-relay = Ohne Relay
+state-with-public = Mit einem öffentlichen Relay
+state-with-relay = Mit dem Relay { $url }
+state-folder-switch = Auch über einen geteilten Ordner
+state-folder-switch-means = Für Personen, die nie gleichzeitig online sind.
+state-folder-off-means = Kein Gerät nutzt den geteilten Ordner mehr. Die Dateien bleiben.
+state-turn-off-title = Für alle ausschalten?
+state-turn-off = Ausschalten
+state-ask-folder = Ihr Team gleicht über den geteilten Ordner „{ $name }“ ab.
+state-ask-public = Ihr Team verbindet sich über ein öffentliches Relay. Es sieht die Adresse Ihres Computers, nie den Inhalt.
+state-ask-relay = Ihr Team verbindet sich über das Relay { $url }. Es sieht die Adresse Ihres Computers, nie den Inhalt.
+state-ask-locate = Ordner suchen
+state-ask-allow = Auf diesem Computer erlauben
+state-ask-decline = Hier nicht verwenden
 state-relay-learns =
     Wer das Relay betreibt, erfährt die Internetadresse dieses Geräts, wann es verbunden ist, mit welchen anderen Geräten
     es über das Relay austauscht (als Schlüssel, nicht als Namen) und wie viel. Lesen oder ändern lässt sich nichts: es
@@ -65,12 +88,7 @@ state-open-relay =
     Verwenden Sie außerhalb Ihres eigenen Netzes https.
 state-relay-connecting = Verbindung zum Relay wird aufgebaut…
 state-relay-connected = Online: das Relay ist verbunden
-state-relay-shared =
-    Das ist das Relay der Organisation. Die Geräte der Mitglieder erfahren beim nächsten Abgleich davon und wechseln
-    dorthin, wenn sie ein eigenes Relay verwenden.
-state-relay-not-shared = Nur dieses Gerät verwendet dieses Relay. Leitung oder Moderation können eines für alle festlegen.
-state-relay-differs = Das Relay der Organisation ist { $url }.
-state-switch-on = Schalten Sie es unter „Abgleich und Sicherung“ ein
+state-switch-on = Die Leitung kann es unter „Abgleich und Sicherung“ einschalten
 state-join-otherwise =
     Die einladende Person ist vielleicht offline oder in einem anderen Netz, oder eine Firewall blockiert Muster. Treten
     Sie mit einer Anfragedatei bei, oder bitten Sie um eine neue Einladung über einen geteilten Ordner oder ein Relay

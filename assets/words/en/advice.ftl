@@ -17,8 +17,6 @@ advice-request-refused-remedy = To let them join, create a new invitation for th
 advice-network-off-remedy = Switch it on with `muster network lan`, or for one exchange with `muster sync --once`
 advice-other-version = The other device runs an incompatible version of Muster
 advice-other-version-remedy = Use the same version on both devices
-advice-no-relay-remedy =
-    Set one with `muster network relay https://relay.example.org`; add `--token -` if it requires a token
 advice-network-broken-remedy = Your work is saved on this device and will sync when the network is back
 advice-network-busy-remedy = Leave it running: it syncs your changes automatically. To sync from here, close it first
 advice-data-dir-remedy = Check that it exists and belongs to you, or choose another with --data-dir

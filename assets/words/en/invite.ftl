@@ -3,19 +3,7 @@
 invite-saved = Invitation saved to { $path }
 invite-saved-about = Give this file only to those you invite
 invite-another-place = Choose another location
-invite-way-question = How should answers travel?
-invite-way-folder = Through a shared folder
-invite-way-folder-means =
-    For people in different places. Choose a folder that everyone can open, in OneDrive, SharePoint, Google Drive,
-    Dropbox, Nextcloud or on a network drive. Nobody has to be online at the same time, and the provider can't read it.
-invite-way-recommended = Recommended
-invite-way-office = In the same office
-invite-way-office-means = Devices find each other on this network while Muster is open on both.
-invite-way-relay = Through your own relay
-invite-way-relay-means = If your organisation runs one. Muster has to be open on both devices at the same time.
-invite-way-files = By file
-invite-way-files-means = You send each other files by email or on a USB drive, at every step of a review.
-invite-way-later = You choose this once, for everybody with Muster, and can change it later.
+invite-way-question = How should Muster sync?
 invite-way-change = Change
 invite-way-change-name = Change how answers travel
 invite-by-folder = Answers travel through the shared folder “{ $name }”.

@@ -75,7 +75,6 @@ join-folder-cancel = Cancel the request
 join-done = You joined “{ $name }”
 join-done-as = You joined “{ $name }” as { $role }
 join-done-waiting = An owner must admit you first. Your words are: { $words }
-join-done-network = So that your answers reach the others, Muster may use this network for this organisation from now on
 join-done-folder = The team also uses the shared folder “{ $name }”. Add it if you can open it
 join-done-other-name = The invitation is for a further device of { $me }; the name { $typed } isn't used
 join-through-relay = The invitation leads through the inviter's own relay, { $url }

@@ -18,13 +18,8 @@ people-accept = Accept
 people-accept-whom = Accept { $name }
 people-refuse = Refuse
 people-refuse-whom = Refuse { $name }
-people-folders = Folders
-people-folders-about =
-    With a shared folder (OneDrive, SharePoint, Google Drive, Dropbox, Nextcloud or a network drive), members never have
-    to be online at the same time. Muster encrypts everything it puts there.
 people-folder-copy-steps = Copy instructions for them
 people-folder-steps = Instructions
-people-folder-add-shared = Add a shared folder
 people-folder-choose-shared = Choose the shared folder
 people-folder-choose-backup = Choose the backup folder
 people-folder-choosing = The folder dialog is open
@@ -52,8 +47,6 @@ people-folder-remove-shared =
     using it.
 people-folder-remove-backup = This backup is no longer kept up to date. Its files stay.
 people-folder-remove = Stop using it
-people-network = Network
-people-change-relay = Change the relay
 people-by-file = By file
 people-by-file-about = Without a network, an encrypted bundle carries changes by USB drive or mail. Importing never overwrites anything.
 people-write-bundle = Write a bundle
@@ -73,8 +66,6 @@ people-address-wrong = This address is invalid
 people-connect = Connect
 people-notes = Worth knowing
 
-people-relay = The relay is { $url }
-people-relay-token = The relay is { $url }, with a token
 people-me = { $name } (you)
 people-left = left on { $day }
 people-removed = removed by { $by } on { $day }

@@ -47,6 +47,7 @@ rights-majority-without-dissent = a majority decision has to name who disagrees
 
 ## Members, devices and invitations
 
+rights-set-sync = only owners can change how Muster syncs
 rights-add-guest = only facilitators and owners can add guests
 rights-invite = only facilitators and owners can invite people
 rights-invite-leads = only owners can invite facilitators and owners

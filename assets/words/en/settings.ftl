@@ -40,7 +40,7 @@ settings-device-hint = Laptop
 settings-names-about = The default for your next organisation, visible to its members.
 
 settings-network = Network
-settings-network-about = { $mode }: { $means }. { $here }
+settings-network-about = { $mode }. { $here }
 settings-network-out = You are not currently a member.
 settings-network-here = You are { $me } here ({ $role }), this device is “{ $device }”.
 settings-device-unnamed = unnamed

@@ -18,9 +18,6 @@ shell-example-remove = Remove the example
 shell-no-relay = Relay not connected
 shell-status = Status: { $status }
 
-shell-relay-dialog = Own relay
-shell-relay-title = Use your own relay
-shell-relay-about = A relay connects devices that can't reach each other; the help explains how to run one. If you are an owner or facilitator, it becomes the relay of all members.
 shell-relay-address = Address of the relay
 shell-relay-address-hint = https://relay.example.org
 shell-relay-token = Token
@@ -28,12 +25,7 @@ shell-relay-token-keep = Leave empty to keep the current token
 shell-relay-token-hint = If required
 shell-relay-address-missing = Enter the address first
 shell-relay-wrong = Invalid relay
-shell-relay-use = Use this relay
 shell-relay-open = The token can be read in transit
-shell-public-dialog = Public relays
-shell-public-title = Use the public relays?
-shell-public-about = You can switch back at any time. You are only asked once.
-shell-public-use = Use public relays
 
 shell-recovery-dialog = Recovery code
 shell-recovery-title = Your recovery code

@@ -46,15 +46,38 @@ state-days-ago = { $n ->
 state-on-day = on { $day }
 
 state-mode-off = Off
-state-mode-off-means = no network traffic; folders and files still work
 state-mode-lan = This network
-state-mode-lan-means = members' devices find each other here, encrypted and without a server
+state-mode-lan-means = For people in the same office.
 state-mode-relay = Own relay
-state-mode-relay-means = devices elsewhere too, through a relay that your organisation runs
+state-mode-relay-means = If your organisation runs one.
 state-mode-public = Public relays
-state-mode-public-means = devices elsewhere too, through public relays run by n0 (number 0)
+state-mode-public-means = Run by the company number 0, without a guarantee. They see addresses, never the content.
 state-mode-loopback = This machine
-state-mode-loopback-means = programs on this machine only, as set at startup
+state-switches = Sync
+state-direct = Directly, wherever they are
+state-direct-lan = Directly, on this network only
+state-direct-means = A public relay helps your computers find each other; it sees their addresses, never the content.
+state-direct-options = Own relay or this network only
+state-direct-continue = Continue
+state-direct-save = Use for everyone
+state-direct-change = Change
+state-direct-change-name = Change how devices connect
+state-direct-change-means = Colleagues who are offline now get this change by folder, by file or on your network.
+state-direct-off-means = Devices then sync only by folder or file. That is also how they learn that you turned it back on.
+state-with-no-relay = Without a relay
+state-with-public = With a public relay
+state-with-relay = With the relay { $url }
+state-folder-switch = Also through a shared folder
+state-folder-switch-means = For people who are never online together.
+state-folder-off-means = All devices stop using the shared folder. Its files stay.
+state-turn-off-title = Turn this off for everyone?
+state-turn-off = Turn off
+state-ask-folder = Your team syncs through the shared folder “{ $name }”.
+state-ask-public = Your team connects through a public relay. It sees your computer's address, never the content.
+state-ask-relay = Your team connects through the relay { $url }. It sees your computer's address, never the content.
+state-ask-locate = Locate the folder
+state-ask-allow = Allow on this computer
+state-ask-decline = Don't use it here
 state-relay-learns =
     The relay operator can see this device's IP address, when it is online, which devices it syncs with through the
     relay (as keys, not names), and how much data it sends. They can't read or alter anything: it is encrypted between
@@ -65,12 +88,7 @@ state-open-relay =
     use https.
 state-relay-connecting = Connecting to the relay…
 state-relay-connected = Online: the relay is connected
-state-relay-shared =
-    This is the organisation's relay. Members' devices learn of it with their next sync, and move to it if they use an own
-    relay.
-state-relay-not-shared = Only this device uses this relay. An owner or facilitator can set one for all members.
-state-relay-differs = The organisation's relay is { $url }.
-state-switch-on = Switch it on under Sync and backup
+state-switch-on = An owner can turn it on under Sync and backup
 state-join-otherwise =
     The inviter may be offline or in another network, or a firewall may block Muster. Join with a request file,
     or ask for a new invitation that leads through a shared folder or a relay

@@ -62,8 +62,8 @@ pub use self::marks::{DeviceMark, MarkReason};
 pub use self::recoveries::{RecoveryCode, RecoveryCodeStatus, WaitingRecovery};
 pub use self::rules::RejectReason;
 pub use self::state::{
-    ControlState, EarlierRevision, FormerDevice, LaneRecord, LaneSubmission, ReviewRecord,
-    RoleChange, RoleHistory, SignatureRecord, WorkspaceRelay,
+    ControlState, EarlierRevision, FolderSwitch, FormerDevice, LaneRecord, LaneSubmission,
+    ReviewRecord, RoleChange, RoleHistory, SignatureRecord,
 };
 pub use self::words::WordsRecord;
 

@@ -141,8 +141,8 @@ pub enum EventKind {
     CorrectedReview(Option<String>),
     /// Gave up the correction of the review with this title.
     DiscardedCorrection(Option<String>),
-    /// Named the relay at which members' devices meet.
-    SetRelay,
+    /// Changed how members' devices sync.
+    SetSync,
     /// An operation that only a newer version of Muster knows.
     Newer,
     /// Imported the answers of a table into a review.

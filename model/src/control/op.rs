@@ -446,13 +446,8 @@ pub enum ControlOp {
         /// The [`Self::Recover`] operation.
         recovery: EnvelopeId,
     },
-    /// Names the relay at which members' devices meet. Each device decides for itself whether it uses a relay at all.
-    SetRelay {
-        /// Address of the relay. The fold doesn't check it; a device ignores one that is invalid.
-        url: String,
-        /// Access token, if the relay needs one.
-        token: Option<String>,
-    },
+    /// Sets one of the two switches that say how members' devices sync.
+    SetSync(SyncSwitch),
     /// Lets a member read the words of a review like those who took part.
     ShareWords { review: ReviewId, reader: MemberId },
     /// Erases envelopes with words of `member` on every device. Only an owner erases what others wrote or recorded.
@@ -486,6 +481,27 @@ pub enum ControlOp {
     /// An operation that this version can't decode. It is never written, and has no effect.
     #[serde(skip)]
     Newer,
+}
+
+/// A switch of the workspace, with its new position. The fold checks none of the texts.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SyncSwitch {
+    Direct(DirectRoute),
+    /// The name of the shared folder; `None` turns it off.
+    Folder(Option<String>),
+}
+
+/// The route by which members' devices connect to each other.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DirectRoute {
+    Off,
+    LocalNetwork,
+    PublicRelays,
+    OwnRelay {
+        url: String,
+        /// Access token, which must never be shown or logged.
+        token: Option<String>,
+    },
 }
 
 /// The submission of an invited person, whose device can't write to the control history yet.

@@ -125,7 +125,7 @@ impl Coverage {
         self.add("twelve members", usize::from(members().count() >= 12));
         self.add("removed", members().filter(|it| it.removed.is_some()).count());
         self.add("second devices", members().filter(|it| it.devices.len() > 1).count());
-        self.add("relays", usize::from(control.relay.is_some()));
+        self.add("relays", usize::from(control.direct_route.is_some()));
         self.add("former devices", control.former.len());
         self.add("other roles", control.role_histories.values().map(|it| it.later.len()).sum());
     }

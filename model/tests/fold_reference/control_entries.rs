@@ -116,9 +116,8 @@ fn control_op(entries: &[HistoryEntry], entry: &HistoryEntry) -> ControlOp {
         Operation::ConfirmRecovery(index) => {
             ControlOp::ConfirmRecovery { recovery: entries[*index].id }
         }
-        Operation::SetRelay(address, token) => {
-            let (url, token) = crate::history::relay(*address, *token);
-            ControlOp::SetRelay { url, token }
+        Operation::SetSync(switch, position) => {
+            ControlOp::SetSync(crate::history::sync_switch(*switch, *position))
         }
         Operation::ApproveDevice(who) => ControlOp::ApproveDevice { device: device(*who) },
         Operation::ReplaceRecovery(number) => {

@@ -4,7 +4,7 @@
 //! functions `device`, `person`, `ticket` … return their real ids.
 
 use muster_model::{
-    control::op::{Role, Secrecy, WorkDecision},
+    control::op::{DirectRoute, Role, Secrecy, SyncSwitch, WorkDecision},
     ids::{DeviceId, EditId, EnvelopeId, InviteId, KeyId, MemberId, NodeId},
     time::Date,
 };
@@ -130,8 +130,8 @@ pub(crate) enum Operation {
     RemoveReview(OpIndex),
     /// Brings a removed review back.
     RestoreReview(OpIndex),
-    /// Names the relay “relay N” with the token “token M”; token 0 is none.
-    SetRelay(u8, u8),
+    /// Sets a switch (0 for direct sync, 1 for the folder) to a position.
+    SetSync(u8, u8),
 }
 
 /// Something with a name that can be corrected.
@@ -219,9 +219,16 @@ pub(crate) fn heads(set: HeadSet) -> Vec<EditId> {
     bits.map(|it| EditId::from_bytes(id_bytes("heads", it))).collect()
 }
 
-/// Returns the address and the token of a relay.
-pub(crate) fn relay(address: u8, token: u8) -> (String, Option<String>) {
-    (format!("relay {address}"), (token > 0).then(|| format!("token {token}")))
+/// Returns the switch that [`Operation::SetSync`] stands for.
+pub(crate) fn sync_switch(switch: u8, position: u8) -> SyncSwitch {
+    match (switch, position) {
+        (0, 0) => SyncSwitch::Direct(DirectRoute::Off),
+        (0, 1) => SyncSwitch::Direct(DirectRoute::PublicRelays),
+        (0, n) => {
+            SyncSwitch::Direct(DirectRoute::OwnRelay { url: format!("relay {n}"), token: None })
+        }
+        (_, n) => SyncSwitch::Folder((n > 0).then(|| format!("folder {n}"))),
+    }
 }
 
 /// Returns the id of a recovery code, which is that of a device. The workspace begins with code 0.
@@ -544,7 +551,7 @@ fn random_operation(
             };
             Operation::Rename(of, random.byte(3))
         }
-        42 => Operation::SetRelay(random.byte(5), random.byte(3)),
+        42 => Operation::SetSync(random.byte(2), random.byte(4)),
         43 => Operation::SetDue(review, random.byte(3)),
         44 | 45 => Operation::RemoveReview(review),
         46 => Operation::RestoreReview(review),
@@ -640,7 +647,7 @@ pub(crate) fn without_operation(
             | Operation::ApproveDevice(_)
             | Operation::ReplaceRecovery(_)
             | Operation::CreateAssessment
-            | Operation::SetRelay(..)
+            | Operation::SetSync(..)
             | Operation::Rename(..)
             | Operation::ChangeKey(_)) => unchanged,
         };

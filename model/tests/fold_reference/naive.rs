@@ -238,8 +238,8 @@ pub(crate) struct ReferenceFold<'a> {
     /// Revocations whose author took the target for an owner.
     ousters: Vec<OpIndex>,
     pub(crate) control_keys: Vec<KeyNumber>,
-    /// Numbers of the relay's address and token.
-    pub(crate) relay: Option<(u8, u8)>,
+    /// Position of each switch for sync that was set.
+    pub(crate) switches: BTreeMap<u8, u8>,
     /// Recovery codes, each with the operation that set it.
     codes: Vec<(OpIndex, CodeNumber)>,
     /// Suspended recoveries, with their devices.
@@ -360,7 +360,7 @@ impl<'a> ReferenceFold<'a> {
             accepted_work: BTreeSet::new(),
             ousters: Vec::new(),
             control_keys: Vec::new(),
-            relay: None,
+            switches: BTreeMap::new(),
             codes: vec![(0, 0)],
             waiting_recoveries: BTreeMap::new(),
             recovery_confirmations: Vec::new(),
@@ -434,8 +434,8 @@ impl<'a> ReferenceFold<'a> {
                 self.device_removals.insert(index);
                 Some(())
             }
-            Operation::SetRelay(address, token) => {
-                author.require(Role::Facilitator).map(|()| self.relay = Some((address, token)))
+            Operation::SetSync(switch, position) => {
+                author.require(Role::Owner).map(|()| self.switches.extend([(switch, position)]))
             }
             Operation::ConfirmRecovery(recovery) => self.confirm_recovery(index, author, recovery),
             Operation::ApproveDevice(device) => self.approve_device(index, author, device),

@@ -6,7 +6,7 @@ use muster_model::{
     control::{
         ControlState,
         fold::{LaneRecord, MarkReason, ReviewRecord},
-        op::{LogCutoff, Role},
+        op::{LogCutoff, Role, SyncSwitch},
     },
     ids::{AssessmentId, DeviceId, EditId, EnvelopeId, KeyId, MemberId, ReviewId},
     workspace::{Member, ReviewState},
@@ -42,7 +42,7 @@ pub(crate) struct Summary {
     control_keys: Vec<KeyNumber>,
     needs_new_key: bool,
     /// Address and token.
-    relay: Option<(String, Option<String>)>,
+    switches: [Option<SyncSwitch>; 2],
     /// The operations in the order in which they were read, and whether each had an effect.
     log: Vec<(OpIndex, bool)>,
 }
@@ -125,7 +125,10 @@ impl Summary {
             reviews: reviews.collect(),
             control_keys: control.control_keys.iter().map(|it| key_number(*it)).collect(),
             needs_new_key: control.needs_new_key,
-            relay: control.relay.clone().map(|it| (it.url, it.token)),
+            switches: [
+                control.direct_route.clone().map(SyncSwitch::Direct),
+                control.folder_switch.clone().map(|it| SyncSwitch::Folder(it.name)),
+            ],
             log: control
                 .log
                 .iter()
@@ -187,7 +190,8 @@ impl Summary {
                 .collect(),
             control_keys: reference.control_keys.clone(),
             needs_new_key: reference.needs_new_key(),
-            relay: reference.relay.map(|(address, token)| history::relay(address, token)),
+            switches: [0, 1]
+                .map(|it| Some(history::sync_switch(it, *reference.switches.get(&it)?))),
             log: reference.log.clone(),
         }
     }

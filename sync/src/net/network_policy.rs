@@ -52,9 +52,14 @@ impl NetworkPolicy {
         self.relay.as_ref().filter(|_| self.mode == NetworkMode::Relay)
     }
 
+    /// Returns whether the mode has public relays, and the environment doesn't forbid them.
+    fn uses_public_relays(&self) -> bool {
+        self.mode == NetworkMode::Public && std::env::var_os("MUSTER_NO_PUBLIC_RELAYS").is_none()
+    }
+
     /// Returns the relays that may be contacted. Addresses from other devices can't add any.
     pub(super) fn allowed_relays(&self) -> BTreeSet<RelayUrl> {
-        if self.mode == NetworkMode::Public {
+        if self.uses_public_relays() {
             return public_relays();
         }
         self.own_relay().map(|it| it.url.clone()).into_iter().collect()
@@ -73,7 +78,7 @@ impl NetworkPolicy {
     }
 
     pub(super) fn relay_mode(&self) -> Result<RelayMode, NetError> {
-        if self.mode == NetworkMode::Public {
+        if self.uses_public_relays() {
             return Ok(RelayMode::Default);
         }
         let Some(relay) = self.own_relay() else { return Ok(RelayMode::Disabled) };

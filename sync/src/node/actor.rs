@@ -226,7 +226,9 @@ impl NodeActor {
                 open.take_over_network().await;
             }
             open.on_tick(ticks);
-            open.follow_workspace_relay().await;
+            if let Err(err) = open.follow_direct_switch().await {
+                open.warn_of(&err);
+            }
         }
         if ticks.is_multiple_of(TICKS_PER_PROXY_CHECK) {
             self.follow_proxy_setting().await;

@@ -14,7 +14,8 @@ use muster_model::{
 };
 
 pub use crate::relay::{
-    ProxyUrl, Relay, RelayError, RelayProblem, RelayStatus, RelayToken, RelayUrl,
+    Consent, DirectSync, ProxyUrl, Relay, RelayError, RelayOperator, RelayProblem, RelayStatus,
+    RelayToken, RelayUrl,
 };
 use crate::{
     bundle::{BundleError, Passphrase},
@@ -401,8 +402,6 @@ pub enum CommandError {
     Request(String),
     #[error("the network is switched off for this organisation")]
     NetworkOff,
-    #[error("no relay is set for this organisation")]
-    NoRelay,
     /// No device was reached, and neither was the relay. `Display` leaves out the reason, as for `Refused`.
     #[error("there is no connection to the relay")]
     Relay(RelayProblem),
@@ -472,7 +471,7 @@ impl From<WriteError> for CommandError {
 #[derive(Debug, Clone)]
 pub struct NodeOptions {
     pub data_dir: PathBuf,
-    /// Overrides every workspace's remembered mode for this run (`--offline`, `--bind 127.0.0.1`).
+    /// Overrides every workspace's mode for this run, also for joining (`--offline`, `--bind 127.0.0.1`).
     pub mode: Option<NetworkMode>,
     /// Whether to start the network for workspaces whose mode allows it.
     pub network: bool,

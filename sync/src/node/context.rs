@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use muster_model::ids::{EnvelopeId, WorkspaceId};
+use muster_model::ids::WorkspaceId;
 use tokio::{
     sync::{broadcast, mpsc},
     time::Instant,
@@ -10,7 +10,7 @@ use tokio::{
 
 use super::{
     actor::JoinOutcome,
-    command::{CommandError, NodeOptions},
+    command::{CommandError, DirectSync, NodeOptions},
     open_workspace::LinkId,
     state::NodeEvent,
 };
@@ -37,8 +37,8 @@ pub(super) enum NetworkEvent {
     Disconnected(LinkId, Option<DisconnectReason>),
     /// This device's addresses, or the health of its network, may have changed.
     AddressChanged,
-    /// The relay that this operation names accepted a trial connection.
-    RelayWorks(EnvelopeId),
+    /// This relay accepted a trial connection.
+    RelayWorks(DirectSync),
     /// A device was discovered on this network.
     Discovered([u8; 32]),
 }

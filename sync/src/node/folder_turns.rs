@@ -9,7 +9,7 @@ use std::{
     time::Duration,
 };
 
-use muster_model::ids::WorkspaceId;
+use muster_model::{control::op::SyncSwitch, ids::WorkspaceId};
 use tokio::sync::{Mutex, watch};
 
 use super::{
@@ -217,7 +217,8 @@ fn readable_files(listing: &FolderListing) -> Vec<(u64, String)> {
 impl NodeHandle {
     /// Uses the existing folder at `path` for `workspace`, and exchanges with it once. For a folder that is in use, it
     /// changes the kind, unless colleagues share it, ends its [notice](crate::folder::FolderNotice), and
-    /// writes again what was deleted or damaged. A new folder that can't be written isn't added.
+    /// writes again what was deleted or damaged. A new folder that can't be written isn't added. An owner's shared folder
+    /// becomes the team's.
     ///
     /// # Errors
     ///
@@ -249,7 +250,20 @@ impl NodeHandle {
         })
         .await?;
         let (summary, problem) = turn.run(Urgency::Now).await?;
-        let Some(problem) = problem else { return Ok(summary) };
+        let Some(problem) = problem else {
+            if kind == FolderKind::Shared
+                && self.run_in(workspace, OpenWorkspace::name_team_folder).await?
+            {
+                let turn =
+                    Turn { handle: self, io, workspace, path, summary: FolderSummary::default() };
+                let (more, _) = turn.run(Urgency::Now).await?;
+                return Ok(FolderSummary {
+                    received: summary.received + more.received,
+                    sent: summary.sent + more.sent,
+                });
+            }
+            return Ok(summary);
+        };
         let err = unusable(&root)(problem);
         if is_new {
             self.run_in(workspace, move |open| open.set_folder(&path, None)).await?;
@@ -294,8 +308,37 @@ impl NodeHandle {
                 is_announced = io.write(&root, &file.path, file.bytes).await.is_ok();
             }
         }
-        self.run_in(workspace, move |open| open.set_folder(&path, None)).await?;
+        self.run_in(workspace, move |open| {
+            let was_shared = open.shared_folder_paths().contains(&path);
+            open.set_folder(&path, None)?;
+            if was_shared {
+                open.name_team_folder()?;
+                open.decline_team_folder()?;
+            }
+            Ok(())
+        })
+        .await?;
         Ok(is_announced)
+    }
+
+    /// Turns the shared folder off for all devices. A last exchange collects answers, and leaves that news in the folder.
+    ///
+    /// # Errors
+    ///
+    /// [`CommandError::Refused`] unless the user is an owner.
+    pub async fn turn_folder_off(&self, workspace: WorkspaceId) -> Result<(), CommandError> {
+        let io = &mut *self.folder_turns.io.lock().await;
+        self.run_in(workspace, |open| open.set_switch(SyncSwitch::Folder(None))).await?;
+        for path in self.run_in(workspace, |open| Ok(open.shared_folder_paths())).await? {
+            let summary = FolderSummary::default();
+            Turn { handle: self, io, workspace, path, summary }.run(Urgency::Now).await?;
+        }
+        self.run_in(workspace, OpenWorkspace::follow_folder_switch).await
+    }
+
+    /// Stops asking the user for the location of the team's shared folder.
+    pub async fn decline_team_folder(&self, workspace: WorkspaceId) -> Result<(), CommandError> {
+        self.run_in(workspace, OpenWorkspace::decline_team_folder).await
     }
 
     /// Returns the folders whose place the one at `path` takes: missing ones whose files it has, and those from which a

@@ -18,10 +18,10 @@ use super::{
     actor::{JoinReply, NodeActor},
     clock,
     command::{
-        Attached, AttachedFile, BundleImportMode, CommandError, Committed, DeviceAddress,
-        ExportedFile, ImportedBundle, InvitePreview, JoinDecision, JoinFile, JoinProgress,
-        NetworkMode, NewRecoveryCode, OpenedFile, ProxyUrl, Relay, RestoreRequest, RestoreSource,
-        SyncSummary, VerifyReport,
+        Attached, AttachedFile, BundleImportMode, CommandError, Committed, Consent, DeviceAddress,
+        DirectSync, ExportedFile, ImportedBundle, InvitePreview, JoinDecision, JoinFile,
+        JoinProgress, NetworkMode, NewRecoveryCode, OpenedFile, ProxyUrl, RelayOperator,
+        RestoreRequest, RestoreSource, SyncSummary, VerifyReport,
     },
     folder_turns::FolderTurns,
     open_workspace::OpenWorkspace,
@@ -597,21 +597,24 @@ impl NodeHandle {
 
 /// Exchange with other devices, over the network or by file.
 impl NodeHandle {
-    /// Sets and stores the network mode, for all processes on this data directory.
+    /// Sets the switch for direct sync, for all devices. It includes the user's own consent to the relay.
     ///
     /// # Errors
     ///
-    /// - [`CommandError::NoRelay`] if the mode is [`NetworkMode::Relay`] and no relay is known
-    /// - those of [`Self::go_online`], in which case the mode is stored nevertheless
-    pub async fn set_mode(
+    /// - [`CommandError::Refused`] if it changes the switch and the user is no owner
+    /// - those of [`Self::go_online`], in which case the switch is set nevertheless
+    pub async fn set_direct_sync(
         &self,
         workspace: WorkspaceId,
-        mode: NetworkMode,
+        direct: DirectSync,
     ) -> Result<(), CommandError> {
-        self.run_async(move |actor| Box::pin(actor.set_mode(workspace, mode))).await
+        self.run_async(move |actor| {
+            Box::pin(async move { actor.open_workspace(workspace)?.set_direct_sync(direct).await })
+        })
+        .await
     }
 
-    /// Runs the network in this process until it ends. The stored mode stays as it is.
+    /// Runs the network in this process until it ends. The switch stays as it is.
     ///
     /// # Errors
     ///
@@ -625,18 +628,23 @@ impl NodeHandle {
         self.run_async(move |actor| Box::pin(actor.go_online(workspace, mode))).await
     }
 
-    /// Sets and stores the relay of the user's own organisation, and switches to [`NetworkMode::Relay`]. `None` removes
-    /// the relay, and that mode becomes [`NetworkMode::Lan`]. The relay of a facilitator or owner becomes the workspace's.
+    /// Stores whether this device may use the relay of `operator` for this workspace.
     ///
     /// # Errors
     ///
-    /// Those of [`Self::go_online`], in which case the relay and the mode are stored nevertheless.
-    pub async fn set_relay(
+    /// Those of [`Self::go_online`], in which case the answer is stored nevertheless.
+    pub async fn set_relay_consent(
         &self,
         workspace: WorkspaceId,
-        relay: Option<Relay>,
+        operator: RelayOperator,
+        consent: Consent,
     ) -> Result<(), CommandError> {
-        self.run_async(move |actor| Box::pin(actor.set_relay(workspace, relay))).await
+        self.run_async(move |actor| {
+            Box::pin(async move {
+                actor.open_workspace(workspace)?.set_relay_consent(operator, consent).await
+            })
+        })
+        .await
     }
 
     /// Sets and stores the proxy on the way to relays, for all workspaces and for joining and restoring. `None` leaves

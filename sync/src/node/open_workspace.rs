@@ -15,16 +15,17 @@ mod introductions;
 mod network;
 mod peer_holdings;
 mod records;
-mod relay;
 mod replies;
 mod safety;
 mod single_exchange;
+mod switches;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
     fmt::Display,
     path::PathBuf,
     sync::Arc,
+    time::Duration,
 };
 
 use muster_model::{
@@ -41,13 +42,10 @@ pub(super) use self::{
 };
 use self::{
     connections::PeerLink, folders::Folder, network::NetworkState,
-    peer_holdings::ConnectedHoldings, records::ReceivedRecords,
+    peer_holdings::ConnectedHoldings, records::ReceivedRecords, switches::LocalSettings,
 };
 use super::{
-    clock,
-    command::{
-        CommandError, DeviceAddress, FolderSummary, NetworkMode, ProxyUrl, Relay, VerifyReport,
-    },
+    command::{CommandError, DeviceAddress, FolderSummary, NetworkMode, VerifyReport},
     context::NodeContext,
     local_values,
     opening::OpenedReplica,
@@ -60,7 +58,7 @@ use crate::{
     engine::{files::FileInput, peers::PeerInput, session::SessionInput},
     files::{FileStore, WorkspaceFiles},
     identity::Identity,
-    net::{JoinRateLimiter, NetworkPolicy},
+    net::JoinRateLimiter,
     receipt::Receipt,
     replica::{JoinRequest, Replica, Sealing, VerifyProblem, WriteError},
     store::StoreError,
@@ -68,7 +66,7 @@ use crate::{
 };
 
 // Names of local values.
-/// The [`NetworkSettings`].
+/// The [`LocalSettings`].
 const SETTINGS: &str = "network";
 /// Endpoints of devices that reported the removal of this one.
 const REMOVED_BY: &str = "removed-by";
@@ -84,28 +82,6 @@ const OWN_ADDRESS: &str = "address";
 const TICKS_PER_GOSSIP: u64 = 300;
 /// Ticks between saving when devices were last seen.
 const TICKS_PER_SAVE: u64 = 50;
-
-/// Network settings that the user chose, for all processes on this data directory.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(super) struct NetworkSettings {
-    mode: NetworkMode,
-    /// Time at which the user last chose a mode; `None` if they never did. Other processes compare it to detect a new
-    /// choice, even of the same mode.
-    chosen: Option<Timestamp>,
-    /// The user's own relay, whether it is in use or not.
-    pub(super) relay: Option<Relay>,
-    /// The operation that had set the workspace's relay when the user chose `relay`. This device doesn't follow it.
-    overridden: Option<EnvelopeId>,
-}
-
-impl NetworkSettings {
-    /// Returns the mode for this process: `mode_override` from the command line, or else the stored mode. If the user
-    /// explicitly switched the network off, no override switches it on.
-    fn mode_for_run(&self, mode_override: Option<NetworkMode>) -> NetworkMode {
-        let is_switched_off = self.chosen.is_some() && self.mode == NetworkMode::Off;
-        if is_switched_off { NetworkMode::Off } else { mode_override.unwrap_or(self.mode) }
-    }
-}
 
 /// Last known state of another device.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -126,9 +102,13 @@ pub(super) struct OpenWorkspace {
     pub(super) replica: Replica,
     pub(super) files: WorkspaceFiles,
     context: NodeContext,
-    /// Network mode in use. It can differ from the stored one for this run.
+    /// Network mode in use.
     pub(super) mode: NetworkMode,
-    pub(super) settings: NetworkSettings,
+    /// The mode that a command asked for, for the rest of this run.
+    pub(super) requested_mode: Option<NetworkMode>,
+    /// Time since which the network waits to follow a changed switch.
+    switched_at: Option<Duration>,
+    settings: LocalSettings,
     pub(super) network: Option<NetworkState>,
     links: BTreeMap<LinkId, PeerLink>,
     last_link: LinkId,
@@ -178,7 +158,6 @@ impl OpenWorkspace {
         context: NodeContext,
     ) -> Result<Self, CommandError> {
         let OpenedReplica { mut replica, repair_notice, read_only } = opened;
-        let settings: NetworkSettings = local_values::read_value(&mut replica, SETTINGS)?;
         let addresses: Vec<DeviceAddress> = local_values::read_value(&mut replica, ADDRESSES)?;
         let removed_by: Vec<[u8; 32]> = local_values::read_value(&mut replica, REMOVED_BY)?;
         let introduction = local_values::read_value(&mut replica, INTRODUCTION)?;
@@ -192,8 +171,10 @@ impl OpenWorkspace {
             dir,
             replica,
             files,
-            mode: settings.mode_for_run(context.options.mode),
-            settings,
+            mode: NetworkMode::Off,
+            requested_mode: None,
+            switched_at: None,
+            settings: LocalSettings::default(),
             network: None,
             links: BTreeMap::new(),
             last_link: 0,
@@ -225,6 +206,7 @@ impl OpenWorkspace {
             context,
         };
         open.read_shared_values()?;
+        open.mode = open.mode_for_run();
         open.read_precautions();
         open.files.update_references(&open.workspace);
         open.continue_erasure();
@@ -328,42 +310,10 @@ impl OpenWorkspace {
         }
     }
 
-    pub(super) fn set_mode(&mut self, mode: NetworkMode) -> Result<(), CommandError> {
-        self.mode = mode;
-        self.settings.mode = mode;
-        self.settings.chosen = Some(clock::now());
-        self.save_settings()
-    }
-
     /// Stores the request with which this restored device introduces itself to members' devices.
     pub(super) fn set_introduction(&mut self, request: &JoinRequest) -> Result<(), CommandError> {
         self.introduction = Some(request.clone());
         local_values::write_value(&mut self.replica, INTRODUCTION, &self.introduction)
-    }
-
-    pub(super) fn save_settings(&mut self) -> Result<(), CommandError> {
-        self.has_changed = true;
-        local_values::write_value(&mut self.replica, SETTINGS, &self.settings)
-    }
-
-    /// Adopts the mode and relay that another process stored, and updates the network if they had changed.
-    async fn follow_settings(&mut self) -> Result<(), CommandError> {
-        let stored: Option<NetworkSettings> =
-            local_values::read_value(&mut self.replica, SETTINGS)?;
-        let Some(stored) = stored.filter(|it| it.chosen != self.settings.chosen) else {
-            return Ok(());
-        };
-        self.mode = stored.mode_for_run(self.context.options.mode);
-        self.settings = stored;
-        self.update_network().await
-    }
-
-    fn network_policy(&self) -> NetworkPolicy {
-        if !self.mode.uses_relay() {
-            return self.mode.into();
-        }
-        let proxy = ProxyUrl::read_setting(&self.context.options.data_dir);
-        NetworkPolicy { mode: self.mode, relay: self.settings.relay.clone(), proxy }
     }
 
     /// Records the progress of all connected devices again. `note_progress` skips a peer that isn't known as a member's
@@ -409,12 +359,13 @@ impl OpenWorkspace {
             || self.disconnects.values().any(|reason| *reason == DisconnectReason::Removed)
     }
 
-    /// Reads the local values about folders, peers and exports, which another process may change.
+    /// Reads the local values about consent, folders, peers and exports, which another process may change.
     fn read_shared_values(&mut self) -> Result<(), CommandError> {
         // While this process has connections, it knows more of them than is stored.
         if self.links.is_empty() {
             self.read_last_seen()?;
         }
+        self.settings = local_values::read_value(&mut self.replica, SETTINGS)?;
         self.read_exported_submissions()?;
         self.read_last_bundle()?;
         self.read_reply_file()?;
@@ -439,7 +390,7 @@ impl OpenWorkspace {
         if let Err(err) = self.read_shared_values() {
             self.warn_of(&err);
         }
-        if let Err(err) = self.follow_settings().await {
+        if let Err(err) = self.follow_direct_switch().await {
             self.warn_of(&err);
         }
     }
@@ -488,9 +439,8 @@ impl OpenWorkspace {
         let sync = SyncState {
             deliveries: self.deliveries(&peers, &folders),
             mode: self.mode,
-            is_mode_chosen: self.settings.chosen.is_some(),
+            switches: self.switches(),
             relay: self.relay(),
-            workspace_relay: self.replica.workspace_relay().map(|(_, it)| it.url),
             relay_status: health.relay,
             address,
             only_here,

@@ -8,13 +8,17 @@ use std::{
 
 use muster_model::{
     ids::{DeviceId, FileId, MemberId, ReviewId, WorkspaceId},
+    rights::Permission,
     time::Timestamp,
     version::OtherFormat,
     workspace::{Review, visible::Visible},
 };
 
 use super::{
-    command::{DeviceAddress, FolderSummary, NetworkMode, ProxyUrl, Relay, RelayStatus, RelayUrl},
+    command::{
+        Consent, DeviceAddress, DirectSync, FolderSummary, NetworkMode, ProxyUrl, Relay,
+        RelayOperator, RelayStatus,
+    },
     delivery::Delivery,
     unfinished::UnfinishedStep,
 };
@@ -115,6 +119,31 @@ pub struct SyncedWorkspace {
 }
 
 impl SyncedWorkspace {
+    /// Returns whether the user is asked how to sync before they invite the first other device.
+    pub fn needs_sync_choice(&self) -> bool {
+        self.sync.switches.direct.is_none()
+            && self.sync.mode == NetworkMode::Off
+            && self.sync.peers.is_empty()
+            && self.workspace.may(Permission::SetSync).is_ok()
+    }
+
+    /// Returns the questions that the user hasn't answered yet.
+    pub fn sync_questions(&self) -> Vec<SyncQuestion> {
+        let (switches, mut questions) = (&self.sync.switches, Vec::new());
+        if self.workspace.me.is_none() {
+            return questions;
+        }
+        if !switches.is_folder_declined
+            && self.sync.folders.iter().all(|it| it.kind != FolderKind::Shared)
+        {
+            questions.extend(switches.folder.clone().map(SyncQuestion::Folder));
+        }
+        if switches.relay_consent.is_none() {
+            questions.extend(switches.relay_operator().map(SyncQuestion::Relay));
+        }
+        questions
+    }
+
     /// Returns the workspace with the names that members have in `review` (see [`muster_model::workspace::Workspace::with_names_of`]).
     pub fn with_names_of(self: Arc<Self>, review: &Review) -> Arc<Self> {
         match self.workspace.with_names_of(review) {
@@ -145,17 +174,42 @@ impl SyncedWorkspace {
     }
 }
 
+/// The way to sync that the owners have set, and this user's answers to it.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct SyncSwitches {
+    /// `None` until an owner sets it.
+    pub direct: Option<DirectSync>,
+    /// Name of the team's shared folder, if that switch is on.
+    pub folder: Option<String>,
+    /// The user's answer about the relay of `direct`.
+    pub relay_consent: Option<Consent>,
+    /// Whether the user doesn't want to be asked for the folder's location.
+    pub is_folder_declined: bool,
+}
+
+impl SyncSwitches {
+    pub fn relay_operator(&self) -> Option<RelayOperator> {
+        self.direct.as_ref()?.operator()
+    }
+}
+
+/// Something that this device needs from its user to follow the switches.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum SyncQuestion {
+    /// The location of the shared folder with this name.
+    Folder(String),
+    /// Consent to this relay.
+    Relay(RelayOperator),
+}
+
 /// Synchronisation state of a workspace. Derived from what peers reported, never from the absence of errors.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct SyncState {
+    pub switches: SyncSwitches,
+    /// The mode of this device in this run. It follows from the switches, the user's consent and the options.
     pub mode: NetworkMode,
-    /// Whether the user chose the mode. Otherwise it is the default.
-    pub is_mode_chosen: bool,
-    /// The relay of [`NetworkMode::Relay`], whether it is in use or not: the user's, or else the workspace's.
+    /// The relay of [`NetworkMode::Relay`].
     pub relay: Option<Relay>,
-    /// Address of the relay that a facilitator or owner set for the workspace. A device in [`NetworkMode::Relay`] moves
-    /// there once it can connect, unless its user chose another one afterwards.
-    pub workspace_relay: Option<RelayUrl>,
     /// State of the connection to the relay. In a mode with a relay, this device is online only while it is connected.
     pub relay_status: RelayStatus,
     /// Address of this device while it is online.

@@ -1,15 +1,18 @@
-//! Endpoints, invitations and the relay that the network needs from the control history.
+//! Endpoints, invitations and the switches that the network needs from the control history.
 
 use std::collections::BTreeSet;
 
 use muster_model::{
-    control::op::{ControlOp, Role},
+    control::op::{ControlOp, SyncSwitch},
     ids::{DeviceId, EnvelopeId},
     time::Timestamp,
 };
 
 use super::{Replica, WriteError, join::check_available};
-use crate::relay::Relay;
+use crate::relay::DirectSync;
+
+/// Most characters of a folder's name that are shown.
+const MAX_FOLDER_NAME: usize = 100;
 
 impl Replica {
     /// Returns a secret that only current and former members know: the first control key. `None` before this device is
@@ -29,23 +32,26 @@ impl Replica {
         self.control().invites.values().any(|it| now < it.expires && check_available(it).is_ok())
     }
 
-    /// Returns the relay that the control history names, with the operation that did; `None` also if it is invalid.
-    pub fn workspace_relay(&self) -> Option<(EnvelopeId, Relay)> {
-        let named = self.control().relay.as_ref()?;
-        let token = named.token.as_deref().map(str::parse).transpose().ok()?;
-        Some((named.op, Relay { url: named.url.parse().ok()?, token }))
+    /// Returns the switch for direct sync; `None` until an owner sets it.
+    pub fn direct_sync(&self) -> Option<DirectSync> {
+        self.control().direct_route.as_ref().map(DirectSync::from)
     }
 
-    /// Makes `relay` the workspace's, if the user is a facilitator or owner. Writes nothing for other members, or if it
-    /// is the workspace's already.
-    pub fn share_relay(&mut self, relay: &Relay, now: Timestamp) -> Result<(), WriteError> {
+    /// Returns the name of the team's shared folder, if that switch is on.
+    pub fn team_folder(&self) -> Option<String> {
+        let name = self.control().folder_switch.as_ref()?.name.as_ref()?;
+        Some(name.chars().filter(|it| !it.is_control()).take(MAX_FOLDER_NAME).collect())
+    }
+
+    /// Returns the operation that turned the shared folder off, while it is off.
+    pub fn folder_turned_off(&self) -> Option<EnvelopeId> {
+        self.control().folder_switch.as_ref().filter(|it| it.name.is_none()).map(|it| it.op)
+    }
+
+    /// Sets a switch for all devices, which only an owner can do.
+    pub fn set_switch(&mut self, switch: SyncSwitch, now: Timestamp) -> Result<(), WriteError> {
         self.refresh()?;
-        let is_shared = self.workspace_relay().is_some_and(|(_, it)| it == *relay);
-        if !is_shared && self.my_role() >= Some(Role::Facilitator) {
-            let token = relay.token.as_ref().map(|it| it.secret().to_owned());
-            self.commit_op(ControlOp::SetRelay { url: relay.url.to_string(), token }, now)?;
-        }
-        Ok(())
+        self.commit_op(ControlOp::SetSync(switch), now).map(drop)
     }
 
     /// Returns whether the author of an envelope is or was a member's device.

@@ -1,13 +1,16 @@
-//! `muster network`: shows and sets the network mode, which limits the devices that this one can reach.
+//! `muster network`: shows and sets the switch for direct sync, and asks for consent to its relay.
 
 use clap::ValueEnum;
-use muster_model::ids::WorkspaceId;
+use muster_model::{ids::WorkspaceId, rights::Permission};
 use muster_sync::{
     net,
-    node::command::{NetworkMode, ProxyUrl, Relay, RelayToken, RelayUrl},
+    node::{
+        command::{Consent, DirectSync, NetworkMode, ProxyUrl, Relay, RelayToken, RelayUrl},
+        state::SyncQuestion,
+    },
 };
 use muster_system::input_files::decode_text;
-use muster_view::text::{advice, network_mode};
+use muster_view::text::{advice, folder::shared_folder, i18n::tr, network_mode};
 
 use crate::{UserConsent, failure::Failure, files, json, out::CliOutput, session::CliSession};
 
@@ -17,7 +20,7 @@ const MAX_TOKEN: u64 = 4096;
 /// Network mode, as an argument.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum ModeArgument {
-    /// No network: exchange by file only
+    /// No network: sync by folder or file only
     Off,
     /// This network: devices nearby, and addresses that you type or that are in invitations
     Lan,
@@ -25,25 +28,23 @@ enum ModeArgument {
     Relay,
     /// This network, and devices elsewhere through the public relays of iroh's makers
     Public,
-    /// This machine only
-    Loopback,
 }
 
-/// Show or set the network mode: which networks Muster may use for this organisation
+/// Show or set how this organisation's devices connect to each other
 ///
-/// Nothing leaves this machine before you invite, join, sync or switch the network on.
+/// An owner sets it, and every device follows. A device uses a relay only once its user has agreed, by joining through it
+/// or with --yes. Until then it syncs within its own network.
 ///
-/// Your organisation can run a relay of its own: `muster guide relay` says how. The relay that an owner or facilitator
-/// sets becomes the organisation's. The operator of a relay learns the keys and internet addresses of the devices, and when
-/// they exchange how much. The operator can't read or change anything.
+/// Your organisation can run a relay of its own: `muster guide relay` says how. The operator of a relay learns the keys and
+/// internet addresses of the devices, and when they exchange how much. The operator can't read or change anything.
 ///
 /// Relays are reached through the system's proxy, if the environment names one, and with its root certificates.
 /// `muster doctor` tries each step of the connection.
 #[derive(Debug, clap::Args)]
 pub(crate) struct NetworkCommand {
-    /// Network that Muster may use for this organisation from now on
+    /// Network that all devices of this organisation use from now on
     mode: Option<ModeArgument>,
-    /// Address of the relay, for `relay` [default: the last one, or the organisation's]
+    /// Address of the relay, for `relay`
     #[arg(value_name = "URL")]
     url: Option<String>,
     /// Token for the relay, from standard input: `--token -`
@@ -53,9 +54,12 @@ pub(crate) struct NetworkCommand {
     /// returns to the environment's
     #[arg(long, value_name = "URL|-|system", conflicts_with = "token")]
     proxy: Option<String>,
-    /// Accept that the public relays learn addresses, times and amounts of data
+    /// Let this device use the organisation's relay
     #[arg(long)]
     yes: bool,
+    /// Don't let this device use the organisation's relay
+    #[arg(long, conflicts_with_all = ["yes", "mode"])]
+    no: bool,
 }
 
 impl NetworkCommand {
@@ -66,39 +70,42 @@ impl NetworkCommand {
     ) -> Result<(), Failure> {
         if let Some(proxy) = &self.proxy {
             session.node().set_proxy(parse_proxy(proxy)?).await?;
-            if self.mode.is_none() {
+            if self.mode.is_none() && !self.yes && !self.no {
                 return show_proxy(session, out);
             }
         }
-        let workspace = session.synced_workspace()?.workspace.id;
+        let synced = session.synced_workspace()?;
+        let workspace = synced.workspace.id;
         if self.url.is_some() && self.mode != Some(ModeArgument::Relay) {
             let headline = "Only a relay of your own has an address";
             return Err(Failure::usage(headline, "Use `muster network relay URL`"));
         }
-        match self.mode {
-            None => {}
-            Some(ModeArgument::Relay) => self.use_relay(session, workspace, out).await?,
-            Some(ModeArgument::Public) => {
-                confirm_public_relays(session, workspace, self.yes.into())?;
-                set_mode(session, workspace, NetworkMode::Public).await?;
-            }
-            Some(ModeArgument::Off) => set_mode(session, workspace, NetworkMode::Off).await?,
-            Some(ModeArgument::Lan) => set_mode(session, workspace, NetworkMode::Lan).await?,
-            Some(ModeArgument::Loopback) => {
-                set_mode(session, workspace, NetworkMode::Loopback).await?;
-            }
+        if let Some(mode) = self.mode {
+            let direct = match mode {
+                ModeArgument::Off => DirectSync::Off,
+                ModeArgument::Lan => DirectSync::LocalNetwork,
+                ModeArgument::Relay => DirectSync::OwnRelay(self.read_relay(out)?),
+                ModeArgument::Public => {
+                    confirm_public_relays(session, workspace, self.yes.into())?;
+                    DirectSync::PublicRelays
+                }
+            };
+            session.node().set_direct_sync(workspace, direct).await?;
+        } else if (self.yes || self.no)
+            && let Some(operator) = synced.sync.switches.relay_operator()
+        {
+            let consent = if self.yes { Consent::Given } else { Consent::Declined };
+            session.node().set_relay_consent(workspace, operator, consent).await?;
         }
         show_mode(session, workspace, out)
     }
 
-    async fn use_relay(
-        &self,
-        session: &CliSession,
-        workspace: WorkspaceId,
-        out: &mut CliOutput,
-    ) -> Result<(), Failure> {
+    fn read_relay(&self, out: &mut CliOutput) -> Result<Relay, Failure> {
         let Some(url) = &self.url else {
-            return set_mode(session, workspace, NetworkMode::Relay).await;
+            return Err(Failure::usage(
+                "The relay's address is missing",
+                "Use `muster network relay URL`",
+            ));
         };
         let to_failure = |err| Failure::Usage(advice::on_relay(err));
         let url: RelayUrl = url.parse().map_err(to_failure)?;
@@ -109,9 +116,7 @@ impl NetworkCommand {
         if url.is_unencrypted() && token.is_some() {
             out.note(network_mode::unencrypted_relay())?;
         }
-        let relay = Some(Relay { url, token });
-        session.node().set_relay(workspace, relay).await?;
-        Ok(())
+        Ok(Relay { url, token })
     }
 
     fn read_token(&self) -> Result<Option<String>, Failure> {
@@ -159,12 +164,49 @@ fn show_proxy(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> 
     out.json(json::ProxySetting { proxy })
 }
 
-async fn set_mode(
+/// Turns direct sync on before an invitation, unless an owner has decided already. Without `consent` it asks, except in
+/// a run with `--offline` or `--bind`. A script can also go on with the shared folder alone.
+pub(crate) async fn choose_before_inviting(
     session: &CliSession,
-    workspace: WorkspaceId,
-    mode: NetworkMode,
+    consent: UserConsent,
+    out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    session.node().set_mode(workspace, mode).await?;
+    let synced = session.synced_workspace()?;
+    if synced.sync.switches.direct.is_some() || synced.workspace.may(Permission::SetSync).is_err() {
+        return Ok(());
+    }
+    let mut direct = DirectSync::PublicRelays;
+    if consent == UserConsent::Missing {
+        let has_folder = shared_folder(&synced.sync).is_some();
+        if !synced.needs_sync_choice() || session.mode().is_some() || has_folder && !out.can_ask() {
+            return Ok(());
+        }
+        let about = tr!("state-direct-means");
+        let agrees = out.can_ask() && {
+            let answer =
+                out.ask(format!("{about}\nSync directly, wherever people are? [yes/no]"))?;
+            matches!(answer.to_lowercase().as_str(), "y" | "yes")
+        };
+        if !agrees && !has_folder {
+            let remedy = "To agree, add --yes. Or choose another way first: `muster network relay URL`, `muster network lan` or `muster folder add PATH`";
+            return Err(Failure::decision(about, remedy));
+        }
+        if !agrees {
+            direct = DirectSync::Off;
+        }
+    }
+    Ok(session.node().set_direct_sync(synced.workspace.id, direct).await?)
+}
+
+/// Prints what this device still needs from its user to sync as the team does.
+pub(crate) fn print_questions(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
+    for question in session.synced_workspace().iter().flat_map(|it| it.sync_questions()) {
+        let remedy = match question {
+            SyncQuestion::Folder(_) => "Add it with `muster folder add PATH`.",
+            SyncQuestion::Relay(_) => "Answer with `muster network --yes` or `--no`.",
+        };
+        out.note(format!("{} {remedy}", network_mode::describe_question(&question)))?;
+    }
     Ok(())
 }
 
@@ -203,9 +245,6 @@ fn show_mode(
         out.line(format!("  {url}"))?;
     }
     let proxy = node_state.proxy.as_ref().map(ProxyUrl::to_string);
-    if let Some(sentence) = network_mode::describe_relay_sharing(&synced.sync) {
-        out.note(sentence)?;
-    }
     if !used_relays.is_empty() {
         if let Some(proxy) = &proxy {
             out.line(format!("  through the proxy {proxy}"))?;

@@ -69,9 +69,6 @@ pub fn on_command(err: &CommandError) -> Advice {
         CommandError::OtherVersion => {
             (tr!("advice-other-version").to_owned(), tr!("advice-other-version-remedy"))
         }
-        CommandError::NoRelay => {
-            (tr_or!("errors-no-relay", english), tr!("advice-no-relay-remedy"))
-        }
         CommandError::Relay(problem) => return on_relay_problem(*problem),
         CommandError::Network(why) => (
             tr_or!("errors-network-broken", english, why = why),

@@ -112,7 +112,7 @@ pub fn describe_missing_users(workspace: &Workspace, status: &FolderStatus) -> O
             workspace = &workspace.name,
             name = name(&status.path),
             page = tr!("command-page-exchange"),
-            button = tr!("people-folder-add-shared")
+            button = tr!("people-folder-choose-shared")
         );
         [tr!("folder-not-used-by", names = labels::join_names(&names)), message]
     })

@@ -1,47 +1,35 @@
-//! Sentences about the network modes: their reach, and the information that others get in each.
+//! Sentences about direct sync: its reach, and the information that others get.
 
 use muster_sync::node::{
-    command::{NetworkMode, RelayStatus},
-    state::SyncState,
+    command::{NetworkMode, RelayOperator, RelayStatus},
+    state::{SyncQuestion, SyncState},
 };
 
 use super::{advice, i18n::tr, labels};
 
-/// A selectable network mode.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct ModeChoice {
-    /// The mode.
-    pub mode: NetworkMode,
-    /// Its name.
-    pub word: &'static str,
-    /// Explanation of the mode.
-    pub means: &'static str,
-}
-
-/// Returns the selectable modes in the order of their reach. `Loopback` is included only if it is `current`.
-pub fn mode_choices(current: NetworkMode) -> Vec<ModeChoice> {
-    let mut all = vec![NetworkMode::Off, NetworkMode::Lan, NetworkMode::Relay, NetworkMode::Public];
-    if current == NetworkMode::Loopback {
-        all.push(NetworkMode::Loopback);
+/// Returns the name of `mode`.
+pub fn mode_name(mode: NetworkMode) -> &'static str {
+    match mode {
+        NetworkMode::Off => tr!("state-mode-off"),
+        NetworkMode::Lan => tr!("state-mode-lan"),
+        NetworkMode::Relay => tr!("state-mode-relay"),
+        NetworkMode::Public => tr!("state-mode-public"),
+        NetworkMode::Loopback => tr!("state-mode-loopback"),
     }
-    all.into_iter().map(mode_choice).collect()
-}
-
-/// Returns `mode` with its name and explanation.
-pub fn mode_choice(mode: NetworkMode) -> ModeChoice {
-    let (word, means) = match mode {
-        NetworkMode::Off => (tr!("state-mode-off"), tr!("state-mode-off-means")),
-        NetworkMode::Lan => (tr!("state-mode-lan"), tr!("state-mode-lan-means")),
-        NetworkMode::Relay => (tr!("state-mode-relay"), tr!("state-mode-relay-means")),
-        NetworkMode::Public => (tr!("state-mode-public"), tr!("state-mode-public-means")),
-        NetworkMode::Loopback => (tr!("state-mode-loopback"), tr!("state-mode-loopback-means")),
-    };
-    ModeChoice { mode, word, means }
 }
 
 /// Returns the name of `mode` inside a sentence.
 pub fn mode_within(mode: NetworkMode) -> String {
-    labels::lower_first(mode_choice(mode).word)
+    labels::lower_first(mode_name(mode))
+}
+
+/// Says what the team uses that this device doesn't use yet.
+pub fn describe_question(question: &SyncQuestion) -> String {
+    match question {
+        SyncQuestion::Folder(name) => tr!("state-ask-folder", name = name),
+        SyncQuestion::Relay(RelayOperator::Public) => tr!("state-ask-public").to_owned(),
+        SyncQuestion::Relay(RelayOperator::Own(url)) => tr!("state-ask-relay", url = url.as_str()),
+    }
 }
 
 /// Describes the data that the operator of a relay can see.
@@ -72,30 +60,4 @@ pub fn describe_relay_status(status: RelayStatus) -> Option<String> {
 /// Describes the connection to the relay if one is attempted and doesn't exist.
 pub fn describe_missing_relay(sync: &SyncState) -> Option<String> {
     describe_relay_status(sync.relay_status).filter(|_| sync.relay_status != RelayStatus::Connected)
-}
-
-/// Says whether the own relay in use is the one that all members use; `None` in other modes.
-pub fn describe_relay_sharing(sync: &SyncState) -> Option<String> {
-    let own = sync.relay.as_ref().filter(|_| sync.mode == NetworkMode::Relay)?;
-    Some(match &sync.workspace_relay {
-        Some(url) if *url == own.url => tr!("state-relay-shared").to_owned(),
-        Some(url) => tr!("state-relay-differs", url = url.as_str()),
-        None => tr!("state-relay-not-shared").to_owned(),
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn loopback_is_offered_only_if_it_is_the_current_mode() {
-        let offered = |current| mode_choices(current).iter().map(|it| it.word).collect::<Vec<_>>();
-        let usual = ["Off", "This network", "Own relay", "Public relays"];
-        for current in [NetworkMode::Off, NetworkMode::Lan, NetworkMode::Relay, NetworkMode::Public]
-        {
-            assert_eq!(offered(current), usual);
-        }
-        assert_eq!(offered(NetworkMode::Loopback).last(), Some(&"This machine"));
-    }
 }

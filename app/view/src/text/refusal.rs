@@ -183,6 +183,7 @@ fn describe_role_needed(permission: Permission) -> &'static str {
         Permission::Ask(_) => tr!("rights-ask"),
         Permission::ImportReplies => tr!("rights-import-replies"),
         // Members, devices and invitations.
+        Permission::SetSync => tr!("rights-set-sync"),
         Permission::AddGuest => tr!("rights-add-guest"),
         Permission::Invite(Role::Observer | Role::Respondent) => tr!("rights-invite"),
         Permission::Invite(Role::Facilitator | Role::Owner) => tr!("rights-invite-leads"),

@@ -132,9 +132,6 @@ impl UseCase for Join {
             }
         };
         let mut outcome = joined(&synced.workspace, &self.name);
-        if synced.sync.mode == NetworkMode::Lan {
-            outcome.details.push(tr!("join-done-network").to_owned());
-        }
         if let (JoinWay::Network(_), Some(name)) = (&self.way, &self.ticket.folder) {
             outcome.details.push(tr!("join-done-folder", name = name));
         }

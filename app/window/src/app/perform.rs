@@ -7,7 +7,7 @@ use muster_view::text::{advice::Advice, i18n::tr, screen::Screen};
 
 use super::{App, replies::ChangeOrigin};
 use crate::{
-    bridge::requests::{SetMode, SetRelay, SyncUntilIdle, Verify},
+    bridge::requests::{SyncUntilIdle, Verify},
     command::{Effect, WindowCommand},
     files,
     route::Route,
@@ -45,17 +45,6 @@ impl App {
             }
             Effect::SetFullScreen(on) => self.state.full_screen = on,
             Effect::ShowQuestion(question) => self.state.question = question,
-            Effect::SetMode(mode) => self.set_mode(mode, now),
-            Effect::UseRelay(relay) => {
-                if let Some(workspace) = self.state.workspace {
-                    self.send(SetRelay { workspace, relay: Some(relay) });
-                }
-            }
-            Effect::ConfirmPublicRelays => {
-                self.state.settings.public_relays_known = true;
-                self.save_settings(now);
-            }
-
             Effect::Copy(text, what) => {
                 ctx.copy_text(text);
                 self.state.toasts.show(ToastKind::Done, &tr!("shell-copied", what = what), "", now);
@@ -117,23 +106,6 @@ impl App {
         self.send_plan(id, plan, ChangeOrigin::Page(undo, responder));
     }
 
-    /// Sets the network mode, or opens the dialog that has to come first.
-    fn set_mode(&mut self, mode: NetworkMode, now: f64) {
-        if let Some(reason) = self.state.read_only.clone() {
-            self.state.toasts.show(ToastKind::Warning, tr!("shell-no-change"), &reason, now);
-            return;
-        }
-        let has_relay =
-            self.state.synced_workspace(&self.node_state).is_some_and(|it| it.sync.relay.is_some());
-        if mode == NetworkMode::Relay && !has_relay {
-            self.state.overlay = Overlay::OwnRelay;
-        } else if mode == NetworkMode::Public && !self.state.settings.public_relays_known {
-            self.state.overlay = Overlay::PublicRelays;
-        } else if let Some(workspace) = self.state.workspace {
-            self.send(SetMode { workspace, mode });
-        }
-    }
-
     /// Runs `command`. Undo reverts unsaved input first; otherwise Undo and Redo wait until pending changes are saved.
     fn run(&mut self, ctx: &egui::Context, command: WindowCommand, now: f64) {
         let is_on_answer = self.state.screen == Screen::Answer;
@@ -188,10 +160,6 @@ impl App {
             WindowCommand::Undo => self.undo(now),
             WindowCommand::Redo => self.redo(now),
             WindowCommand::SyncNow => self.sync_now(),
-            WindowCommand::NetworkOff => self.set_mode(NetworkMode::Off, now),
-            WindowCommand::NetworkLan => self.set_mode(NetworkMode::Lan, now),
-            WindowCommand::NetworkRelay => self.state.overlay = Overlay::OwnRelay,
-            WindowCommand::NetworkPublic => self.set_mode(NetworkMode::Public, now),
             WindowCommand::Larger => self.zoom(1, now),
             WindowCommand::Smaller => self.zoom(-1, now),
             WindowCommand::NormalSize => self.zoom(0, now),

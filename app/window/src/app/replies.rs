@@ -58,12 +58,6 @@ impl App {
         task
     }
 
-    /// Sends a request to the node. Only a failure is shown.
-    pub(super) fn send(&mut self, request: impl Request<Reply = ()>) {
-        let task = self.call(request);
-        self.pending.unattended.push(task);
-    }
-
     /// Sends `plan` to the node, as a new change or to undo or repeat one.
     pub(super) fn send_plan(
         &mut self,

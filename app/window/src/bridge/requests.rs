@@ -13,9 +13,10 @@ use muster_sync::{
     node::{
         NodeHandle,
         command::{
-            Attached, AttachedFile, BundleImportMode, Committed, DeviceAddress, ExportedFile,
-            FolderSummary, ImportedBundle, InvitePreview, JoinDecision, JoinFile, NetworkMode,
-            NewRecoveryCode, OpenedFile, ProxyUrl, Relay, SyncSummary, VerifyReport,
+            Attached, AttachedFile, BundleImportMode, Committed, Consent, DeviceAddress,
+            DirectSync, ExportedFile, FolderSummary, ImportedBundle, InvitePreview, JoinDecision,
+            JoinFile, NetworkMode, NewRecoveryCode, OpenedFile, ProxyUrl, RelayOperator,
+            SyncSummary, VerifyReport,
         },
         state::SafetyStep,
     },
@@ -89,8 +90,10 @@ requests! {
 
     RemoveFolder { workspace: WorkspaceId, path: PathBuf } = remove_folder -> ();
     ExchangeFolders { workspace: WorkspaceId } = exchange_folders -> FolderSummary;
-    SetMode { workspace: WorkspaceId, mode: NetworkMode } = set_mode -> ();
-    SetRelay { workspace: WorkspaceId, relay: Option<Relay> } = set_relay -> ();
+    TurnFolderOff { workspace: WorkspaceId } = turn_folder_off -> ();
+    DeclineTeamFolder { workspace: WorkspaceId } = decline_team_folder -> ();
+    SetDirectSync { workspace: WorkspaceId, direct: DirectSync } = set_direct_sync -> ();
+    SetRelayConsent { workspace: WorkspaceId, operator: RelayOperator, consent: Consent } = set_relay_consent -> ();
     SetProxy { proxy: Option<ProxyUrl> } = set_proxy -> ();
     Dial { workspace: WorkspaceId, address: DeviceAddress } = dial -> ();
     SyncUntilIdle { workspace: WorkspaceId, timeout_ms: u64 } = sync_until_idle -> SyncSummary;

@@ -1,4 +1,4 @@
-//! Dialogs that invite people or devices, on any page: the question how answers travel, and then each invitation as
+//! Dialogs that invite people or devices, on any page: the question how to sync, and then each invitation as
 //! mail, text, file and QR code.
 
 pub mod data;

@@ -3,8 +3,10 @@
 pub mod data;
 mod network;
 mod recovery;
+pub mod switches;
 
 use egui::Ui;
+use muster_sync::folder::FolderKind;
 use muster_view::text::{i18n::tr, labels, screen::Screen};
 
 use super::{Drafts, bundles, folders, join_file, safety};
@@ -26,6 +28,7 @@ pub struct ExchangeDraft {
     /// Address of another device, as typed.
     address: String,
     shows_addresses: bool,
+    switch_dialog: Option<switches::SwitchDialog>,
     recovery: Option<recovery::RecoveryDialog>,
 }
 
@@ -52,18 +55,19 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, why_not_sync: Option<&s
             draw_entry(ui, cx, &page.own_changes);
         });
         ui.add_space(theme::S);
+        draw_topic(ui, tr!("state-switches"), |ui| switches::ui(ui, cx, synced, &page));
         draw_topic(ui, tr!("people-backup"), |ui| {
+            folders::draw_list(ui, cx, synced, FolderKind::Backup);
             ui.horizontal_wrapped(|ui| {
                 safety::draw_button(ui, cx);
                 recovery::draw_button(ui, cx);
             });
         });
-        draw_topic(ui, tr!("people-folders"), |ui| folders::ui(ui, cx));
-        draw_topic(ui, tr!("people-network"), |ui| network::ui(ui, cx, &page));
         draw_topic(ui, tr!("people-by-file"), |ui| draw_file_exchange(ui, cx));
         draw_notes(ui, &page);
     });
     recovery::draw_dialog(ui, cx);
+    folders::draw_removal_dialog(ui, cx, synced);
 }
 
 /// Returns the icon of a statement in the status.

@@ -229,22 +229,16 @@ pub fn why_not(cx: &PageContext<'_, Drafts>) -> Option<String> {
     cx.read_only().map(str::to_owned).or_else(|| cx.drafts.folders.progress())
 }
 
-/// Draws the folders, and the button that adds a shared one.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
-    let Some(synced) = cx.synced_workspace() else { return };
-    for status in &synced.sync.folders {
+/// Draws the folders of one kind.
+pub(super) fn draw_list(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    synced: &SyncedWorkspace,
+    kind: FolderKind,
+) {
+    for status in synced.sync.folders.iter().filter(|it| it.kind == kind) {
         card(ui, |ui| draw_folder(ui, cx, synced, status));
     }
-    let add = Button::secondary(tr!("people-folder-add-shared")).icon(icon::FOLDER_PLUS);
-    if add.why_not(why_not(cx).as_deref()).ui(ui).clicked() {
-        choose_shared(ui.ctx(), cx);
-    }
-    if let Some(sentence) = cx.drafts.folders.progress() {
-        feedback::waiting(ui, &sentence);
-    } else if folder::shared_folder(&synced.sync).is_none() {
-        text::small(ui, tr!("people-folders-about"));
-    }
-    draw_removal_dialog(ui, cx, synced);
 }
 
 fn draw_folder(
@@ -331,7 +325,11 @@ fn draw_skipped_files(ui: &mut Ui, status: &FolderStatus) {
     }
 }
 
-fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
+pub(super) fn draw_removal_dialog(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    synced: &SyncedWorkspace,
+) {
     let Some(path) = cx.drafts.folders.removing.take() else { return };
     let Some(status) = synced.sync.folders.iter().find(|it| it.path == path) else { return };
     let title = tr!("people-folder-remove-title", name = folder::name(&path));

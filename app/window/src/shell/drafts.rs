@@ -39,8 +39,6 @@ pub struct PageDrafts {
     pub exchange: Task<SyncSummary>,
     /// The check that Verify began.
     pub verification: Task<VerifyReport>,
-    /// The dialog for the user's own relay.
-    pub relay: crate::state::relay::RelayDraft,
     /// In the details panel beside a page.
     pub details: details::DetailsDraft,
 }

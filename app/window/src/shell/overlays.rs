@@ -1,11 +1,11 @@
 //! Overlays above the page. Those drawn here are the help behind `?`, the messages of this session, and the recovery
-//! code; the palette and the dialogs about relays are in modules of their own.
+//! code; the palette is in a module of its own.
 
 use egui::Ui;
 use muster_model::ids::WorkspaceId;
 use muster_view::text::{help, i18n::tr, news};
 
-use super::{drafts::ShellContext, guide, network, search};
+use super::{drafts::ShellContext, guide, search};
 use crate::{
     command::{Effect, WindowCommand},
     files,
@@ -40,8 +40,6 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, palette_input: &mut Pal
         Overlay::Palette => search::ui(ui, cx, palette_input),
         Overlay::Help => draw_help(ui, cx),
         Overlay::Messages => draw_messages(ui, cx),
-        Overlay::OwnRelay => network::draw_own_relay_dialog(ui, cx),
-        Overlay::PublicRelays => network::draw_public_relays_dialog(ui, cx),
     }
 }
 

@@ -4,7 +4,7 @@ use muster_sync::node::command::Relay;
 use muster_view::text::advice::{self, Advice};
 
 /// Input of the dialog.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub struct RelayDraft {
     /// Address of the relay.
     pub url: String,
@@ -12,20 +12,13 @@ pub struct RelayDraft {
     pub token: String,
     /// Whether a token is already set. It is never shown.
     pub has_token: bool,
-    is_filled: bool,
 }
 
 impl RelayDraft {
-    /// Fills the form with the saved relay, the first time it is called.
-    pub fn fill(&mut self, saved: Option<&Relay>) {
-        if self.is_filled {
-            return;
-        }
-        self.is_filled = true;
-        if let Some(relay) = saved {
-            self.url = relay.url.to_string();
-            self.has_token = relay.token.is_some();
-        }
+    /// Fills the form with the saved relay.
+    pub fn new(saved: Option<&Relay>) -> Self {
+        let url = saved.map(|it| it.url.to_string()).unwrap_or_default();
+        Self { url, token: String::new(), has_token: saved.is_some_and(|it| it.token.is_some()) }
     }
 
     /// Parses the input; `None` without an address. If the address hasn't changed, an empty token keeps the saved one.
@@ -56,8 +49,7 @@ mod tests {
             url: "https://relay.example.org".parse().unwrap(),
             token: Some("open-sesame".parse().unwrap()),
         };
-        let mut draft = RelayDraft::default();
-        draft.fill(Some(&saved));
+        let mut draft = RelayDraft::new(Some(&saved));
         assert_eq!(draft.parse(Some(&saved)), Some(Ok(saved.clone())));
         draft.url = "https://elsewhere.example.org".to_owned();
         assert_eq!(draft.parse(Some(&saved)).unwrap().unwrap().token, None);

@@ -35,8 +35,6 @@ pub struct WindowSettings {
     pub device: String,
     /// Name of the user, as entered last.
     pub me: String,
-    /// Whether the user has confirmed the notice about the data that public relays can see.
-    pub public_relays_known: bool,
 }
 
 /// A change of one setting.
@@ -71,7 +69,6 @@ impl Default for WindowSettings {
             size: None,
             device: String::new(),
             me: String::new(),
-            public_relays_known: false,
         }
     }
 }

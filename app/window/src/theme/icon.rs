@@ -125,8 +125,6 @@ pub const FOLDER: Icon = Icon('\u{e0d7}');
 /// `folder-open`.
 pub const FOLDER_OPEN: Icon = Icon('\u{e247}');
 
-/// `folder-plus`.
-pub const FOLDER_PLUS: Icon = Icon('\u{e0d9}');
 
 /// `funnel`.
 pub const FUNNEL: Icon = Icon('\u{e0dc}');
@@ -293,8 +291,6 @@ pub const USERS: Icon = Icon('\u{e1a4}');
 /// `wifi`.
 pub const WIFI: Icon = Icon('\u{e1ae}');
 
-/// `wifi-off`.
-pub const WIFI_OFF: Icon = Icon('\u{e1af}');
 
 /// `x`.
 pub const X: Icon = Icon('\u{e1b2}');

@@ -261,6 +261,43 @@ pub fn option(ui: &mut Ui, title: &str, about: &str, on: impl Into<ToggleState>)
     })
 }
 
+/// A switch with an icon, a title and `lines` below it. Returns whether it was pressed. `why_not` disables it.
+pub fn switch_row(ui: &mut Ui, head: &SwitchHead<'_>, lines: impl FnOnce(&mut Ui)) -> bool {
+    let (colors, size) = (theme::colors(ui), Vec2::new(40.0, 24.0));
+    let row = ui.horizontal_top(|ui| {
+        text::icon_in(ui, head.icon, 18.0, if head.is_on { colors.accent } else { colors.muted });
+        let title = ui.vertical(|ui| {
+            ui.set_width((ui.available_width() - size.x - ui.spacing().item_spacing.x).max(0.0));
+            ui.spacing_mut().item_spacing.y = 2.0;
+            let title = text::strong(ui, head.title);
+            lines(ui);
+            title.id
+        });
+        if head.why_not.is_some() {
+            ui.disable();
+        }
+        let (rect, response) = ui.allocate_exact_size(size, Sense::click());
+        let (fill, shift) = if head.is_on { (colors.accent, 8.0) } else { (colors.muted, -8.0) };
+        ui.painter().rect_filled(rect, size.y / 2.0, fill);
+        ui.painter().circle_filled(rect.center() + Vec2::new(shift, 0.0), 9.0, colors.card);
+        paint::focus(ui, &response, colors);
+        response.widget_info(|| {
+            WidgetInfo::selected(Role::CheckBox, ui.is_enabled(), head.is_on, head.title)
+        });
+        response.labelled_by(title.inner).on_hover_cursor(egui::CursorIcon::PointingHand)
+    });
+    row.inner.on_disabled_hover_text(head.why_not.unwrap_or_default()).clicked()
+}
+
+/// The first line of a [`switch_row`].
+#[derive(Debug)]
+pub struct SwitchHead<'a> {
+    pub icon: Icon,
+    pub title: &'a str,
+    pub is_on: bool,
+    pub why_not: Option<&'a str>,
+}
+
 /// An [`option`] in a frame of its own, for the one decision that a dialog asks for.
 pub fn option_card(ui: &mut Ui, title: &str, about: &str, on: impl Into<ToggleState>) -> bool {
     let (colors, is_on) = (theme::colors(ui), on.into().is_on());

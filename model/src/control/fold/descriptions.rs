@@ -135,7 +135,7 @@ impl EventDescriber<'_> {
             }
             Op::RemoveReview { review } => EventKind::RemovedReview(self.review_title(*review)),
             Op::RestoreReview { review } => EventKind::RestoredReview(self.review_title(*review)),
-            Op::SetRelay { .. } => EventKind::SetRelay,
+            Op::SetSync(_) => EventKind::SetSync,
             Op::Newer => EventKind::Newer,
         }
     }

@@ -244,7 +244,7 @@ impl PendingOperation<'_> {
             }
             ControlOp::ChooseSide { against } => author.map(|_| self.refuse_claims(against)),
             ControlOp::ConfirmLogs { .. } => self.confirm_logs(author?),
-            ControlOp::SetRelay { url, token } => self.set_relay(author?, url, token.as_deref()),
+            ControlOp::SetSync(switch) => self.set_sync(author?, switch),
             ControlOp::Newer => author.and(Err(RejectReason::Newer)),
         }
     }

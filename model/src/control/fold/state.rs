@@ -23,8 +23,8 @@ use crate::{
             words::WordsRecord,
         },
         op::{
-            AuthoredOperation, ControlEntry, DeviceCard, LogCutoff, RenameTarget, ReviewDate, Role,
-            Secrecy, SignedState, WorkDecision,
+            AuthoredOperation, ControlEntry, DeviceCard, DirectRoute, LogCutoff, RenameTarget,
+            ReviewDate, Role, Secrecy, SignedState, WorkDecision,
         },
     },
     ids::{
@@ -88,8 +88,9 @@ pub struct ControlState {
     /// Whether a removed device or a replaced recovery code opens the current control key, so that a facilitator has to
     /// make a new one.
     pub needs_new_key: bool,
-    /// The relay at which members' devices meet: the last that was named, in the order of the history.
-    pub relay: Option<WorkspaceRelay>,
+    /// The two switches for sync, each as it was set last in the order of the history; `None` if it never was.
+    pub direct_route: Option<DirectRoute>,
+    pub folder_switch: Option<FolderSwitch>,
     /// Every operation read, in the order of the history.
     pub log: Vec<HistoryLine>,
     /// Operations without descendants: the parents of the next one.
@@ -120,14 +121,13 @@ pub struct ControlState {
     pub(super) name_histories: BTreeMap<RenameTarget, NameHistory>,
 }
 
-/// The relay of a workspace, as a facilitator or owner named it. Neither text is validated.
+/// Position of the switch for the shared folder.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct WorkspaceRelay {
-    /// The operation that named it.
+pub struct FolderSwitch {
+    /// The operation that set it.
     pub op: EnvelopeId,
-    pub url: String,
-    /// Access token, which must never be shown or logged.
-    pub token: Option<String>,
+    /// The folder's name, not validated; `None` if the switch is off.
+    pub name: Option<String>,
 }
 
 /// Names of a member or another item over time.

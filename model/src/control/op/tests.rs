@@ -102,7 +102,11 @@ fn rights_ops() -> Vec<ControlOp> {
         ControlOp::ConfirmLogs { devices: vec![card().device] },
         ControlOp::ApproveDevice { device: card().device },
         ControlOp::ConfirmRecovery { recovery: EnvelopeId::from_bytes([0x4d; 32]) },
-        ControlOp::SetRelay { url: "r".to_owned(), token: Some("t".to_owned()) },
+        ControlOp::SetSync(SyncSwitch::Direct(DirectRoute::OwnRelay {
+            url: "r".to_owned(),
+            token: Some("t".to_owned()),
+        })),
+        ControlOp::SetSync(SyncSwitch::Folder(Some("f".to_owned()))),
     ]
 }
 
@@ -318,7 +322,8 @@ fn the_bytes_of_other_operations_stay_the_same() {
         0120[0e*32]011b0120[d1*32]
         0120[0e*32]011e20[d1*32]
         0120[0e*32]011f20[4d*32]
-        0120[0e*32]01200172[01*2]74
+        0120[0e*32]012000030172[01*2]74
+        0120[0e*32]0120[01*3]66
     "]]
     .assert_eq(&text);
 }

@@ -18,7 +18,7 @@ use crate::{
     keys::LocalKey,
     node::{
         clock,
-        command::{CommandError, Committed, NetworkMode, NewRecoveryCode, ProxyUrl, Relay},
+        command::{CommandError, Committed, NetworkMode, NewRecoveryCode, ProxyUrl},
         draft,
         open_workspace::OpenWorkspace,
         opening, randomness,
@@ -163,42 +163,13 @@ impl NodeActor {
         Ok((ticket, edit))
     }
 
-    pub(in crate::node) async fn set_mode(
-        &mut self,
-        id: WorkspaceId,
-        mode: NetworkMode,
-    ) -> Result<(), CommandError> {
-        let open = self.open_workspace(id)?;
-        if mode == NetworkMode::Relay {
-            open.settings.relay = Some(open.relay().ok_or(CommandError::NoRelay)?);
-        }
-        open.set_mode(mode)?;
-        open.update_network().await
-    }
-
     pub(in crate::node) async fn go_online(
         &mut self,
         id: WorkspaceId,
         mode: NetworkMode,
     ) -> Result<(), CommandError> {
         let open = self.open_workspace(id)?;
-        open.mode = mode;
-        open.update_network().await
-    }
-
-    pub(in crate::node) async fn set_relay(
-        &mut self,
-        id: WorkspaceId,
-        relay: Option<Relay>,
-    ) -> Result<(), CommandError> {
-        let open = self.open_workspace(id)?;
-        let mode = match (&relay, open.mode) {
-            (Some(_), _) => NetworkMode::Relay,
-            (None, NetworkMode::Relay) => NetworkMode::Lan,
-            (None, mode) => mode,
-        };
-        open.choose_relay(relay)?;
-        open.set_mode(mode)?;
+        open.requested_mode = Some(mode);
         open.update_network().await
     }
 

@@ -106,6 +106,7 @@ impl NodeActor {
         reply_sender: ReplySender<JoinReply>,
         new_request: impl FnOnce(&Ticket, &Identity) -> JoinRequest,
     ) {
+        let mode = self.context.options.mode.unwrap_or(mode);
         if mode == NetworkMode::Off {
             return send_reply(reply_sender, Err(CommandError::NetworkOff));
         }
@@ -323,13 +324,9 @@ impl NodeActor {
         Ok(())
     }
 
-    /// Remembers the relay and the devices that a ticket names.
+    /// Remembers the devices that a ticket names.
     pub(super) fn remember_hosts(&mut self, ticket: &Ticket) -> Result<(), CommandError> {
         let open = self.open_workspace(ticket.workspace)?;
-        if ticket.relay.is_some() {
-            open.settings.relay.clone_from(&ticket.relay);
-            open.save_settings()?;
-        }
         ticket.hosts.iter().try_for_each(|host| open.add_address(host.clone()))
     }
 
@@ -342,7 +339,7 @@ impl NodeActor {
         let JoinAttempt { ticket, mode, .. } = attempt;
         self.remember_hosts(ticket)?;
         let open = self.open_workspace(ticket.workspace)?;
-        open.set_mode(*mode)?;
+        open.note_joined(*mode, ticket.relay.clone())?;
         // After an interrupted join, the workspace's network may already run, here or in another process. Then that
         // network fetches the content, and `net` is closed.
         let lock = match open.network {

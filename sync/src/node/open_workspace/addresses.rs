@@ -8,7 +8,7 @@ use super::{ADDRESSES, OWN_ADDRESS, OpenWorkspace};
 use crate::{
     net,
     node::{
-        command::{CommandError, DeviceAddress, NetworkMode},
+        command::{CommandError, DeviceAddress, DirectSync, NetworkMode},
         local_values, randomness,
     },
     ticket::Ticket,
@@ -58,9 +58,10 @@ impl OpenWorkspace {
     pub(in crate::node) fn new_ticket(&mut self) -> Result<Ticket, CommandError> {
         let secret = randomness::random_bytes()?;
         // With `--offline`, the ticket is for the mode in which this device will be online.
-        let mode = if self.mode == NetworkMode::Off { self.settings.mode } else { self.mode };
+        let for_run = self.mode_for_run();
+        let mode = if for_run == NetworkMode::Off { self.usual_mode() } else { for_run };
         let hosts = self.ticket_hosts(mode)?;
-        let relay = self.settings.relay.clone().filter(|_| mode == NetworkMode::Relay);
+        let relay = self.relay().filter(|_| mode == NetworkMode::Relay);
         let folder = self.shared_folder_name();
         Ok(Ticket {
             workspace: self.id(),
@@ -73,10 +74,19 @@ impl OpenWorkspace {
         })
     }
 
-    /// Returns the hosts for a ticket in `mode`, this device first; none if it was never online. A device that is always
+    /// Returns the hosts for a ticket in `mode`, this device first; none if it can't be reached. A device that is always
     /// on is among those that were reached last.
     fn ticket_hosts(&mut self, mode: NetworkMode) -> Result<Vec<DeviceAddress>, CommandError> {
-        let Some(own) = self.own_address()? else { return Ok(Vec::new()) };
+        let endpoint = self.replica.identity().device_card("").endpoint;
+        let own = match self.own_address()? {
+            _ if self.replica.direct_sync() == Some(DirectSync::Off) => return Ok(Vec::new()),
+            Some(own) => own,
+            // At a relay, a device's key is all the address that it needs.
+            None if mode.uses_relay() => {
+                DeviceAddress { endpoint, sockets: Vec::new(), relay: None }
+            }
+            None => return Ok(Vec::new()),
+        };
         let mut endpoints = self.endpoints_by_last_seen();
         endpoints.sort_by_key(|endpoint| !self.links.values().any(|it| it.endpoint == *endpoint));
         let others = endpoints.iter().filter_map(|it| self.addresses.get(it)).map(|it| {
@@ -91,6 +101,13 @@ impl OpenWorkspace {
         for host in &mut hosts {
             host.relay
                 .take_if(|it| mode != NetworkMode::Public || !net::public_relays().contains(it));
+        }
+        // The ticket names the public relays even if none is connected yet.
+        if mode == NetworkMode::Public
+            && let Some(own) = hosts.first_mut()
+            && own.relay.is_none()
+        {
+            own.relay = net::public_relays().pop_first();
         }
         Ok(hosts)
     }

@@ -120,7 +120,7 @@ impl OpenWorkspace {
                 self.remove_connection(link, &ConnectionEnd::Theirs(reason));
             }
             NetworkEvent::AddressChanged => self.address_changed(),
-            NetworkEvent::RelayWorks(op) => self.note_working_relay(op),
+            NetworkEvent::RelayWorks(tried) => self.note_working_relay(tried),
             NetworkEvent::Discovered(endpoint) => {
                 if self.is_member_endpoint(&endpoint) {
                     self.handle_peer_input(PeerInput::FoundNearby(endpoint));

@@ -151,6 +151,7 @@ impl OpenWorkspace {
         self.check_writable()?;
         self.replica.refresh()?;
         self.read_folders()?;
+        self.follow_folder_switch()?;
         self.has_changed = true;
         let mut folders: Vec<&Folder> = self.folders.iter().collect();
         folders.sort_by_key(|it| it.sync.kind() == FolderKind::Backup);
@@ -165,6 +166,11 @@ impl OpenWorkspace {
     /// Returns whether other current devices exchange their changes through the folder at `path`.
     pub(in crate::node) fn is_used_by_others(&self, path: &Path) -> bool {
         self.folder_statuses().iter().any(|it| it.path == path && !it.devices.is_empty())
+    }
+
+    pub(in crate::node) fn shared_folder_paths(&self) -> Vec<PathBuf> {
+        let shared = self.folders.iter().filter(|it| it.sync.kind() == FolderKind::Shared);
+        shared.map(|it| it.path.clone()).collect()
     }
 
     /// Returns the name by which an invitation refers to the first shared folder.

@@ -11,7 +11,7 @@ use tokio::{
     task::{AbortHandle, JoinSet},
 };
 
-use super::{LinkId, OpenWorkspace, relay::RelayTrial};
+use super::{LinkId, OpenWorkspace, switches::RelayTrial};
 use crate::{
     engine::{
         peers::{PeerInput, PeerTable},
@@ -69,7 +69,10 @@ impl NetworkState {
 impl OpenWorkspace {
     /// Starts, restarts or ends the network, as the settings say.
     pub(in crate::node) async fn update_network(&mut self) -> Result<(), CommandError> {
-        let policy = self.network_policy();
+        let mode = self.mode_for_run();
+        self.has_changed |= mode != self.mode;
+        self.mode = mode;
+        let policy = self.network_policy(mode, self.relay());
         if self.network.as_ref().is_some_and(|it| *it.net.policy() != policy) {
             self.stop_network().await;
         }
@@ -106,7 +109,8 @@ impl OpenWorkspace {
             return Err(CommandError::NetworkBusy);
         };
         let secret = self.replica.identity().endpoint_secret();
-        let bound = NetworkEndpoint::bind(secret, self.network_policy(), None).await;
+        let bound =
+            NetworkEndpoint::bind(secret, self.network_policy(self.mode, self.relay()), None).await;
         let net = bound.map_err(|err| CommandError::Network(err.to_string()))?;
         self.attach_network(net, lock)
     }

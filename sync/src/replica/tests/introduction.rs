@@ -1,7 +1,9 @@
-//! Tests of introductions, and of the relay in the control history.
+//! Tests of introductions, and of the switches in the control history.
+
+use muster_model::control::op::{DirectRoute, SyncSwitch};
 
 use super::*;
-use crate::relay::Relay;
+use crate::relay::DirectSync;
 
 fn endpoint_of(replica: &Replica) -> [u8; 32] {
     replica.identity().device_card("").endpoint
@@ -46,16 +48,13 @@ fn an_introduction_that_does_not_admit_its_sender_leaves_nothing_behind() {
 }
 
 #[test]
-fn only_a_facilitator_or_owner_names_the_relay_for_all() {
-    let relay = |url: &str| Relay { url: url.parse().unwrap(), token: "sesame".parse().ok() };
+fn only_an_owner_sets_the_switches_and_each_keeps_its_own_position() {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
-    ana.share_relay(&relay("https://a.example.org"), NOW).unwrap();
+    ana.set_switch(SyncSwitch::Direct(DirectRoute::PublicRelays), NOW).unwrap();
+    ana.set_switch(SyncSwitch::Folder(Some("Team".to_owned())), NOW).unwrap();
     sync(&mut ana, &mut ben);
-    let before = ana.index().count();
-    ana.share_relay(&relay("https://a.example.org"), NOW).unwrap();
-    ben.share_relay(&relay("https://b.example.org"), NOW).unwrap();
-    sync(&mut ana, &mut ben);
-    assert_eq!(ana.index().count(), before);
-    assert_eq!(ben.workspace_relay().unwrap().1, relay("https://a.example.org"));
+    ben.set_switch(SyncSwitch::Direct(DirectRoute::Off), NOW).unwrap_err();
+    assert_eq!(ben.direct_sync(), Some(DirectSync::PublicRelays));
+    assert_eq!(ben.team_folder().as_deref(), Some("Team"));
 }

@@ -48,7 +48,7 @@ pub fn describe_event(it: &HistoryEvent) -> String {
         Kind::ChoseSide => tr!("removals-chose-side", who = who),
         Kind::ConfirmedRecovery => tr!("explain-confirmed-recovery", who = who),
         Kind::ConfirmedChanges(members) => describe_confirmation(who, members),
-        Kind::SetRelay => tr!("explain-set-relay", who = who),
+        Kind::SetSync => tr!("explain-set-sync", who = who),
         Kind::SetKey => tr!("explain-set-key", who = who),
         Kind::ChangedKey => tr!("explain-changed-key", who = who),
         Kind::ChangedRole(name, role) => {
@@ -161,7 +161,7 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         | Kind::JoinedWithDevice(_)
         | Kind::RecordsFor(_)
         | Kind::Refused(_)
-        | Kind::SetRelay
+        | Kind::SetSync
         | Kind::SetKey
         | Kind::ChangedKey
         | Kind::ChangedRole(..)

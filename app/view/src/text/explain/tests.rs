@@ -309,7 +309,7 @@ fn event_kinds() -> Vec<EventKind> {
         EventKind::ReplacedRecoveryCode,
         EventKind::AdmittedDevice { by: text("Cem"), member: text("Ben"), device: text("laptop") },
         EventKind::ApprovedDevice(text("laptop")),
-        EventKind::SetRelay,
+        EventKind::SetSync,
         EventKind::ConfirmedRecovery,
         EventKind::ConfirmedChanges(two_names_and(0)),
         EventKind::Newer,

@@ -66,6 +66,9 @@ pub fn plan_ticket(
 
 /// Returns whether `ticket` names the way by which the workspace exchanges changes now.
 pub(super) fn names_way(ticket: &Ticket, sync: &SyncState) -> bool {
+    if ticket.relay != sync.relay || ticket.required_mode().uses_relay() != sync.mode.uses_relay() {
+        return false;
+    }
     match folder::shared_folder(sync) {
         Some(_) => ticket.folder.is_some(),
         None => ticket.folder.is_none() && has_address(ticket) == sync.address.is_some(),
@@ -73,7 +76,8 @@ pub(super) fn names_way(ticket: &Ticket, sync: &SyncState) -> bool {
 }
 
 fn has_address(ticket: &Ticket) -> bool {
-    ticket.hosts.iter().any(|it| !it.sockets.is_empty() || it.relay.is_some())
+    ticket.relay.is_some()
+        || ticket.hosts.iter().any(|it| !it.sockets.is_empty() || it.relay.is_some())
 }
 
 /// Returns a sentence about everything that the holder of a ticket can do.

@@ -1,157 +1,144 @@
-//! The way by which a team exchanges changes. It is asked before the first invitation; Collect names it in a line.
+//! The question how to sync, which comes before the first invitation.
 
 use egui::Ui;
-use muster_sync::node::{command::NetworkMode, state::SyncedWorkspace};
+use muster_sync::node::{
+    command::{DirectSync, NetworkMode, RelayStatus},
+    state::SyncedWorkspace,
+};
 use muster_view::text::{folder, i18n::tr, network_mode, screen::Screen};
 
 use crate::{
+    bridge::requests::{SetDirectSync, TurnFolderOff},
     collect::{Drafts, SyncActivity},
     command::Effect,
-    page::PageContext,
-    route::Route,
-    state::{Overlay, sync_status},
-    theme::{
-        self,
-        icon::{self, Icon},
+    page::{
+        PageContext,
+        direct_sync::{self, DirectOptions},
     },
+    route::Route,
+    state::sync_status,
+    task::Task,
+    theme::icon,
     widgets::{
-        Button,
+        Button, card,
         dialog::{self, DialogResult},
-        feedback, layout, status, text,
+        feedback,
+        picker::{self, SwitchHead},
+        text,
     },
 };
 
-/// The user's progress with the question about the way.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) enum WayQuestion {
-    /// The question is asked if the workspace has no way, no invitation and no other device yet.
-    #[default]
-    IfNeeded,
-    /// The user wants to change the way.
-    Reopened,
-    /// The user has chosen files, which need no setting.
-    AnsweredWithFiles,
-    /// The user has chosen a network. A ticket has to wait for the address of this device.
-    AnsweredWithNetwork,
-}
-
-/// An answer to the question.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Way {
-    Folder,
-    Network(NetworkMode),
-    Files,
+/// The user's input in the dialog.
+#[derive(Debug, Default)]
+pub(super) struct WayQuestion {
+    is_direct_off: bool,
+    /// The options of direct sync, once they are unfolded.
+    options: Option<DirectOptions>,
+    saving: Task<()>,
 }
 
 impl WayQuestion {
-    /// Returns whether the question has to be asked before a ticket is made.
-    fn is_open(self, synced: &SyncedWorkspace) -> bool {
-        match self {
-            Self::IfNeeded | Self::AnsweredWithNetwork => {
-                folder::shared_folder(&synced.sync).is_none()
-                    && synced.sync.mode == NetworkMode::Off
-                    && synced.workspace.invites.is_empty()
-                    && synced.sync.peers.is_empty()
-            }
-            Self::Reopened => true,
-            Self::AnsweredWithFiles => false,
+    fn parse(&self) -> Result<DirectSync, &'static str> {
+        if self.is_direct_off {
+            return Ok(DirectSync::Off);
         }
+        self.options.as_ref().map_or(Ok(DirectSync::PublicRelays), DirectOptions::parse)
     }
 }
 
-/// Asks the question if the user wants to change the way, or an invitation needs one. Returns whether tickets can be
-/// made now.
+/// Asks the question if an invitation needs its answer. Returns whether tickets can be made now.
 pub(super) fn ask_if_needed(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
     synced: &SyncedWorkspace,
     activity: SyncActivity,
 ) -> bool {
-    let (question, sync) = (cx.drafts.invite.way, &synced.sync);
-    if cx.drafts.invite.wanted.is_empty() && question != WayQuestion::Reopened {
+    if cx.drafts.invite.wanted.is_empty() {
         return true;
     }
-    // A ticket that is made now wouldn't name the folder or relay that is being chosen in another dialog.
-    if activity.in_folders || cx.state.overlay != Overlay::None {
-        return false;
-    }
-    if question.is_open(synced) {
-        draw_question(ui, cx, synced);
-        return false;
-    }
-    let is_starting = question == WayQuestion::AnsweredWithNetwork
-        && sync.mode != NetworkMode::Off
-        && sync.address.is_none()
-        && sync.network_problem.is_none();
-    if is_starting {
+    if cx.drafts.invite.way.saving.poll().is_running() {
         dialog::progress(ui, tr!("invite-letter"), tr!("invite-being-made"));
+        return false;
     }
-    !is_starting
+    match cx.drafts.invite.way.saving.take() {
+        Some(Ok(())) => return true,
+        Some(Err(failure)) => cx.show_failure(failure),
+        None => {}
+    }
+    if synced.needs_sync_choice() {
+        draw_question(ui, cx, synced, activity);
+        return false;
+    }
+    // A ticket that is made now wouldn't name the folder that is being added.
+    !activity.in_folders
 }
 
-fn draw_question(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
-    let lan = Way::Network(NetworkMode::Lan);
-    let relay = Way::Network(NetworkMode::Relay);
-    let choices = [
-        (Way::Folder, icon::FOLDER, tr!("invite-way-folder"), tr!("invite-way-folder-means")),
-        (lan, icon::WIFI, tr!("invite-way-office"), tr!("invite-way-office-means")),
-        (relay, icon::NETWORK, tr!("invite-way-relay"), tr!("invite-way-relay-means")),
-        (Way::Files, icon::MAIL, tr!("invite-way-files"), tr!("invite-way-files-means")),
-    ];
-    let title = tr!("invite-way-question");
+fn draw_question(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    synced: &SyncedWorkspace,
+    activity: SyncActivity,
+) {
+    let (title, workspace) = (tr!("invite-way-question"), synced.workspace.id);
+    let why_not = cx.read_only().or(activity.in_folders.then_some(tr!("people-under-way")));
     let result = dialog::show(ui, title, super::DIALOG_WIDTH, |ui| {
-        dialog::head(ui, title, cx.read_only().unwrap_or(tr!("invite-way-later")));
-        let mut chosen = None;
+        dialog::head(ui, title, "");
         dialog::scrolled(ui, |ui| {
-            for (way, icon, title, meaning) in choices {
-                if draw_choice(ui, way, icon, title, meaning) {
-                    chosen = Some(way);
-                }
-            }
+            card(ui, |ui| draw_direct_switch(ui, &mut cx.drafts.invite.way));
+            card(ui, |ui| draw_folder_switch(ui, cx, synced, why_not));
         });
-        let is_cancelled =
-            dialog::buttons(ui, |ui| Button::secondary(tr!("widgets-cancel")).ui(ui).clicked());
-        (is_cancelled || chosen.is_some()).then_some(chosen)
+        let why_not = why_not.or(cx.drafts.invite.way.parse().err());
+        // Enter may be meant for the previous form, and must not give consent.
+        dialog::confirm(
+            ui,
+            Button::primary(tr!("state-direct-continue")).why_not(why_not).ignores_enter(),
+        )
     });
-    if result != DialogResult::Open {
-        cx.drafts.invite.way = WayQuestion::IfNeeded;
-    }
-    let way = match result {
-        DialogResult::Open => return,
-        DialogResult::Dismissed | DialogResult::With(None) => {
-            return cx.drafts.invite.wanted.clear();
+    match (result, cx.drafts.invite.way.parse()) {
+        (DialogResult::Open, _) => {}
+        (DialogResult::With(true), Ok(direct)) => {
+            cx.drafts.invite.way.saving = cx.call(SetDirectSync { workspace, direct })
         }
-        DialogResult::With(Some(way)) => way,
-    };
-    match way {
-        Way::Folder => cx.route(Route::ChooseSharedFolder),
-        Way::Network(mode) => {
-            cx.drafts.invite.way = WayQuestion::AnsweredWithNetwork;
-            cx.push_effect(Effect::SetMode(mode));
-        }
-        Way::Files => {
-            cx.drafts.invite.way = WayQuestion::AnsweredWithFiles;
-            if synced.sync.mode != NetworkMode::Off {
-                cx.push_effect(Effect::SetMode(NetworkMode::Off));
-            }
-        }
+        (DialogResult::Dismissed | DialogResult::With(_), _) => cx.drafts.invite.wanted.clear(),
     }
 }
 
-/// Draws one answer. Returns whether it was pressed.
-fn draw_choice(ui: &mut Ui, way: Way, icon: Icon, title: &str, meaning: &str) -> bool {
-    let colors = theme::colors(ui);
-    let card = layout::card_button(ui, title, |ui| {
-        ui.horizontal_wrapped(|ui| {
-            text::icon_in(ui, icon, 18.0, colors.accent);
-            text::strong(ui, title);
-            if way == Way::Folder {
-                status::chip(ui, icon::CHECK, tr!("invite-way-recommended"), colors.good);
+fn draw_direct_switch(ui: &mut Ui, draft: &mut WayQuestion) {
+    let title =
+        direct_sync::title(draft.options.as_ref().map_or(NetworkMode::Public, |it| it.mode));
+    let head = SwitchHead { icon: icon::GLOBE, title, is_on: !draft.is_direct_off, why_not: None };
+    draft.is_direct_off ^= picker::switch_row(ui, &head, |ui| match &mut draft.options {
+        Some(options) if head.is_on => options.ui(ui),
+        Some(_) | None => {
+            text::muted(ui, tr!("state-direct-means"));
+            if head.is_on && Button::link(tr!("state-direct-options")).ui(ui).clicked() {
+                draft.options = Some(DirectOptions::new(None));
             }
-        });
-        text::small(ui, meaning);
+        }
     });
-    card.clicked()
+}
+
+fn draw_folder_switch(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    synced: &SyncedWorkspace,
+    why_not: Option<&str>,
+) {
+    let name = folder::shared_folder(&synced.sync).map(|it| folder::name(&it.path));
+    let head = SwitchHead {
+        icon: icon::FOLDER,
+        title: tr!("state-folder-switch"),
+        is_on: name.is_some(),
+        why_not,
+    };
+    let is_pressed = picker::switch_row(ui, &head, |ui| {
+        text::muted(ui, name.as_deref().unwrap_or(tr!("state-folder-switch-means")));
+    });
+    if is_pressed && head.is_on {
+        cx.send(TurnFolderOff { workspace: synced.workspace.id });
+    } else if is_pressed {
+        cx.route(Route::ChooseSharedFolder);
+    }
 }
 
 /// Draws a line that names the way, and a warning if a ticket can't work by it.
@@ -171,15 +158,12 @@ pub(crate) fn draw_summary(
         text::muted(ui, &sentence);
         let change = Button::link(tr!("invite-way-change")).name(tr!("invite-way-change-name"));
         if change.why_not(cx.read_only()).ui(ui).clicked() {
-            // A shared folder is always used, so it has to be removed in the list of folders first.
-            match shared {
-                Some(_) => cx.push_effect(Effect::Go(Screen::Exchange)),
-                None => cx.drafts.invite.way = WayQuestion::Reopened,
-            }
+            cx.push_effect(Effect::Go(Screen::Exchange));
         }
     });
     if shared.is_none()
         && mode != NetworkMode::Off
+        && synced.sync.relay_status != RelayStatus::Connecting
         && let Some(reason) = sync_status::why_unreachable(&synced.sync)
     {
         feedback::warning_card(ui, reason, "");

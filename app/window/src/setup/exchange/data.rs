@@ -28,10 +28,6 @@ pub struct ExchangePage {
     pub own_changes: StatusEntry,
     /// Network mode.
     pub mode: NetworkMode,
-    /// Sentence about the user's own relay, while it is in use.
-    pub relay: Option<String>,
-    /// Sentence that says whether all members use that relay.
-    pub relay_sharing: Option<String>,
     /// State of the connection to the relay.
     pub relay_status: RelayStatus,
     /// Address of this device.
@@ -55,15 +51,6 @@ impl ExchangePage {
             notes: explain::describe_notes(workspace).into_iter().rev().take(MAX_NOTES).collect(),
             own_changes: StatusEntry::new(urgency, describe_own_changes(workspace, sync)),
             mode: sync.mode,
-            relay: sync.relay.as_ref().filter(|_| sync.mode == NetworkMode::Relay).map(|it| {
-                let url = it.url.to_string();
-                if it.token.is_some() {
-                    tr!("people-relay-token", url = url)
-                } else {
-                    tr!("people-relay", url = url)
-                }
-            }),
-            relay_sharing: network_mode::describe_relay_sharing(sync),
             relay_status: sync.relay_status,
             address: sync.address.as_ref().map(DeviceAddress::to_string),
             unreachable: sync_status::why_unreachable(sync),

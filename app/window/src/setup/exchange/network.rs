@@ -1,49 +1,21 @@
-//! The network on Sync and backup: its mode, the relay, and the addresses of devices.
+//! The network on Sync and backup: the state of the relay, and the addresses of devices.
 
 use egui::Ui;
 use muster_sync::node::command::NetworkMode;
-use muster_view::text::{
-    advice,
-    i18n::tr,
-    network_mode::{self, ModeChoice},
-};
+use muster_view::text::{advice, i18n::tr, network_mode};
 
 use super::data::{ExchangePage, parse_address};
 use crate::{
     bridge::requests::Dial,
-    command::{Effect, WindowCommand},
+    command::Effect,
     page::PageContext,
     setup::Drafts,
-    theme::{
-        self,
-        icon::{self, Icon},
-    },
+    theme::{self, icon},
     widgets::{Button, dialog, feedback, field, form, layout, text},
 };
 
-/// Draws the modes to choose from. The addresses are folded, because devices usually find each other.
+/// Draws the state of the network. The addresses are folded, because devices usually find each other.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &ExchangePage) {
-    layout::stack(ui, 2.0, |ui| {
-        for ModeChoice { mode, word, means } in network_mode::mode_choices(page.mode) {
-            let name = format!("{word}: {means}");
-            let pressed = layout::row_button(ui, &name, page.mode == mode, |ui| {
-                text::icon(ui, mode_icon(mode));
-                text::strong(ui, word);
-                text::small_line(ui, means);
-            });
-            if pressed.clicked() && page.mode != mode {
-                cx.push_effect(Effect::SetMode(mode));
-            }
-        }
-    });
-    if let Some(relay) = &page.relay {
-        ui.horizontal(|ui| {
-            text::small_line(ui, relay);
-            if Button::ghost(tr!("people-change-relay")).ui(ui).clicked() {
-                cx.push_effect(Effect::Run(WindowCommand::NetworkRelay));
-            }
-        });
-    }
     draw_relay_status(ui, page);
     if page.mode != NetworkMode::Off {
         let draft = &mut cx.drafts.exchange;
@@ -54,26 +26,13 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &ExchangeP
     }
 }
 
-fn mode_icon(mode: NetworkMode) -> Icon {
-    match mode {
-        NetworkMode::Off => icon::WIFI_OFF,
-        NetworkMode::Lan => icon::WIFI,
-        NetworkMode::Relay => icon::NETWORK,
-        NetworkMode::Public => icon::GLOBE,
-        NetworkMode::Loopback => icon::LAPTOP,
-    }
-}
-
-/// Says whether the relay is connected, or which step fails, and whether all members use it.
+/// Says whether the relay is connected, or which step fails.
 fn draw_relay_status(ui: &mut Ui, page: &ExchangePage) {
-    if let Some(sentence) = &page.relay_sharing {
-        text::small(ui, sentence);
-    }
     if let Some(problem) = page.relay_status.problem() {
         let advice = advice::on_relay_problem(problem);
         feedback::warning_card(ui, &advice.headline, &advice.remedy);
     } else if let Some(sentence) = network_mode::describe_relay_status(page.relay_status) {
-        text::body(ui, &sentence);
+        text::muted(ui, &sentence);
     }
 }
 

@@ -153,9 +153,8 @@ fn network_lines(node_state: &NodeState) -> Vec<SettingLine> {
 
 fn network_line(synced: &SyncedWorkspace) -> SettingLine {
     let workspace = &synced.workspace;
-    let choice = network_mode::mode_choice(synced.sync.mode);
-    let (mode, means, here) = (choice.word, choice.means, describe_device(workspace));
-    let sentence = tr!("settings-network-about", mode = mode, means = means, here = here);
+    let (mode, here) = (network_mode::mode_name(synced.sync.mode), describe_device(workspace));
+    let sentence = tr!("settings-network-about", mode = mode, here = here);
     setting_line(SettingKind::Network(workspace.id), &workspace.name, &sentence)
 }
 

@@ -1,4 +1,4 @@
-//! Rules for founding a workspace, for invitations, joining and the relay.
+//! Rules for founding a workspace, for invitations, joining and the way to sync.
 //!
 //! An invitation that is revoked or used up lets no new member in. But one device may revoke it or use it up while
 //! another concurrently admits a person with it. Then it depends on the author of the admission:
@@ -16,8 +16,8 @@ use super::{
 };
 use crate::{
     control::{
-        fold::{Claimant, JoinClaim, RecoveryCode, WorkspaceRelay, invitations::LastingInvite},
-        op::{ControlOp, DeviceCard, Role},
+        fold::{Claimant, FolderSwitch, JoinClaim, RecoveryCode, invitations::LastingInvite},
+        op::{ControlOp, DeviceCard, Role, SyncSwitch},
     },
     ids::{DeviceId, EnvelopeId, InviteId, MemberId, NodeId},
     workspace::{Invite, JoinRequest, Member},
@@ -292,15 +292,18 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    pub(super) fn set_relay(
+    pub(super) fn set_sync(
         &mut self,
         author: OperationAuthor,
-        url: &str,
-        token: Option<&str>,
+        switch: &SyncSwitch,
     ) -> Result<(), RejectReason> {
-        author.require_facilitator()?;
-        let (url, token) = (url.to_owned(), token.map(str::to_owned));
-        self.control.relay = Some(WorkspaceRelay { op: self.id, url, token });
+        author.require_owner()?;
+        match switch.clone() {
+            SyncSwitch::Direct(route) => self.control.direct_route = Some(route),
+            SyncSwitch::Folder(name) => {
+                self.control.folder_switch = Some(FolderSwitch { op: self.id, name })
+            }
+        }
         Ok(())
     }
 

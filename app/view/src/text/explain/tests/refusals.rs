@@ -249,7 +249,6 @@ fn errors_of_commands_files_and_keys_exist_in_both_languages() {
         CommandError::Ticket(x()),
         CommandError::Request(x()),
         CommandError::NetworkOff,
-        CommandError::NoRelay,
         CommandError::Network(x()),
         CommandError::NetworkBusy,
         CommandError::DataDir { path: "x".into(), source: io() },

@@ -1,0 +1,90 @@
+//! The options of direct sync: a public relay, an own relay, or this network only.
+
+use egui::Ui;
+use muster_sync::node::command::{DirectSync, NetworkMode, Relay};
+use muster_view::text::{i18n::tr, network_mode};
+
+use crate::{
+    state::relay::RelayDraft,
+    widgets::{feedback, field, picker},
+};
+
+/// The option that is selected, with the input for an own relay.
+#[derive(Debug)]
+pub struct DirectOptions {
+    pub mode: NetworkMode,
+    saved: Option<Relay>,
+    relay: RelayDraft,
+}
+
+/// Returns the title of the switch.
+pub fn title(mode: NetworkMode) -> &'static str {
+    if mode == NetworkMode::Lan { tr!("state-direct-lan") } else { tr!("state-direct") }
+}
+
+impl DirectOptions {
+    /// Selects `current`, or the public relays if direct sync is off.
+    pub fn new(current: Option<&DirectSync>) -> Self {
+        let mode = current.map(DirectSync::mode).filter(|it| *it != NetworkMode::Off);
+        let saved = current.and_then(DirectSync::own_relay).cloned();
+        let relay = RelayDraft::new(saved.as_ref());
+        Self { mode: mode.unwrap_or(NetworkMode::Public), saved, relay }
+    }
+
+    /// Returns the choice, or the reason why it is incomplete.
+    pub fn parse(&self) -> Result<DirectSync, &'static str> {
+        match (self.mode, self.relay.parse(self.saved.as_ref())) {
+            (NetworkMode::Public, _) => Ok(DirectSync::PublicRelays),
+            (NetworkMode::Relay, Some(Ok(relay))) => Ok(DirectSync::OwnRelay(relay)),
+            (NetworkMode::Relay, Some(Err(_))) => Err(tr!("shell-relay-wrong")),
+            (NetworkMode::Relay, None) => Err(tr!("shell-relay-address-missing")),
+            (NetworkMode::Lan | NetworkMode::Loopback | NetworkMode::Off, _) => {
+                Ok(DirectSync::LocalNetwork)
+            }
+        }
+    }
+
+    pub fn ui(&mut self, ui: &mut Ui) {
+        for (mode, about) in [
+            (NetworkMode::Public, tr!("state-mode-public-means")),
+            (NetworkMode::Lan, tr!("state-mode-lan-means")),
+            (NetworkMode::Relay, tr!("state-mode-relay-means")),
+        ] {
+            if picker::option(ui, network_mode::mode_name(mode), about, self.mode == mode) {
+                self.mode = mode;
+            }
+        }
+        if self.mode == NetworkMode::Relay {
+            self.draw_relay_fields(ui);
+        }
+    }
+
+    fn draw_relay_fields(&mut self, ui: &mut Ui) {
+        let draft = &mut self.relay;
+        field::field(
+            ui,
+            tr!("shell-relay-address"),
+            tr!("shell-relay-address-hint"),
+            &mut draft.url,
+        );
+        let hint = if draft.has_token {
+            tr!("shell-relay-token-keep")
+        } else {
+            tr!("shell-relay-token-hint")
+        };
+        field::secret(ui, tr!("shell-relay-token"), hint, &mut draft.token);
+        match draft.parse(self.saved.as_ref()) {
+            Some(Err(it)) => {
+                feedback::error_card(ui, &it.headline, &it.remedy, None);
+            }
+            Some(Ok(relay)) if relay.url.is_unencrypted() && relay.token.is_some() => {
+                feedback::warning_card(
+                    ui,
+                    tr!("shell-relay-open"),
+                    network_mode::unencrypted_relay(),
+                );
+            }
+            Some(Ok(_)) | None => {}
+        }
+    }
+}

@@ -1,0 +1,219 @@
+//! The two switches on Sync and backup, and the banner that asks for what this device needs to follow them.
+
+use egui::Ui;
+use muster_model::rights::Permission;
+use muster_sync::{
+    folder::FolderKind,
+    node::{
+        command::{Consent, DirectSync, NetworkMode},
+        state::{SyncQuestion, SyncedWorkspace},
+    },
+};
+use muster_view::text::{folder, i18n::tr, network_mode};
+
+use super::{data::ExchangePage, network};
+use crate::{
+    bridge::requests::{DeclineTeamFolder, SetDirectSync, SetRelayConsent, TurnFolderOff},
+    page::{
+        PageContext,
+        direct_sync::{self, DirectOptions},
+    },
+    setup::{Drafts, folders},
+    theme::{self, icon},
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        feedback, layout,
+        picker::{self, SwitchHead},
+        text,
+    },
+};
+
+/// The dialog that is open. Turning a switch off is confirmed, because turning it on again may not reach the others.
+#[derive(Debug)]
+pub(super) enum SwitchDialog {
+    Options(DirectOptions),
+    DirectOff,
+    FolderOff,
+}
+
+pub(super) fn ui(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    synced: &SyncedWorkspace,
+    page: &ExchangePage,
+) {
+    draw_direct_switch(ui, cx, synced, page);
+    layout::rule(ui);
+    draw_folder_switch(ui, cx, synced);
+    draw_dialog(ui, cx, synced);
+}
+
+fn draw_direct_switch(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_, Drafts>,
+    synced: &SyncedWorkspace,
+    page: &ExchangePage,
+) {
+    let direct = synced.sync.switches.direct.as_ref().unwrap_or(&DirectSync::Off);
+    let why_not = cx.why_not(Permission::SetSync);
+    let head = SwitchHead {
+        icon: icon::GLOBE,
+        title: direct_sync::title(direct.mode()),
+        is_on: direct.mode() != NetworkMode::Off,
+        why_not: why_not.as_deref(),
+    };
+    let options = || SwitchDialog::Options(DirectOptions::new(Some(direct)));
+    let is_pressed = picker::switch_row(ui, &head, |ui| {
+        ui.horizontal_wrapped(|ui| {
+            text::muted(
+                ui,
+                &match direct {
+                    DirectSync::Off => tr!("state-mode-off").to_owned(),
+                    DirectSync::LocalNetwork => tr!("state-with-no-relay").to_owned(),
+                    DirectSync::PublicRelays => tr!("state-with-public").to_owned(),
+                    DirectSync::OwnRelay(relay) => {
+                        tr!("state-with-relay", url = relay.url.as_str())
+                    }
+                },
+            );
+            let change =
+                Button::link(tr!("state-direct-change")).name(tr!("state-direct-change-name"));
+            if head.is_on && why_not.is_none() && change.ui(ui).clicked() {
+                cx.drafts.exchange.switch_dialog = Some(options());
+            }
+            draw_consent_link(ui, cx, synced);
+        });
+        network::ui(ui, cx, page);
+    });
+    if is_pressed {
+        cx.drafts.exchange.switch_dialog =
+            Some(if head.is_on { SwitchDialog::DirectOff } else { options() });
+    }
+}
+
+/// Draws the link that reverses the user's answer about the relay. An owner who has agreed uses the switch instead.
+fn draw_consent_link(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
+    let Some(operator) = synced.sync.switches.relay_operator() else { return };
+    let (label, consent) = match synced.sync.switches.relay_consent {
+        Some(Consent::Given) if cx.why_not(Permission::SetSync).is_none() => return,
+        Some(Consent::Given) => (tr!("state-ask-decline"), Consent::Declined),
+        Some(Consent::Declined) => (tr!("state-ask-allow"), Consent::Given),
+        None => return,
+    };
+    if Button::link(label).why_not(cx.read_only()).ui(ui).clicked() {
+        cx.send(SetRelayConsent { workspace: synced.workspace.id, operator, consent });
+    }
+}
+
+fn draw_folder_switch(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
+    let (name, is_here) =
+        (synced.sync.switches.folder.as_deref(), folder::shared_folder(&synced.sync).is_some());
+    let (no_right, busy) = (cx.why_not(Permission::SetSync), folders::why_not(cx));
+    let head = SwitchHead {
+        icon: icon::FOLDER,
+        title: tr!("state-folder-switch"),
+        is_on: name.is_some() || is_here,
+        why_not: no_right.as_deref().or(busy.as_deref()),
+    };
+    let is_pressed = picker::switch_row(ui, &head, |ui| {
+        if is_here {
+            return;
+        }
+        ui.horizontal_wrapped(|ui| {
+            text::muted(ui, name.unwrap_or(tr!("state-folder-switch-means")));
+            // A member may learn only from the folder itself that the switch is on.
+            let choose = Button::link(tr!("people-folder-choose-shared")).why_not(busy.as_deref());
+            if (head.is_on || no_right.is_some()) && choose.ui(ui).clicked() {
+                folders::choose_shared(ui.ctx(), cx);
+            }
+        });
+    });
+    if is_pressed && head.is_on {
+        cx.drafts.exchange.switch_dialog = Some(SwitchDialog::FolderOff);
+    } else if is_pressed {
+        folders::choose_shared(ui.ctx(), cx);
+    }
+    folders::draw_list(ui, cx, synced, FolderKind::Shared);
+    if let Some(sentence) = cx.drafts.folders.progress() {
+        feedback::waiting(ui, &sentence);
+    }
+}
+
+fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWorkspace) {
+    let Some(mut open) = cx.drafts.exchange.switch_dialog.take() else { return };
+    let (title, about) = match open {
+        SwitchDialog::Options(_)
+            if synced.sync.mode.uses_relay() && !synced.sync.peers.is_empty() =>
+        {
+            (tr!("invite-way-question"), tr!("state-direct-change-means"))
+        }
+        SwitchDialog::Options(_) => (tr!("invite-way-question"), ""),
+        SwitchDialog::DirectOff => (tr!("state-turn-off-title"), tr!("state-direct-off-means")),
+        SwitchDialog::FolderOff => (tr!("state-turn-off-title"), tr!("state-folder-off-means")),
+    };
+    let result = dialog::show(ui, title, 520.0, |ui| {
+        dialog::head(ui, title, about);
+        let SwitchDialog::Options(options) = &mut open else {
+            return dialog::confirm(ui, Button::danger(tr!("state-turn-off")));
+        };
+        dialog::scrolled(ui, |ui| options.ui(ui));
+        dialog::confirm(
+            ui,
+            Button::primary(tr!("state-direct-save"))
+                .why_not(options.parse().err())
+                .ignores_enter(),
+        )
+    });
+    let workspace = synced.workspace.id;
+    match (result, open) {
+        (DialogResult::Open, open) => cx.drafts.exchange.switch_dialog = Some(open),
+        (DialogResult::Dismissed | DialogResult::With(false), _) => {}
+        (_, SwitchDialog::FolderOff) => cx.send(TurnFolderOff { workspace }),
+        (_, SwitchDialog::DirectOff) => {
+            cx.send(SetDirectSync { workspace, direct: DirectSync::Off })
+        }
+        (_, SwitchDialog::Options(options)) => {
+            if let Ok(direct) = options.parse() {
+                cx.send(SetDirectSync { workspace, direct });
+            }
+        }
+    }
+}
+
+/// Asks `question` across the top of the window. Either answer ends it.
+pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: SyncQuestion) {
+    let Some(workspace) = cx.state.workspace else { return };
+    let accept = match question {
+        SyncQuestion::Folder(_) => tr!("state-ask-locate"),
+        SyncQuestion::Relay(_) => tr!("state-ask-allow"),
+    };
+    let (colors, why_not, mut answer) = (theme::colors(ui).info, folders::why_not(cx), None);
+    egui::Frame::new().fill(colors.fill).inner_margin(egui::Margin::symmetric(16, 6)).show(
+        ui,
+        |ui| {
+            ui.set_width(ui.available_width());
+            text::body(ui, &network_mode::describe_question(&question));
+            ui.horizontal_wrapped(|ui| {
+                for (button, consent) in [
+                    (Button::secondary(accept), Consent::Given),
+                    (Button::ghost(tr!("state-ask-decline")), Consent::Declined),
+                ] {
+                    if button.why_not(why_not.as_deref()).ui(ui).clicked() {
+                        answer = Some(consent);
+                    }
+                }
+            });
+        },
+    );
+    match (question, answer) {
+        (_, None) => {}
+        (SyncQuestion::Relay(operator), Some(consent)) => {
+            cx.send(SetRelayConsent { workspace, operator, consent })
+        }
+        (SyncQuestion::Folder(_), Some(Consent::Given)) => folders::choose_shared(ui.ctx(), cx),
+        (SyncQuestion::Folder(_), Some(Consent::Declined)) => {
+            cx.send(DeclineTeamFolder { workspace })
+        }
+    }
+}

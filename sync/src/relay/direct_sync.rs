@@ -1,0 +1,85 @@
+//! The validated position of a workspace's switch for direct sync.
+
+use muster_model::control::op::DirectRoute;
+use serde::{Deserialize, Serialize};
+
+use super::{Relay, RelayUrl};
+use crate::node::command::NetworkMode;
+
+/// The way in which members' devices connect to each other. A relay comes in addition to the local network.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DirectSync {
+    Off,
+    LocalNetwork,
+    PublicRelays,
+    OwnRelay(Relay),
+}
+
+/// The party that sees a device's addresses, and so needs its user's consent.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RelayOperator {
+    Public,
+    Own(RelayUrl),
+}
+
+/// A user's answer to the question whether their device may use a relay.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Consent {
+    Given,
+    Declined,
+}
+
+impl DirectSync {
+    pub fn mode(&self) -> NetworkMode {
+        match self {
+            Self::Off => NetworkMode::Off,
+            Self::LocalNetwork => NetworkMode::Lan,
+            Self::PublicRelays => NetworkMode::Public,
+            Self::OwnRelay(_) => NetworkMode::Relay,
+        }
+    }
+
+    pub fn own_relay(&self) -> Option<&Relay> {
+        if let Self::OwnRelay(relay) = self { Some(relay) } else { None }
+    }
+
+    /// Returns the operator of the relay, if there is one.
+    pub fn operator(&self) -> Option<RelayOperator> {
+        match self {
+            Self::Off | Self::LocalNetwork => None,
+            Self::PublicRelays => Some(RelayOperator::Public),
+            Self::OwnRelay(relay) => Some(RelayOperator::Own(relay.url.clone())),
+        }
+    }
+}
+
+/// An invalid relay leaves the local network.
+impl From<&DirectRoute> for DirectSync {
+    fn from(route: &DirectRoute) -> Self {
+        match route {
+            DirectRoute::Off => Self::Off,
+            DirectRoute::LocalNetwork => Self::LocalNetwork,
+            DirectRoute::PublicRelays => Self::PublicRelays,
+            DirectRoute::OwnRelay { url, token } => {
+                match (url.parse(), token.as_deref().map(str::parse).transpose()) {
+                    (Ok(url), Ok(token)) => Self::OwnRelay(Relay { url, token }),
+                    (Err(_), _) | (_, Err(_)) => Self::LocalNetwork,
+                }
+            }
+        }
+    }
+}
+
+impl From<&DirectSync> for DirectRoute {
+    fn from(direct: &DirectSync) -> Self {
+        match direct {
+            DirectSync::Off => Self::Off,
+            DirectSync::LocalNetwork => Self::LocalNetwork,
+            DirectSync::PublicRelays => Self::PublicRelays,
+            DirectSync::OwnRelay(Relay { url, token }) => Self::OwnRelay {
+                url: url.to_string(),
+                token: token.as_ref().map(|it| it.secret().to_owned()),
+            },
+        }
+    }
+}
