@@ -536,16 +536,16 @@ async fn run_data_command(
     result.and(warned).and(listed)
 }
 
-async fn run_in_session(
-    command: DataCommand,
+/// Syncs if `command` needs it, and prints news and warnings. Returns the repair notices that it printed.
+async fn prepare_session(
+    command: &DataCommand,
     session: &CliSession,
     out: &mut CliOutput,
-) -> Result<(), Failure> {
+) -> Result<Vec<String>, Failure> {
     if !matches!(command, DataCommand::Serve(_)) {
         session.close_on_signal()?;
     }
-    let syncs = command.syncs_automatically();
-    if syncs {
+    if command.syncs_automatically() {
         tokio::select! {
             result = network::automatic::fetch_changes(session, out) => result?,
             never = session.print_events_if_verbose() => match never {},
@@ -560,6 +560,16 @@ async fn run_in_session(
     if let Some(notice) = session.unreadable_notice() {
         out.note(notice)?;
     }
+    Ok(initial_repairs)
+}
+
+async fn run_in_session(
+    command: DataCommand,
+    session: &CliSession,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let initial_repairs = prepare_session(&command, session, out).await?;
+    let syncs = command.syncs_automatically();
     let state_before = command.receives_changes().then(|| session.node_state());
     // `send` says itself where the answers are.
     let deliveries_before =
