@@ -29,7 +29,8 @@ fn open_switches(
     role: op::Role,
     switches: SyncSwitches,
 ) -> (Harness<'static, App>, fake_node::FakeNode) {
-    let state = node_state(with_role(role), NetworkMode::Lan, |it| it.switches = switches.clone());
+    let state =
+        node_state(with_role(role), NetworkMode::Lan, move |it| it.switches = switches.clone());
     let (mut window, fake_node) = open(state);
     open_workspace(&mut window, 1);
     go_to(&mut window, Screen::Exchange);

@@ -125,7 +125,6 @@ pub const FOLDER: Icon = Icon('\u{e0d7}');
 /// `folder-open`.
 pub const FOLDER_OPEN: Icon = Icon('\u{e247}');
 
-
 /// `funnel`.
 pub const FUNNEL: Icon = Icon('\u{e0dc}');
 
@@ -290,7 +289,6 @@ pub const USERS: Icon = Icon('\u{e1a4}');
 
 /// `wifi`.
 pub const WIFI: Icon = Icon('\u{e1ae}');
-
 
 /// `x`.
 pub const X: Icon = Icon('\u{e1b2}');

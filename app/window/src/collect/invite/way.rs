@@ -97,7 +97,7 @@ fn draw_question(
     match (result, cx.drafts.invite.way.parse()) {
         (DialogResult::Open, _) => {}
         (DialogResult::With(true), Ok(direct)) => {
-            cx.drafts.invite.way.saving = cx.call(SetDirectSync { workspace, direct })
+            cx.drafts.invite.way.saving = cx.call(SetDirectSync { workspace, direct });
         }
         (DialogResult::Dismissed | DialogResult::With(_), _) => cx.drafts.invite.wanted.clear(),
     }

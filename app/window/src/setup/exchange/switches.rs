@@ -171,7 +171,7 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, synced: &SyncedWor
         (DialogResult::Dismissed | DialogResult::With(false), _) => {}
         (_, SwitchDialog::FolderOff) => cx.send(TurnFolderOff { workspace }),
         (_, SwitchDialog::DirectOff) => {
-            cx.send(SetDirectSync { workspace, direct: DirectSync::Off })
+            cx.send(SetDirectSync { workspace, direct: DirectSync::Off });
         }
         (_, SwitchDialog::Options(options)) => {
             if let Ok(direct) = options.parse() {
@@ -209,11 +209,11 @@ pub fn draw_banner(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, question: Sync
     match (question, answer) {
         (_, None) => {}
         (SyncQuestion::Relay(operator), Some(consent)) => {
-            cx.send(SetRelayConsent { workspace, operator, consent })
+            cx.send(SetRelayConsent { workspace, operator, consent });
         }
         (SyncQuestion::Folder(_), Some(Consent::Given)) => folders::choose_shared(ui.ctx(), cx),
         (SyncQuestion::Folder(_), Some(Consent::Declined)) => {
-            cx.send(DeclineTeamFolder { workspace })
+            cx.send(DeclineTeamFolder { workspace });
         }
     }
 }

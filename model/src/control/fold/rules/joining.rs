@@ -301,7 +301,7 @@ impl PendingOperation<'_> {
         match switch.clone() {
             SyncSwitch::Direct(route) => self.control.direct_route = Some(route),
             SyncSwitch::Folder(name) => {
-                self.control.folder_switch = Some(FolderSwitch { op: self.id, name })
+                self.control.folder_switch = Some(FolderSwitch { op: self.id, name });
             }
         }
         Ok(())
