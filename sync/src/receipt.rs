@@ -1,15 +1,16 @@
-//! Receipts: a device's signed statement of the envelopes and attached files that it has.
+//! Receipts: a device's signed statement of the envelopes and attached files that it has, and of its results.
 //!
-//! A receipt travels in bundles and folders. It tells the author of an answer that it has arrived, and lets a reply
-//! leave out what its reader has already.
+//! A receipt travels over connections, and in bundles and folders. It tells the author of an answer that it has arrived,
+//! shows whether devices agree, and lets a reply leave out what its reader has already.
 //!
 //! **Invariant:** a receipt never seems to list more than its device has. It may seem to list less.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::{
-    ids::{DeviceId, EnvelopeId, FileId, KeyId, WorkspaceId},
+    ids::{DeviceId, EnvelopeId, FileId, KeyId, ReviewId, WorkspaceId},
     time::Timestamp,
+    workspace::Workspace,
 };
 use serde::{Deserialize, Serialize};
 
@@ -128,7 +129,7 @@ impl Holdings {
     }
 
     /// Returns a lower bound of the number of envelopes.
-    fn envelope_count(&self) -> usize {
+    pub(crate) fn envelope_count(&self) -> usize {
         let per_bucket = usize::try_from(BUCKET_SIZE).unwrap_or_default();
         self.buckets.len().saturating_mul(per_bucket).saturating_add(self.envelopes.len())
     }
@@ -140,6 +141,9 @@ fn all_buckets(index: &EnvelopeIndex) -> impl Iterator<Item = (DevicePrefix, u32
     })
 }
 
+/// The [shared fingerprint](muster_model::workspace::Review::shared_fingerprint) of each review that has one.
+pub type Fingerprints = BTreeMap<ReviewId, String>;
+
 /// Signed statement of what a device had at one moment.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Receipt {
@@ -149,22 +153,31 @@ pub struct Receipt {
     /// The newest control key that the device had.
     pub key: Option<KeyId>,
     pub holdings: Holdings,
+    /// The results that the device computed.
+    pub fingerprints: Fingerprints,
     #[serde(with = "serde_bytes")]
     signature: Vec<u8>,
 }
 
 impl Receipt {
-    /// Signs for the device of `signer` that it has `holdings` of `workspace`, and `key`.
+    /// Signs for the device of `signer` that it has `holdings` and `key`, and computed the results in `snapshot`.
     pub fn sign(
         signer: &Signer,
-        workspace: WorkspaceId,
+        snapshot: &Workspace,
         written: Timestamp,
         key: Option<KeyId>,
         holdings: Holdings,
     ) -> Self {
-        let unsigned =
-            Self { device: signer.device_id(), written, key, holdings, signature: Vec::new() };
-        Self { signature: signer.sign_digest(&unsigned.digest(workspace)).to_vec(), ..unsigned }
+        let reviews = snapshot.reviews.values();
+        let fingerprints =
+            reviews.filter_map(|it| Some((it.id, it.shared_fingerprint()?.to_owned()))).collect();
+        let device = signer.device_id();
+        Self { device, written, key, holdings, fingerprints, signature: Vec::new() }
+            .with_signature(signer, snapshot.id)
+    }
+
+    fn with_signature(self, signer: &Signer, workspace: WorkspaceId) -> Self {
+        Self { signature: signer.sign_digest(&self.digest(workspace)).to_vec(), ..self }
     }
 
     /// Returns whether its device signed it for `workspace`. That doesn't say whether the device is a member's.
@@ -180,18 +193,17 @@ impl Receipt {
             || self.holdings.envelope_count() > other.holdings.envelope_count()
     }
 
-    /// Adds it to `receipts`, unless they have a newer one of its device. Returns whether it was added.
-    pub fn keep_if_newer(self, receipts: &mut BTreeMap<DeviceId, Self>) -> bool {
-        let is_newer = receipts.get(&self.device).is_none_or(|it| self.is_newer_than(it));
-        if is_newer {
-            receipts.insert(self.device, self);
-        }
-        is_newer
+    /// Returns whether it is later than `other` and lists no less. Two receipts can each be [newer](Self::is_newer_than)
+    /// than the other, and peers would pass those around forever.
+    pub(crate) fn follows(&self, other: &Self) -> bool {
+        self.written > other.written
+            && self.holdings.envelope_count() >= other.holdings.envelope_count()
     }
 
     /// Returns a hash of everything but the time. A receipt with the same hash as an earlier one tells nothing new.
     pub(crate) fn content_hash(&self) -> [u8; 32] {
-        let content = postcard::to_stdvec(&(self.device, self.key, &self.holdings));
+        let content =
+            postcard::to_stdvec(&(self.device, self.key, &self.holdings, &self.fingerprints));
         *blake3::hash(&content.unwrap_or_default()).as_bytes()
     }
 
@@ -259,14 +271,35 @@ mod tests {
         assert!(postcard::to_stdvec(&holdings).unwrap().len() < 5_000);
     }
 
+    fn unsigned(written: u64, envelopes: u32) -> Receipt {
+        Receipt {
+            device: DeviceId::from_bytes([1; 32]),
+            written: Timestamp(written),
+            key: None,
+            holdings: Holdings::of(&index_of(log(envelopes)), []),
+            fingerprints: Fingerprints::new(),
+            signature: Vec::new(),
+        }
+    }
+
+    #[test]
+    fn receipts_from_before_and_after_a_restore_do_not_follow_each_other() {
+        let (before, restored, recovered) = (unsigned(1, 9), unsigned(2, 4), unsigned(3, 9));
+        assert!(!before.follows(&restored) && !restored.follows(&before));
+        assert!(recovered.follows(&before) && recovered.follows(&restored));
+    }
+
     #[test]
     fn a_changed_receipt_is_invalid() {
         let (signer, workspace) = (Signer::from_secret(&[3; 32]), WorkspaceId::from_bytes([4; 32]));
-        let receipt = Receipt::sign(&signer, workspace, Timestamp(5), None, Holdings::default());
+        let receipt = Receipt { device: signer.device_id(), ..unsigned(5, 0) }
+            .with_signature(&signer, workspace);
         assert!(receipt.is_valid(workspace));
         assert!(!receipt.is_valid(WorkspaceId::from_bytes([5; 32])));
         let holdings = Holdings::of(&index_of(log(1)), []);
         assert!(!Receipt { holdings, ..receipt.clone() }.is_valid(workspace));
+        let fingerprints = [(ReviewId::from_bytes([6; 16]), "ACFH".to_owned())].into();
+        assert!(!Receipt { fingerprints, ..receipt.clone() }.is_valid(workspace));
         assert!(!Receipt { written: Timestamp(6), ..receipt }.is_valid(workspace));
     }
 }

@@ -74,6 +74,8 @@ pub enum SyncMessage {
     Gossip(#[serde(with = "serde_bytes")] Vec<u8>),
     /// About files that are attached to answers.
     File(FileMessage),
+    /// An encoded [`Receipt`](crate::receipt::Receipt) of the sender or of another device.
+    Receipt(#[serde(with = "serde_bytes")] Vec<u8>),
 }
 
 /// Position of a message among those that carry one long list or answer.

@@ -95,7 +95,7 @@ fn answers_by_file_are_saved_then_sent_then_delivered() {
     );
     assert_eq!(state(&ben), "delivered");
     let status = ben.ok(&["workspace", "show"]);
-    assert!(status.contains("1 of 1 other devices have everything"), "{status}");
+    assert!(status.contains("2 of 2 devices up to date"), "{status}");
     assert!(!status.contains("only here"), "{status}");
     assert!(ana.json(&["members", "list"])["members"][1]["last_seen"].is_number());
 

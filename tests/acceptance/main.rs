@@ -3,6 +3,7 @@
 // Clippy allows `unwrap` in helper functions only in a module for tests.
 #![cfg(test)]
 
+mod agreement;
 mod amendments;
 mod answering;
 mod architecture;

@@ -137,6 +137,7 @@ def open_bundle(bundle, identity):
     inner.optional(inner.bytes)  # The key.
     require(inner.uint() == 0, "golden data has no full bucket")
     listed, _files = inner.list(lambda: inner.read(8)), inner.list(lambda: inner.read(8))
+    inner.list(lambda: (inner.bytes(), inner.bytes()))  # The fingerprints.
     fields = inner.getvalue()[start : inner.tell()]
     signature = inner.bytes()
     require(not inner.read(), "bytes follow the receipt")

@@ -94,7 +94,7 @@ fn dimensions_with_one_or_no_respondent_are_named() {
     let warning =
         "Nobody but you has Leadership and Staffing. Answer them, or change what others are asked.";
     assert!(shows(&window, warning));
-    assert!(shows(&window, "Nobody answers Processes, Technology and Measurement."));
+    assert!(shows(&window, "Ask someone: Processes") && !shows(&window, "Ask someone: Staffing"));
 }
 
 #[test]

@@ -113,8 +113,8 @@ fn the_progress_in_sealed_answers_is_hidden() {
     let test_review = answer_everything(blind()).answer(JONAS, "leadership.ownership", level(5));
     let (window, _) = open_page(test_review.node_state());
     assert_eq!(window.query_all_by_label("Not delivered yet").count(), 3);
-    assert!(!shows_text(&window, "Answering · 1 of "));
-    assert!(shows(&window, "Answered · not sent yet"));
+    assert!(!shows_text(&window, " · 1 of "));
+    assert!(shows_text(&window, "Answered · not sent yet"));
 }
 
 #[test]
@@ -135,7 +135,7 @@ fn before_a_blind_reveal_only_facilitators_see_the_progress_of_others() {
         test_review.review.lanes.get_mut(&jonas).unwrap().access = LaneAccess::Readable;
         let test_review = test_review.answer(JONAS, "leadership.ownership", level(5));
         let (window, _) = open_page(test_review.node_state());
-        assert_eq!(shows_text(&window, "Answering · 1 of "), is_shown, "{role:?}");
+        assert_eq!(shows_text(&window, " · 1 of "), is_shown, "{role:?}");
     }
 }
 
@@ -144,7 +144,7 @@ fn in_an_open_review_the_progress_of_all_members_is_shown() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Open);
     let test_review = test_review.answer(JONAS, "leadership.ownership", level(5));
     let (window, _) = open_page(test_review.node_state());
-    assert!(shows_text(&window, "Answering · 1 of "));
+    assert!(shows_text(&window, " · 1 of "));
 }
 
 #[test]
@@ -464,6 +464,6 @@ fn answers_that_were_complete_before_the_first_colleague_joined_need_no_sending(
         let mut test_review = answer_everything(blind());
         super::silence::admit_jonas(&mut test_review, Timestamp(admitted));
         let (window, _) = open_page(test_review.node_state());
-        assert_eq!(shows(&window, "Answered · not sent yet"), is_unsent);
+        assert_eq!(shows_text(&window, "Answered · not sent yet"), is_unsent);
     }
 }

@@ -298,6 +298,8 @@ fn revoking_a_device_advises_a_sync_only_if_a_third_device_exists() {
                 online: false,
                 last_seen: None,
                 has_everything: false,
+                has_more: false,
+                fingerprints: [].into(),
                 lacks: 0,
                 transport: None,
                 last_disconnect: None,

@@ -48,12 +48,12 @@ fn a_respondent_is_done_only_after_the_facilitator_has_confirmed() {
     wait_for(&mut jonas, "Save file for Mara");
     for screen in [Screen::Home, Screen::Answer] {
         go_to(&mut jonas, screen);
-        assert!(shows(&jonas, "Send your answers to Mara") && !shows_text(&jonas, "is done"));
+        assert!(shows(&jonas, "Send your answers to Mara") && !shows_text(&jonas, "Thank you"));
     }
     let answers = save_file(&mut jonas, "Save file for Mara", &devices.data_dir("to Mara"));
     assert!(fs::metadata(&answers).unwrap().len() < 8_000, "the framework doesn't travel back");
     wait_for(&mut jonas, "Your answers are in a file for Mara");
-    assert!(!shows_text(&jonas, "is done") && shows(&jonas, "Import a colleague's file"));
+    assert!(!shows_text(&jonas, "Thank you") && shows(&jonas, "Import a colleague's file"));
 
     let mut mara = devices.open_window();
     import(&mut mara, &answers);
@@ -61,7 +61,7 @@ fn a_respondent_is_done_only_after_the_facilitator_has_confirmed() {
     import(&mut jonas, &reply);
     press(&mut jonas, "Close");
     wait_for(&mut jonas, "Mara has your answers");
-    assert!(shows_text(&jonas, "Your part is done"));
+    assert!(shows_text(&jonas, "You can close Muster"));
 
     go_to(&mut jonas, Screen::Collect);
     press(&mut jonas, "Show more about Mara");

@@ -474,6 +474,8 @@ pub(super) fn sync_state(workspace: &Workspace, mode: NetworkMode) -> SyncState 
             online: is_second && mode != NetworkMode::Off,
             last_seen: (member.seniority < 3).then_some(Timestamp(NOW.0 - 3_600_000)),
             has_everything: is_second,
+            has_more: false,
+            fingerprints: [].into(),
             lacks: 0,
             transport: None,
             last_disconnect: None,

@@ -251,12 +251,9 @@ fn the_status_line_speaks_of_the_network_only_if_the_folder_fails() {
     let behind = FolderStatus { is_current: false, ..shared_folder() };
     let missing = FolderStatus { problem: Some(FolderProblem::Missing), ..behind.clone() };
     for (folder, line) in [
-        (shared_folder(), "Saved here · shared folder up to date · Jonas Weber has everything"),
+        (shared_folder(), "Saved here · shared folder up to date"),
         (behind, "Saved here · goes to the shared folder within 5 minutes"),
-        (
-            missing,
-            "Saved here · shared folder unavailable · network off · Jonas Weber has everything · 2 changes only here",
-        ),
+        (missing, "Saved here · shared folder unavailable · 2 changes only here"),
     ] {
         let (window, _) = open_on(Screen::Exchange, team(|it| it.folders = vec![folder]));
         assert!(shows_text(&window, line), "{line}");

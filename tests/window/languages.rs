@@ -46,10 +46,10 @@ fn the_language_is_switched_immediately_and_saved() {
     press(&mut window, "Deutsch");
     assert!(shows(&window, "Einstellungen"));
     assert!(shows(&window, "Hoch"));
-    let line = "Hier gespeichert · Jonas Weber hat alles · 2 Änderungen werden später gesendet · 2 von 5 anderen heute gesehen";
     open_workspace(&mut window, 1);
-    press(&mut window, "Status: 2 Änderungen werden später gesendet");
-    assert!(shows(&window, line));
+    super::press_anywhere(&mut window, " von 6 Geräten");
+    assert!(shows(&window, "2 Änderungen werden später gesendet"));
+    super::press_key(&mut window, egui::Key::Escape);
     assert_eq!(WindowSettings::read(&file).0.language, LanguageSetting::German);
     go_to(&mut window, Screen::Settings);
     press(&mut window, "English");

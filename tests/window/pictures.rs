@@ -5,6 +5,7 @@ use std::{env, path::Path};
 use egui::{Shape, Vec2, epaint::ClippedShape, vec2};
 use egui_kittest::Harness;
 use muster_model::{control::op::Secrecy, workspace::ReviewState};
+use muster_sync::node::delivery::DeliveryStage;
 use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
@@ -14,7 +15,7 @@ use muster_window::{
 use muster_window_tests::Picture;
 
 use super::{
-    DEFAULT_SIZE, fake_node, open_sized, open_workspace_on, plan,
+    DEFAULT_SIZE, devices, fake_node, open_sized, open_workspace_on, plan, press,
     test_review::{JONAS, MARA, TestReview, level},
 };
 
@@ -44,12 +45,17 @@ fn open_page(screen: Screen, size: Vec2, adjust: fn(&mut WindowSettings)) -> Har
 
 /// Compares each of `screens` with its picture, whose name ends in `suffix`.
 fn check(screens: &[Screen], suffix: &str, size: Vec2, adjust: fn(&mut WindowSettings)) {
+    let pages = screens.iter().map(|it| (format!("{it:?}{suffix}"), open_page(*it, size, adjust)));
+    check_windows(pages);
+}
+
+/// Compares each window with the picture of the given name.
+fn check_windows(windows: impl IntoIterator<Item = (String, Harness<'static, App>)>) {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
     let mut changed = Vec::new();
-    for screen in screens {
-        let window = open_page(*screen, size, adjust);
+    for (name, window) in windows {
         let picture = Picture::render(&window.ctx, window.output().shapes.clone());
-        let name = format!("{screen:?}{suffix}.png").to_lowercase();
+        let name = format!("{name}.png").to_lowercase();
         let expected = root.join("tests/pictures").join(&name);
         if Picture::load(&expected).is_some_and(|it| it.looks_like(&picture)) {
             continue;
@@ -62,6 +68,23 @@ fn check(screens: &[Screen], suffix: &str, size: Vec2, adjust: fn(&mut WindowSet
         }
     }
     assert!(changed.is_empty(), "{changed:?} in .ci/out differ from tests/pictures");
+}
+
+#[test]
+fn the_devices_and_the_last_page_look_as_in_their_pictures() {
+    let open = |state, screen| {
+        let (mut window, _) = open_sized(state, DEFAULT_SIZE);
+        window.ctx.set_fonts(theme::fonts());
+        open_workspace_on(&mut window, screen);
+        window
+    };
+    let mut list = open(devices::collecting(Secrecy::Open), Screen::Collect);
+    press(&mut list, "Same result on 2 of 4 devices");
+    let waiting = devices::respondent(ReviewState::Open, Some(DeliveryStage::Saved));
+    check_windows(vec![
+        ("devices".to_owned(), list),
+        ("last-page".to_owned(), open(waiting, Screen::Answer)),
+    ]);
 }
 
 #[test]

@@ -69,7 +69,7 @@ fn a_person_is_silent_three_days_after_both_the_question_and_their_last_receipt(
                 assert_eq!(shows_text(&window, text), is_silent, "{text}: {asked} {heard:?}");
             }
             go_to(&mut window, Screen::Exchange);
-            assert_eq!(shows_text(&window, "Jonas Weber has everything"), !is_silent);
+            assert_eq!(shows_text(&window, "2 of 4 devices up to date"), !is_silent);
         }
     }
 }

@@ -27,6 +27,7 @@ use muster_view::{
     review::{
         assignment,
         defaults::{self, QuestionSet},
+        devices::DeviceAgreement,
     },
     text::{
         explain::{describe_alarm, describe_warning},
@@ -445,7 +446,9 @@ fn print_status(
     if let Some(unassigned) = notes::unassigned(context.workspace(), review) {
         out.line(unassigned)?;
     }
+    let agreement = print_devices(context, out)?;
     out.json(json::ReviewStatus {
+        agreement,
         review: review_json(review),
         people: review.lanes.values().map(|it| lane_json(context, it)).collect(),
         contacts,
@@ -458,6 +461,23 @@ fn print_status(
         delivery: delivery::to_json(&context.synced, review),
         open_replies,
     })
+}
+
+/// Prints how many devices agree with this one, and names the others.
+fn print_devices(
+    context: &ReviewContext,
+    out: &mut CliOutput,
+) -> Result<Option<DeviceAgreement>, Failure> {
+    let now = muster_sync::node::clock::now();
+    let Some(agreement) = DeviceAgreement::new(&context.synced, Some(&context.review), now) else {
+        return Ok(None);
+    };
+    out.line(agreement.headline())?;
+    for device in agreement.devices.iter().filter(|it| !it.agrees) {
+        let member = labels::member_name(context.workspace(), device.member);
+        out.line(format!("  {}: {member} · {}", agreement.describe(device), device.name))?;
+    }
+    Ok(Some(agreement))
 }
 
 /// Prints a row for each respondent, and the words of those who are away or won't answer.

@@ -426,12 +426,15 @@ fn show_workspace(
     })
 }
 
-/// Describes the state of synchronisation: `Saved here · 2 of 3 other devices have everything · …`.
+/// Describes the state of synchronisation: `Saved here · 3 of 4 devices up to date · …`.
 pub(super) fn sync_status(synced: &SyncedWorkspace) -> String {
     let sync = &synced.sync;
-    let all = sync.peers.len();
-    let up_to_date = sync.peers.values().filter(|it| it.has_everything).count();
-    let others = (all > 0).then(|| format!("{up_to_date} of {all} other devices have everything"));
+    let agreement = muster_view::review::devices::DeviceAgreement::new(
+        synced,
+        None,
+        muster_sync::node::clock::now(),
+    );
+    let others = agreement.map(|it| it.headline());
     let waiting = labels::count(sync.only_here, "change", "changes");
     let waiting = (sync.only_here > 0).then(|| format!("{waiting} only here"));
     let problem = super::network::describe_problem(sync);

@@ -9,6 +9,7 @@ pub mod conflicts;
 pub mod crosswalk_reading;
 pub mod dates;
 pub mod defaults;
+pub mod devices;
 pub mod discussion;
 pub mod export;
 pub mod interview;

@@ -5,6 +5,7 @@ pub mod action;
 pub(crate) mod add;
 pub mod ask;
 pub mod data;
+mod dimensions;
 mod ending;
 pub mod invite;
 mod join_requests;
@@ -161,6 +162,7 @@ pub fn ui(
         }
         answer_check::draw_alarms(ui, &page.answer_check);
         draw_waiting_replies(ui, cx);
+        dimensions::ui(ui, &page, cx.read_only(), &mut chosen);
         let is_long = page.rows.len() > people_table::MAX_WITHOUT_FILTER;
         if is_long {
             draw_reply_box(ui, cx, &page, &mut chosen);

@@ -4,6 +4,7 @@ mod after_removal;
 pub mod continuation;
 pub mod correct;
 pub mod details;
+mod devices;
 pub mod drafts;
 pub mod dropped_files;
 pub mod erasures;

@@ -45,6 +45,8 @@ answer-missing-skip = Trotzdem: { $step }
 answer-collecting = Die Antworten werden gesammelt
 answer-collected = Das Sammeln ist beendet
 answer-collected-means = Sie können das Ergebnis jetzt ansehen.
+answer-tier = Ergebnis: { $tier }
+answer-tier-so-far = Vorläufiges Ergebnis: { $tier }
 answer-change = Antworten ändern
 answer-read = Fragen ansehen
 

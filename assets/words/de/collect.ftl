@@ -90,6 +90,12 @@ collect-no-questions = Hat keine Fragen
 collect-not-delivered = Noch nicht eingegangen
 collect-unfinished = Nicht abgeschlossen
 collect-answering = In Arbeit
+collect-answering-now = Antwortet gerade
+collect-ask-someone = Zuweisen
+collect-people-count = { $n ->
+    [one] { $n } Person
+   *[other] { $n } Personen
+}
 collect-ready = Beantwortet · nicht gesendet
 collect-send = Senden
 collect-not-begun = Nicht begonnen

@@ -1,7 +1,6 @@
 # questions
 
 questions-title = Fragen
-questions-time = Dauer
 questions-of = Fragen für { $name }
 questions-all = Alle Fragen
 questions-none = Keine Fragen

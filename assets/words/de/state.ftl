@@ -3,10 +3,6 @@
 state-saved = Hier gespeichert
 state-saving = Wird gespeichert
 state-read-only = Nur lesen: { $why }
-state-nobody-else = noch kein anderes Gerät
-state-own-devices = nur eigene Geräte
-state-network-off = Netz aus
-state-nobody-connected = niemand verbunden
 state-folder-current = geteilter Ordner aktuell
 state-folder-behind = geht binnen 5 Minuten in den geteilten Ordner
 state-folder-problem = geteilter Ordner nicht verfügbar
@@ -22,14 +18,16 @@ state-only-here = { $n ->
     [one] { $n } Änderung nur hier
    *[other] { $n } Änderungen nur hier
 }
-state-seen-today = { $of ->
-    [one] { $seen } von { $of } anderen heute gesehen
-   *[other] { $seen } von { $of } anderen heute gesehen
-}
-state-everybody-has = alle haben alles
-state-one-has = { $name } hat alles
-state-two-have = { $one } und { $two } haben alles
-state-some-have = { $name } und { $n } andere haben alles
+state-same-result = Gleiches Ergebnis auf { $n } von { $of } Geräten
+state-up-to-date = { $n } von { $of } Geräten aktuell
+state-device-same = Gleiches Ergebnis
+state-device-current = Aktuell
+state-device-unconfirmed = Noch nicht bestätigt
+state-route-here = Dieser Computer
+state-route-direct = Direkt
+state-route-relay = Über ein Relay
+state-route-folder = Geteilter Ordner
+state-route-none = Nicht verbunden
 state-just-now = gerade eben
 state-minutes-ago = { $n ->
     [one] vor { $n } Minute

@@ -45,6 +45,8 @@ answer-missing-skip = { $step } anyway
 answer-collecting = Answers are being collected
 answer-collected = Collecting has ended
 answer-collected-means = You can see the result now.
+answer-tier = Result: { $tier }
+answer-tier-so-far = Result so far: { $tier }
 answer-change = Change my answers
 answer-read = Read the questions
 

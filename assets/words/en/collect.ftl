@@ -90,6 +90,12 @@ collect-no-questions = Has no questions
 collect-not-delivered = Not delivered yet
 collect-unfinished = Not finished
 collect-answering = Answering
+collect-answering-now = Answering now
+collect-ask-someone = Ask someone
+collect-people-count = { $n ->
+    [one] { $n } person
+   *[other] { $n } people
+}
 collect-ready = Answered · not sent yet
 collect-send = Send
 collect-not-begun = Not begun

@@ -1,7 +1,6 @@
 # questions
 
 questions-title = Questions
-questions-time = Time
 questions-of = Questions of { $name }
 questions-all = All questions
 questions-none = No questions

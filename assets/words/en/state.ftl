@@ -3,10 +3,6 @@
 state-saved = Saved here
 state-saving = Saving
 state-read-only = Read-only: { $why }
-state-nobody-else = no other devices yet
-state-own-devices = only your own devices
-state-network-off = network off
-state-nobody-connected = nobody connected
 state-folder-current = shared folder up to date
 state-folder-behind = goes to the shared folder within 5 minutes
 state-folder-problem = shared folder unavailable
@@ -22,14 +18,16 @@ state-only-here = { $n ->
     [one] { $n } change only here
    *[other] { $n } changes only here
 }
-state-seen-today = { $of ->
-    [one] { $seen } of { $of } other seen today
-   *[other] { $seen } of { $of } others seen today
-}
-state-everybody-has = everybody has everything
-state-one-has = { $name } has everything
-state-two-have = { $one } and { $two } have everything
-state-some-have = { $name } and { $n } others have everything
+state-same-result = Same result on { $n } of { $of } devices
+state-up-to-date = { $n } of { $of } devices up to date
+state-device-same = Same result
+state-device-current = Up to date
+state-device-unconfirmed = Not confirmed yet
+state-route-here = This computer
+state-route-direct = Direct
+state-route-relay = Through a relay
+state-route-folder = Shared folder
+state-route-none = Not connected
 state-just-now = just now
 state-minutes-ago = { $n ->
     [one] { $n } minute ago

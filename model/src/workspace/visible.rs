@@ -247,6 +247,13 @@ impl Review {
         if self.hides_answers() { Err(Seal::UntilReveal) } else { Ok(self) }
     }
 
+    /// Returns the fingerprint that other devices may be told. A secret review has none, because a member could test
+    /// guesses of its answers or its tier against it. Nor has a result that lacks answers.
+    pub fn shared_fingerprint(&self) -> Option<&str> {
+        let is_shared = !self.is_secret() && !self.is_partial() && !self.fingerprint.is_empty();
+        is_shared.then_some(&self.fingerprint)
+    }
+
     /// Returns whether the result lacks answers that count, because they can't be decrypted or are withheld.
     pub fn is_partial(&self) -> bool {
         self.sealed || self.withheld.is_some()

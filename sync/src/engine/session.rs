@@ -284,8 +284,8 @@ impl SyncSession {
                 }
                 return self.handle_hello(index, now, state, out);
             }
-            // The caller passes these to the file exchange instead.
-            SyncMessage::File(_) => {}
+            // The caller handles these itself.
+            SyncMessage::File(_) | SyncMessage::Receipt(_) => {}
             _ if self.peer_state.is_none() => {
                 return Err(ProtocolViolation::Unexpected("it did not say hello"));
             }

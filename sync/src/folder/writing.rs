@@ -261,7 +261,7 @@ impl FolderSync {
         self.current_at =
             is_complete.then(|| (replica.index().root_digest(), attachments.here.len()));
         let mut files = self.due_refusals(&writer);
-        if is_complete && self.due_receipt(replica, &writer, attachments, now).is_none() {
+        if is_complete && self.due_receipt(replica, &writer, attachments, now)?.is_none() {
             (self.pending_since, self.current_revision) = (None, Some(replica.control_revision()));
         } else if urgency == Urgency::Now || self.is_time_to_write(replica, &difference.due, now) {
             // If the files don't fit into one plan or can't be written, the next plan doesn't wait either.
@@ -270,7 +270,7 @@ impl FolderSync {
             let Difference { due, expected, .. } = self.compare(replica, &writer, attachments, now);
             files.extend(pack_envelopes(replica, &due, &expected, now)?);
             files.extend(pack_attachments(replica, &due.attachments, attachments, now)?);
-            if let Some(receipt) = self.due_receipt(replica, &writer, attachments, now) {
+            if let Some(receipt) = self.due_receipt(replica, &writer, attachments, now)? {
                 files.push(pack_receipt(replica, &receipt, now)?);
             }
         }
@@ -420,19 +420,19 @@ impl FolderSync {
     /// backup.
     fn due_receipt(
         &self,
-        replica: &Replica,
+        replica: &mut Replica,
         writer: &Writer,
         attachments: &Attachments<'_>,
         now: Timestamp,
-    ) -> Option<Receipt> {
+    ) -> Result<Option<Receipt>, CommandError> {
         if self.kind == FolderKind::Backup || writer.role.is_none() {
-            return None;
+            return Ok(None);
         }
-        let receipt = replica.receipt(&attachments.here, now);
+        let receipt = replica.receipt(&attachments.here, now)?;
         let same = Some((receipt.device, receipt.content_hash()));
         let mut present = self.files.values().filter(|it| writer.counts(it));
         let is_present = present.any(|it| it.bundle().is_some_and(|it| it.receipt == same));
-        (self.owes_receipt || !is_present).then_some(receipt)
+        Ok((self.owes_receipt || !is_present).then_some(receipt))
     }
 
     /// Returns a file for each refused request that no member has replied to.

@@ -14,6 +14,7 @@ mod folders;
 mod introductions;
 mod network;
 mod peer_holdings;
+mod receipts;
 mod records;
 mod replies;
 mod safety;
@@ -128,8 +129,11 @@ pub(super) struct OpenWorkspace {
     connected_holdings: BTreeMap<DeviceId, ConnectedHoldings>,
     /// Submissions of the user that are in a saved bundle.
     exported_submissions: BTreeSet<EnvelopeId>,
-    /// The newest receipt of each other device, from a folder or a bundle.
+    /// The newest receipt of each other device.
     receipts: BTreeMap<DeviceId, Receipt>,
+    /// Devices whose entry in `receipts` isn't stored yet.
+    unsaved_receipts: BTreeSet<DeviceId>,
+    own_receipt: Option<Box<receipts::OwnReceipt>>,
     folders: Vec<Folder>,
     /// Set while a request to join waits in a folder, and no member has refused it.
     request_folder: Option<RequestFolder>,
@@ -190,6 +194,8 @@ impl OpenWorkspace {
             connected_holdings: BTreeMap::new(),
             exported_submissions: BTreeSet::new(),
             receipts: BTreeMap::new(),
+            unsaved_receipts: BTreeSet::new(),
+            own_receipt: None,
             folders: Vec::new(),
             request_folder: None,
             reply_file: None,
@@ -369,7 +375,8 @@ impl OpenWorkspace {
         self.read_exported_submissions()?;
         self.read_last_bundle()?;
         self.read_reply_file()?;
-        self.read_folders_and_receipts()
+        self.read_receipts()?;
+        self.read_folders()
     }
 
     /// Reads envelopes that another process on this data directory wrote, and applies the network settings that it

@@ -26,6 +26,7 @@ use crate::{
     files::FileStatus,
     folder::{FolderKind, FolderNotice, FolderProblem, SkippedFile},
     identity::KeyProtection,
+    receipt::Fingerprints,
     replica::{CodeAccess, PendingErasure},
     wire::DisconnectReason,
 };
@@ -324,6 +325,10 @@ pub struct PeerDevice {
     pub last_seen: Option<Timestamp>,
     /// Whether it has all changes that this device has, as a connection or a receipt showed.
     pub has_everything: bool,
+    /// Whether its newest receipt lists more changes than this device has.
+    pub has_more: bool,
+    /// The results in its newest receipt.
+    pub fingerprints: Fingerprints,
     /// Number of envelopes written by this device that the peer lacks, as far as known.
     pub lacks: usize,
     /// Whether it is known to have the key that replaced an earlier one after a removal. Until it has, a removed

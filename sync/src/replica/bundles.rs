@@ -86,20 +86,25 @@ impl Replica {
         Holdings::of(&self.state.index, [])
     }
 
-    /// Signs a list of the envelopes that are here, and of the attached `files`.
+    /// Signs a list of the envelopes that are here, the attached `files` and the results.
     pub fn receipt<'a>(
+        &mut self,
+        files: impl IntoIterator<Item = &'a FileId>,
+        now: Timestamp,
+    ) -> Result<Receipt, StoreError> {
+        let snapshot = self.read_fully(Self::snapshot)?;
+        Ok(self.sign_receipt(&snapshot, files, now))
+    }
+
+    /// Like [`Self::receipt`], for a caller that has the current `snapshot`.
+    pub(crate) fn sign_receipt<'a>(
         &self,
+        snapshot: &muster_model::workspace::Workspace,
         files: impl IntoIterator<Item = &'a FileId>,
         now: Timestamp,
     ) -> Receipt {
         let holdings = Holdings::of(&self.state.index, files);
-        Receipt::sign(
-            self.identity.signer(),
-            self.workspace,
-            now,
-            self.current_key().ok(),
-            holdings,
-        )
+        Receipt::sign(self.identity.signer(), snapshot, now, self.current_key().ok(), holdings)
     }
 
     /// Packs a bundle for all members, later ones too, or under a passphrase. Returns it with its number of envelopes.
@@ -114,7 +119,7 @@ impl Replica {
     ) -> Result<(Vec<u8>, usize), CommandError> {
         let PackedFiles { files, here, .. } = files;
         let records = self.missing_records(known, files)?;
-        let receipt = self.receipt(here, now);
+        let receipt = self.receipt(here, now)?;
         let content = BundleContent { records: &records, files, receipt: Some(&receipt) };
         let bytes = match passphrase.map(BundleLock::Passphrase) {
             Some(lock) => bundle::pack_bundle(self.workspace, now, &lock, content, &[])?,
@@ -180,11 +185,11 @@ impl Replica {
         files: &[Vec<u8>],
     ) -> Result<Vec<u8>, CommandError> {
         let records = self.missing_records(None, files)?;
-        let card = self.control().device_card(device).ok_or(BundleError::NoAdmission)?;
-        let lock = BundleLock::Devices(vec![&card.recipient]);
         let here: Vec<FileId> =
             files.iter().filter_map(|it| Some(parse_stored_file(it).ok()?.0)).collect();
-        let receipt = self.receipt(&here, now);
+        let receipt = self.receipt(&here, now)?;
+        let card = self.control().device_card(device).ok_or(BundleError::NoAdmission)?;
+        let lock = BundleLock::Devices(vec![&card.recipient]);
         let content = BundleContent { records: &records, files, receipt: Some(&receipt) };
         Ok(bundle::pack_bundle(self.workspace, now, &lock, content, &[])?)
     }

@@ -209,7 +209,9 @@ fn memory_size(message: &SyncMessage) -> usize {
         SyncMessage::Gossip(gossip) => gossip.len(),
         SyncMessage::File(FileMessage::Available(ids)) => ids.len() * 32,
         SyncMessage::File(FileMessage::Hashes { hashes, .. }) => hashes.len() * 32,
-        SyncMessage::File(FileMessage::Piece { bytes, .. }) => bytes.len(),
+        SyncMessage::Receipt(bytes) | SyncMessage::File(FileMessage::Piece { bytes, .. }) => {
+            bytes.len()
+        }
     }
 }
 

@@ -109,6 +109,8 @@ pub(crate) struct ReviewStatus<'a> {
     pub late_submissions: &'a BTreeSet<MemberId>,
     pub amendments: &'a [Amendment],
     pub delivery: Option<AnswerDelivery>,
+    /// Null if there is no other device.
+    pub agreement: Option<muster_view::review::devices::DeviceAgreement>,
     pub open_replies: Vec<OpenReply<'a>>,
     /// Empty unless the user is a facilitator or an owner.
     pub contacts: Vec<PersonContact>,

@@ -114,6 +114,41 @@ pub fn describe_delivery(
     Some(DeliveryNote { headline, sentence, file })
 }
 
+/// Like [`describe_delivery`], for the last page of a window, which keeps trying while it is open.
+pub fn describe_live_delivery(
+    synced: &SyncedWorkspace,
+    review: &Review,
+    now: Timestamp,
+) -> Option<DeliveryNote> {
+    let SyncedWorkspace { workspace, sync } = synced;
+    let mut note = describe_delivery(synced, review, now)?;
+    let Delivery { facilitator, stage } = *sync.deliveries.get(&review.id)?;
+    if stage == DeliveryStage::Delivered && review.state == ReviewState::Open {
+        note.sentence = tr!("delivery-thanks", name = &workspace.own_member()?.name);
+    } else if waits_for_connection(synced, review) {
+        let name = labels::member_name(workspace, facilitator);
+        // Without a relay, the facilitator may be online in another network.
+        note.headline = if sync.relay_status == muster_sync::node::command::RelayStatus::Connected {
+            tr!("delivery-offline", name = name)
+        } else {
+            tr!("delivery-unreachable", name = name)
+        };
+        tr!("delivery-offline-means").clone_into(&mut note.sentence);
+        let label = tr!("delivery-save-as-file").to_owned();
+        note.file = Some(OfferedFile { recipient: Some(facilitator), label });
+    }
+    Some(note)
+}
+
+/// Returns whether the user's submission in `review` leaves by itself as soon as a facilitator is connected.
+pub fn waits_for_connection(synced: &SyncedWorkspace, review: &Review) -> bool {
+    let stage = synced.sync.deliveries.get(&review.id).map(|it| it.stage);
+    matches!(stage, Some(DeliveryStage::Saved | DeliveryStage::WithColleague(_)))
+        && synced.sync.address.is_some()
+        && synced.sync.has_automatic_way()
+        && !folder::has_moved(&synced.sync)
+}
+
 /// Says what becomes of answers in the shared folder. Before its admission, a device can't tell whether they are late.
 fn describe_pickup(workspace: &Workspace, review: &Review, facilitator: &str) -> String {
     if workspace.is_provisional || review.state != ReviewState::Open {

@@ -7,12 +7,16 @@ use egui::Ui;
 use muster_model::{
     ids::NodeId,
     intent::SubmitAnswers,
-    workspace::{Member, ReviewState},
+    time::Timestamp,
+    workspace::{Member, Review, ReviewState},
 };
-use muster_sync::{node::delivery::DeliveryStage, ticket::verification_words};
+use muster_sync::{
+    node::{delivery::DeliveryStage, state::SyncedWorkspace},
+    ticket::verification_words,
+};
 use muster_system::local_time;
 use muster_view::{
-    review::navigation::UserPart,
+    review::{brief::settled_tier, devices::DeviceAgreement, navigation::UserPart},
     text::{delivery, folder, i18n::tr, labels, screen::Screen},
 };
 
@@ -25,7 +29,11 @@ use crate::{
     page::{PageContext, ShownReview, answer_check},
     route::Route,
     theme::{self, icon},
-    widgets::{Button, feedback, form, layout, text},
+    widgets::{
+        Button, feedback, form, layout,
+        status::{self, StatusCard},
+        text,
+    },
 };
 
 /// Width of the page.
@@ -122,7 +130,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answ
             draw_missing(ui, cx, page);
         }
         ui.add_space(theme::XL);
-        if let Some(note) = page.promise.as_ref().filter(|_| is_respondent) {
+        if let Some(note) = page.promise.as_ref().filter(|_| is_respondent && !has_no_more_to_send)
+        {
             text::small(ui, note);
         }
         draw_request(ui, cx);
@@ -198,23 +207,32 @@ fn draw_missing(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answe
 /// Draws where a respondent's answers are, with the button that saves them in a file if that helps.
 fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &AnswerPage) {
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else { return };
-    let (note, is_open) =
-        (delivery::describe_delivery(synced, review, cx.now), review.state == ReviewState::Open);
-    match &note {
-        Some(note) => draw_message(ui, &note.headline, &note.sentence),
+    let note = delivery::describe_live_delivery(synced, review, cx.now);
+    let stage = synced.sync.deliveries.get(&review.id).map(|it| it.stage);
+    let is_open = review.state == ReviewState::Open;
+    let (headline, sentence) = match &note {
+        Some(note) => (note.headline.clone(), note.sentence.clone()),
         None if is_open => {
             let sentence = page.why_not.as_deref().unwrap_or(tr!("answer-can-change"));
-            draw_message(ui, tr!("answer-collecting"), sentence);
+            (tr!("answer-collecting").to_owned(), sentence.to_owned())
         }
-        None => draw_message(ui, tr!("answer-collected"), tr!("answer-collected-means")),
-    }
-    ui.horizontal_wrapped(|ui| {
+        None => describe_result(synced, review, cx.now),
+    };
+    let colors = theme::colors(ui);
+    let is_done = stage.map_or(!is_open, |it| it == DeliveryStage::Delivered);
+    let (icon, pair) =
+        if is_done { (icon::CHECK, colors.good) } else { (icon::CLOCK, colors.info) };
+    status::card(ui, &StatusCard { icon, pair, headline: &headline, sentence: &sentence }, |ui| {
         ui.spacing_mut().interact_size.y = theme::FIELD;
         if let Some(file) = note.and_then(|it| it.file) {
-            if Button::primary(&file.label).ignores_enter().ui(ui).clicked() {
+            let button = if delivery::waits_for_connection(synced, review) {
+                Button::secondary(&file.label)
+            } else {
+                Button::primary(&file.label).ignores_enter()
+            };
+            if button.ui(ui).clicked() {
                 cx.route(Route::SaveBundleFor(file.recipient));
             }
-            let stage = synced.sync.deliveries.get(&review.id).map(|it| it.stage);
             if stage == Some(DeliveryStage::InBundle)
                 && Button::secondary(tr!("delivery-import")).ui(ui).clicked()
             {
@@ -228,9 +246,23 @@ fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, page: &Answ
         } else {
             tr!("answer-read")
         };
-        if Button::secondary(label).ui(ui).clicked() {
+        if Button::link(label).ui(ui).clicked() {
             cx.drafts.shows_list = true;
             return_to(cx, page.questions().first().copied());
         }
     });
+}
+
+/// Returns the headline and the sentence after collecting: the tier, and how many devices have it.
+fn describe_result(synced: &SyncedWorkspace, review: &Review, now: Timestamp) -> (String, String) {
+    let headline = match settled_tier(&synced.workspace, review) {
+        Some(tier) if review.state == ReviewState::Closed => tr!("answer-tier", tier = tier),
+        Some(tier) => tr!("answer-tier-so-far", tier = tier),
+        None => tr!("answer-collected").to_owned(),
+    };
+    let agreement = DeviceAgreement::new(synced, Some(review), now);
+    (
+        headline,
+        agreement.map_or_else(|| tr!("answer-collected-means").to_owned(), |it| it.headline()),
+    )
 }

@@ -4,6 +4,8 @@ mod contact;
 mod roster;
 mod row;
 
+use std::collections::BTreeSet;
+
 use muster_model::{
     control::op::Secrecy,
     framework::Framework,
@@ -47,6 +49,15 @@ pub struct CollectContext<'a> {
     pub now: Timestamp,
 }
 
+/// A dimension with the people who are asked any of its questions.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DimensionPeople {
+    pub id: NodeId,
+    pub title: String,
+    /// Indices into [`CollectPage::rows`].
+    pub rows: Vec<usize>,
+}
+
 /// The page.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct CollectPage {
@@ -66,6 +77,8 @@ pub struct CollectPage {
     pub former: Vec<CollectRow>,
     /// Id and title of the dimensions with questions in this review.
     pub dimensions: Vec<(NodeId, String)>,
+    /// Empty after collecting, and for a user who is alone.
+    pub coverage: Vec<DimensionPeople>,
     /// Jobs with questions in this review.
     pub jobs: Vec<Job>,
     /// Questions that no person has, with a sentence that names them.
@@ -122,11 +135,42 @@ impl CollectContext<'_> {
         (!questions.is_empty()).then_some((questions, names))
     }
 
-    fn unassigned(&self) -> Option<(Vec<NodeId>, String)> {
+    fn coverage(&self, rows: &[CollectRow]) -> Vec<DimensionPeople> {
+        let Self { framework, review, .. } = *self;
+        if !self.is_collecting() || rows.iter().all(|it| it.is_me) {
+            return Vec::new();
+        }
+        let questions_of = |row: &CollectRow| -> BTreeSet<&NodeId> {
+            framework.assigned_questions(&row.assigned).into_iter().map(|it| &it.id).collect()
+        };
+        let taking_part = rows.iter().enumerate().filter(|(_, it)| it.stage != RowStage::Declined);
+        let people: Vec<_> = taking_part.map(|(index, it)| (index, questions_of(it))).collect();
+        let dimensions = framework.dimensions().iter().filter_map(|dimension| {
+            let asked = review
+                .settings
+                .asked_among(framework, muster_view::review::questions_below(dimension));
+            let rows = people.iter().filter(|(_, own)| asked.iter().any(|it| own.contains(&it.id)));
+            (!asked.is_empty()).then(|| DimensionPeople {
+                id: dimension.id.clone(),
+                title: framework.short_title(dimension).to_owned(),
+                rows: rows.map(|(index, _)| *index).collect(),
+            })
+        });
+        dimensions.collect()
+    }
+
+    /// Returns the questions that no person has, unless `coverage` shows them all as empty dimensions.
+    fn unassigned(&self, coverage: &[DimensionPeople]) -> Option<(Vec<NodeId>, String)> {
         if !self.is_collecting() || !self.may(Permission::Assign(self.review.id)) {
             return None;
         }
         let (questions, titles) = self.questions_with(0)?;
+        let empty: BTreeSet<NodeId> =
+            coverage.iter().filter(|it| it.rows.is_empty()).map(|it| it.id.clone()).collect();
+        let shown = self.framework.assigned_questions(&empty);
+        if questions.iter().all(|id| shown.iter().any(|it| it.id == *id)) {
+            return None;
+        }
         Some((questions, tr!("collect-nobody-for", titles = titles)))
     }
 
@@ -157,6 +201,7 @@ impl CollectPage {
         let CollectContext { workspace, review, .. } = *context;
         let dimensions = context.dimensions();
         let rows = row::rows(context, &dimensions);
+        let coverage = context.coverage(&rows);
         let next = next_step(context, &rows);
         let mut buttons = Vec::new();
         if context.is_asking() && context.may(Permission::AddGuest) {
@@ -179,7 +224,8 @@ impl CollectPage {
             buttons,
             menu: menu(context, &rows),
             jobs: assignment::offered_jobs(context.framework, review),
-            unassigned: context.unassigned(),
+            unassigned: context.unassigned(&coverage),
+            coverage,
             left_out: LeftOut::of(context.framework, review),
             remarks: remarks(context, &rows),
             requests: join_requests(workspace),

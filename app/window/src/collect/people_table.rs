@@ -1,6 +1,6 @@
 //! The table of people on Collect. On a narrow page each person takes two lines.
 
-use egui::{Align, Frame, Layout, Margin, Role, Stroke, Ui, UiBuilder, Vec2, WidgetInfo};
+use egui::{Align, Frame, Layout, Margin, Role, Stroke, Ui, Vec2, WidgetInfo};
 use muster_model::ids::{MemberId, NodeId};
 use muster_view::{review::assignment::job_label, text::i18n::tr};
 
@@ -15,8 +15,10 @@ use crate::{
     theme::{self, icon},
     widgets::{
         Button, field, layout,
-        people::{self, PersonBadge},
-        popup, status, table, text,
+        people::{self, PersonBadge, Presence},
+        popup, progress, status,
+        table::{self, line_cell},
+        text,
     },
 };
 
@@ -24,8 +26,9 @@ use crate::{
 pub(super) const MAX_WITHOUT_FILTER: usize = 12;
 /// Width of the column with the way of answering.
 const ROUTE_WIDTH: f32 = 112.0;
-/// Width of the column with the time for answering.
-const TIME_WIDTH: f32 = 68.0;
+/// Width of the column with the progress, on a wide and on a narrow page.
+const BAR_WIDTH: f32 = 136.0;
+const COUNT_WIDTH: f32 = 68.0;
 /// Width of the column with the next step and the menu.
 const STEP_WIDTH: f32 = 176.0;
 /// Width of the list of jobs in a person's menu.
@@ -46,32 +49,41 @@ pub(super) enum PeopleColumn {
 #[derive(Debug, Clone, Copy)]
 struct ColumnWidths {
     person: f32,
+    /// 0 if all use Muster, and that can't be changed.
+    route: f32,
     dimensions: f32,
     state: f32,
+    progress: f32,
     has_two_lines: bool,
     /// Indent of the second line.
     indent: f32,
 }
 
 impl ColumnWidths {
-    fn new(width: f32) -> Self {
+    fn new(width: f32, rows: &[CollectRow]) -> Self {
+        let has_routes = rows.iter().any(|it| it.route.is_some() || !it.routes.is_empty());
+        let route = if has_routes { ROUTE_WIDTH } else { 0.0 };
         if width < NARROW_PAGE {
-            let rest = (width - ROUTE_WIDTH - TIME_WIDTH).max(100.0);
+            let rest = (width - route - COUNT_WIDTH).max(100.0);
             let indent = if rest < 300.0 { 0.0 } else { NAME_INDENT };
             let rest = rest - indent;
             Self {
                 person: width - STEP_WIDTH,
+                route,
                 dimensions: rest * 0.42,
                 state: rest * 0.58,
+                progress: COUNT_WIDTH,
                 has_two_lines: true,
                 indent,
             }
         } else {
-            let rest = width - ROUTE_WIDTH - TIME_WIDTH - STEP_WIDTH;
+            let rest = width - route - BAR_WIDTH - STEP_WIDTH;
             Self {
-                person: rest * 0.35,
-                dimensions: rest * 0.25,
-                state: rest * 0.4,
+                person: rest * 0.38,
+                route,
+                dimensions: rest * 0.28,
+                state: rest * 0.34,
+                progress: BAR_WIDTH,
                 has_two_lines: false,
                 indent: 0.0,
             }
@@ -110,7 +122,7 @@ pub(super) fn ui(
     let shown = frame.show(ui, |ui| {
         ui.set_width(ui.available_width());
         ui.spacing_mut().item_spacing.y = theme::XS + 1.0;
-        let widths = ColumnWidths::new(ui.available_width());
+        let widths = ColumnWidths::new(ui.available_width(), &page.rows);
         draw_headings(ui, cx, page, widths);
         if rows.is_empty() {
             text::muted(ui, tr!("shell-no-match"));
@@ -180,7 +192,11 @@ fn draw_name(
         if Button::icon_only(arrow, &label).ui(ui).clicked() {
             *chosen = Some(action);
         }
-        people::avatar(ui, PersonBadge { name: &name, seniority: row.seniority }, AVATAR_SIZE);
+        let person = PersonBadge { name: &name, seniority: row.seniority };
+        match row.presence {
+            Some(presence) => people::avatar_with_presence(ui, person, presence, AVATAR_SIZE),
+            None => drop(people::avatar(ui, person, AVATAR_SIZE)),
+        }
     } else {
         ui.allocate_space(Vec2::splat(theme::ROW));
         people::invited_avatar(ui, &name, AVATAR_SIZE);
@@ -196,16 +212,6 @@ fn draw_line(ui: &mut Ui, cells: impl FnOnce(&mut Ui)) {
     });
 }
 
-/// Draws a cell of exactly `width`, which includes the gap to the next one.
-fn draw_cell(ui: &mut Ui, width: f32, content: impl FnOnce(&mut Ui)) {
-    let (_, mut rect) = ui.allocate_space(Vec2::new(width, theme::ROW));
-    rect.max.x -= theme::M;
-    let mut cell =
-        ui.new_child(UiBuilder::new().max_rect(rect).layout(Layout::left_to_right(Align::Center)));
-    cell.spacing_mut().item_spacing.x = theme::S;
-    content(&mut cell);
-}
-
 fn draw_headings(
     ui: &mut Ui,
     cx: &mut PageContext<'_, Drafts>,
@@ -214,16 +220,19 @@ fn draw_headings(
 ) {
     let order = &mut cx.drafts.page.order;
     draw_line(ui, |ui| {
-        draw_cell(ui, widths.person, |ui| {
+        line_cell(ui, widths.person, |ui| {
             table::heading(ui, order, PeopleColumn::Person, tr!("collect-person"));
         });
         if !widths.has_two_lines && !page.dimensions.is_empty() {
-            draw_cell(ui, ROUTE_WIDTH, |ui| drop(text::caption(ui, tr!("collect-answers-by"))));
-            draw_cell(ui, widths.dimensions, |ui| {
+            if widths.route > 0.0 {
+                line_cell(ui, widths.route, |ui| {
+                    text::caption(ui, tr!("collect-answers-by"));
+                });
+            }
+            line_cell(ui, widths.dimensions, |ui| {
                 drop(text::caption(ui, tr!("questions-title")));
             });
-            draw_cell(ui, TIME_WIDTH, |ui| drop(text::caption(ui, tr!("questions-time"))));
-            draw_cell(ui, widths.state, |ui| {
+            line_cell(ui, widths.state, |ui| {
                 table::heading(ui, order, PeopleColumn::State, tr!("collect-state"));
             });
         }
@@ -240,11 +249,13 @@ fn draw_row(
     let (mut changed, mut pressed, read_only) = (None, None, cx.read_only());
     let mut draw_details = |ui: &mut Ui| {
         if row.stage == RowStage::Outside || page.dimensions.is_empty() {
-            let width = TIME_WIDTH + ROUTE_WIDTH + widths.dimensions + widths.state;
-            return draw_cell(ui, width, |ui| drop(text::body_line(ui, &row.state)));
+            let width = widths.progress + widths.route + widths.dimensions + widths.state;
+            return line_cell(ui, width, |ui| drop(text::body_line(ui, &row.state)));
         }
-        draw_cell(ui, ROUTE_WIDTH, |ui| draw_route(ui, row, read_only, &mut changed));
-        draw_cell(ui, widths.dimensions, |ui| match row.member {
+        if widths.route > 0.0 {
+            line_cell(ui, widths.route, |ui| draw_route(ui, row, read_only, &mut changed));
+        }
+        line_cell(ui, widths.dimensions, |ui| match row.member {
             Some(member) if row.can_assign && read_only.is_none() => {
                 let name = tr!("questions-of", name = &row.name);
                 popup::show(&popup::value_button(ui, &name, &row.dimensions), |ui| {
@@ -253,11 +264,11 @@ fn draw_row(
             }
             Some(_) | None => drop(text::body_line(ui, &row.dimensions)),
         });
-        draw_cell(ui, TIME_WIDTH, |ui| draw_time(ui, row));
-        draw_cell(ui, widths.state, |ui| draw_state(ui, row));
+        line_cell(ui, widths.state, |ui| draw_state(ui, row));
+        line_cell(ui, widths.progress, |ui| draw_progress(ui, row));
     };
     draw_line(ui, |ui| {
-        draw_cell(ui, widths.person, |ui| draw_name(ui, cx, row, &mut pressed));
+        line_cell(ui, widths.person, |ui| draw_name(ui, cx, row, &mut pressed));
         if !widths.has_two_lines {
             draw_details(ui);
         }
@@ -314,9 +325,21 @@ fn draw_route(
     );
 }
 
-fn draw_time(ui: &mut Ui, row: &CollectRow) {
-    if row.workload.questions > 0 {
-        text::body_line(ui, &row.workload.short_time()).on_hover_text(row.workload.to_string());
+/// Draws the share of answered questions or, before the first answer, the time that they take.
+fn draw_progress(ui: &mut Ui, row: &CollectRow) {
+    if let Some(count) = row.progress {
+        let colors = theme::colors(ui);
+        let ink = if row.stage == RowStage::Done {
+            colors.good.ink
+        } else if row.is_me || row.presence == Some(Presence::Online) {
+            colors.accent
+        } else {
+            colors.edge
+        };
+        let figures = tr!("shell-count", n = count.answered, of = count.total);
+        progress::in_cell(ui, &figures, count.answered, count.total, ink);
+    } else if row.workload.questions > 0 {
+        text::small_line(ui, &row.workload.short_time()).on_hover_text(row.workload.to_string());
     }
 }
 
@@ -383,19 +406,23 @@ fn draw_dimension_ticks(
     change
 }
 
+/// Draws the state as text, or as a chip if the user has to act. Screen readers add the progress.
 fn draw_state(ui: &mut Ui, row: &CollectRow) {
-    let colors = theme::colors(ui);
-    let (icon, pair) = match row.stage {
-        RowStage::Done => (icon::CHECK, colors.good),
-        RowStage::Waiting => (icon::CLOCK, colors.info),
-        RowStage::Invited => (icon::MAIL, colors.info),
-        RowStage::Declined | RowStage::Absent | RowStage::Outside => (icon::MINUS, colors.info),
-        RowStage::Unassigned if row.is_me => (icon::MINUS, colors.info),
-        RowStage::Unassigned | RowStage::NotAsked | RowStage::Blocked | RowStage::Late => {
-            (icon::CIRCLE_ALERT, colors.warn)
+    let needs_action = matches!(row.stage, RowStage::NotAsked | RowStage::Blocked | RowStage::Late)
+        || (row.stage == RowStage::Unassigned && !row.is_me);
+    let name = match row.progress {
+        Some(it) => {
+            tr!("collect-count", state = &row.state, answered = it.answered, total = it.total)
         }
+        None => row.state.clone(),
     };
-    // The chip shortens its text to the room that it finds, and adds its icon.
-    ui.set_max_width(ui.available_width() - theme::XL);
-    status::chip(ui, icon, &row.state, pair).on_hover_text(&row.state);
+    if needs_action {
+        // The chip shortens its text to the room that it finds, and adds its icon.
+        ui.set_max_width(ui.available_width() - theme::XL);
+        let pair = theme::colors(ui).warn;
+        status::chip(ui, icon::CIRCLE_ALERT, &row.state, pair).on_hover_text(name);
+    } else {
+        text::body_line(ui, &row.state)
+            .widget_info(|| WidgetInfo::labeled(Role::Label, true, &name));
+    }
 }

@@ -59,18 +59,25 @@ fn draw_unassigned(
     ui.horizontal_wrapped(|ui| {
         text::body(ui, sentence);
         let button = Button::link(tr!("questions-give-to")).why_not(cx.read_only()).ui(ui);
-        popup::show(&button, |ui| {
-            for row in page.rows.iter().filter(|it| it.can_assign) {
-                let Some(member) = row.member else { continue };
-                let action = CollectAction::Assign {
-                    member,
-                    dimensions: questions.clone(),
-                    is_assigned: true,
-                };
-                Offer::new(format!("{} · {}", row.name, row.dimensions), action)
-                    .draw_entry(ui, "", chosen);
-            }
-        });
+        draw_people_menu(&button, page, questions, chosen);
+    });
+}
+
+/// Draws the menu of `button`, which gives `nodes` to a person.
+pub(super) fn draw_people_menu(
+    button: &egui::Response,
+    page: &CollectPage,
+    nodes: &[NodeId],
+    chosen: &mut Option<CollectAction>,
+) {
+    popup::show(button, |ui| {
+        for row in page.rows.iter().filter(|it| it.can_assign) {
+            let Some(member) = row.member else { continue };
+            let action =
+                CollectAction::Assign { member, dimensions: nodes.to_vec(), is_assigned: true };
+            Offer::new(format!("{} · {}", row.name, row.dimensions), action)
+                .draw_entry(ui, "", chosen);
+        }
     });
 }
 

@@ -1,9 +1,12 @@
-//! The status line at the foot of the sidebar: the most urgent statement about saving, delivery and backup.
+//! The status line at the foot of the sidebar: whether the devices agree, and anything urgent about saving and backup.
 
 use egui::Ui;
-use muster_view::text::{labels, safety::SafetyFinding, screen::Screen};
+use muster_view::{
+    review::devices::DeviceAgreement,
+    text::{labels, safety::SafetyFinding, screen::Screen},
+};
 
-use super::{drafts::ShellContext, sidebar::SidebarWidth};
+use super::{devices, drafts::ShellContext, sidebar::SidebarWidth};
 use crate::{
     command::{Effect, WindowCommand},
     page::rights::shown_safety,
@@ -13,7 +16,7 @@ use crate::{
     widgets::sidebar_item::{self, StatusItem},
 };
 
-/// Draws the status line. It leads to Sync and backup, which has all statements, or to the recovery code that it asks for.
+/// Draws the status line. In a team, a statement about saving or backup gets a line only if it is urgent.
 pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
     let Some(synced) = cx.synced_workspace() else { return };
     let mut entries =
@@ -25,6 +28,17 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut ShellContext<'_>, width: SidebarWidth) {
     let key_label = SafetyFinding::PlainKey.label();
     entries.retain(|it| it.text != key_label);
     let Some(entry) = entries.iter().min_by_key(|it| it.urgency) else { return };
+    let agreement = DeviceAgreement::new(synced, cx.review().map(AsRef::as_ref), cx.now);
+    if let Some(agreement) = &agreement {
+        devices::ui(ui, cx, agreement, &labels::capitalize(&entry.text), width);
+    }
+    if agreement.is_none() || entry.urgency <= Urgency::Risk {
+        draw_entry(ui, cx, entry, width);
+    }
+}
+
+/// Draws a statement. It leads to Sync and backup, or to the recovery code that it asks for.
+fn draw_entry(ui: &mut Ui, cx: &mut ShellContext<'_>, entry: &StatusEntry, width: SidebarWidth) {
     let command = WindowCommand::Go(Screen::Exchange);
     let item = StatusItem {
         icon: exchange::urgency_icon(entry.urgency),

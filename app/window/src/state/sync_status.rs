@@ -1,12 +1,12 @@
 //! Sync status of a workspace. It is based on reports of peers, not on the absence of errors.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use muster_model::{ids::MemberId, time::Timestamp, workspace::Workspace};
+use muster_model::{time::Timestamp, workspace::Workspace};
 use muster_sync::folder::FolderNotice;
 use muster_sync::node::{
     command::{NetworkMode, RelayStatus},
-    state::{FolderStatus, PeerDevice, SyncState},
+    state::{FolderStatus, SyncState},
 };
 use muster_system::local_time;
 use muster_view::text::{
@@ -65,7 +65,7 @@ pub fn status_line(
     texts.collect::<Vec<_>>().join(" · ")
 }
 
-/// Says whether changes are saved here, which people have them, and how many are still to be sent. `saving` is the
+/// Says whether changes are saved here, and how many are still to be sent. `saving` is the
 /// number of changes that are not on disk yet.
 pub fn statements(
     workspace: &Workspace,
@@ -86,7 +86,7 @@ pub fn statements(
     let shared = folder::shared_folder(sync);
     let silence = Silence { workspace, sync, now };
     let doubts = describe_doubts(silence);
-    // “Up to date” and “has everything” would reassure the user about news that may not be arriving.
+    // “Up to date” would reassure the user about news that may not be arriving.
     let has_doubts = !doubts.is_empty();
     let folder_entry = shared.map(|it| describe_folder(it, silence));
     parts.extend(folder_entry.filter(|it| !has_doubts || it.urgency != Urgency::Settled));
@@ -94,25 +94,10 @@ pub fn statements(
     if sync.folders.iter().any(|it| matches!(it.notice, Some(FolderNotice::Emptied { .. }))) {
         parts.push(StatusEntry::new(Urgency::Risk, tr!("state-backup-emptied")));
     }
-    let others = other_people(workspace, sync);
-    let up_to_date = if has_doubts { None } else { describe_up_to_date(&others) };
-    if others.is_empty() {
-        let devices =
-            if sync.peers.is_empty() { tr!("state-nobody-else") } else { tr!("state-own-devices") };
-        parts.push(settled(devices));
+    // A folder that works has its own statement about unsent changes.
+    if sync.peers.is_empty() || shared.is_some_and(|it| it.problem.is_none()) {
         return parts;
     }
-    if shared.is_some_and(|it| it.problem.is_none()) {
-        // The folder carries the changes, whether other devices are connected or not.
-        parts.extend(up_to_date.as_deref().map(settled));
-        return parts;
-    }
-    if sync.mode == NetworkMode::Off {
-        parts.push(settled(tr!("state-network-off")));
-    } else if others.values().all(|it| !it.online) {
-        parts.push(settled(tr!("state-nobody-connected")));
-    }
-    parts.extend(up_to_date.as_deref().map(settled));
     if sync.only_here > 0 {
         let text = if sync.has_automatic_way() {
             tr!("state-go-out-later", n = sync.only_here)
@@ -120,10 +105,6 @@ pub fn statements(
             tr!("state-only-here", n = sync.only_here)
         };
         parts.push(StatusEntry::new(Urgency::Pending, text));
-    }
-    if others.values().any(|it| it.online) || sync.only_here == 0 {
-        let seen = others.values().filter(|it| it.online || seen_today(it.last_seen, now)).count();
-        parts.push(settled(&tr!("state-seen-today", seen = seen, of = others.len())));
     }
     parts
 }
@@ -182,58 +163,6 @@ fn describe_folder(status: &FolderStatus, silence: Silence<'_>) -> StatusEntry {
     }
 }
 
-/// Sync status of another member, combined over all their devices.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct OtherPerson {
-    pub name: String,
-    /// Whether any device is connected.
-    pub online: bool,
-    /// Last connection of any of their devices.
-    pub last_seen: Option<Timestamp>,
-    /// Whether any of their devices has reported having all of this device's changes.
-    pub has_everything: bool,
-}
-
-/// Returns the status of every other member, over all their devices. Guests and removed members have none to sync with.
-pub fn other_people(workspace: &Workspace, sync: &SyncState) -> BTreeMap<MemberId, OtherPerson> {
-    let members = workspace.members.values().filter(|it| Some(it.id) != workspace.me);
-    members
-        .filter(|it| !it.guest && it.removed.is_none())
-        .map(|member| {
-            let devices: BTreeSet<_> = member.devices.iter().map(|it| it.device).collect();
-            let all = sync.peers.iter();
-            let own = all.filter(|(id, it)| it.member == member.id || devices.contains(id));
-            let peers: Vec<&PeerDevice> = own.map(|(_, it)| it).collect();
-            let other = OtherPerson {
-                name: member.name.clone(),
-                online: peers.iter().any(|it| it.online),
-                last_seen: peers.iter().filter_map(|it| it.last_seen).max(),
-                has_everything: peers.iter().any(|it| it.has_everything),
-            };
-            (member.id, other)
-        })
-        .collect()
-}
-
-/// Names the people who have every change, if there are any.
-fn describe_up_to_date(others: &BTreeMap<MemberId, OtherPerson>) -> Option<String> {
-    let names: Vec<&str> =
-        others.values().filter(|it| it.has_everything).map(|it| it.name.as_str()).collect();
-    match names.as_slice() {
-        [] => None,
-        all if all.len() == others.len() && all.len() > 1 => {
-            Some(tr!("state-everybody-has").to_owned())
-        }
-        [one] => Some(tr!("state-one-has", name = *one)),
-        [one, two] => Some(tr!("state-two-have", one = *one, two = *two)),
-        [one, rest @ ..] => Some(tr!("state-some-have", name = *one, n = rest.len())),
-    }
-}
-
-fn seen_today(last_seen: Option<Timestamp>, now: Timestamp) -> bool {
-    last_seen.is_some_and(|it| local_time::local_day(it) == local_time::local_day(now))
-}
-
 /// Returns the time since `then` in words. `then` is the clock of the author's device, which may be wrong.
 pub fn format_ago(then: Timestamp, now: Timestamp) -> String {
     let minutes = now.0.saturating_sub(then.0) / 60_000;
@@ -243,156 +172,5 @@ pub fn format_ago(then: Timestamp, now: Timestamp) -> String {
         60..1440 => tr!("state-hours-ago", n = minutes / 60),
         1440..43_200 => tr!("state-days-ago", n = minutes / 1440),
         _ => tr!("state-on-day", day = i18n::format_day(&local_time::local_day(then).to_string())),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use expect_test::{Expect, expect};
-    use muster_model::{
-        control::op::{AuthoredOperation, Role},
-        ids::{DeviceId, EnvelopeId, WorkspaceId},
-        workspace::Member,
-    };
-
-    use super::*;
-
-    const NOW: Timestamp = Timestamp(1_795_251_600_000);
-
-    fn workspace(names: &[&str]) -> Workspace {
-        let members = (0_u8..).zip(names).map(|(at, name)| {
-            let id = MemberId::of_first_device(DeviceId::from_bytes([at; 32]));
-            let member = Member {
-                id,
-                name: (*name).to_owned(),
-                role: Role::Respondent,
-                devices: Vec::new(),
-                guest: false,
-                joined: NOW,
-                demoted: None,
-                seniority: usize::from(at),
-                removed: None,
-                is_erased: false,
-            };
-            (id, member)
-        });
-        Workspace {
-            id: WorkspaceId::from_bytes([1; 32]),
-            name: "Northwind".to_owned(),
-            me: Some(MemberId::of_first_device(DeviceId::from_bytes([0; 32]))),
-            device: DeviceId::from_bytes([0; 32]),
-            members: members.collect(),
-            invites: BTreeMap::new(),
-            requests: BTreeMap::new(),
-            frameworks: BTreeMap::new(),
-            assessments: BTreeMap::new(),
-            erased_reviews: [].into(),
-            settings: BTreeMap::new(),
-            plans: BTreeMap::new(),
-            reviews: BTreeMap::new(),
-            removed_reviews: BTreeMap::new(),
-            own_sealed_answers: BTreeMap::new(),
-            marks: BTreeMap::new(),
-            waiting_recoveries: Vec::new(),
-            names_over_time: BTreeMap::new(),
-            compatibility: muster_model::version::Compatibility::default(),
-            answers_only_on_old_device: BTreeMap::new(),
-            sign_offs: BTreeMap::new(),
-            events: Vec::new(),
-            warnings: Vec::new(),
-            expired: Vec::new(),
-            device_exit: None,
-            is_provisional: false,
-        }
-    }
-
-    /// Compares the status line. `peers` has one letter for each of `names` after the first, which is the user: `e` has
-    /// everything, `o` is online, `y` was seen yesterday, `-` was never seen.
-    fn check(names: &[&str], peers: &str, mode: NetworkMode, only_here: usize, expected: &Expect) {
-        let workspace = workspace(names);
-        let mut sync = SyncState { mode, only_here, ..SyncState::default() };
-        for (at, letter) in (1_u8..).zip(peers.chars()) {
-            let device = DeviceId::from_bytes([at; 32]);
-            let peer = PeerDevice {
-                has_current_key: true,
-                member: MemberId::of_first_device(device),
-                online: letter == 'o' || letter == 'e',
-                last_seen: (letter == 'y').then_some(Timestamp(NOW.0 - 30 * 3_600_000)),
-                has_everything: letter == 'e',
-                lacks: 0,
-                transport: None,
-                last_disconnect: None,
-            };
-            sync.peers.insert(device, peer);
-        }
-        expected.assert_eq(&status_line(&workspace, &sync, 0, NOW));
-    }
-
-    #[test]
-    fn a_sole_member_is_not_told_that_the_network_is_off() {
-        check(&["Me"], "", NetworkMode::Off, 9, &expect!["Saved here · no other devices yet"]);
-    }
-
-    #[test]
-    fn guests_and_removed_members_are_not_counted() {
-        let mut workspace = workspace(&["Me", "Mara", "Guest", "Removed"]);
-        for member in workspace.members.values_mut() {
-            let removal =
-                AuthoredOperation { op: EnvelopeId::from_bytes([9; 32]), by: member.id, at: NOW };
-            member.guest = member.name == "Guest";
-            member.removed = (member.name == "Removed").then_some(removal);
-        }
-        let others = other_people(&workspace, &SyncState::default());
-        let names: Vec<&str> = others.values().map(|it| it.name.as_str()).collect();
-        assert_eq!(names, ["Mara"]);
-    }
-
-    #[test]
-    fn the_line_names_who_has_everything() {
-        let names = ["Me", "Mara", "Jonas", "Li"];
-        check(
-            &names,
-            "ey-",
-            NetworkMode::Lan,
-            0,
-            &expect!["Saved here · Mara has everything · 1 of 3 others seen today"],
-        );
-        check(
-            &names,
-            "eee",
-            NetworkMode::Lan,
-            0,
-            &expect!["Saved here · everybody has everything · 3 of 3 others seen today"],
-        );
-    }
-
-    #[test]
-    fn the_line_promises_to_send_changes_only_if_there_is_a_way() {
-        let names = ["Me", "Mara", "Jonas"];
-        check(
-            &names,
-            "y-",
-            NetworkMode::Off,
-            12,
-            &expect!["Saved here · network off · 12 changes only here"],
-        );
-        check(
-            &names,
-            "y-",
-            NetworkMode::Lan,
-            1,
-            &expect!["Saved here · nobody connected · 1 change will be sent later"],
-        );
-    }
-
-    #[test]
-    fn a_connected_peer_is_not_up_to_date_until_it_reports_so() {
-        check(
-            &["Me", "Mara"],
-            "o",
-            NetworkMode::Lan,
-            0,
-            &expect!["Saved here · 1 of 1 other seen today"],
-        );
     }
 }

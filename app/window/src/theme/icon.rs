@@ -293,6 +293,9 @@ pub const WIFI: Icon = Icon('\u{e1ae}');
 /// `x`.
 pub const X: Icon = Icon('\u{e1b2}');
 
+/// `zap`.
+pub const ZAP: Icon = Icon('\u{e1b4}');
+
 #[cfg(test)]
 mod tests {
     #[test]

@@ -1,6 +1,7 @@
 //! People as circles with initials, and as rows.
 
 use egui::{Align, Color32, Layout, Response, Role, Sense, Stroke, Ui, Vec2, WidgetInfo};
+use muster_view::text::i18n::tr;
 
 use super::{paint, text};
 use crate::theme;
@@ -11,6 +12,19 @@ pub struct PersonBadge<'a> {
     pub name: &'a str,
     /// Number of the member in the order of joining; it decides the colour.
     pub seniority: usize,
+}
+
+/// Whether a person or device is connected to this device.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Presence {
+    Online,
+    Offline,
+}
+
+impl From<bool> for Presence {
+    fn from(is_online: bool) -> Self {
+        if is_online { Self::Online } else { Self::Offline }
+    }
 }
 
 /// Returns up to two initials of `name`.
@@ -43,6 +57,35 @@ pub fn avatar(ui: &mut Ui, person: PersonBadge<'_>, size: f32) -> Response {
     draw_circle(ui, rect, person, Color32::TRANSPARENT);
     response.widget_info(|| WidgetInfo::labeled(Role::Image, true, person.name));
     response.on_hover_text(person.name)
+}
+
+/// An [`avatar`] that screen readers skip, because a text beside it names the person.
+pub fn unnamed_avatar(ui: &mut Ui, person: PersonBadge<'_>, size: f32) {
+    let (_, rect) = ui.allocate_space(Vec2::splat(size));
+    draw_circle(ui, rect, person, Color32::TRANSPARENT);
+}
+
+/// An [`avatar`] with a dot that is filled while the person is online.
+pub fn avatar_with_presence(ui: &mut Ui, person: PersonBadge<'_>, presence: Presence, size: f32) {
+    let response = avatar(ui, person, size);
+    draw_dot(ui, response.rect, presence, theme::colors(ui).card);
+    let state = match presence {
+        Presence::Online => tr!("people-online"),
+        Presence::Offline => tr!("state-route-none"),
+    };
+    ui.ctx().accesskit_node_builder(response.id, |it| it.set_description(state));
+    response.on_hover_text(state);
+}
+
+pub(super) fn draw_dot(ui: &Ui, avatar: egui::Rect, presence: Presence, background: Color32) {
+    let (colors, center) = (theme::colors(ui), avatar.right_bottom() - Vec2::splat(2.5));
+    ui.painter().circle_filled(center, 5.5, background);
+    match presence {
+        Presence::Online => ui.painter().circle_filled(center, 4.0, colors.good.ink),
+        Presence::Offline => {
+            ui.painter().circle_stroke(center, 3.0, Stroke::new(1.0, colors.muted))
+        }
+    };
 }
 
 /// An invited person as a grey circle with initials. They get their colour when they join.

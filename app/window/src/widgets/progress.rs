@@ -20,10 +20,23 @@ pub fn bar(ui: &mut Ui, name: &str, done: usize, total: usize) -> Response {
         egui::pos2(rect.left(), rect.center().y - 3.0),
         Vec2::new(track_width, 6.0),
     );
-    fill(ui, track, fraction(done, total));
+    fill(ui, track, fraction(done, total), colors.accent);
     let beside = egui::pos2(track.right() + theme::S, rect.center().y);
     paint::start_at(ui.painter(), beside, galley, colors.muted);
     describe_bar(response, name, done, total)
+}
+
+/// A bar for a table's cell, with `figures` beside it; only the figures if the cell is narrow. Screen readers skip it.
+pub fn in_cell(ui: &mut Ui, figures: &str, done: usize, total: usize, ink: egui::Color32) {
+    let galley = paint::line(ui, figures, TextStyle::Small, f32::INFINITY);
+    let (_, rect) = ui.allocate_space(Vec2::new(ui.available_width(), 6.0));
+    let track = rect.with_max_x(rect.right() - galley.size().x.max(52.0) - theme::S);
+    let mut start = rect.left_center();
+    if track.width() >= theme::XL {
+        fill(ui, track, fraction(done, total), ink);
+        start.x = track.right() + theme::S;
+    }
+    paint::start_at(ui.painter(), start, galley, theme::colors(ui).muted);
 }
 
 /// A thin progress bar along the lower edge of `above`. `name` is for screen readers and the tooltip.
@@ -36,14 +49,14 @@ pub fn below(ui: &Ui, above: egui::Rect, name: &str, done: usize, total: usize) 
     describe_bar(ui.interact(track, egui::Id::unique(name), Sense::hover()), name, done, total)
 }
 
-fn fill(ui: &Ui, track: egui::Rect, share: f32) {
+fn fill(ui: &Ui, track: egui::Rect, share: f32, ink: egui::Color32) {
     let colors = theme::colors(ui);
     let painter = ui.painter();
     painter.rect_filled(track, 3.0, colors.well);
     if share > 0.0 {
         let filled = Vec2::new((track.width() * share).max(6.0), 6.0);
         let done = egui::Rect::from_min_size(track.min, filled);
-        painter.rect_filled(done, 3.0, colors.accent);
+        painter.rect_filled(done, 3.0, ink);
     }
 }
 

@@ -8,10 +8,16 @@ use crate::theme::{
     icon::{self, Icon},
 };
 
-use super::paint;
+use super::{
+    paint,
+    people::{self, PersonBadge, Presence},
+};
 
 /// Space between the edge of an entry and its text.
 const PADDING: f32 = 10.0;
+const AVATAR_SIZE: f32 = 24.0;
+/// Most people that the status line shows.
+const MAX_AVATARS: usize = 5;
 
 /// Content of an entry of the sidebar.
 #[derive(Debug, Clone, Copy)]
@@ -131,4 +137,48 @@ pub fn status(ui: &mut Ui, item: &StatusItem<'_>) -> Response {
     let hint =
         if item.narrow { format!("{}\n{}", item.label, item.hint) } else { item.hint.to_owned() };
     response.on_hover_text(hint).on_hover_cursor(egui::CursorIcon::PointingHand)
+}
+
+/// Content of a team's status line.
+#[derive(Debug, Clone, Copy)]
+pub struct TeamItem<'a> {
+    pub people: &'a [(PersonBadge<'a>, Presence)],
+    pub label: &'a str,
+    /// Whether all devices agree.
+    pub is_complete: bool,
+    /// Whether only an icon is shown.
+    pub narrow: bool,
+}
+
+/// Draws the people above a statement about their devices, as one button.
+pub fn team(ui: &mut Ui, item: &TeamItem<'_>) -> Response {
+    let (colors, width) = (theme::colors(ui), ui.available_width());
+    let galley = paint::lines(ui, item.label, TextStyle::Small, width - PADDING);
+    let text_top = AVATAR_SIZE + theme::M;
+    let height = if item.narrow { theme::XL } else { text_top + galley.size().y + theme::XS };
+    let (rect, response) = ui.allocate_exact_size(Vec2::new(width, height), Sense::click());
+    if response.hovered() {
+        ui.painter().rect_filled(rect, paint::corner(), colors.hover);
+    }
+    let mut mark = rect.center();
+    if !item.narrow {
+        let first = rect.min + Vec2::new(PADDING, 6.0);
+        let mut circle = egui::Rect::from_min_size(first, Vec2::splat(AVATAR_SIZE));
+        for (person, presence) in item.people.iter().take(MAX_AVATARS) {
+            people::draw_circle(ui, circle, *person, egui::Color32::TRANSPARENT);
+            people::draw_dot(ui, circle, *presence, colors.side);
+            circle = circle.translate(Vec2::X * (AVATAR_SIZE + 5.0));
+        }
+        ui.painter().galley(rect.min + Vec2::new(PADDING, text_top), galley, colors.ink);
+        mark = egui::pos2(rect.right() - theme::L, circle.center().y);
+    }
+    if item.is_complete {
+        paint::icon(ui.painter(), mark, icon::CIRCLE_CHECK, 16.0, colors.good.ink);
+    } else if item.narrow {
+        paint::icon(ui.painter(), mark, icon::LAPTOP, 16.0, colors.muted);
+    }
+    paint::focus(ui, &response, colors);
+    response.widget_info(|| WidgetInfo::labeled(Role::Button, true, item.label));
+    let response = response.on_hover_cursor(egui::CursorIcon::PointingHand);
+    if item.narrow { response.on_hover_text(item.label) } else { response }
 }

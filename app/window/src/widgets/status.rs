@@ -1,10 +1,12 @@
-//! Chips that show a short status.
+//! Chips and cards that show a status.
 
-use egui::{Response, Role, Sense, Stroke, StrokeKind, TextStyle, Ui, Vec2, WidgetInfo};
+use egui::{
+    Label, Response, RichText, Role, Sense, Stroke, StrokeKind, TextStyle, Ui, Vec2, WidgetInfo,
+};
 
 use crate::theme::{self, icon::Icon};
 
-use super::paint;
+use super::{layout, paint, text};
 
 /// A short status with an icon, such as “has everything” or “2 changes only here”.
 pub fn chip(ui: &mut Ui, icon: Icon, label: &str, pair: theme::ColorPair) -> Response {
@@ -19,4 +21,33 @@ pub fn chip(ui: &mut Ui, icon: Icon, label: &str, pair: theme::ColorPair) -> Res
     paint::start_at(painter, egui::pos2(rect.left() + 27.0, at.y), galley, pair.ink);
     response.widget_info(|| WidgetInfo::labeled(Role::Label, true, label));
     response
+}
+
+/// Content of a [`card`].
+#[derive(Debug, Clone, Copy)]
+pub struct StatusCard<'a> {
+    pub icon: Icon,
+    pub pair: theme::ColorPair,
+    pub headline: &'a str,
+    pub sentence: &'a str,
+}
+
+/// A card with a centred icon, headline and sentence, and `controls` below each other.
+pub fn card(ui: &mut Ui, content: &StatusCard<'_>, controls: impl FnOnce(&mut Ui)) {
+    layout::card(ui, |ui| {
+        ui.vertical_centered(|ui| {
+            ui.add_space(theme::S);
+            let center = ui.allocate_exact_size(Vec2::splat(44.0), Sense::hover()).0.center();
+            ui.painter().circle_filled(center, 22.0, content.pair.fill);
+            paint::icon(ui.painter(), center, content.icon, 22.0, content.pair.ink);
+            let colors = theme::colors(ui);
+            let title = RichText::new(content.headline).text_style(theme::title());
+            let title = ui.add(Label::new(title.color(colors.ink)).wrap());
+            title.widget_info(|| WidgetInfo::labeled(Role::Heading, true, content.headline));
+            text::announce(&title, content.headline);
+            ui.add(Label::new(RichText::new(content.sentence).color(colors.muted)).wrap());
+            ui.add_space(theme::S);
+            controls(ui);
+        });
+    });
 }

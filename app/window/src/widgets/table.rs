@@ -64,6 +64,19 @@ pub fn cells(ui: &mut Ui, widths: &[f32], mut cell: impl FnMut(&mut Ui, usize)) 
     row(ui, widths, |row| (0..widths.len()).for_each(|nth| row.cell(|ui| cell(ui, nth))));
 }
 
+/// Draws a one-line cell of exactly `width`, which includes the gap to the next one.
+pub fn line_cell(ui: &mut Ui, width: f32, content: impl FnOnce(&mut Ui)) {
+    let (_, mut rect) = ui.allocate_space(Vec2::new(width, theme::ROW));
+    rect.max.x -= theme::M;
+    let mut cell = ui.new_child(
+        egui::UiBuilder::new()
+            .max_rect(rect)
+            .layout(egui::Layout::left_to_right(egui::Align::Center)),
+    );
+    cell.spacing_mut().item_spacing.x = theme::S;
+    content(&mut cell);
+}
+
 /// Tells screen readers that a part of the page is a table, a row or a cell.
 pub fn set_role(part: &Response, role: Role) {
     part.ctx.accesskit_node_builder(part.id, |it| it.set_role(role));

@@ -32,6 +32,14 @@ fn heading_of(ui: &mut Ui, text: RichText) -> Response {
     response
 }
 
+/// An icon that stands for `name`, which is also its tooltip.
+pub fn named_icon(ui: &mut Ui, icon: Icon, ink: egui::Color32, name: &str) {
+    let (rect, response) = ui.allocate_exact_size(egui::Vec2::splat(16.0), Sense::hover());
+    paint::icon(ui.painter(), rect.center(), icon, 16.0, ink);
+    response.widget_info(|| WidgetInfo::labeled(Role::Image, true, name));
+    response.on_hover_text(name);
+}
+
 /// Makes a screen reader say `words` when `widget` appears, although it doesn't have the focus.
 pub fn announce(widget: &Response, words: &str) {
     widget.ctx.accesskit_node_builder(widget.id, |it| {

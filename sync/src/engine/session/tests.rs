@@ -181,6 +181,7 @@ fn describe(message: &SyncMessage) -> String {
         SyncMessage::Ack { .. } => "ack".to_owned(),
         SyncMessage::Done(_) => "done".to_owned(),
         SyncMessage::Gossip(_) => "gossip".to_owned(),
+        SyncMessage::Receipt(_) => "receipt".to_owned(),
         SyncMessage::File(_) => "file".to_owned(),
     }
 }

@@ -12,7 +12,7 @@ use tokio::sync::{
     oneshot,
 };
 
-use super::{OpenWorkspace, REMOVED_BY};
+use super::{OpenWorkspace, REMOVED_BY, receipts::LinkReceipts};
 use crate::{
     engine::{
         files::FileInput,
@@ -46,6 +46,7 @@ pub(super) struct PeerLink {
     pub(super) path: ConnectionPath,
     /// Whether at least one sync round has finished on this connection.
     pub(super) has_finished_round: bool,
+    pub(super) receipts: LinkReceipts,
     /// Tells the task of the connection to close it, with the reason.
     close_reason: oneshot::Sender<DisconnectReason>,
 }
@@ -175,6 +176,7 @@ impl OpenWorkspace {
             frames,
             path: connection.connection_path(),
             has_finished_round: false,
+            receipts: LinkReceipts::default(),
             close_reason,
         };
         self.links.insert(link_id, link);
@@ -199,6 +201,7 @@ impl OpenWorkspace {
                 self.handle_file_input(FileInput::Message(link, message));
                 self.serve_files(link);
             }
+            Ok(SyncMessage::Receipt(bytes)) => self.receive_receipt(link, &bytes),
             Ok(message) => self.handle_session_input(link, SessionInput::Message(message)),
             Err(err) => self.handle_session_input(link, SessionInput::Garbled(err)),
         }

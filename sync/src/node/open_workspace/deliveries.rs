@@ -111,8 +111,10 @@ impl OpenWorkspace {
         let has_it = |device| {
             // A connected device fetches the files that it can open. One that only sends receipts depends on this one.
             let by_receipt = self.receipts.get(&device).map(|it| &it.holdings);
-            let lacks_files =
-                |it: &Holdings| by_receipt == Some(it) && files.iter().any(|id| it.lacks_file(id));
+            let lacks_files = |report: &Holdings| {
+                by_receipt.is_some_and(|it| std::ptr::eq(it, report))
+                    && files.iter().any(|id| report.lacks_file(id))
+            };
             self.holdings_of(device).any(|it| self.counts(submitted, it) && !lacks_files(it))
         };
         let shared = || folders.iter().filter(|it| it.kind == FolderKind::Shared);

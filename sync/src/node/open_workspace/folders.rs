@@ -26,7 +26,6 @@ use crate::{
         local_values,
         state::{FolderStatus, NodeEvent},
     },
-    receipt::Receipt,
     replica::{BundleSummary, PendingErasure},
     wire::DisconnectReason,
 };
@@ -34,11 +33,6 @@ use crate::{
 // Names of local values.
 /// The path and the [`FolderKind`] of each folder.
 const FOLDERS: &str = "folders";
-/// The newest [`Receipt`] of each device.
-const RECEIPTS: &str = "receipts";
-
-/// Most receipts that are kept of devices whose admission hasn't arrived. Anybody with a key can invent such devices.
-const MAX_STRANGERS: usize = 50;
 
 /// A folder of the workspace on this device.
 #[derive(Debug)]
@@ -90,13 +84,8 @@ fn find<'a>(folders: &'a mut [Folder], path: &Path) -> Result<&'a mut Folder, Co
 }
 
 impl OpenWorkspace {
-    pub(super) fn read_folders_and_receipts(&mut self) -> Result<(), CommandError> {
-        self.receipts = local_values::read_value(&mut self.replica, RECEIPTS)?;
-        self.read_folders()
-    }
-
     /// Reads the list of folders, and what is known of each. Another process may have changed both.
-    fn read_folders(&mut self) -> Result<(), CommandError> {
+    pub(super) fn read_folders(&mut self) -> Result<(), CommandError> {
         let settings: Vec<(PathBuf, FolderKind)> =
             local_values::read_value(&mut self.replica, FOLDERS)?;
         let mut folders = Vec::new();
@@ -331,36 +320,6 @@ impl OpenWorkspace {
         totals.received = totals.received.saturating_add(summary.received);
         totals.sent = totals.sent.saturating_add(summary.sent);
         Ok(())
-    }
-
-    /// Keeps the newest receipt of each other device of the workspace.
-    pub(in crate::node) fn note_receipts(
-        &mut self,
-        receipts: impl IntoIterator<Item = Receipt>,
-    ) -> Result<(), CommandError> {
-        let (me, mut has_news) = (self.replica.identity().device_id(), false);
-        for receipt in receipts.into_iter().filter(|it| it.device != me) {
-            let is_stranger = |it: &DeviceId| self.replica.control().member_id_of(it).is_none();
-            if is_stranger(&receipt.device)
-                && self.receipts.keys().filter(|it| is_stranger(it)).count() >= MAX_STRANGERS
-            {
-                continue;
-            }
-            if self.is_new_receipt(&receipt) {
-                self.replace_connected_holdings(&receipt);
-            }
-            has_news |= receipt.keep_if_newer(&mut self.receipts);
-        }
-        if !has_news {
-            return Ok(());
-        }
-        self.has_changed = true;
-        local_values::write_value(&mut self.replica, RECEIPTS, &self.receipts)
-    }
-
-    /// Returns whether `receipt` is newer than the one that is kept of its device.
-    pub(super) fn is_new_receipt(&self, receipt: &Receipt) -> bool {
-        self.receipts.get(&receipt.device).is_none_or(|it| receipt.is_newer_than(it))
     }
 
     /// Returns whether the folder at `path` held all of `envelopes` and attached `files` at its last turn.

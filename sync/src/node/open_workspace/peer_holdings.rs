@@ -44,6 +44,7 @@ impl OpenWorkspace {
     /// Stores what connections have shown, for the next start.
     pub(super) fn save_last_seen(&mut self) {
         let mut save = || {
+            self.save_receipts()?;
             for (device, it) in self.connected_holdings.iter_mut().filter(|(_, it)| !it.is_stored) {
                 let bytes = postcard::to_stdvec(&it.holdings).unwrap_or_default();
                 local_values::write_bytes(&mut self.replica, &value_name(*device), &bytes)?;
@@ -171,6 +172,9 @@ impl OpenWorkspace {
             has_everything: unsent == 0
                 && (seen.is_some_and(|it| it.complete_count == index.count())
                     || receipt.is_some_and(confirms_everything)),
+            has_more: receipt
+                .is_some_and(|it| it.holdings.envelope_count() > to_usize(index.count())),
+            fingerprints: receipt.map(|it| it.fingerprints.clone()).unwrap_or_default(),
             lacks: lacks.map_or(0, |it| it.saturating_add(unsent)),
             has_current_key: self.has_current_key(device),
             transport: link.map(|it| it.path.transport()),

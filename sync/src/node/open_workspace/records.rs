@@ -57,6 +57,7 @@ impl OpenWorkspace {
                 self.synced = Arc::new(state);
             }
         }
+        self.send_receipts();
     }
 
     /// Stores the received records and reports the results to the sessions.

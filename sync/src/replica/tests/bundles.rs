@@ -151,3 +151,22 @@ fn only_a_removal_that_an_owner_signed_is_reported_by_a_bundle() {
     assert_eq!(ben.open_bundle(&after, None), Err(BundleError::NotForUs));
     assert_eq!(ben.removal_proof(&after), Some(ana.identity().device_card("laptop").endpoint));
 }
+
+#[test]
+fn a_receipt_has_no_fingerprint_of_a_blind_review() {
+    for secrecy in [Secrecy::Open, Secrecy::Blind] {
+        let mut ana = new_workspace();
+        let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
+        let people = [member_id(&mut ana), member_id(&mut ben)];
+        let review = open_review(&mut ana, secrecy, &people);
+        sync(&mut ana, &mut ben);
+        answer_all(&mut ben, review, 1);
+        sync(&mut ana, &mut ben);
+        for device in [&mut ana, &mut ben] {
+            let own = only_review(&device.snapshot()).fingerprint.clone();
+            assert!(!own.is_empty());
+            let told = device.receipt([], NOW).unwrap().fingerprints.remove(&review);
+            assert_eq!(told, (secrecy == Secrecy::Open).then_some(own));
+        }
+    }
+}

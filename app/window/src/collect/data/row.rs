@@ -16,16 +16,29 @@ use muster_model::{
 };
 use muster_sync::request_book::AskedMember;
 use muster_view::{
-    review::assignment,
-    text::{duration::Workload, i18n::tr, labels, members::why_unusable, silence::Silence},
+    review::{assignment, devices},
+    text::{
+        duration::Workload,
+        i18n::tr,
+        labels,
+        members::{peers, why_unusable},
+        silence::Silence,
+    },
 };
 
 use super::{CollectContext, contact, roster};
-use crate::collect::{
-    action::{CollectAction, Offer},
-    ask::data::RequestMedium,
-    member_actions::data::MemberAction,
+use crate::{
+    collect::{
+        action::{CollectAction, Offer},
+        ask::data::RequestMedium,
+        member_actions::data::MemberAction,
+    },
+    state::sync_status::format_ago,
+    widgets::people::Presence,
 };
+
+/// Time after their last answer for which a connected person is shown as answering now.
+const ACTIVE_MS: u64 = 10 * 60_000;
 
 /// The ways that can be chosen for a person without Muster.
 pub const GUEST_ROUTES: [AnswerRoute; 4] =
@@ -83,8 +96,12 @@ pub struct CollectRow {
     /// Whether the user can change their dimensions.
     pub can_assign: bool,
     pub stage: RowStage,
-    /// The stage in words, with the number of answers if the user may know it.
+    /// The stage in words.
     pub state: String,
+    /// Set once they have answered, if the user may know how much.
+    pub progress: Option<Progress>,
+    /// `None` for a person without a device.
+    pub presence: Option<Presence>,
     pub contact: ContactStatus,
     pub step: Option<Offer>,
     pub menu: Vec<Offer>,
@@ -186,7 +203,16 @@ fn member_row(
     let (assigned, in_words) =
         if may_answer { describe_nodes(context, nodes) } else { Default::default() };
     let route = member.guest.then(|| guest_route(context, member.id));
-    let (stage, progress) = member_state(context, member, route);
+    let questions = questions_for(review, context.framework, member.id);
+    let progress = Progress::count(context.framework, &questions, |it| {
+        review.answer_of(member.id, it).is_some()
+    });
+    let (stage, description) = member_state(context, member, route, progress);
+    let shows_progress = progress.answered > 0
+        && member.removed.is_none()
+        && matches!(stage, RowStage::Waiting | RowStage::Done)
+        && review.lanes.get(&member.id).is_some_and(|it| workspace.shows_progress(review, it));
+    let has_device = member.removed.is_none() && member.own_devices().next().is_some();
     let is_source = review.is_source(member.id);
     let mut row = CollectRow {
         member: Some(member.id),
@@ -201,7 +227,9 @@ fn member_row(
         dimensions: in_words,
         can_assign: may_answer && context.is_asking() && context.may(Permission::Assign(review.id)),
         stage,
-        state: progress,
+        state: description,
+        progress: shows_progress.then_some(progress),
+        presence: has_device.then(|| devices::is_online(context.synced, member).into()),
         contact: contact::status(context, member.id),
         step: None,
         menu: if is_source { Vec::new() } else { member_menu(context, member) },
@@ -293,11 +321,22 @@ fn route_offers(context: &CollectContext<'_>, member: &Member) -> Vec<Offer> {
     muster.into_iter().chain(others).collect()
 }
 
-fn with_count(state: &str, Progress { answered, total }: Progress) -> String {
-    if total == 0 {
-        state.to_owned()
+/// Describes a person who has begun to answer.
+fn describe_activity(context: &CollectContext<'_>, member: &Member) -> String {
+    let CollectContext { workspace, review, synced, now, .. } = *context;
+    let mut answers = review.lanes.get(&member.id).into_iter().flat_map(|it| it.answers.values());
+    let last_seen = peers(&synced.sync, member).filter_map(|it| it.last_seen).max();
+    let is_colleague = workspace.me != Some(member.id);
+    let is_online = is_colleague && devices::is_online(synced, member);
+    if is_online && answers.any(|it| now.0.abs_diff(it.now.at.0) < ACTIVE_MS) {
+        tr!("collect-answering-now").to_owned()
+    } else if is_colleague
+        && !is_online
+        && let Some(at) = last_seen
+    {
+        labels::capitalize(&tr!("people-seen", ago = format_ago(at, now)))
     } else {
-        tr!("collect-count", state = state, answered = answered, total = total)
+        tr!("collect-answering").to_owned()
     }
 }
 
@@ -326,14 +365,11 @@ fn member_state(
     context: &CollectContext<'_>,
     member: &Member,
     route: Option<AnswerRoute>,
+    progress: Progress,
 ) -> (RowStage, String) {
-    let CollectContext { workspace, review, framework, .. } = *context;
+    let CollectContext { workspace, review, .. } = *context;
     let (lane, is_me) = (review.lanes.get(&member.id), workspace.me == Some(member.id));
-    let questions = questions_for(review, framework, member.id);
-    let progress =
-        Progress::count(framework, &questions, |it| review.answer_of(member.id, it).is_some());
     let is_known = lane.is_none_or(|it| workspace.shows_progress(review, it));
-    let counted = |word: &str| if is_known { with_count(word, progress) } else { word.to_owned() };
     let has_lost =
         is_me && workspace.own_sealed_answers.get(&review.id) == Some(&OwnAnswersAccess::Lost);
     let is_submitted = has_submission(workspace, review, member);
@@ -360,7 +396,7 @@ fn member_state(
             Some(_) if is_remote => tr!("collect-replied"),
             None | Some(_) => tr!("collect-done"),
         };
-        (RowStage::Done, counted(word))
+        (RowStage::Done, word.to_owned())
     } else if workspace.may_be_assigned(member.id).is_err() {
         (RowStage::Absent, tr!("collect-absent").to_owned())
     } else if let Some(n) = unassigned() {
@@ -368,18 +404,17 @@ fn member_state(
     } else if progress.total == 0 {
         (RowStage::Unassigned, tr!("collect-no-questions").to_owned())
     } else if let Some(text) = describe_silence(context, member) {
-        (RowStage::Waiting, if progress.answered > 0 { counted(&text) } else { text })
+        (RowStage::Waiting, text)
     } else if !is_known || (!is_me && !member.guest && progress.answered == 0) {
         (RowStage::Waiting, tr!("collect-not-delivered").to_owned())
     } else if !context.is_collecting()
         && (!context.is_asking() || !is_remote || progress.answered > 0)
     {
-        (RowStage::Waiting, counted(tr!("collect-unfinished")))
+        (RowStage::Waiting, tr!("collect-unfinished").to_owned())
+    } else if progress.answered > 0 && is_remote {
+        (RowStage::Waiting, tr!("collect-replied").to_owned())
     } else if progress.answered > 0 {
-        (
-            RowStage::Waiting,
-            counted(if is_remote { tr!("collect-replied") } else { tr!("collect-answering") }),
-        )
+        (RowStage::Waiting, describe_activity(context, member))
     } else if !is_remote {
         (RowStage::Waiting, tr!("collect-not-begun").to_owned())
     } else if !contact::status(context, member.id).state.is_unsent() {

@@ -1,0 +1,144 @@
+//! Tests of the team's status line, the list of devices, and presence on the pages.
+
+use std::sync::Arc;
+
+use egui_kittest::{
+    Harness,
+    kittest::{NodeT as _, Queryable as _},
+};
+use muster_model::{
+    control::op::{Role, Secrecy},
+    workspace::ReviewState,
+};
+use muster_sync::node::{
+    command::{DeviceAddress, NetworkMode, RelayStatus},
+    delivery::{Delivery, DeliveryStage},
+    state::{NodeState, PeerDevice, SyncState, SyncedWorkspace, Transport},
+};
+use muster_view::text::screen::Screen;
+use muster_window::app::App;
+
+use super::{
+    SMALL_SIZES, assert_fits,
+    fake_node::{self, NOW, set_own_role},
+    open, open_sized, open_workspace_on, press, press_anywhere, shows, shows_text,
+    test_review::{JONAS, MARA, TestReview, level, person},
+};
+
+fn peer(sync: &mut SyncState, position: usize) -> &mut PeerDevice {
+    sync.peers.get_mut(&fake_node::device_id(1, position)).unwrap()
+}
+
+/// Returns `test` on a device that is online. Jonas has the same result; Li Na has all changes, but another result.
+fn online(test: TestReview, change: impl FnOnce(&mut SyncState)) -> NodeState {
+    let (review, mut state) = (test.review.id, test.node_state());
+    let SyncedWorkspace { workspace, sync } =
+        Arc::make_mut(state.workspaces.values_mut().next().unwrap());
+    sync.mode = NetworkMode::Public;
+    sync.relay_status = RelayStatus::Connected;
+    sync.address = Some(DeviceAddress { endpoint: [1; 32], sockets: Vec::new(), relay: None });
+    peer(sync, 1).fingerprints.insert(review, workspace.reviews[&review].fingerprint.clone());
+    peer(sync, 2).fingerprints.insert(review, "another".to_owned());
+    peer(sync, 2).has_everything = true;
+    change(sync);
+    state
+}
+
+/// Returns a review in which Jonas is connected and has just answered.
+pub(super) fn collecting(secrecy: Secrecy) -> NodeState {
+    let mut test =
+        TestReview::begin(secrecy, ReviewState::Open).answer(JONAS, "staffing.capacity", level(2));
+    for lane in test.review.lanes.values_mut() {
+        for answer in Arc::make_mut(&mut lane.answers).values_mut() {
+            answer.now.at = NOW;
+        }
+    }
+    online(test, |sync| {
+        let jonas = peer(sync, 1);
+        (jonas.online, jonas.transport) = (true, Some(Transport::Relay));
+    })
+}
+
+/// Returns a respondent who has sent their answers to Jonas.
+pub(super) fn respondent(phase: ReviewState, stage: Option<DeliveryStage>) -> NodeState {
+    let mut test = TestReview::begin(Secrecy::Open, phase).answer_all(3);
+    set_own_role(&mut test.workspace, Role::Respondent);
+    let [me, facilitator] = [MARA, JONAS].map(|it| person(&test.workspace, it));
+    test.review.lanes.get_mut(&me).unwrap().submitted = Some((NOW, Vec::new()));
+    let delivery = stage.map(|stage| (test.review.id, Delivery { facilitator, stage }));
+    online(test, |sync| sync.deliveries.extend(delivery))
+}
+
+fn open_on(screen: Screen, state: NodeState) -> Harness<'static, App> {
+    let (mut window, _) = open(state);
+    open_workspace_on(&mut window, screen);
+    window
+}
+
+#[test]
+fn only_equal_fingerprints_count_and_the_line_opens_the_devices() {
+    for size in SMALL_SIZES {
+        let (mut window, _) = open_sized(collecting(Secrecy::Open), size);
+        open_workspace_on(&mut window, Screen::Collect);
+        assert!(!shows_text(&window, "Status: "));
+        press(&mut window, "Same result on 2 of 4 devices");
+        assert!(shows(&window, "This computer") && shows(&window, "Through a relay"));
+        assert_eq!(window.query_all_by_label("Not confirmed yet").count(), 2);
+        assert_fits(&window);
+        press(&mut window, "Sync and backup");
+        assert_eq!(window.state_mut().state_mut().screen, Screen::Exchange);
+    }
+}
+
+#[test]
+fn blind_collecting_counts_the_devices_that_have_all_known_changes() {
+    for (has_more, line) in
+        [(false, "3 of 4 devices up to date"), (true, "1 of 4 devices up to date")]
+    {
+        let test = TestReview::begin(Secrecy::Blind, ReviewState::Open);
+        let state = online(test, |sync| peer(sync, 1).has_more = has_more);
+        assert!(shows(&open_on(Screen::Collect, state), line), "{line}");
+    }
+}
+
+#[test]
+fn guests_and_removed_members_are_not_counted() {
+    let mut test = TestReview::begin(Secrecy::Blind, ReviewState::Open);
+    for member in test.workspace.members.values_mut() {
+        let op = muster_model::ids::EnvelopeId::from_bytes([9; 32]);
+        let removal = muster_model::control::op::AuthoredOperation { op, by: member.id, at: NOW };
+        member.guest = member.seniority == 2;
+        member.removed = (member.seniority == 3).then_some(removal);
+    }
+    assert!(shows(&open_on(Screen::Collect, online(test, |_| {})), "2 of 2 devices up to date"));
+}
+
+#[test]
+fn collect_shows_who_is_online_and_offers_a_dimension_without_people() {
+    let (mut window, fake_node) = open(collecting(Secrecy::Open));
+    open_workspace_on(&mut window, Screen::Collect);
+    for (name, presence) in [("Jonas Weber", "online"), ("Li Na", "Not connected")] {
+        let avatar = window.get_by_role_and_label(egui::Role::Image, name);
+        assert_eq!(avatar.accesskit_node().description().as_deref(), Some(presence));
+    }
+    assert!(shows(&window, "Answering now · 1 of 18"));
+    assert_eq!(window.query_all_by_label("4 people").count(), 2);
+    press(&mut window, "Ask someone: Measurement");
+    press_anywhere(&mut window, "Li Na · ");
+    let request = fake_node.requested().pop().unwrap();
+    assert!(request.contains("Assign") && request.contains("measurement"), "{request}");
+}
+
+#[test]
+fn a_respondent_waits_for_the_facilitator_and_later_sees_the_result() {
+    let page = |phase, stage| open_on(Screen::Answer, respondent(phase, stage));
+    let waiting = page(ReviewState::Open, Some(DeliveryStage::Saved));
+    assert!(shows(&waiting, "Jonas Weber is offline") && shows(&waiting, "Save as a file"));
+    assert!(!shows_text(&waiting, "You can close Muster"));
+    let delivered = page(ReviewState::Open, Some(DeliveryStage::Delivered));
+    assert!(shows_text(&delivered, "You can close Muster") && !shows(&delivered, "Save as a file"));
+    let ended = page(ReviewState::Revealed, None);
+    assert!(
+        shows_text(&ended, "Result so far: ") && shows(&ended, "Same result on 2 of 4 devices")
+    );
+}
