@@ -211,18 +211,24 @@ impl OpenWorkspace {
             unfinished: Vec::new(),
             context,
         };
-        open.read_shared_values()?;
-        open.mode = open.mode_for_run();
-        open.read_precautions();
-        open.files.update_references(&open.workspace);
-        open.continue_erasure();
-        open.synced = Arc::new(open.current_state());
+        open.resume()?;
         tracing::info!(
             read_only = open.read_only.is_some(),
             repaired = open.repair_notice.is_some(),
             "a workspace was opened"
         );
         Ok(open)
+    }
+
+    /// Reads what earlier runs have stored, and continues their work.
+    fn resume(&mut self) -> Result<(), CommandError> {
+        self.read_shared_values()?;
+        self.mode = self.mode_for_run();
+        self.read_precautions();
+        self.files.update_references(&self.workspace);
+        self.continue_erasure();
+        self.synced = Arc::new(self.current_state());
+        Ok(())
     }
 
     pub(super) fn id(&self) -> WorkspaceId {
