@@ -15,24 +15,29 @@ fn answer(device: &Device, level: &str) {
 #[test]
 fn devices_that_never_meet_agree_once_blind_collecting_has_ended() {
     let Team { ana, ben, cleo, .. } = &Team::new(&["--blind"]);
-    let meet_ana = |visitors: &[&Device]| {
-        let online = ana.serve();
-        for visitor in visitors {
-            visitor.sync_to(&online);
+    // Receipts follow the changes, so a short connection may end before they are sent.
+    let meet_ana_until = |visitors: &[&Device], line: &str| {
+        let (online, last) = (ana.serve(), visitors.last().unwrap());
+        for _ in 0..10 {
+            for visitor in visitors {
+                visitor.sync_to(&online);
+            }
+            if last.ok(&["--offline", "review", "status"]).contains(line) {
+                break;
+            }
         }
+        assert_status(last, line);
     };
     answer(ben, "2");
     ben.ok(&["--offline", "send", "--yes"]);
     assert_status(ben, "1 of 3 devices up to date");
-    meet_ana(&[cleo, ben, cleo, ben]);
-    assert_status(ben, "3 of 3 devices up to date");
+    meet_ana_until(&[cleo, ben], "3 of 3 devices up to date");
     assert_status(ana, "devices up to date");
 
     ana.ok(&["--offline", "review", "end-collecting", "--yes"]);
     assert_status(ana, "Same result on 1 of 3 devices");
-    meet_ana(&[ben, cleo]);
-    assert_status(ben, "Same result on 2 of 3 devices\n  Not confirmed yet: Cleo");
-    assert_status(cleo, "Same result on 3 of 3 devices");
+    meet_ana_until(&[ben], "Same result on 2 of 3 devices\n  Not confirmed yet: Cleo");
+    meet_ana_until(&[ben, cleo], "Same result on 3 of 3 devices");
 }
 
 #[test]

@@ -69,7 +69,9 @@ fn run_commands(device: &Device, commands: &[&[&str]]) -> Vec<(String, String)> 
         move || {
             let output = device.run(&args);
             assert!(matches!(output.code, 0 | 3), "{args:?}: {output:?}");
-            (args.join(" "), format!("{}{}", output.out, output.err))
+            // The copies that are compared sync at different times.
+            let out = output.out.split_inclusive('\n').filter(|it| !it.contains("\"last_seen\""));
+            (args.join(" "), out.chain([output.err.as_str()]).collect())
         }
     }))
 }

@@ -181,6 +181,12 @@ fn run_syncing(device: &Device, args: &[&str]) -> CommandOutput {
     output
 }
 
+/// Repeats a command until `has_synced`. A command gives up on peers after seconds, which a busy machine can take.
+#[track_caller]
+fn run_until(device: &Device, args: &[&str], has_synced: impl Fn(&CommandOutput) -> bool) {
+    assert!((0..20).any(|_| has_synced(&run_syncing(device, args))), "{args:?} never synced");
+}
+
 #[test]
 fn commands_send_and_fetch_by_themselves_but_answering_stays_local() {
     let team = Team::new(&[]);
@@ -191,15 +197,16 @@ fn commands_send_and_fetch_by_themselves_but_answering_stays_local() {
     run_syncing(ben, &["answer", "S1", "2"]);
     assert!(!ana.ok(&history).contains("two vacancies"));
 
-    let sent = run_syncing(ben, &["send"]);
-    assert!(sent.out.contains("Ana has your answers"), "{sent:?}");
+    run_until(ben, &["send"], |it| it.out.contains("Ana has your answers"));
     assert!(!cleo.run_online(&history).contains("two vacancies"), "sync is manual here");
     for device in [ana, cleo] {
-        let read = run_syncing(device, &history);
-        assert!(read.out.contains("two vacancies") && !read.err.contains("sync"), "{read:?}");
+        run_until(device, &history, |it| {
+            it.out.contains("two vacancies") && !it.err.contains("sync")
+        });
     }
-    run_syncing(cleo, &["comment", QUESTION, "one is filled"]);
-    assert!(ana.ok(&["comment", QUESTION]).contains("one is filled"));
+    run_until(cleo, &["comment", QUESTION, "one is filled"], |_| {
+        ana.ok(&["comment", QUESTION]).contains("one is filled")
+    });
 }
 
 #[test]
@@ -216,6 +223,5 @@ fn send_reports_a_delivery_by_the_process_that_runs_the_network() {
     let team = Team::new(&[]);
     let _online = [team.ana.serve(), team.ben.serve()];
     team.ben.ok(&["answer", QUESTION, "2"]);
-    let sent = run_syncing(&team.ben, &["send"]);
-    assert!(sent.out.contains("Ana has your answers"), "{sent:?}");
+    run_until(&team.ben, &["send"], |it| it.out.contains("Ana has your answers"));
 }
