@@ -225,3 +225,20 @@ fn send_reports_a_delivery_by_the_process_that_runs_the_network() {
     team.ben.ok(&["answer", QUESTION, "2"]);
     run_until(&team.ben, &["send"], |it| it.out.contains("Ana has your answers"));
 }
+
+#[test]
+fn a_device_that_is_online_learns_that_an_invitation_is_revoked() {
+    let Team { ana, ben, .. } = &Team::new(&[]);
+    let _online = ben.serve();
+    let invitations = |of: &Device| {
+        of.json(&["--offline", "invite", "--list"])["invites"].as_array().unwrap().clone()
+    };
+    let has_learnt = (0..20).any(|attempt| {
+        let note = format!("Dora {attempt}");
+        ana.ok(&["--offline", "invite", "--note", &note]);
+        let made = invitations(ana).into_iter().find(|it| it["note"] == *note).unwrap();
+        run_syncing(ana, &["invite", "--revoke", made["id"].as_str().unwrap()]);
+        invitations(ben).iter().any(|it| it["id"] == made["id"] && it["revoked"] == true)
+    });
+    assert!(has_learnt);
+}

@@ -125,6 +125,10 @@ fn parse_validity(text: &str) -> Result<u64, String> {
 }
 
 impl InviteCommand {
+    pub(super) fn revokes(&self) -> bool {
+        self.revoke.is_some()
+    }
+
     pub(super) async fn run(
         self,
         session: &CliSession,

@@ -643,6 +643,8 @@ impl DataCommand {
         use evidence::EvidenceCommand::{Get, List};
         match self {
             Self::Members(command) => !command.needs_network(),
+            Self::Invite(command) => command.revokes(),
+            Self::Network(command) => command.sets_switch(),
             Self::Evidence(command) => matches!(command, Get { .. } | List { .. }),
             Self::Workspace(command) => matches!(
                 command,
@@ -673,7 +675,6 @@ impl DataCommand {
             Self::Answer(_)
             | Self::Answers(_)
             | Self::Folder(_)
-            | Self::Invite(_)
             | Self::Join(_)
             | Self::Restore(_)
             | Self::Erasure(_)
@@ -681,7 +682,6 @@ impl DataCommand {
             | Self::Sync(_)
             | Self::Serve(_)
             | Self::Address(_)
-            | Self::Network(_)
             | Self::Bundle(_)
             | Self::Verify(_) => false,
         }

@@ -63,6 +63,10 @@ pub(crate) struct NetworkCommand {
 }
 
 impl NetworkCommand {
+    pub(crate) fn sets_switch(&self) -> bool {
+        self.mode.is_some()
+    }
+
     pub(crate) async fn run(
         self,
         session: &CliSession,
