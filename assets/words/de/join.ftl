@@ -78,7 +78,7 @@ join-done-waiting = Ihre Anfrage muss erst angenommen werden. Ihre Wörter laute
 join-done-folder = Das Team nutzt auch den geteilten Ordner „{ $name }“. Fügen Sie ihn hinzu, wenn Sie Zugriff darauf haben
 join-done-other-name = Die Einladung gilt für ein weiteres Gerät von { $me }; der Name { $typed } wird nicht verwendet
 join-through-relay = Die Einladung führt über das eigene Relay der einladenden Person, { $url }
-join-through-public = Die Einladung führt über die öffentlichen Relays der Firma number 0
+join-through-public = Die Einladung führt über die öffentlichen Relays der Firma n0
 
 join-file = Per Datei beitreten
 join-file-about = Senden Sie der einladenden Person eine Anfragedatei. Öffnen Sie dann die Datei, die Sie zurückerhalten.

@@ -49,7 +49,7 @@ state-mode-lan-means = Für Personen im selben Büro.
 state-mode-relay = Eigenes Relay
 state-mode-relay-means = Wenn Ihre Organisation eines betreibt.
 state-mode-public = Öffentliche Relays
-state-mode-public-means = Betrieben von der Firma number 0, ohne Gewähr. Sie sehen Adressen, nie den Inhalt.
+state-mode-public-means = Betrieben von der Firma n0, ohne Gewähr. Sie sehen Adressen, nie den Inhalt.
 state-mode-loopback = Dieser Rechner
 state-switches = Abgleich
 state-direct = Direkt, von überall
@@ -80,7 +80,7 @@ state-relay-learns =
     Wer das Relay betreibt, erfährt die Internetadresse dieses Geräts, wann es verbunden ist, mit welchen anderen Geräten
     es über das Relay austauscht (als Schlüssel, nicht als Namen) und wie viel. Lesen oder ändern lässt sich nichts: es
     ist zwischen den Geräten verschlüsselt.
-state-public-relays = Die öffentlichen Relays in Amerika, Europa und Asien betreibt number 0, der Hersteller der Netzwerkbibliothek, für alle und ohne Gewähr. Muster kontaktiert alle, um das nächste zu finden.
+state-public-relays = Die öffentlichen Relays in Amerika, Europa und Asien betreibt n0, der Hersteller der Netzwerkbibliothek, für alle und ohne Gewähr. Muster kontaktiert alle, um das nächste zu finden.
 state-open-relay =
     Die Adresse beginnt mit http: Wer den Verkehr mitliest, sieht das Token, aber nicht die ausgetauschten Daten.
     Verwenden Sie außerhalb Ihres eigenen Netzes https.

@@ -78,7 +78,7 @@ join-done-waiting = An owner must admit you first. Your words are: { $words }
 join-done-folder = The team also uses the shared folder “{ $name }”. Add it if you can open it
 join-done-other-name = The invitation is for a further device of { $me }; the name { $typed } isn't used
 join-through-relay = The invitation leads through the inviter's own relay, { $url }
-join-through-public = The invitation leads through the public relays of the company number 0
+join-through-public = The invitation leads through the public relays of the company n0
 
 join-file = Join by file
 join-file-about = Send a request file to the person who invited you. Then open the file that they send back.

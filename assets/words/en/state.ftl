@@ -49,7 +49,7 @@ state-mode-lan-means = For people in the same office.
 state-mode-relay = Own relay
 state-mode-relay-means = If your organisation runs one.
 state-mode-public = Public relays
-state-mode-public-means = Run by the company number 0, without a guarantee. They see addresses, never the content.
+state-mode-public-means = Run by the company n0, without a guarantee. They see addresses, never the content.
 state-mode-loopback = This machine
 state-switches = Sync
 state-direct = Directly, wherever they are
@@ -80,7 +80,7 @@ state-relay-learns =
     The relay operator can see this device's IP address, when it is online, which devices it syncs with through the
     relay (as keys, not names), and how much data it sends. They can't read or alter anything: it is encrypted between
     the devices.
-state-public-relays = The public relays in America, Europe and Asia are run by number 0, the maker of the network library, for everyone and without guarantees. Muster contacts all of them to find the nearest.
+state-public-relays = The public relays in America, Europe and Asia are run by n0, the maker of the network library, for everyone and without guarantees. Muster contacts all of them to find the nearest.
 state-open-relay =
     The address begins with http: an eavesdropper can read the token, but not the synced data. Outside your own network,
     use https.
