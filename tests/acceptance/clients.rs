@@ -10,7 +10,7 @@ use crate::{
     successive_reviews::answer_all,
 };
 
-const LOGO: &[u8] = include_bytes!("../../assets/guides/en/relay.png");
+const LOGO: &[u8] = include_bytes!("../../assets/guides/en/facilitator.png");
 
 fn write_file(device: &Device, name: &str, bytes: &[u8]) -> String {
     let path = device.dir.with_file_name(name);

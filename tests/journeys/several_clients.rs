@@ -37,7 +37,7 @@ fn enter(mara: &mut User, cell: &str, text: &str) {
 fn name_and_logo_are_entered_once_and_leave_a_signed_author_alone() {
     let home = tempfile::tempdir().unwrap();
     let logo = home.path().join("logo.png");
-    fs::write(&logo, include_bytes!("../../assets/guides/en/relay.png")).unwrap();
+    fs::write(&logo, include_bytes!("../../assets/guides/en/facilitator.png")).unwrap();
     let mut mara = finish_first_client(home.path());
     mara.click("Open settings");
     mara.type_into("Prepared by", "Okonjo Advisory");

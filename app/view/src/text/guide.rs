@@ -94,7 +94,7 @@ impl Guide {
             Self::Consultant => guide_files!(locale, "consultant"),
             Self::Leader => guide_files!(locale, "leader"),
             Self::Exercise => guide_files!(locale, "exercise", text_only),
-            Self::Relay => guide_files!(locale, "relay"),
+            Self::Relay => guide_files!(locale, "relay", text_only),
         }
     }
 
