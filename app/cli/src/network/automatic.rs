@@ -2,7 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use muster_model::ids::ReviewId;
+use muster_model::ids::{ReviewId, WorkspaceId};
 use muster_sync::node::{
     command::{CommandError, NetworkMode},
     delivery::DeliveryStage,
@@ -83,6 +83,20 @@ pub(crate) async fn send_changes(session: &CliSession, out: &mut CliOutput) -> R
         send_within(session, &synced, TIME_LIMIT, out).await?;
     }
     Ok(())
+}
+
+/// Waits until the node has told its peers of a new network, and has left the old one.
+pub(super) async fn wait_for_switch(
+    session: &CliSession,
+    workspace: WorkspaceId,
+    wanted: NetworkMode,
+) {
+    let mode = if wanted == NetworkMode::Off { wanted } else { session.mode().unwrap_or(wanted) };
+    let mut state = session.node().watch_state();
+    let has_left = state.wait_for(|state| {
+        state.workspaces.get(&workspace).is_none_or(|it| it.sync.mode == mode && !is_connected(it))
+    });
+    drop(tokio::time::timeout(TIME_LIMIT, has_left).await);
 }
 
 async fn send_within(

@@ -94,7 +94,9 @@ impl NetworkCommand {
                     DirectSync::PublicRelays
                 }
             };
+            let wanted = direct.mode();
             session.node().set_direct_sync(workspace, direct).await?;
+            super::automatic::wait_for_switch(session, workspace, wanted).await;
         } else if (self.yes || self.no)
             && let Some(operator) = synced.sync.switches.relay_operator()
         {
