@@ -15,6 +15,8 @@ use crate::table::TableRow;
 
 /// Pairs of an id that a later edition withdrew and its closest successor.
 const EARLIER_IDS: &str = concat!(include_str!("csf-1.1.txt"), include_str!("iso-27001-2013.txt"));
+/// Lines with an id and more words for its subject.
+const KEYWORDS: &str = include_str!("iso-27001-keywords.txt");
 /// Words above cells that look like ids, but don't name the subject of their row: “P2”, or a related control.
 const REFERENCES: &str = "priority prio priorität phase severity mapping mapped related crosswalk";
 /// Longest id, or text of a question without one, in bytes.
@@ -48,6 +50,8 @@ pub(super) struct IdIndex<'a> {
     codes: BTreeMap<String, Option<&'a Node>>,
     /// The stems of each title and text, with the position of its question.
     wordings: OnceCell<Vec<(BTreeSet<String>, usize)>>,
+    /// The stems of each question's title and keywords.
+    subjects: OnceCell<BTreeMap<&'a NodeId, BTreeSet<String>>>,
     /// All questions in the order of the framework.
     questions: Vec<&'a Node>,
 }
@@ -206,6 +210,23 @@ impl<'a> IdIndex<'a> {
         is_alone.then_some(*self.questions.get(position)?)
     }
 
+    /// Returns whether `title` is about another question than `own`: most of its words name that one's subject, or it
+    /// has that one's wording.
+    pub(super) fn names_another(&self, title: &str, own: &Node) -> bool {
+        let subjects = self
+            .subjects
+            .get_or_init(|| self.questions.iter().map(|it| (&it.id, subject_stems(it))).collect());
+        let given: BTreeSet<String> = stems(title).collect();
+        let has_most =
+            |known: &BTreeSet<String>| known.intersection(&given).count() > given.len() / 2;
+        let mut known = text_stems(own);
+        known.extend(subjects.get(&own.id).into_iter().flatten().cloned());
+        // A single word occurs in other questions by chance.
+        let has_other_wording =
+            || given.len() > 1 && known.is_disjoint(&given) && self.find_similar(title).is_some();
+        !has_most(&known) && (subjects.values().any(has_most) || has_other_wording())
+    }
+
     /// Returns the only question that has the words of `text`, in their order, in its title, or else in its text.
     fn find_containing(&self, text: &str) -> Option<&'a Node> {
         let phrase = text.trim().to_lowercase();
@@ -319,9 +340,22 @@ fn normalize(id: &str) -> String {
 
 /// Counts the words that `title` shares with the texts of `question`, in any language.
 pub(super) fn count_shared_words(title: &str, question: &Node) -> usize {
-    let texts = [&question.title, &question.text, &question.guidance].into_iter();
-    let own: BTreeSet<String> = texts.flat_map(|it| it.values()).flat_map(|it| stems(it)).collect();
+    let own = text_stems(question);
     stems(title).filter(|it| own.contains(it)).count()
+}
+
+fn text_stems(question: &Node) -> BTreeSet<String> {
+    let texts = [&question.title, &question.text, &question.guidance].into_iter();
+    texts.flat_map(|it| it.values()).flat_map(|it| stems(it)).collect()
+}
+
+/// Returns the stems of the title and the keywords of `question`; none without keywords, because a title alone lacks
+/// the synonyms that other tables use.
+fn subject_stems(question: &Node) -> BTreeSet<String> {
+    let mut lines = KEYWORDS.lines();
+    let found = lines.find_map(|it| it.strip_prefix(question.id.as_str())?.strip_prefix(' '));
+    let Some(keywords) = found else { return BTreeSet::new() };
+    question.title.values().map(String::as_str).chain([keywords]).flat_map(stems).collect()
 }
 
 /// Returns the beginnings of the words that tell titles apart.

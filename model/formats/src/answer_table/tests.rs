@@ -301,6 +301,29 @@ fn a_row_with_the_title_of_another_question_is_doubted() {
 }
 
 #[test]
+fn a_title_in_other_words_is_taken_only_with_its_own_number() {
+    let controls = [
+        ("A.8.24", "Cryptographic keys"),
+        ("A.6.1", "Vetting"),
+        ("A.8.7", "Antivirus"),
+        ("A.7.4", "CCTV and alarms"),
+    ];
+    for (id, _) in controls {
+        for (own, title) in controls {
+            for (headings, separator) in [("Ref,Title", ','), ("Control", ' ')] {
+                let text = format!("{headings},Status\n{id}{separator}{title},Implemented\n");
+                let expected = if id == own {
+                    format!("{id}=implemented")
+                } else {
+                    "OtherTitle[2]".to_owned()
+                };
+                assert_eq!(describe(&read("iso-27001-2022", &text)), expected, "{text}");
+            }
+        }
+    }
+}
+
+#[test]
 fn labels_are_no_notes_and_a_list_of_places_excludes_nothing() {
     let mut text = "Ref,Applicable places,Status,Size of gap\n".to_owned();
     for (number, place) in (1..).zip(["Yard", "Shed", "Quay", "Hall", "Gate", "Roof", "N/A"]) {

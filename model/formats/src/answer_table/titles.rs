@@ -39,11 +39,8 @@ impl<'a> EntryReader<'a> {
         let index = self.reader.index(&self.mapping.layout);
         for (entry, title) in self.entries.iter_mut().zip(titles) {
             let is_namesake = || fitting.contains(entry.id) && fits(entry, title) == Some(false);
-            // A single word fits other questions by chance.
             let is_misnumbered = || {
-                let phrase = column.and(title).filter(|it| ids::stems(it).nth(1).is_some());
-                fits(entry, phrase) == Some(false)
-                    && phrase.and_then(|it| index.find_similar(it)).is_some()
+                title.zip(entry.node()).is_some_and(|(title, own)| index.names_another(title, own))
             };
             let reason = match entry.question.map(|it| it.1) {
                 Some(IdMatch::Earlier) => SkipReason::EarlierId,
