@@ -37,6 +37,13 @@ fn a_gap_analysis_gives_questions_ratings_and_actions_at_once() {
     let pack =
         String::from_utf8(workspace.framework_of(review).unwrap().canonical_bytes()).unwrap();
     assert!(!pack.contains("lamp") && !pack.contains("hush"), "{pack}");
+
+    let copy = format!("{table}.yaml");
+    for command in [&["framework", "export", "ours", &copy][..], &["config", "frameworks", "ours"]]
+    {
+        let refused = ana.run(command);
+        assert!(refused.code == 1 && refused.err.contains("stays in this"), "{refused:?}");
+    }
 }
 
 #[test]

@@ -5,7 +5,7 @@
 //!
 //! The files are in the folder of the workspace for which they were imported. Without any workspace they are in the
 //! data directory; the first workspace that is created adopts them. A framework is offered in other workspaces only if the
-//! user puts it into the [`profile_folder`].
+//! user puts it into the [`profile_folder`], and never if it is confidential.
 
 use std::{
     fs, io,
@@ -16,6 +16,8 @@ use std::{
 use muster_formats::{SourceFile, read_crosswalks};
 use muster_model::{crosswalk::Crosswalk, framework::Framework};
 use muster_system::input_files;
+
+use crate::text::{advice::Advice, i18n::tr};
 
 /// Maximum size of a framework or crosswalk, in bytes.
 const MAX_FILE_SIZE: u64 = 64 << 20;
@@ -44,9 +46,20 @@ pub fn profile_folder(data_dir: &Path) -> PathBuf {
     data_dir.join("profile")
 }
 
-/// Returns the folders whose frameworks are offered in the workspace that has `workspace_folder`.
+/// Returns the folders whose frameworks are offered in the workspace that has `workspace_folder`. The last one is its own.
 pub fn roots(data_dir: &Path, workspace_folder: Option<PathBuf>) -> Vec<PathBuf> {
-    [data_dir.to_owned(), profile_folder(data_dir)].into_iter().chain(workspace_folder).collect()
+    [profile_folder(data_dir), data_dir.to_owned()].into_iter().chain(workspace_folder).collect()
+}
+
+/// Checks that `framework` may be exported, or offered in other workspaces.
+pub fn check_shareable(framework: &Framework) -> Result<(), Advice> {
+    if framework.pack().confidential {
+        return Err(Advice::new(
+            tr!("frameworks-confidential"),
+            tr!("frameworks-confidential-remedy"),
+        ));
+    }
+    Ok(())
 }
 
 /// Returns whether `framework` is offered in all workspaces.
@@ -108,15 +121,17 @@ pub fn read_named(roots: &[PathBuf], wanted: &str) -> FrameworkLibrary {
     })
 }
 
-/// Reads the frameworks whose file name `is_wanted` accepts.
+/// Reads the frameworks whose file name `is_wanted` accepts; confidential ones only from the last of `roots`.
 fn read_matching(roots: &[PathBuf], is_wanted: impl Fn(&str) -> bool) -> FrameworkLibrary {
     let mut library = FrameworkLibrary::default();
+    let own_folder = roots.last().map(|it| library_folder(it));
     let has_wanted_name =
         |it: &PathBuf| it.file_name().is_some_and(|it| is_wanted(&it.to_string_lossy()));
     for path in
         files_in(roots, FRAMEWORK_EXTENSION).into_iter().filter(has_wanted_name).take(MAX_FILES)
     {
         match read_pack(&path) {
+            Ok(it) if it.pack().confidential && path.parent() != own_folder.as_deref() => {}
             Ok(copy) if library.frameworks.iter().any(|it| it.hash() == copy.hash()) => {}
             Ok(framework) => library.frameworks.push(Arc::new(framework)),
             Err(why) => library.problems.push(format!("{}: {why}", path.display())),
@@ -194,6 +209,19 @@ mod tests {
     use muster_model::framework::shipped_framework;
 
     use super::*;
+
+    #[test]
+    fn a_confidential_framework_is_offered_only_in_its_own_workspace() {
+        let root = tempfile::tempdir().unwrap();
+        let mut pack = shipped_framework("five-dimensions").unwrap().pack().clone();
+        pack.confidential = true;
+        let framework = Framework::from_pack(pack).unwrap();
+        let folders = ["own", "other"].map(|it| roots(root.path(), Some(root.path().join(it))));
+        for folder in &folders[0] {
+            save_framework(folder, &framework).unwrap();
+        }
+        assert_eq!(folders.map(|it| read_library(&it).frameworks.len()), [1, 0]);
+    }
 
     #[test]
     fn saved_frameworks_are_read_again_and_a_damaged_file_is_reported() {

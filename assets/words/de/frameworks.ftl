@@ -109,4 +109,6 @@ frameworks-format-list = Liste
 frameworks-format-tree = Baum
 frameworks-is-folder = { $name } ist ein Ordner
 frameworks-is-folder-remedy = Importieren Sie eine einzelne Datei, etwa eine Fragenliste als CSV oder XLSX; OWASP SAMM ist in Muster bereits enthalten
+frameworks-confidential = Dieses Rahmenwerk bleibt in dieser Organisation, weil seine Tabelle Feststellungen enthalten kann
+frameworks-confidential-remedy = Importieren Sie zum Weitergeben eine Kopie der Tabelle, die nur die Fragen enthält
 frameworks-share = In allen Organisationen auf diesem Gerät anbieten

@@ -109,4 +109,6 @@ frameworks-format-list = list
 frameworks-format-tree = tree
 frameworks-is-folder = { $name } is a folder
 frameworks-is-folder-remedy = Import one file, such as a list of questions in CSV or XLSX; OWASP SAMM already comes with Muster
+frameworks-confidential = This framework stays in this organisation, because its table may contain findings
+frameworks-confidential-remedy = To share it, import a copy of the table with only the questions
 frameworks-share = Offer in all organisations on this device

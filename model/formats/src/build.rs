@@ -197,6 +197,7 @@ impl ImportNotes {
 fn blank_pack(id: Name) -> Pack {
     Pack {
         muster_pack: FORMAT,
+        confidential: false,
         id,
         version: "1".to_owned(),
         title: LocalizedText::new(),

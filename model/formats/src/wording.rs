@@ -81,6 +81,7 @@ pub fn attach_wording(
         return Err(WordingError::NoCommonIds(questions.len()));
     }
     let from = source.framework.pack();
+    pack.confidential |= from.confidential;
     for language in &from.languages {
         if !pack.languages.contains(language) {
             pack.languages.push(language.clone());

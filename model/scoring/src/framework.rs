@@ -198,6 +198,9 @@ pub struct Pack {
     /// Source of the framework.
     #[serde(default)]
     pub source: String,
+    /// Whether it may contain findings, and therefore stays in its organisation.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub confidential: bool,
     /// Languages of its texts, the original first.
     #[serde(default)]
     pub languages: Vec<String>,

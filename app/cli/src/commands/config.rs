@@ -248,6 +248,7 @@ fn set_frameworks(session: &CliSession, ids: &str) -> Result<(), Failure> {
     let dir = session.data_dir();
     let wanted = ids.split_terminator(',').map(|id| find_framework(session, id));
     let wanted = wanted.collect::<Result<Vec<_>, _>>()?;
+    wanted.iter().try_for_each(|it| library::check_shareable(it)).map_err(Failure::Failed)?;
     let mut former = library::read_library(&[library::profile_folder(dir)]).frameworks;
     former.retain(|old| wanted.iter().all(|it| it.hash() != old.hash()));
     let not_written = |err| Failure::file("written", dir, &err);

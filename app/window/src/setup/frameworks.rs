@@ -160,6 +160,10 @@ fn draw_card(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, card: &FrameworkCard
 
 /// Draws the choice whether the other workspaces on this device are offered `framework`.
 fn draw_sharing(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, framework: &Framework) {
+    if let Err(advice) = library::check_shareable(framework) {
+        text::small(ui, &format!("{}. {}.", advice.headline, advice.remedy));
+        return;
+    }
     let Some(dir) = &cx.state.data_dir else { return };
     let changed = match field::tick(ui, tr!("frameworks-share"), library::is_shared(dir, framework))
     {

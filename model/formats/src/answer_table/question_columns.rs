@@ -1,6 +1,6 @@
 //! Finding a table's own questions: their tabs and their columns.
 //!
-//! **Invariant:** a column of text is proposed only if its heading says that it describes the question, or if its cells
+//! A column of text is proposed only if its heading says that it describes the question, or if its cells
 //! are questions. Any other may hold a client's findings.
 
 use std::{

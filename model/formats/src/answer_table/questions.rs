@@ -1,7 +1,7 @@
 //! Making a framework of a table's own questions.
 //!
-//! **Invariant:** a framework is passed on to others, so it gets only the cells that
-//! [define questions](ColumnMeaning::defines_questions).
+//! **Invariant:** a framework gets only the cells that [define questions](ColumnMeaning::defines_questions). If the table
+//! has any others, such as ratings, even those cells may hold findings. The framework is then confidential.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -104,6 +104,9 @@ impl<'a> ListBuilder<'a> {
         let pack = &mut builder.pack;
         pack.title = build::english_text(&pack.id.as_str().replace(['-', '_'], " "));
         pack.id = build::pack_id(pack.id.as_str(), "list");
+        let mut cells = table.rows.iter().flat_map(|it| it.1.filled_cells());
+        pack.confidential = !cells
+            .all(|it| mapping.columns.get(&it.0).is_some_and(ColumnMeaning::defines_questions));
         let columns = mapping.columns_of(&ColumnMeaning::LevelText);
         let mut described: BTreeMap<usize, usize> = columns
             .clone()

@@ -529,6 +529,24 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(48))]
 
     #[test]
+    fn a_rated_table_gives_a_confidential_framework_whatever_its_columns_are_taken_for(
+        headings in prop::collection::vec("Guidance|Control|Area|Level [12]|[a-z]{4,9}", 3),
+        meanings in Just(vec![ColumnMeaning::Wording, ColumnMeaning::Guidance, ColumnMeaning::Dimension]).prop_shuffle(),
+        last in prop::sample::select(vec![None, Some(ColumnMeaning::Level(None)), Some(ColumnMeaning::Note(None))]),
+        rating in "|[0-5]|Partly|[a-z]{4,9}",
+    ) {
+        let text = format!("Ref,{},Stav\nS1,Doors,Locks,Keys,\nS2,Lamps,Bulbs,Fuses,{rating}\n", headings.join(","));
+        let file = TableFile::read(&SourceFile { path: "a.csv", bytes: text.as_bytes() }).unwrap();
+        let layout = TableLayout { tabs: vec![TabRange::below(0, 1)], ..file.blank_layout(0, TableKind::OwnQuestions) };
+        let columns = [ColumnMeaning::Question].into_iter().chain(meanings).chain(last).enumerate().collect();
+        let own = file.read_questions(&TableMapping { layout, columns, ..TableMapping::default() }).unwrap();
+        let worded = crate::attach_wording(&shipped_framework("five-dimensions").unwrap(), &own.imported).unwrap();
+        for framework in [own.imported.framework, worded.framework] {
+            prop_assert_eq!(framework.pack().confidential, !rating.is_empty());
+        }
+    }
+
+    #[test]
     fn every_row_is_taken_or_named(rows in prop::collection::vec((
         prop::sample::select(vec!["GV.OC-01", "gv.oc-1", "GV.OC-02 Needs", "PR.AC-3", "XY-9", "GV", ""]),
         prop::sample::select(vec!["1", "4", "2.5", "N/A", "Yes", "soon", "Score", ""]),

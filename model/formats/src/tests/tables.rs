@@ -228,7 +228,7 @@ const PRIVATE: [&str; 16] = [
 
 proptest! {
     #[test]
-    fn no_finding_travels_inside_a_framework(
+    fn the_usual_columns_of_findings_are_not_proposed_for_a_framework(
         private in prop::sample::subsequence(PRIVATE.to_vec(), 1..8).prop_shuffle(),
         wording in prop::sample::select(&["Question", "Control", "Requirement", "Title", "Control area"][..]),
         position in 0..8_usize,

@@ -34,7 +34,7 @@ const MAX_BITS: u64 = 64;
 pub const MAX_LEVEL_NUMBER: usize = 1000;
 
 /// Keys of a pack. Unknown keys are compared with these to find misspelled ones.
-const PACK_KEYS: [&str; 23] = [
+const PACK_KEYS: [&str; 24] = [
     "muster_pack",
     "id",
     "version",
@@ -44,6 +44,7 @@ const PACK_KEYS: [&str; 23] = [
     "licence",
     "copyright",
     "source",
+    "confidential",
     "languages",
     "nodes",
     "scales",

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use muster_formats::export;
 use muster_model::framework::Framework;
-use muster_view::framework::FrameworkView;
+use muster_view::{framework::FrameworkView, library};
 
 use crate::{
     failure::Failure, files, framework::find_framework, out::CliOutput, session::CliSession,
@@ -24,6 +24,7 @@ pub(crate) struct Args {
 
 pub(super) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
     let framework = find_framework(session, &args.framework)?;
+    library::check_shareable(&framework).map_err(Failure::Failed)?;
     files::write_file(&args.file, &write_framework(&framework, &args.file)?, args.force.into())?;
     let view = FrameworkView::new(&framework);
     out.line(format!("{} is in {}", view.title, args.file.display()))?;
