@@ -165,8 +165,10 @@ fn targets_and_notes_follow_the_chosen_period_unless_they_are_named() {
 }
 
 #[test]
-fn the_preview_says_when_numbers_between_levels_are_kept() {
-    for (number, is_between) in [(5, false), (6, true)] {
+fn the_preview_shows_the_score_that_is_kept() {
+    for (number, cell, word) in
+        [(5, "5 [Defined]", "5 → 3 · Defined"), (6, "6 [3.4 · Defined]", "6 → 3.4 · Defined")]
+    {
         let (_folder, ana, path) = start();
         fs::write(&path, format!("ID,Score\nS1,{number}\nS2,10\n")).unwrap();
         let shown = ana.ok(&[
@@ -179,7 +181,7 @@ fn the_preview_says_when_numbers_between_levels_are_kept() {
             "0-10",
             "--accept",
         ]);
-        assert_eq!(shown.contains("Scores use the exact numbers"), is_between, "{shown}");
+        assert!(shown.contains(cell) && shown.contains(word), "{shown}");
     }
 }
 

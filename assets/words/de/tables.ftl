@@ -151,7 +151,6 @@ tables-same = { $n ->
     [one] 1 Antwort ist
    *[other] { $n } Antworten sind
 } bereits erfasst.
-tables-exact-numbers = Es zählen die genauen Zahlen, nicht ganze Reifegrade.
 tables-median = Jede Gruppe erhält den Median der Werte aller Personen.
 tables-form-vouches = Wer geantwortet hat, prüft das Formular, nicht Muster.
 tables-resubmitted = mehrfach beantwortet

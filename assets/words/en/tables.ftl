@@ -151,7 +151,6 @@ tables-same = { $n ->
     [one] 1 answer is
    *[other] { $n } answers are
 } already recorded.
-tables-exact-numbers = Scores use the exact numbers, not whole levels.
 tables-median = Each group gets the median of the people’s scores.
 tables-form-vouches = The form, not Muster, verifies who answered.
 tables-resubmitted = answered more than once

@@ -71,6 +71,13 @@ impl SourceNumbers {
         scale.levels().filter(|it| it.value <= value).last()
     }
 
+    /// Returns the place of `number` among the numbers of the levels, such as 2.5; `None` if it is exactly a level.
+    pub fn between_levels(&self, scale: &Scale, number: &Exact) -> Option<Exact> {
+        let value = self.value_on(scale, number)?;
+        let is_level = scale.levels().any(|it| it.value.as_ref() == Some(&value));
+        if is_level { None } else { scale.number_of_value(&value) }
+    }
+
     /// Returns the lowest level that meets the target `number`.
     pub fn level_needed<'a>(&self, scale: &'a Scale, number: &Exact) -> Option<&'a ScaleOption> {
         let value = Some(self.value_on(scale, number)?);

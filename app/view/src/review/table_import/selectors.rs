@@ -12,6 +12,7 @@ use muster_model::{
     ids::NodeId,
     names::is_same_name,
     plan::{ActionEntry, ActionField},
+    scoring::Exact,
 };
 
 use super::{TableChoice, TableImport, TableUse};
@@ -395,9 +396,30 @@ impl TableImport {
                     (Some(AnswerValue::NotApplicable { .. }), None) => LevelChoice::NotApplicable,
                     _ => return None,
                 };
-                Some((answer.cell, CellReading::Value(self.short_choice_name(question, choice))))
+                let name =
+                    self.own_score(question).and_then(|it| self.name_between_levels(question, it));
+                let name = name.unwrap_or_else(|| self.short_choice_name(question, choice));
+                Some((answer.cell, CellReading::Value(name)))
             });
         readings.collect()
+    }
+
+    /// Returns the table's number for `question`, unless it combines those of several people.
+    fn own_score(&self, question: &NodeId) -> Option<&Exact> {
+        let numbers = self.reading.content.numbers.as_ref()?;
+        if self.reading.people.len() > 1 { None } else { numbers.scores.get(question) }
+    }
+
+    /// Names the score that is kept for `number`, such as “2.5 · Partial”; `None` if a whole level is kept.
+    fn name_between_levels(&self, question: &NodeId, number: &Exact) -> Option<String> {
+        let content = &self.reading.content;
+        if self.purpose != TableUse::EarlierReview || content.answers.len() > 1 {
+            return None;
+        }
+        let (numbers, scale) = (content.numbers.as_ref()?, self.scale(question)?);
+        let score = labels::format_figure(&numbers.between_levels(scale, number)?);
+        let level = self.framework.localized(&numbers.level_reached(scale, number)?.label);
+        Some(format!("{score} · {level}"))
     }
 
     /// Returns the question, day or status that a cell of an action is read as.
@@ -486,7 +508,11 @@ impl TableImport {
         let current = (value.is_certain || value.choice != LevelChoice::LeaveOut)
             .then(|| choice(value.choice));
         let mut selector = Selector::new(&value.text, options.collect(), current.as_ref());
-        if current.is_some() {
+        if let (LevelChoice::Level(_), Some(number)) = (value.choice, &value.number)
+            && let Some(name) = self.name_between_levels(&value.question, number)
+        {
+            (selector.current, selector.shown) = (None, name);
+        } else if current.is_some() {
             selector.shown = self.short_choice_name(&value.question, value.choice);
         }
         if value.is_certain { selector } else { self.marked(selector, TableDoubt::Words) }

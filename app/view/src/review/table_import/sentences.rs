@@ -128,24 +128,9 @@ impl TableImport {
             (same > 0).then(|| tr!("tables-same", n = same)),
             (self.mapping.layout.rates_groups && self.reading.people.len() > 1)
                 .then(|| tr!("tables-median").to_owned()),
-            self.keeps_numbers_between_levels().then(|| tr!("tables-exact-numbers").to_owned()),
             self.is_form().then(|| tr!("tables-form-vouches").to_owned()),
         ];
         sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
-    }
-
-    /// Returns whether a number counts for more than the level that is shown for it.
-    fn keeps_numbers_between_levels(&self) -> bool {
-        let content = &self.reading.content;
-        let Some(numbers) = &content.numbers else { return false };
-        self.running_review().is_none()
-            && content.answers.len() <= 1
-            && numbers.scores.iter().any(|(id, number)| {
-                self.scale(id).is_some_and(|scale| {
-                    numbers.level_reached(scale, number).map(|it| &it.id)
-                        != numbers.level_needed(scale, number).map(|it| &it.id)
-                })
-            })
     }
 
     pub(super) fn describe_changes(&self) -> Vec<String> {
