@@ -178,3 +178,13 @@ fn a_damaged_or_huge_table_is_one_error_for_every_use_and_changes_nothing() {
     }
     assert_eq!(ana.timeline(), before);
 }
+
+#[test]
+fn a_done_action_without_a_date_gets_that_of_the_earlier_review() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    let text = "ID,Level,Action,Action status,Closed\nS1,Defined,Oil the gate,Done,\nS2,Defined,Buy a lamp,Done,2020-05-04\n";
+    let table = write(&ana, "old.csv", text);
+    ana.ok(&as_review(&table, &["--accept"]));
+    let days = ["Oil", "lamp"].map(|it| ana.action(it).status.closed_on().unwrap().to_string());
+    assert_eq!(days, ["2020-03-31", "2020-05-04"]);
+}

@@ -1,11 +1,14 @@
 //! The changes that the actions of a table make to a plan.
 
+use std::collections::BTreeSet;
+
 use muster_formats::answer_table::ActionRow;
 use muster_model::{
     framework::Framework,
     ids::{ActionId, AssessmentId},
     names::{is_reserved_name, is_same_name},
     plan::{Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState},
+    time::Date,
     workspace::{Member, Workspace},
 };
 use muster_sync::node::randomness::new_action_id;
@@ -44,6 +47,23 @@ pub struct PlanChanges {
     pub changed: usize,
     /// Number of existing actions that don't change.
     pub same: usize,
+    /// The new actions whose rows have no closing day.
+    undated: BTreeSet<ActionId>,
+}
+
+impl PlanChanges {
+    /// Returns the entries for a table that was written on `day`: a new action that it calls done was done by then.
+    pub(super) fn entries_as_of(&self, day: Date) -> Vec<(ActionId, ActionEntry)> {
+        let mut entries = self.entries.clone();
+        for (_, entry) in entries.iter_mut().filter(|it| self.undated.contains(&it.0)) {
+            if let ActionEntry::Status(ActionState::Done(closed) | ActionState::Dropped(closed)) =
+                entry
+            {
+                *closed = day;
+            }
+        }
+        entries
+    }
 }
 
 impl TargetPlan<'_> {
@@ -109,6 +129,9 @@ impl TargetPlan<'_> {
                 ));
             }
             let id = row.id.map_or_else(new_action_id, Ok).map_err(|err| err.to_string())?;
+            if action.is_none() && row.closed.is_none() {
+                changes.undated.insert(id);
+            }
             changes.entries.extend(entries.into_iter().map(|it| (id, it)));
         }
         Ok(changes)
