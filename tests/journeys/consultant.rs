@@ -108,3 +108,17 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
     assert!(rating(&save_report(&mut mara)) == rating(&report), "the signed report has changed");
     assert_no_warnings();
 }
+
+#[test]
+fn a_workbook_that_is_opened_on_the_first_screen_brings_its_ratings() {
+    let home = tempfile::tempdir().unwrap();
+    let mut mara = User::start(home.path());
+    mara.choose_file("Open a file", &write_old_workbook(home.path()));
+    mara.sees("What is in this table?");
+    mara.click_each(&["Choose: Which scale are the numbers on?", "0 to 4"]);
+    mara.sees("46 answers");
+    mara.type_into("Review date", "2020-03-31");
+    mara.click("Import");
+    mara.sees("“2020 H1” was imported");
+    assert_no_warnings();
+}

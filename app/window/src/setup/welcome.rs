@@ -1,5 +1,7 @@
 //! The first start: one button to the first question, and the other ways to begin.
 
+use std::path::PathBuf;
+
 use egui::{Event, Label, RichText, Ui};
 use muster_model::{ids::WorkspaceId, names::is_same_name};
 use muster_view::{
@@ -29,7 +31,7 @@ const WIDTH: f32 = 660.0;
 const HEIGHT: f32 = 520.0;
 
 /// A way to begin in a new workspace.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Debug, Default, PartialEq, Eq)]
 enum Beginning {
     /// Answer the short form of the default framework.
     #[default]
@@ -38,6 +40,8 @@ enum Beginning {
     WithOthers,
     /// Choose a framework, then answer.
     OtherFramework,
+    /// Import this table.
+    Table(PathBuf),
 }
 
 /// Requests that were made on this page.
@@ -106,13 +110,16 @@ pub(crate) fn finish_tasks(cx: &mut PageContext<'_, Drafts>) {
         // The page stays until the review is being opened.
         cx.effects.extend([Effect::Open(workspace), Effect::Go(Screen::Welcome)]);
     } else if draft.created.take().is_some_and(|it| Some(it) == shown) {
-        let beginning = draft.beginning;
+        let beginning = std::mem::take(&mut draft.beginning);
         if beginning == Beginning::Alone {
             new_review::open_default(cx, QuestionSet::Short);
             cx.push_effect(Effect::Go(Screen::Answer));
         } else {
             cx.drafts.new_review.asks_others = beginning == Beginning::WithOthers;
             cx.push_effect(Effect::Go(Screen::NewReview));
+        }
+        if let Beginning::Table(path) = beginning {
+            cx.route(Route::ReadTable(path));
         }
     }
     if let Some(example) = cx.drafts.welcome.example.take_value() {
@@ -156,6 +163,11 @@ fn draw_main_way(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         begin(cx, Beginning::OtherFramework);
     }
     feedback::failure(ui, cx.drafts.welcome.creating.error());
+}
+
+/// Creates a workspace, and shows the import of the table at `path` in it.
+pub(crate) fn begin_with_table(cx: &mut PageContext<'_, Drafts>, path: PathBuf) {
+    begin(cx, Beginning::Table(path));
 }
 
 /// Creates a workspace. Names that aren't known yet get a placeholder.

@@ -20,7 +20,7 @@ use crate::{
     files::{self, extension_of, is_table},
     intake::answer_table,
     page::rights,
-    setup::{bundles, frameworks, join_file, restore},
+    setup::{bundles, frameworks, join_file, restore, welcome},
     theme,
     widgets::text,
 };
@@ -54,6 +54,9 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut ShellContext<'_>) {
     match (screen, extension_of(&path).as_deref()) {
         _ if content.is_own() => open_file(ui.ctx(), cx, path),
         (Screen::Home, _) => open_file(ui.ctx(), cx, path),
+        (Screen::Welcome, _) if is_table(&path) => {
+            welcome::begin_with_table(&mut cx.for_setup(), path)
+        }
         (Screen::NewReview, _) if is_table(&path) => read_answers(ui.ctx(), cx, path),
         (Screen::Frameworks | Screen::NewReview, _) => import_framework(ui.ctx(), cx, path),
         (Screen::Join, _) | (Screen::Welcome, Some("txt")) => open_ticket(ui.ctx(), cx, path),
@@ -107,6 +110,9 @@ pub fn open_file(ctx: &egui::Context, cx: &mut ShellContext<'_>, path: PathBuf) 
         OpenedFile::Replies if is_text && !is_in_review => open_ticket(ctx, cx, path),
         OpenedFile::Replies if is_in_review || !path.is_dir() => {
             ask::open_reply(ctx, &mut cx.for_collect(), path);
+        }
+        OpenedFile::Table if cx.state.screen == Screen::Welcome => {
+            welcome::begin_with_table(&mut cx.for_setup(), path)
         }
         OpenedFile::Table if is_in_review => read_answers(ctx, cx, path),
         OpenedFile::Table if rights::may_import_review(cx) => {
