@@ -77,7 +77,7 @@ pub enum ImportFault {
     #[error("this file is encrypted, by a password or a sensitivity label")]
     Encrypted,
     /// The file is another kind of office document.
-    #[error("this is a text document, a presentation or a mail, not a spreadsheet")]
+    #[error("this is a text document, a presentation or an email, not a spreadsheet")]
     OtherDocument,
     /// The file is a PDF.
     #[error("this is a PDF, which has no structure to read")]
