@@ -10,7 +10,5 @@
 pub mod files;
 pub mod index;
 pub mod peers;
-mod seeded_rng;
+pub(crate) mod seeded_rng;
 pub mod session;
-
-pub(crate) use seeded_rng::SeededRng;

@@ -241,54 +241,95 @@ const PAGES: &[&str] =
 /// The modules of the window that connect the pages.
 const ABOVE_PAGES: &[&str] = &["app", "shell"];
 
-/// Returns the first name of `path`, or of each path in it if it is a group in braces.
-fn first_names(path: &str) -> Vec<&str> {
-    let Some(group) = path.strip_prefix('{') else {
-        return path
-            .split(|it: char| !it.is_alphanumeric() && !"_*".contains(it))
-            .take(1)
-            .collect();
-    };
-    let (mut names, mut depth) = (Vec::new(), 0);
-    for piece in group.split_inclusive(',') {
-        if depth == 0 {
-            names.extend(first_names(piece.trim_start()));
-        }
-        for mark in piece.chars() {
-            match mark {
-                '{' => depth += 1,
-                '}' if depth == 0 => return names,
-                '}' => depth -= 1,
-                _ => {}
-            }
+/// Returns the text from the beginning of each path in a group in braces, or `path` if it is no group.
+fn branches(path: &str) -> Vec<&str> {
+    let Some(group) = path.strip_prefix('{') else { return vec![path] };
+    let (mut found, mut depth) = (vec![group], 0);
+    for (at, mark) in group.char_indices() {
+        match mark {
+            '{' => depth += 1,
+            '}' if depth == 0 => break,
+            '}' => depth -= 1,
+            ',' if depth == 0 => found.extend(group.get(at + 1..)),
+            _ => {}
         }
     }
-    names
+    found.into_iter().map(str::trim_start).filter(|it| !it.starts_with('}')).collect()
 }
 
-/// Returns the names that `code`, a module at `depth` below the root of its crate, takes from that root.
-fn names_from_root(code: &str, depth: usize) -> Vec<&str> {
-    let upwards = "super::".repeat(depth);
-    let paths = code.split("crate::").skip(1).chain(code.split(upwards.as_str()).skip(1));
-    paths.flat_map(first_names).collect()
+/// Returns the names that `code` takes from the module `parent`, which lies `depth` levels above it. The root of the crate
+/// has the empty path.
+fn names_from<'a>(parent: &[&str], code: &'a str, depth: usize) -> Vec<&'a str> {
+    let after = |start: &str| -> Vec<_> { code.split(start).skip(1).flat_map(branches).collect() };
+    let mut paths = after("crate::");
+    for module in parent {
+        let inner = paths.into_iter().filter_map(|it| it.strip_prefix(module)?.strip_prefix("::"));
+        paths = inner.flat_map(branches).collect();
+    }
+    paths.extend(after(&"super::".repeat(depth)));
+    let ends_name = |it: char| !it.is_alphanumeric() && !"_*".contains(it);
+    paths.into_iter().filter_map(|it| it.split(ends_name).next()).collect()
+}
+
+#[test]
+fn imports_are_found_in_groups_and_relative_paths() {
+    let code = "use crate::{a::{b, c}, d, }; use super::e; super::super::f::g(h, i); use crate::*;";
+    assert_eq!(names_from(&[], code, 2), ["a", "d", "*", "f"]);
+    assert_eq!(names_from(&["a"], code, 2), ["b", "c", "f"]);
+}
+
+/// Folders with all their modules, lowest first. A module may use only those before it.
+#[rustfmt::skip]
+const LAYERS: &[(&str, &[&str])] = &[
+    ("sync/src/engine", &["seeded_rng", "index", "peers", "session", "files"]),
+];
+
+/// Returns whether the root module of `folder` imports `name` from another package.
+fn is_from_other_package(code: &[(String, String)], folder: &str, name: &str) -> bool {
+    let roots = [format!("{folder}.rs"), format!("{folder}/lib.rs")];
+    let root = code.iter().filter(|it| roots.contains(&it.0));
+    let imports = root.flat_map(|it| it.1.split("use muster_").skip(1));
+    imports.filter_map(|it| it.split(';').next()).any(|it| mentions(it, name))
+}
+
+/// A module may not use the items of its parent either, so a re-export can't hide a dependency.
+#[test]
+fn modules_depend_downwards_only() {
+    let code = product_code("");
+    let mut problems = Vec::new();
+    for (folder, layers) in LAYERS {
+        let parent: Vec<_> = folder.split('/').skip_while(|it| *it != "src").skip(1).collect();
+        let mut modules = BTreeSet::new();
+        for (path, text) in &code {
+            let file = path.strip_prefix(&format!("{folder}/"));
+            let Some(file) = file.filter(|it| *it != "lib.rs") else { continue };
+            let own = file.split(['/', '.']).next().unwrap();
+            modules.insert(own);
+            let allowed = layers.split_inclusive(|it| *it == own).next().unwrap();
+            for name in names_from(&parent, text, file.split('/').count()) {
+                if !allowed.contains(&name) && !is_from_other_package(&code, folder, name) {
+                    problems.push(format!("{path} uses {name}"));
+                }
+            }
+        }
+        assert_eq!(modules, layers.iter().copied().collect(), "the modules of {folder}");
+    }
+    assert!(problems.is_empty(), "move what is shared further down:\n{}", problems.join("\n"));
 }
 
 /// The modules below the pages may not import a page either, so they can't re-export one.
 #[test]
 fn only_the_shell_imports_pages() {
-    let example =
-        "use crate::{a::{b, c}, d}; use super::e; super::super::f::g(h, i); use crate::*;";
-    assert_eq!(names_from_root(example, 2), ["a", "d", "*", "f"]);
     let modules = top_level_modules("app/window");
     assert!(PAGES.iter().chain(ABOVE_PAGES).all(|it| modules.contains(*it)));
     let mut problems = Vec::new();
-    for (path, code) in front_end_code() {
+    for (path, code) in product_code("app/") {
         let Some(file) = path.strip_prefix("app/window/src/") else { continue };
         let own = file.split(['/', '.']).next().unwrap();
         if own == "lib" || ABOVE_PAGES.contains(&own) {
             continue;
         }
-        for name in names_from_root(&code, file.split('/').count()) {
+        for name in names_from(&[], &code, file.split('/').count()) {
             let is_shared =
                 modules.contains(name) && !PAGES.contains(&name) && !ABOVE_PAGES.contains(&name);
             let is_constant = !name.contains(|it: char| it.is_lowercase() || it == '*');
@@ -300,10 +341,10 @@ fn only_the_shell_imports_pages() {
     assert!(problems.is_empty(), "use a `Route`, or move it to `page`:\n{}", problems.join("\n"));
 }
 
-/// Returns the product code of the packages under `app`, without unit tests.
-fn front_end_code() -> Vec<(String, String)> {
+/// Returns the product code of the files that begin with `prefix`, without unit tests.
+fn product_code(prefix: &str) -> Vec<(String, String)> {
     let sources =
-        sources().into_iter().filter(|it| it.path.starts_with("app/") && is_product(&it.path));
+        sources().into_iter().filter(|it| it.path.starts_with(prefix) && is_product(&it.path));
     let without_tests =
         |code: &str| code.split("#[cfg(test)]\nmod tests {").next().unwrap().to_owned();
     sources.map(|it| (it.path, without_tests(&it.code))).collect()
@@ -353,7 +394,7 @@ fn front_ends_test_no_role() {
     assert!(tests_role("match (workspace.my_role(), review.state) {"));
     assert!(!tests_role("labels::role(member.role)"));
     let mut problems = Vec::new();
-    for (path, code) in front_end_code() {
+    for (path, code) in product_code("app/") {
         problems.extend(
             code.lines().filter(|it| tests_role(it)).map(|it| format!("{path}: {}", it.trim())),
         );
@@ -367,7 +408,7 @@ fn front_ends_neither_reach_hidden_answers_nor_decide_what_is_hidden() {
     let names =
         ["unredacted", "Replica", "StreamId::lane", "Visibility", "shows_result", "may_pass_on"];
     let mut problems = Vec::new();
-    for (path, code) in front_end_code() {
+    for (path, code) in product_code("app/") {
         let uses = [".hides_answers(", ".withheld"].into_iter().filter(|it| code.contains(it));
         let found = names.into_iter().filter(|it| mentions(&code, it)).chain(uses);
         problems.extend(found.map(|it| format!("{path} names {it}")));
@@ -379,7 +420,7 @@ fn front_ends_neither_reach_hidden_answers_nor_decide_what_is_hidden() {
 fn front_ends_build_no_edit_except_to_undo() {
     let undo = ["app/window/src/state/undo", "app/window/src/app/undo"];
     let mut problems = Vec::new();
-    for (path, code) in front_end_code().iter().filter(|it| !is_in(&it.0, &undo)) {
+    for (path, code) in product_code("app/").iter().filter(|it| !is_in(&it.0, &undo)) {
         let names = ["Edit::", "GuestEdit::", "EditPlan::unchecked"];
         problems.extend(
             names.iter().filter(|it| mentions(code, it)).map(|it| format!("{path} names {it}")),

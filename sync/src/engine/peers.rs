@@ -11,7 +11,7 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use super::SeededRng;
+use super::seeded_rng::SeededRng;
 use crate::wire::DisconnectReason;
 
 /// Maximum number of outgoing links (connections), including attempts.

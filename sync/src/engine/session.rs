@@ -36,8 +36,8 @@ use self::{
     round::{Comparison, SyncRound},
 };
 use super::{
-    SeededRng,
     index::{DevicePrefix, EnvelopeIndex},
+    seeded_rng::SeededRng,
 };
 use crate::wire::{MAX_GOSSIP, MessagePart, ReplicaState, SyncMessage, WireError};
 

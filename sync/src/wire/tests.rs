@@ -4,7 +4,7 @@ use expect_test::{Expect, expect};
 use proptest::prelude::*;
 
 use super::*;
-use crate::engine::SeededRng;
+use crate::engine::seeded_rng::SeededRng;
 
 fn state() -> ReplicaState {
     ReplicaState { root: RootDigest([0xaa; 32]), by_receiver: Some(5) }

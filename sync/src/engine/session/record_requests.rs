@@ -9,7 +9,7 @@ use muster_model::ids::EnvelopeId;
 
 use super::{MAX_INVALID, MAX_UNSTORED, ProtocolViolation, total_length};
 use crate::{
-    engine::{SeededRng, index::EnvelopeIndex},
+    engine::{index::EnvelopeIndex, seeded_rng::SeededRng},
     wire::{MAX_IDS, MessagePart},
 };
 
