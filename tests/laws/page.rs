@@ -81,18 +81,17 @@ fn essentials_are_ticked_as_rated(page: &BoardPage, now: &Round) {
     let ledger = &now.ledger;
     for question in ledger.scored_questions().into_iter().filter(|it| it.essential) {
         let (id, title) = (&question.id, ledger.framework.short_title(question));
-        let entry = page
-            .essentials
-            .iter()
-            .find(|it| {
-                it.text.trim_end_matches(": not rated").trim_end_matches(": since fixed") == title
-            })
-            .unwrap();
-        assert_eq!(
-            entry.is_met,
-            now.level(id).map(|it| it >= ledger.sufficient(id)),
-            "law 4: {entry:?}"
-        );
+        let texts =
+            ["", ": not rated", ": since fixed", ": finding open"].map(|it| format!("{title}{it}"));
+        let entry = page.essentials.iter().find(|it| texts.contains(&it.text)).unwrap();
+        let is_contradicted = now.brief.findings.iter().any(|it| {
+            it.severity >= Severity::High
+                && it.questions.contains(id)
+                && page.open.iter().any(|row| row.finding.as_ref() == Some(&it.id))
+        });
+        let is_met = now.level(id).map(|it| it >= ledger.sufficient(id));
+        let expected = if is_met == Some(true) && is_contradicted { None } else { is_met };
+        assert_eq!(entry.is_met, expected, "law 4: {entry:?}");
         let is_claimed = entry.text == title && !ledger.checks.contains_key(id);
         assert_eq!(
             entry.is_unchecked,

@@ -90,5 +90,6 @@ board-share-report = Bericht
 board-share-report-about = Mit allen Bewertungen
 board-share-report-save = Bericht speichern
 board-share-options = Optionen
+board-finding-open = { $title }: Feststellung offen
 board-fixed-later = { $title }: inzwischen behoben
 board-count-fixed = { $n } behoben

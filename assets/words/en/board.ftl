@@ -90,5 +90,6 @@ board-share-report = Report
 board-share-report-about = With every rating
 board-share-report-save = Save the report
 board-share-options = Options
+board-finding-open = { $title }: finding open
 board-fixed-later = { $title }: since fixed
 board-count-fixed = { $n } fixed

@@ -173,7 +173,10 @@ fn a_critic_who_leaves_resolves_no_finding() {
     ana.ok(&["answer", "T5", "1", "--for", "Cleo"]);
     repeat_review(&ana, "H2", &["Ben"]);
     assert_eq!(ana.json(&["finding", "list"])["findings"][0]["state"], "still-open");
-    assert_says(&report(&ana, &[]), &["Fewer people answered: 1, down from 2."]);
+    assert_says(
+        &report(&ana, &[]),
+        &["Fewer people answered: 1, down from 2.", "- Backup and restore: finding open"],
+    );
     let strengths = brief(&ana)["strengths"].to_string();
     assert!(strengths.contains("level 4") && !strengths.contains("Backup"), "{strengths}");
     let accept = ["finding", "edit", "1", "--state", "risk-accepted"];

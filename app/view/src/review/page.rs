@@ -243,12 +243,21 @@ impl PageSource<'_> {
         own.peek().is_some() && own.all(|it| it.state == FindingState::Resolved)
     }
 
+    /// Returns whether `question` has an open finding that a tick would contradict.
+    fn has_serious_finding(&self, question: &NodeId) -> bool {
+        self.open_findings()
+            .any(|it| it.severity >= Severity::High && it.questions.contains(question))
+    }
+
     fn essentials(&self) -> Vec<PageEntry> {
         let entries = self.brief.essentials.iter().map(|it| match it.is_met {
             Some(false) if self.is_resolved(&it.question) => PageEntry {
                 is_met: it.is_met,
                 ..PageEntry::plain(tr!("board-fixed-later", title = &it.title))
             },
+            Some(true) if self.has_serious_finding(&it.question) => {
+                PageEntry::plain(tr!("board-finding-open", title = &it.title))
+            }
             Some(_) => self.entry(&it.title, it.is_met, self.review.check_of(&it.question)),
             None => PageEntry::plain(tr!("board-unrated", title = &it.title)),
         });
