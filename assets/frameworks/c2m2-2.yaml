@@ -17,7 +17,7 @@ languages: [en]
 
 headline:
   text:
-    en: "Of our security domains, {levels}"
+    en: "Of the security domains, {levels}"
   note:
     en: "MIL stands for maturity indicator level. It runs from MIL0 to MIL3."
 

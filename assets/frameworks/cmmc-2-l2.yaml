@@ -15,7 +15,7 @@ languages: [en]
 
 headline:
   text:
-    en: "Our SPRS score is {score} of {max}, and our CMMC Level 2 status is “{tier}”"
+    en: "The SPRS score is {score} of {max}, and the CMMC Level 2 status is “{tier}”"
   note:
     en: "SPRS is the system in which US defence contractors report this score."
 

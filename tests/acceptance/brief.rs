@@ -65,7 +65,7 @@ pub(crate) fn next_step(text: &str) -> FindingChange {
 #[test]
 fn each_kind_of_framework_has_its_own_headline() {
     for (framework, index, headline) in [
-        ("c2m2-2", 0, "Of our security domains, 10 are at MIL0"),
+        ("c2m2-2", 0, "Of the security domains, 10 are at MIL0"),
         ("iso-27001-2022", 0, "0 % of the applicable controls are implemented"),
         ("nis2", 2, "42 of 42 NIS2 measures are in place"),
         ("owasp-samm-2", 2, "Software assurance scores 1.5 of 3"),

@@ -61,6 +61,7 @@ board-rated-groups = Importierte Werte für ganze Gruppen, Stand { $month }
 board-n-unanswered = { $n } unbeantwortet
 board-checked-none = Antworten sind Selbstauskünfte.
 board-checked = Wir haben { $n } geprüft.
+board-checked-before = Wir haben { $n } schon früher geprüft.
 board-checked-earlier = Wir haben { $n } geprüft, davon { $earlier } schon früher.
 board-signed-by = Freigegeben von { $names }
 board-corrected = Korrigiert am { $day }

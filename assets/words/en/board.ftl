@@ -61,6 +61,7 @@ board-rated-groups = Imported scores for whole groups, as of { $month }
 board-n-unanswered = { $n } unanswered
 board-checked-none = Answers are self-reported.
 board-checked = We checked { $n }.
+board-checked-before = We checked { $n } in an earlier review.
 board-checked-earlier = We checked { $n }, including { $earlier } in an earlier review.
 board-signed-by = Signed by { $names }
 board-corrected = Corrected on { $day }

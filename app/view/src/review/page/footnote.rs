@@ -30,6 +30,7 @@ pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
     let checked = match (brief.checks.len(), earlier) {
         (0, _) => tr!("board-checked-none").to_owned(),
         (n, 0) => tr!("board-checked", n = n),
+        (n, earlier) if n == earlier => tr!("board-checked-before", n = n),
         (n, earlier) => tr!("board-checked-earlier", n = n, earlier = earlier),
     };
     let doubt = brief.firmness.iter().find(|it| could_change_tier(it)).map(ToString::to_string);
