@@ -31,7 +31,7 @@ use super::{
     brief::{Brief, BriefFinding, ScoreTable, Statement},
     plan::{PlanRoutine, PlanView, follow_plan},
 };
-use crate::text::{day::format_month, i18n::tr};
+use crate::text::{day::format_month, i18n::tr, money::format_sums};
 
 /// Room for the facilitator's summary on the printed page.
 pub const SUMMARY_ROOM: TextRoom = TextRoom { words: 50, characters: 340 };
@@ -60,7 +60,7 @@ pub struct BoardPage {
     pub essentials: Vec<PageEntry>,
     /// The open findings, and then the open actions that belong to none of them.
     pub open: Vec<OpenItem>,
-    /// Sum of the costs in `open`.
+    /// Cost of the open actions.
     pub total: String,
     /// Steps towards the next tier, if no finding is open.
     pub steps: PageList,
@@ -153,7 +153,7 @@ impl BoardPage {
             findings,
             has_checks: !brief.checks.is_empty(),
         };
-        let ((open, total), previous) = (open::list_open(&source), source.previous_name());
+        let previous = source.previous_name();
         let accepted = source.findings.iter().filter(|it| it.state == FindingState::RiskAccepted);
         let overdue = plan.routines.iter().filter(|it| it.days_overdue(today).is_some());
         Self {
@@ -170,8 +170,8 @@ impl BoardPage {
             standing: Standing::new(brief, &previous),
             scores: ScoreTable { previous_title: previous, ..brief.scores.clone().best_first() },
             essentials: source.essentials(),
-            open,
-            total,
+            open: open::list_open(&source),
+            total: format_sums(&plan.cost()),
             steps: source.steps(),
             fixed: source.fixed(),
             strengths: source.strengths(),
