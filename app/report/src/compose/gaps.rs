@@ -17,13 +17,11 @@ pub(super) fn compose_gaps(facts: &ReportFacts) -> Vec<Block> {
     gaps.truncate(MAX_GAPS);
     let mut out: Vec<Block> = facts.later_targets.iter().cloned().map(Block::Text).collect();
     if !gaps.is_empty() {
-        let has_targets = gaps.iter().any(|it| !it.target.is_empty());
-        let mut header = vec![
+        let header = [
             (tr!("brief-subject"), 28, CellAlign::Start),
             (tr!("reports-now"), 19, CellAlign::Start),
+            (tr!("brief-next-step"), 56, CellAlign::Start),
         ];
-        header.extend(has_targets.then(|| (tr!("reports-target"), 16, CellAlign::Start)));
-        header.push((tr!("brief-next-step"), 56, CellAlign::Start));
         let row = |it: &GapAdvice| {
             let (index, count) = it.position;
             let now = DocumentCell {
@@ -31,7 +29,6 @@ pub(super) fn compose_gaps(facts: &ReportFacts) -> Vec<Block> {
                 position: Some(ScalePosition { index, count }),
             };
             let mut row = vec![DocumentCell::new(&it.subject), now];
-            row.extend(has_targets.then(|| DocumentCell::new(&it.target)));
             row.extend(cells([describe_advice(it)]));
             row
         };
@@ -41,12 +38,14 @@ pub(super) fn compose_gaps(facts: &ReportFacts) -> Vec<Block> {
     out
 }
 
-/// Returns the advice for a gap, then its actions, a line each.
+/// Returns the advice for a gap, then its target and its actions, a line each.
 fn describe_advice(it: &GapAdvice) -> String {
     let advice = if it.advice.is_empty() {
         tr!("brief-next-level-means", text = &it.next)
     } else {
         it.advice.clone()
     };
-    [advice].into_iter().chain(it.describe_actions()).collect::<Vec<_>>().join("\n")
+    let target =
+        (!it.target.is_empty()).then(|| format!("{}: {}", tr!("reports-target"), it.target));
+    [advice].into_iter().chain(target).chain(it.describe_actions()).collect::<Vec<_>>().join("\n")
 }
