@@ -86,6 +86,9 @@ fn a_respondent_continues_without_the_owner_and_without_any_notes() {
     );
     assert_eq!(restored.record_json()["review"]["fingerprint"], copy["review"]["fingerprint"]);
     ben.ok(&["review", "open", "Next"]);
+    let workspace = &ben.snapshot().workspace;
+    let is_present = |name| workspace.members[&ben.member(name)].removed.is_none();
+    assert_eq!(["Ana", "Ben", "Cleo"].map(is_present), [false, true, true]);
 }
 
 /// Returns each answer of the record with its question and author, but without its time and route.

@@ -66,8 +66,8 @@ pub(super) fn team_of_two() -> Team {
     team
 }
 
-/// Mara signs a first review with Ben's answers, and makes him an owner.
-fn handed_over_team() -> Team {
+/// Mara signs a first review with Ben's answers.
+fn signed_team() -> Team {
     let team = team_of_two();
     team.start("Mara").sees("Remind: Ben");
     let mut ben = team.start("Ben");
@@ -81,6 +81,14 @@ fn handed_over_team() -> Team {
     mara.answer_all(2);
     mara.click("Finish");
     sign(&mut mara);
+    drop(mara);
+    team
+}
+
+/// Mara signs a first review, and makes Ben an owner.
+fn handed_over_team() -> Team {
+    let team = signed_team();
+    let mut mara = team.start("Mara");
     mara.click_each(&["Collect", "More for Ben", "Change role", "Make owner…", "Make owner"]);
     mara.sees("Ben is now an owner");
     assert_eq!(shown_code(&mara.window), None);
@@ -179,4 +187,14 @@ fn a_client_takes_over_from_a_consultant_by_file() {
     sign(&mut tom);
     tom.sees("up from 2.0");
     assert_eq!((tom.tier().as_str(), signers(&tom)), ("Strategic", vec!["Mara Okonjo", "Tom"]));
+}
+
+#[test]
+fn in_a_new_organisation_the_next_step_invites_a_colleague_who_used_muster() {
+    let team = signed_team();
+    let mut mara = team.start("Mara");
+    mara.click_each(&["Organisation menu", "Continue in a new organisation", "Create and copy"]);
+    mara.sees("It was signed by");
+    mara.click_each(&["Start the next review", "Start review", "Invite Ben"]);
+    mara.sees("Invite Ben to answer with Muster?");
 }

@@ -23,6 +23,7 @@ continue-copied =
        *[other] { $actions } Maßnahmen
     } wurden kopiert
 continue-guests = Die anderen Personen sind dort Gäste und haben erst Zugriff, wenn Sie sie einladen
+continue-invite = { $name } einladen
 continue-differs = Das Ergebnis von „{ $title }“ weicht vom Original ab
 continue-origin = { $by } hat diesen Durchgang am { $day } aus „{ $name }“ kopiert. Das Original hat den Fingerabdruck { $code }
 continue-origin-signed = Es wurde von { $signers } freigegeben; Freigaben lassen sich nur am Original prüfen

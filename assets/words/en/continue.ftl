@@ -23,6 +23,7 @@ continue-copied =
        *[other] { $actions } actions
     } were copied
 continue-guests = The other people are guests there, and have no access until you invite them
+continue-invite = Invite { $name }
 continue-differs = The result of “{ $title }” differs from the original
 continue-origin = { $by } copied this review from “{ $name }” on { $day }. The original has the fingerprint { $code }
 continue-origin-signed = It was signed by { $signers }; signatures can be checked only on the original

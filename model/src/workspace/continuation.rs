@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use super::{Assessment, Review, ReviewState, Workspace};
 use crate::{
+    ids::MemberId,
     judgement::{JudgementKey, JudgementValue, ReviewOrigin, result_mark},
     setting::AuthoredSetting,
 };
@@ -59,6 +60,17 @@ impl Workspace {
         let Some(latest) = self.continuation().reviews.pop() else { return false };
         let mut origins = other.reviews.values().filter_map(|it| it.origin());
         self.id != other.id && origins.any(|it| it.fingerprint == latest.fingerprint)
+    }
+
+    /// Returns whether the review before `review` is a copy, and `guest` answered its original on their own device.
+    pub fn used_muster_before(&self, review: &Review, guest: MemberId) -> bool {
+        let copy =
+            self.review_before(review).filter(|it| !it.is_imported() && it.origin().is_some());
+        let Some(lane) = copy.and_then(|it| it.lanes.get(&guest)) else { return false };
+        lane.answers
+            .values()
+            .filter_map(|it| it.now.answer.as_ref())
+            .any(|it| it.recording.is_none())
     }
 
     /// Returns the origin for a copy of `review`, with this workspace's member ids. A copy passes its own origin on,

@@ -1,6 +1,7 @@
 //! Copies the finished reviews and the plans of another workspace into a new one, as reviews of an earlier day.
 //!
 //! The other people become guests, so a later review can still tell changed answers from changed respondents.
+//! Other owners become former guests: a workspace is continued because they are gone, or no longer trusted.
 //!
 //! **Invariant:** only levels and boards are copied, which every member may read. Words and files never are.
 
@@ -8,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::{
     answer::Answer,
-    control::op::{ControlOp, RenameTarget, ReviewDate},
+    control::op::{ControlOp, RenameTarget, ReviewDate, Role},
     document::{BoardEdit, DocumentKind, Lane, SharedDocument},
     edit::{Agreement, Edit, SharedDecision},
     ids::{AssessmentId, MemberId, NodeId, ReviewId, StreamId},
@@ -107,7 +108,8 @@ impl Copier<'_> {
 
         for member in members {
             self.rename_member(member.id, &member.name)?;
-            if member.removed.is_some() && old.me != Some(member.id) {
+            let has_left = member.removed.is_some() || member.role == Role::Owner;
+            if has_left && old.me != Some(member.id) {
                 let id = self.people.id(member.id);
                 let edit = if member.is_erased {
                     Edit::Words(WordsEdit::Erase(id))

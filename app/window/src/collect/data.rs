@@ -309,6 +309,10 @@ fn next_step(context: &CollectContext<'_>, rows: &[CollectRow]) -> Option<Offer>
     if let Some(request) = first_request(rows) {
         return Some(request);
     }
+    if let Some(row) = rows.iter().find(|it| it.needs_invitation()) {
+        let label = tr!("continue-invite", name = &row.name);
+        return Some(Offer::new(label, row.step.clone()?.action));
+    }
     if own.is_some() {
         return own;
     }

@@ -109,10 +109,17 @@ impl CollectRow {
     /// Returns whether the person is asked and reminded by mail.
     pub fn gets_mail(&self) -> bool {
         !self.is_me
+            && !self.needs_invitation()
             && matches!(
                 self.route,
                 None | Some(AnswerRoute::Mail | AnswerRoute::Sheet | AnswerRoute::WebPage)
             )
+    }
+
+    /// Returns whether the next step is to invite the person to use Muster.
+    pub fn needs_invitation(&self) -> bool {
+        let action = self.step.as_ref().map(|it| &it.action);
+        matches!(action, Some(CollectAction::Member(MemberAction::InviteBack(_))))
     }
 
     /// Returns whether the user records the person's answers in a conversation.
@@ -241,6 +248,7 @@ fn member_row(
     }
     contact::add_state(context, &mut row);
     add_invitation(context, &mut row);
+    offer_invitation(context, member.id, &mut row);
     row.menu.splice(..0, remaining_questions(context, &row));
     row
 }
@@ -279,6 +287,23 @@ fn add_invitation(context: &CollectContext<'_>, row: &mut CollectRow) {
             (row.route, row.step) = (None, pending.step);
             row.routes.clear();
         }
+    }
+}
+
+/// Replaces the default interview with an invitation, for a colleague from the workspace that this one continues.
+fn offer_invitation(context: &CollectContext<'_>, guest: MemberId, row: &mut CollectRow) {
+    let invite = MemberAction::InviteBack(guest);
+    let is_default = row.is_interviewed() && context.book.and_then(|it| it.route(guest)).is_none();
+    if is_default
+        && row.stage == RowStage::Waiting
+        && row.progress.is_none()
+        && context.is_collecting()
+        && context.may(invite.permission())
+        && context.workspace.used_muster_before(context.review, guest)
+    {
+        (row.route, row.stage) = (None, RowStage::NotAsked);
+        tr!("collect-not-asked").clone_into(&mut row.state);
+        row.step = Some(Offer::new(tr!("people-deed-back"), CollectAction::Member(invite)));
     }
 }
 
