@@ -1,5 +1,7 @@
 //! The ways into a new workspace: continuing in it, and importing Muster's own exports.
 
+use muster_sync::node::clock;
+use muster_view::text::silence::Silence;
 use serde_json::json;
 
 use crate::devices::{Device, Team};
@@ -89,6 +91,22 @@ fn a_respondent_continues_without_the_owner_and_without_any_notes() {
     let workspace = &ben.snapshot().workspace;
     let is_present = |name| workspace.members[&ben.member(name)].removed.is_none();
     assert_eq!(["Ana", "Ben", "Cleo"].map(is_present), [false, true, true]);
+}
+
+#[test]
+fn a_successor_is_reminded_to_remove_a_founder_who_stays_silent() {
+    let team = finished_review();
+    let Team { ana, ben, .. } = &team;
+    ana.ok(&["member", "hand-over", "Ben", "--yes"]);
+    ana.ok(&["review", "open", "Next", "--assign", "me=all", "--assign", "Ben=all"]);
+    ben.sync_with(ana);
+    let remedy_in_a_week = |device: &Device| {
+        let (synced, now) = (device.snapshot(), clock::now().plus_millis(7 * 86_400_000));
+        let silence = Silence { workspace: &synced.workspace, sync: &synced.sync, now };
+        silence.describe_silent(&device.review()).unwrap().remedy
+    };
+    assert!(remedy_in_a_week(ben).starts_with("Ana is still an owner"));
+    assert!(remedy_in_a_week(ana).starts_with("If they have answered"));
 }
 
 /// Returns each answer of the record with its question and author, but without its time and route.

@@ -40,7 +40,7 @@ pub struct Silence<'a> {
     pub now: Timestamp,
 }
 
-impl Silence<'_> {
+impl<'a> Silence<'a> {
     /// Returns the time of the user's submission in `review`, if it has waited in a shared folder for too long.
     pub fn uncollected_since(self, review: &Review) -> Option<Timestamp> {
         let stage = self.sync.deliveries.get(&review.id)?.stage;
@@ -109,10 +109,12 @@ impl Silence<'_> {
         let members = silent.keys().filter_map(|it| self.workspace.members.get(it));
         let mut names: Vec<&str> = members.map(|it| it.name.as_str()).collect();
         names.sort_unstable();
-        let remedy = if folder::shared_folder(self.sync).is_some() {
-            tr!("delivery-silent-folder")
-        } else {
-            tr!("delivery-silent-file")
+        let remedy = match self.earlier_owner().filter(|it| silent.contains_key(&it.id)) {
+            Some(owner) => format!("{}.", tr!("succession-still-owner", name = &owner.name)),
+            None if folder::shared_folder(self.sync).is_some() => {
+                tr!("delivery-silent-folder").to_owned()
+            }
+            None => tr!("delivery-silent-file").to_owned(),
         };
         Some(Advice::new(
             tr!("delivery-silent", names = labels::join_names(&names), day = day),
@@ -140,6 +142,12 @@ impl Silence<'_> {
         names.sort_unstable();
         let headline = tr!("delivery-unreadable", names = labels::join_names(&names));
         Some(Advice::new(headline, tr!("delivery-unreadable-remedy")))
+    }
+
+    /// Returns an owner who joined before the user, if the user is one too and so may be their successor.
+    fn earlier_owner(self) -> Option<&'a Member> {
+        let me = self.workspace.owners().find(|it| Some(it.id) == self.workspace.me)?;
+        self.workspace.owners().find(|it| it.seniority < me.seniority)
     }
 
     /// Returns whether `member` is another current member with Muster.
