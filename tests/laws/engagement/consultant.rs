@@ -61,7 +61,7 @@ impl Consultant {
         let assessment = AssessmentId::of_op(world.edit(NAME, create).unwrap().pop().unwrap());
         let mut it = Self { workspace: world.snapshot(NAME), world, now: Timestamp(0), assessment };
         it.go_to(first_day);
-        it.commit(&Rename { of: RenameTarget::Workspace, to: "Tarnwick Cold Stores".into() });
+        it.commit(&Rename { of: RenameTarget::Workspace, to: "Harbour Refrigeration".into() });
         let dimensions = it.world.framework.dimensions().iter();
         let settings = dimensions
             .map(|it| Setting::Target {
