@@ -90,3 +90,4 @@ mod unfinished_steps;
 mod unread_reviews;
 mod unseen_parts;
 mod walk;
+mod window_steps;

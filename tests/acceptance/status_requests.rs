@@ -44,7 +44,7 @@ fn plan_with(titles: &[&str]) -> (TempDir, Device) {
 }
 
 /// Asks Ben, and returns the text of the mail.
-fn ask(ana: &Device, language: Locale) -> String {
+pub(crate) fn ask(ana: &Device, language: Locale) -> String {
     let (workspace, review) = (Arc::clone(&ana.snapshot().workspace), ana.review());
     let mut owners = request::owners_to_ask(&workspace, &review, &request_book(ana), today());
     owners.retain(|it| it.owner == ActionAssignee::Member(ana.member("Ben")));
@@ -62,7 +62,7 @@ fn ask(ana: &Device, language: Locale) -> String {
     ana.run_case(&case).unwrap().facts.files.remove(0).draft.unwrap().text.body
 }
 
-fn mark_as_sent(ana: &Device) {
+pub(crate) fn mark_as_sent(ana: &Device) {
     for sent in request::last_written(&request_book(ana)) {
         ana.commit(&request::mark_as_sent(&ana.snapshot().workspace, sent, today()).unwrap());
     }
@@ -84,7 +84,7 @@ fn write_reply(ana: &Device, sender: &str, day: u8, words: &str, request: &str) 
     write_file(ana, &format!("{sender}{day}.eml"), &mail)
 }
 
-fn read(ana: &Device, files: &[&str]) -> Vec<ReceivedResponse> {
+pub(crate) fn read(ana: &Device, files: &[&str]) -> Vec<ReceivedResponse> {
     let context = IntakeContext {
         workspace: &ana.snapshot().workspace,
         requests: &request_book(ana),
@@ -97,7 +97,7 @@ fn read(ana: &Device, files: &[&str]) -> Vec<ReceivedResponse> {
 }
 
 /// Records the clear lines of `replies`. Returns what the user saw before.
-fn record(ana: &Device, replies: &[ReceivedResponse]) -> StatusPreview {
+pub(crate) fn record(ana: &Device, replies: &[ReceivedResponse]) -> StatusPreview {
     let case =
         RecordReplies::new(&ana.snapshot().workspace, &GuestHistory::new(), replies, today());
     ana.run_case(&case).unwrap();
