@@ -10,7 +10,10 @@ use muster_sync::ticket::Ticket;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use crate::devices::{Device, copy_folder, read_files};
+use crate::{
+    devices::{Device, copy_folder, read_files},
+    window_steps::{comments, record_status},
+};
 
 const VERSIONS: &[&str] = &["0.3.0"];
 
@@ -53,7 +56,7 @@ impl Golden {
         device
     }
 
-    /// Checks the signature, the result, the answers and the attached file of the finished review.
+    /// Checks the signature, the result, the answers, the comments and the attached file of the finished review.
     fn assert_first_review(&self, device: &Device) {
         let verified = offline(device, &["verify"]);
         assert_eq!(verified["ok"], true, "{verified}");
@@ -67,6 +70,7 @@ impl Golden {
             answers(device, "First", "S1"),
             ["Ana level4 named in writing", "Ben level2 Zuständigkeit offen"]
         );
+        assert_eq!(comments(device), ["Ana: Ask HR first.", "Ana: Who stands in?"]);
 
         let files = read_files(&self.ana().dir);
         let (file, _) = files.iter().find(|it| it.1.starts_with(b"MUSTERFILE")).unwrap();
@@ -111,6 +115,17 @@ fn the_data_folder_opens_with_its_plan_and_its_unsent_answer() {
         assert_eq!(answers(&ana, "Second", "S2"), ["Ana level4 in no envelope yet"]);
         let action = &offline(&ana, &["action", "list"])["actions"][0];
         assert_eq!([&action["title"], &action["due"]], ["Name a deputy", "2026-06-30"]);
+    }
+}
+
+#[test]
+fn a_recorded_status_is_kept_and_a_later_reply_finds_its_request() {
+    for golden in Golden::all() {
+        let ana = golden.ana();
+        let action = &offline(&ana, &["action", "list"])["actions"][0];
+        assert_eq!([&action["asked"], &action["heard"]], ["2026-01-15"; 2]);
+        record_status(&ana, &golden.path("status.eml"));
+        assert!(ana.action("Name a deputy").is_closed());
     }
 }
 
