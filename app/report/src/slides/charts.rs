@@ -186,8 +186,8 @@ pub(super) fn draw_plan(canvas: &mut Canvas<'_>, slide: &PlanSlide) {
     if !slide.total.is_empty() {
         canvas.text(costs(0.0, 16.0), &muted(tr!("plan-field-cost")));
         let cell = |x, width| area(x, bottom + 4.0, width, 32.0).middle();
-        canvas.text(cell(0.0, 110.0), &[Lead.text(tr!("board-total")).bold()]);
-        canvas.text(cell(110.0, 400.0), &muted(&slide.remark));
+        canvas.text(cell(0.0, 150.0), &[Lead.text(tr!("board-total")).bold()]);
+        canvas.text(cell(150.0, 360.0), &muted(&slide.remark));
         canvas.text(cell(520.0, WIDTH - 520.0).right(), &[Lead.text(&slide.total).bold()]);
     }
 }
