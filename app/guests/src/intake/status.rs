@@ -5,7 +5,7 @@
 
 pub mod preview;
 pub mod request;
-mod statement;
+pub(super) mod statement;
 
 use muster_model::{
     framework::RoutineFigure,

@@ -1,12 +1,13 @@
 //! Parser for the text after the name of a question: `3, two vacancies`, `n/a no offices`, `don’t know`.
 //!
-//! One number, a separator and words are a level and a note. With the number of a second level, they are unclear.
+//! One number, a separator and words are a level and a note. They are unclear with the number of a second level, or if
+//! the words make the number part of a date, a range or another scale.
 
 use super::{
     AnswerForm, AskedLevel, AskedQuestion, as_last_time,
     line_text::{LineText, words_of},
 };
-use crate::intake::AnswerDoubt;
+use crate::intake::{AnswerDoubt, status::statement::is_month};
 
 /// An answer as a guest typed it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -66,6 +67,8 @@ const DONT_KNOW: &[&str] = &[
 /// The numbers from 1 in words.
 const NUMERALS: [[&str; 2]; 5] =
     [["one", "eins"], ["two", "zwei"], ["three", "drei"], ["four", "vier"], ["five", "fünf"]];
+/// Words between the ends of a range.
+const RANGE: &[&str] = &["to", "or", "and", "bis", "oder", "und"];
 const NOT_APPLICABLE: &[&str] = &["n/a", "not applicable", "entfällt", "trifft nicht zu"];
 /// Words that a number can't count, so that a space is enough before them: “1 the alarm failed”, but not “4 people”.
 const UNCOUNTABLE: &[&str] = &[
@@ -162,7 +165,30 @@ fn read_level<'a>(text: LineText<'a>, levels: &[AskedLevel]) -> Reading<'a> {
     let label = strip_label(rest.without_leading(SEPARATORS).without_leading(&['(']), levels);
     let has_other = levels.iter().enumerate().any(|it| it.0 != level && has_number_of(rest, it.1))
         || label.is_some_and(|it| it.0 != level && it.1.without_leading(SEPARATORS).is_empty());
-    if has_other { propose(None, text) } else { with_note(Statement::Level(level), rest) }
+    if has_other || continues_number(rest) {
+        return propose(None, text);
+    }
+    with_note(Statement::Level(level), rest)
+}
+
+/// Returns whether the first clause of `rest` is about the number before it, and so is no reason: “1. March”,
+/// “3 (out of 10)”, “3, two to three”. Numbers that count something, as in “two or three people”, are part of a reason.
+fn continues_number(rest: LineText<'_>) -> bool {
+    let mut clauses = rest.without_leading(SEPARATORS).normalized().split([',', ';', '.', ')']);
+    let clause = words_of(clauses.next().unwrap_or_default());
+    let words: Vec<&str> = clause.split_whitespace().collect();
+    let is_numeral = |word: &str| NUMERALS.iter().any(|it| it.contains(&word));
+    let is_number = |word: &str| {
+        word.parse::<u8>().is_ok() || is_numeral(word) || matches!(word, "ten" | "zehn")
+    };
+    let is_date =
+        rest.normalized().starts_with('.') && words.first().is_some_and(|it| is_month(it));
+    let is_range = matches!(words[..], [.., low, link, high] if is_numeral(low) && RANGE.contains(&link) && is_numeral(high));
+    let is_share =
+        matches!(words[..], ["out", "of", top, ..] | ["of" | "von", top, ..] if is_number(top));
+    let names_scale = words.iter().any(|it| matches!(*it, "scale" | "skala"))
+        && words.iter().any(|it| is_number(it));
+    is_date || is_range || is_share || names_scale
 }
 
 /// Returns whether a note has the number of `level`: in digits, but not as in “2FA”, or as in “maybe three”.

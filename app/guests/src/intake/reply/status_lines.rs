@@ -6,7 +6,9 @@
 use muster_sync::request_book::AskedAction;
 
 use super::reply_line::{ReplyLine, split_lines};
-use crate::intake::status::{ReportedStatus, StatusLine, request::StatusMail};
+use crate::intake::status::{
+    ReportedStatus, StatusLine, request::StatusMail, statement::mentions_date,
+};
 
 /// First words of the lines that mail programs write above a quotation.
 const HEADINGS: &str =
@@ -228,8 +230,11 @@ impl PassageReader {
         let rest = text.trim_start_matches(|it: char| it.is_ascii_digit());
         let index = text.strip_suffix(rest)?.parse::<usize>().ok()?.checked_sub(1)?;
         // “1 Harbour Street” is part of a signature.
-        let is_name =
-            |it: &str| it.starts_with(char::is_uppercase) && !ReportedStatus::is_beginning_of(it);
+        let is_name = |it: &str| {
+            it.starts_with(char::is_uppercase)
+                && !ReportedStatus::is_beginning_of(it)
+                && !mentions_date(it)
+        };
         if rest.strip_prefix(' ').is_some_and(is_name)
             && self.passages.iter().any(|it| it.action == index)
         {

@@ -216,3 +216,29 @@ fn a_line_that_begins_with_a_name_is_an_answer_or_unclear() {
         ("S1 2\n\nSheffield\nS1 4BT", "S1=2"),
     ]);
 }
+
+#[test]
+fn a_number_in_a_date_a_range_or_another_scale_is_no_level() {
+    let unclear =
+        "out of 10|von zehn Punkten|on a scale of 10|zwei bis drei|two or three, it varies";
+    let reasons =
+        "out of date|von 2019|two or three people know|a team of 12|since March|Marketing does it";
+    for level in 1..=3 {
+        for gap in [", ", " - ", ". ", "; "] {
+            for words in unclear.split('|').map(|it| format!("{level}{gap}{it}")) {
+                assert_read(&[(&format!("S1: {words}"), &format!("S1? {words}"))]);
+            }
+            for reason in reasons.split('|') {
+                assert_read(&[(
+                    &format!("S1: {level}{gap}{reason}"),
+                    &format!("S1={level} ({reason})"),
+                )]);
+            }
+        }
+    }
+    assert_read(&[
+        ("S1: 3 (out of 10)", "S1? 3 (out of 10)"),
+        ("S1: 1. March we start", "S1? 1. March we start"),
+        ("S1: 1, March was bad", "S1=1 (March was bad)"),
+    ]);
+}

@@ -22,7 +22,7 @@ use muster_view::{
 
 use super::{
     ReportedStatus, StatusChoice, StatusLine, StatusReply, figure_of, find_action, is_owned_by,
-    owner_name, planning_assessment, request::describe_figure,
+    owner_name, planning_assessment, request::describe_figure, statement::mentions_date,
 };
 use crate::intake::{ReceivedResponse, UnreadReason, describe};
 
@@ -189,11 +189,12 @@ impl Comparison<'_> {
         }
     }
 
-    /// Returns whether a person wrote the reply, but nothing in it belongs to a line.
+    /// Returns whether a person wrote the reply, and all of it, or a date in it, belongs to no line.
     fn is_prose(&self) -> bool {
         let automatic =
             [UnreadReason::AutomaticReply, UnreadReason::Receipt, UnreadReason::NotDelivered];
-        !self.reply.has_words()
+        let has_loose_date = self.response.context.remarks.iter().any(|it| mentions_date(it));
+        (has_loose_date || !self.reply.has_words())
             && !self.response.context.unread.iter().any(|it| automatic.contains(&it.reason))
     }
 

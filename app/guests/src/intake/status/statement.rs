@@ -14,6 +14,8 @@ const BEFORE_NEW_DATE: &str = "new date,by,moved to,postponed to,neuer termin,ne
     verschoben auf den";
 const MONTHS: &str = "january february march april may june july august september october november december \
     januar februar märz mai juni juli oktober dezember";
+const VAGUE_DATES: &str =
+    "tbc tbd q1 q2 q3 q4 week weeks month quarter kw woche wochen monat quartal";
 
 /// Greatest distance of a date without a year, in days. Beyond it, the writer may mean another year.
 const MAX_DAYS_WITHOUT_YEAR: i64 = 240;
@@ -124,7 +126,17 @@ fn parse_figure(text: &str, unit: FigureUnit) -> Option<String> {
     (is_clear && (name.is_empty() || names.split(',').any(|it| it == name))).then_some(number)
 }
 
-fn is_month(word: &str) -> bool {
+/// Returns whether `text` speaks of a date, however vaguely: “end of March”, “TBC”.
+pub(in crate::intake) fn mentions_date(text: &str) -> bool {
+    // Disclaimers are full of the verb.
+    let words = text.split(|it: char| !it.is_alphanumeric()).filter(|it| *it != "may");
+    words
+        .map(str::to_lowercase)
+        .any(|word| MONTHS.split(' ').chain(VAGUE_DATES.split(' ')).any(|it| it == word))
+}
+
+/// Returns whether `word`, in lower case, is the name of a month or short for it.
+pub(in crate::intake) fn is_month(word: &str) -> bool {
     word.chars().count() >= 3 && MONTHS.split(' ').any(|it| it.starts_with(word))
 }
 

@@ -133,6 +133,17 @@ fn the_words_of_an_earlier_reply_are_marked_as_quoted() {
     assert_eq!(lines, [("2 May", false), ("done", true)]);
 }
 
+#[test]
+fn a_vague_date_reaches_its_action_and_is_not_guessed() {
+    let quoted = format!("> {}\n> Thank you,\n> Ana\n\n", request(2).0.prompts.join("\n> "));
+    for vague in ["end of March", "Ende März", "TBC", "Next week"] {
+        for above in ["", quoted.as_str()] {
+            assert_eq!(words(2, &format!("{above}1 done\n2 {vague}")), ["done", vague]);
+        }
+        assert_eq!(interpret(vague), None);
+    }
+}
+
 proptest! {
     #[test]
     fn a_qualified_status_is_never_guessed(
