@@ -24,8 +24,27 @@ const LANGUAGES: [Locale; 2] = [Locale::English, Locale::German];
 /// Maximum length of the title in an answer line, in characters. Mail programs would wrap a longer line.
 const MAX_PROMPT_TITLE: usize = 48;
 
-/// Returns the title of a question in its answer line: the short title, or the first words of a long one.
+/// Returns the title of a question in its answer line. One without levels says what to write instead.
 pub(crate) fn prompt_title(framework: &Framework, question: &Node) -> String {
+    let title = shortened_title(framework, question);
+    let has_levels = |it: &Node| framework.scale_of(it).is_some();
+    if has_levels(question) {
+        return title;
+    }
+    let form = match question.answer {
+        Some(OpenAnswerKind::Percent) => tr!("ask-in-percent"),
+        Some(OpenAnswerKind::Number) => tr!("ask-in-figures"),
+        Some(OpenAnswerKind::Text) | None => tr!("ask-in-words"),
+    };
+    if framework.questions().into_iter().any(has_levels) {
+        format!("{title} ({form}, {})", tr!("ask-optional"))
+    } else {
+        format!("{title} ({form})")
+    }
+}
+
+/// Returns the short title of a question, or the first words of a long one.
+fn shortened_title(framework: &Framework, question: &Node) -> String {
     let title = framework.short_title(question).split_whitespace().collect::<Vec<_>>().join(" ");
     let beginning: String = title.chars().take(MAX_PROMPT_TITLE).collect();
     if beginning == title {
@@ -180,7 +199,12 @@ pub(crate) fn prepare_questions_with(
                 .iter()
                 .flat_map(|it| [it.short_title(question), it.localized(&question.text)])
                 .map(str::to_owned)
-                .chain(translated.iter().map(|it| prompt_title(it, question)))
+                .chain(
+                    LANGUAGES
+                        .iter()
+                        .zip(&translated)
+                        .map(|(locale, it)| with_locale(*locale, || prompt_title(it, question))),
+                )
                 .collect::<BTreeSet<String>>()
                 .into_iter()
                 .collect(),

@@ -178,7 +178,7 @@ impl RequestContext<'_> {
     pub fn write(&self, respondent: &MissingRespondent<'_>) -> RequestText {
         let member = respondent.member;
         let code = self.requests.code(self.review.id, member.id).unwrap_or_default();
-        let n = respondent.questions.len();
+        let n = required_questions(self.framework, &respondent.questions).len();
         let subject = tr!("ask-subject", title = self.title(), review = &self.review.title, n = n);
         let (subject, opening) =
             if respondent.letter(self.requests, self.review.id) == Letter::Request {

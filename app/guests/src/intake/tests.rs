@@ -398,3 +398,14 @@ fn courtesy_line() -> impl Strategy<Value = &'static str> {
         ["", "Hi Ana,", "here are my answers:", "Sorry for the delay.", "Have a nice weekend"];
     prop::sample::select(lines.to_vec())
 }
+
+#[test]
+fn the_answer_line_for_a_percentage_asks_for_one() {
+    let framework = framework::shipped_framework("five-dimensions").unwrap();
+    let asked = question_text::prepare_questions(&framework);
+    let mut questions = framework.questions();
+    questions.retain(|it| it.reference == "S10");
+    let line = request::answer_lines(&framework, &questions);
+    assert_eq!(line, "S10 Time spent preparing (in %, optional):");
+    assert_eq!(summary(&asked, &asked.parse_reply(&format!("{line} 40"))), "S10=40");
+}
