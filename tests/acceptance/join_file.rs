@@ -273,7 +273,7 @@ fn a_damaged_or_expired_invitation_gets_one_error_and_loses_no_answer() {
     .to_string();
     let cut: String = text.chars().take(text.len() / 2).collect();
     let cases = [
-        (expired, "expired on"),
+        (expired, "This invitation expired on"),
         (format!("Hello Ben,\n\n{cut}"), "incomplete"),
         (format!("{text}aa"), "incomplete"),
     ];

@@ -187,6 +187,7 @@ pub fn window_advice(err: &CommandError) -> Advice {
         | CommandError::Relay(_)
         | CommandError::OtherVersion
         | CommandError::Ticket(_)
+        | CommandError::TicketExpired { .. }
         | CommandError::Request(_)
         | CommandError::Network(_)
         | CommandError::NetworkBusy

@@ -8,7 +8,7 @@ use std::{fmt, net::SocketAddr, path::PathBuf, str::FromStr, time::Duration};
 use muster_model::{
     ids::{DeviceId, EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
     refusal::Refusal,
-    time::Date,
+    time::{Date, Timestamp},
     workspace::warning::Warning,
 };
 
@@ -356,6 +356,8 @@ pub enum CommandError {
     OtherVersion,
     #[error("the invitation was not accepted: {0}")]
     Ticket(String),
+    #[error("the invitation has expired")]
+    TicketExpired { at: Timestamp, inviter: String },
     /// A request file isn't accepted.
     #[error("the request to join was not accepted: {0}")]
     Request(String),

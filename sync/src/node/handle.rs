@@ -479,7 +479,7 @@ impl NodeHandle {
     ///
     /// # Errors
     ///
-    /// - [`CommandError::Ticket`] if the ticket has expired, unless this device has opened it before
+    /// - [`CommandError::TicketExpired`] if the ticket has expired, unless this device has opened it before
     /// - [`CommandError::Refused`] if `name` is invalid, or this device is or was in the workspace
     pub async fn join(
         &self,

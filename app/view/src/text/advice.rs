@@ -4,7 +4,7 @@ pub mod headlines;
 
 use std::io::ErrorKind;
 
-use muster_model::{refusal::Refusal, workspace::Workspace};
+use muster_model::{refusal::Refusal, time::Timestamp, workspace::Workspace};
 use muster_sync::{
     bundle::BundleError,
     files::FileError,
@@ -15,6 +15,7 @@ use muster_sync::{
     ticket::TicketError,
     wire::DisconnectReason,
 };
+use muster_system::local_time;
 
 use super::{
     explain,
@@ -56,6 +57,7 @@ pub fn on_command(err: &CommandError) -> Advice {
             tr_or!("errors-ticket-refused", english, why = why),
             tr!("advice-ticket-refused-remedy"),
         ),
+        CommandError::TicketExpired { at, inviter } => return on_expired_ticket(*at, inviter),
         CommandError::Request(why) => (
             tr_or!("errors-request-refused", english, why = why),
             tr!("advice-request-refused-remedy"),
@@ -91,6 +93,12 @@ pub fn on_command(err: &CommandError) -> Advice {
         CommandError::Stopped => (tr_or!("errors-stopped", english), tr!("advice-stopped-remedy")),
     };
     Advice::new(headline, remedy)
+}
+
+/// Explains an invitation from `inviter` that is no longer valid.
+pub fn on_expired_ticket(at: Timestamp, inviter: &str) -> Advice {
+    let day = labels::format_day(local_time::local_day(at));
+    Advice::new(tr!("join-expired", day = day), tr!("join-expired-remedy", name = inviter))
 }
 
 /// Explains a data folder that can't be used. `english` is the error's own sentence.

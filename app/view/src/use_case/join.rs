@@ -13,7 +13,7 @@ use muster_sync::{
     node::{NodeHandle, command::CommandError},
     ticket::{Ticket, TicketError},
 };
-use muster_system::{cloud::CloudSearch, local_time};
+use muster_system::cloud::CloudSearch;
 use serde::Serialize;
 
 use super::{CaseContext, CaseError, Outcome, Preview, UseCase};
@@ -135,11 +135,7 @@ pub fn check_expiry(ticket: &Ticket, context: CaseContext<'_>) -> Result<(), Adv
             if at <= context.now
                 && !context.node_state.workspaces.contains_key(&ticket.workspace) =>
         {
-            let day = labels::format_day(local_time::local_day(at));
-            Err(Advice::new(
-                tr!("join-expired", day = day),
-                tr!("join-expired-remedy", name = &ticket.heading.inviter),
-            ))
+            Err(advice::on_expired_ticket(at, &ticket.heading.inviter))
         }
         Some(_) | None => Ok(()),
     }

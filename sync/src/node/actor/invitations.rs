@@ -64,9 +64,10 @@ impl NodeActor {
             }
         }
         match ticket.expires {
-            Some(expires) if expires <= clock::now() => {
-                Err(CommandError::Ticket(format!("it expired on {expires}")))
-            }
+            Some(expires) if expires <= clock::now() => Err(CommandError::TicketExpired {
+                at: expires,
+                inviter: ticket.heading.inviter.clone(),
+            }),
             Some(_) | None => Ok(()),
         }
     }
