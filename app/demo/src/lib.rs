@@ -56,7 +56,7 @@ impl DemoError {
                 Advice::new(tr!("advice-demo-failed", who = who, why = headline), remedy)
             }
             Self::Missing(what) => {
-                Advice::new(tr!("advice-demo-missing", what = what), tr!("advice-report-this"))
+                Advice::for_bug(tr!("advice-demo-missing", what = what), tr!("advice-bug-remedy"))
             }
             Self::ExchangeIncomplete(one, other) => Advice::new(
                 tr!("advice-demo-unfinished", one = one, other = other),

@@ -18,10 +18,12 @@ impl ReportError {
                     tr!("advice-report-formats", formats = all.join(", ")),
                 );
             }
-            Self::Format { .. } => tr!("advice-report-other"),
+            Self::Format { .. } => {
+                return Advice::for_bug(self.headline(), tr!("advice-report-other"));
+            }
             Self::Template(_) => tr!("advice-report-template"),
             Self::SigningRefused(err) => return advice::on_command(err),
-            Self::NotSigned => tr!("advice-report-this"),
+            Self::NotSigned => return Advice::for_bug(self.headline(), tr!("advice-bug-remedy")),
         };
         Advice::new(self.headline(), remedy)
     }

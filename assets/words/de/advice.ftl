@@ -1,6 +1,6 @@
 # Rat: was geschehen ist, und was nun zu tun ist.
 
-advice-report-other = Wählen Sie ein anderes Format und melden Sie den Fehler
+advice-report-other = Wählen Sie ein anderes Format
 advice-report-formats = Mögliche Formate: { $formats }
 advice-report-template = Korrigieren Sie die Präsentation, oder verwenden Sie stattdessen das Design von Muster
 
@@ -47,7 +47,8 @@ advice-bundle-needs-passphrase = Fragen Sie den Absender nach der Passphrase
 advice-check-words = Prüfen Sie die Passphrase, auch Großschreibung und Leerzeichen
 advice-longer-words = Verwenden Sie mindestens zehn Zeichen, am besten vier oder mehr Wörter
 advice-bundle-other-workspace = Wählen Sie die Organisation mit --org
-advice-report-this = Bitte melden Sie diesen Fehler
+advice-report-this = Bitte melden Sie den Fehler unter { $url }
+advice-bug-remedy = Starten Sie Muster neu und versuchen Sie es noch einmal
 
 advice-file-not-here = Sie wird geladen, sobald ein Gerät mit der Datei verbunden ist. Sie können sie auch per Abgleichsdatei anfordern
 advice-file-too-large = Hängen Sie einen Link oder nur die relevanten Seiten an
@@ -75,7 +76,7 @@ advice-store-foreign-remedy = Verschieben Sie die Datei oder wählen Sie mit --d
 advice-store-busy = Ein anderer Prozess schreibt noch in die Daten dieser Organisation
 advice-store-busy-remedy = Versuchen Sie es gleich noch einmal
 advice-store-out-of-turn = Die letzte Änderung ist nicht gespeichert, ein Fehler im Protokoll: { $what }
-advice-store-out-of-turn-remedy = Starten Sie Muster neu; alle früheren Änderungen sind gespeichert. Bitte melden Sie diesen Fehler
+advice-store-out-of-turn-remedy = Starten Sie Muster neu; alle früheren Änderungen sind gespeichert
 advice-store-io = Laufwerksfehler: { $why }
 advice-store-io-remedy = Prüfen Sie das Laufwerk; alles, was als gespeichert angezeigt wurde, ist geschrieben
 
@@ -88,7 +89,7 @@ advice-key-locked-remedy =
     Verwenden Sie `--unlock -` und geben Sie die Passphrase über die Standardeingabe ein, oder setzen Sie
     MUSTER_PASSPHRASE_FILE auf eine Datei, die sie enthält
 advice-key-wrong-remedy = Prüfen Sie die Passphrase, auch Großschreibung und Leerzeichen; nichts wurde geändert
-advice-key-not-protected-remedy = Die Datei ist unverändert. Bitte melden Sie diesen Fehler
+advice-key-not-protected-remedy = Die Datei ist unverändert
 advice-key-taken-remedy = Wählen Sie mit --data-dir einen anderen Datenordner
 advice-key-io-remedy = Prüfen Sie, wem der Datenordner gehört und ob sein Laufwerk in Ordnung ist
 
@@ -154,7 +155,7 @@ advice-disconnect-quota-remedy = Arbeiten Sie auf einem anderen Ihrer Geräte we
 advice-disconnect-full = { $who }: dort sind gerade zu viele andere verbunden
 advice-disconnect-full-remedy = Sie müssen nichts tun: Muster versucht es erneut, und andere Geräte geben die Änderungen weiter
 advice-disconnect-garbled = { $who }: eine Nachricht dieses Geräts war dort nicht lesbar
-advice-disconnect-garbled-remedy = Verwenden Sie auf beiden Geräten dieselbe Version von Muster. Ist das schon der Fall, melden Sie bitte den Fehler
+advice-disconnect-garbled-remedy = Verwenden Sie auf beiden Geräten dieselbe Version von Muster
 advice-disconnect-disk = { $who }: dort lässt sich gerade nichts speichern
 advice-disconnect-disk-remedy = Teilen Sie der Person mit, dass ihr Laufwerk voll oder defekt ist
 advice-disconnect-slow = { $who }: dieses Gerät war dort zu langsam

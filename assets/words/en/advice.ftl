@@ -1,6 +1,6 @@
 # Advice: what happened, and what to do now. The command line says the same, in English.
 
-advice-report-other = Choose another format, and report this problem
+advice-report-other = Choose another format
 advice-report-formats = Available formats: { $formats }
 advice-report-template = Fix the template, or remove it to use Muster's design
 
@@ -44,7 +44,8 @@ advice-bundle-needs-passphrase = Ask its sender for the passphrase
 advice-check-words = Check the passphrase, including case and spaces
 advice-longer-words = Use at least ten characters; four or more words work well
 advice-bundle-other-workspace = Choose the organisation with --org
-advice-report-this = Please report this
+advice-report-this = Please report this at { $url }
+advice-bug-remedy = Restart Muster and try again
 
 advice-file-not-here = It will arrive when a device that has it connects, or you can ask for a sync file
 advice-file-too-large = Attach a link to it, or only the relevant pages
@@ -71,7 +72,7 @@ advice-store-foreign-remedy = Move the file, or choose another folder with --dat
 advice-store-busy = Another process is still writing to this organisation's data
 advice-store-busy-remedy = Try again in a moment
 advice-store-out-of-turn = The last change was not saved: the log was asked to { $what }
-advice-store-out-of-turn-remedy = Restart Muster; all earlier changes are saved. Please report this
+advice-store-out-of-turn-remedy = Restart Muster; all earlier changes are saved
 advice-store-io = The disk failed: { $why }
 advice-store-io-remedy = Check the disk; everything shown as saved was written to it
 
@@ -84,7 +85,7 @@ advice-key-locked-remedy =
     Use `--unlock -` and enter the passphrase on standard input, or set MUSTER_PASSPHRASE_FILE to a file that contains
     it
 advice-key-wrong-remedy = Check the passphrase, including case and spaces; nothing was changed
-advice-key-not-protected-remedy = The file is unchanged. Please report this
+advice-key-not-protected-remedy = The file is unchanged
 advice-key-taken-remedy = Choose another data folder with --data-dir
 advice-key-io-remedy = Check who owns the data folder, and check the disk for errors
 
@@ -147,7 +148,7 @@ advice-disconnect-quota-remedy = Continue on another of your devices, and tell a
 advice-disconnect-full = { $who } has too many connections right now
 advice-disconnect-full-remedy = No action needed: Muster will retry, and other devices pass the changes on
 advice-disconnect-garbled = { $who } could not understand a message from this device
-advice-disconnect-garbled-remedy = Use the same version of Muster on both devices; if you already do, please report this
+advice-disconnect-garbled-remedy = Use the same version of Muster on both devices
 advice-disconnect-disk = { $who } can't store anything now
 advice-disconnect-disk-remedy = Tell them that their disk is full or failing
 advice-disconnect-slow = { $who } disconnected because this device was too slow

@@ -38,6 +38,18 @@ impl Advice {
     pub fn new(headline: impl Into<String>, remedy: impl Into<String>) -> Self {
         Self { headline: headline.into(), remedy: remedy.into() }
     }
+
+    /// Like [`Self::new`] for a fault in Muster itself. It asks for a report if the package names a `repository`.
+    pub fn for_bug(headline: impl Into<String>, remedy: &str) -> Self {
+        Self::new(headline, with_report_request(remedy, env!("CARGO_PKG_REPOSITORY")))
+    }
+}
+
+fn with_report_request(remedy: &str, url: &str) -> String {
+    if url.is_empty() {
+        return remedy.to_owned();
+    }
+    format!("{remedy}. {}", tr!("advice-report-this", url = url))
 }
 
 /// Explains a command that was refused or failed. It changed nothing.
@@ -145,7 +157,9 @@ pub fn on_bundle(err: &BundleError) -> Advice {
         BundleError::WrongPassphrase => tr!("advice-check-words"),
         BundleError::WeakPassphrase => tr!("advice-longer-words"),
         BundleError::OtherWorkspace => tr!("advice-bundle-other-workspace"),
-        BundleError::NotSealed(_) => tr!("advice-report-this"),
+        BundleError::NotSealed(_) => {
+            return Advice::for_bug(headlines::bundle_headline(err), tr!("advice-bug-remedy"));
+        }
     };
     Advice::new(headlines::bundle_headline(err), remedy)
 }
@@ -218,7 +232,7 @@ pub fn on_store(err: &StoreError) -> Advice {
             Advice::new(tr!("advice-store-foreign"), tr!("advice-store-foreign-remedy"))
         }
         StoreError::Busy => Advice::new(tr!("advice-store-busy"), tr!("advice-store-busy-remedy")),
-        StoreError::OutOfTurn(what) => Advice::new(
+        StoreError::OutOfTurn(what) => Advice::for_bug(
             tr!("advice-store-out-of-turn", what = *what),
             tr!("advice-store-out-of-turn-remedy"),
         ),
@@ -251,7 +265,7 @@ pub fn on_identity(err: &IdentityError) -> Advice {
         IdentityError::WeakPassphrase => {
             Advice::new(tr_or!("errors-key-weak", english), tr!("advice-longer-words"))
         }
-        IdentityError::NotProtected(why) => Advice::new(
+        IdentityError::NotProtected(why) => Advice::for_bug(
             tr_or!("errors-key-not-protected", english, why = why),
             tr!("advice-key-not-protected-remedy"),
         ),
@@ -340,7 +354,10 @@ pub fn on_disconnect(who: &str, reason: &DisconnectReason) -> Advice {
             tr!("advice-disconnect-other-version-remedy"),
         ),
         DisconnectReason::Flood => {
-            (tr!("advice-disconnect-flood", who = who), tr!("advice-report-this"))
+            return Advice::for_bug(
+                tr!("advice-disconnect-flood", who = who),
+                tr!("advice-bug-remedy"),
+            );
         }
         DisconnectReason::Forged => {
             (tr!("advice-disconnect-forged", who = who), tr!("advice-disconnect-forged-remedy"))
@@ -453,4 +470,18 @@ pub fn io_message(err: &std::io::Error) -> String {
     }
     let text = err.to_string();
     text.split_once(" (os error").map_or(text.as_str(), |(message, _)| message).to_lowercase()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_report_is_requested_only_with_a_place_for_it() {
+        assert_eq!(with_report_request("Restart", ""), "Restart");
+        assert_eq!(
+            with_report_request("Restart", "https://example.org"),
+            "Restart. Please report this at https://example.org"
+        );
+    }
 }
