@@ -125,11 +125,13 @@ fn the_question_that_was_answered_last_does_not_open_the_discussion() {
 }
 
 #[test]
-fn answers_in_words_have_a_tab() {
+fn answers_in_words_are_in_the_menu() {
     let framework = framework();
     let question = framework.questions().into_iter().find(|it| it.scale.is_none()).unwrap();
     let words = Answer::new(AnswerValue::Text("The night shift is alone".to_owned()));
     let (mut window, _) = open_page(disagreement().answer(JONAS, question.id.as_str(), words));
+    assert!(!shows(&window, "Their notes") && !shows(&window, "Checks"));
+    press(&mut window, "More");
     press(&mut window, "Their notes");
     assert!(shows_text(&window, "The night shift is alone") && shows(&window, "Jonas Weber"));
 }

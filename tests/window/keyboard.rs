@@ -71,7 +71,7 @@ fn the_page_scrolls_to_the_focused_widget() {
 fn choosing_a_baseline_by_key_shows_a_message_that_offers_undo() {
     let (mut window, fake_node) = open(revealed().answer_all(2).node_state());
     open_question_on(&mut window, Screen::Plan, None);
-    open_detail(&mut window, "Which questions are asked");
+    open_detail(&mut window, "Targets");
     let short = "Short form (16 questions)";
     window.get_by_label(short).focus();
     window.run();

@@ -125,7 +125,6 @@ fn a_respondent_sees_targets_and_changes_none() {
 fn a_baseline_can_be_selected_until_the_review_is_closed() {
     let short_form = "Short form (16 questions)";
     let (mut window, fake_node) = open_page(test_review().node_state());
-    open_detail(&mut window, "Which questions are asked");
     press_anywhere(&mut window, short_form);
     let requested = fake_node.requested();
     assert!(requested[0].contains("settings: [Baselines({Name(\"short\")})]"), "{requested:?}");
@@ -133,7 +132,6 @@ fn a_baseline_can_be_selected_until_the_review_is_closed() {
     closed.review.state = ReviewState::Closed;
     let (mut window, _) = open_page(closed.node_state());
     assert!(!window.get_by_label("Target of Leadership").accesskit_node().is_disabled());
-    open_detail(&mut window, "Which questions are asked");
     assert!(window.get_by_label(short_form).accesskit_node().is_disabled());
 }
 
@@ -212,7 +210,6 @@ fn with_a_real_node_targets_and_settings_are_stored_and_can_be_undone() {
     choose_level(&mut window, "Target of Governance", "4 Managed");
     let level4 = TargetLevel::Option("level4".parse().unwrap());
     wait_until_stored(&mut window, |it| it.targets().values().eq([&level4]));
-    open_detail(&mut window, "Which questions are asked");
     press_anywhere(&mut window, "Site with offices only (IT)");
     wait_until_stored(&mut window, |it| it.baselines().len() == 1);
     type_into(&mut window, "Days lost", "2.5");

@@ -1,6 +1,6 @@
 //! Discuss: the questions that are worth a talk, one at a time, with the people on the levels that they chose.
 //!
-//! Further tabs show all questions, checks, and the answers in words.
+//! A second tab shows all questions. The menu has the checks and the answers in words.
 //!
 //! No level is preselected. Unsaved input stays until it is recorded or discarded.
 
@@ -14,7 +14,7 @@ pub mod grid;
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use egui::{Frame, Key, Margin, Ui};
+use egui::{Frame, Key, Margin, Popup, Ui};
 use muster_model::{
     framework::Framework,
     ids::{NodeId, ReviewId, WorkspaceId},
@@ -236,14 +236,25 @@ fn draw_tabs(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &DiscussPage) 
     let mut tabs = vec![
         (DiscussTab::ToDecide, to_decide.as_str()),
         (DiscussTab::AllQuestions, tr!("agree-all")),
-        (DiscussTab::Checks, tr!("agree-checks")),
     ];
+    let mut in_menu = vec![(DiscussTab::Checks, tr!("agree-checks"))];
     let may_quote =
         !page.quotable.is_empty() && cx.review().is_some_and(|it| checks::may_judge(cx, it));
     if !page.in_words.is_empty() || may_quote {
-        tabs.push((DiscussTab::InWords, tr!("agree-in-their-words")));
+        in_menu.push((DiscussTab::InWords, tr!("agree-in-their-words")));
     }
-    if picker::one_of(ui, tr!("agree-which"), &mut cx.drafts.page.tab, tabs) {
+    let current = &mut cx.drafts.page.tab;
+    tabs.extend(in_menu.iter().copied().find(|it| it.0 == *current));
+    let mut is_chosen = picker::one_of(ui, tr!("agree-which"), current, tabs);
+    let more = Button::icon_only(icon::ELLIPSIS, tr!("collect-more")).ui(ui);
+    Popup::menu(&more).show(|ui| {
+        for (tab, label) in in_menu {
+            if picker::list_entry(ui, tab == *current, label).clicked() {
+                (*current, is_chosen) = (tab, true);
+            }
+        }
+    });
+    if is_chosen {
         cx.shared.filter.clear();
         // A question that was only looked at in the grid doesn't join the agenda.
         cx.push_effect(Effect::ShowQuestion(None));

@@ -78,7 +78,6 @@ pub struct PlanDraft {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum PlanDetail {
     Targets,
-    Asked,
     Export,
 }
 
@@ -86,7 +85,6 @@ impl PlanDetail {
     fn title(self) -> &'static str {
         match self {
             Self::Targets => tr!("targets-targets"),
-            Self::Asked => tr!("targets-asked"),
             Self::Export => tr!("plan-hand-out"),
         }
     }
@@ -238,6 +236,9 @@ fn draw_links(ui: &mut Ui, rows: &mut Rows<'_, '_>, view: &PlanView, rights: Pla
             if Button::link(tr!("plan-add")).key("N").why_not(rights.why_not).ui(ui).clicked() {
                 rows.cx.drafts.page.forms.insert(rows.context.workspace.id, ActionForm::default());
             }
+            if rights.why_not.is_none() && Button::link(tr!("plan-import")).ui(ui).clicked() {
+                rows.cx.route(Route::ChooseActions);
+            }
             rows.draw_add_routine(ui);
             rows.draw_review_interval(ui, view);
         });
@@ -247,19 +248,10 @@ fn draw_links(ui: &mut Ui, rows: &mut Rows<'_, '_>, view: &PlanView, rights: Pla
 fn draw_head_buttons(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, rights: PlanRights<'_>) {
     let more = Button::icon_only(icon::ELLIPSIS, tr!("plan-menu")).ui(ui);
     Popup::menu(&more).show(|ui| {
-        let asked = cx
-            .framework()
-            .is_some_and(|it| !it.pack().baselines.is_empty() || !it.fact_names().is_empty())
-            .then_some(PlanDetail::Asked);
-        for detail in
-            [Some(PlanDetail::Targets), asked, Some(PlanDetail::Export)].into_iter().flatten()
-        {
+        for detail in [PlanDetail::Targets, PlanDetail::Export] {
             if picker::list_entry(ui, false, detail.title()).clicked() {
                 cx.drafts.page.detail = Some(detail);
             }
-        }
-        if rights.why_not.is_none() && picker::list_entry(ui, false, tr!("plan-import")).clicked() {
-            cx.route(Route::ChooseActions);
         }
     });
 
@@ -291,7 +283,6 @@ fn draw_detail(
     });
     match detail {
         PlanDetail::Targets => targets::draw_details(ui, cx, page),
-        PlanDetail::Asked => targets::draw_asked(ui, cx, page),
         PlanDetail::Export => export::ui(ui, cx),
     }
 }

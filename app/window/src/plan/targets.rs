@@ -91,10 +91,15 @@ pub(super) fn draw_details(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: 
             });
         }
     }
+    if !framework.pack().baselines.is_empty() || !page.facts.is_empty() {
+        ui.add_space(theme::L);
+        text::heading(ui, tr!("targets-asked"));
+        draw_asked(ui, cx, page);
+    }
 }
 
 /// Draws the baselines and the counted numbers.
-pub(super) fn draw_asked(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
+fn draw_asked(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>, page: &TargetsPage) {
     let Some(review) = cx.review().map(|it| it.id) else { return };
     let why_not = cx.why_not(Permission::SetBaselines(Some(review)));
     if let Some(reason) = &why_not {

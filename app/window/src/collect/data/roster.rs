@@ -128,10 +128,11 @@ pub(super) fn member_menu(synced: &SyncedWorkspace, member: &Member) -> Vec<Offe
         menu.push(Offer::new(tr!("correct-member"), CollectAction::Rename(id)));
     }
     let is_present = member.removed.is_none();
-    if is_present {
-        let label = if member.guest { tr!("collect-unfold-guest") } else { tr!("collect-unfold") };
-        menu.push(Offer::new(label, CollectAction::Unfold(id)));
-    } else if !member.is_erased && member.guest && workspace.may(Permission::AddGuest).is_ok() {
+    if !is_present
+        && !member.is_erased
+        && member.guest
+        && workspace.may(Permission::AddGuest).is_ok()
+    {
         menu.push(Offer::new(tr!("collect-add-again"), CollectAction::AddAgain(id)));
     }
     for (action, applies) in [

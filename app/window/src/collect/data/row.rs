@@ -249,6 +249,7 @@ fn member_row(
     contact::add_state(context, &mut row);
     add_invitation(context, &mut row);
     offer_invitation(context, member.id, &mut row);
+    row.menu.retain(|offer| row.routes.iter().all(|it| it.action != offer.action));
     row.menu.splice(..0, remaining_questions(context, &row));
     row
 }
