@@ -28,7 +28,9 @@ fn hold_interviews(mut mara: User) -> User {
     mara.type_into("Paste names and addresses", &PEOPLE.join("\n"));
     mara.give_names();
     mara.click("Interview");
+    mara.sees("No questions are left for you");
     mara.click("Add 8 people");
+    mara.sees("Take part: Mara");
     for name in PEOPLE {
         mara.click(&format!("Interview {name}"));
         mara.sees(&format!("Interview with {name}"));

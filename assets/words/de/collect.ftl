@@ -82,6 +82,7 @@ collect-not-begun = Nicht begonnen
 collect-not-asked = Noch nicht angeschrieben
 collect-accept = Mitzählen
 collect-assign-all = Alle zuteilen
+collect-answer-too = Mitmachen
 collect-answer = Antworten
 collect-interview = Befragen
 collect-ask = Anschreiben

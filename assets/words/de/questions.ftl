@@ -4,6 +4,7 @@ questions-all = Alle Fragen
 questions-none = Keine Fragen
 questions-shared = Alle Fragen sind verteilt · je { $time }
 questions-shared-twice = Mindestens zwei Personen pro Frage · je { $time }
+questions-none-for-you = { $summary }. Für Sie bleiben keine Fragen übrig.
 questions-count = { $n ->
     [one] 1 Frage
    *[other] { $n } Fragen

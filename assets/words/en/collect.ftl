@@ -82,6 +82,7 @@ collect-not-begun = Not started
 collect-not-asked = Not asked yet
 collect-accept = Count them
 collect-assign-all = Assign all
+collect-answer-too = Take part
 collect-answer = Answer
 collect-interview = Interview
 collect-ask = Ask

@@ -4,6 +4,7 @@ questions-all = All questions
 questions-none = No questions
 questions-shared = All questions assigned · { $time } each
 questions-shared-twice = At least two people per question · { $time } each
+questions-none-for-you = { $summary }. No questions are left for you.
 questions-count = { $n ->
     [one] 1 question
    *[other] { $n } questions

@@ -49,13 +49,15 @@ pub fn describe_shares(framework: &Framework, review: &Review, shares: &Shares) 
     work.retain(|it| it.questions > 0);
     work.sort_by_key(|it| it.minutes);
     let time = work.get(work.len() / 2)?.time();
-    Some(match all.as_slice() {
+    let summary = match all.as_slice() {
         [first, others @ ..] if others.iter().all(|it| it == first) => {
             format!("{} · {time}", describe(framework, first))
         }
         _ if shares.covers_twice => tr!("questions-shared-twice", time = time),
         _ => tr!("questions-shared", time = time),
-    })
+    };
+    let leaves_none = shares.own.iter().any(|it| it.review == review.id && it.add.is_empty());
+    Some(if leaves_none { tr!("questions-none-for-you", summary = summary) } else { summary })
 }
 
 /// Returns the work of a person who is assigned `nodes`.

@@ -108,7 +108,7 @@ pub(crate) fn ui(ui: &mut Ui, cx: &mut PageContext<'_, Drafts>) {
         let problem = additions.as_ref().err().map(String::as_str);
         // The line keeps its height, so that the button stays in place while the user types.
         ui.horizontal(|ui| {
-            ui.set_min_height(theme::FIELD);
+            ui.set_min_height(theme::FIELD + theme::M);
             match (&additions, problem.or(missing_name)) {
                 (Ok(additions), None) => draw_shares(ui, cx, additions),
                 (_, Some(reason)) if !people.is_empty() => drop(text::muted(ui, reason)),
@@ -195,7 +195,7 @@ fn draw_shares(ui: &mut Ui, cx: &PageContext<'_, Drafts>, additions: &Additions)
     let (Some(review), Some(framework)) = (cx.review(), cx.framework()) else { return };
     if let Some(summary) = assignment::describe_shares(framework, review, shares) {
         text::icon_in(ui, icon::CHECK, 16.0, theme::colors(ui).good.ink);
-        text::body_line(ui, &summary);
+        ui.vertical(|ui| text::body(ui, &summary));
     }
 }
 

@@ -453,10 +453,11 @@ fn member_step(
     if row.stage == RowStage::Late {
         return None;
     }
-    if row.stage == RowStage::Unassigned && row.can_assign && !row.is_me {
+    if row.stage == RowStage::Unassigned && row.can_assign {
         let dimensions = dimensions.iter().map(|it| it.0.clone()).collect();
         let action = CollectAction::Assign { member, dimensions, is_assigned: true };
-        return Some(Offer::new(tr!("collect-assign-all"), action));
+        let label = if row.is_me { tr!("collect-answer-too") } else { tr!("collect-assign-all") };
+        return Some(Offer::new(label, action));
     }
     if !row.stage.is_missing() || !context.is_asking() {
         return None;
