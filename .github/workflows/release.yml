@@ -25,7 +25,7 @@ jobs:
         run: |
           grep -Fx "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
           grep '^authors = ' Cargo.toml
-          grep '^repository = ' Cargo.toml
+          grep '^repository = "http' Cargo.toml
       - run: git config --global --add safe.directory "$PWD"
       - run: rustup toolchain install --profile minimal "$RUSTUP_TOOLCHAIN"
       - run: app/packaging/release dist
