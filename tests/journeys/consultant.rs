@@ -3,6 +3,8 @@
 
 use std::path::{Path, PathBuf};
 
+use muster_view::text::screen::Screen;
+
 use super::{User, assert_no_warnings};
 
 const PEOPLE: [&str; 8] = ["Ana", "Ben", "Cleo", "Dev", "Eli", "Fay", "Gus", "Hal"];
@@ -47,6 +49,14 @@ fn hold_interviews(mut mara: User) -> User {
     mara
 }
 
+/// Opens an interview again, which now has the imported note beside the question.
+fn look_at_last_year(mara: &mut User) {
+    crate::go_to(&mut mara.window, Screen::Collect);
+    crate::choose_for(&mut mara.window, "Ana", "Enter or correct answers");
+    mara.sees("Ad hoc: Seen on site");
+    crate::go_to(&mut mara.window, Screen::Result);
+}
+
 fn save_report(mara: &mut User) -> String {
     mara.click_each(&["Share", "Report", "Options", "Markdown"]);
     std::fs::read_to_string(mara.save("Save the report")).unwrap()
@@ -68,6 +78,7 @@ fn eight_interviews_become_a_report_with_her_own_summary_and_finding() {
     mara.click("Import");
     mara.sees("“2020 H1” was imported");
 
+    look_at_last_year(&mut mara);
     mara.click("Write a summary");
     mara.replace_text(SUMMARY);
     mara.click("Save");

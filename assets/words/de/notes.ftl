@@ -14,6 +14,7 @@ notes-key-level = { $first } bis { $last } wählt den Reifegrad
 notes-key-next = { $keys } geht weiter
 notes-more = Nachweise und mehr
 notes-last-decision = Letzte Entscheidung
+notes-last-import = Letztes Mal (importiert)
 notes-last-check = Letzte Prüfung
 notes-last-note = Notiz vom letzten Mal
 notes-tag-decided = entschieden

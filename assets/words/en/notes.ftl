@@ -14,6 +14,7 @@ notes-key-level = { $first } to { $last } sets the level
 notes-key-next = { $keys } for next
 notes-more = Evidence and more
 notes-last-decision = Previous decision
+notes-last-import = Last time (imported)
 notes-last-check = Previous check
 notes-last-note = Previous note
 notes-tag-decided = decided earlier

@@ -12,7 +12,7 @@ use muster_model::{
 
 use crate::text::{i18n::tr, labels};
 
-/// A decision or check of an earlier review that still counts.
+/// A decision or check of an earlier review that still counts, or a level of an imported one.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EarlierRating {
     pub heading: &'static str,
@@ -56,6 +56,34 @@ impl EarlierRating {
         let CarriedContent::Decision { value, reason, .. } = &carried.content else { return None };
         let origin = tr!("notes-decision-stands", review = &carried.since);
         rating(value, reason, tr!("notes-last-decision"), tr!("notes-tag-decided"), origin)
+    }
+
+    /// Returns level and note of `question` in the previous review, if that was imported with the same framework.
+    pub fn imported(
+        workspace: &Workspace,
+        review: &Review,
+        framework: &Framework,
+        question: &Node,
+    ) -> Option<Self> {
+        let before = workspace.review_before(review)?;
+        if !before.is_imported() || workspace.framework_of(before)?.hash() != framework.hash() {
+            return None;
+        }
+        let source = before.lanes.values().find(|it| before.is_source(it.member))?;
+        let answer = source.counted.get(&question.id)?.now.answer.as_ref()?;
+        let value =
+            labels::capitalize(&labels::describe_statement(framework, question, &answer.value));
+        Some(Self {
+            heading: tr!("notes-last-import"),
+            tag: "",
+            number: answer
+                .value
+                .option()
+                .and_then(|it| labels::level_number(framework, question, it)),
+            reason: labels::join_filled(&[&value, &answer.note], ": "),
+            value,
+            origin: before.title.clone(),
+        })
     }
 }
 

@@ -153,7 +153,9 @@ fn draw_aside(ui: &mut Ui, cx: &mut PageContext<'_, AnswerDraft>, question: &Cur
     let Some(shown) = cx.shown() else { return };
     let Some(node) = shown.framework.node(&question.card.id) else { return };
     draw_note(ui, cx, question);
-    if let Some(rating) = EarlierRating::new(shown.review, shown.framework, node) {
+    let imported = || EarlierRating::imported(shown.workspace, shown.review, shown.framework, node);
+    if let Some(rating) = EarlierRating::new(shown.review, shown.framework, node).or_else(imported)
+    {
         ui.add_space(theme::S);
         text::strong(ui, rating.heading);
         draw_beside_level(ui, rating.number, &rating.value, |ui| {
