@@ -95,6 +95,10 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     mara.click("Thank participants");
     let (_, thanks) = send(&mut mara, 25);
     assert!(thanks.contains(&mara.tier()) && !thanks.contains("Ida"), "{thanks}");
+    assert!(
+        thanks.contains("highest: Early-Stage, ") && thanks.contains("needs attention first"),
+        "{thanks}"
+    );
     assert_eq!(mara.take_clicks(), 5);
     assert_no_warnings();
 

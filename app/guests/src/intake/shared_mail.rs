@@ -77,7 +77,6 @@ impl RequestContext<'_> {
         let review = workspace.reviews.get(&self.review.id)?;
         let brief = Brief::new(&workspace, review)?;
         let page = BoardPage::new(&workspace, review, &brief, self.today);
-        let result = format!("{}.\n{}", page.headline, page.standing.describe_score());
         let view = PlanView::new(&workspace, review, self.today);
         let describe = |it: &PlanAction| match it.owner_name.as_str() {
             "" => it.title.clone(),
@@ -92,11 +91,29 @@ impl RequestContext<'_> {
         let paragraphs = [
             tr!("ask-hello-all").to_owned(),
             tr!("ask-result-intro", title = self.title(), review = &review.title),
-            result.trim_end().to_owned(),
+            describe_result(&page),
             plan.join("\n"),
             format!("{}\n{}\n", tr!("ask-result-closing"), self.sender()),
         ];
         let subject = tr!("ask-result-subject", title = self.title(), review = &review.title);
         Some(RequestText { subject, body: paragraphs.join("\n\n") })
     }
+}
+
+/// Returns the headline, the score among the tiers, and the first open findings.
+fn describe_result(page: &BoardPage) -> String {
+    const MAX_FINDINGS: usize = 3;
+    let mut lines = vec![format!("{}.", page.headline), page.standing.describe_score()];
+    lines.retain(|it| !it.is_empty());
+    let tiers: Vec<&str> = page.standing.tiers.iter().map(|it| it.name.as_str()).collect();
+    if tiers.len() > 1 {
+        lines.push(tr!("ask-result-tiers", tiers = tiers.join(", ")));
+    }
+    let findings = page.open.iter().filter(|it| it.finding.is_some()).take(MAX_FINDINGS);
+    let findings: Vec<String> = findings.map(|it| format!("- {}", it.title)).collect();
+    if !findings.is_empty() {
+        lines.push(format!("\n{}", tr!("ask-result-findings")));
+        lines.extend(findings);
+    }
+    lines.join("\n")
 }
