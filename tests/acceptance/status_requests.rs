@@ -278,3 +278,16 @@ fn an_undelivered_request_no_longer_counts_as_asked() {
     assert_eq!(action["title"], "Alarm");
     assert!(action["asked"].is_null() && action["heard"].is_null(), "{action}");
 }
+
+#[test]
+fn a_date_outside_the_lines_keeps_an_unanswered_action_open() {
+    let (_folder, ana) = plan_with(&["Alarm", "Badge"]);
+    let request = ask(&ana, Locale::English);
+    for (rest, open) in
+        [("2 TBC", 1), ("Badges: end of March", 1), ("Ben\nThis email may be private", 0)]
+    {
+        let reply = write_reply(&ana, "ben", 6, &format!("1 done\n{rest}"), &request);
+        let preview = StatusPreview::new(&ana.snapshot().workspace, &read(&ana, &[&reply]));
+        assert_eq!((preview.count_taken(), preview.count_waiting()), (1, open), "{rest}");
+    }
+}
