@@ -116,7 +116,7 @@ fn a_removed_guest_can_be_added_again_and_keeps_the_answers() {
     assert_ne!(before.1, json!(null));
     ana.ok(&["--offline", "member", "remove", "Dora", "--yes"]);
     let output = ana.ok(&["member", "add", "dora", "--dimensions", "processes"]);
-    assert!(output.contains("Dora is a guest again, with the earlier answers"), "{output}");
+    assert!(output.contains("Dora is back, with the earlier answers"), "{output}");
     let readded = members_named_dora();
     assert_eq!((readded.len(), readded[0].get("removed")), (1, None));
     assert_eq!((readded[0]["id"].clone(), answer()), before);

@@ -19,7 +19,7 @@ fn admit_device_for_ben() -> (Team, Device) {
     ana.ok(&["member", "accept", "Ben"]);
     spare.ok(&join);
     let told = ben.run(&["--bind", "127.0.0.1", "sync", "--to", &online.address]);
-    assert!(told.err.contains("Ana admitted the device “spare” in your name"), "{told:?}");
+    assert!(told.err.contains("Ana added the device “spare” in your name"), "{told:?}");
     ben.ok(&["answer", "S2", "1", "--note", NOTE]);
     ben.sync_to(&online);
     spare.sync_to(&online);
@@ -51,19 +51,19 @@ fn a_device_that_an_owner_admitted_is_named_in_the_record() {
     ben.sync_with(ana);
 
     assert!(ana.page().contains("Ben (unconfirmed device)"));
-    assert!(ana.record().contains("The signature of Ben came from a device that Ana admitted"));
-    let sentence = "Answers of Ben came from a device that Ana admitted";
+    assert!(ana.record().contains("The signature of Ben came from a device that Ana added"));
+    let sentence = "Answers of Ben came from a device that Ana added";
     for record in [ana.record(), ana.record_json().to_string()] {
         assert!(record.contains(sentence), "{record}");
     }
     let sheet = crate::reports::deliverables::export(ana, "csv", &[]);
-    assert_eq!(sheet.matches("from a device that Ana admitted").count(), 1, "{sheet}");
+    assert_eq!(sheet.matches("from a device that Ana added").count(), 1, "{sheet}");
     for counted in ["Entries of 1 person may have come from", "The signature of 1 person came from"]
     {
-        assert_only_counted(ana, counted, &["Ana admitted", "“spare”"]);
+        assert_only_counted(ana, counted, &["Ana added", "“spare”"]);
     }
     assert!(ana.ok(&["result"]).contains(sentence));
-    assert!(ana.timeline().contains("Ana admitted the device “spare” for Ben"));
+    assert!(ana.timeline().contains("Ana added the device “spare” for Ben"));
     assert!(ben.ok(&["status"]).contains("in your name, and you haven’t approved it"));
 }
 
@@ -81,7 +81,7 @@ fn a_device_that_its_member_approves_loses_its_mark() {
     for device in [ben, &spare] {
         device.sync_with(ana);
     }
-    assert!(!spare.record().contains("that Ana admitted"));
+    assert!(!spare.record().contains("that Ana added"));
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn taking_back_all_answers_of_another_member_is_named_in_the_record() {
     }
     let report = ana.record();
     assert!(
-        report.contains("Answers of Ben were withdrawn from a device that Ana admitted"),
+        report.contains("Answers of Ben were withdrawn from a device that Ana added"),
         "{report}"
     );
 }

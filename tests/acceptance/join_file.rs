@@ -151,9 +151,9 @@ fn members_admitted_by_a_facilitator_stay_if_their_ticket_was_revoked_or_used_el
     fay.ok(&["export", &changes]);
     let imported = ana.run(&["import", &changes]);
     let notes = [
-        "Eva (admitted by Fay) joined with an invitation that was withdrawn",
+        "Eva (accepted by Fay) joined with an invitation that was withdrawn",
         "2 people joined with one invitation",
-        "Dan (admitted by Ana), Cem (admitted by Fay)",
+        "Dan (accepted by Ana), Cem (accepted by Fay)",
     ];
     let listed = ana.ok(&["member", "list"]);
     for note in notes {
@@ -162,7 +162,7 @@ fn members_admitted_by_a_facilitator_stay_if_their_ticket_was_revoked_or_used_el
     }
     assert!(ana.ok(&["discuss", "staffing.capacity"]).contains("two vacancies"));
     let history = ana.timeline();
-    assert!(history.contains("Eva joined, admitted by Fay\n"), "{history}");
+    assert!(history.contains("Eva joined, accepted by Fay\n"), "{history}");
     send_bundle(ana, &eva);
     assert!(
         !eva.ok(&["member", "list"]).contains("joined with"),

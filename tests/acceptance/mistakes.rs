@@ -84,11 +84,11 @@ fn a_correction_replaces_the_signed_result_and_is_no_progress() {
         run(&ana, "answer Q2 2; answer Q2 3; review finish --yes");
         assert_has(
             &ana.report(),
-            &["Revision 2, started on", "Slip", &format!("**Replaces**: {signed}")],
+            &["Version 2, started on", "Slip", &format!("**Replaces**: {signed}")],
             &["Draft", "accepted after"],
         );
         assert_eq!(ana.report().matches(signed.as_str()).count(), 1);
-        assert_has(&run(&ana, "review sign --list"), &["Revision 1: Ana", &signed], &[]);
+        assert_has(&run(&ana, "review sign --list"), &["Version 1: Ana", &signed], &[]);
         assert_eq!(ana.json(&["verify"])["report"]["signatures"], 2);
         run(&ana, "review open Second; answer Q1 3; answer Q2 3");
         assert_has(&run(&ana, "result"), &["as in First"], &["risen"]);
@@ -128,7 +128,7 @@ fn a_correction_gives_words_no_new_reader() {
     run(&cleo, "answer Q1 2; send");
     cleo.sync_with(&ana);
     assert_eq!(fingerprint(&cleo), signed, "her answers wait for a facilitator");
-    assert_has(&cleo.record(), &["Revision 2"], &["walnut"]);
+    assert_has(&cleo.record(), &["Version 2"], &["walnut"]);
     run(&ana, "resolve Cleo; review finish --yes");
     send(&ana, &ben, "corrected");
     assert_eq!((fingerprint(&ben), people(&ben)), (fingerprint(&ana), 3.into()));

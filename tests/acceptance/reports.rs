@@ -305,7 +305,7 @@ fn every_text_a_person_can_enter_is_in_the_record() {
         assert!(has_other_form || text.contains(&needle), "“{needle}” is missing: {text}");
     }
     for needle in
-        ["majority", "level 2", "In progress", "Assessment created", "Scope", "Coverage", "Sent"]
+        ["majority", "level 2", "In progress", "Assessment created", "Scope", "Based on", "Sent"]
     {
         assert!(text.contains(needle), "{needle}");
     }

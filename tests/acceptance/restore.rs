@@ -123,7 +123,7 @@ fn a_restore_describes_the_copy_and_sends_nobody_to_colleagues_who_do_not_exist(
     let (laptop, output) = restore("new", &[]);
     let holds = "It holds 2 people, 1 review, 1 answer and 0 attached files";
     assert!(output.out.contains(holds) && output.out.contains("code keeps working"), "{output:?}");
-    assert!(output.err.contains("is lost, revoke it"), "{output:?}");
+    assert!(output.err.contains("is lost, remove it"), "{output:?}");
     assert!(!laptop.ok(&["doctor"]).contains("on this device only"));
 }
 
@@ -146,7 +146,7 @@ fn revoking_the_only_other_device_looks_like_no_loss() {
     assert!(row("Emil").contains("answers through a facilitator"), "{listed}");
     assert!(listed.contains("It is this one") && !listed.contains("words"), "{listed}");
     let history = laptop.timeline();
-    let revocations: Vec<&str> = history.lines().filter(|it| it.contains("revoked")).collect();
+    let revocations: Vec<&str> = history.lines().filter(|it| it.contains("removed")).collect();
     assert!(matches!(revocations[..], [it] if it.contains("their own device")), "{history}");
     assert!(!history.contains("stopped a device"), "{history}");
 }

@@ -100,7 +100,7 @@ fn by_folder_a_colleague_answers_after_a_holiday_corrects_a_level_and_need_not_c
     assert_eq!(request_files(&team).len(), 2, "the request, and the latest reply");
 
     let mut mara = team.start("Mara");
-    mara.sees("Delivered");
+    mara.sees("Done · ");
     mara.click("Start answering");
     mara.answer_all(2);
     mara.click("Finish");
@@ -158,7 +158,7 @@ fn a_forwarded_invitation_is_told_to_the_inviter_and_its_answers_count_when_she_
     let team = Team::new();
     let invitation = invite_ben(&team, Way::Folder);
     for (name, surname, news) in
-        [("Ben", "", "Delivered"), ("Ott", " Ott", "for Ben was already used")]
+        [("Ben", "", "Done · "), ("Ott", " Ott", "for Ben was already used")]
     {
         let mut colleague = team.start(name);
         reach_first_question(&mut colleague, &invitation, surname);

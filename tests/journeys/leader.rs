@@ -65,7 +65,7 @@ fn collect(team: &Team, mut mara: User, level: usize) -> (User, usize) {
     drop(ben);
 
     let mut mara = team.start("Mara");
-    mara.sees("Delivered");
+    mara.sees("Done · ");
     drop_file(&mut mara.window, replies.path());
     mara.click("Record 92 answers");
     mara.click("End collecting");

@@ -75,7 +75,7 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
     let survey = prepare_form(&mut mara);
-    mara.type_into("Link for respondents", LINK);
+    mara.type_into("Link to the form", LINK);
     let (_, request) = send(&mut mara, 25);
     mara.sees("Asked · ");
 
@@ -92,7 +92,7 @@ fn twenty_five_people_answer_in_a_form_and_hear_back() {
     assert_eq!(mara.tier(), "Early-Stage");
     // Dropping the file is a step too. A mail program saves two clicks.
     assert_eq!(mara.take_clicks() + 1, 19);
-    mara.click("Thank participants");
+    mara.click("Thank everyone");
     let (_, thanks) = send(&mut mara, 25);
     assert!(thanks.contains(&mara.tier()) && !thanks.contains("Ida"), "{thanks}");
     assert!(
@@ -117,10 +117,10 @@ fn a_wrong_link_is_put_right_and_only_those_who_can_still_answer_are_reminded() 
     let home = tempfile::tempdir().unwrap();
     let mut mara = User::start(home.path());
     let survey = prepare_form(&mut mara);
-    mara.type_into("Link for respondents", LINK.trim_end_matches('1'));
+    mara.type_into("Link to the form", LINK.trim_end_matches('1'));
     mara.click("In the browser");
     assert!(!mara.copy("Copy the text for 25 people").contains(LINK));
-    mara.type_into("Link for respondents", "1");
+    mara.type_into("Link to the form", "1");
     let (_, request) = send(&mut mara, 25);
     assert!(request.contains(LINK), "{request}");
     mara.click("Set a due date");

@@ -18,7 +18,7 @@ fn a_signed_review_is_corrected_taken_out_and_restored() {
     mara.click_each(&["Sign and finish", "Correct this review"]);
     mara.type_into("Reason", "The scale was misread");
     mara.click("Start correction");
-    mara.sees("Revision 2");
+    mara.sees("Version 2");
     mara.click("My answers");
     mara.answer_all(1);
     mara.click_each(&["See the result", "Finish review", "Sign and finish"]);
@@ -26,7 +26,7 @@ fn a_signed_review_is_corrected_taken_out_and_restored() {
     assert_eq!(mara.tier(), "Early-Stage");
     mara.click_each(&["Share", "Report", "Options", "Markdown"]);
     let report = mara.save("Save the report");
-    assert!(report.to_string_lossy().contains("-revision-2."), "{}", report.display());
+    assert!(report.to_string_lossy().contains("-version-2."), "{}", report.display());
     mara.click("Done");
     mara.click_each(&["Review menu", "Remove review", "Undo"]);
     mara.sees("The scale was misread");

@@ -96,7 +96,7 @@ fn a_leader_is_led_to_their_own_questions() {
 fn a_facilitator_sees_who_has_not_submitted() {
     let (window, _) =
         open_page(with_submissions(answer_everything(blind()), &[MARA, JONAS]).node_state());
-    assert!(shows(&window, "Delivered") && shows_text(&window, "Done · "));
+    assert!(shows(&window, "Done") && shows_text(&window, "Done · "));
     assert!(shows(&window, "Remind: Li Na") && shows(&window, "Remind: Priya Raman"));
     assert!(!shows(&window, "Remind: Jonas Weber"));
 }
@@ -360,7 +360,7 @@ fn answers_that_differ_from_the_submitted_ones_raise_an_alarm() {
 #[test]
 fn verified_and_late_submissions_get_a_note_instead_of_an_alarm() {
     let (window, _) = open_page(revealed_with_lane(|_| {}).node_state());
-    let checked = "Verified: the answers you sent are the ones counted.";
+    let checked = "The answers you sent are the ones counted.";
     assert!(shows(&window, checked));
     let late = |it: &mut LaneView| {
         it.late.insert("leadership.ownership".parse().unwrap());

@@ -314,7 +314,7 @@ fn revoking_a_device_advises_a_sync_only_if_a_third_device_exists() {
         let set_peers = |sync: &mut SyncState| sync.peers = others().map(offline).collect();
         let (mut window, _) = open_page(node_state(workspace.clone(), NetworkMode::Off, set_peers));
         press_anywhere(&mut window, "Show more about Jonas Weber");
-        press_anywhere(&mut window, "Revoke Laptop of Jonas Weber");
+        press_anywhere(&mut window, "Remove Laptop of Jonas Weber");
         press(&mut window, "Details");
         assert!(shows_text(&window, "received from it still count"));
         assert_eq!(
@@ -332,16 +332,16 @@ fn members_who_are_not_owners_can_only_leave_and_revoke_their_own_devices() {
         workspace.members.get_mut(&jonas).unwrap().role = Role::Owner;
         let (mut window, fake_node) = open_member(workspace, "Jonas Weber");
         press(&mut window, "More for Jonas Weber");
-        for action in ["Remove", "Change role", "Invite again", "Revoke Laptop of Jonas Weber"] {
+        for action in ["Remove", "Change role", "Invite again", "Remove Laptop of Jonas Weber"] {
             assert_eq!(why_disabled(&window, action), "Only an owner can do this");
         }
         press_key(&mut window, egui::Key::Escape);
         press(&mut window, "Show more about Mara Okafor");
         choose_for(&mut window, "Mara Okafor", "Leave");
         press(&mut window, "Leave now");
-        press_anywhere(&mut window, "Revoke Laptop of Mara Okafor");
+        press_anywhere(&mut window, "Remove Laptop of Mara Okafor");
         assert!(shows(&window, "This is the device you are using"));
-        press(&mut window, "Revoke now");
+        press(&mut window, "Remove now");
         let requested = fake_node.requested();
         assert!(
             requested[0].contains("Remove(") && requested[1].contains("RevokeDevice("),
@@ -409,7 +409,7 @@ fn a_device_that_another_member_admitted_for_the_user_is_offered_for_approval() 
         .marks
         .insert(card.device, DeviceMark::new(me, &card, MarkReason::AdmittedBy(other), NOW));
     let (mut window, fake_node) = open_page(node_state(workspace, NetworkMode::Lan, |_| {}));
-    assert!(shows_text(&window, "admitted the device “spare”"));
+    assert!(shows_text(&window, "added the device “spare”"));
     assert!(shows(&window, "Status: Check a new device"));
     press(&mut window, "Approve: spare");
     assert!(fake_node.requested()[0].contains("ApproveDevice"), "{:?}", fake_node.requested());
@@ -467,7 +467,7 @@ fn a_respondent_reaches_their_devices_from_the_questions() {
     press(&mut window, "Organisation menu");
     press(&mut window, "People and devices");
     assert!(
-        shows(&window, "Revoke Laptop of Mara Okafor") && shows(&window, "Add my other device")
+        shows(&window, "Remove Laptop of Mara Okafor") && shows(&window, "Add my other device")
     );
 }
 

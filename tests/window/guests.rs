@@ -327,7 +327,12 @@ fn a_guest_is_missing_only_until_every_scored_question_is_answered() {
         open_workspace_on(&mut window, Screen::Collect);
         assert!(shows(
             &window,
-            &format!("Replied · {} of {}", scored.len() - left_out, scored.len())
+            &format!(
+                "{} · {} of {}",
+                if left_out == 0 { "Done" } else { "Partly done" },
+                scored.len() - left_out,
+                scored.len()
+            )
         ));
         press(&mut window, "End collecting");
         assert_eq!(shows(&window, "Answers are missing from Jonas Weber"), left_out > 0);

@@ -227,7 +227,7 @@ fn a_ticket_of_another_workspace_is_not_shown_here() {
 #[test]
 fn a_withdrawn_ticket_is_not_handed_out_again() {
     let (window, _) = invite_tom(online(with_invitation(|it| it.revoked = true)), ticket());
-    assert!(shows(&window, "revoked") && !shows(&window, "Copy: Tom"));
+    assert!(shows(&window, "withdrawn") && !shows(&window, "Copy: Tom"));
 }
 
 #[test]

@@ -53,7 +53,7 @@ fn a_dropped_request_is_accepted_by_the_user_and_works_only_once() {
     assert!(requested[0].ends_with("decision: AsTicketAllows }"), "{requested:?}");
     assert!(requested[1].ends_with("decision: Admit }"), "{requested:?}");
     reply::<AnswerRequestFile>(&mut window, &fake_node, Ok(join_file(id, Some(vec![0; 3000]))));
-    assert!(shows(&window, "Tom Brandt is admitted"));
+    assert!(shows(&window, "Tom Brandt has joined"));
     assert!(shows(&window, "Save file"));
 
     press(&mut window, "Close");

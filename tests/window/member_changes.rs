@@ -129,10 +129,10 @@ fn unsynced_answers_of_a_revoked_device_are_named_and_can_be_given_again() {
     let mut window = devices.open_window();
     go_to(&mut window, Screen::Collect);
     press(&mut window, "Show more about Mara");
-    press_anywhere(&mut window, "Revoke Pad of Mara");
+    press_anywhere(&mut window, "Remove Pad of Mara");
     wait_until(&mut window, |it| !shows(it, "Syncing with the other devices first"));
-    press(&mut window, "Revoke now");
-    wait_until(&mut window, |it| !shows(it, "Revoke Pad of Mara"));
+    press(&mut window, "Remove now");
+    wait_until(&mut window, |it| !shows(it, "Remove Pad of Mara"));
     drop(window);
     // Its envelopes arrive later in a bundle.
     block_on(async {

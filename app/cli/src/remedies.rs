@@ -37,7 +37,7 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
         Refusal::OtherFramework => {
             "No more than half of the questions are the same. Omit --site, or give it a new name"
         }
-        Refusal::ClosedToJudgement => "`muster review correct --reason TEXT` begins a new revision",
+        Refusal::ClosedToJudgement => "`muster review correct --reason TEXT` begins a new version",
 
         // Answers and agreed answers.
         Refusal::NotAGuest { .. } => {

@@ -134,7 +134,7 @@ impl ReviewContext {
                 local_time::local_day(ended)
             )
         } else if self.review.is_being_corrected() {
-            format!("Saved in revision {}", self.review.revision())
+            format!("Saved in version {}", self.review.revision())
         } else {
             "Saved and counted".to_owned()
         }

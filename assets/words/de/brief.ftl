@@ -49,7 +49,7 @@ brief-next-step = Nächster Schritt
 brief-subject = Frage
 brief-next-level = Nächster Reifegrad
 brief-next-step-is = Nächster Schritt: { $text }
-brief-close-gap = Lücke schließen: { $subject }
+brief-close-gap = Verbessern: { $subject }
 brief-next-level-means = Den nächsten Reifegrad anstreben: { $text }
 brief-planned = Geplant: { $names }
 brief-done = Erledigt: { $names }
@@ -268,7 +268,7 @@ brief-strength-unchecked = nicht geprüft
 brief-strength-checked = { $title } ({ $level }, geprüft)
 brief-as-decided = { $text } (laut Entscheidung).
 brief-reported = { $text } (laut Antworten).
-brief-coverage = Abdeckung: { $counts }.
+brief-coverage = Grundlage: { $counts }.
 brief-reported-done = Als erledigt gemeldet: { $names }
 brief-basis-earlier = { $basis }; { $n } { $n ->
     [one] Prüfung

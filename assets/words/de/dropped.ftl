@@ -8,6 +8,6 @@ dropped-takes-join = Eine Abgleichsdatei oder eine Einladung zum Beitreten
 dropped-takes-welcome = Eine Tabelle, eine Abgleichsdatei oder eine Einladung (.muster-ticket) zum Beitreten
 dropped-takes-home = Eine Abgleichsdatei, eine Einladung (.muster-ticket) oder ein Rahmenwerk zum Importieren
 dropped-takes-frameworks = Eine Abgleichsdatei oder ein Rahmenwerk zum Importieren
-dropped-takes-bundle = Hier lassen sich eine Abgleichsdatei, eine Beitrittsanfrage oder Antworten von Gästen ablegen; Nachweise gehören zu den Antworten
+dropped-takes-bundle = Hier lassen sich eine Abgleichsdatei, eine Beitrittsanfrage oder Rückmeldungen ablegen; Nachweise gehören zu den Antworten
 dropped-takes-plan = Hier lassen sich eine Maßnahmenliste, Antworten oder eine Abgleichsdatei ablegen
 dropped-let-go = Datei hier ablegen

@@ -162,9 +162,9 @@ explain-changed-key = { $who } hat den Schlüssel der Organisation gewechselt
 explain-made-role = { $who } hat { $name } eine Rolle gegeben: { $role }
 explain-left = { $who } ist ausgetreten
 explain-removed = { $who } hat { $name } entfernt
-explain-revoked-own = { $who } hat das eigene Gerät „{ $device }“ gesperrt
-explain-revoked = { $who } hat das Gerät „{ $device }“ von { $of } gesperrt
-explain-revoked-unknown = { $who } hat ein unbekanntes Gerät gesperrt
+explain-revoked-own = { $who } hat das eigene Gerät „{ $device }“ entfernt
+explain-revoked = { $who } hat das Gerät „{ $device }“ von { $of } entfernt
+explain-revoked-unknown = { $who } hat ein unbekanntes Gerät entfernt
 explain-revoked-stand-in = { $who } hat das Erfassen für den Gast { $name } auf einem Gerät beendet
 explain-newer = { $who } hat etwas getan, das diese Version von Muster nicht lesen kann
 explain-began = { $who } hat die Bewertung „{ $title }“ begonnen
@@ -241,10 +241,10 @@ explain-rejected-sealed-review = offen weitergegeben wird ein Schlüssel nur in 
 explain-rejected-no-lane = dazu gibt es keine eigenen Antworten in diesem Durchgang
 explain-rejected-duplicate-id = eine Kennung dieser Organisation gibt es zweimal
 explain-rejected-author-removed = die ausführende Person war bereits entfernt
-explain-rejected-device-revoked = das ausführende Gerät war bereits gesperrt
+explain-rejected-device-revoked = das ausführende Gerät war bereits entfernt
 explain-rejected-member-removed = die genannte Person war schon entfernt
 explain-rejected-already-removed = die genannte Person ist schon entfernt
-explain-rejected-already-revoked = das Gerät ist schon gesperrt
+explain-rejected-already-revoked = das Gerät ist schon entfernt
 explain-rejected-no-such-device = ein solches Gerät gibt es nicht
 explain-rejected-overruled = ein dienstälteres Mitglied hat gleichzeitig eine andere Rolle vergeben
 explain-rejected-circular = es setzt eine Berechtigung voraus, die es selbst entzieht
@@ -363,8 +363,8 @@ explain-warning-own-changes-expired-at = { $n ->
    *[other] { $n } eigene Änderungen in { $place } zählen nicht mehr, weil sie nicht rechtzeitig abgeglichen waren: { $at }
 }
 explain-warning-changes-expired = { $n ->
-    [one] { $n } Änderung von { $by } in { $place } zählt nicht: sie war noch nicht abgeglichen, als die Person entfernt, das Gerät gesperrt oder die Rolle geändert wurde
-   *[other] { $n } Änderungen von { $by } in { $place } zählen nicht: sie waren noch nicht abgeglichen, als die Person entfernt, das Gerät gesperrt oder die Rolle geändert wurde
+    [one] { $n } Änderung von { $by } in { $place } zählt nicht: sie war noch nicht abgeglichen, als die Person oder das Gerät entfernt oder die Rolle geändert wurde
+   *[other] { $n } Änderungen von { $by } in { $place } zählen nicht: sie waren noch nicht abgeglichen, als die Person oder das Gerät entfernt oder die Rolle geändert wurde
 }
 explain-warning-expired-changes-accepted = { $n ->
     [one] { $n } Änderung von { $by } in { $place } kam zu spät und zählt trotzdem, weil andere darauf aufbauten: bitte prüfen
@@ -379,7 +379,7 @@ explain-warning-restored-device = Der Wiederherstellungscode hat das Gerät „{
 explain-warning-suspended-recovery = Das Gerät „{ $device }“ hat keinen Zugriff: Es wurde für { $name } mit einem ersetzten Wiederherstellungscode eingerichtet
 explain-warning-no-recovery-code = Der Wiederherstellungscode stammt von einem Mitglied, das nicht mehr zur Leitung gehört: Erstellen Sie einen neuen
 explain-warning-needs-recovery-code = Einige Änderungen kamen nach der Wiederherstellung an und öffnen sich nur mit dem Wiederherstellungscode: Geben Sie ihn erneut ein
-explain-approve-own = Bestätigen Sie das Gerät nur, wenn es Ihnen gehört und diese Wörter zeigt. Sperren Sie es sonst und informieren Sie die anderen.
+explain-approve-own = Bestätigen Sie das Gerät nur, wenn es Ihnen gehört und diese Wörter zeigt. Entfernen Sie es sonst und informieren Sie die anderen.
 explain-origin-admitted = von einem Gerät, das { $by } aufgenommen hat
 explain-origin-others-code = von einem Gerät, das mit dem Wiederherstellungscode von { $by } aufgenommen wurde
 explain-origin-restored = von einem Gerät, das mit dem Wiederherstellungscode aufgenommen wurde
@@ -409,7 +409,7 @@ explain-warning-review-unknown = einem unbekannten Durchgang
 
 explain-device-exit-left = Sie haben diese Organisation verlassen; vorhandene Daten bleiben hier lesbar
 explain-device-exit-removed = { $by } hat Sie aus dieser Organisation entfernt; vorhandene Daten bleiben hier lesbar, werden aber nicht mehr abgeglichen
-explain-device-exit-revoked = dieses Gerät wurde gesperrt; vorhandene Daten bleiben hier lesbar, werden aber nicht mehr abgeglichen
+explain-device-exit-revoked = dieses Gerät wurde entfernt; vorhandene Daten bleiben hier lesbar, werden aber nicht mehr abgeglichen
 
 explain-alarm-altered = das Sammeln wurde mit anderen Antworten als den gesendeten beendet; es zählen die gesendeten
 explain-alarm-left-out = beim Beenden des Sammelns wurden gesendete Antworten weggelassen; sie zählen

@@ -80,7 +80,7 @@ people-role-first = Wählen Sie zuerst eine Rolle
 
 people-less = Weniger zeigen zu { $name }
 people-more = Mehr zeigen zu { $name }
-people-revoke-name = { $device } von { $name } sperren
+people-revoke-name = { $device } von { $name } entfernen
 people-add-device = Eigenes Gerät hinzufügen
 people-device = Gerät
 people-mail-of = Adresse für Anfragen an { $name }
@@ -93,7 +93,7 @@ people-device-invited = Eingeladen, gilt bis { $day }
 people-deed-role = Rolle ändern
 people-deed-leave = Verlassen
 people-deed-remove = Entfernen
-people-deed-revoke = Sperren
+people-deed-revoke = Entfernen
 people-deed-back = Neu einladen
 people-deed-take-over = Zu Muster einladen
 people-role-already = Die bisherige Rolle
@@ -111,14 +111,14 @@ people-take-out = Antworten ausschließen
 people-deed-exclude-only = Antworten ausschließen
 people-exclude-title = Die Antworten von { $name } ausschließen?
 people-remove-button = { $name } entfernen
-people-revoke-title-me = Eigenes Gerät „{ $device }“ sperren?
-people-revoke-title = „{ $device }“ von { $name } sperren?
+people-revoke-title-me = Eigenes Gerät „{ $device }“ entfernen?
+people-revoke-title = „{ $device }“ von { $name } entfernen?
 people-revoke-means = Das lässt sich nicht rückgängig machen.
 people-syncing-first = Zuerst wird abgeglichen
 people-unsynced = Nicht Abgeglichenes zählt womöglich nicht
 people-step-left = Ein Schritt fehlt noch
 people-details = Details
-people-revoke-button = Jetzt sperren
+people-revoke-button = Jetzt entfernen
 people-back-title = { $name } neu einladen?
 people-back-means = Wenn alle Geräte verloren sind: { $name } kommt zurück wie zuvor, mit allen Antworten.
 people-back-words =
@@ -126,8 +126,8 @@ people-back-words =
 people-back-once = Die Einladung gilt 7 Tage und ist einmal verwendbar.
 people-back-marked = Die Akte eines Durchgangs nennt, wer dieses Gerät aufgenommen hat, bis { $name } es auf einem früheren bestätigt.
 people-back-warning = { $n ->
-    [one] { $name } hat noch { $n } aktives Gerät. Sperren Sie verlorene Geräte, sonst kann der Finder künftige Änderungen lesen.
-   *[other] { $name } hat noch { $n } aktive Geräte. Sperren Sie verlorene Geräte, sonst kann der Finder künftige Änderungen lesen.
+    [one] { $name } hat noch { $n } aktives Gerät. Entfernen Sie verlorene Geräte, sonst kann der Finder künftige Änderungen lesen.
+   *[other] { $name } hat noch { $n } aktive Geräte. Entfernen Sie verlorene Geräte, sonst kann der Finder künftige Änderungen lesen.
 }
 people-back-button = Einladung erstellen
 people-take-over-title = { $name } einladen, selbst mit Muster zu antworten?

@@ -1,6 +1,6 @@
 # Plan: findings with their actions, costs and routines; import and export.
 
-plan-close-gap = Lücke schließen
+plan-close-gap = Verbessern
 plan-settle = Abweichung klären
 plan-on-its-way = Das Rahmenwerk ist auf diesem Gerät noch nicht angekommen.
 plan-title = Plan

@@ -10,7 +10,7 @@
 #   dissent        Gegenstimme             left open       offen gelassen
 #   send           senden                  agree           vereinbaren
 #   sealed         versiegelt              end collecting  Sammeln beenden, das Ende des Sammelns
-#   blind review   blinder Durchgang       coverage        Abdeckung
+#   blind review   blinder Durchgang       version         Fassung
 #   target         Ziel                    gap             Lücke
 #   action         Maßnahme                plan            Maßnahmenplan
 #   sign           freigeben, Freigabe     snapshot        Momentaufnahme

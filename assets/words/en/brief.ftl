@@ -49,7 +49,7 @@ brief-next-step = Next step
 brief-subject = Question
 brief-next-level = Next level
 brief-next-step-is = Next step: { $text }
-brief-close-gap = Close the gap: { $subject }
+brief-close-gap = Improve: { $subject }
 brief-next-level-means = Aim for the next level: { $text }
 brief-planned = Planned: { $names }
 brief-done = Done: { $names }
@@ -165,7 +165,7 @@ brief-imported-file = The ratings were imported from “{ $file }”.
 brief-imported-scale = The ratings were imported from “{ $file }”, and read on a scale from { $low } to { $high }.
 brief-imported-converted = The ratings were imported from “{ $file }”, where they average { $mean } on a scale from { $low } to { $high }. Totals and tiers here use the framework’s scale.
 brief-basis-imported = Imported review
-brief-basis-no-answers = Without answers from respondents
+brief-basis-no-answers = Without anyone's answers
 brief-basis-assessed = Assessed by { $names }: { $parts }
 brief-n-tested = { $n } { $n ->
     [one] question
@@ -271,7 +271,7 @@ brief-strength-unchecked = not checked
 brief-strength-checked = { $title } ({ $level }, checked)
 brief-as-decided = { $text } (as decided).
 brief-reported = { $text } (as answered).
-brief-coverage = Coverage: { $counts }.
+brief-coverage = Based on: { $counts }.
 brief-reported-done = Reported as done: { $names }
 brief-basis-earlier = { $basis }; { $n } { $n ->
     [one] check

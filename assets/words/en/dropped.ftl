@@ -8,6 +8,6 @@ dropped-takes-join = A sync file or an invitation
 dropped-takes-welcome = A table, a sync file or an invitation (.muster-ticket)
 dropped-takes-home = A sync file, an invitation (.muster-ticket), or a framework to import
 dropped-takes-frameworks = A sync file or a framework to import
-dropped-takes-bundle = Drop a sync file, a join request or guest replies here; drop evidence on My answers
+dropped-takes-bundle = Drop a sync file, a join request or replies here; drop evidence on My answers
 dropped-takes-plan = Drop a list of actions, replies or a sync file here
 dropped-let-go = Drop the file here

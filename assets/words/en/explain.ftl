@@ -143,9 +143,9 @@ explain-prepared-own = { $who } prepared another device of their own
 explain-prepared = { $who } prepared another device for { $of }
 explain-took-back = { $who } withdrew the invitation for { $whose }
 explain-was-asked = { $name } sent { $who } a join request
-explain-joined = { $name } joined, admitted by { $who }
+explain-joined = { $name } joined, accepted by { $who }
 explain-came-with-device = { $name } added another device
-explain-admitted-device = { $by } admitted the device “{ $device }” for { $name }
+explain-admitted-device = { $by } added the device “{ $device }” for { $name }
 explain-approved-device = { $who } approved “{ $device }” as their own device
 explain-set-sync = { $who } changed how Muster syncs
 explain-records-for = { $who } records the answers of the guest { $name } from now on
@@ -159,9 +159,9 @@ explain-changed-key = { $who } changed the organisation's key
 explain-made-role = { $who } made { $name } { $role }
 explain-left = { $who } left
 explain-removed = { $who } removed { $name }
-explain-revoked-own = { $who } revoked their own device “{ $device }”
-explain-revoked = { $who } revoked the device “{ $device }” of { $of }
-explain-revoked-unknown = { $who } revoked an unknown device
+explain-revoked-own = { $who } removed their own device “{ $device }”
+explain-revoked = { $who } removed the device “{ $device }” of { $of }
+explain-revoked-unknown = { $who } removed an unknown device
 explain-revoked-stand-in = { $who } stopped a device from recording for the guest { $name }
 explain-newer = { $who } did something that this version of Muster can't read
 explain-began = { $who } started the assessment “{ $title }”
@@ -217,7 +217,7 @@ explain-rejected-invite-unseen = its author had not seen the invitation
 explain-rejected-invite-revoked = the invitation was withdrawn
 explain-rejected-already-admitted = the device already belongs to a member
 explain-rejected-no-proof = the joiner did not prove that they hold the invitation and the device under this name
-explain-rejected-foreign-recorder = a guest’s device is admitted only by the device that holds its keys
+explain-rejected-foreign-recorder = a guest’s device is added only by the device that holds its keys
 explain-rejected-refused = the device was refused
 explain-rejected-too-many-waiting = too many devices are waiting with this invitation
 explain-rejected-not-waiting = that device is not waiting
@@ -238,13 +238,13 @@ explain-rejected-sealed-review = a key can be published only in an open review o
 explain-rejected-no-lane = its author has no answers in the review
 explain-rejected-duplicate-id = an id is used twice in this organisation
 explain-rejected-author-removed = its author had been removed
-explain-rejected-device-revoked = its device had been revoked
+explain-rejected-device-revoked = its device had been removed
 explain-rejected-member-removed = the person it names had been removed
 explain-rejected-already-removed = the person it names was already removed
-explain-rejected-already-revoked = the device is already revoked
+explain-rejected-already-revoked = the device is already removed
 explain-rejected-no-such-device = there is no such device
 explain-rejected-overruled = a more senior member gave them another role at the same time
-explain-rejected-circular = it depends on a permission that it revokes
+explain-rejected-circular = it depends on a permission that it removes
 explain-rejected-not-asked = its author was not asked to sign
 explain-rejected-not-their-device = only the owner of a device can rename it
 explain-rejected-review-removed = the review was removed
@@ -266,7 +266,7 @@ explain-refusal-not-a-guest = { $name } answers with Muster: only guests’ answ
 explain-refusal-guest-role = guests can only answer: other roles need Muster on their own device
 explain-refusal-member-erased = this person was erased, so their notes can't be stored
 explain-refusal-nothing-to-withdraw = this answer has no note that you can withdraw
-explain-refusal-not-admitted = this device has not been admitted to the organisation yet
+explain-refusal-not-admitted = this device has not been added to the organisation yet
 explain-refusal-member-removed =
     you were removed from this organisation: existing data stays readable, but nothing can be added
 explain-refusal-device-revoked =
@@ -295,7 +295,7 @@ explain-refusal-here-already = this organisation's data is already on this devic
 explain-refusal-sealed-to-sign = answers that count can’t be read on this device, so it can’t verify the result to sign
 explain-refusal-no-usable-key = the requesting device has no usable key for receiving keys
 explain-refusal-join-incomplete =
-    you were admitted, but the other device disconnected before everything arrived; the rest follows with the next sync
+    you were accepted, but the other device disconnected before everything arrived; the rest follows with the next sync
 explain-refusal-member-already = you are already a member of this organisation on this device
 explain-refusal-device-was-removed =
     this device is no longer in that organisation: remove the organisation's data from it first, then join as a new device
@@ -348,7 +348,7 @@ explain-invalid-edit-too-large = this is too much for one change
 
 # What is wrong or strange in a workspace, with the names known then.
 explain-warning-no-effect = { $what }: no effect, { $why }
-explain-let-in-by = { $name } (admitted by { $by })
+explain-let-in-by = { $name } (accepted by { $by })
 explain-joined-revoked = { $who } joined with an invitation that was withdrawn at the same time; remove them if they don’t belong here
 explain-joined-together = { $n } people joined with one invitation, which was withdrawn or used up elsewhere at the same time: { $names }; remove those who don’t belong here
 explain-warning-history-waits = { $n ->
@@ -364,8 +364,8 @@ explain-warning-own-changes-expired-at = { $n ->
    *[other] { $n } of your own changes in { $place } no longer count, because they had not synced in time: { $at }
 }
 explain-warning-changes-expired = { $n ->
-    [one] { $n } of the changes by { $by } in { $place } does not count, because it had not synced when its author was removed, their device was revoked or their role changed
-   *[other] { $n } of the changes by { $by } in { $place } do not count, because they had not synced when their author was removed, their device was revoked or their role changed
+    [one] { $n } of the changes by { $by } in { $place } does not count, because it had not synced when its author or their device was removed, or their role changed
+   *[other] { $n } of the changes by { $by } in { $place } do not count, because they had not synced when their author or their device was removed, or their role changed
 }
 explain-warning-expired-changes-accepted = { $n ->
     [one] { $n } of the changes by { $by } in { $place } arrived too late but still counts, because others built on it: please check
@@ -376,16 +376,16 @@ explain-warning-review-alarm = { $who } in “{ $review }”: { $what }
 explain-warning-signature-broken =
     the signature of { $by } on “{ $review }” is not valid: recomputing { $what } gave a different result
 explain-warning-more = … and { $n } more
-explain-warning-unapproved-device = { $by } admitted the device “{ $device }” in your name, and you haven’t approved it
-explain-warning-restored-device = The recovery code admitted the device “{ $device }” in your name, and you haven’t approved it
+explain-warning-unapproved-device = { $by } added the device “{ $device }” in your name, and you haven’t approved it
+explain-warning-restored-device = The recovery code added the device “{ $device }” in your name, and you haven’t approved it
 explain-warning-suspended-recovery = The device “{ $device }” has no access: it was restored for { $name } with a recovery code that was replaced
 explain-warning-no-recovery-code = The recovery code was made by a member who is no longer an owner: create a new one
 explain-warning-needs-recovery-code = Some changes that arrived after the restore open only with the recovery code: enter it once more
-explain-approve-own = Approve it only if it is yours and shows these words. If it isn’t, revoke it and tell the others.
-explain-origin-admitted = from a device that { $by } admitted
+explain-approve-own = Approve it only if it is yours and shows these words. If it isn’t, remove it and tell the others.
+explain-origin-admitted = from a device that { $by } added
 explain-origin-others-code = from a device restored with the recovery code of { $by }
 explain-origin-restored = from a device restored with the recovery code
-explain-mark-admitted = { $by } admitted the device “{ $device }” for { $name } on { $day }; { $name } hasn’t approved it
+explain-mark-admitted = { $by } added the device “{ $device }” for { $name } on { $day }; { $name } hasn’t approved it
 explain-mark-others-code = The recovery code of { $by } restored the device “{ $device }” for { $name } on { $day }; { $name } hasn’t approved it
 explain-mark-restored = The recovery code restored the device “{ $device }” for { $name } on { $day }
 explain-use-answers = Answers of { $name } came { $origin }
@@ -412,7 +412,7 @@ explain-warning-review-unknown = an unknown review
 explain-device-exit-left = you left this organisation; existing data stays readable here
 explain-device-exit-removed =
     { $by } removed you from this organisation; existing data stays readable here, but no longer syncs
-explain-device-exit-revoked = this device was revoked; existing data stays readable here, but no longer syncs
+explain-device-exit-revoked = this device was removed; existing data stays readable here, but no longer syncs
 
 explain-alarm-altered = collecting was ended with answers that differ from those sent; the sent ones count
 explain-alarm-left-out = collecting was ended without answers that had been sent; they count

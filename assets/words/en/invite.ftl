@@ -21,7 +21,7 @@ invite-letter-get =
     You answer in Muster, a desktop app that needs no account. If you don't have it, ask your IT department
     or reply to this message to get it.
 
-invite-revoked = revoked
+invite-revoked = withdrawn
 invite-used = used
 invite-expired = expired on { $day }
 invite-ticket-expired = This invitation has expired.

@@ -24,7 +24,7 @@ join-through-public = Muster connects through a public relay.
 
 join-file = Join by file
 join-file-working = Preparing the file
-join-file-answer = { $name } is admitted
+join-file-answer = { $name } has joined
 join-file-answer-about = Send them the file, which only their device can open.
 join-done-answer = You can answer the questions of “{ $name }” now
 join-start = Join and answer

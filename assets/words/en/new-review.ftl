@@ -31,7 +31,7 @@ new-review-becomes = How questions and answers carry over
 new-review-not-same = Questions that changed
 new-review-staying = Answers that stay in the previous review: { $n }
 new-review-offered-again =
-    Earlier reviews are unchanged. Respondents are offered their last answers, which count once confirmed.
+    Earlier reviews are unchanged. People are offered their last answers, which count once confirmed.
 
 new-review-used-before = used here before
 new-review-imported = imported on this device
@@ -91,7 +91,7 @@ new-review-aside-differing = several questions became one and were answered diff
 new-review-aside-no-option = the new question has no such option
 new-review-part-scales = scales
 new-review-part-weights = weights or levels of questions
-new-review-part-respondents = how respondents' answers are combined
+new-review-part-respondents = how people's answers are combined
 new-review-part-measures = measures
 new-review-part-ladders = tier models
 new-review-part-cadence = recurring activities

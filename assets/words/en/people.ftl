@@ -80,7 +80,7 @@ people-role-first = Choose a role first
 
 people-less = Show less about { $name }
 people-more = Show more about { $name }
-people-revoke-name = Revoke { $device } of { $name }
+people-revoke-name = Remove { $device } of { $name }
 people-add-device = Add my other device
 people-device = Device
 people-mail-of = Address for requests to { $name }
@@ -93,7 +93,7 @@ people-device-invited = Invited, valid until { $day }
 people-deed-role = Change role
 people-deed-leave = Leave
 people-deed-remove = Remove
-people-deed-revoke = Revoke
+people-deed-revoke = Remove
 people-deed-back = Invite again
 people-deed-take-over = Invite to use Muster
 people-role-already = The current role
@@ -111,22 +111,22 @@ people-take-out = Exclude them
 people-deed-exclude-only = Exclude answers
 people-exclude-title = Exclude { $name }’s answers?
 people-remove-button = Remove { $name }
-people-revoke-title-me = Revoke your device “{ $device }”?
-people-revoke-title = Revoke “{ $device }” of { $name }?
+people-revoke-title-me = Remove your device “{ $device }”?
+people-revoke-title = Remove “{ $device }” of { $name }?
 people-revoke-means = This can't be undone.
 people-syncing-first = Syncing with the other devices first
 people-unsynced = Changes that aren't synced may not count
 people-step-left = One step left
 people-details = Details
-people-revoke-button = Revoke now
+people-revoke-button = Remove now
 people-back-title = Invite { $name } again?
 people-back-means = For a member who lost every device: { $name } returns with the same identity and all their answers.
 people-back-words = Anyone with the invitation can ask to join as { $name }. You compare six words before you accept.
 people-back-once = The invitation is valid for 7 days and one use.
-people-back-marked = A review's record will say that you admitted this device, until { $name } approves it on an earlier one.
+people-back-marked = A review's record will say that you added this device, until { $name } approves it on an earlier one.
 people-back-warning = { $n ->
-    [one] { $name } has { $n } active device. Revoke any lost device, or anyone who finds it can read future changes.
-   *[other] { $name } has { $n } active devices. Revoke any lost device, or anyone who finds it can read future changes.
+    [one] { $name } has { $n } active device. Remove any lost device, or anyone who finds it can read future changes.
+   *[other] { $name } has { $n } active devices. Remove any lost device, or anyone who finds it can read future changes.
 }
 people-back-button = Create the invitation
 people-take-over-title = Invite { $name } to answer with Muster?

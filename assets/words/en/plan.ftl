@@ -1,6 +1,6 @@
 # Plan: findings with their actions, costs and routines; import and export.
 
-plan-close-gap = Close the gap
+plan-close-gap = Improve
 plan-settle = Resolve the disagreement
 plan-on-its-way = The framework hasn't synced to this device yet.
 plan-title = Plan
@@ -128,7 +128,7 @@ plan-stand-dropped = Dropped
 plan-conflict-field = { $field } of “{ $title }”: { $values }. The first counts until it is set again.
 plan-somebody = someone
 plan-said-by = { $value } by { $by }
-plan-field-node = Subject
+plan-field-node = Relates to
 plan-field-title = Title
 plan-field-description = Description
 plan-field-origin = Origin

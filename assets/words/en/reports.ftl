@@ -27,7 +27,7 @@ reports-comment = Comment
 reports-contents = Contents
 reports-copyright = Copyright
 reports-counts = Counts
-reports-coverage = Coverage
+reports-coverage = Based on
 reports-date = Date
 reports-decision = Decision
 reports-dimension = Dimension
@@ -114,9 +114,9 @@ reports-sealed =
         [one] The answers of { $n } person couldn't be read on the device that created this report.
        *[other] The answers of { $n } people couldn't be read on the device that created this report.
     }
-reports-secrecy-blind = blind: while answers were collected, respondents could not see each other's; facilitators and owners could
+reports-secrecy-blind = blind: while answers were collected, people could not see each other's; facilitators and owners could
 reports-secrecy-blind-named =
-    blind: while answers were collected, respondents could not see each other's; facilitators and owners could ({ $names })
+    blind: while answers were collected, people could not see each other's; facilitators and owners could ({ $names })
 reports-secrecy-open = open: members could read every answer at any time
 reports-result-seen = I have seen the result as of { $day }, with the fingerprint { $code }.
 reports-set-by = { $value } (set by { $name })
@@ -165,12 +165,12 @@ reports-counted-excluded = { $n ->
    *[other] The answers of { $n } people were excluded and don't count.
 }
 reports-counted-marked = { $n ->
-    [one] Entries of { $n } person may have come from a device that was admitted on their behalf.
-   *[other] Entries of { $n } people may have come from a device that was admitted on their behalf.
+    [one] Entries of { $n } person may have come from a device that was added on their behalf.
+   *[other] Entries of { $n } people may have come from a device that was added on their behalf.
 }
 reports-counted-signers = { $n ->
-    [one] The signature of { $n } person came from a device that was admitted on their behalf.
-   *[other] The signatures of { $n } people came from a device that was admitted on their behalf.
+    [one] The signature of { $n } person came from a device that was added on their behalf.
+   *[other] The signatures of { $n } people came from a device that was added on their behalf.
 }
 reports-confusable-names = Some members have, or have had, names that look alike. The record names them.
 reports-of-one-person = one person

@@ -42,7 +42,7 @@ words-secrecy-blind = Blind
 words-own-sealed = Answers that you gave on another device can't be read on this one. They count until you answer again.
 words-secrecy-means-open = Everyone sees every answer immediately.
 words-secrecy-means-blind =
-    Respondents can't see each other's answers until collecting ends. Facilitators and owners can.
+    People can't see each other's answers until collecting ends. Facilitators and owners can.
 
 words-level = level { $n }
 words-level-label = level { $n }, { $label }

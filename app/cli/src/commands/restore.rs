@@ -213,9 +213,9 @@ fn advise_revocation(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let first = if summary.has_colleagues {
-        "sync with a colleague, who may have its last changes, then revoke it"
+        "sync with a colleague, who may have its last changes, then remove it"
     } else {
-        "revoke it"
+        "remove it"
     };
     let own = workspace.own_member().into_iter().flat_map(Member::own_devices);
     for card in own.filter(|it| it.device != workspace.device) {

@@ -59,7 +59,7 @@ async fn announce(
     let synced = wait_for_network(session, workspace, out).await?;
     let name = &synced.workspace.name;
     if synced.workspace.is_provisional {
-        return out.note(format!("Waiting to be admitted to {name}"));
+        return out.note(format!("Waiting to join {name}"));
     }
     if synced.sync.mode == NetworkMode::Off {
         folder::print_statuses(&synced, out)?;

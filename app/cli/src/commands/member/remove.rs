@@ -113,7 +113,7 @@ async fn revoke_device(
         out.note(format!("“{name}” was last seen {}.", local_time::format_minute(seen)))?;
     }
     session.commit(&synced.workspace, &RevokeDevice(card.device), consent).await?;
-    out.line(format!("“{name}” of {} is revoked", member.name))?;
+    out.line(format!("“{name}” of {} was removed", member.name))?;
     note_folder_access(&synced, &format!("“{name}”"), out)?;
     if session.synced_workspace()?.workspace.leaves_new_key_to_others() {
         out.note("A facilitator's device makes a new key as soon as it receives this: sync soon.")?;

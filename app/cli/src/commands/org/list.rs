@@ -61,7 +61,7 @@ fn table_row(view: &OrganisationView<'_>) -> Vec<String> {
     vec![
         view.name.to_owned(),
         view.id.short(),
-        view.role.map_or("not admitted yet", labels::role_within).to_owned(),
+        view.role.map_or("not accepted yet", labels::role_within).to_owned(),
         view.review.unwrap_or_default().to_owned(),
         network_mode::mode_within(view.mode),
     ]

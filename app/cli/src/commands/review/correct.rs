@@ -45,7 +45,7 @@ pub(super) async fn run(
         session.commit(workspace, &DiscardCorrection(review.id), args.yes.into()).await?;
         let revision = review.corrections.len();
         out.line(format!(
-            "Revision {revision} of {} counts again.",
+            "Version {revision} of {} counts again.",
             labels::review_title(workspace, &review)
         ))?;
         return out.json(json!({ "review": review.id, "revision": revision }));
@@ -55,7 +55,7 @@ pub(super) async fn run(
         .commit(workspace, &CorrectReview { review: review.id, reason }, args.yes.into())
         .await?;
     let (title, revision) = (labels::review_title(workspace, &review), review.revision() + 1);
-    out.line(format!("Started revision {revision} of {title}. It is a draft until it is signed."))?;
+    out.line(format!("Started version {revision} of {title}. It is a draft until it is signed."))?;
     out.note("Change what was wrong, then use `muster review finish`.")?;
     if workspace.reviews.values().any(|it| it.id != review.id && it.state != ReviewState::Closed) {
         out.note(format!(

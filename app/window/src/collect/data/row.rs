@@ -410,12 +410,7 @@ fn member_state(
         let word = if has_answers { tr!("collect-answers-kept") } else { tr!("people-has-gone") };
         (if is_done { RowStage::Done } else { RowStage::Absent }, word.to_owned())
     } else if is_done {
-        let word = match route {
-            None if !is_me => tr!("collect-delivered"),
-            Some(_) if is_remote => tr!("collect-replied"),
-            None | Some(_) => tr!("collect-done"),
-        };
-        (RowStage::Done, word.to_owned())
+        (RowStage::Done, tr!("collect-done").to_owned())
     } else if workspace.may_be_assigned(member.id).is_err() {
         (RowStage::Absent, tr!("collect-absent").to_owned())
     } else if let Some(n) = unassigned() {
@@ -432,7 +427,7 @@ fn member_state(
     {
         (RowStage::Waiting, tr!("collect-unfinished").to_owned())
     } else if progress.answered > 0 && is_remote {
-        (RowStage::Waiting, tr!("collect-replied").to_owned())
+        (RowStage::Waiting, tr!("collect-partly-done").to_owned())
     } else if progress.answered > 0 {
         (RowStage::Waiting, describe_activity(context, member))
     } else if !is_remote {
