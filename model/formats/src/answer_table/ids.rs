@@ -51,7 +51,7 @@ pub(super) struct IdIndex<'a> {
     /// The stems of each title and text, with the position of its question.
     wordings: OnceCell<Vec<(BTreeSet<String>, usize)>>,
     /// The stems of each question's title and keywords.
-    subjects: OnceCell<BTreeMap<&'a NodeId, BTreeSet<String>>>,
+    subjects: OnceCell<BTreeMap<NodeId, BTreeSet<String>>>,
     /// All questions in the order of the framework.
     questions: Vec<&'a Node>,
 }
@@ -213,9 +213,9 @@ impl<'a> IdIndex<'a> {
     /// Returns whether `title` is about another question than `own`: most of its words name that one's subject, or it
     /// has that one's wording.
     pub(super) fn names_another(&self, title: &str, own: &Node) -> bool {
-        let subjects = self
-            .subjects
-            .get_or_init(|| self.questions.iter().map(|it| (&it.id, subject_stems(it))).collect());
+        let subjects = self.subjects.get_or_init(|| {
+            self.questions.iter().map(|it| (it.id.clone(), subject_stems(it))).collect()
+        });
         let given: BTreeSet<String> = stems(title).collect();
         let has_most =
             |known: &BTreeSet<String>| known.intersection(&given).count() > given.len() / 2;
