@@ -199,7 +199,7 @@ impl Message {
 
 fn read_messages(language: &str) -> Messages {
     let mut paths = Vec::new();
-    find_files(&root().join("assets/words").join(language), "ftl", &mut paths);
+    find_files(&root().join("assets/locales").join(language), "ftl", &mut paths);
     paths.sort();
     let mut messages = Messages::default();
     for path in paths {
@@ -351,7 +351,7 @@ fn every_message_file_is_loaded_and_has_no_exclamation_mark() {
     let catalog = fs::read_to_string(root().join("app/view/src/text/i18n/catalog.rs")).unwrap();
     for language in ["en", "de"] {
         let mut paths = Vec::new();
-        find_files(&root().join("assets/words").join(language), "ftl", &mut paths);
+        find_files(&root().join("assets/locales").join(language), "ftl", &mut paths);
         assert!(paths.len() > 20, "the translations were found");
         for path in paths {
             let area = path.file_stem().unwrap().to_str().unwrap();

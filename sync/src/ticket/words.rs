@@ -3,7 +3,7 @@
 use muster_model::ids::{DeviceId, WorkspaceId};
 
 /// 256 words, one a line, easy to say and hard to mishear.
-const WORDS: &str = include_str!("../../../assets/words.txt");
+const WORDS: &str = include_str!("../../../assets/verification-words.txt");
 
 /// Returns six words that confirm which `device` asks to join which `workspace`.
 ///

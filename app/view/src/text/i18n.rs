@@ -1,6 +1,6 @@
 //! Translations of the texts of window and reports: `tr!` returns a message in the current language.
 //!
-//! Messages are Fluent files in `assets/words`, one per area. Each key begins with the name of its file. English is
+//! Messages are Fluent files in `assets/locales`, one per area. Each key begins with the name of its file. English is
 //! complete, and is the fallback for messages that another language lacks. Only the area `errors` has no English file:
 //! see `tr_or!`.
 //! A test checks that each key in the sources exists in every

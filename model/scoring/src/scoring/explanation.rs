@@ -1,6 +1,6 @@
 //! Explanation of a result as data: conditions, their state, and the source of each figure.
 //!
-//! The sentences for this data are in `assets/words`, and the package `app` writes them.
+//! The sentences for this data are in `assets/locales`, and the package `app` writes them.
 
 mod clause;
 mod condition;

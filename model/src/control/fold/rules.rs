@@ -30,7 +30,7 @@ use crate::{
     time::Timestamp,
 };
 
-/// Reason why an operation has no effect. The sentences are the messages `explain-rejected-…` in `assets/words`.
+/// Reason why an operation has no effect. The sentences are the messages `explain-rejected-…` in `assets/locales`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RejectReason {
     /// A second [`ControlOp::Genesis`].

@@ -18,13 +18,13 @@ struct MessageArea {
 
 macro_rules! area {
     ($name:literal) => {
-        area!($name, include_str!(concat!("../../../../../assets/words/en/", $name, ".ftl")))
+        area!($name, include_str!(concat!("../../../../../assets/locales/en/", $name, ".ftl")))
     };
     ($name:literal, $english:expr) => {
         MessageArea {
             name: $name,
             english: $english,
-            german: include_str!(concat!("../../../../../assets/words/de/", $name, ".ftl")),
+            german: include_str!(concat!("../../../../../assets/locales/de/", $name, ".ftl")),
         }
     };
 }
