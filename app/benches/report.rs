@@ -17,6 +17,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use muster_core::result::brief::Brief;
 use muster_model::{
     answer::{Answer, AnswerState, AnswerValue, AnswerVersion},
     control::op::{Role, Secrecy},
@@ -30,7 +31,6 @@ use muster_model::{
     },
 };
 use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource};
-use muster_view::review::brief::Brief;
 
 /// Time at which everything in the test data happens.
 pub(crate) const NOW: Timestamp = Timestamp(1_795_000_000_000);

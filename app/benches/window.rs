@@ -19,13 +19,13 @@ use std::{
 };
 
 use egui::{Event, MouseWheelUnit, Pos2, RawInput, Rect, Vec2};
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::Role,
     time::Timestamp,
     workspace::{LaneAccess, Review, ReviewState, visible::Visible},
 };
 use muster_sync::node::state::{NodeEvent, NodeState, SyncState, SyncedWorkspace};
-use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
     bridge::{AnyCall, NodeBridge},

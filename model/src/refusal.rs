@@ -1,6 +1,6 @@
 //! Reasons why a requested change is refused.
 //!
-//! The reason is data. Its sentence is in `assets/locales`, and `muster_view` writes it.
+//! The reason is data. Its sentence is in `assets/locales`, and `muster_core` writes it.
 
 use crate::{
     control::fold::RejectReason,

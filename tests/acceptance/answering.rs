@@ -9,6 +9,7 @@ use std::{
     process::Command,
 };
 
+use muster_core::text::advice::english_refusal;
 use muster_model::intent::EditPlan;
 use muster_model::{
     answer::{Answer, AnswerValue},
@@ -19,7 +20,6 @@ use muster_sync::node::{
     self,
     command::{NetworkMode, NodeOptions},
 };
-use muster_view::text::advice::english_refusal;
 
 /// Variable with `FIRST DATA_DIR`, which turns a run of the tests into such a device.
 const ORDER: &str = "MUSTER_ANSWER_UNTIL_KILLED";

@@ -92,7 +92,7 @@ const RULES: &[Rule] = &[
     },
     Rule { scope: PACKAGES, names: &["rusqlite"], allowed_in: &["sync/src/store/sqlite"] },
     // A view is a type. Commands only name and combine views.
-    Rule { scope: &["app/view/"], names: &["json!"], allowed_in: &[] },
+    Rule { scope: &["app/core/"], names: &["json!"], allowed_in: &[] },
     // The model has no I/O, clock, threads or randomness.
     Rule {
         scope: MODEL,
@@ -458,9 +458,9 @@ fn is_product(path: &str) -> bool {
 const FORBIDDEN_DEPENDENCIES: &[(&[&str], &[&str])] = &[
     (
         &["model", "model/scoring", "model/formats"],
-        &["muster-sync", "muster-view", "iroh", "rusqlite", "tokio", "getrandom"],
+        &["muster-sync", "muster-core", "iroh", "rusqlite", "tokio", "getrandom"],
     ),
-    (&["sync"], &["muster-view", "muster-formats", "automerge"]),
+    (&["sync"], &["muster-core", "muster-formats", "automerge"]),
     (
         &[
             "model",
@@ -468,7 +468,7 @@ const FORBIDDEN_DEPENDENCIES: &[(&[&str], &[&str])] = &[
             "model/formats",
             "sync",
             "app/system",
-            "app/view",
+            "app/core",
             "app/report",
             "app/guests",
             "app/demo",

@@ -2,6 +2,7 @@
 
 use std::{collections::BTreeSet, fs, sync::Arc};
 
+use muster_core::text::i18n::Locale;
 use muster_guests::{
     ask::{Ask, AskPurpose, AskTarget},
     contact::{ContactState, ContactStatus},
@@ -11,7 +12,6 @@ use muster_sync::{
     request_book::{AskedMember, ContactEntry, RequestBook, RequestSettings},
 };
 use muster_system::output_files::Overwrite;
-use muster_view::text::i18n::Locale;
 
 use crate::{
     devices::{Device, Team},

@@ -7,6 +7,7 @@ mod mallory;
 
 use std::time::Duration;
 
+use muster_core::text::advice::english_refusal;
 use muster_model::{
     answer::{Answer, AnswerValue},
     control::op::{Role, Secrecy},
@@ -32,7 +33,6 @@ use muster_sync::{
     ticket::Ticket,
     wire::{ReplicaState, SyncMessage},
 };
-use muster_view::text::advice::english_refusal;
 use muster_world::{
     World,
     insider::{Attack, AttackTarget, FORGED, Insider},

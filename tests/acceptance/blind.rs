@@ -1,6 +1,7 @@
 //! Blind reviews: no respondent's device can decrypt another's answer before the reveal. Afterwards all
 //! members see all answers.
 
+use muster_core::text::advice::english_refusal;
 use muster_model::{
     answer::AnswerValue,
     control::op::Secrecy,
@@ -11,7 +12,6 @@ use muster_sync::node::{
     self,
     command::{NetworkMode, NodeOptions},
 };
-use muster_view::text::advice::english_refusal;
 use muster_world::{World, run_in_parallel};
 use serde_json::{Value, json};
 

@@ -2,8 +2,8 @@
 
 use std::{collections::BTreeMap, fs};
 
+use muster_core::import::file_kind::client_file_name;
 use muster_report::actions::PlanFormat;
-use muster_view::file_kind::client_file_name;
 use serde_json::json;
 
 use crate::{

@@ -1,7 +1,7 @@
 //! The ways into a new workspace: continuing in it, and importing Muster's own exports.
 
+use muster_core::setup::silence::Silence;
 use muster_sync::node::clock;
-use muster_view::text::silence::Silence;
 use serde_json::json;
 
 use crate::devices::{Device, Team};

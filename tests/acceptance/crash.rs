@@ -8,12 +8,12 @@ use std::{
     process::Stdio,
 };
 
+use muster_core::text::advice::english_refusal;
 use muster_model::ids::NodeId;
 use muster_sync::node::{
     self,
     command::{NetworkMode, NodeOptions},
 };
-use muster_view::text::advice::english_refusal;
 use muster_world::{rng::SeededRng, run_in_parallel};
 use serde_json::json;
 

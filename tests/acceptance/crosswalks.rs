@@ -3,9 +3,9 @@
 
 use std::fs;
 
+use muster_core::{result::crosswalk_reading::CrosswalkReading, setup::library};
 use muster_model::{crosswalk::CrosswalkSet, framework::shipped_frameworks};
 use muster_sync::node::workspace_folder;
-use muster_view::{library, review::crosswalk_reading::CrosswalkReading};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 

@@ -3,11 +3,11 @@
 use std::{fs, path::Path};
 
 use expect_test::expect;
+use muster_core::text::advice::english_refusal;
 use muster_sync::{
     folder::FolderKind,
     node::{self, command::NodeOptions},
 };
-use muster_view::text::advice::english_refusal;
 use serde_json::json;
 use tempfile::TempDir;
 

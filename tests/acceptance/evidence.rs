@@ -3,7 +3,7 @@
 
 use std::{collections::BTreeSet, fs, path::PathBuf};
 
-use muster_view::text::{advice, file_status::describe_file_status};
+use muster_core::{collect::file_status::describe_file_status, text::advice};
 use muster_world::rng::SeededRng;
 use serde_json::{Value, json};
 

@@ -1,5 +1,6 @@
 //! Costs, routines and verdicts between two reviews.
 
+use muster_core::setup::defaults;
 use muster_model::{
     intent::{CompleteRoutine, ExtendReview, WithdrawCompletion},
     judgement::JudgementKey,
@@ -7,7 +8,6 @@ use muster_model::{
     time::Timestamp,
 };
 use muster_system::local_time::today;
-use muster_view::review::defaults;
 use serde_json::json;
 
 use crate::devices::{Team, start_review};

@@ -3,11 +3,11 @@
 use std::{fs, path::Path};
 
 use expect_test::{Expect, expect};
+use muster_core::text::advice;
 use muster_model::{framework::Framework, workspace::warning::EnvelopeFlaw};
 use muster_sync::{
     envelope::SealedEnvelope, identity::Identity, keys::KeysPayload, ticket::Ticket,
 };
-use muster_view::text::advice;
 
 use crate::devices::Device;
 

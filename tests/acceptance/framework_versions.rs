@@ -3,6 +3,7 @@
 
 use std::{fs, path::Path};
 
+use muster_core::result::comparison::{ComparedReview, ComparisonPage, ReviewPair};
 use muster_model::{
     compare::{
         carry_over::carry_over,
@@ -10,7 +11,6 @@ use muster_model::{
     },
     intent::Migrate,
 };
-use muster_view::review::comparison::{ComparedReview, ComparisonPage, ReviewPair};
 use serde_json::{Value, json};
 
 use crate::{

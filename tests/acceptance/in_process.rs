@@ -4,6 +4,10 @@
 
 use std::sync::Arc;
 
+use muster_core::{
+    text::advice::english_refusal,
+    use_case::{CaseContext, CaseError, Outcome, UseCase},
+};
 use muster_model::{
     ids::MemberId,
     intent::{EditPlan, Intent, IntentContext},
@@ -16,10 +20,6 @@ use muster_sync::node::{
     state::{NodeState, SyncedWorkspace},
 };
 use muster_system::local_time;
-use muster_view::{
-    text::advice::english_refusal,
-    use_case::{CaseContext, CaseError, Outcome, UseCase},
-};
 
 use crate::devices::Device;
 

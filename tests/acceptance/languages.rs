@@ -18,27 +18,12 @@ use source::{Literal, Source};
 
 /// Files in which text outside of `tr!` is an error.
 const TRANSLATED: &[&str] = &[
+    "core/src",
     "report/src/advice.rs",
     "report/src/compose",
     "report/src/compose.rs",
     "report/src/facts",
     "report/src/pseudonyms.rs",
-    "view/src/charts",
-    "view/src/charts.rs",
-    "view/src/review",
-    "view/src/text/advice",
-    "view/src/text/advice.rs",
-    "view/src/text/caution.rs",
-    "view/src/text/explain",
-    "view/src/text/explain.rs",
-    "view/src/text/file_status.rs",
-    "view/src/text/help.rs",
-    "view/src/text/labels.rs",
-    "view/src/text/network_mode.rs",
-    "view/src/text/refusal.rs",
-    "view/src/text/safety.rs",
-    "view/src/text/screen.rs",
-    "view/src/use_case",
     "window/src/answer",
     "window/src/answer.rs",
     "window/src/app",
@@ -77,8 +62,19 @@ const NOT_YET_TRANSLATED: &[&str] = &[];
 /// Beginning of the keys that only the translations have: the English is the `Display` text of an error.
 const WITHOUT_ENGLISH: &str = "errors-";
 
-/// Files whose string literals belong to a file format, and are no texts for users.
-const MARKUP: [&str; 2] = ["view/src/charts/svg.rs", "view/src/review/export.rs"];
+/// Files whose string literals are formats, file names, logs or words to parse, and no texts for users.
+const MARKUP: &[&str] = &[
+    "core/src/charts/svg.rs",
+    "core/src/import/file_kind.rs",
+    "core/src/navigation/guide.rs",
+    "core/src/result/export.rs",
+    "core/src/setup/library.rs",
+    "core/src/text/day.rs",
+    "core/src/text/i18n/catalog.rs",
+    "core/src/text/i18n/locale.rs",
+    "core/src/text/money.rs",
+    "core/src/text/rich_text.rs",
+];
 
 /// Calls whose arguments users never see: ids, logs, search patterns, messages for developers. `#` is an attribute.
 const INVISIBLE: &[&str] = &[
@@ -348,7 +344,7 @@ fn german_has_all_messages_with_the_same_arguments() {
 
 #[test]
 fn every_message_file_is_loaded_and_has_no_exclamation_mark() {
-    let catalog = fs::read_to_string(root().join("app/view/src/text/i18n/catalog.rs")).unwrap();
+    let catalog = fs::read_to_string(root().join("app/core/src/text/i18n/catalog.rs")).unwrap();
     for language in ["en", "de"] {
         let mut paths = Vec::new();
         find_files(&root().join("assets/locales").join(language), "ftl", &mut paths);

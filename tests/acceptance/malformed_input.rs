@@ -3,6 +3,7 @@
 //! Half of the inputs are altered copies of valid ones. For most of them the checksum is corrected, so that
 //! the steps after it are tested too.
 
+use muster_core::text::advice;
 use muster_formats::sheet;
 use muster_model::{
     answer::{Answer, AnswerValue},
@@ -25,7 +26,6 @@ use muster_sync::{
     ticket::Ticket,
     wire::{MessagePart, ReplicaState, SyncMessage},
 };
-use muster_view::text::advice;
 use muster_world::rng::SeededRng;
 
 /// Number of inputs for each parser.

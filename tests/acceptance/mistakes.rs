@@ -2,8 +2,8 @@
 
 use std::fs;
 
+use muster_core::{collect::promise, setup::defaults};
 use muster_model::{control::op::Secrecy, intent::RestoreReview};
-use muster_view::{review::defaults, text::promise};
 use serde_json::Value;
 use tempfile::TempDir;
 

@@ -1,11 +1,11 @@
 //! The plan of action by command line on several devices, from a gap to a completed action.
 
+use muster_core::import::table_import::TableChoice;
 use muster_model::{
     intent::{ChangeActions, CommentOnAction},
     plan::{ActionEntry, ActionField},
 };
 use muster_report::actions::PlanFormat;
-use muster_view::review::table_import::TableChoice;
 use serde_json::{Value, json};
 
 use crate::devices::{Device, Team, start_review};

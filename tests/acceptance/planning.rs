@@ -2,6 +2,15 @@
 
 use std::sync::Arc;
 
+use muster_core::{
+    import::{
+        import_table::RecordTable,
+        table_import::{TableContext, TableImport, TableUse},
+    },
+    plan::add_action::AddAction,
+    result::brief::quotable_answers,
+    text::caution::describe_caution,
+};
 use muster_formats::SourceFile;
 use muster_model::{
     intent::{ChangeFindings, FindingChange, FinishReview, PickQuotation},
@@ -12,12 +21,6 @@ use muster_report::{
     actions::{PlanFormat, make_plan_file},
 };
 use muster_system::local_time::today;
-use muster_view::{
-    review::brief::quotable_answers,
-    review::table_import::{TableContext, TableImport, TableUse},
-    text::caution::describe_caution,
-    use_case::{add_action::AddAction, import_table::RecordTable},
-};
 
 use crate::devices::Device;
 

@@ -1,5 +1,6 @@
 //! Commands that reach the node without waiting for each other.
 
+use muster_core::text::advice::english_refusal;
 use muster_model::intent::EditPlan;
 use muster_model::{
     answer::{Answer, AnswerValue},
@@ -10,7 +11,6 @@ use muster_sync::node::{
     self,
     command::{NetworkMode, NodeOptions},
 };
-use muster_view::text::advice::english_refusal;
 
 use crate::devices::{Device, Team};
 

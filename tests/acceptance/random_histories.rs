@@ -6,6 +6,7 @@
 
 use std::{fmt::Write as _, path::Path};
 
+use muster_core::text::advice::english_refusal;
 use muster_model::intent::EditPlan;
 use muster_model::{
     answer::{Answer, AnswerValue},
@@ -18,7 +19,6 @@ use muster_sync::node::{
     self, NodeHandle,
     command::{BundleImportMode, ExportedFile, NetworkMode, NodeOptions},
 };
-use muster_view::text::advice::english_refusal;
 use muster_world::{rng::SeededRng, run_in_parallel};
 use tempfile::TempDir;
 

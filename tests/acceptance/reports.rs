@@ -19,6 +19,7 @@ use std::{
     io::{Cursor, Read as _},
 };
 
+use muster_core::text::{i18n::Locale, workspace_language::translate_workspace};
 use muster_formats::answer_table::{TableFile, TableReader};
 use muster_formats::sheet;
 use muster_model::{
@@ -32,7 +33,6 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_report::{FinishedReport, ReportFormat, ReportKind, ReportOptions, ReportSource};
-use muster_view::text::{i18n::Locale, workspace_language::translate_workspace};
 use muster_world::World;
 
 use edit_texts::texts_in;
@@ -382,7 +382,7 @@ fn actions_of_an_exported_workbook_can_be_imported_in_any_language() {
         let report = make_report(&snapshot, sample.review, &options, ReportFormat::Xlsx);
         let file = TableFile::read(&muster_formats::SourceFile { path: "", bytes: &report.bytes })
             .unwrap();
-        let framework = muster_view::review::defaults::framework().unwrap();
+        let framework = muster_core::setup::defaults::framework().unwrap();
         let reader = TableReader::new(&file, &framework, &[], "");
         let mut rows = reader.read(&reader.propose(file.find_plans().remove(0)), &[]).actions;
         for row in &mut rows {

@@ -2,6 +2,7 @@
 
 use std::{fs, sync::Arc};
 
+use muster_core::text::{explain, news};
 use muster_model::{
     control::op::RenameTarget,
     framework::{Framework, shipped_framework},
@@ -15,7 +16,6 @@ use muster_model::{
     setting::Setting,
 };
 use muster_system::local_time;
-use muster_view::text::{explain, news};
 use serde_json::{Value, json};
 
 use crate::devices::Device;

@@ -2,6 +2,7 @@
 
 use std::{fs, path::PathBuf, sync::Arc};
 
+use muster_core::text::i18n::Locale;
 use muster_guests::{
     ask::AskTarget,
     intake::{
@@ -22,7 +23,6 @@ use muster_model::{
 };
 use muster_sync::node::clock;
 use muster_system::{local_time::today, output_files::Overwrite};
-use muster_view::text::i18n::Locale;
 use serde_json::Value;
 use tempfile::TempDir;
 

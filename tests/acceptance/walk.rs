@@ -2,7 +2,7 @@
 
 use std::{fs, path::Path};
 
-use muster_view::text::promise;
+use muster_core::collect::promise;
 
 use crate::devices::Device;
 

@@ -3,9 +3,9 @@
 
 use std::{env, fs};
 
+use muster_core::text::i18n::Locale;
 use muster_model::intent::{CommentOnAction, CommentOnQuestion, CompleteRoutine};
 use muster_system::local_time::today;
-use muster_view::text::i18n::Locale;
 
 use crate::{devices::Device, status_requests};
 

@@ -2,8 +2,8 @@
 
 use std::{fs, path::Path};
 
+use muster_core::navigation::screen::Screen;
 use muster_model::answer::AnswerValue;
-use muster_view::text::screen::Screen;
 
 use super::User;
 use crate::drop_file;

@@ -3,7 +3,7 @@
 
 use std::path::{Path, PathBuf};
 
-use muster_view::text::screen::Screen;
+use muster_core::navigation::screen::Screen;
 
 use super::{User, assert_no_warnings};
 
@@ -13,7 +13,7 @@ const NOTE: &str = "The director never listens";
 
 /// Writes last year's table as another tool would: a title, its own headings, and a scale from 0.
 fn write_old_workbook(folder: &Path) -> PathBuf {
-    let framework = muster_view::review::defaults::framework().unwrap();
+    let framework = muster_core::setup::defaults::framework().unwrap();
     let scored = framework.questions().into_iter().filter(|it| it.scale.is_some());
     let rows: Vec<String> = scored.map(|it| format!("{};0;Seen on site", it.reference)).collect();
     let path = folder.join("last year.csv");

@@ -2,9 +2,9 @@
 
 use std::{fs, path::Path};
 
+use muster_core::plan::PlanView;
 use muster_model::time::Date;
 use muster_system::local_time;
-use muster_view::review::plan::PlanView;
 
 use super::{User, assert_no_warnings};
 use crate::drop_file;

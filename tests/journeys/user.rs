@@ -11,9 +11,9 @@ use egui_kittest::{
     Harness, Node,
     kittest::{By, NodeT as _, Queryable as _},
 };
+use muster_core::text::labels;
 use muster_model::workspace::Workspace;
 use muster_sync::node::clock;
-use muster_view::text::labels;
 use muster_window::{app::App, files, theme};
 
 use crate::{

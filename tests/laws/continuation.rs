@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use muster_core::result::brief::Brief;
 use muster_model::{
     control::op::Secrecy,
     edit::Edit,
@@ -10,7 +11,6 @@ use muster_model::{
     time::Timestamp,
     workspace::{Review, Workspace},
 };
-use muster_view::review::brief::Brief;
 use muster_world::World;
 
 use crate::{ledger::SECRET, series::FACILITATOR};

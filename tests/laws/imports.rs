@@ -2,6 +2,10 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use muster_core::result::{
+    brief::{Brief, Statement},
+    gaps,
+};
 use muster_model::{
     compare::causes::Cause,
     edit::{Edit, ImportedContent},
@@ -11,10 +15,6 @@ use muster_model::{
     intent::{ImportReview, Intent as _, IntentContext, ReviewedAssessment},
     scoring::Exact,
     time::Date,
-};
-use muster_view::review::{
-    brief::{Brief, Statement},
-    gaps,
 };
 use muster_world::{NOW, World, rng::SeededRng};
 

@@ -2,6 +2,7 @@
 
 use std::{cmp::Ordering, collections::BTreeSet, sync::Arc};
 
+use muster_core::result::brief::{Brief, Statement, Trend};
 use muster_model::{
     compare::causes::{Cause, Causes},
     findings::FindingState,
@@ -9,7 +10,6 @@ use muster_model::{
     scoring::Exact,
     workspace::Workspace,
 };
-use muster_view::review::brief::{Brief, Statement, Trend};
 
 use crate::{
     ledger::{Ledger, Round, SECRET},

@@ -5,6 +5,7 @@ use std::{
     sync::Arc,
 };
 
+use muster_core::result::brief::Brief;
 use muster_model::{
     answer::{Answer, AnswerBasis, AnswerValue},
     basis::QuestionCounts,
@@ -17,7 +18,6 @@ use muster_model::{
     scoring::{Exact, QuestionValue, ReviewOutcome, ScoringInputs, score_review},
     time::Date,
 };
-use muster_view::review::brief::Brief;
 
 use crate::rules::Cap;
 

@@ -1,18 +1,18 @@
 //! Holds the page for the board against the ledger, on a day after the review.
 
+use muster_core::{
+    plan::follow_plan,
+    result::{
+        brief::{Brief, Statement, Trend},
+        page::BoardPage,
+    },
+    text::{day::format_near_day, money::format_sums},
+};
 use muster_model::{
     judgement::{FindingStatus, Severity},
     money::CostTotal,
     plan::ActionState,
     workspace::Workspace,
-};
-use muster_view::{
-    review::{
-        brief::{Brief, Statement, Trend},
-        page::BoardPage,
-        plan::follow_plan,
-    },
-    text::{day::format_near_day, money::format_sums},
 };
 
 use crate::{

@@ -4,6 +4,7 @@
 
 use std::{fs, path::Path, sync::Arc};
 
+use muster_core::{result::brief::Brief, text::i18n::Locale};
 use muster_model::{
     answer::{Answer, AnswerValue},
     control::op::Secrecy,
@@ -20,7 +21,6 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource, make_report};
-use muster_view::{review::brief::Brief, text::i18n::Locale};
 use muster_world::{NOW, World};
 
 use crate::series::FACILITATOR;

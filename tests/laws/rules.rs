@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_core::plan::PlanView;
 use muster_model::{
     findings::{FindingState, ReviewFinding},
     ids::{Name, NodeId},
@@ -11,7 +12,6 @@ use muster_model::{
     scoring::QuestionValue,
     workspace::Workspace,
 };
-use muster_view::review::plan::PlanView;
 
 use crate::ledger::{Judged, Ledger, Round, Said};
 

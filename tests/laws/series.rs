@@ -7,6 +7,7 @@ use std::{
     sync::Arc,
 };
 
+use muster_core::result::brief::Brief;
 use muster_model::{
     answer::{Answer, AnswerRoute, AnswerValue},
     control::op::Secrecy,
@@ -24,7 +25,6 @@ use muster_model::{
     time::{Date, Timestamp},
     workspace::Workspace,
 };
-use muster_view::review::brief::Brief;
 use muster_world::{NOW, World, rng::SeededRng};
 
 use crate::{

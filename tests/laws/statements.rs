@@ -2,6 +2,7 @@
 
 use std::{cmp::Ordering, collections::BTreeSet};
 
+use muster_core::result::brief::{Statement, Trend};
 use muster_model::{
     framework::{Condition, ConditionLimit, RulePlace},
     ids::{MemberId, NodeId},
@@ -9,7 +10,6 @@ use muster_model::{
     plan::ActionState,
     scoring::Exact,
 };
-use muster_view::review::brief::{Statement, Trend};
 
 use crate::{
     ledger::Round,

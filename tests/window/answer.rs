@@ -8,6 +8,7 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     answer::PastAnswer,
     control::op::Secrecy,
@@ -15,7 +16,6 @@ use muster_model::{
     workspace::{QuestionHistory, ReviewState},
 };
 use muster_sync::node::state::NodeState;
-use muster_view::text::screen::Screen;
 use muster_window::{app::App, bridge::requests::History, widgets::layout};
 
 use super::{

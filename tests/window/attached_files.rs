@@ -7,6 +7,7 @@ use egui_kittest::{
     Harness,
     kittest::{By, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     answer::Answer,
     control::op::Secrecy,
@@ -18,7 +19,6 @@ use muster_sync::{
     files::FileStatus,
     node::state::{FileAvailability, UnopenedWorkspace},
 };
-use muster_view::text::screen::Screen;
 use muster_window::app::App;
 
 use super::{

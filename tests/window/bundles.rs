@@ -7,6 +7,7 @@ use egui_kittest::{
     Harness,
     kittest::{By, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{ids::WorkspaceId, workspace::snapshot_diff::SnapshotDiff};
 use muster_sync::{
     bundle::{self, BundleError, BundleLock, Passphrase},
@@ -16,7 +17,6 @@ use muster_sync::{
     },
     replica::BundleSummary,
 };
-use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
     bridge::{

@@ -2,9 +2,9 @@
 
 use egui::{ViewportCommand, ViewportEvent, ViewportId};
 use egui_kittest::Harness;
+use muster_core::navigation::screen::Screen;
 use muster_model::{control::op::Secrecy, workspace::ReviewState};
 use muster_sync::node::state::NodeState;
-use muster_view::text::screen::Screen;
 use muster_window::app::{App, close_without_asking};
 
 use super::{

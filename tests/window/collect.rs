@@ -6,6 +6,7 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     answer::AnswerVersion,
     control::{
@@ -25,7 +26,6 @@ use muster_sync::node::{
     state::NodeState,
     unfinished::{StepKind, UnfinishedStep},
 };
-use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
     bridge::requests::Commit,

@@ -6,6 +6,7 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::{
         fold::{DeviceMark, MarkReason},
@@ -22,7 +23,6 @@ use muster_sync::{
     ticket,
     wire::DisconnectReason,
 };
-use muster_view::text::screen::Screen;
 use muster_window::{app::App, bridge::requests::SyncBeforeRemoval};
 
 use super::{

@@ -6,6 +6,7 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     answer::{AnswerValue, AnswerVersion},
     control::op::{Role, Secrecy},
@@ -16,7 +17,6 @@ use muster_model::{
     },
 };
 use muster_sync::node::state::NodeState;
-use muster_view::text::screen::Screen;
 use muster_window::app::App;
 
 use super::{

@@ -13,7 +13,7 @@
 use std::{collections::BTreeMap, env, path::PathBuf, sync::Mutex};
 
 use egui::{Context, FullOutput, Plugin};
-use muster_view::text::screen::Screen;
+use muster_core::navigation::screen::Screen;
 use muster_window::widgets::dialog::FrontDialog;
 
 use crate::{DEFAULT_SIZE, Picture};

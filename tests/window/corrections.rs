@@ -7,13 +7,13 @@ use egui_kittest::{
     Harness,
     kittest::{By, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::{self, Secrecy},
     ids::ReviewId,
     workspace::{Review, ReviewState},
 };
 use muster_sync::node::state::NodeState;
-use muster_view::text::screen::Screen;
 use muster_window::app::App;
 
 use super::{

@@ -6,6 +6,7 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::{Role, Secrecy},
     workspace::ReviewState,
@@ -15,7 +16,6 @@ use muster_sync::node::{
     delivery::{Delivery, DeliveryStage},
     state::{NodeState, PeerDevice, SyncState, SyncedWorkspace, Transport},
 };
-use muster_view::text::screen::Screen;
 use muster_window::app::App;
 
 use super::{

@@ -4,6 +4,7 @@
 
 use egui::Key;
 use egui_kittest::{Harness, kittest::Queryable as _};
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     answer::{Answer, AnswerValue},
     control::op::{Role, Secrecy},
@@ -14,7 +15,6 @@ use muster_model::{
         decisions::{AgreementStatus, PastAgreement},
     },
 };
-use muster_view::text::screen::Screen;
 use muster_window::{app::App, bridge::requests::History};
 
 use super::{

@@ -4,6 +4,7 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::control::op::Role;
 use muster_sync::{
     identity::RecoverySecret,
@@ -12,7 +13,6 @@ use muster_sync::{
         state::NodeState,
     },
 };
-use muster_view::text::screen::Screen;
 use muster_window::{app::App, bridge::requests::ReplaceRecoveryCode};
 
 use super::{

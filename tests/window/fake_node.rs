@@ -8,6 +8,7 @@ use std::{
     sync::Arc,
 };
 
+use muster_core::text::advice::Advice;
 use muster_guests::ask::Ask;
 use muster_model::{
     answer::{AnswerState, AnswerVersion},
@@ -37,7 +38,6 @@ use muster_sync::{
         AskedMember, ContactNote, RequestBook, RequestExposure, RequestNote, SentRequest,
     },
 };
-use muster_view::text::advice::Advice;
 use muster_window::bridge::{
     AnyCall, Call, NodeBridge, Request,
     requests::{

@@ -11,6 +11,12 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_core::{
+    navigation::screen::Screen,
+    setup::add_folder::{AddFolder, FolderSetup},
+    text::i18n::LanguageSetting,
+    use_case::UseCase as _,
+};
 use muster_model::time::Timestamp;
 use muster_sync::{
     folder::{FileFlaw, FolderKind, FolderProblem, SkippedFile},
@@ -19,13 +25,6 @@ use muster_sync::{
         state::{FolderStatus, NodeState, SyncState},
     },
     ticket::Ticket,
-};
-use muster_view::{
-    text::{i18n::LanguageSetting, screen::Screen},
-    use_case::{
-        UseCase as _,
-        add_folder::{AddFolder, FolderSetup},
-    },
 };
 use muster_window::{
     app::App,

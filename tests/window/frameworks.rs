@@ -8,9 +8,9 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_core::{navigation::screen::Screen, setup::library};
 use muster_model::framework::{Framework, shipped_framework, shipped_frameworks};
 use muster_sync::node::{command::NetworkMode, state::NodeState};
-use muster_view::{library, text::screen::Screen};
 use muster_window::app::App;
 use muster_window_tests::choose_in_table;
 use tempfile::TempDir;
@@ -124,7 +124,7 @@ fn the_questions_of_a_framework_can_be_read_with_their_levels() {
     let framework = shipped_frameworks().remove(0);
     press(&mut window, &format!("View questions of {}", title(&framework)));
     let first = framework.questions()[0];
-    let question_title = muster_view::text::labels::question_title(&framework, first);
+    let question_title = muster_core::text::labels::question_title(&framework, first);
     assert!(shows(&window, &question_title), "the first dimension is unfolded");
     let (option, anchor) = first.anchors.first_key_value().unwrap();
     let label =

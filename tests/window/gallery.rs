@@ -1,7 +1,7 @@
 //! Draws every widget and chart with long and unusual texts, and checks their accessible names and sizes.
 
 use egui_kittest::{Harness, kittest::Queryable as _};
-use muster_view::charts::trend::{TrendReview, draw_trend};
+use muster_core::charts::trend::{TrendReview, draw_trend};
 use muster_window::{
     theme::{self, icon},
     widgets::{

@@ -5,6 +5,7 @@ use std::fs;
 
 use egui::{Key, accesskit::Role};
 use egui_kittest::{Harness, kittest::Queryable as _};
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     answer::{Answer, AnswerRoute, Recording},
     control::op::Secrecy,
@@ -12,7 +13,6 @@ use muster_model::{
     ids::ReviewId,
     workspace::{Review, ReviewState},
 };
-use muster_view::text::screen::Screen;
 use muster_window::app::App;
 
 use super::{

@@ -25,8 +25,8 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_sync::node::command::{NetworkMode, NodeOptions};
-use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
     bridge::{NodeBridge, NodeThread},

@@ -1,6 +1,7 @@
 //! Tests of the page Home: the workspaces on this device.
 
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
+use muster_core::navigation::screen::Screen;
 use muster_demo::DemoWindow;
 use muster_model::{
     control::op::{Role, Secrecy},
@@ -8,7 +9,6 @@ use muster_model::{
     workspace::ReviewState,
 };
 use muster_sync::node::{command::NetworkMode, state::NodeState};
-use muster_view::text::screen::Screen;
 use muster_window::bridge::requests::GoOnline;
 
 use super::{

@@ -2,12 +2,12 @@
 
 use egui::{Event, Key, Modifiers};
 use egui_kittest::{Harness, kittest::Queryable as _};
+use muster_core::{navigation::screen::Screen, text::i18n::LanguageSetting};
 use muster_model::{
     answer::Answer,
     control::op::Secrecy,
     workspace::{LaneAccess, LaneView, ReviewState},
 };
-use muster_view::text::{i18n::LanguageSetting, screen::Screen};
 use muster_window::app::App;
 
 use super::{

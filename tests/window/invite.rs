@@ -6,6 +6,7 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::{Role, Secrecy},
     ids::InviteId,
@@ -18,7 +19,6 @@ use muster_sync::{
     },
     ticket::{Ticket, TicketHeading},
 };
-use muster_view::text::screen::Screen;
 use muster_window::{app::App, bridge::requests::MakeTickets, task::window_advice};
 
 use super::{

@@ -3,6 +3,10 @@
 use std::sync::Arc;
 
 use egui_kittest::Harness;
+use muster_core::{
+    navigation::screen::Screen,
+    people::{invitation, join::Join},
+};
 use muster_model::{control::op::Role, ids::WorkspaceId};
 use muster_sync::{
     node::{
@@ -10,10 +14,6 @@ use muster_sync::{
         state::{JoinStatus, NodeState, SyncState},
     },
     ticket::{Ticket, TicketHeading},
-};
-use muster_view::{
-    text::{invitation, screen::Screen},
-    use_case::join::Join,
 };
 use muster_window::{app::App, bridge::requests::Run};
 

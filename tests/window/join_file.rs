@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::Role,
     ids::{DeviceId, WorkspaceId},
@@ -13,7 +14,6 @@ use muster_sync::{
     },
     ticket::{self},
 };
-use muster_view::text::screen::Screen;
 use muster_window::{bridge::requests::AnswerRequestFile, task::window_advice};
 
 use super::{

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use egui_kittest::Harness;
+use muster_core::{navigation::screen::Screen, text::advice::english_refusal};
 use muster_model::{
     answer::AnswerValue,
     control::op::{Role, Secrecy},
@@ -15,7 +16,6 @@ use muster_sync::node::{
     command::{ExportedFile, NetworkMode, NodeOptions},
     state::SafetyStep,
 };
-use muster_view::text::{advice::english_refusal, screen::Screen};
 use muster_window::{
     app::App,
     bridge::{Call, requests::CreateWorkspace, safety::SecureWorkspace},

@@ -7,13 +7,13 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     answer::{Answer, AnswerValue},
     control::op::Secrecy,
     ids::NodeId,
     workspace::ReviewState,
 };
-use muster_view::text::screen::Screen;
 use muster_window::app::App;
 
 use super::{

@@ -7,6 +7,10 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
+use muster_core::{
+    navigation::screen::Screen,
+    text::i18n::{self, LanguageSetting, Locale, SystemLocale},
+};
 use muster_model::{
     control::{
         fold::RejectReason,
@@ -17,10 +21,6 @@ use muster_model::{
     ids::EnvelopeId,
     time::Timestamp,
     workspace::{HistoryLine, ReviewState},
-};
-use muster_view::text::{
-    i18n::{self, LanguageSetting, Locale, SystemLocale},
-    screen::Screen,
 };
 use muster_window::{
     app::App,

@@ -72,12 +72,12 @@ use std::path::Path;
 
 use egui::Vec2;
 use egui_kittest::Harness;
+use muster_core::{
+    navigation::screen::Screen,
+    text::advice::{Advice, english_refusal},
+};
 use muster_model::{edit::Edit, intent::EditPlan};
 use muster_sync::node::{self, command::NodeOptions, state::NodeState};
-use muster_view::text::{
-    advice::{Advice, english_refusal},
-    screen::Screen,
-};
 use muster_window::{
     app::App,
     bridge::Request,

@@ -1,8 +1,8 @@
 //! Changes of members, roles and devices that are made in the window of one device and checked on another.
 
+use muster_core::navigation::screen::Screen;
 use muster_model::{answer::AnswerValue, control::op::Role, ids::MemberId};
 use muster_sync::node::command::{BundleImportMode, ExportedFile};
-use muster_view::text::screen::Screen;
 use tokio::join;
 
 use super::{

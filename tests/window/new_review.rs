@@ -7,6 +7,7 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::{Role, Secrecy},
     framework::Framework,
@@ -18,7 +19,6 @@ use muster_sync::node::{
     command::{CommandError, Committed, NetworkMode},
     state::NodeState,
 };
-use muster_view::text::screen::Screen;
 use muster_window::{app::App, bridge::requests::Commit, task::window_advice};
 
 use super::{

@@ -4,9 +4,9 @@ use std::{env, path::Path};
 
 use egui::{Shape, Vec2, epaint::ClippedShape, vec2};
 use egui_kittest::Harness;
+use muster_core::navigation::screen::Screen;
 use muster_model::{control::op::Secrecy, workspace::ReviewState};
 use muster_sync::node::delivery::DeliveryStage;
-use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
     state::settings::WindowSettings,

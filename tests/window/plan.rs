@@ -7,6 +7,7 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     answer::{Answer, AnswerBasis},
     control::op::{self, Secrecy},
@@ -22,7 +23,6 @@ use muster_model::{
     workspace::{Review, ReviewState},
 };
 use muster_sync::node::state::NodeState;
-use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
     command::{Effect, WindowCommand},

@@ -6,13 +6,13 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::Secrecy,
     ids::ReviewId,
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_sync::node::{command::NetworkMode, state::NodeState};
-use muster_view::text::screen::Screen;
 use muster_window::app::App;
 
 use super::{

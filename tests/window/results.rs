@@ -5,12 +5,12 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_core::{navigation::screen::Screen, text::advice::Advice};
 use muster_model::{
     control::op::{self, Secrecy},
     workspace::{LaneAccess, ReviewState},
 };
 use muster_sync::node::state::NodeState;
-use muster_view::text::{advice::Advice, screen::Screen};
 use muster_window::{app::App, bridge::requests::Commit};
 
 use super::{

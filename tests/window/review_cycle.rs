@@ -7,6 +7,7 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::Secrecy,
     edit::Decision,
@@ -15,7 +16,6 @@ use muster_model::{
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_report::{IssuerCode, signed_file};
-use muster_view::text::screen::Screen;
 use muster_window::{app::App, files};
 use tempfile::TempDir;
 use tokio::join;

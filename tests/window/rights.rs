@@ -7,12 +7,12 @@ use egui_kittest::{
     Harness,
     kittest::{AccessKitNode, By, NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::{Role, Secrecy},
     workspace::{ReviewState, Workspace, warning::DeviceExit},
 };
 use muster_sync::node::{command::NetworkMode, state::NodeState};
-use muster_view::text::screen::Screen;
 use muster_window::{app::App, files};
 
 use super::{

@@ -6,6 +6,7 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::Secrecy,
     edit::Edit,
@@ -23,7 +24,6 @@ use muster_sync::{
     replica::{CodeAccess, PendingErasure},
 };
 use muster_system::data_location::DataFolderKind;
-use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
     bridge::{requests::ReadKeptCode, safety::SecureWorkspace},
@@ -147,7 +147,7 @@ fn the_dialog_fits_a_small_window_and_keeps_the_code_if_the_backup_fails() {
         assert!(window.get_by_label("Not now").rect().bottom() <= size.y);
         press_anywhere(&mut window, CONFIRMATION);
         press(&mut window, "Done");
-        let failure = muster_view::text::advice::Advice::new("The disk is full", "");
+        let failure = muster_core::text::advice::Advice::new("The disk is full", "");
         reply::<SecureWorkspace>(&mut window, &fake_node, Err(failure));
         assert!(shows(&window, "The disk is full"));
         press_anywhere(&mut window, "Show it again");

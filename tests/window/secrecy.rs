@@ -1,6 +1,7 @@
 //! The rule of a blind review: nothing that the user sees depends on other people's levels and notes.
 
 use egui_kittest::kittest::{By, NodeT as _, Queryable as _};
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     answer::Answer,
     control::op::Secrecy,
@@ -10,7 +11,6 @@ use muster_model::{
     },
 };
 use muster_sync::node::state::NodeState;
-use muster_view::text::screen::Screen;
 
 use super::{
     fake_node::workspace_id,

@@ -3,11 +3,11 @@
 use std::{fs, path::Path};
 
 use egui_kittest::{Harness, kittest::Queryable as _};
+use muster_core::navigation::screen::Screen;
 use muster_sync::node::{
     state::NodeState,
     unfinished::{StepKind, UnfinishedStep},
 };
-use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
     command::{Effect, WindowCommand},

@@ -5,6 +5,10 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_core::{
+    navigation::{guide::Guide, screen::Screen},
+    text::i18n::Locale,
+};
 use muster_model::{
     control::op::Secrecy, edit::Edit, ids::ReviewId, intent::EditPlan, refusal::Refusal,
     workspace::ReviewState,
@@ -13,7 +17,6 @@ use muster_sync::node::{
     command::{CommandError, NetworkMode},
     state::NodeEvent,
 };
-use muster_view::text::{guide::Guide, i18n::Locale, screen::Screen};
 use muster_window::{
     app::App,
     bridge::requests::Commit,

@@ -1,6 +1,7 @@
 //! Tests of signing off a review on the page Results.
 
 use egui_kittest::Harness;
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     answer::{Answer, AnswerValue},
     control::op::Secrecy,
@@ -10,7 +11,6 @@ use muster_model::{
     signing::{SignOff, SignOffProgress, SignatureStatus},
     workspace::{Review, ReviewState, Workspace},
 };
-use muster_view::text::screen::Screen;
 use muster_window::app::App;
 
 use super::{

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use egui_kittest::Harness;
+use muster_core::{collect::delivery::describe_delivery, navigation::screen::Screen};
 use muster_model::{
     control::op::{AuthoredOperation, Role, Secrecy},
     ids::{EnvelopeId, InviteId},
@@ -16,7 +17,6 @@ use muster_sync::{
         state::SyncState,
     },
 };
-use muster_view::text::{delivery::describe_delivery, screen::Screen};
 use muster_window::app::App;
 
 use super::{

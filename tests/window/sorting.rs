@@ -5,8 +5,8 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{control::op::Secrecy, workspace::ReviewState};
-use muster_view::text::screen::Screen;
 use muster_window::app::App;
 
 use super::{

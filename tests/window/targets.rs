@@ -6,6 +6,7 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_core::navigation::screen::Screen;
 use muster_model::{
     control::op::{Role, Secrecy},
     edit::Edit,
@@ -14,7 +15,6 @@ use muster_model::{
     workspace::{Review, ReviewState},
 };
 use muster_sync::node::state::NodeState;
-use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
     command::{Effect, WindowCommand},
@@ -91,7 +91,7 @@ fn a_question_can_have_another_target_than_its_dimension() {
 fn first_question() -> String {
     let framework = framework();
     let node = framework.node(&node_id("leadership.ownership")).unwrap();
-    muster_view::text::labels::question_subject(&framework, node)
+    muster_core::text::labels::question_subject(&framework, node)
 }
 
 #[test]

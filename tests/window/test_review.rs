@@ -202,7 +202,7 @@ impl TestReview {
                 }
             }
         }
-        let role_name = |it: &Member| muster_view::text::labels::role(it.role).to_lowercase();
+        let role_name = |it: &Member| muster_core::text::labels::role(it.role).to_lowercase();
         let roles = self.workspace.members.values().map(|it| (it.id, role_name(it))).collect();
         let settings = &self.review.settings;
         let targets = self.framework.question_targets(&settings.targets());

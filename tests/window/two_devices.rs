@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use egui_kittest::Harness;
+use muster_core::text::advice::english_refusal;
 use muster_model::{
     answer::{Answer, AnswerValue},
     control::op::{Role, Secrecy},
@@ -19,7 +20,6 @@ use muster_sync::{
     },
     ticket::Ticket,
 };
-use muster_view::text::advice::english_refusal;
 use muster_window::app::App;
 use tempfile::TempDir;
 use tokio::join;

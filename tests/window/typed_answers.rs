@@ -1,8 +1,8 @@
 //! Tests of questions that are answered with a text or a number: their focus, their keys and their numbers.
 
 use egui::{Event, Key, Modifiers};
+use muster_core::navigation::screen::Screen;
 use muster_model::answer::{Answer, AnswerValue};
-use muster_view::text::screen::Screen;
 
 use super::{
     open, shows,

@@ -1,8 +1,8 @@
 //! Old, finished reviews stay unread until the user opens one.
 
 use egui_kittest::Harness;
+use muster_core::{navigation::screen::Screen, text::advice::english_refusal};
 use muster_sync::node::command::NodeOptions;
-use muster_view::text::{advice::english_refusal, screen::Screen};
 use muster_window::app::App;
 use muster_world::series::{Series, Team};
 

@@ -4,13 +4,13 @@ use std::{fs, path::Path};
 
 use egui::{Event, Key, Modifiers};
 use egui_kittest::kittest::Queryable as _;
+use muster_core::{navigation::screen::Screen, text::advice::english_refusal};
 use muster_model::{
     control::op::Secrecy,
     version::{Unreadable, UnreadableScope},
     workspace::{ReviewState, warning::Warning},
 };
 use muster_sync::node::command::NodeOptions;
-use muster_view::text::{advice::english_refusal, screen::Screen};
 
 use super::{
     drop_file, go_to, open, open_with_node, open_workspace_on, press, press_key, shows_text,

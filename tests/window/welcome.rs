@@ -4,6 +4,7 @@ use egui_kittest::{
     Harness,
     kittest::{NodeT as _, Queryable as _},
 };
+use muster_core::{navigation::screen::Screen, setup::restore::Restore};
 use muster_sync::{
     identity::RecoverySecret,
     node::{
@@ -12,7 +13,6 @@ use muster_sync::{
     },
     replica::RestoreError,
 };
-use muster_view::{text::screen::Screen, use_case::restore::Restore};
 use muster_window::{
     app::App,
     bridge::requests::{CreateExample, Run},

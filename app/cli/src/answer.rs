@@ -9,14 +9,17 @@ pub(crate) mod table;
 
 use std::collections::BTreeMap;
 
+use muster_core::{
+    collect::promise,
+    text::{
+        i18n::{SystemLocale, tr, with_locale},
+        labels,
+    },
+};
 use muster_model::{
     answer::{Answer, AnswerBasis, AnswerRoute, AnswerState},
     framework::Node,
     ids::NodeId,
-};
-use muster_view::text::{
-    i18n::{SystemLocale, tr, with_locale},
-    labels, promise,
 };
 
 use super::{failure::Failure, out::CliOutput, session::ReviewContext};

@@ -1,8 +1,8 @@
 //! Parsers of arguments that several commands take.
 
+use muster_core::text::day;
 use muster_model::time::Date;
 use muster_system::local_time;
-use muster_view::text::day;
 
 /// Parses a day as people write it: `2027-01-15`, `15.1.2027`, `in 2 weeks`.
 pub(super) fn parse_day(text: &str) -> Result<Date, String> {

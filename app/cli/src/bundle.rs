@@ -2,13 +2,14 @@
 
 use std::path::Path;
 
+use muster_core::{
+    collect::delivery::describe_reply,
+    text::{explain::describe_bundle_refusals, i18n::tr, labels, news},
+};
 use muster_sync::{
     bundle::{BundleCover, BundleError, LockKind, MAX_BUNDLE, RequestFile},
     node::command::{BundleImportMode, CommandError, ImportedBundle},
     replica::BundleSummary,
-};
-use muster_view::text::{
-    delivery::describe_reply, explain::describe_bundle_refusals, i18n::tr, labels, news,
 };
 use serde_json::json;
 

@@ -2,6 +2,12 @@
 
 use std::path::Path;
 
+use muster_core::{
+    collect::delivery::{self, DeliveryNote, ResultPart},
+    import::file_kind::FileKind,
+    setup::silence::Silence,
+    text::labels,
+};
 use muster_model::ids::MemberId;
 use muster_model::workspace::{Review, Workspace};
 use muster_sync::node::{
@@ -9,12 +15,6 @@ use muster_sync::node::{
     command::NetworkMode,
     delivery::DeliveryStage,
     state::{NodeState, SyncedWorkspace},
-};
-use muster_view::file_kind::FileKind;
-use muster_view::text::{
-    delivery::{self, DeliveryNote, ResultPart},
-    labels,
-    silence::Silence,
 };
 
 use super::files::quote_for_shell;

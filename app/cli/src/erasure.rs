@@ -1,7 +1,7 @@
 //! Erasing the notes of a review, and other devices' erasures that wait in this device's backups.
 
+use muster_core::{setup::folder::describe_pending_erasure, text::unfinished};
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::text::{folder::describe_pending_erasure, unfinished};
 
 use super::{failure::Failure, find, out::CliOutput, session::CliSession};
 

@@ -2,13 +2,13 @@
 
 use std::{io, path::Path};
 
-use muster_model::refusal::Refusal;
-use muster_sync::node::{command::CommandError, randomness::RandomnessError};
-use muster_view::text::advice::{self, Advice, io_message};
-use muster_view::{
+use muster_core::text::advice::{self, Advice, io_message};
+use muster_core::{
     text::{i18n::tr, refusal},
     use_case::CaseError,
 };
+use muster_model::refusal::Refusal;
+use muster_sync::node::{command::CommandError, randomness::RandomnessError};
 
 use super::remedies;
 

@@ -5,6 +5,7 @@ use std::{
     path::{MAIN_SEPARATOR, Path, PathBuf},
 };
 
+use muster_core::use_case::CaseError;
 use muster_model::evidence::size_in_words;
 use muster_sync::bundle::Passphrase;
 use muster_system::{
@@ -12,7 +13,6 @@ use muster_system::{
     input_files::{self, is_stream},
     installation, output_files,
 };
-use muster_view::use_case::CaseError;
 
 pub(super) use self::output_files::Overwrite;
 use super::failure::Failure;

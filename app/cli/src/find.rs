@@ -25,7 +25,7 @@ pub(super) use self::devices::{device, request};
 pub(super) use self::exact::{
     check_full_name, device_to_revoke, member_to_remove, review_for_step,
 };
-use muster_view::text::{i18n::tr, labels};
+use muster_core::text::{i18n::tr, labels};
 
 use self::matching::{
     MatchQuality, list_names, match_any_word, match_ending, match_name, match_printed, pick_match,
@@ -96,7 +96,7 @@ fn named_workspace(node_state: &NodeState, wanted: &str) -> Result<Arc<SyncedWor
 fn no_workspace(node_state: &NodeState) -> Failure {
     match node_state.other_formats.first() {
         Some((_, format)) => {
-            Failure::failed(muster_view::text::versions::describe_other_workspace(*format), "")
+            Failure::failed(muster_core::text::versions::describe_other_workspace(*format), "")
         }
         None => Failure::failed(
             "There is no organisation here yet",
@@ -111,11 +111,11 @@ fn only_workspace(node_state: &NodeState) -> Result<Arc<SyncedWorkspace>, Failur
     match (all.as_slice(), locked.as_slice()) {
         ([], _) => Err(match node_state.unopened.first() {
             Some(unopened) if unopened.needs_keychain => {
-                let advice = muster_view::text::advice::on_identity(&IdentityError::InKeychain);
+                let advice = muster_core::text::advice::on_identity(&IdentityError::InKeychain);
                 Failure::failed(advice.headline, super::safety::keychain_remedy())
             }
             Some(unopened) if unopened.locked.is_some() => {
-                let advice = muster_view::text::advice::on_identity(&IdentityError::Locked);
+                let advice = muster_core::text::advice::on_identity(&IdentityError::Locked);
                 Failure::failed(advice.headline, advice.remedy)
             }
             Some(unopened) => Failure::failed(
@@ -214,7 +214,7 @@ pub(super) fn framework_of<'a>(
     workspace: &'a Workspace,
     review: &Review,
 ) -> Result<&'a Arc<Framework>, Failure> {
-    if let Some(advice) = muster_view::text::versions::describe_newer_review(workspace, review) {
+    if let Some(advice) = muster_core::text::versions::describe_newer_review(workspace, review) {
         return Err(Failure::failed(advice.headline, advice.remedy));
     }
     workspace.framework_of(review).ok_or_else(|| {

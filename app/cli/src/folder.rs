@@ -1,5 +1,6 @@
 //! The state of shared folders and backups, as commands show it.
 
+use muster_core::{setup::folder, text::advice::Advice};
 use muster_model::workspace::Workspace;
 use muster_sync::{
     folder::FolderKind,
@@ -9,7 +10,6 @@ use muster_sync::{
     },
 };
 use muster_system::local_time;
-use muster_view::text::{advice::Advice, folder};
 
 use super::{
     delivery::silence_now,

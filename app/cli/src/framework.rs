@@ -2,9 +2,9 @@
 
 use std::{path::Path, sync::Arc};
 
+use muster_core::{setup::library, text::labels};
 use muster_formats::{ImportError, ImportProblem};
 use muster_model::framework::{self, Framework};
-use muster_view::{library, text::labels};
 use serde_json::json;
 
 use super::{failure::Failure, files, find, out::CliOutput, session::CliSession};

@@ -6,7 +6,7 @@ use clap::{
     Command,
     error::{ContextKind, ErrorKind},
 };
-use muster_view::text::labels::capitalize;
+use muster_core::text::labels::capitalize;
 
 use crate::failure::Failure;
 

@@ -3,6 +3,11 @@
 use std::{path::Path, time::Duration};
 
 use clap::ValueEnum;
+use muster_core::{
+    collect::delivery::{describe_joining, describe_words},
+    people::join,
+    text::{advice::Advice, i18n::tr},
+};
 use muster_model::{
     control::op::Role,
     ids::{NodeId, WorkspaceId},
@@ -12,14 +17,6 @@ use muster_model::{
 use muster_sync::{
     node::{command::NetworkMode, state::SyncedWorkspace},
     ticket::Ticket,
-};
-use muster_view::{
-    text::{
-        advice::Advice,
-        delivery::{describe_joining, describe_words},
-        i18n::tr,
-    },
-    use_case::join,
 };
 
 use crate::{delivery, failure::Failure, files, find, network, session::CliSession};

@@ -1,8 +1,8 @@
 //! `--language`: the language of reports, sheets and mails. The output of commands is English.
 
 use clap::ValueEnum;
+use muster_core::text::i18n::{Locale, SystemLocale};
 use muster_formats::sheet::SheetLanguage;
-use muster_view::text::i18n::{Locale, SystemLocale};
 
 /// Language, as an argument.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]

@@ -1,7 +1,7 @@
 //! Advice on answers that came after collecting had ended.
 
+use muster_core::{collect::late, result::remarks, text::labels};
 use muster_model::{ids::MemberId, workspace::amendments::LateRemedy};
-use muster_view::text::{labels, late, remarks};
 
 use crate::{failure::Failure, out::CliOutput, session::ReviewContext};
 

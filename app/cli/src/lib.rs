@@ -56,11 +56,11 @@ pub use self::{
     out::{CliOutput, OutputFormat},
     window::{Window, WindowFailure},
 };
+use muster_core::text::{advice::english_refusal, i18n::tr, unfinished};
 use muster_system::{
     diagnostics::{self, Verbosity},
     installation,
 };
-use muster_view::text::{advice::english_refusal, i18n::tr, unfinished};
 
 /// Assess the maturity of a security programme together, offline, without a server.
 ///

@@ -1,12 +1,9 @@
 //! Prints members as a table.
 
+use muster_core::{people::member::MemberView, result::remarks, text::labels};
 use muster_model::{
     names::is_same_name,
     workspace::{Member, Workspace},
-};
-use muster_view::{
-    review::member::MemberView,
-    text::{labels, remarks},
 };
 
 use crate::{failure::Failure, find, out::CliOutput, session::CliSession};

@@ -5,6 +5,10 @@ pub(super) mod mode;
 
 use std::{sync::Arc, time::Duration};
 
+use muster_core::{
+    setup::network_mode,
+    text::{advice, labels},
+};
 use muster_model::{
     ids::{DeviceId, WorkspaceId},
     workspace::Workspace,
@@ -13,7 +17,6 @@ use muster_sync::node::{
     command::RelayStatus,
     state::{NodeState, SyncState, SyncedWorkspace},
 };
-use muster_view::text::{advice, labels, network_mode};
 
 use super::{failure::Failure, session::CliSession};
 
@@ -98,7 +101,7 @@ pub(super) fn device_owner(workspace: &Workspace, device: DeviceId) -> String {
 /// Describes the state of synchronisation: `Saved here · 3 of 4 devices up to date · …`.
 pub(super) fn sync_status(synced: &SyncedWorkspace) -> String {
     let sync = &synced.sync;
-    let agreement = muster_view::review::devices::DeviceAgreement::new(
+    let agreement = muster_core::people::devices::DeviceAgreement::new(
         synced,
         None,
         muster_sync::node::clock::now(),

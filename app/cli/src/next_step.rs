@@ -5,6 +5,11 @@
 
 use std::path::Path;
 
+use muster_core::{
+    discuss::discussion::agenda,
+    setup::{defaults, folder::shared_folder},
+    text::labels,
+};
 use muster_model::{
     ids::MemberId,
     progress::required_questions,
@@ -12,11 +17,6 @@ use muster_model::{
     workspace::{ReviewState, Workspace},
 };
 use muster_sync::node::command::NetworkMode;
-use muster_view::{
-    review::defaults,
-    review::discussion::agenda,
-    text::{folder::shared_folder, labels},
-};
 
 use super::{
     failure::Failure,

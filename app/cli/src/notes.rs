@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use muster_core::{people::assignment, text::labels};
 use muster_model::{
     framework::Framework,
     ids::{DeviceId, NodeId, WorkspaceId},
@@ -10,7 +11,6 @@ use muster_model::{
 };
 use muster_sync::node::state::{NodeEvent, NodeState};
 use muster_system::local_time;
-use muster_view::{review::assignment, text::labels};
 
 use super::{failure::Failure, out::CliOutput};
 
@@ -107,7 +107,7 @@ pub(super) fn describe_event(event: &NodeEvent, node_state: &NodeState) -> Strin
             format!("{}: {name} asks to join. See `muster resolve`", workspace_name(workspace))
         }
         NodeEvent::Relay { workspace, status } => {
-            let text = muster_view::text::network_mode::describe_relay_status(*status);
+            let text = muster_core::setup::network_mode::describe_relay_status(*status);
             format!(
                 "{}: {}",
                 workspace_name(workspace),
@@ -118,14 +118,14 @@ pub(super) fn describe_event(event: &NodeEvent, node_state: &NodeState) -> Strin
             format!(
                 "{}: {}",
                 workspace_name(&step.workspace),
-                muster_view::text::unfinished::step_notice(step)
+                muster_core::text::unfinished::step_notice(step)
             )
         }
         NodeEvent::CopyOnline { workspace } => {
             format!(
                 "{}: {}",
                 workspace_name(workspace),
-                muster_view::text::i18n::tr!("state-copy-online-means")
+                muster_core::text::i18n::tr!("state-copy-online-means")
             )
         }
         NodeEvent::DraftNotStored { workspace } => {

@@ -9,7 +9,7 @@ use std::{
     io::{self, IsTerminal as _, Write},
 };
 
-use muster_view::use_case::Outcome;
+use muster_core::use_case::Outcome;
 use serde::Serialize;
 use serde_json::Value;
 use unicode_width::UnicodeWidthStr as _;

@@ -1,6 +1,15 @@
 //! Options and output that the commands for findings and actions share.
 
 use clap::ValueEnum;
+use muster_core::{
+    plan::{PlanAction, PlanFinding, PlanView},
+    result::brief::BriefFinding,
+    text::{
+        i18n::tr,
+        labels,
+        money::{format_money, parse_typed_money},
+    },
+};
 use muster_model::{
     ids::{ActionId, Name, ReviewId},
     intent::FindingChange,
@@ -8,17 +17,6 @@ use muster_model::{
     plan::{Action, ActionAssignee, ActionEntry},
 };
 use muster_system::local_time;
-use muster_view::{
-    review::{
-        brief::BriefFinding,
-        plan::{PlanAction, PlanFinding, PlanView},
-    },
-    text::{
-        i18n::tr,
-        labels,
-        money::{format_money, parse_typed_money},
-    },
-};
 
 use crate::{
     arguments,
@@ -223,7 +221,7 @@ pub(crate) fn print_saved_action(
 ) -> Result<(), Failure> {
     let context = session.context()?;
     let (workspace, assessment) = (context.workspace(), context.review.assessment);
-    let latest = muster_view::use_case::add_action::planned_in(workspace, assessment);
+    let latest = muster_core::plan::add_action::planned_in(workspace, assessment);
     let action = workspace.action(assessment, id).or_else(|_| workspace.action(latest, id))?;
     let saved = PlanAction::new(context.workspace(), &context.review, action, local_time::today());
     print_actions(&[&saved], out)?;

@@ -1,6 +1,6 @@
 //! Printing a recovery code.
 
-use muster_view::use_case::Outcome;
+use muster_core::use_case::Outcome;
 use serde::Serialize;
 
 use crate::{failure::Failure, out::CliOutput};

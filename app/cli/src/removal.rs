@@ -1,11 +1,11 @@
 //! The steps around the removal of a member or a device.
 
+use muster_core::{
+    setup::folder,
+    text::advice::{self, RemovedAuthor},
+};
 use muster_model::workspace::Workspace;
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::text::{
-    advice::{self, RemovedAuthor},
-    folder,
-};
 
 use crate::{UserConsent, failure::Failure, out::CliOutput, session::CliSession};
 

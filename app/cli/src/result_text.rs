@@ -1,17 +1,18 @@
 //! A result as text: one screen of 80 × 30 characters, and the explanation behind it.
 
-use muster_view::{
+use muster_core::{
     charts::scores::ScoreChartRow,
-    review::{
+    collect::late,
+    result::{
         brief::{Brief, GapAdvice, to_lines},
+        details::{FigureTrace, ResultsPage, ReviewResult, RungResult, TierBadge},
+        figures::ResultView,
         page::{BoardPage, OpenItem},
-        result_view::ResultView,
-        results::{FigureTrace, ResultsPage, ReviewResult, RungResult, TierBadge},
+        remarks, sign_off,
     },
     text::{
         i18n::tr,
         labels::{self, join_filled},
-        late, remarks, sign_off,
     },
 };
 use unicode_width::UnicodeWidthStr as _;

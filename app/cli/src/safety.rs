@@ -2,15 +2,15 @@
 
 use std::sync::Arc;
 
+use muster_core::{
+    setup::safety::{SafetyFinding, WorkspaceSafety},
+    text::i18n::tr,
+};
 use muster_sync::{
     folder::FolderKind,
     node::state::{SafetyStep, SyncedWorkspace},
 };
 use muster_system::{data_location::DataLocation, keychain};
-use muster_view::text::{
-    i18n::tr,
-    safety::{SafetyFinding, WorkspaceSafety},
-};
 
 use super::{
     failure::Failure,

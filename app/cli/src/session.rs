@@ -13,6 +13,16 @@ use std::{
     time::Duration,
 };
 
+use muster_core::{
+    collect::answer::AskedQuestion,
+    text::{
+        advice::Advice,
+        caution::describe_caution,
+        i18n::tr,
+        labels::{self, join_names},
+        versions,
+    },
+};
 use muster_model::{
     answer::{Answer, AnswerRoute},
     edit::Edit,
@@ -30,9 +40,6 @@ use muster_sync::node::{
     unfinished::StepKind,
 };
 use muster_system::{keychain, local_time};
-use muster_view::review::answer::AskedQuestion;
-use muster_view::text::labels::{self, join_names};
-use muster_view::text::{advice::Advice, caution::describe_caution, i18n::tr, versions};
 use tokio::sync::broadcast::error::RecvError;
 
 use super::{
@@ -332,7 +339,7 @@ impl CliSession {
     /// Returns the folders with imported frameworks: one for all workspaces, one for the chosen workspace.
     pub(super) fn library_folders(&self) -> Vec<PathBuf> {
         let own = self.synced_workspace().ok().map(|it| self.folder_of(it.workspace.id));
-        muster_view::library::roots(&self.data_dir, own)
+        muster_core::setup::library::roots(&self.data_dir, own)
     }
 
     /// Returns the folder for an imported framework: that of the workspace, if there is one.

@@ -1,10 +1,10 @@
 //! Notes about what waits for the user's decision, and about an admission.
 
-use muster_model::{control::fold::DisputeState, ids::DeviceId, workspace::Workspace};
-use muster_view::{
-    review::waiting::waiting_items,
-    text::{news, removals},
+use muster_core::{
+    people::{removals, waiting::waiting_items},
+    text::news,
 };
+use muster_model::{control::fold::DisputeState, ids::DeviceId, workspace::Workspace};
 
 use crate::{failure::Failure, member_table::warn_of_namesakes, out::CliOutput};
 

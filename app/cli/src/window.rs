@@ -2,9 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
+use muster_core::{import::open_file::OpenedFile, text::advice::Advice};
 use muster_demo::DemoWindow;
 use muster_sync::node::command::NodeOptions;
-use muster_view::{text::advice::Advice, use_case::open_file::OpenedFile};
 
 use super::{Failure, GlobalOptions, NetworkNeed, files::quote_for_shell};
 

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use muster_core::setup::defaults;
 use muster_formats::sheet;
 use muster_model::{
     answer::{Answer, AnswerBasis, AnswerValue},
@@ -11,7 +12,6 @@ use muster_model::{
     time::Date,
 };
 use muster_sync::node::clock;
-use muster_view::review::defaults;
 
 use super::{
     DemoError,

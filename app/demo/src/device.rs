@@ -6,6 +6,7 @@ use std::{
     sync::Arc,
 };
 
+use muster_core::text::advice::english_refusal;
 use muster_model::{
     ids::{MemberId, WorkspaceId},
     intent::{Intent, IntentContext},
@@ -16,7 +17,6 @@ use muster_sync::node::{
     command::{CommandError, NetworkMode, NodeOptions, SyncSummary},
     state::SyncedWorkspace,
 };
-use muster_view::text::advice::english_refusal;
 
 use super::{DemoError, content::DemoPerson};
 

@@ -15,12 +15,12 @@ mod team;
 
 use std::path::{Path, PathBuf};
 
-use muster_model::{ids::WorkspaceId, refusal::Refusal, workspace::Workspace};
-use muster_sync::node::command::CommandError;
-use muster_view::text::{
+use muster_core::text::{
     advice::{self, Advice},
     i18n::tr,
 };
+use muster_model::{ids::WorkspaceId, refusal::Refusal, workspace::Workspace};
+use muster_sync::node::command::CommandError;
 
 pub use self::{
     colleagues::{Colleagues, DemoWindow},
@@ -32,7 +32,7 @@ pub use self::{
 #[error("{}", self.advice().headline)]
 pub enum DemoError {
     /// The device of the named person failed to run a command.
-    #[error("{}: {}", .0, muster_view::text::advice::english_error(.1))]
+    #[error("{}: {}", .0, muster_core::text::advice::english_error(.1))]
     Command(String, #[source] CommandError),
     /// Data that the example needs is missing.
     Missing(String),

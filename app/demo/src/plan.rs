@@ -1,5 +1,6 @@
 //! The plan from the second review, and what has become of it half a year later.
 
+use muster_core::result::brief::{Brief, BriefFinding};
 use muster_model::{
     ids::WorkspaceId,
     intent::{ChangeActions, CompleteRoutine},
@@ -7,7 +8,6 @@ use muster_model::{
     scoring::Exact,
 };
 use muster_sync::node::randomness::new_action_id;
-use muster_view::review::brief::{Brief, BriefFinding};
 
 use super::{
     DemoError,

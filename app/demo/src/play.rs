@@ -4,8 +4,8 @@
 
 use std::path::{Path, PathBuf};
 
+use muster_core::text::labels;
 use muster_model::{ids::WorkspaceId, intent::Reveal};
-use muster_view::text::labels;
 use serde::Serialize;
 
 use super::{

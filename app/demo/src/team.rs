@@ -2,6 +2,7 @@
 
 use std::{collections::BTreeSet, path::Path};
 
+use muster_core::setup::defaults;
 use muster_model::{
     control::op::Role,
     ids::WorkspaceId,
@@ -14,7 +15,6 @@ use muster_sync::{
     node::{NodeHandle, clock, command::CommandError},
     ticket::Ticket,
 };
-use muster_view::review::defaults;
 
 use super::{
     DemoError,

@@ -6,6 +6,14 @@ use std::{
     sync::Arc,
 };
 
+use muster_core::{
+    text::{
+        advice::Advice,
+        i18n::{self, Locale, tr},
+        labels,
+    },
+    use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
+};
 use muster_model::{
     answer::AnswerRoute,
     framework::Framework,
@@ -23,14 +31,6 @@ use muster_sync::{
 use muster_system::{
     local_time,
     output_files::{self, Overwrite},
-};
-use muster_view::{
-    text::{
-        advice::Advice,
-        i18n::{self, Locale, tr},
-        labels,
-    },
-    use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
 };
 use serde::Serialize;
 

@@ -2,13 +2,13 @@
 //!
 //! Muster sends no mail, so a person counts as asked only when the user has said so.
 
+use muster_core::text::i18n::tr;
 use muster_model::{
     ids::{MemberId, ReviewId},
     names::printable_lines,
     time::Timestamp,
 };
 use muster_sync::request_book::{ContactEntry, ContactEvent, ContactNote, Letter, RequestBook};
-use muster_view::text::i18n::tr;
 
 /// Maximum length of the words that are kept with a state, in characters.
 const MAX_WORDS: usize = 500;

@@ -9,6 +9,15 @@ mod microsoft;
 
 use std::{path::PathBuf, sync::Arc};
 
+use muster_core::{
+    collect::promise,
+    text::{
+        advice::Advice,
+        i18n::{self, Locale, tr},
+        labels,
+    },
+    use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
+};
 use muster_model::{
     answer::AnswerRoute,
     framework::{self, Framework, Node},
@@ -21,14 +30,6 @@ use muster_sync::{
     request_book::{AskedMember, FormPart, FormRecord, FormTool, RequestBook, RequestSettings},
 };
 use muster_system::output_files::Overwrite;
-use muster_view::{
-    text::{
-        advice::Advice,
-        i18n::{self, Locale, tr},
-        labels, promise,
-    },
-    use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
-};
 
 use crate::{
     ask::{self, Ask, RequestFile, RequestsWritten},

@@ -114,7 +114,7 @@ fn clean_name(text: &str) -> String {
 fn name_from_address(address: &str) -> String {
     let local = address.split('@').next().unwrap_or_default();
     let words = local.split(['.', '_']).filter(|it| !it.is_empty());
-    words.map(muster_view::text::labels::capitalize).collect::<Vec<_>>().join(" ")
+    words.map(muster_core::text::labels::capitalize).collect::<Vec<_>>().join(" ")
 }
 
 #[cfg(test)]

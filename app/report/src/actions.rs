@@ -4,9 +4,12 @@
 
 pub(super) mod calendar;
 
+use muster_core::{
+    plan::{PlanAction, dates::site_dates},
+    text::i18n::Locale,
+};
 use muster_formats::sheet;
 use muster_model::{plan, time::Date};
-use muster_view::{review::dates::site_dates, review::plan::PlanAction, text::i18n::Locale};
 
 use super::{ReportError, ReportSource, workbook};
 

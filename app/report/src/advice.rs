@@ -1,6 +1,6 @@
 //! Headlines and remedies for reports that can't be made, and for report files that fail their verification.
 
-use muster_view::text::{
+use muster_core::text::{
     advice::{self, Advice},
     i18n::tr,
 };

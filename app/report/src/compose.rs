@@ -25,7 +25,7 @@ pub(super) use self::{
     people::people_table,
     slides::compose_slides,
 };
-use muster_view::text::{
+use muster_core::text::{
     i18n::tr,
     labels::{self, join_filled, lower_first},
 };

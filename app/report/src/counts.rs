@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use super::{document::Document, record::RecordFacts};
 

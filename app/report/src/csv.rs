@@ -1,8 +1,8 @@
 //! All answers as a CSV sheet, which Muster can import again.
 
+use muster_core::text::i18n::{self, tr};
 use muster_formats::sheet::{self, COLUMNS, INFO_COLUMNS, REMARK, RESPONDENT, SheetLanguage};
 use muster_model::answer::Answer;
-use muster_view::text::i18n::{self, tr};
 
 use super::record::{LateAnswer, QuestionFacts, RecordFacts, RespondentAnswer, StatedAnswer};
 

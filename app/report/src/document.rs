@@ -3,8 +3,11 @@
 //! **Invariant:** it contains only text and charts, so that the writers of file formats don't depend on the
 //! model.
 
+use muster_core::{
+    charts::{ChartScene, colors::PAPER},
+    text::i18n::tr,
+};
 use muster_model::judgement::Severity;
-use muster_view::{charts::ChartScene, colors::PAPER, text::i18n::tr};
 
 use super::{logo::Logo, options::ReportSection, page::PrintedPage};
 

@@ -15,12 +15,12 @@ use docx_rs::{
     TableBorderPosition, TableBorders, TableCell, TableCellMargins, TableLayoutType, TableRow,
     WidthType,
 };
-use muster_model::judgement::Severity;
-use muster_pdf_call::PdfError;
-use muster_view::{
+use muster_core::{
     charts::ChartScene,
     text::{i18n::tr, labels},
 };
+use muster_model::judgement::Severity;
+use muster_pdf_call::PdfError;
 
 use super::{
     ReportError,

@@ -10,6 +10,17 @@ mod values;
 
 use std::sync::Arc;
 
+use muster_core::{
+    plan::{PlanView, follow_plan},
+    result::{
+        brief::{Brief, with_signed_targets},
+        details,
+        page::BoardPage,
+        remarks,
+        site_comparison::SiteComparison,
+    },
+    text::{i18n::tr, labels},
+};
 use muster_model::{
     control::op::Secrecy,
     framework::Framework,
@@ -20,16 +31,6 @@ use muster_model::{
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_system::local_time;
-use muster_view::{
-    review::{
-        brief::{Brief, with_signed_targets},
-        page::BoardPage,
-        plan::{PlanView, follow_plan},
-        results,
-        site_comparison::SiteComparison,
-    },
-    text::{i18n::tr, labels, remarks},
-};
 use serde::Serialize;
 
 pub(super) use self::values::{CountedValue, ValueState, state_and_value};
@@ -75,7 +76,7 @@ pub(super) struct ReportFacts {
     pub(super) sign_off: Signers,
     /// Rules and notices of Result that the report shows too.
     #[serde(skip)]
-    pub(super) results_page: results::ResultsPage,
+    pub(super) results_page: details::ResultsPage,
     /// The framework with its questions and scales. `framework` only identifies it.
     #[serde(skip)]
     pub(super) full_framework: Arc<Framework>,
@@ -166,7 +167,7 @@ impl ReportFacts {
         let ReportSource { workspace, review, framework } = source;
         let brief = Brief::new(workspace, review);
         let result = review.result.as_deref();
-        let results_page = results::ResultsPage::new(workspace, review, framework);
+        let results_page = details::ResultsPage::new(workspace, review, framework);
         Self {
             workspace: workspace.name.clone(),
             assessment: assessment_facts(workspace, review),

@@ -51,15 +51,15 @@ pub use self::{
     record::{FORMAT, VERSION},
 };
 use self::{facts::ReportFacts, record::RecordFacts};
-pub use muster_pdf_call::DrawnPage;
-use muster_sync::node::{NodeHandle, command::CommandError};
-use muster_view::{
-    review::plan::{PlanView, rated_review},
+use muster_core::{
+    plan::{PlanView, rated_review},
     text::{
         i18n::{self, Locale, tr},
         workspace_language::translate_workspace,
     },
 };
+pub use muster_pdf_call::DrawnPage;
+use muster_sync::node::{NodeHandle, command::CommandError};
 
 /// A report could not be made. Nothing was written.
 #[derive(Debug, thiserror::Error)]

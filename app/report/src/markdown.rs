@@ -1,6 +1,6 @@
 //! A document as Markdown. Charts are described in text.
 
-use muster_view::text::{i18n::tr, labels};
+use muster_core::text::{i18n::tr, labels};
 
 use super::{
     document::{Block, CellAlign, Document, DocumentColumn, DocumentSection, Table},

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use muster_core::text::i18n::{Locale, tr};
 use muster_formats::slide_template::SlideTemplate;
 use muster_model::time::Date;
 use muster_system::local_time;
-use muster_view::text::i18n::{Locale, tr};
 
 use super::{ReportError, logo::Logo};
 

@@ -5,10 +5,9 @@
 mod height;
 mod limits;
 
-use muster_model::judgement::Severity;
-use muster_view::{
+use muster_core::{
     charts::{ChartScene, scores::draw_scores},
-    review::page::{
+    result::page::{
         BoardPage, DECISION_ROOM, OpenItem, PageEntry, PageList, SUMMARY_ROOM, TextRoom,
     },
     text::{
@@ -16,6 +15,7 @@ use muster_view::{
         labels::{self, join_filled},
     },
 };
+use muster_model::judgement::Severity;
 use serde::Serialize;
 
 use self::limits::Limits;

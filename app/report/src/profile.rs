@@ -9,6 +9,13 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use muster_core::{
+    setup::library,
+    text::{
+        advice::{Advice, io_message},
+        i18n::tr,
+    },
+};
 use muster_model::{
     intent::WriteJudgement,
     judgement::JudgementKey,
@@ -17,13 +24,6 @@ use muster_model::{
     workspace::{Review, Workspace},
 };
 use muster_system::{input_files, output_files};
-use muster_view::{
-    library,
-    text::{
-        advice::{Advice, io_message},
-        i18n::tr,
-    },
-};
 
 use crate::{logo::Logo, template};
 

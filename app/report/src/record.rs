@@ -10,11 +10,13 @@ mod sign_off;
 
 use std::sync::Arc;
 
-use muster_model::{scoring::ReviewOutcome, time::Date, workspace::LaneView};
-use muster_view::{
-    review::plan::PlanAction,
-    text::{i18n::tr, labels, late::DecisionFormatter, promise, remarks, result_json},
+use muster_core::{
+    collect::{late::DecisionFormatter, promise},
+    plan::PlanAction,
+    result::{remarks, result_json},
+    text::{i18n::tr, labels},
 };
+use muster_model::{scoring::ReviewOutcome, time::Date, workspace::LaneView};
 use serde::{Serialize, Serializer};
 
 pub(super) use self::{
@@ -149,7 +151,7 @@ fn recorded_review(source: ReportSource<'_>, facts: &ReviewFacts) -> RecordedRev
     let has_interview = review.lanes.values().any(LaneView::has_interview);
     let omitted = promise::describe_unread_notes(workspace, review)
         .or(has_interview.then(|| tr!("notes-not-exported")));
-    let remarks = muster_view::text::sign_off::describe_earlier_signatures(workspace, review)
+    let remarks = muster_core::result::sign_off::describe_earlier_signatures(workspace, review)
         .iter()
         .chain(&remarks::describe_corrections(workspace, review))
         .chain(&remarks::record_remarks(workspace, review))

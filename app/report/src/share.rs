@@ -2,6 +2,11 @@
 
 use std::{path::PathBuf, sync::Arc};
 
+use muster_core::{
+    plan::rated_review,
+    text::i18n::tr,
+    use_case::{CaseContext, CaseError, Doubt, FollowUp, Outcome, Preview, UseCase},
+};
 use muster_model::{
     framework::Framework,
     ids::EnvelopeId,
@@ -9,11 +14,6 @@ use muster_model::{
 };
 use muster_sync::node::NodeHandle;
 use muster_system::output_files::{self, Overwrite};
-use muster_view::{
-    review::plan::rated_review,
-    text::i18n::tr,
-    use_case::{CaseContext, CaseError, Doubt, FollowUp, Outcome, Preview, UseCase},
-};
 use serde::Serialize;
 
 use crate::{

@@ -7,9 +7,9 @@
 //! No error shows the file's own code, because a reader would use it for the check.
 
 use data_encoding::HEXLOWER;
+use muster_core::text::i18n::tr;
 use muster_model::ids::DeviceId;
 use muster_sync::identity::SignedStatement;
-use muster_view::text::i18n::tr;
 
 pub use crate::signed_json::{CheckedApproval, CheckedRecord};
 use crate::{IssuerCode, ReportFormat, signed_json};

@@ -14,6 +14,7 @@ mod list;
 use std::{collections::BTreeSet, sync::Arc};
 
 use egui::{Frame, Margin, Panel, Ui};
+use muster_core::{collect::delivery::describe_joining, text::i18n::tr};
 use muster_model::{
     answer::Answer,
     ids::{MemberId, NodeId, ReviewId},
@@ -21,7 +22,6 @@ use muster_model::{
 };
 use muster_sync::ticket::verification_words;
 use muster_system::local_time;
-use muster_view::text::{delivery::describe_joining, i18n::tr};
 
 use crate::{
     command::Effect,

@@ -28,10 +28,12 @@ use std::{
 use muster_sync::node::state::{NodeEvent, NodeState};
 
 pub use self::closing::close_without_asking;
-use muster_view::text::{
-    advice::{self, Advice},
-    i18n::{self, SystemLocale, tr},
-    screen::Screen,
+use muster_core::{
+    navigation::screen::Screen,
+    text::{
+        advice::{self, Advice},
+        i18n::{self, SystemLocale, tr},
+    },
 };
 
 use self::{

@@ -16,6 +16,7 @@ use std::{
     thread,
 };
 
+use muster_core::text::{advice::Advice, i18n::tr};
 use muster_model::{ids::WorkspaceId, time::Timestamp};
 use muster_sync::node::{
     self, NodeHandle, clock,
@@ -23,7 +24,6 @@ use muster_sync::node::{
     state::{NodeEvent, NodeState},
 };
 use muster_system::keychain;
-use muster_view::text::{advice::Advice, i18n::tr};
 use tokio::sync::{broadcast, mpsc, watch};
 
 pub use self::call::{AnyCall, Call, Delivery, Request, RequestContext, RunningCall};
@@ -330,7 +330,7 @@ mod tests {
             data_dir: data_dir.to_owned(),
             mode: None,
             network: false,
-            describe_refusal: muster_view::text::advice::english_refusal,
+            describe_refusal: muster_core::text::advice::english_refusal,
         };
         let node = NodeThread::start(options, move || {
             // If the queue is full, the window is about to wake anyway.

@@ -17,6 +17,11 @@ mod waiting;
 use std::{collections::BTreeMap, sync::Arc};
 
 use egui::Ui;
+use muster_core::{
+    navigation::{UserPart, screen::Screen},
+    setup::silence::Silence,
+    text::{i18n::tr, refusal},
+};
 use muster_model::{
     ids::{MemberId, NodeId, ReviewId},
     rights::Permission,
@@ -24,10 +29,6 @@ use muster_model::{
 };
 use muster_sync::{
     node::state::SyncedWorkspace, request_book::RequestBook, ticket::verification_words,
-};
-use muster_view::{
-    review::navigation::UserPart,
-    text::{i18n::tr, refusal, screen::Screen, silence::Silence},
 };
 
 use crate::{

@@ -7,6 +7,7 @@ pub mod screen;
 
 use std::path::PathBuf;
 
+use muster_core::{navigation::screen::Screen, text::i18n::tr};
 use muster_model::{
     ids::{NodeId, ReviewId, WorkspaceId},
     intent::EditPlan,
@@ -15,7 +16,6 @@ use muster_sync::node::{
     command::{AttachedFile, Committed, NetworkMode},
     state::NodeState,
 };
-use muster_view::text::{i18n::tr, screen::Screen};
 
 use crate::{
     bridge::AnyCall,

@@ -15,6 +15,7 @@ pub mod grid;
 use std::{collections::BTreeMap, sync::Arc};
 
 use egui::{Frame, Key, Margin, Popup, Ui};
+use muster_core::{navigation::screen::Screen, text::i18n::tr};
 use muster_model::{
     framework::Framework,
     ids::{NodeId, ReviewId, WorkspaceId},
@@ -22,7 +23,6 @@ use muster_model::{
     workspace::Review,
 };
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::text::{i18n::tr, screen::Screen};
 
 use self::grid::data::NameDisplay;
 use crate::{

@@ -9,14 +9,14 @@ use std::{
 };
 
 use egui::{Context, Ui};
-use muster_system::{desktop, input_files, output_files};
-use muster_view::{
-    file_kind::FileKind,
+use muster_core::{
+    import::file_kind::FileKind,
     text::{
         advice::{self, Advice},
         i18n::tr,
     },
 };
+use muster_system::{desktop, input_files, output_files};
 use tempfile::TempDir;
 
 use crate::{

@@ -7,13 +7,15 @@ mod sites;
 use std::{collections::BTreeMap, path::PathBuf};
 
 use egui::Ui;
+use muster_core::{
+    navigation::screen::Screen,
+    plan::dates::weekday,
+    result::overview::SiteSummary,
+    text::{i18n::tr, labels, refusal},
+};
 use muster_model::{ids::WorkspaceId, time::Date};
 use muster_sync::bundle::Passphrase;
 use muster_system::local_time;
-use muster_view::{
-    review::{dates::weekday, overview::SiteSummary},
-    text::{i18n::tr, labels, refusal, screen::Screen},
-};
 
 use crate::{
     bridge::{

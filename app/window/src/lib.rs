@@ -28,14 +28,14 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
-use muster_demo::DemoWindow;
-use muster_sync::{node::command::NodeOptions, store::FileLock};
-use muster_system::{data_location::DataLocation, desktop, signals};
-use muster_view::text::{
+use muster_core::text::{
     advice::{self, Advice},
     i18n::{self, SystemLocale, tr},
     labels::capitalize,
 };
+use muster_demo::DemoWindow;
+use muster_sync::{node::command::NodeOptions, store::FileLock};
+use muster_system::{data_location::DataLocation, desktop, signals};
 
 use self::{
     app::App,

@@ -30,6 +30,10 @@ pub mod use_case;
 
 use std::{mem::swap, sync::Arc};
 
+use muster_core::{
+    navigation::screen::Screen,
+    text::{advice::Advice, i18n::tr, refusal},
+};
 use muster_model::{
     framework::Framework,
     ids::{NodeId, WorkspaceId},
@@ -44,7 +48,6 @@ use muster_sync::node::{
     state::{NodeState, SyncedWorkspace},
 };
 use muster_system::local_time;
-use muster_view::text::{advice::Advice, i18n::tr, refusal, screen::Screen};
 
 use crate::{
     bridge::{Call, Request},

@@ -17,6 +17,11 @@ pub mod targets;
 use std::collections::BTreeMap;
 
 use egui::{Key, Popup, Ui};
+use muster_core::{
+    navigation::screen::Screen,
+    plan::{PlanView, action_title::suggest_title, rated_review},
+    text::i18n::tr,
+};
 use muster_model::{
     ids::{ActionId, AssessmentId, ReviewId, WorkspaceId},
     intent::CommentOnAction,
@@ -25,13 +30,6 @@ use muster_model::{
     time::Date,
 };
 use muster_system::local_time;
-use muster_view::{
-    review::{
-        action_title::suggest_title,
-        plan::{PlanView, rated_review},
-    },
-    text::{i18n::tr, screen::Screen},
-};
 
 use crate::{
     page::{PageContext, ShownReview, keys, memo::PageMemo},

@@ -20,6 +20,16 @@ pub mod sign_off;
 use std::sync::Arc;
 
 use egui::Ui;
+use muster_core::{
+    navigation::screen::Screen,
+    result::{
+        brief::{Brief, Statement},
+        details::{ResultsPage, ReviewResult, SealNotice},
+        page::BoardPage,
+        remarks,
+    },
+    text::i18n::tr,
+};
 use muster_model::{
     ids::ReviewId,
     rights::Permission,
@@ -27,14 +37,6 @@ use muster_model::{
     workspace::{ReviewState, visible::Reading},
 };
 use muster_system::local_time;
-use muster_view::{
-    review::{
-        brief::{Brief, Statement},
-        page::BoardPage,
-        results::{ResultsPage, ReviewResult, SealNotice},
-    },
-    text::{i18n::tr, remarks, screen::Screen},
-};
 
 use crate::{
     command::Effect,

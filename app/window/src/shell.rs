@@ -20,8 +20,11 @@ pub mod unsaved;
 mod versions;
 
 use egui::{Frame, Id, Margin, Panel, Rect, Stroke, Ui, UiBuilder, Vec2};
+use muster_core::{
+    navigation::screen::Screen,
+    text::{explain, i18n::tr, labels, unfinished},
+};
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::text::{explain, i18n::tr, labels, screen::Screen, unfinished};
 
 use self::drafts::ShellContext;
 use crate::{

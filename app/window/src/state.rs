@@ -10,6 +10,11 @@ pub mod undo;
 
 use std::{path::PathBuf, sync::Arc};
 
+use muster_core::{
+    navigation::{self, screen::Screen},
+    setup::library,
+    text::i18n::{Locale, SystemLocale},
+};
 use muster_demo::{Colleagues, DemoWindow};
 use muster_model::{
     framework::Framework,
@@ -23,11 +28,6 @@ use muster_sync::node::{
     state::{NodeState, SyncedWorkspace},
 };
 use muster_system::{data_location::DataLocation, local_time};
-use muster_view::text::{
-    i18n::{Locale, SystemLocale},
-    screen::Screen,
-};
-use muster_view::{library, review::navigation};
 
 use crate::state::{settings::WindowSettings, toasts::ToastList, undo::UndoHistory};
 

@@ -10,14 +10,14 @@ use std::{
     thread,
 };
 
-use muster_sync::{bundle::BundleError, node::command::CommandError};
-use muster_view::{
+use muster_core::{
     text::{
         advice::{self, Advice},
         i18n::tr,
     },
     use_case::CaseError,
 };
+use muster_sync::{bundle::BundleError, node::command::CommandError};
 
 /// Work in progress, or its result. Only [`Self::poll`] and [`Self::take`] notice that it has ended.
 ///

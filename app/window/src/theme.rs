@@ -11,8 +11,8 @@ mod style;
 use std::sync::{Arc, LazyLock};
 
 use egui::{Color32, FontData, FontDefinitions, FontFamily, FontId, TextStyle, Ui};
-use muster_view::charts::ChartInk;
-pub use muster_view::colors::SOFT;
+use muster_core::charts::ChartInk;
+pub use muster_core::charts::colors::SOFT;
 
 pub use self::colors::{ColorPair, ThemeColors};
 

@@ -2,13 +2,13 @@
 
 use std::{fs, path::Path};
 
+use muster_core::{
+    collect::promise,
+    text::i18n::{Locale, with_locale},
+};
 use muster_model::{
     control::op::Secrecy,
     judgement::{JudgementKey, JudgementValue},
-};
-use muster_view::text::{
-    i18n::{Locale, with_locale},
-    promise,
 };
 
 use super::window::Window;

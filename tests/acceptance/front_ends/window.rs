@@ -7,9 +7,12 @@ use egui_kittest::{
     Harness, Node,
     kittest::{By, NodeT as _, Queryable as _},
 };
+use muster_core::{
+    navigation::screen::Screen,
+    text::{advice::english_refusal, i18n::Locale},
+};
 use muster_model::workspace::Workspace;
 use muster_sync::node::command::{NetworkMode, NodeOptions};
-use muster_view::text::{advice::english_refusal, i18n::Locale, screen::Screen};
 use muster_window::{app::App, files};
 use muster_window_tests::{drop_file, open_with_node};
 

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use muster_core::text::i18n::{self, Locale};
 use muster_formats::sheet;
 use muster_report::{
     FinishedReport, ReportCounts, ReportFormat,
     actions::{FinishedPlan, PlanFormat},
 };
-use muster_view::text::i18n::{self, Locale};
 use serde_json::Value;
 
 use super::archive_files;

@@ -2,13 +2,13 @@
 
 use std::{fmt::Write as _, fs, sync::Arc};
 
+use muster_core::text::i18n::Locale;
 use muster_model::{
     ids::ReviewId,
     signing::{SignatureStatus, SignedPart},
     workspace::Workspace,
 };
 use muster_report::{ReportFormat, ReportKind, ReportOptions, ReportSource};
-use muster_view::text::i18n::Locale;
 use serde_json::Value;
 use tempfile::TempDir;
 

@@ -5,12 +5,12 @@ use std::{
     sync::Arc,
 };
 
+use muster_core::text::i18n::Locale;
 use muster_model::{control::op::Secrecy, edit::Edit};
 use muster_report::{
     ReportFormat, ReportKind, ReportOptions, ReportSource,
     actions::{self, PlanFormat},
 };
-use muster_view::text::i18n::Locale;
 use muster_world::World;
 
 use super::{

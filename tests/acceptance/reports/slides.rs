@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use muster_core::text::i18n::Locale;
 use muster_model::{
     control::op::Secrecy,
     edit::Edit,
@@ -9,7 +10,6 @@ use muster_model::{
     plan::{ActionAssignee, ActionEntry},
 };
 use muster_report::{ReportFormat, ReportKind, ReportOptions, logo::Logo};
-use muster_view::text::i18n::Locale;
 
 use super::{
     FOUNDER, SampleReview, answer, archive_files, full_review, level, make_report, node_id,

@@ -2,6 +2,10 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use muster_core::{
+    plan::{PlanAction, PlanView},
+    setup::defaults,
+};
 use muster_model::{
     answer::{Answer, AnswerRoute, AnswerValue},
     control::op::RenameTarget,
@@ -20,10 +24,6 @@ use muster_model::{
     setting::{Setting, TargetLevel},
     time::{Date, Timestamp},
     workspace::{Review, Workspace},
-};
-use muster_view::review::{
-    defaults,
-    plan::{PlanAction, PlanView},
 };
 use muster_world::World;
 

@@ -4,6 +4,13 @@
 
 use std::{collections::BTreeMap, path::Path, sync::Arc};
 
+use muster_core::{
+    import::{
+        import_table::RecordTable,
+        table_import::{TableChoice, TableImport, TableUse},
+    },
+    text::{i18n::tr, labels},
+};
 use muster_formats::{
     SourceFile,
     sheet::{self, AnswerEntry, AnswerSheet, SheetProblem},
@@ -13,11 +20,6 @@ use muster_model::{
     evidence::Evidence,
     ids::NodeId,
     intent::{ImportSheet, SheetDoubt, SheetOrigin},
-};
-use muster_view::{
-    review::table_import::{TableChoice, TableImport, TableUse},
-    text::{i18n::tr, labels},
-    use_case::import_table::RecordTable,
 };
 
 use super::{

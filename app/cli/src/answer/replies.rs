@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use muster_core::text::{i18n::tr, labels};
 use muster_guests::intake::{
     self, IntakeContext, ReceivedFiles, ReceivedResponse, describe,
     preview::{IntakeObstacle, IntakePreview, PreviewedResponse},
@@ -14,7 +15,6 @@ use muster_model::{
 use muster_sync::node::clock;
 use muster_sync::request_book::RequestSettings;
 use muster_system::local_time;
-use muster_view::text::{i18n::tr, labels};
 
 use super::{
     import::SheetImportMode,

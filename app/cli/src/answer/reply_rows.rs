@@ -1,5 +1,6 @@
 //! Rows of replies on the command line: printing them, and settling them by options.
 
+use muster_core::text::{i18n::tr, labels};
 use muster_guests::intake::{
     AnswerChoice, ReceivedResponse, describe,
     preview::{IntakePreview, PreviewRow, PreviewedResponse, RowState},
@@ -8,7 +9,6 @@ use muster_model::{
     framework::{Framework, Node},
     workspace::Workspace,
 };
-use muster_view::text::{i18n::tr, labels};
 
 use crate::{failure::Failure, out::CliOutput};
 

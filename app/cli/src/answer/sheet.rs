@@ -2,11 +2,11 @@
 
 use std::{collections::BTreeMap, path::Path};
 
+use muster_core::text::labels;
 use muster_formats::sheet::{self, SheetForm};
 use muster_model::{
     answer::Answer, framework::Node, ids::NodeId, workspace::visible::for_respondent,
 };
-use muster_view::text::labels;
 use serde_json::json;
 
 use super::{own_answers, own_questions};

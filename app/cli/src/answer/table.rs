@@ -2,6 +2,14 @@
 
 use std::sync::Arc;
 
+use muster_core::{
+    import::{
+        import_table::TableRead,
+        mapping::{MappingView, Offer, column_letter},
+        table_import::{TableChoice, TableContext, TableImport, TableUse},
+    },
+    text::labels,
+};
 use muster_formats::{
     SourceFile,
     answer_table::{SourceScale, TableDoubt},
@@ -12,12 +20,6 @@ use muster_model::{
     names::is_same_name,
     scoring::Exact,
     workspace::Workspace,
-};
-use muster_view::{
-    mapping::{MappingView, Offer, column_letter},
-    review::table_import::{TableChoice, TableContext, TableImport, TableUse},
-    text::labels,
-    use_case::import_table::TableRead,
 };
 
 use super::reply_rows::RowOptions;

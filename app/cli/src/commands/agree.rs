@@ -1,6 +1,7 @@
 //! `muster agree`.
 
 use clap::ValueEnum;
+use muster_core::{discuss::discussion::decision_with_dissent, result::brief, text::labels};
 use muster_model::{
     answer::AnswerValue,
     edit::Decision,
@@ -8,10 +9,6 @@ use muster_model::{
     ids::MemberId,
     intent::{Agree, WithdrawAgreement},
     rights::Permission,
-};
-use muster_view::{
-    review::{brief, discussion::decision_with_dissent},
-    text::labels,
 };
 use serde_json::json;
 

@@ -6,6 +6,7 @@ mod show;
 use std::path::Path;
 
 use clap::{ArgGroup, ValueEnum};
+use muster_core::text::{labels, unfinished};
 use muster_formats::sheet::{number_in_words, parse_number_answer};
 use muster_model::{
     answer::{Answer, AnswerBasis, AnswerRoute, AnswerValue},
@@ -21,7 +22,6 @@ use muster_model::{
 };
 use muster_sync::node::command::{AttachedFile, AttachedTo};
 use muster_system::local_time;
-use muster_view::text::{labels, unfinished};
 use serde_json::json;
 
 use crate::{

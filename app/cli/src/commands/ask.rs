@@ -2,6 +2,7 @@
 
 use std::{path::PathBuf, sync::Arc};
 
+use muster_core::text::{i18n::tr, labels};
 use muster_guests::intake::mail_draft::MailDraft;
 use muster_guests::{
     ask::{self, Ask, AskPurpose, AskTarget, RequestFile},
@@ -17,7 +18,6 @@ use muster_sync::{
     node::clock,
     request_book::{FormTool, RequestBook},
 };
-use muster_view::text::{i18n::tr, labels};
 
 use crate::{
     UserConsent,

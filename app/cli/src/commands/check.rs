@@ -2,6 +2,10 @@
 
 use std::path::PathBuf;
 
+use muster_core::{
+    result::brief::{BriefCheck, describe_check_reason},
+    text::{i18n::tr, labels::question_label},
+};
 use muster_model::{
     evidence::MAX_FILE,
     framework::Node,
@@ -12,10 +16,6 @@ use muster_model::{
 };
 use muster_sync::node::command::{AttachedFile, AttachedTo};
 use muster_system::local_time;
-use muster_view::{
-    review::brief::{BriefCheck, describe_check_reason},
-    text::{i18n::tr, labels::question_label},
-};
 use serde_json::json;
 
 use crate::{

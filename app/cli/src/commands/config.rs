@@ -3,13 +3,13 @@
 use std::path::Path;
 
 use clap::ValueEnum;
+use muster_core::{
+    setup::{library, network_mode},
+    text::advice,
+};
 use muster_report::profile::{ProfileFile, ProfileText};
 use muster_sync::node::command::{Consent, DirectSync, NetworkMode, ProxyUrl, Relay, RelayUrl};
 use muster_system::input_files::decode_text;
-use muster_view::{
-    library,
-    text::{advice, network_mode},
-};
 use serde_json::{Map, Value};
 
 use crate::{

@@ -2,10 +2,10 @@
 
 use std::path::PathBuf;
 
+use muster_core::text::advice::english_refusal;
 use muster_demo::{Colleagues, DemoResult, DemoWindow};
 use muster_sync::node::command::{NetworkMode, NodeOptions};
 use muster_system::diagnostics;
-use muster_view::text::advice::english_refusal;
 
 use crate::{
     failure::Failure,

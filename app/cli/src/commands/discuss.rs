@@ -1,13 +1,14 @@
 //! `muster discuss`.
 
-use muster_system::local_time;
-use muster_view::{
-    review::{
+use muster_core::{
+    collect::promise,
+    discuss::{
         discussion::{describe_stake, describe_unlisted},
         disputed::DisputedQuestion,
     },
-    text::{labels, promise},
+    text::labels,
 };
+use muster_system::local_time;
 use serde_json::json;
 
 use crate::{

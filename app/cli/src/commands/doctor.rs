@@ -6,6 +6,18 @@ mod relay;
 
 use std::{path::Path, sync::Arc};
 
+use muster_core::{
+    setup::{
+        network_mode,
+        safety::{SafetyFinding, WorkspaceSafety},
+    },
+    text::{
+        advice::{self, Advice},
+        explain,
+        i18n::tr,
+        labels, unfinished, versions,
+    },
+};
 use muster_model::workspace::Workspace;
 use muster_report::template;
 use muster_sync::{
@@ -16,14 +28,6 @@ use muster_sync::{
     },
 };
 use muster_system::{data_location::DataLocation, diagnostics};
-use muster_view::text::{
-    advice::{self, Advice},
-    explain,
-    i18n::tr,
-    labels, network_mode,
-    safety::{SafetyFinding, WorkspaceSafety},
-    unfinished, versions,
-};
 use serde_json::json;
 
 use crate::{
@@ -244,7 +248,7 @@ async fn check_safety(session: &CliSession) -> Vec<HealthFinding> {
 fn check_clock(workspace: &Workspace) -> Option<HealthFinding> {
     let doubt = workspace.clock_doubt(muster_sync::node::clock::now())?;
     let text =
-        format!("“{}”: {}", workspace.name, muster_view::text::remarks::describe_clock(doubt));
+        format!("“{}”: {}", workspace.name, muster_core::result::remarks::describe_clock(doubt));
     Some(
         good_finding("clock", text).with_remedy(
             "Check the date of this computer before you end collecting, sign or finish",

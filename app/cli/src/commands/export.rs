@@ -2,16 +2,17 @@
 
 use std::path::{Path, PathBuf};
 
+use muster_core::{
+    import::file_kind::FileKind,
+    plan::dates,
+    result::export::ReviewExport,
+    text::{i18n::tr, labels},
+};
 use muster_formats::sheet::SheetForm;
 use muster_model::answer::AnswerRoute;
 use muster_report::{ReportFormat, ReportOptions};
 use muster_sync::node::{clock, command::ExportedFile};
 use muster_system::{input_files, local_time};
-use muster_view::{
-    file_kind::FileKind,
-    review::{dates, export::ReviewExport},
-    text::{i18n::tr, labels},
-};
 use serde_json::json;
 
 use crate::{

@@ -2,9 +2,9 @@
 
 use std::{ffi::OsString, path::PathBuf};
 
+use muster_core::import::open_file::OpenedFile;
 use muster_model::answer::AnswerRoute;
 use muster_sync::node::command::BundleImportMode;
-use muster_view::use_case::open_file::OpenedFile;
 
 use crate::{
     answer::{

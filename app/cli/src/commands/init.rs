@@ -1,10 +1,10 @@
 //! `muster init`.
 
+use muster_core::setup::defaults::{self, QuestionSet};
 use muster_model::{
     control::op::Secrecy, intent::CreateAssessment, names::checked_name, refusal::NamedItem,
 };
 use muster_system::local_time;
-use muster_view::review::defaults::{self, QuestionSet};
 use serde_json::json;
 
 use crate::{

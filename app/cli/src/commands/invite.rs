@@ -2,6 +2,15 @@
 
 use std::path::{Path, PathBuf};
 
+use muster_core::{
+    import::file_kind::{FileKind, client_file_name},
+    people::{
+        invitation,
+        invite::{InvitePerson, open_invitation, switch_before_inviting},
+    },
+    setup::folder::shared_folder,
+    text::i18n::tr,
+};
 use muster_model::{
     intent::{IntentContext, RevokeInvitation},
     workspace::Workspace,
@@ -11,11 +20,6 @@ use muster_sync::{
     ticket::Ticket,
 };
 use muster_system::local_time;
-use muster_view::{
-    file_kind::{FileKind, client_file_name},
-    text::{folder::shared_folder, i18n::tr, invitation},
-    use_case::invite::{InvitePerson, open_invitation, switch_before_inviting},
-};
 use serde_json::json;
 
 use crate::{

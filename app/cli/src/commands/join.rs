@@ -2,19 +2,19 @@
 
 use std::path::PathBuf;
 
+use muster_core::{
+    collect::delivery::describe_words,
+    people::{
+        invitation::{InvitationCard, describe_past_due, describe_relay},
+        join::Join,
+    },
+    setup::folder::shared_folder,
+    text::{i18n::tr, labels},
+    use_case::{CaseContext, UseCase as _},
+};
 use muster_model::{ids::WorkspaceId, refusal::Refusal};
 use muster_sync::node::{clock, command::CommandError};
 use muster_system::{cloud::CloudSearch, local_time};
-use muster_view::{
-    text::{
-        delivery::describe_words,
-        folder::shared_folder,
-        i18n::tr,
-        invitation::{InvitationCard, describe_past_due, describe_relay},
-        labels,
-    },
-    use_case::{CaseContext, UseCase as _, join::Join},
-};
 
 use crate::{
     UserConsent,

@@ -2,8 +2,8 @@
 
 use std::path::PathBuf;
 
+use muster_core::result::site_comparison::has_other_sites;
 use muster_report::{ReportFormat, ReportKind, ReportOptions};
-use muster_view::review::site_comparison::has_other_sites;
 
 use crate::{
     failure::Failure,

@@ -1,14 +1,15 @@
 //! `muster resolve`.
 
-use muster_model::{
-    control::fold::DisputeState, intent::ChooseSide, refusal::Refusal, workspace::Workspace,
-};
-use muster_view::{
-    review::{
-        conflicts::{ConflictCase, ConflictPlace, conflict_cases},
+use muster_core::{
+    discuss::conflicts::{ConflictCase, ConflictPlace, conflict_cases},
+    people::{
+        removals,
         waiting::{WaitingItem, WaitingSubject, waiting_items},
     },
-    text::{labels, removals},
+    text::labels,
+};
+use muster_model::{
+    control::fold::DisputeState, intent::ChooseSide, refusal::Refusal, workspace::Workspace,
 };
 use serde_json::json;
 

@@ -5,16 +5,16 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use muster_core::{
+    setup::restore::{Restore, RestoreSummary},
+    text::{advice, i18n::tr},
+};
 use muster_model::workspace::{Member, Workspace};
 use muster_sync::{
     bundle::{BundleCover, LockKind, Passphrase},
     identity::RecoverySecret,
     node::command::{CommandError, RestoreRequest, RestoreSource},
     replica::RestoreError,
-};
-use muster_view::{
-    text::{advice, i18n::tr},
-    use_case::restore::{Restore, RestoreSummary},
 };
 
 use crate::{

@@ -1,17 +1,15 @@
 //! `muster result`: the result on one screen, or its reasons.
 
+use muster_core::result::{
+    self,
+    comparison::{ComparedReview, ReviewPair},
+    details,
+    figures::ResultView,
+    question::QuestionResult,
+    result_json::{ComparisonJson, GapsJson, comparison_json, gaps_json},
+};
 use muster_model::compare::causes::Causes;
 use muster_system::local_time;
-use muster_view::{
-    review::{
-        self,
-        comparison::{ComparedReview, ReviewPair},
-        question_result::QuestionResult,
-        result_view::ResultView,
-        results,
-    },
-    text::result_json::{ComparisonJson, GapsJson, comparison_json, gaps_json},
-};
 use serde::Serialize;
 
 use crate::{
@@ -57,7 +55,7 @@ pub(crate) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Res
     let view = ResultView::new(workspace, review, local_time::today()).ok_or_else(|| {
         Failure::failed("There is no result yet", "Sync first: part of the review is not here")
     })?;
-    results::partial_result(workspace, review).iter().try_for_each(|it| out.line(it))?;
+    details::partial_result(workspace, review).iter().try_for_each(|it| out.line(it))?;
     if let Some(wanted) = &args.question {
         let question = find::question(&context.framework, wanted)?;
         let rating = QuestionResult::new(&context.framework, review, &view.brief, question);
@@ -79,7 +77,7 @@ fn explain(
 ) -> Result<(), Failure> {
     let (workspace, review) = (context.workspace(), &context.review);
     result_text::print_explanation(context, &view.brief, out)?;
-    let gaps = review::marked_gaps(workspace, &context.framework, review);
+    let gaps = result::marked_gaps(workspace, &context.framework, review);
     let before =
         workspace.previous_result(review).and_then(|it| ComparedReview::new(workspace, it));
     let pair = before

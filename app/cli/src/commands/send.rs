@@ -1,10 +1,10 @@
 //! `muster send`.
 
+use muster_core::text::{i18n::tr, labels};
 use muster_model::{
     answer::AnswerRoute, intent::SubmitAnswers, progress::Progress, workspace::LaneView,
 };
 use muster_sync::node::{command::NetworkMode, delivery::DeliveryStage};
-use muster_view::text::{i18n::tr, labels};
 use serde_json::json;
 
 use crate::{

@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
+use muster_core::setup::{folder::shared_folder, network_mode};
 use muster_model::ids::WorkspaceId;
 use muster_sync::node::{
     command::{CommandError, NetworkMode},
     state::{NodeState, SyncedWorkspace},
 };
 use muster_system::signals;
-use muster_view::text::{folder::shared_folder, network_mode};
 use serde_json::json;
 
 use crate::{

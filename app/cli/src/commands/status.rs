@@ -1,5 +1,10 @@
 //! `muster status`.
 
+use muster_core::{
+    collect::status::{RespondentStatus, ReviewStatus},
+    people::{assignment::LeftOut, members},
+    text::{explain, labels},
+};
 use muster_model::{
     control::op::Secrecy,
     rights::Permission,
@@ -7,13 +12,6 @@ use muster_model::{
 };
 use muster_sync::node::clock;
 use muster_system::local_time;
-use muster_view::{
-    review::{
-        assignment::LeftOut,
-        status::{RespondentStatus, ReviewStatus},
-    },
-    text::{explain, labels, members},
-};
 use serde::Serialize;
 
 use crate::{

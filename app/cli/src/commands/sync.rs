@@ -2,6 +2,10 @@
 
 use std::{sync::Arc, time::Duration};
 
+use muster_core::{
+    setup::folder as folder_text,
+    text::{advice, i18n::tr},
+};
 use muster_model::{
     ids::DeviceId,
     workspace::{Member, Workspace},
@@ -13,7 +17,6 @@ use muster_sync::{
         state::SyncedWorkspace,
     },
 };
-use muster_view::text::{advice, folder as folder_text, i18n::tr};
 use serde_json::json;
 
 use crate::{

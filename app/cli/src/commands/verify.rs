@@ -2,10 +2,10 @@
 
 use std::path::Path;
 
+use muster_core::text::{explain, i18n::tr, labels};
 use muster_model::workspace::Workspace;
 use muster_report::{IssuerCode, signed_file};
 use muster_sync::node::command::VerifyReport;
-use muster_view::text::{explain, i18n::tr, labels};
 use serde_json::json;
 
 use crate::{failure::Failure, files, out::CliOutput, session::CliSession};

@@ -2,6 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
+use muster_core::{setup::folder::shared_folder, text::advice};
 use muster_model::ids::{ReviewId, WorkspaceId};
 use muster_sync::node::{
     command::{CommandError, NetworkMode},
@@ -9,7 +10,6 @@ use muster_sync::node::{
     state::{NodeState, SyncedWorkspace},
 };
 use muster_system::local_time;
-use muster_view::text::{advice, folder::shared_folder};
 
 use super::find_rejection;
 use crate::{

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use muster_core::{collect::late, text::news};
 use muster_model::{ids::WorkspaceId, workspace::Workspace};
 use muster_sync::node::state::NodeState;
-use muster_view::text::{late, news};
 
 use super::CliSession;
 use crate::{invitation, notes};

@@ -1,7 +1,7 @@
 //! Runs a whole use case: asks about its doubts, carries it out, and returns its outcome.
 
+use muster_core::use_case::{CaseContext, Doubt, DoubtKind, Outcome, Preview, UseCase};
 use muster_sync::node::{clock, command::Committed};
-use muster_view::use_case::{CaseContext, Doubt, DoubtKind, Outcome, Preview, UseCase};
 
 use super::{CliSession, confirm_cautions};
 use crate::{

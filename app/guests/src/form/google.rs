@@ -2,7 +2,7 @@
 //!
 //! Source: <https://developers.google.com/apps-script/reference/forms>.
 
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 use serde_json::{Value, json};
 
 use super::{FormContent, FormQuestion};

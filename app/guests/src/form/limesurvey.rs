@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use muster_view::text::i18n::{self, tr};
+use muster_core::text::i18n::{self, tr};
 
 use super::{FormContent, FormQuestion};
 

@@ -4,8 +4,8 @@
 //!
 //! Source: <https://support.microsoft.com/en-us/forms/convert-a-word-or-pdf-form-or-quiz-to-microsoft-forms>.
 
+use muster_core::text::{advice::Advice, i18n::tr};
 use muster_report::{PlainParagraph, write_plain_docx};
-use muster_view::text::{advice::Advice, i18n::tr};
 
 use super::FormContent;
 

@@ -1,12 +1,12 @@
 //! Sentences about received responses, for the window and the command line.
 
+use muster_core::text::{i18n::tr, labels, refusal};
 use muster_model::{
     answer::{Answer, AnswerBasis},
     framework::Framework,
     refusal::Refusal,
     workspace::{ReviewState, Workspace},
 };
-use muster_view::text::{i18n::tr, labels, refusal};
 
 use super::{
     AnswerDoubt, ReceivedResponse, UnreadLine, UnreadReason,

@@ -4,9 +4,9 @@
 
 use std::collections::BTreeSet;
 
+use muster_core::text::{i18n::tr, labels};
 use muster_model::{ids::MemberId, workspace::Workspace};
 use muster_sync::request_book::{AskedMember, ContactEntry};
-use muster_view::text::{i18n::tr, labels};
 
 use super::{
     IntakeContext, ReceivedResponse, UnreadReason, mail::ReceivedMail, request_code::RequestCodes,

@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_core::text::explain::describe_answer_error;
 use muster_formats::sheet::{AnswerEntry, SheetProblem};
 use muster_model::{
     answer::{Answer, AnswerRoute, AnswerVersion, Recording},
@@ -15,7 +16,6 @@ use muster_model::{
     workspace::{GuestHistory, ReviewState, Workspace, visible::lacks_words},
 };
 use muster_sync::node::command::{AttachedFile, AttachedTo};
-use muster_view::text::explain::describe_answer_error;
 use serde::Serialize;
 
 use super::{

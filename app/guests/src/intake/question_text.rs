@@ -5,15 +5,15 @@ use std::{
     sync::Arc,
 };
 
+use muster_core::{
+    collect::promise,
+    text::i18n::{Locale, tr, with_locale},
+};
 use muster_model::{
     answer::AnswerValue,
     control::op::Secrecy,
     framework::{Framework, Node, OpenAnswerKind, Permission, ScaleOption},
     ids::{NodeId, OptionId},
-};
-use muster_view::text::{
-    i18n::{Locale, tr, with_locale},
-    promise,
 };
 
 use super::reply::{AnswerForm, AskedLevel, AskedQuestion, AskedQuestions};

@@ -1,13 +1,13 @@
 //! The use case that records replies of both kinds at once: answers, and the status of actions.
 
+use muster_core::{
+    text::i18n::tr,
+    use_case::{CaseContext, CaseError, EditCase, FollowUp, Outcome, Preview},
+};
 use muster_model::{
     ids::EnvelopeId,
     time::Date,
     workspace::{GuestHistory, Workspace},
-};
-use muster_view::{
-    text::i18n::tr,
-    use_case::{CaseContext, CaseError, EditCase, FollowUp, Outcome, Preview},
 };
 
 use super::{ReceivedResponse, preview::IntakePreview, status::preview::StatusPreview};

@@ -6,6 +6,10 @@ use std::{
     sync::Arc,
 };
 
+use muster_core::{
+    collect::{duration, promise},
+    text::{i18n::tr, labels},
+};
 use muster_formats::sheet::{QuestionnaireTexts, write_questionnaire};
 use muster_model::{
     answer::{AnswerRoute, AnswerValue},
@@ -17,7 +21,6 @@ use muster_model::{
     workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
 };
 use muster_sync::request_book::{Letter, RequestBook};
-use muster_view::text::{duration, i18n::tr, labels, promise};
 
 use super::{question_text, status};
 use crate::contact::ContactStatus;

@@ -9,6 +9,7 @@ use std::{
     time::UNIX_EPOCH,
 };
 
+use muster_core::text::explain::row_problem;
 use muster_formats::sheet::{self, AnswerSheet, SheetProblem, parse_number_answer};
 use muster_model::{
     answer::{AnswerRoute, AnswerValue},
@@ -23,7 +24,6 @@ use muster_system::{
     input_files::{self, ListingError},
     local_time,
 };
-use muster_view::text::explain::row_problem;
 
 use super::{
     AnswerDoubt, ReceivedAnswer, ReceivedResponse, ResponseContext, UnreadLine, UnreadReason,

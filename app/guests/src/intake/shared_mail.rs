@@ -1,19 +1,16 @@
 //! Mails that are the same for many people: the link to a form, and the thanks with the result.
 
-use muster_model::{framework::Node, workspace::visible::Visible};
-use muster_sync::request_book::{FormRecord, Letter};
-use muster_view::{
-    review::{
-        brief::Brief,
-        page::BoardPage,
-        plan::{PlanAction, PlanView},
-    },
+use muster_core::{
+    collect::duration,
+    plan::{PlanAction, PlanView},
+    result::{brief::Brief, page::BoardPage},
     text::{
-        duration,
         i18n::{self, tr},
         workspace_language::translate_workspace,
     },
 };
+use muster_model::{framework::Node, workspace::visible::Visible};
+use muster_sync::request_book::{FormRecord, Letter};
 
 use super::request::{RequestContext, RequestText, spoken_name};
 use crate::form;

@@ -7,6 +7,10 @@ pub mod preview;
 pub mod request;
 pub(super) mod statement;
 
+use muster_core::text::{
+    i18n::{Locale, with_locale},
+    labels,
+};
 use muster_model::{
     framework::RoutineFigure,
     ids::{ActionId, AssessmentId, ReviewId},
@@ -16,10 +20,6 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_sync::request_book::{AskedAction, RequestExposure, StatusRequest};
-use muster_view::text::{
-    i18n::{Locale, with_locale},
-    labels,
-};
 
 pub use self::statement::ReportedStatus;
 use super::{

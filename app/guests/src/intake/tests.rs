@@ -5,14 +5,14 @@ mod sample_replies;
 
 use std::sync::Arc;
 
+use muster_core::{
+    collect::promise,
+    text::i18n::{Locale, tr, with_locale},
+};
 use muster_model::{
     answer::AnswerValue,
     control::op::Secrecy,
     framework::{self, Framework, Node},
-};
-use muster_view::text::{
-    i18n::{Locale, tr, with_locale},
-    promise,
 };
 use proptest::prelude::*;
 

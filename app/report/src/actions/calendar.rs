@@ -10,14 +10,16 @@
 
 use std::collections::BTreeMap;
 
+use muster_core::{
+    plan::{
+        PlanAction,
+        dates::{DatedItem, DatedSubject},
+    },
+    text::i18n::tr,
+};
 use muster_model::{
     plan::ActionState,
     time::{Date, Timestamp},
-};
-use muster_view::{
-    review::dates::{DatedItem, DatedSubject},
-    review::plan::PlanAction,
-    text::i18n::tr,
 };
 
 /// Maximum length of a line in bytes, without the line break.

@@ -1,7 +1,7 @@
 //! Tests of plan files: hostile and extreme texts.
 
+use muster_core::plan::Progress;
 use muster_model::ids::ActionId;
-use muster_view::review::plan::Progress;
 
 use super::*;
 

@@ -1,12 +1,12 @@
 //! Plan of action: each action with its fields.
 
+use muster_core::{
+    plan::{PlanAction, PlanView},
+    text::{i18n::tr, labels, money::format_money},
+};
 use muster_model::{
     plan::{ActionOrigin, ActionState},
     time::Date,
-};
-use muster_view::{
-    review::plan::{PlanAction, PlanView},
-    text::{i18n::tr, labels, money::format_money},
 };
 
 use super::{ReportFacts, cells, columns, join_filled, table};

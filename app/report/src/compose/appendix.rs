@@ -1,6 +1,6 @@
 //! The appendix of a deliverable: the value of every question, and the participants.
 
-use muster_view::text::{i18n::tr, labels};
+use muster_core::text::{i18n::tr, labels};
 
 use super::{ReportFacts, cells, columns, table};
 use crate::{

@@ -1,13 +1,13 @@
 //! The sections with the findings and the checks. Actions are in the plan's section.
 
-use muster_model::findings::FindingState;
-use muster_view::{
-    review::{
+use muster_core::{
+    result::{
         brief::{Brief, BriefCheck, BriefFinding},
         page::{DECISION_ROOM, SUMMARY_ROOM},
     },
     text::{i18n::tr, labels},
 };
+use muster_model::findings::FindingState;
 
 use super::{ReportFacts, cells, columns, pair};
 use crate::document::{Block, CellAlign, DocumentCell, FindingSheet, Table};

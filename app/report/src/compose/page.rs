@@ -1,6 +1,9 @@
 //! The page for the board, which is also the first page of the report.
 
-use muster_view::text::{day::format_near_day, i18n::tr, labels, sign_off::SignOffRowState};
+use muster_core::{
+    result::sign_off::SignOffRowState,
+    text::{day::format_near_day, i18n::tr, labels},
+};
 
 use super::{ReportFacts, draft_notice, join_filled};
 use crate::{

@@ -1,6 +1,6 @@
 //! The table of members in the record.
 
-use muster_view::text::{i18n::tr, labels};
+use muster_core::text::{i18n::tr, labels};
 
 use super::{RecordFacts, cells, columns};
 use crate::{

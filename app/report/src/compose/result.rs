@@ -1,11 +1,11 @@
 //! Sections about the result: scores and reasons, the conditions of the tiers, and the trend since earlier reviews.
 
-use muster_model::compare::causes::Cause;
-use muster_view::{
+use muster_core::{
     charts::{scores, trend},
-    review::brief::{Brief, ScoreRow, ScoreTable, Statement, TrendPoint, cause_label, to_lines},
+    result::brief::{Brief, ScoreRow, ScoreTable, Statement, TrendPoint, cause_label, to_lines},
     text::i18n::tr,
 };
+use muster_model::compare::causes::Cause;
 
 use super::{ReportFacts, cells, columns, table};
 use crate::document::{Block, CellAlign, DocumentCell};

@@ -1,6 +1,9 @@
 //! Section about signatures.
 
-use muster_view::text::{i18n::tr, labels, sign_off::SignOffRowState};
+use muster_core::{
+    result::sign_off::SignOffRowState,
+    text::{i18n::tr, labels},
+};
 
 use super::{ReportFacts, cells, columns, table};
 use crate::document::{Block, CellAlign};

@@ -1,6 +1,6 @@
 //! The section that puts the sites of one workspace side by side.
 
-use muster_view::text::{i18n::tr, labels};
+use muster_core::text::{i18n::tr, labels};
 
 use super::{columns, table};
 use crate::{

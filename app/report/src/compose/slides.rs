@@ -3,8 +3,8 @@
 
 mod plan;
 
-use muster_view::{
-    review::{
+use muster_core::{
+    result::{
         brief::{Brief, to_lines},
         page::{BoardPage, OpenItem},
     },

@@ -1,5 +1,6 @@
 //! The basis of the ratings. It only counts: to name a question that one person answered would give away their answer.
 
+use muster_core::text::i18n::tr;
 use muster_model::{
     advice::QuestionStanding,
     answer::AnswerRoute,
@@ -7,7 +8,6 @@ use muster_model::{
     framework::{AgreedAnswerRule, CombineMethod, RespondentRules},
     workspace::Review,
 };
-use muster_view::text::i18n::tr;
 
 use crate::ReportSource;
 

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use muster_core::{result::remarks, text::i18n::tr};
 use muster_model::{
     ids::MemberId,
     judgement::JudgementKey,
     workspace::{amendments::AmendmentKind, marked_devices::MarkedUseKind},
 };
-use muster_view::text::{i18n::tr, remarks};
 
 use crate::ReportSource;
 

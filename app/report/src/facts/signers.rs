@@ -1,10 +1,10 @@
 //! The signers of the review.
 
-use muster_model::signing::{SignOff, SignOffProgress};
-use muster_view::text::{
-    i18n::tr,
-    sign_off::{self, SignOffRow, SignOffRowState},
+use muster_core::{
+    result::sign_off::{self, SignOffRow, SignOffRowState},
+    text::i18n::tr,
 };
+use muster_model::signing::{SignOff, SignOffProgress};
 
 use crate::ReportSource;
 

@@ -1,15 +1,16 @@
 //! The value that counts for each question, without the answers behind it.
 
+use muster_core::{
+    people::assignment::LeftOut,
+    result::source_numbers,
+    text::{i18n::tr, labels},
+};
 use muster_model::{
     answer::AnswerValue,
     framework::Node,
     ids::NodeId,
     scoring::{Exact, QuestionOutcome, QuestionValue, ReviewOutcome},
     workspace::Review,
-};
-use muster_view::{
-    review::{assignment::LeftOut, source_numbers},
-    text::{i18n::tr, labels},
 };
 use serde::Serialize;
 

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_core::text::{i18n::tr, labels};
 use muster_model::{judgement::Severity, time::Date};
-use muster_view::text::{i18n::tr, labels};
 use serde_json::{Value, json};
 
 use crate::document::{
@@ -45,7 +45,7 @@ pub(super) fn template_data(
         "footer": writer.text(&document.footer),
         "facts": writer.pairs(&document.facts),
         "logo": logo,
-        "language": muster_view::text::i18n::current_locale().code(),
+        "language": muster_core::text::i18n::current_locale().code(),
         "labels": {
             "name": tr!("reports-name"),
             "signature": tr!("reports-signature"),

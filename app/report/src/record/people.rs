@@ -1,5 +1,9 @@
 //! Participants and invitations.
 
+use muster_core::{
+    people::marked_devices,
+    text::{explain::describe_alarm, labels},
+};
 use muster_model::{
     control::op::{DeviceCard, Role},
     ids::{DeviceId, NodeId},
@@ -8,7 +12,6 @@ use muster_model::{
     workspace::{Invite, LaneAccess, Member},
 };
 use muster_system::local_time;
-use muster_view::text::{explain::describe_alarm, labels, marked_devices};
 use serde::Serialize;
 
 use crate::ReportSource;

@@ -3,6 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_core::{
+    people::marked_devices,
+    text::{explain, labels},
+};
 use muster_model::{
     answer::{Answer, AnswerBasis, AnswerRoute, AnswerValue, AnswerVersion, Recording},
     disagreement::Disagreement,
@@ -13,7 +17,6 @@ use muster_model::{
     time::{Date, Timestamp},
     workspace::LaneView,
 };
-use muster_view::text::{explain, labels, marked_devices};
 use serde::Serialize;
 
 use crate::{
@@ -165,7 +168,7 @@ pub(super) fn gather_questions(source: ReportSource<'_>) -> Vec<QuestionFacts> {
     let mut known = BTreeSet::new();
     let mut out = Vec::new();
     for dimension in framework.dimensions() {
-        for node in muster_view::review::questions_below(dimension) {
+        for node in muster_core::setup::framework::questions_below(dimension) {
             known.insert(node.id.clone());
             let facts = reader.question_facts(&node.id, Some(dimension));
             if framework.is_asked(node, &baselines) || has_content(&facts) {

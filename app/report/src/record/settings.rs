@@ -6,12 +6,12 @@
 
 use std::collections::BTreeSet;
 
+use muster_core::text::{i18n::tr, labels};
 use muster_model::{
     ids::{Name, NodeId, ReviewId},
     setting::{AuthoredSetting, EffectiveSetting, TargetLevel},
     time::Timestamp,
 };
-use muster_view::text::{i18n::tr, labels};
 use serde::Serialize;
 
 use crate::ReportSource;

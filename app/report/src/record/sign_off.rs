@@ -1,13 +1,13 @@
 //! Sign-off of the review: requests, signatures and their proofs.
 
+use muster_core::{
+    collect::recording,
+    result::sign_off::{self, SignOffRow, SignOffRowState},
+};
 use muster_model::{
     ids::{DeviceId, MemberId, ReviewId, RungId, WorkspaceId},
     signing::{SignOffProgress, Signature, SignatureClaim},
     time::Timestamp,
-};
-use muster_view::text::{
-    recording,
-    sign_off::{self, SignOffRow, SignOffRowState},
 };
 use serde::Serialize;
 

@@ -2,8 +2,8 @@
 //!
 //! Lengths are points on a slide of the shipped template. The canvas scales them, and the type, to any other template.
 
+use muster_core::text::i18n::tr;
 use muster_formats::slide_template::{CONTENTS, Placeholder, SlideFrame, SlideLayout, TITLES};
-use muster_view::text::i18n::tr;
 
 use super::{
     POINT,

@@ -1,6 +1,6 @@
 //! The slides with a chart: the scores, and the plan on a time axis.
 
-use muster_view::{
+use muster_core::{
     charts::scores::{ScoreChart, ScoreChartRow},
     text::i18n::tr,
 };

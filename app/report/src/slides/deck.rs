@@ -2,8 +2,8 @@
 //!
 //! Positions on an axis are shares from 0 to 1. Empty texts aren't drawn.
 
+use muster_core::charts::scores::ScoreChart;
 use muster_model::judgement::Severity;
-use muster_view::charts::scores::ScoreChart;
 
 use crate::{logo::Logo, page::PrintedList};
 

@@ -1,6 +1,6 @@
 //! The slides with panels of text: lists, the findings, and the decision that is asked for.
 
-use muster_view::text::{i18n::tr, labels};
+use muster_core::text::{i18n::tr, labels};
 
 use super::{
     canvas::{

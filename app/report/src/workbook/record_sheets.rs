@@ -1,7 +1,10 @@
 //! The sheets of the record: answers, agreed answers, comments and people, with names.
 
+use muster_core::{
+    collect::recording,
+    text::{i18n::tr, labels},
+};
 use muster_system::local_time;
-use muster_view::text::{i18n::tr, labels, recording};
 
 use super::{
     SheetCell, WorkbookSheet,

@@ -3,6 +3,10 @@
 use std::path::PathBuf;
 
 use egui::{Context, Ui};
+use muster_core::{
+    collect::file_status,
+    text::{advice::Advice, i18n::tr, refusal},
+};
 use muster_model::{
     evidence::{Evidence, MAX_FILE},
     ids::{NodeId, ReviewId},
@@ -11,7 +15,6 @@ use muster_model::{
 };
 use muster_sync::node::command::{AttachedFile, AttachedTo};
 use muster_system::local_time;
-use muster_view::text::{advice::Advice, file_status, i18n::tr, refusal};
 
 use super::{
     AnswerDraft, CurrentQuestion,

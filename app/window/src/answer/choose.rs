@@ -1,9 +1,9 @@
 //! Actions on the current question that have both a key and a button, such as choosing a level or marking the question
 //! for later.
 
+use muster_core::text::{i18n::tr, labels};
 use muster_model::answer::{Answer, AnswerBasis, AnswerValue};
 use muster_system::local_time;
-use muster_view::text::{i18n::tr, labels};
 
 use super::{
     AnswerDraft, CurrentQuestion, EditorField,

@@ -5,6 +5,11 @@ mod fields;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use muster_core::{
+    collect::promise,
+    setup::framework::questions_below,
+    text::{i18n::tr, labels, refusal},
+};
 use muster_model::{
     answer::{Answer, AnswerValue},
     compare::succession::PreviousAnswer,
@@ -14,10 +19,6 @@ use muster_model::{
     refusal::Refusal,
     rights::Permission,
     workspace::{LaneView, Review, ReviewState, Workspace},
-};
-use muster_view::{
-    review::questions_below,
-    text::{i18n::tr, labels, promise, refusal},
 };
 use serde::{Deserialize, Serialize};
 

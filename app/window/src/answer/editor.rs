@@ -1,13 +1,15 @@
 //! Draws the current question with its levels, and the fields for basis, comment and evidence.
 
 use egui::{Event, Key, Response, Ui};
+use muster_core::{
+    plan::RoutineTest,
+    text::{i18n::tr, labels},
+};
 use muster_model::{
     answer::{AnswerBasis, AnswerValue},
     intent::WithdrawWords,
 };
 use muster_system::local_time;
-use muster_view::review::plan::RoutineTest;
-use muster_view::text::{i18n::tr, labels};
 
 use super::{
     AnswerDraft, CurrentQuestion, EditorField, attached,

@@ -4,6 +4,13 @@
 //! still have to reach a facilitator.
 
 use egui::Ui;
+use muster_core::{
+    collect::delivery,
+    navigation::{UserPart, screen::Screen},
+    people::devices::DeviceAgreement,
+    result::brief::settled_tier,
+    text::{i18n::tr, labels},
+};
 use muster_model::{
     ids::NodeId,
     intent::SubmitAnswers,
@@ -12,10 +19,6 @@ use muster_model::{
 };
 use muster_sync::node::{delivery::DeliveryStage, state::SyncedWorkspace};
 use muster_system::local_time;
-use muster_view::{
-    review::{brief::settled_tier, devices::DeviceAgreement, navigation::UserPart},
-    text::{delivery, i18n::tr, labels, screen::Screen},
-};
 
 use super::{
     AnswerDraft,

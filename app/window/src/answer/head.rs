@@ -1,7 +1,10 @@
 //! The header of Answer: whose answers these are, the progress, and the buttons for the list and the ending.
 
 use egui::{Frame, Margin, Panel, Ui};
-use muster_view::text::{i18n::tr, labels, screen::Screen};
+use muster_core::{
+    navigation::screen::Screen,
+    text::{i18n::tr, labels},
+};
 
 use super::{AnswerDraft, data::AnswerPage, ending};
 use crate::{

@@ -3,11 +3,11 @@
 //! **Invariant:** typed characters go into a field. Only keys with Ctrl set a level or lead on.
 
 use egui::{Context, Event, Key, Ui, UiBuilder};
-use muster_model::{framework::Node, rights::Permission};
-use muster_view::{
-    review::interview::{EarlierRating, OtherAnswers, earlier_note},
+use muster_core::{
+    collect::interview::{EarlierRating, OtherAnswers, earlier_note},
     text::i18n::tr,
 };
+use muster_model::{framework::Node, rights::Permission};
 
 use super::{
     AnswerDraft, CurrentQuestion, EditorField, WIDTH,

@@ -1,8 +1,8 @@
 //! Draws the list of questions beside the current one.
 
 use egui::{Align, Layout, Sense, TextStyle, Ui, Vec2};
+use muster_core::text::i18n::tr;
 use muster_model::{framework::Framework, ids::NodeId};
-use muster_view::text::i18n::tr;
 
 use super::{
     AnswerDraft,

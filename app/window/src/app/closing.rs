@@ -1,7 +1,7 @@
 //! Asks before the window closes while it holds typed text that isn't stored.
 
 use egui::{Context, Id, Ui, ViewportCommand};
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use crate::widgets::{
     Button,

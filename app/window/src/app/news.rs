@@ -1,12 +1,9 @@
 //! Messages about changes by others, such as the reveal and the end of a review, and own changes that came too late to
 //! count.
 
+use muster_core::{collect::late, people::join::joined, text::news};
 use muster_model::ids::WorkspaceId;
 use muster_sync::node::state::NodeState;
-use muster_view::{
-    text::{late, news},
-    use_case::join::joined,
-};
 
 /// Most sentences shown at once. The other events are listed under Messages.
 const MAX_LISTED: usize = 3;

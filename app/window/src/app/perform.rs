@@ -1,9 +1,12 @@
 //! Performs the effects of the pages and the commands of the window.
 
+use muster_core::{
+    navigation::screen::Screen,
+    text::{advice::Advice, i18n::tr},
+};
 use muster_model::intent::EditPlan;
 use muster_report::profile::ProfileText;
 use muster_sync::node::command::{Committed, NetworkMode};
-use muster_view::text::{advice::Advice, i18n::tr, screen::Screen};
 
 use super::{App, replies::ChangeOrigin};
 use crate::{

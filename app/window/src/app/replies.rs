@@ -2,13 +2,13 @@
 
 use std::collections::VecDeque;
 
-use muster_model::{ids::WorkspaceId, intent::EditPlan};
-use muster_sync::node::command::{Attached, AttachedFile, Committed, NewRecoveryCode, SyncSummary};
-use muster_view::text::{
+use muster_core::text::{
     advice::{self, Advice},
     explain,
     i18n::tr,
 };
+use muster_model::{ids::WorkspaceId, intent::EditPlan};
+use muster_sync::node::command::{Attached, AttachedFile, Committed, NewRecoveryCode, SyncSummary};
 
 use super::App;
 use crate::{

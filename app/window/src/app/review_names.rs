@@ -3,9 +3,9 @@
 
 use std::sync::Arc;
 
+use muster_core::navigation::screen::Screen;
 use muster_model::{ids::ReviewId, workspace::Workspace};
 use muster_sync::node::state::NodeState;
-use muster_view::text::screen::Screen;
 
 use crate::state::WindowState;
 

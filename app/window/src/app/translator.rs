@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use muster_sync::node::state::{NodeState, SyncedWorkspace};
-use muster_view::text::{
+use muster_core::text::{
     i18n::Locale,
     workspace_language::{TranslatedWorkspace, translate_workspace},
 };
+use muster_sync::node::state::{NodeState, SyncedWorkspace};
 
 /// Translates framework texts, and keeps the last translation.
 #[derive(Debug, Default)]

@@ -2,8 +2,8 @@
 
 use std::{any::Any, fmt, path::PathBuf, pin::Pin};
 
+use muster_core::text::advice::Advice;
 use muster_sync::node::NodeHandle;
-use muster_view::text::advice::Advice;
 
 use super::WakeWindow;
 use crate::task::{Responder, Task};

@@ -2,6 +2,10 @@
 
 use std::{fmt, path::PathBuf, sync::Arc};
 
+use muster_core::{
+    text::{advice::Advice, i18n::tr},
+    use_case::UseCase,
+};
 use muster_model::{
     ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
     intent::{EditPlan, PlannedInvitation},
@@ -21,10 +25,6 @@ use muster_sync::{
     },
     request_book::{AskedMember, RequestBook, RequestSettings},
     ticket::Ticket,
-};
-use muster_view::{
-    text::{advice::Advice, i18n::tr},
-    use_case::UseCase,
 };
 use tokio::sync::watch;
 

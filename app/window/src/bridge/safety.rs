@@ -1,5 +1,12 @@
 //! Requests that erase the kept recovery code and protect the key. They may wait for the system's keychain.
 
+use muster_core::{
+    setup::safety,
+    text::{
+        advice::{self, Advice},
+        i18n::tr,
+    },
+};
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
     bundle::Passphrase,
@@ -7,11 +14,6 @@ use muster_sync::{
     node::{command::CommandError, state::SafetyStep},
 };
 use muster_system::keychain;
-use muster_view::text::{
-    advice::{self, Advice},
-    i18n::tr,
-    safety,
-};
 
 use super::{Request, RequestContext};
 use crate::task::window_advice;

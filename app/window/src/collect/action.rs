@@ -1,6 +1,11 @@
 //! Everything that the user can do on Collect, and the code that does it.
 
 use egui::{Context, Ui};
+use muster_core::{
+    navigation::screen::Screen,
+    people::assignment,
+    text::{i18n::tr, labels, refusal},
+};
 use muster_model::{
     answer::AnswerRoute,
     control::op::RenameTarget,
@@ -10,10 +15,6 @@ use muster_model::{
     workspace::{Invite, Workspace},
 };
 use muster_sync::request_book::{AskedMember, RequestSettings};
-use muster_view::{
-    review::assignment,
-    text::{i18n::tr, labels, refusal, screen::Screen},
-};
 
 use super::{CollectDialog, Drafts, add, questions::LeaveOutForm};
 use crate::{

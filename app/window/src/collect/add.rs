@@ -1,6 +1,14 @@
 //! The dialog that adds people from a list. Those who answer in Muster are invited; the others become guests.
 
 use egui::Ui;
+use muster_core::{
+    people::{
+        add_people::{AddPeople, check_names, invited_guest},
+        assignment,
+    },
+    text::{advice::Advice, i18n::tr, labels},
+    use_case::Doubt,
+};
 use muster_guests::people_list::{self, ListedPerson};
 use muster_model::{
     answer::AnswerRoute,
@@ -11,14 +19,6 @@ use muster_model::{
     rights::Permission,
     sharing::{Answering, Newcomer, Shares},
     workspace::Workspace,
-};
-use muster_view::{
-    review::assignment,
-    text::{advice::Advice, i18n::tr, labels},
-    use_case::{
-        Doubt,
-        add_people::{AddPeople, check_names, invited_guest},
-    },
 };
 
 use super::{

@@ -13,6 +13,10 @@ mod sending;
 use std::{path::PathBuf, sync::Arc};
 
 use egui::Ui;
+use muster_core::{
+    text::{advice::Advice, i18n::tr},
+    use_case::Outcome,
+};
 use muster_guests::{ask::RequestsWritten, intake::request::default_opening};
 use muster_model::{
     ids::{ActionId, MemberId},
@@ -20,10 +24,6 @@ use muster_model::{
 };
 use muster_sync::request_book::RequestBook;
 use muster_system::local_time;
-use muster_view::{
-    text::{advice::Advice, i18n::tr},
-    use_case::Outcome,
-};
 
 use super::Drafts;
 use crate::{bridge::requests::ReadRequestBook, files, page::PageContext, task::Task};

@@ -6,6 +6,14 @@ mod row;
 
 use std::collections::BTreeSet;
 
+use muster_core::{
+    navigation::screen::Screen,
+    people::{
+        assignment::LeftOut,
+        waiting::{WaitingItem, waiting_items},
+    },
+    text::{i18n::tr, labels, versions},
+};
 use muster_model::{
     framework::Framework,
     ids::{MemberId, NodeId},
@@ -16,13 +24,6 @@ use muster_model::{
 };
 use muster_sync::{node::state::SyncedWorkspace, request_book::RequestBook};
 use muster_system::local_time;
-use muster_view::{
-    review::{
-        assignment::LeftOut,
-        waiting::{WaitingItem, waiting_items},
-    },
-    text::{i18n::tr, labels, screen::Screen, versions},
-};
 
 use super::action::{CollectAction, Offer};
 use crate::{
@@ -116,7 +117,7 @@ impl CollectContext<'_> {
 
     fn dimensions(&self) -> Vec<(NodeId, String)> {
         let asked = self.framework.dimensions().iter().filter(|dimension| {
-            let questions = muster_view::review::questions_below(dimension);
+            let questions = muster_core::setup::framework::questions_below(dimension);
             !self.review.settings.asked_among(self.framework, questions).is_empty()
         });
         asked.map(|it| (it.id.clone(), self.framework.localized(&it.text).to_owned())).collect()
@@ -135,7 +136,7 @@ impl CollectContext<'_> {
         let dimensions = framework.dimensions().iter().filter_map(|dimension| {
             let asked = review
                 .settings
-                .asked_among(framework, muster_view::review::questions_below(dimension));
+                .asked_among(framework, muster_core::setup::framework::questions_below(dimension));
             let rows = people.iter().filter(|(_, own)| asked.iter().any(|it| own.contains(&it.id)));
             let mut unassigned = required_questions(framework, &asked);
             unassigned.retain(|it| people.iter().all(|(_, own)| !own.contains(&it.id)));

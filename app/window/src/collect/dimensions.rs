@@ -1,8 +1,8 @@
 //! The strip above the table of people: each dimension with the people who answer it. A click changes them.
 
 use egui::{Align, Layout, Rect, Role, Stroke, StrokeKind, Ui, UiBuilder, Vec2, WidgetInfo};
+use muster_core::text::i18n::tr;
 use muster_model::{framework::Node, ids::NodeId};
-use muster_view::text::i18n::tr;
 
 use super::{
     Drafts,

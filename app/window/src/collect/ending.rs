@@ -1,6 +1,7 @@
 //! Confirmations on Collect: the end of collecting, which reveals the answers, and accepting late answers.
 
 use egui::Ui;
+use muster_core::text::{advice::Advice, caution::describe_caution, i18n::tr, labels};
 use muster_model::{
     control::op::Secrecy,
     intent::Reveal,
@@ -8,7 +9,6 @@ use muster_model::{
     workspace::{Review, ReviewState},
 };
 use muster_sync::node::command::Committed;
-use muster_view::text::{advice::Advice, caution::describe_caution, i18n::tr, labels};
 
 use super::{
     Drafts,

@@ -10,6 +10,11 @@ use std::{
 };
 
 use egui::{Context, Ui};
+use muster_core::{
+    import::file_kind::FileKind,
+    people::{assignment, invitation, invite::InvitePerson, members::why_unusable},
+    text::{advice::Advice, i18n::tr, refusal},
+};
 use muster_guests::intake::{mail_draft::MailDraft, outbox, request::RequestText};
 use muster_model::{
     edit::Contact,
@@ -18,12 +23,6 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_sync::{node::state::SyncedWorkspace, ticket::Ticket};
-use muster_view::{
-    file_kind::FileKind,
-    review::assignment,
-    text::{advice::Advice, i18n::tr, invitation, members::why_unusable, refusal},
-    use_case::invite::InvitePerson,
-};
 
 use super::{Drafts, SyncActivity};
 use crate::{

@@ -3,6 +3,11 @@
 pub mod data;
 
 use egui::Ui;
+use muster_core::{
+    people::{erase_person::ErasePerson, make_owner::HandedOver},
+    text::{advice, i18n::tr, labels},
+    use_case::{Outcome, Preview},
+};
 use muster_model::{
     control::op::Role,
     ids::MemberId,
@@ -13,10 +18,6 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_sync::node::command::SyncSummary;
-use muster_view::{
-    text::{advice, i18n::tr, labels},
-    use_case::{Outcome, Preview, erase_person::ErasePerson, make_owner::HandedOver},
-};
 
 use super::{
     Drafts,

@@ -1,7 +1,7 @@
 //! The table of people on Collect. On a narrow page each person takes two lines.
 
 use egui::{Frame, Margin, Role, Stroke, Ui, Vec2, WidgetInfo};
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use super::{
     Drafts, NARROW_PAGE,

@@ -7,6 +7,7 @@ pub mod data;
 use std::collections::{BTreeMap, BTreeSet};
 
 use egui::{Frame, Margin, Ui};
+use muster_core::text::{i18n::tr, labels};
 use muster_guests::intake::sender::is_address;
 use muster_model::{
     control::op::RenameTarget,
@@ -15,7 +16,6 @@ use muster_model::{
     workspace::{Member, ReviewState},
 };
 use muster_sync::request_book::AskedMember;
-use muster_view::text::{i18n::tr, labels};
 
 use super::{
     Drafts,

@@ -3,12 +3,9 @@
 use std::collections::BTreeSet;
 
 use egui::Ui;
+use muster_core::{people::assignment, setup::framework::questions_below, text::i18n::tr};
 use muster_model::{
     framework::Framework, ids::NodeId, intent::LeaveOut, rights::Permission, workspace::Review,
-};
-use muster_view::{
-    review::{assignment, questions_below},
-    text::i18n::tr,
 };
 
 use super::{Drafts, data::CollectPage};

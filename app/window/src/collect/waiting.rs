@@ -1,8 +1,8 @@
 //! The list of what waits for a decision, above the table of people.
 
 use egui::Ui;
-use muster_view::{
-    review::waiting::{WaitingItem, WaitingSubject},
+use muster_core::{
+    people::waiting::{WaitingItem, WaitingSubject},
     text::i18n::tr,
 };
 

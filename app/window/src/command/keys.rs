@@ -1,6 +1,6 @@
 //! Keyboard shortcuts of commands, and their names.
 
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 /// Keys a command can have. With Alt, a key also matches by its physical position, so that digits work on layouts
 /// such as AZERTY.

@@ -3,12 +3,13 @@
 use std::sync::Arc;
 
 use egui::{Align, Key, Label, Layout, RichText, Ui, UiBuilder, Vec2};
+use muster_core::{
+    discuss::discussion::{AgreementState, describe_stake},
+    navigation::screen::Screen,
+    text::i18n::tr,
+};
 use muster_model::{edit::Decision, ids::NodeId, rights::Permission};
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::{
-    review::discussion::{AgreementState, describe_stake},
-    text::{i18n::tr, screen::Screen},
-};
 
 use super::{
     Drafts,

@@ -1,16 +1,18 @@
 //! Form for the agreed answer: a level, a reason and dissent. Also the details and comments of the question.
 
 use egui::{Key, Popup, PopupCloseBehavior, Ui};
+use muster_core::{
+    navigation::screen::Screen,
+    text::{
+        i18n::tr,
+        labels::{self, PersonLabel},
+    },
+};
 use muster_model::{
     edit::Decision,
     ids::NodeId,
     intent::{CommentOnQuestion, WithdrawAgreement},
     workspace::Review,
-};
-use muster_view::text::{
-    i18n::tr,
-    labels::{self, PersonLabel},
-    screen::Screen,
 };
 
 use super::{

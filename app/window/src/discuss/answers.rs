@@ -1,8 +1,8 @@
 //! Draws what people answered: on the levels of the current question, and in words.
 
 use egui::Ui;
+use muster_core::text::{i18n::tr, labels};
 use muster_model::intent::PickQuotation;
-use muster_view::text::{i18n::tr, labels};
 
 use super::{
     Drafts,

@@ -3,6 +3,11 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use egui::Ui;
+use muster_core::{
+    plan::RoutineTest,
+    result::brief::{BriefCheck, describe_check_reason, method_label},
+    text::{advice::Advice, day::parse_relative_day, i18n::tr, labels, refusal},
+};
 use muster_model::{
     checks::CheckReason,
     evidence::MAX_FILE,
@@ -19,13 +24,6 @@ use muster_sync::node::{
     state::SyncedWorkspace,
 };
 use muster_system::local_time;
-use muster_view::{
-    review::{
-        brief::{BriefCheck, describe_check_reason, method_label},
-        plan::RoutineTest,
-    },
-    text::{advice::Advice, day::parse_relative_day, i18n::tr, labels, refusal},
-};
 use serde::{Deserialize, Serialize};
 
 use super::{Drafts, data::AgreePlace};

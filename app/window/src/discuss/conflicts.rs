@@ -5,11 +5,12 @@
 pub mod data;
 
 use egui::Ui;
-use muster_model::ids::MemberId;
-use muster_view::{
-    review::conflicts::{ConflictCase, ConflictPlace, ConflictValue},
-    text::{i18n::tr, screen::Screen},
+use muster_core::{
+    discuss::conflicts::{ConflictCase, ConflictPlace, ConflictValue},
+    navigation::screen::Screen,
+    text::i18n::tr,
 };
+use muster_model::ids::MemberId;
 
 use super::Drafts;
 use crate::{

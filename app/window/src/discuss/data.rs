@@ -5,19 +5,18 @@ mod form;
 
 use std::collections::BTreeMap;
 
+use muster_core::{
+    collect::promise,
+    discuss::discussion::{self, AgreementState, agreement_state},
+    result::brief::quotable_answers,
+    text::{i18n::tr, labels},
+};
 use muster_model::{
     disagreement::Disagreement,
     framework::Framework,
     ids::{NodeId, ReviewId, WorkspaceId},
     stake::Stake,
     workspace::{Review, ReviewState, Workspace},
-};
-use muster_view::{
-    review::{
-        brief::quotable_answers,
-        discussion::{self, AgreementState, agreement_state},
-    },
-    text::{i18n::tr, labels, promise},
 };
 
 use crate::{

@@ -8,6 +8,7 @@ pub mod data;
 use std::sync::Arc;
 
 use egui::{Align, Frame, Layout, Margin, Panel, ScrollArea, Ui, Vec2};
+use muster_core::text::{i18n::tr, labels};
 use muster_model::{
     edit::Decision,
     ids::{NodeId, ReviewId},
@@ -15,7 +16,6 @@ use muster_model::{
     rights::Permission,
 };
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::text::{i18n::tr, labels};
 
 use super::Drafts;
 use crate::{

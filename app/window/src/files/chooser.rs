@@ -16,8 +16,8 @@ use std::{
 };
 
 use egui::{Context, Id, Key, Ui};
+use muster_core::text::i18n::tr;
 use muster_system::{desktop, installation};
-use muster_view::text::i18n::tr;
 
 use crate::widgets::{
     Button,

@@ -2,13 +2,13 @@
 
 use std::path::PathBuf;
 
+use muster_core::{
+    plan::dates::{DatedItem, calendar_dates},
+    text::i18n::tr,
+};
 use muster_model::{ids::WorkspaceId, workspace::Workspace};
 use muster_sync::node::state::{NodeState, SyncedWorkspace, UnopenedWorkspace};
 use muster_system::local_time;
-use muster_view::{
-    review::dates::{DatedItem, calendar_dates},
-    text::i18n::tr,
-};
 
 use crate::page::PageContext;
 

@@ -1,17 +1,19 @@
 //! The list on Home of everything that is due, each row with the button that settles it.
 
 use egui::Ui;
+use muster_core::{
+    import::file_kind::client_file_name,
+    navigation::screen::Screen,
+    plan::dates::{DatedItem, DueStep, awaits_next_review},
+    setup::silence::Silence,
+    text::{advice::Advice, i18n::tr},
+};
 use muster_model::{
     ids::ActionId,
     intent::ChangeActions,
     plan::{ActionEntry, ActionState},
 };
 use muster_system::local_time;
-use muster_view::{
-    file_kind::client_file_name,
-    review::dates::{DatedItem, DueStep, awaits_next_review},
-    text::{advice::Advice, i18n::tr, screen::Screen, silence::Silence},
-};
 
 use super::{HomeDraft, data::Agenda};
 use crate::{

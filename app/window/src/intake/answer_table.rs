@@ -6,6 +6,16 @@ use std::{
 };
 
 use egui::{Context, Ui};
+use muster_core::{
+    import::{
+        import_table::{ImportTable, RecordTable, TableRead},
+        table_import::{TableContext, TableImport, TableUse},
+    },
+    navigation::screen::Screen,
+    setup::{defaults, library},
+    text::{advice, day::parse_relative_day, i18n::tr},
+    use_case::{Outcome, Preview},
+};
 use muster_formats::SourceFile;
 use muster_guests::intake;
 use muster_model::{
@@ -15,18 +25,6 @@ use muster_model::{
     workspace::{ReviewState, Workspace},
 };
 use muster_system::local_time;
-use muster_view::{
-    library,
-    review::{
-        defaults,
-        table_import::{TableContext, TableImport, TableUse},
-    },
-    text::{advice, day::parse_relative_day, i18n::tr, screen::Screen},
-    use_case::{
-        Outcome, Preview,
-        import_table::{ImportTable, RecordTable, TableRead},
-    },
-};
 
 use super::Drafts;
 use crate::{

@@ -10,16 +10,17 @@ mod split_row;
 use std::{path::PathBuf, sync::Arc};
 
 use egui::{RichText, Ui};
+use muster_core::{
+    navigation::screen::Screen,
+    text::{advice::Advice, i18n::tr},
+    use_case::Outcome,
+};
 use muster_guests::intake::{ReceivedResponse, describe, record::RecordReplies, waiting};
 use muster_model::{
     rights::Permission,
     workspace::{GuestHistory, Workspace},
 };
 use muster_system::local_time;
-use muster_view::{
-    text::{advice::Advice, i18n::tr, screen::Screen},
-    use_case::Outcome,
-};
 use tempfile::TempDir;
 
 use super::Drafts;

@@ -4,12 +4,17 @@
 //! is an *alarm* on the lane. The user's changes are *lost* if they expired, such as after a change of role.
 
 use egui::Ui;
+use muster_core::{
+    collect::late,
+    navigation::screen::Screen,
+    result::remarks,
+    text::{explain::describe_alarm, i18n::tr, labels},
+};
 use muster_model::{
     ids::{NodeId, ReviewId},
     rights::Permission,
     workspace::{LaneView, Review, ReviewState, Workspace, amendments::LateRemedy},
 };
-use muster_view::text::{explain::describe_alarm, i18n::tr, labels, late, remarks, screen::Screen};
 
 use super::PageContext;
 use crate::{

@@ -1,13 +1,13 @@
 //! Cautions of a plan: as lines in a page's own dialog, or in a dialog of their own.
 
 use egui::Ui;
+use muster_core::{
+    text::{caution::describe_caution, i18n::tr},
+    use_case::Doubt,
+};
 use muster_model::{
     intent::{Caution, EditPlan},
     workspace::Workspace,
-};
-use muster_view::{
-    text::{caution::describe_caution, i18n::tr},
-    use_case::Doubt,
 };
 
 use super::PageContext;

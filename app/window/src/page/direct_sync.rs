@@ -1,8 +1,8 @@
 //! The options of direct sync: a public relay, an own relay, or this network only.
 
 use egui::Ui;
+use muster_core::{setup::network_mode, text::i18n::tr};
 use muster_sync::node::command::{DirectSync, NetworkMode, Relay};
-use muster_view::text::{i18n::tr, network_mode};
 
 use crate::{
     state::relay::RelayDraft,

@@ -3,12 +3,15 @@
 use std::path::PathBuf;
 
 use egui::{Context, Ui};
+use muster_core::{
+    collect::file_status,
+    text::{advice::Advice, i18n::tr},
+};
 use muster_model::{
     evidence::{Evidence, EvidenceContent},
     ids::{FileId, MemberId},
 };
 use muster_sync::node::{command::OpenedFile, state::SyncedWorkspace};
-use muster_view::text::{advice::Advice, file_status, i18n::tr};
 use tempfile::TempDir;
 
 use super::PageContext;

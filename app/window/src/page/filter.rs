@@ -1,8 +1,8 @@
 //! Filters the list of a page by words.
 
 use egui::{Key, Ui};
+use muster_core::{navigation::screen::Screen, text::labels};
 use muster_model::{framework::Framework, ids::NodeId};
-use muster_view::text::{labels, screen::Screen};
 
 use super::PageContext;
 use crate::{

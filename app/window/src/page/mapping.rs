@@ -3,9 +3,11 @@
 use std::{mem, sync::Arc};
 
 use egui::{Context, Frame, Id, Key, Label, Margin, Modifiers, RichText, Ui};
-use muster_view::{
-    mapping::{MappingDoubt, MappingView, Selector, SelectorState, one_line},
-    review::table_import::{TableChoice, TableImport},
+use muster_core::{
+    import::{
+        mapping::{MappingDoubt, MappingView, Selector, SelectorState, one_line},
+        table_import::{TableChoice, TableImport},
+    },
     text::i18n::tr,
     use_case::DoubtKind,
 };

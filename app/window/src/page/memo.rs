@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
+use muster_core::text::i18n::{self, Locale};
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::text::i18n::{self, Locale};
 
 use crate::task::Task;
 

@@ -3,9 +3,8 @@
 use std::cmp::Reverse;
 
 use egui::{Popup, Response, ScrollArea, TextWrapMode, Ui};
+use muster_core::{navigation::screen::Screen, result::overview::site_name, text::i18n::tr};
 use muster_model::{control::op::RenameTarget, rights::Permission, workspace::Review};
-use muster_view::review::overview::site_name;
-use muster_view::text::{i18n::tr, screen::Screen};
 
 use crate::{
     command::{Effect, WindowCommand},

@@ -2,14 +2,14 @@
 //! ones when another person is about to read them.
 
 use egui::Ui;
+use muster_core::text::{
+    advice::Advice,
+    i18n::{Locale, tr, with_locale},
+};
 use muster_model::{
     control::op::RenameTarget, intent::Rename, names::is_same_name, workspace::Workspace,
 };
 use muster_sync::node::{command::Committed, state::NodeState};
-use muster_view::text::{
-    advice::Advice,
-    i18n::{Locale, tr, with_locale},
-};
 
 use super::PageContext;
 use crate::{task::Task, theme, widgets::field};

@@ -5,13 +5,13 @@
 
 use std::{path::PathBuf, sync::Arc};
 
+use muster_core::{
+    setup::library::{self, FrameworkLibrary},
+    text::i18n,
+};
 use muster_model::{
     crosswalk::Crosswalk,
     framework::{Framework, shipped_frameworks},
-};
-use muster_view::{
-    library::{self, FrameworkLibrary},
-    text::i18n,
 };
 
 use crate::task::Task;

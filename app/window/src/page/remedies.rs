@@ -1,9 +1,9 @@
 //! The remedies for mistakes in a review, as the menu, the palette and the pages offer them.
 
 use egui::Ui;
+use muster_core::{setup::defaults, text::i18n::tr};
 use muster_model::{ids::ReviewId, rights::Permission};
 use muster_system::local_time;
-use muster_view::{review::defaults, text::i18n::tr};
 
 use super::PageContext;
 use crate::{

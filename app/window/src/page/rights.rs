@@ -1,8 +1,12 @@
 //! Checks of what the user may do, for controls that several pages offer.
 
 use egui::Ui;
+use muster_core::{
+    navigation::screen::Screen,
+    setup::safety::WorkspaceSafety,
+    text::{i18n::tr, refusal},
+};
 use muster_model::{refusal::Refusal, rights::Permission, workspace::Workspace};
-use muster_view::text::{i18n::tr, refusal, safety::WorkspaceSafety, screen::Screen};
 
 use super::{PageContext, remedies};
 use crate::{command::Effect, route::Remedy, theme::icon::Icon, widgets::layout};

@@ -2,15 +2,15 @@
 
 use std::{any::Any, fmt::Debug, mem, sync::Arc};
 
+use muster_core::{
+    text::{advice::Advice, i18n::tr},
+    use_case::{CaseContext, FollowUp, Outcome, Preview, UseCase},
+};
 use muster_model::{
     ids::{EnvelopeId, WorkspaceId},
     intent::EditPlan,
 };
 use muster_sync::node::command::Committed;
-use muster_view::{
-    text::{advice::Advice, i18n::tr},
-    use_case::{CaseContext, FollowUp, Outcome, Preview, UseCase},
-};
 
 use super::PageContext;
 use crate::{

@@ -4,6 +4,12 @@
 use std::collections::BTreeMap;
 
 use egui::{Color32, Key, Response, RichText, Ui};
+use muster_core::text::{
+    day::{format_near_day, parse_due_day},
+    i18n::tr,
+    labels,
+    money::{format_money, parse_typed_money},
+};
 use muster_model::{
     ids::{ActionId, Name, ReviewId},
     intent::{ChangeActions, EditPlan, Intent},
@@ -11,12 +17,6 @@ use muster_model::{
     rights::Permission,
 };
 use muster_sync::node::randomness::new_action_id;
-use muster_view::text::{
-    day::{format_near_day, parse_due_day},
-    i18n::tr,
-    labels,
-    money::{format_money, parse_typed_money},
-};
 
 use super::{Drafts, data::PlanContext, grid};
 use crate::{

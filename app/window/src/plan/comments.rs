@@ -1,8 +1,8 @@
 //! Comments on an action, and the field for a new one.
 
 use egui::Ui;
+use muster_core::text::i18n::tr;
 use muster_model::{ids::ActionId, intent::CommentOnAction, plan::Action};
-use muster_view::text::i18n::tr;
 
 use super::{
     Drafts,

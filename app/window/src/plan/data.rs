@@ -2,6 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use muster_core::{
+    plan::PlanView,
+    text::{day::format_near_day, i18n::tr, labels, rich_text},
+};
 use muster_model::{
     framework::Framework,
     ids::{ActionId, MemberId},
@@ -13,10 +17,6 @@ use muster_model::{
     rights::Permission,
     time::Date,
     workspace::{Review, Workspace},
-};
-use muster_view::{
-    review::plan::PlanView,
-    text::{day::format_near_day, i18n::tr, labels, rich_text},
 };
 
 /// Inputs of the page model.

@@ -7,13 +7,13 @@
 use std::iter::once;
 
 use egui::Ui;
+use muster_core::text::{i18n::tr, labels};
 use muster_model::{
     ids::{ActionId, NodeId},
     plan::{Action, ActionEntry, ActionOrigin},
     rights::Permission,
 };
 use muster_sync::node::randomness::new_action_id;
-use muster_view::text::{i18n::tr, labels};
 
 use super::{
     Drafts, PlanRequests, comments,

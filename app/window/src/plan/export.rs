@@ -3,9 +3,11 @@
 use std::path::PathBuf;
 
 use egui::Ui;
+use muster_core::{
+    import::file_kind::client_file_name, result::overview::site_name, text::i18n::tr,
+};
 use muster_report::actions::{self, PlanFormat};
 use muster_system::local_time;
-use muster_view::{file_kind::client_file_name, review::overview::site_name, text::i18n::tr};
 
 use super::Drafts;
 use crate::{

@@ -1,6 +1,11 @@
 //! The table of findings with their actions, and the dialog in which a risk is accepted.
 
 use egui::Ui;
+use muster_core::{
+    plan::{PlanAction, PlanFinding, PlanView},
+    result::brief::BriefFinding,
+    text::{day::format_near_day, i18n::tr, labels, money::describe_total},
+};
 use muster_model::{
     findings::FindingState,
     ids::ReviewId,
@@ -8,13 +13,6 @@ use muster_model::{
     judgement::{FindingStatus, Severity},
     plan::{Action, ActionEntry, ActionField},
     rights::Permission,
-};
-use muster_view::{
-    review::{
-        brief::BriefFinding,
-        plan::{PlanAction, PlanFinding, PlanView},
-    },
-    text::{day::format_near_day, i18n::tr, labels, money::describe_total},
 };
 
 use super::{

@@ -1,22 +1,21 @@
 //! The table of routines, and the dialog that records that one was done.
 
 use egui::Ui;
-use muster_model::{
-    compare::succession::ReviewInterval,
-    ids::ActionId,
-    intent::{CompleteRoutine, SetInterval, WithdrawCompletion},
-    plan::{Action, ActionEntry, ActionState, Routine, offered_routines, routine_entries},
-    time::Date,
-};
-use muster_view::{
-    review::plan::{PlanRoutine, PlanView},
+use muster_core::{
+    plan::{PlanRoutine, PlanView, add_action::AddAction},
     text::{
         day::{format_near_day, parse_relative_day},
         i18n::tr,
         labels,
         number::parse_typed_number,
     },
-    use_case::add_action::AddAction,
+};
+use muster_model::{
+    compare::succession::ReviewInterval,
+    ids::ActionId,
+    intent::{CompleteRoutine, SetInterval, WithdrawCompletion},
+    plan::{Action, ActionEntry, ActionState, Routine, offered_routines, routine_entries},
+    time::Date,
 };
 
 use super::{

@@ -8,16 +8,16 @@ use std::{
 };
 
 use egui::{Rect, Ui, UiBuilder, Vec2};
+use muster_core::{
+    charts::scores::draw_tall_scores,
+    text::{i18n::tr, number::parse_typed_number},
+};
 use muster_model::{
     ids::{Name, NodeId, ReviewId},
     intent::ChangeSettings,
     rights::Permission,
     scoring::Exact,
     setting::Setting,
-};
-use muster_view::{
-    charts::scores::draw_tall_scores,
-    text::{i18n::tr, number::parse_typed_number},
 };
 
 use super::Drafts;

@@ -4,14 +4,14 @@ use egui::{
     Align, Align2, Color32, CornerRadius, FontId, Frame, Label, Margin, Painter, Rect, Response,
     RichText, Role, Stroke, Ui, WidgetInfo, pos2, text::LayoutJob, vec2,
 };
-use muster_model::judgement::Severity;
-use muster_view::{
-    review::{
+use muster_core::{
+    result::{
         brief::Statement,
         page::{BoardPage, TierStep},
     },
     text::{i18n::tr, labels},
 };
+use muster_model::judgement::Severity;
 
 use super::{Detail, Drafts, ResultPage, ShownReview, editor};
 use crate::{

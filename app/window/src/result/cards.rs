@@ -1,9 +1,9 @@
 //! The cards of Result with the dimensions and the essentials.
 
 use egui::{Frame, Margin, Stroke, Ui};
-use muster_view::{
+use muster_core::{
     charts::scores,
-    review::page::{BoardPage, PageEntry},
+    result::page::{BoardPage, PageEntry},
     text::i18n::tr,
 };
 

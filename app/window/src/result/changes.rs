@@ -1,18 +1,18 @@
 //! The detail “What changed” on Result: two reviews compared, and the trend.
 
 use egui::Ui;
+use muster_core::{
+    charts::trend::{self, TrendReview},
+    result::{
+        comparison::{self, ComparedReview, ComparisonPage, ComparisonRow, ReviewPair},
+        details::{ConditionResult, TierBadge, trend::trend_points},
+    },
+    text::i18n::tr,
+};
 use muster_model::{
     compare::Movement,
     ids::{ReviewId, WorkspaceId},
     workspace::{Review, Workspace},
-};
-use muster_view::{
-    charts::trend::{self, TrendReview},
-    review::{
-        comparison::{self, ComparedReview, ComparisonPage, ComparisonRow, ReviewPair},
-        results::{ConditionResult, TierBadge, trend::trend_points},
-    },
-    text::i18n::tr,
 };
 
 use super::Drafts;

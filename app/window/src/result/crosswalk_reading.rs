@@ -6,14 +6,15 @@
 use std::sync::Arc;
 
 use egui::Ui;
+use muster_core::{
+    navigation::screen::Screen,
+    result::crosswalk_reading::{self, CategoryReading, CrosswalkReading, DimensionReading},
+    text::i18n::tr,
+};
 use muster_model::{
     crosswalk::{Crosswalk, CrosswalkSet},
     framework::Framework,
     ids::{FrameworkHash, ReviewId},
-};
-use muster_view::{
-    review::crosswalk_reading::{self, CategoryReading, CrosswalkReading, DimensionReading},
-    text::{i18n::tr, screen::Screen},
 };
 
 use super::{Drafts, ShownReview};

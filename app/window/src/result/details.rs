@@ -1,8 +1,8 @@
 //! The menu of Result, the details that fold out at its bottom, and the footer with the fingerprint.
 
 use egui::{Align, Ui, style::ScrollAnimation};
+use muster_core::{result::brief::Brief, text::i18n::tr};
 use muster_model::{rights::Permission, workspace::ReviewState};
-use muster_view::{review::brief::Brief, text::i18n::tr};
 
 use super::{Drafts, ResultPage, ShownReview, crosswalk_reading, reasons, sign_off};
 use crate::{

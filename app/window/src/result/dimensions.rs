@@ -1,9 +1,9 @@
 //! Section of Result with the score, tier and answers of each dimension.
 
 use egui::{Align, Layout, Ui};
-use muster_view::{
+use muster_core::{
     charts,
-    review::results::{DimensionResult, ReviewResult},
+    result::details::{DimensionResult, ReviewResult},
     text::i18n::tr,
 };
 

@@ -6,6 +6,13 @@
 use std::{collections::BTreeMap, iter::once};
 
 use egui::{Response, Ui};
+use muster_core::{
+    result::{
+        brief::{Brief, BriefFinding},
+        page::SUMMARY_ROOM,
+    },
+    text::{i18n::tr, labels},
+};
 use muster_model::{
     findings::FindingState,
     ids::{Name, NodeId, ReviewId},
@@ -17,13 +24,6 @@ use muster_model::{
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_sync::node::{command::Committed, randomness::new_action_id};
-use muster_view::{
-    review::{
-        brief::{Brief, BriefFinding},
-        page::SUMMARY_ROOM,
-    },
-    text::{i18n::tr, labels},
-};
 use serde::{Deserialize, Serialize};
 
 use super::{Drafts, ShownReview};

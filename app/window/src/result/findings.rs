@@ -1,15 +1,15 @@
 //! The findings on Result, each with its action, date and cost. A click on one opens its editor.
 
 use egui::{Align, Label, Layout, RichText, Ui};
-use muster_model::{judgement::Severity, rights::Permission};
-use muster_view::{
-    review::{
+use muster_core::{
+    plan::add_action::AddAction,
+    result::{
         brief::BriefFinding,
         page::{BoardPage, OpenItem},
     },
     text::{advice::Advice, i18n::tr, labels},
-    use_case::add_action::AddAction,
 };
+use muster_model::{judgement::Severity, rights::Permission};
 
 use super::{Drafts, ResultPage, ShownReview, cards, editor};
 use crate::{

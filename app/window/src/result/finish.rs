@@ -1,6 +1,10 @@
 //! The dialog that signs and finishes a review.
 
 use egui::{CornerRadius, Frame, Margin, RichText, TextStyle, Ui};
+use muster_core::{
+    navigation::screen::Screen,
+    text::{advice::Advice, caution::describe_caution, i18n::tr, labels},
+};
 use muster_guests::intake::waiting;
 use muster_model::{
     intent::{Caution, EditPlan, FinishReview, RequestDecision},
@@ -10,9 +14,6 @@ use muster_model::{
 };
 use muster_report::profile;
 use muster_sync::node::command::Committed;
-use muster_view::text::{
-    advice::Advice, caution::describe_caution, i18n::tr, labels, screen::Screen,
-};
 
 use super::{Drafts, ShownReview};
 use crate::{

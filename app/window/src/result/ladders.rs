@@ -4,8 +4,8 @@
 //! framework.
 
 use egui::Ui;
-use muster_view::{
-    review::results::{RuleState, RungResult, SideLadder},
+use muster_core::{
+    result::details::{RuleState, RungResult, SideLadder},
     text::i18n::tr,
 };
 

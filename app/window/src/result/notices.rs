@@ -1,17 +1,17 @@
 //! The state of the signatures, and the rare lines above the result.
 
 use egui::Ui;
+use muster_core::{
+    collect::delivery::{self, DeliveryNote},
+    result::{remarks, sign_off},
+    text::{i18n::tr, labels},
+};
 use muster_model::{
     rights::Permission,
     signing::{SignOff, SignOffProgress},
     workspace::ReviewState,
 };
 use muster_system::local_time;
-use muster_view::text::{
-    delivery::{self, DeliveryNote},
-    i18n::tr,
-    labels, remarks, sign_off,
-};
 
 use super::{Detail, Drafts, ResultPage, ShownReview};
 use crate::{

@@ -1,10 +1,10 @@
 //! The detail “Why this tier”: the reasons, the needs of the next tier and the changes, and then the rules and calculations.
 
 use egui::Ui;
-use muster_view::{
-    review::{
+use muster_core::{
+    result::{
         brief::to_lines,
-        results::{FigureTrace, MissingAnswer, ReviewResult},
+        details::{FigureTrace, MissingAnswer, ReviewResult},
     },
     text::i18n::tr,
 };

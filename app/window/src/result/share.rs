@@ -9,6 +9,12 @@ mod preview;
 use std::{path::PathBuf, sync::Arc};
 
 use egui::{ScrollArea, Ui};
+use muster_core::{
+    plan::rated_review,
+    result::{page::DECISION_ROOM, site_comparison},
+    text::{advice::Advice, i18n::tr},
+    use_case::{FollowUp, Outcome},
+};
 use muster_formats::slide_template::SlideTemplate;
 use muster_model::{
     ids::ReviewId,
@@ -22,11 +28,6 @@ use muster_report::{
 };
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
-use muster_view::{
-    review::{page::DECISION_ROOM, plan::rated_review, site_comparison},
-    text::{advice::Advice, i18n::tr},
-    use_case::{FollowUp, Outcome},
-};
 
 use super::Drafts;
 use crate::{

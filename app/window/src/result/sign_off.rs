@@ -3,13 +3,13 @@
 pub mod data;
 
 use egui::Ui;
+use muster_core::{result::sign_off::SignOffRowState, text::i18n::tr};
 use muster_model::{
     ids::ReviewId,
     intent::{AskToSign, EditPlan, SignOff},
     rights::Permission,
     signing::{self, SignOffProgress},
 };
-use muster_view::text::{i18n::tr, sign_off::SignOffRowState};
 
 use super::{Drafts, ShownReview};
 use crate::{

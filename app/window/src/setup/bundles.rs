@@ -7,12 +7,12 @@ mod import;
 use std::path::PathBuf;
 
 use egui::Ui;
+use muster_core::text::{advice::Advice, i18n::tr};
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
     node::command::{ExportedFile, ImportedBundle},
     replica::BundleSummary,
 };
-use muster_view::text::{advice::Advice, i18n::tr};
 
 use super::{Drafts, restore};
 use crate::{

@@ -6,11 +6,11 @@ mod network;
 pub mod switches;
 
 use egui::Ui;
-use muster_sync::{folder::FolderKind, node::state::SyncedWorkspace};
-use muster_view::{
-    review::devices::DeviceAgreement,
+use muster_core::{
+    people::devices::DeviceAgreement,
     text::{explain, i18n::tr, labels},
 };
+use muster_sync::{folder::FolderKind, node::state::SyncedWorkspace};
 
 use super::{Drafts, bundles, folders, safety};
 use crate::{

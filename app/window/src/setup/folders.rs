@@ -4,19 +4,21 @@
 use std::path::PathBuf;
 
 use egui::{Context, Ui};
+use muster_core::{
+    setup::{
+        add_folder::{AddFolder, FolderAdded},
+        folder,
+        silence::Silence,
+    },
+    text::{advice::Advice, i18n::tr},
+    use_case::Outcome,
+};
 use muster_model::workspace::Workspace;
 use muster_sync::{
     folder::{FolderKind, FolderProblem},
     node::{
         command::FolderSummary,
         state::{FolderStatus, SyncedWorkspace},
-    },
-};
-use muster_view::{
-    text::{advice::Advice, folder, i18n::tr, silence::Silence},
-    use_case::{
-        Outcome,
-        add_folder::{AddFolder, FolderAdded},
     },
 };
 

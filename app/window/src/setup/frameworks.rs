@@ -7,14 +7,16 @@ pub mod reading;
 use std::collections::BTreeSet;
 
 use egui::Ui;
+use muster_core::{
+    setup::library,
+    text::{
+        advice::{Advice, io_message},
+        i18n::{self, Locale, tr},
+        refusal,
+    },
+};
 use muster_model::{
     framework::Framework, ids::NodeId, intent::CreateAssessment, rights::Permission,
-};
-use muster_view::library;
-use muster_view::text::{
-    advice::{Advice, io_message},
-    i18n::{self, Locale, tr},
-    refusal,
 };
 
 use super::{Drafts, new_review};

@@ -3,20 +3,17 @@
 use std::path::PathBuf;
 
 use egui::{Label, RichText, Ui};
-use muster_sync::ticket::{Ticket, TicketError};
-use muster_system::{input_files::decode_text, local_time};
-use muster_view::{
-    file_kind::FileKind,
-    text::{
-        advice::Advice,
-        i18n::tr,
+use muster_core::{
+    import::file_kind::FileKind,
+    people::{
         invitation::{InvitationCard, describe_past_due},
-    },
-    use_case::{
-        CaseContext, Outcome,
         join::{Join, JoinState, check_expiry, parse_ticket},
     },
+    text::{advice::Advice, i18n::tr},
+    use_case::{CaseContext, Outcome},
 };
+use muster_sync::ticket::{Ticket, TicketError};
+use muster_system::{input_files::decode_text, local_time};
 
 use super::Drafts;
 use crate::{

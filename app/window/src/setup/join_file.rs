@@ -3,14 +3,15 @@
 use std::path::{Path, PathBuf};
 
 use egui::{Context, Ui};
+use muster_core::{
+    collect::delivery::describe_received_answers,
+    import::file_kind::FileKind,
+    people::waiting::WaitingItem,
+    text::{advice::Advice, i18n::tr},
+};
 use muster_sync::{
     bundle::RequestFile,
     node::command::{JoinDecision, JoinFile},
-};
-use muster_view::{
-    file_kind::FileKind,
-    review::waiting::WaitingItem,
-    text::{advice::Advice, delivery::describe_received_answers, i18n::tr},
 };
 
 use super::Drafts;

@@ -12,6 +12,7 @@ use std::{
 };
 
 use egui::Ui;
+use muster_core::{navigation::screen::Screen, plan::PlanView, setup::defaults, text::i18n::tr};
 use muster_model::{
     framework::{Framework, shipped_frameworks},
     ids::{ReviewId, WorkspaceId},
@@ -23,10 +24,6 @@ use muster_model::{
 };
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
-use muster_view::{
-    review::{defaults, plan::PlanView},
-    text::{i18n::tr, screen::Screen},
-};
 
 use super::Drafts;
 use crate::{

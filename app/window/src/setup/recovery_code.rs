@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use egui::{Context, Ui};
+use muster_core::{setup::safety, text::i18n::tr};
 use muster_sync::{identity::RecoverySecret, node::state::SyncedWorkspace};
-use muster_view::text::{i18n::tr, safety};
 use tempfile::TempDir;
 
 use crate::{

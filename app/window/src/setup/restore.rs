@@ -3,15 +3,15 @@
 use std::path::{Path, PathBuf};
 
 use egui::Ui;
+use muster_core::{
+    setup::restore::{Restore, asks_for_owner},
+    text::{advice, i18n::tr},
+};
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
     bundle::{LockKind, Passphrase},
     identity::RecoverySecret,
     node::command::{DeviceAddress, RestoreRequest, RestoreSource},
-};
-use muster_view::{
-    text::{advice, i18n::tr},
-    use_case::restore::{Restore, asks_for_owner},
 };
 
 use crate::{

@@ -5,6 +5,14 @@ mod data;
 use std::path::{Path, PathBuf};
 
 use egui::{Context, Ui};
+use muster_core::{
+    setup::{
+        add_folder::{AddFolder, FolderAdded},
+        safety::WorkspaceSafety,
+    },
+    text::{advice::Advice, i18n::tr},
+    use_case::Outcome,
+};
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
     folder::FolderKind,
@@ -12,13 +20,6 @@ use muster_sync::{
     node::state::SafetyStep,
 };
 use muster_system::data_location::DataFolderKind;
-use muster_view::{
-    text::{advice::Advice, i18n::tr, safety::WorkspaceSafety},
-    use_case::{
-        Outcome,
-        add_folder::{AddFolder, FolderAdded},
-    },
-};
 
 use self::data::SafetyForm;
 use super::{

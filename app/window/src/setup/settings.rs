@@ -8,8 +8,8 @@ pub(crate) mod support;
 use std::path::PathBuf;
 
 use egui::Ui;
+use muster_core::text::i18n::{LanguageSetting, tr};
 use muster_report::profile::ProfileFile;
-use muster_view::text::i18n::{LanguageSetting, tr};
 
 use super::Drafts;
 use crate::{

@@ -1,13 +1,13 @@
 //! Banners for the decisions that a removal can leave: the side to follow, and late work.
 
 use egui::{Frame, Margin, Panel, RichText, Ui};
+use muster_core::{navigation::screen::Screen, people::removals, text::i18n::tr};
 use muster_model::{
     control::fold::{Dispute, DisputeState},
     intent::ChooseSide,
     rights::Permission,
     workspace::warning::LateWork,
 };
-use muster_view::text::{i18n::tr, removals, screen::Screen};
 
 use super::drafts::ShellContext;
 use crate::{command::Effect, route::Route, theme, widgets::button::Button};

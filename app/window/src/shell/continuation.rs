@@ -1,12 +1,10 @@
 //! The dialog that continues the workspace shown in a new one.
 
 use egui::Ui;
-use muster_view::{
+use muster_core::{
+    setup::continue_workspace::{ContinueWorkspace, WorkspaceContinued},
     text::i18n::tr,
-    use_case::{
-        Outcome,
-        continue_workspace::{ContinueWorkspace, WorkspaceContinued},
-    },
+    use_case::Outcome,
 };
 
 use super::drafts::ShellContext;

@@ -4,6 +4,7 @@ pub mod data;
 mod remedies;
 
 use egui::Ui;
+use muster_core::text::{i18n::tr, refusal};
 use muster_model::{
     control::op::RenameTarget,
     ids::{FrameworkHash, MemberId, ReviewId, WorkspaceId},
@@ -14,7 +15,6 @@ use muster_model::{
 };
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
-use muster_view::text::{i18n::tr, refusal};
 
 use super::drafts::ShellContext;
 use crate::{

@@ -1,9 +1,9 @@
 //! The controls of `muster demo`: taking a device offline, and opening a colleague's window.
 
 use egui::{Ui, ViewportCommand, pos2, vec2};
+use muster_core::text::{advice::Advice, i18n::tr};
 use muster_demo::Colleagues;
 use muster_sync::node::{command::NetworkMode, state::SyncedWorkspace};
-use muster_view::text::{advice::Advice, i18n::tr};
 
 use super::drafts::ShellContext;
 use crate::{

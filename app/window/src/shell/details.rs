@@ -1,12 +1,16 @@
 //! The details panel beside a page: the history of the current question, and events of the workspace.
 
 use egui::{ScrollArea, Ui};
+use muster_core::{
+    collect::late::DecisionFormatter,
+    navigation::screen::Screen,
+    text::{i18n::tr, labels},
+};
 use muster_model::{
     framework::Node,
     ids::{EditId, MemberId, NodeId, ReviewId, WorkspaceId},
     workspace::{LaneView, QuestionHistory, decisions::AgreementStatus},
 };
-use muster_view::text::{i18n::tr, labels, late::DecisionFormatter, screen::Screen};
 
 use super::drafts::ShellContext;
 use crate::{

@@ -1,9 +1,9 @@
 //! The status line of a team, and the list of devices that it opens.
 
 use egui::{Popup, PopupCloseBehavior, RectAlign, ScrollArea, Ui};
+use muster_core::people::devices::{self, ComparedDevice, DeviceAgreement, DeviceRoute};
 use muster_model::workspace::Member;
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::review::devices::{self, ComparedDevice, DeviceAgreement, DeviceRoute};
 
 use super::{demo, drafts::ShellContext, sidebar::SidebarWidth};
 use crate::{

@@ -2,8 +2,8 @@
 
 use std::mem::swap;
 
+use muster_core::navigation::guide::Guide;
 use muster_sync::node::command::{NewRecoveryCode, SyncSummary, VerifyReport};
-use muster_view::text::guide::Guide;
 
 use super::{continuation, correct, details, erasures};
 use crate::{

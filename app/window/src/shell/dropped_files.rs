@@ -7,10 +7,7 @@
 use std::path::{Path, PathBuf};
 
 use egui::Ui;
-use muster_view::{
-    text::{i18n::tr, screen::Screen},
-    use_case::open_file::OpenedFile,
-};
+use muster_core::{import::open_file::OpenedFile, navigation::screen::Screen, text::i18n::tr};
 
 use super::drafts::ShellContext;
 use crate::{

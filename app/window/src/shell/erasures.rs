@@ -1,8 +1,8 @@
 //! The banner and the dialog about other devices' orders to erase words that the user's backup still has.
 
 use egui::{Frame, Panel, Ui};
+use muster_core::{setup::folder::describe_pending_erasure, text::i18n::tr};
 use muster_sync::{node::state::SyncedWorkspace, replica::PendingErasure};
-use muster_view::text::{folder::describe_pending_erasure, i18n::tr};
 
 use super::drafts::ShellContext;
 use crate::{

@@ -1,9 +1,9 @@
 //! User guides in the help that the key `?` opens: the list of guides, and the dialog that shows one of them.
 
 use egui::{ColorImage, Id, Image, Stroke, StrokeKind, TextureHandle, TextureOptions, Ui};
-use muster_view::text::{
-    guide::{Guide, GuideBody},
-    i18n::{current_locale, tr},
+use muster_core::{
+    navigation::guide::{Guide, GuideBody},
+    text::i18n::{current_locale, tr},
 };
 
 use super::drafts::ShellContext;

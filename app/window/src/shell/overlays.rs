@@ -2,8 +2,11 @@
 //! code; the palette is in a module of its own.
 
 use egui::Ui;
+use muster_core::{
+    navigation::help,
+    text::{i18n::tr, news},
+};
 use muster_model::ids::WorkspaceId;
-use muster_view::text::{help, i18n::tr, news};
 
 use super::{drafts::ShellContext, guide, search};
 use crate::{

@@ -1,6 +1,6 @@
 //! Connects the pages: draws the one shown with the dialogs above it, and passes on their requests to each other.
 
-use muster_view::text::{i18n::tr, screen::Screen};
+use muster_core::{navigation::screen::Screen, text::i18n::tr};
 
 use super::{continuation, correct, drafts::ShellContext, dropped_files, versions};
 use crate::{

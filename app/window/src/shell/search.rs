@@ -1,13 +1,16 @@
 //! Search results of the command palette: commands, questions, people, actions, reviews and workspaces.
 
 use egui::Ui;
+use muster_core::{
+    navigation::screen::Screen,
+    text::{i18n::tr, labels},
+};
 use muster_model::{
     control::op::RenameTarget,
     ids::{ActionId, MemberId, NodeId, ReviewId, WorkspaceId},
     rights::Permission,
     workspace::Workspace,
 };
-use muster_view::text::{i18n::tr, labels, screen::Screen};
 
 use super::drafts::ShellContext;
 use crate::{

@@ -1,16 +1,16 @@
 //! The sidebar: the menus of workspace and review, the pages that the user is offered, the status and the tools.
 
 use egui::{Frame, Panel, ScrollArea, TextStyle, Ui};
+use muster_core::{
+    navigation::{self, UserPart, screen::Screen},
+    result::brief::settled_tier,
+    text::i18n::tr,
+};
 use muster_model::{
     progress::Progress,
     workspace::{ReviewState, Workspace},
 };
 use muster_system::local_time;
-use muster_view::review::{
-    brief::settled_tier,
-    navigation::{self, UserPart},
-};
-use muster_view::text::{i18n::tr, screen::Screen};
 
 use super::{drafts::ShellContext, status};
 use crate::{

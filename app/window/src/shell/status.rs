@@ -1,9 +1,10 @@
 //! The status line at the foot of the sidebar: whether the devices agree, and anything urgent about saving and backup.
 
 use egui::Ui;
-use muster_view::{
-    review::devices::DeviceAgreement,
-    text::{i18n::tr, labels, safety::WorkspaceSafety},
+use muster_core::{
+    people::devices::DeviceAgreement,
+    setup::safety::WorkspaceSafety,
+    text::{i18n::tr, labels},
 };
 
 use super::{devices, drafts::ShellContext, sidebar::SidebarWidth};

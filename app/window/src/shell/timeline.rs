@@ -1,8 +1,8 @@
 //! List of events in a workspace, the latest first. It never contains answers.
 
 use egui::Ui;
+use muster_core::text::{explain, i18n::tr, labels, news};
 use muster_model::workspace::{HistoryLine, Workspace};
-use muster_view::text::{explain, i18n::tr, labels, news};
 
 use crate::widgets::{layout, list, text};
 

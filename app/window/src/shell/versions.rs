@@ -1,7 +1,7 @@
 //! Notices about data that this version can't read, above a page or in its place.
 
 use egui::{Frame, Panel, Ui};
-use muster_view::text::{screen::Screen, versions};
+use muster_core::{navigation::screen::Screen, text::versions};
 
 use super::drafts::ShellContext;
 use crate::{

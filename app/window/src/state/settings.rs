@@ -2,7 +2,7 @@
 
 use std::{fs, path::Path};
 
-use muster_view::text::i18n::{LanguageSetting, tr};
+use muster_core::text::i18n::{LanguageSetting, tr};
 use serde::{Deserialize, Serialize};
 
 use crate::theme::{Appearance, Contrast, Motion};

@@ -2,17 +2,19 @@
 
 use std::collections::BTreeMap;
 
+use muster_core::{
+    navigation::screen::Screen,
+    setup::{
+        folder,
+        silence::{Silence, format_day_of},
+    },
+    text::i18n::tr,
+};
 use muster_model::{time::Timestamp, workspace::Workspace};
 use muster_sync::folder::FolderNotice;
 use muster_sync::node::{
     command::{NetworkMode, RelayStatus},
     state::{FolderStatus, SyncState},
-};
-use muster_view::text::{
-    folder,
-    i18n::tr,
-    screen::Screen,
-    silence::{Silence, format_day_of},
 };
 
 /// Rank of a statement in the status. The sidebar shows only the one that comes first.

@@ -2,6 +2,7 @@
 
 use std::{collections::VecDeque, sync::Arc};
 
+use muster_core::text::i18n::tr;
 use muster_model::{
     answer::Answer,
     control::op::RenameTarget,
@@ -14,7 +15,6 @@ use muster_model::{
     words::{LineTopic, WordsEdit},
     workspace::{BoardView, Workspace},
 };
-use muster_view::text::i18n::tr;
 
 /// Edits that undo or repeat a change, with a description of the change.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Colours of the window, named by their purpose, for each theme. The light theme shares its colours with paper.
 
 use egui::{Color32, Theme};
-use muster_view::colors::{ChartColors, Color, PAPER};
+use muster_core::charts::colors::{ChartColors, Color, PAPER};
 
 use super::Contrast;
 

@@ -3,7 +3,7 @@
 use egui::{
     Align2, FontId, Painter, Pos2, Response, Role, Sense, Shape, Stroke, Ui, Vec2, WidgetInfo,
 };
-use muster_view::charts::{ChartInk, ChartMark, ChartPoint, ChartScene, scene::TextAnchor};
+use muster_core::charts::{ChartInk, ChartMark, ChartPoint, ChartScene, scene::TextAnchor};
 
 use crate::theme::{self, ThemeColors};
 

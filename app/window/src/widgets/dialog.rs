@@ -8,7 +8,7 @@ use egui::{
     Align, Align2, Context, Frame, Id, LayerId, Layout, Margin, Modal, Popup, Rect, Role,
     ScrollArea, Ui, WidgetInfo,
 };
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use super::{Button, form, text, toast};
 use crate::{theme, widgets::feedback};

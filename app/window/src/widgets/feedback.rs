@@ -1,7 +1,7 @@
 //! Cards, banners and hints for errors, warnings and other information.
 
 use egui::{Response, Role, Ui, WidgetInfo};
-use muster_view::text::{advice::Advice, i18n::tr};
+use muster_core::text::{advice::Advice, i18n::tr};
 
 use super::{Button, layout, paint, text};
 use crate::theme::{self, icon};

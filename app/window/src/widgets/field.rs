@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use egui::{Margin, Response, TextEdit, Ui, text::CCursorRange, text_edit::TextEditState};
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use super::{ToggleState, feedback, focus, form, text};
 use crate::theme;

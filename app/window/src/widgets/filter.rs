@@ -1,7 +1,7 @@
 //! A field that filters the list below it by words.
 
 use egui::{Id, Key, Margin, Response, TextEdit, Ui};
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use super::{focus, text};
 

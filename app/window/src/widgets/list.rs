@@ -1,7 +1,7 @@
 //! Entries of lists, and lists that show only their beginning until the user asks for more.
 
 use egui::{Response, Ui};
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use super::{Button, layout, text};
 use crate::theme::icon::Icon;

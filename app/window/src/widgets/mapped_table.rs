@@ -7,12 +7,14 @@ use egui::{
     Color32, Id, Key, Pos2, Rangef, Rect, Response, Role, ScrollArea, Sense, Stroke, StrokeKind,
     TextStyle, Ui, UiBuilder, Vec2, WidgetInfo,
 };
-use muster_view::{
-    mapping::{
-        CellReading, MappedCell, MappedRow, MappingView, Selector, SelectorState, column_name,
-        one_line,
+use muster_core::{
+    import::{
+        mapping::{
+            CellReading, MappedCell, MappedRow, MappingView, Selector, SelectorState, column_name,
+            one_line,
+        },
+        table_import::TableChoice,
     },
-    review::table_import::TableChoice,
     text::i18n::tr,
 };
 

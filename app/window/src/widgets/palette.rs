@@ -1,7 +1,7 @@
 //! The command palette: a search field with a list of commands and other results.
 
 use egui::{Key, Modifiers, Response, Role, ScrollArea, Sense, TextStyle, Ui, Vec2, WidgetInfo};
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use super::{ToggleState, dialog, field, paint, text};
 use crate::theme::{self, icon::Icon};

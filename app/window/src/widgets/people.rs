@@ -1,7 +1,7 @@
 //! People as circles with initials, and as rows.
 
 use egui::{Align, Color32, Layout, Response, Role, Sense, Stroke, Ui, Vec2, WidgetInfo};
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use super::{paint, text};
 use crate::theme;

@@ -1,7 +1,7 @@
 //! Progress bars.
 
 use egui::{Response, Role, Sense, TextStyle, Ui, Vec2, WidgetInfo};
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use super::paint;
 use crate::theme;

@@ -7,7 +7,7 @@ use egui::{
     cache::{ComputerMut, FrameCache},
     text::LayoutJob,
 };
-use muster_view::text::rich_text::{FormattedLine, FormattedText, LineMarker, SpanStyle, TextSpan};
+use muster_core::text::rich_text::{FormattedLine, FormattedText, LineMarker, SpanStyle, TextSpan};
 
 use super::text;
 use crate::theme;

@@ -4,9 +4,11 @@ use egui::{
     Color32, FocusDirection, Key, Modifiers, Popup, Response, Role, Sense, Stroke, StrokeKind,
     TextWrapMode, Ui, Vec2, WidgetInfo,
 };
-use muster_view::{
-    mapping::{Selector, SelectorState},
-    review::table_import::TableChoice,
+use muster_core::{
+    import::{
+        mapping::{Selector, SelectorState},
+        table_import::TableChoice,
+    },
     text::i18n::tr,
 };
 

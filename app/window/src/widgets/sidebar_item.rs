@@ -1,7 +1,7 @@
 //! Entries of the sidebar: pages, menus and the status line.
 
 use egui::{Response, Role, Sense, TextStyle, Ui, Vec2, WidgetInfo};
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use crate::theme::{
     self,

@@ -6,7 +6,7 @@
 use std::cmp::Reverse;
 
 use egui::{Response, Role, Sense, Ui, Vec2, WidgetInfo};
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use super::paint;
 use crate::{

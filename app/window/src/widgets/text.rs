@@ -1,7 +1,7 @@
 //! Text styles: titles, headings, body text, captions, codes and icons.
 
 use egui::{Label, Response, RichText, Role, Sense, Ui, WidgetInfo};
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use super::{Button, paint};
 use crate::theme::{

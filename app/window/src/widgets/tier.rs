@@ -1,7 +1,7 @@
 //! A tier as a small picture of stairs and its name.
 
 use egui::{Response, Role, Sense, Stroke, StrokeKind, Ui, Vec2, WidgetInfo};
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use super::paint;
 use crate::{theme, widgets::to_f32};

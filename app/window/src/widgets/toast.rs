@@ -3,7 +3,7 @@
 //! The page makes room for the bar, so a message covers no control. A footer stays where it is, below the bar.
 
 use egui::{Align2, Area, Frame, Id, Margin, Order, Rect, Role, Ui, WidgetInfo};
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use super::{Button, text};
 use crate::theme::{self, icon};

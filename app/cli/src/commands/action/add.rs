@@ -1,7 +1,7 @@
 //! `muster action add`.
 
+use muster_core::plan::{action_title::suggest_title, add_action::AddAction};
 use muster_model::plan::{ActionEntry, ActionOrigin};
-use muster_view::{review::action_title::suggest_title, use_case::add_action::AddAction};
 
 use crate::{UserConsent, failure::Failure, find, out::CliOutput, plan, session::CliSession};
 

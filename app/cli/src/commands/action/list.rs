@@ -1,6 +1,6 @@
 //! `muster action list`.
 
-use muster_view::text::{i18n::tr, money::describe_total};
+use muster_core::text::{i18n::tr, money::describe_total};
 use serde_json::json;
 
 use crate::{failure::Failure, out::CliOutput, plan, session::CliSession};

@@ -1,12 +1,12 @@
 //! Prints a question and the respondent's answer.
 
+use muster_core::{result::brief, text::labels};
 use muster_model::{
     answer::{Answer, AnswerBasis, AnswerValue},
     compare::versions::QuestionChange,
     framework::{Framework, Node},
 };
 use muster_system::local_time;
-use muster_view::{review::brief, text::labels};
 
 use super::{respondent, stored_answer};
 use crate::{

@@ -2,14 +2,14 @@
 
 use std::path::Path;
 
+use muster_core::{
+    setup::folder,
+    text::advice::{self, Advice},
+};
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
     folder::{FileFlaw, FolderKind},
     node::{NodeHandle, clock, command::CommandError, state::NodeState},
-};
-use muster_view::text::{
-    advice::{self, Advice},
-    folder,
 };
 
 use super::{HealthFinding, bad_finding, good_finding};

@@ -1,11 +1,11 @@
 //! Trial of the relays that workspaces use: one finding for each step of the connection, up to the one that fails.
 
+use muster_core::text::{advice, labels};
 use muster_sync::{
     net::{self, NetworkPolicy, RelayCheck},
     node::state::NodeState,
     relay::{Proxy, RelayStep},
 };
-use muster_view::text::{advice, labels};
 
 use super::{HealthFinding, bad_finding, good_finding};
 

@@ -1,6 +1,6 @@
 //! `muster finding list`.
 
-use muster_view::text::{i18n::tr, labels};
+use muster_core::text::{i18n::tr, labels};
 
 use crate::{failure::Failure, out::CliOutput, plan, session::CliSession};
 

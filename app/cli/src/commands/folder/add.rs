@@ -2,12 +2,12 @@
 
 use std::path::PathBuf;
 
+use muster_core::setup::{
+    add_folder::{AddFolder, is_same_place},
+    folder,
+};
 use muster_model::rights::Permission;
 use muster_sync::folder::{FolderError, FolderKind};
-use muster_view::{
-    text::folder,
-    use_case::add_folder::{AddFolder, is_same_place},
-};
 
 use crate::{
     UserConsent, failure::Failure, files::quote_for_shell, out::CliOutput, session::CliSession,

@@ -1,6 +1,6 @@
 //! `muster folder list`.
 
-use muster_view::text::folder;
+use muster_core::setup::folder;
 use serde_json::json;
 
 use crate::{

@@ -2,8 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
+use muster_core::{setup::add_folder::is_same_place, text::i18n::tr};
 use muster_sync::folder::FolderKind;
-use muster_view::{text::i18n::tr, use_case::add_folder::is_same_place};
 use serde_json::json;
 
 use crate::{failure::Failure, out::CliOutput, session::CliSession};

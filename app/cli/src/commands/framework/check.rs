@@ -2,8 +2,8 @@
 
 use std::path::PathBuf;
 
+use muster_core::{setup::framework::FrameworkView, text::labels};
 use muster_model::framework::Framework;
-use muster_view::{framework::FrameworkView, text::labels};
 use serde_json::json;
 
 use crate::{

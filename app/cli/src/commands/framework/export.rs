@@ -2,9 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
+use muster_core::setup::{framework::FrameworkView, library};
 use muster_formats::export;
 use muster_model::framework::Framework;
-use muster_view::{framework::FrameworkView, library};
 
 use crate::{
     failure::Failure, files, framework::find_framework, out::CliOutput, session::CliSession,

@@ -2,6 +2,11 @@
 
 use std::path::PathBuf;
 
+use muster_core::{
+    import::table_import::{TableContext, TableUse},
+    setup::{framework::FrameworkView, library},
+    text::{i18n::tr, labels},
+};
 use muster_formats::{
     FrameworkWithWording, ImportOptions, ImportedCrosswalk, ImportedFramework, SourceFile,
     SourceFormat,
@@ -9,12 +14,6 @@ use muster_formats::{
 use muster_model::{
     crosswalk::is_framework,
     framework::{Framework, shipped_framework},
-};
-use muster_view::{
-    framework::FrameworkView,
-    library,
-    review::table_import::{TableContext, TableUse},
-    text::{i18n::tr, labels},
 };
 use serde_json::json;
 

@@ -1,7 +1,7 @@
 //! `muster framework list`.
 
+use muster_core::setup::{framework::FrameworkView, library};
 use muster_model::framework::shipped_framework;
-use muster_view::{framework::FrameworkView, library};
 use serde_json::json;
 
 use crate::{

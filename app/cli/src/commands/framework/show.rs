@@ -1,6 +1,6 @@
 //! `muster framework show`.
 
-use muster_view::{framework::FrameworkView, text::labels};
+use muster_core::{setup::framework::FrameworkView, text::labels};
 
 use crate::{failure::Failure, framework::find_framework, out::CliOutput, session::CliSession};
 

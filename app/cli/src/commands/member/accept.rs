@@ -2,13 +2,14 @@
 
 use std::path::{Path, PathBuf};
 
+use muster_core::{
+    collect::delivery::describe_received_answers, import::file_kind::FileKind,
+    people::waiting::WaitingItem,
+};
 use muster_model::intent::DecideRequest;
 use muster_sync::{
     bundle::RequestFile,
     node::command::{CommandError, JoinDecision, JoinFile},
-};
-use muster_view::{
-    file_kind::FileKind, review::waiting::WaitingItem, text::delivery::describe_received_answers,
 };
 use serde_json::json;
 

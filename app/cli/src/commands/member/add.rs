@@ -1,8 +1,8 @@
 //! `muster member add`.
 
+use muster_core::people::add_people::AddPeople;
 use muster_guests::people_list::ListedPerson;
 use muster_model::{answer::AnswerRoute, intent::AddGuests, rights::Permission, sharing::Newcomer};
-use muster_view::use_case::add_people::AddPeople;
 use serde_json::json;
 
 use crate::{

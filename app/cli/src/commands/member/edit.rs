@@ -1,5 +1,6 @@
 //! `muster member edit`.
 
+use muster_core::people::assignment;
 use muster_model::{
     control::op::RenameTarget,
     ids::MemberId,
@@ -7,7 +8,6 @@ use muster_model::{
     judgement::JudgementKey,
     revision::ShownTexts,
 };
-use muster_view::review::assignment;
 use serde_json::json;
 
 use crate::{

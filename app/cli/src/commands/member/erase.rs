@@ -1,7 +1,7 @@
 //! `muster member erase`.
 
+use muster_core::{people::erase_person::ErasePerson, text::advice::RemovedAuthor};
 use muster_model::rights::Permission;
-use muster_view::{text::advice::RemovedAuthor, use_case::erase_person::ErasePerson};
 
 use crate::{
     UserConsent,

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use muster_core::{people::marked_devices, result::remarks, setup::folder, text::explain};
 use muster_model::ids::{DeviceId, MemberId};
 use muster_model::workspace::{Member, Workspace};
 use muster_sync::{node::clock, ticket};
-use muster_view::text::{explain, folder, marked_devices, remarks};
 use serde_json::json;
 
 use crate::{failure::Failure, invitation, member_table, out::CliOutput, session::CliSession};

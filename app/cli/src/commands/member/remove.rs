@@ -1,12 +1,12 @@
 //! `muster member remove`.
 
+use muster_core::text::advice::RemovedAuthor;
 use muster_model::{
     ids::MemberId,
     intent::{RemoveMember, RevokeDevice},
     rights::Permission,
 };
 use muster_system::local_time;
-use muster_view::text::advice::RemovedAuthor;
 use serde_json::json;
 
 use crate::{

@@ -1,6 +1,6 @@
 //! `muster org continue`.
 
-use muster_view::use_case::continue_workspace::ContinueWorkspace;
+use muster_core::setup::continue_workspace::ContinueWorkspace;
 
 use crate::{
     UserConsent, failure::Failure, out::CliOutput, profile::device_name, recovery_code,

@@ -1,8 +1,8 @@
 //! `muster org delete`.
 
+use muster_core::text::{i18n::tr, labels};
 use muster_model::ids::WorkspaceId;
 use muster_sync::node::state::UnopenedWorkspace;
-use muster_view::text::{i18n::tr, labels};
 use serde_json::json;
 
 use crate::{failure::Failure, find, out::CliOutput, session::CliSession};

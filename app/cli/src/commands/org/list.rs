@@ -1,14 +1,12 @@
 //! `muster org list`.
 
-use muster_system::local_time;
-use muster_view::{
-    review::{
-        dates::{self, DatedItem},
-        organisation::OrganisationView,
-        overview::SiteSummary,
-    },
-    text::{labels, network_mode, versions},
+use muster_core::{
+    plan::dates::{self, DatedItem},
+    result::overview::SiteSummary,
+    setup::{network_mode, organisation::OrganisationView},
+    text::{labels, versions},
 };
+use muster_system::local_time;
 use serde_json::json;
 
 use crate::{failure::Failure, out::CliOutput, session::CliSession};

@@ -2,9 +2,9 @@
 
 use std::path::PathBuf;
 
+use muster_core::setup::safety::check_code_file;
 use muster_model::rights::Permission;
 use muster_sync::identity::RecoverySecret;
-use muster_view::text::safety::check_code_file;
 use serde_json::json;
 
 use crate::{

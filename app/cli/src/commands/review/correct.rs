@@ -1,10 +1,10 @@
 //! `muster review correct`.
 
+use muster_core::text::labels;
 use muster_model::{
     intent::{CorrectReview, DiscardCorrection},
     workspace::{Review, ReviewState},
 };
-use muster_view::text::labels;
 use serde_json::json;
 
 use crate::{failure::Failure, find, out::CliOutput, session::CliSession};

@@ -1,10 +1,10 @@
 //! `muster review delete`.
 
+use muster_core::text::labels;
 use muster_model::{
     intent::RemoveReview,
     workspace::{Review, ReviewState},
 };
-use muster_view::text::labels;
 use serde_json::json;
 
 use crate::{UserConsent, failure::Failure, find, out::CliOutput, session::CliSession};

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use muster_core::{collect::status::ReviewSummary, result::brief::Brief, text::labels};
 use muster_model::{
     control::op::RenameTarget,
     framework::Framework,
@@ -11,10 +12,6 @@ use muster_model::{
     setting::Setting,
 };
 use muster_system::local_time;
-use muster_view::{
-    review::{brief::Brief, status::ReviewSummary},
-    text::labels,
-};
 
 use crate::{
     arguments,

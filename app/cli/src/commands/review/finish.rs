@@ -1,15 +1,15 @@
 //! `muster review finish`.
 
+use muster_core::{
+    result::brief::describe_headline,
+    text::{i18n::tr, labels},
+};
 use muster_model::{
     compare::succession::ReviewInterval,
     intent::{FinishReview, SetInterval},
     workspace::Review,
 };
 use muster_report::profile::{self, ProfileText};
-use muster_view::{
-    review::brief::describe_headline,
-    text::{i18n::tr, labels},
-};
 use serde_json::json;
 
 use crate::{

@@ -2,12 +2,12 @@
 
 use std::{path::PathBuf, sync::Arc};
 
+use muster_core::import::{
+    import_table::ImportTable,
+    table_import::{TableImport, TableUse},
+};
 use muster_formats::{SourceFile, sheet};
 use muster_model::{rights::Permission, time::Date};
-use muster_view::{
-    review::table_import::{TableImport, TableUse},
-    use_case::import_table::ImportTable,
-};
 
 use crate::{
     answer::{

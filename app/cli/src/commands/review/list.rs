@@ -1,7 +1,7 @@
 //! `muster review list`.
 
+use muster_core::{collect::status::ReviewSummary, text::labels};
 use muster_system::local_time;
-use muster_view::{review::status::ReviewSummary, text::labels};
 use serde_json::json;
 
 use crate::{failure::Failure, notes, out::CliOutput, session::CliSession};

@@ -1,5 +1,10 @@
 //! `muster review open`.
 
+use muster_core::{
+    collect::status::ReviewSummary,
+    setup::defaults::{self, QuestionSet},
+    text::labels,
+};
 use muster_model::{
     control::op::Secrecy,
     framework::Framework,
@@ -11,13 +16,6 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_system::local_time;
-use muster_view::{
-    review::{
-        defaults::{self, QuestionSet},
-        status::ReviewSummary,
-    },
-    text::labels,
-};
 
 use crate::{
     UserConsent, arguments, failure::Failure, find, framework::find_framework, notes,

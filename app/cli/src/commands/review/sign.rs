@@ -1,7 +1,7 @@
 //! `muster review sign`.
 
+use muster_core::{result::sign_off, text::labels};
 use muster_model::intent::{AskToSign, SignOff};
-use muster_view::text::{labels, sign_off};
 use serde_json::json;
 
 use crate::{failure::Failure, find, out::CliOutput, session::CliSession};

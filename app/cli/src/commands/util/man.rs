@@ -2,7 +2,7 @@
 //! markup language that `man` reads.
 
 use clap::{Arg, Command, CommandFactory as _};
-use muster_view::text::{help, screen::Screen};
+use muster_core::navigation::{help, screen::Screen};
 
 use crate::{CliArgs, Window, failure::Failure, out::CliOutput};
 

@@ -2,6 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use muster_core::{
+    text::{
+        i18n::{self, tr},
+        labels,
+    },
+    use_case::{CaseContext, CaseError},
+};
 use muster_model::{
     framework::FigureUnit,
     ids::{ActionId, AssessmentId},
@@ -11,13 +18,6 @@ use muster_model::{
     time::Date,
     words::{LineTopic, UnclearLine},
     workspace::Workspace,
-};
-use muster_view::{
-    text::{
-        i18n::{self, tr},
-        labels,
-    },
-    use_case::{CaseContext, CaseError},
 };
 
 use super::{

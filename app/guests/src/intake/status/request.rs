@@ -2,6 +2,15 @@
 
 use std::sync::Arc;
 
+use muster_core::{
+    plan::{FigureText, PlanView},
+    text::{
+        advice::Advice,
+        i18n::{self, Locale, tr},
+        labels,
+    },
+    use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
+};
 use muster_model::{
     framework::FigureUnit,
     ids::{EnvelopeId, MemberId, ReviewId},
@@ -16,15 +25,6 @@ use muster_sync::{
     request_book::{AskedAction, AskedOwner, RequestBook, StatusRequest},
 };
 use muster_system::{local_time, output_files::Overwrite};
-use muster_view::{
-    review::plan::{FigureText, PlanView},
-    text::{
-        advice::Advice,
-        i18n::{self, Locale, tr},
-        labels,
-    },
-    use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
-};
 
 use super::{figure_of, find_action, is_owned_by, owner_name, planning_assessment};
 use crate::{

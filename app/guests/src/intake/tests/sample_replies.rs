@@ -3,8 +3,8 @@
 use std::{fmt::Write as _, sync::Arc};
 
 use data_encoding::BASE64;
+use muster_core::text::i18n::Locale;
 use muster_model::framework::Framework;
-use muster_view::text::i18n::Locale;
 
 use super::{request_text, wrap_lines};
 

@@ -1,15 +1,16 @@
 //! Model of the current question on Answer: its levels, the answer, and the previous one.
 
+use muster_core::{
+    collect::interview::EarlierRating,
+    plan::RoutineTest,
+    result::brief,
+    text::{i18n::tr, labels},
+};
 use muster_model::{
     answer::{Answer, AnswerState, AnswerValue},
     compare::{succession::PreviousAnswer, versions::QuestionChange},
     framework::{Node, OpenAnswerKind, Permission},
     ids::{NodeId, OptionId},
-};
-use muster_view::{
-    review::plan::RoutineTest,
-    review::{brief, interview::EarlierRating},
-    text::{i18n::tr, labels},
 };
 
 use super::AnswerContext;

@@ -3,6 +3,7 @@
 //! Another device may change the stored answer while the user types. So the input remembers the answer that it is based
 //! on, and is merged with the stored answer when it is saved.
 
+use muster_core::text::{day, i18n::tr, labels, number::parse_typed_number};
 use muster_model::{
     answer::{Answer, AnswerBasis, AnswerValue},
     answer_patch::AnswerPatch,
@@ -12,7 +13,6 @@ use muster_model::{
     scoring::Exact,
     time::Date,
 };
-use muster_view::text::{day, i18n::tr, labels, number::parse_typed_number};
 use serde::{Deserialize, Serialize};
 
 use super::{AnswerCard, QuestionKind};

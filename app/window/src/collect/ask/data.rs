@@ -1,5 +1,9 @@
 //! Model of the dialog for asking: the people, and the mails that they get.
 
+use muster_core::{
+    collect::duration::Workload,
+    text::{i18n::tr, labels},
+};
 use muster_guests::{
     ask::{self, describe_wrong_address},
     contact::ContactStatus,
@@ -12,7 +16,6 @@ use muster_model::{
     workspace::{Review, Workspace},
 };
 use muster_sync::request_book::{AskedOwner, Letter, RequestBook};
-use muster_view::text::{duration::Workload, i18n::tr, labels};
 
 /// A person who gets a mail.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Draws the dialog for asking: a row for each person, and a primary button that opens the next draft.
 
 use egui::Ui;
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use super::{
     AskDialog,

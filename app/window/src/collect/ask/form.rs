@@ -3,13 +3,13 @@
 use std::{path::PathBuf, sync::Arc};
 
 use egui::{Context, Ui};
+use muster_core::{text::i18n::tr, use_case::Outcome};
 use muster_guests::{
     ask::RequestsWritten,
     form::{self, WriteForm},
 };
 use muster_model::ids::ReviewId;
 use muster_sync::request_book::{FormRecord, FormTool, RequestBook};
-use muster_view::{text::i18n::tr, use_case::Outcome};
 
 use super::AskDialog;
 use crate::{

@@ -3,14 +3,15 @@
 use std::{path::PathBuf, sync::Arc};
 
 use egui::{Context, Event};
+use muster_core::{
+    import::open_file::OpenedFile,
+    navigation::screen::Screen,
+    text::{advice::Advice, i18n::tr},
+};
 use muster_guests::intake::{IntakeContext, ReceivedFiles, describe, read_files, read_pasted};
 use muster_model::rights::Permission;
 use muster_sync::request_book::RequestBook;
 use muster_system::local_time;
-use muster_view::{
-    text::{advice::Advice, i18n::tr, screen::Screen},
-    use_case::open_file::OpenedFile,
-};
 
 use crate::{
     bridge::requests::ReadRequestBook,

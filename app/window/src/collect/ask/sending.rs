@@ -3,6 +3,7 @@
 use std::{sync::Arc, time::Duration};
 
 use egui::{Context, OpenUrl};
+use muster_core::text::i18n::{self, tr};
 use muster_guests::{
     ask::{Ask, AskPurpose, AskTarget, RequestFile},
     contact::ContactStatus,
@@ -10,7 +11,6 @@ use muster_guests::{
 };
 use muster_sync::request_book::{AskedMember, AskedOwner, ContactEntry, ContactEvent, Letter};
 use muster_system::{local_time, output_files::Overwrite};
-use muster_view::text::i18n::{self, tr};
 
 use super::{
     AskDialog,

@@ -1,12 +1,12 @@
 //! The part of a row that says what became of the mails to a person.
 
+use muster_core::text::i18n::tr;
 use muster_guests::{
     contact::{ContactState, ContactStatus},
     intake::waiting,
 };
 use muster_model::{ids::MemberId, rights::Permission};
 use muster_sync::request_book::AskedMember;
-use muster_view::text::i18n::tr;
 
 use super::{CollectContext, CollectRow, RowStage, row::describe_silence};
 use crate::{

@@ -2,6 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use muster_core::{
+    people::{invite::open_invitation, members::why_unusable},
+    text::{i18n::tr, labels},
+};
 use muster_model::{
     control::op::RenameTarget,
     rights::Permission,
@@ -10,10 +14,6 @@ use muster_model::{
 };
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::local_time;
-use muster_view::{
-    text::{i18n::tr, labels, members::why_unusable},
-    use_case::invite::open_invitation,
-};
 
 use super::{CollectRow, RowStage};
 use crate::collect::{

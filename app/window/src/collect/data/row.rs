@@ -2,6 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use muster_core::{
+    people::{
+        assignment, devices,
+        members::{peers, why_unusable},
+    },
+    setup::silence::Silence,
+    text::{i18n::tr, labels},
+};
 use muster_guests::{
     contact::ContactStatus,
     intake::request::{has_submission, questions_for},
@@ -15,15 +23,6 @@ use muster_model::{
     workspace::{Invite, Member, amendments::LateRemedy},
 };
 use muster_sync::request_book::AskedMember;
-use muster_view::{
-    review::{assignment, devices},
-    text::{
-        i18n::tr,
-        labels,
-        members::{peers, why_unusable},
-        silence::Silence,
-    },
-};
 
 use super::{CollectContext, contact, roster};
 use crate::{

@@ -1,5 +1,6 @@
 //! Model of invitations that are being made.
 
+use muster_core::{setup::folder, text::refusal};
 use muster_model::{
     edit::Contact,
     intent::{CreateTicket, IntentContext, PlannedInvitation},
@@ -8,7 +9,6 @@ use muster_model::{
 };
 use muster_sync::{node::state::SyncState, ticket::Ticket};
 use muster_system::local_time;
-use muster_view::text::{folder, refusal};
 
 /// An invitation that is still to be made.
 #[derive(Debug, Clone, PartialEq, Eq)]

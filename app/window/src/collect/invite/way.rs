@@ -1,11 +1,11 @@
 //! The question how to sync, which comes before the first invitation.
 
 use egui::Ui;
+use muster_core::{setup::folder, text::i18n::tr};
 use muster_sync::node::{
     command::{DirectSync, NetworkMode, RelayStatus},
     state::SyncedWorkspace,
 };
-use muster_view::text::{folder, i18n::tr};
 
 use crate::{
     bridge::requests::{SetDirectSync, TurnFolderOff},

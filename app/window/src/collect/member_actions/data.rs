@@ -1,5 +1,14 @@
 //! Actions on members and devices: the rights they need, and the texts of their dialogs.
 
+use muster_core::{
+    setup::folder,
+    text::{
+        advice::{Advice, RemovedAuthor},
+        caution::describe_caution,
+        i18n::tr,
+        labels,
+    },
+};
 use muster_model::{
     ids::{DeviceId, MemberId},
     intent::Caution,
@@ -7,13 +16,6 @@ use muster_model::{
     workspace::{Member, Workspace},
 };
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::text::{
-    advice::{Advice, RemovedAuthor},
-    caution::describe_caution,
-    folder,
-    i18n::tr,
-    labels,
-};
 
 /// An action on a member, a device or an invitation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

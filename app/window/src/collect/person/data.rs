@@ -3,6 +3,14 @@
 //! **Invariant:** a member is shown with “has everything” only if one of their devices has reported it. An exchange
 //! without errors isn't enough.
 
+use muster_core::{
+    people::{
+        marked_devices,
+        members::{describe_online, describe_presence, peers, why_unusable},
+    },
+    result::remarks,
+    text::{i18n::tr, labels},
+};
 use muster_model::{
     control::op::DeviceCard,
     ids::DeviceId,
@@ -15,12 +23,6 @@ use muster_sync::{
     ticket,
 };
 use muster_system::local_time;
-use muster_view::text::{
-    i18n::tr,
-    labels, marked_devices,
-    members::{describe_online, describe_presence, peers, why_unusable},
-    remarks,
-};
 
 use crate::{
     collect::{action::Offer, member_actions::data::MemberAction},

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use muster_model::workspace::Workspace;
-use muster_view::{
-    review::conflicts::{ConflictCase, ConflictPlace, conflict_cases},
+use muster_core::{
+    discuss::conflicts::{ConflictCase, ConflictPlace, conflict_cases},
     text::{i18n::tr, labels},
 };
+use muster_model::workspace::Workspace;
 
 /// Conflicts that were postponed or settled in this session.
 #[derive(Debug, Default)]

@@ -1,6 +1,13 @@
 //! Model of the current question on Discuss: its levels, the respondents' answers, the recorded agreed answers and the
 //! comments.
 
+use muster_core::{
+    result::brief::BriefCheck,
+    text::{
+        i18n::tr,
+        labels::{self, PersonLabel},
+    },
+};
 use muster_model::{
     answer::AnswerValue,
     edit::Decision,
@@ -9,13 +16,6 @@ use muster_model::{
     scoring::QuestionValue,
     time::Timestamp,
     workspace::{Review, Workspace},
-};
-use muster_view::{
-    review::brief::BriefCheck,
-    text::{
-        i18n::tr,
-        labels::{self, PersonLabel},
-    },
 };
 
 use super::AgreementChoice;

@@ -2,6 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use muster_core::{
+    discuss::discussion::decision_with_dissent,
+    text::{i18n::tr, refusal},
+};
 use muster_model::{
     answer::AnswerValue,
     edit::Decision,
@@ -10,10 +14,6 @@ use muster_model::{
     intent::{Agree, EditPlan, Intent as _, IntentContext},
     refusal::Refusal,
     workspace::Review,
-};
-use muster_view::{
-    review::discussion::decision_with_dissent,
-    text::{i18n::tr, refusal},
 };
 use serde::{Deserialize, Serialize};
 

@@ -1,7 +1,7 @@
 //! Draws one person's answer.
 
 use egui::Ui;
-use muster_view::text::{
+use muster_core::text::{
     i18n::tr,
     labels::{self, PersonLabel},
 };

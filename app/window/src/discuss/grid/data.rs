@@ -2,6 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use muster_core::{
+    collect::{file_status, participation, recording},
+    discuss::discussion::{AgreementState, agreement_state, describe_disagreement},
+    text::{
+        i18n::tr,
+        labels::{self, PersonLabel},
+        rich_text,
+    },
+};
 use muster_model::{
     answer::{Answer, AnswerValue},
     disagreement::Disagreement,
@@ -11,18 +20,6 @@ use muster_model::{
     workspace::{
         LaneAccess, LaneView, Review, Workspace,
         visible::{Reading, has_private_words},
-    },
-};
-use muster_view::{
-    review::{
-        discussion::{AgreementState, agreement_state, describe_disagreement},
-        participation,
-    },
-    text::{
-        file_status,
-        i18n::tr,
-        labels::{self, PersonLabel},
-        recording, rich_text,
     },
 };
 

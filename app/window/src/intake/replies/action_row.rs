@@ -1,11 +1,11 @@
 //! The row of one action: the owner's words, and the status that was read from them.
 
 use egui::Ui;
+use muster_core::text::i18n::tr;
 use muster_guests::intake::status::{
     ReportedStatus, StatusChoice, StatusLine,
     preview::{StatusRow, StatusRowState},
 };
-use muster_view::text::i18n::tr;
 
 use super::split_row::{self, RowKind};
 use crate::{

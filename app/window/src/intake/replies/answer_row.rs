@@ -1,6 +1,7 @@
 //! The row of one question: the sender's words, and the level and note that were read from them.
 
 use egui::Ui;
+use muster_core::text::{i18n::tr, labels};
 use muster_guests::intake::{
     AnswerChoice, ReceivedAnswer, describe,
     preview::{PreviewRow, RowState},
@@ -9,7 +10,6 @@ use muster_model::{
     answer::AnswerValue,
     framework::{Framework, Node, OpenAnswerKind, Permission, Scale},
 };
-use muster_view::text::{i18n::tr, labels};
 
 use super::split_row::{self, RowKind};
 use crate::{

@@ -1,16 +1,16 @@
 //! One reply: its text beside its answers, the question about its sender, and the parts that weren't read.
 
 use egui::{CornerRadius, Frame, Shape, Stroke, Ui};
+use muster_core::text::{
+    i18n::{self, tr},
+    labels,
+};
 use muster_guests::intake::{
     ReceivedResponse, describe,
     preview::{PreviewRow, PreviewedResponse},
     status::preview::{ComparedReply, StatusRowState},
 };
 use muster_model::workspace::Workspace;
-use muster_view::text::{
-    i18n::{self, tr},
-    labels,
-};
 
 use super::{
     RepliesDraft, action_row,

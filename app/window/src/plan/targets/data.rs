@@ -2,16 +2,18 @@
 
 use std::collections::BTreeSet;
 
+use muster_core::{
+    charts::scores::{ScoreChart, ScoreChartRow},
+    people::assignment::count_selected,
+    result::brief::Brief,
+    setup::framework::questions_below,
+    text::{i18n::tr, labels},
+};
 use muster_model::{
     framework::{Framework, Node, settings::AvailableTarget},
     ids::{Name, NodeId},
     setting::{EffectiveSetting, TargetLevel},
     workspace::{Review, Workspace},
-};
-use muster_view::{
-    charts::scores::{ScoreChart, ScoreChartRow},
-    review::{assignment::count_selected, brief::Brief, questions_below},
-    text::{i18n::tr, labels},
 };
 
 /// The targets, and the settings of the review.

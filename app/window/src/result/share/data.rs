@@ -2,6 +2,11 @@
 
 use std::{path::PathBuf, sync::Arc};
 
+use muster_core::{
+    import::file_kind::client_file_name,
+    result::overview::site_name,
+    text::i18n::{self, Locale, tr},
+};
 use muster_formats::slide_template::SlideTemplate;
 use muster_model::{
     framework::Framework,
@@ -11,11 +16,6 @@ use muster_model::{
 use muster_report::{ReportFormat, ReportKind, ReportOptions, logo::Logo, share::ShareReport};
 use muster_sync::node::state::SyncedWorkspace;
 use muster_system::output_files::Overwrite;
-use muster_view::{
-    file_kind::client_file_name,
-    review::overview::site_name,
-    text::i18n::{self, Locale, tr},
-};
 
 /// Options chosen by the user.
 #[derive(Debug, Clone, PartialEq, Eq)]

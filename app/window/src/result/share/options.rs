@@ -3,8 +3,8 @@
 use std::{path::Path, sync::Arc};
 
 use egui::Ui;
+use muster_core::text::i18n::{Locale, tr};
 use muster_report::{ReportFormat, ReportKind, logo::Logo, profile::ProfileFile, template};
-use muster_view::text::i18n::{Locale, tr};
 
 use super::{ShareDraft, data::ReportForm};
 use crate::{

@@ -6,8 +6,8 @@ use egui::{
     Color32, ColorImage, Context, Image, Role, Sense, TextureHandle, TextureOptions, Ui,
     WidgetInfo, vec2,
 };
+use muster_core::text::i18n::tr;
 use muster_report::{ReportFormat, ReportKind};
-use muster_view::text::i18n::tr;
 
 use super::data::{ReportForm, ReportInput};
 use crate::{page::memo::BackgroundMemo, task::case_advice, theme, widgets::text};

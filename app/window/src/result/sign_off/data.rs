@@ -1,5 +1,9 @@
 //! Model of the sign-off on Result: signatures and requests to sign.
 
+use muster_core::{
+    result::sign_off::{self, SignOffRow, SignOffRowState},
+    text::{i18n::tr, labels},
+};
 use muster_model::{
     ids::MemberId,
     rights::Permission,
@@ -7,11 +11,6 @@ use muster_model::{
     workspace::{Review, Workspace},
 };
 use muster_system::local_time;
-use muster_view::text::{
-    i18n::tr,
-    labels,
-    sign_off::{self, SignOffRow, SignOffRowState},
-};
 
 /// Content of the section.
 #[derive(Debug, Clone, PartialEq)]

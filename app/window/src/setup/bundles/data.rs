@@ -1,7 +1,7 @@
 //! Reading of bundles, and descriptions of their content.
 
+use muster_core::text::{advice, i18n::tr, labels};
 use muster_sync::{bundle::BundleCover, replica::BundleSummary};
-use muster_view::text::{advice, i18n::tr, labels};
 
 use crate::files::{FileContent, describe_failure};
 

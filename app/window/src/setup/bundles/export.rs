@@ -3,13 +3,13 @@
 use std::path::PathBuf;
 
 use egui::Ui;
+use muster_core::{
+    import::file_kind::FileKind,
+    text::{advice::Advice, i18n::tr, labels},
+};
 use muster_model::ids::{MemberId, WorkspaceId};
 use muster_sync::node::command::ExportedFile;
 use muster_system::output_files;
-use muster_view::{
-    file_kind::FileKind,
-    text::{advice::Advice, i18n::tr, labels},
-};
 
 use super::BundleStage;
 use crate::{

@@ -5,14 +5,16 @@
 use std::path::PathBuf;
 
 use egui::{Context, Ui};
+use muster_core::{
+    collect::delivery,
+    navigation::screen::Screen,
+    text::{advice::Advice, explain::describe_bundle_refusals, i18n::tr, labels},
+};
 use muster_model::ids::{MemberId, WorkspaceId};
 use muster_sync::{
     bundle::{LockKind, Passphrase},
     node::command::{BundleImportMode, ImportedBundle},
     replica::BundleSummary,
-};
-use muster_view::text::{
-    advice::Advice, delivery, explain::describe_bundle_refusals, i18n::tr, labels, screen::Screen,
 };
 
 use super::{

@@ -1,9 +1,9 @@
 //! The rows for the backup and the recovery code in Sync and backup.
 
 use egui::Ui;
+use muster_core::{setup::folder, text::i18n::tr};
 use muster_model::rights::Permission;
 use muster_sync::{folder::FolderKind, node::state::SyncedWorkspace, replica::CodeAccess};
-use muster_view::text::{folder, i18n::tr};
 
 use super::{Step, draw_state};
 use crate::{

@@ -1,14 +1,19 @@
 //! The statements that Sync and backup shares with the status line.
 
-use muster_sync::node::{command::DeviceAddress, state::SyncedWorkspace};
-use muster_view::text::{
-    advice::{self, Advice},
-    folder,
-    i18n::tr,
-    labels, marked_devices,
-    safety::{SafetyFinding, WorkspaceSafety},
-    screen::Screen,
+use muster_core::{
+    navigation::screen::Screen,
+    people::marked_devices,
+    setup::{
+        folder,
+        safety::{SafetyFinding, WorkspaceSafety},
+    },
+    text::{
+        advice::{self, Advice},
+        i18n::tr,
+        labels,
+    },
 };
+use muster_sync::node::{command::DeviceAddress, state::SyncedWorkspace};
 
 use crate::{
     files,

@@ -1,8 +1,8 @@
 //! The network on Sync and backup: the state of the relay, and the addresses of devices.
 
 use egui::Ui;
+use muster_core::{setup::network_mode, text::i18n::tr};
 use muster_sync::node::{command::NetworkMode, state::SyncState};
-use muster_view::text::{i18n::tr, network_mode};
 
 use super::data::parse_address;
 use crate::{

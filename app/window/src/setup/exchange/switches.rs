@@ -1,6 +1,10 @@
 //! The two switches on Sync and backup, and the banner that asks for what this device needs to follow them.
 
 use egui::Ui;
+use muster_core::{
+    setup::{folder, network_mode},
+    text::i18n::tr,
+};
 use muster_model::rights::Permission;
 use muster_sync::{
     folder::FolderKind,
@@ -9,7 +13,6 @@ use muster_sync::{
         state::{SyncQuestion, SyncedWorkspace},
     },
 };
-use muster_view::text::{folder, i18n::tr, network_mode};
 
 use super::{Step, draw_state};
 use crate::{

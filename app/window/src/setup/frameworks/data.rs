@@ -2,6 +2,13 @@
 
 use std::sync::Arc;
 
+use muster_core::{
+    collect::duration,
+    text::{
+        i18n::{self, Locale, tr},
+        labels,
+    },
+};
 use muster_model::{
     framework::{Framework, Node, OpenAnswerKind, RulePlace},
     ids::{NodeId, WorkspaceId},
@@ -9,11 +16,6 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_sync::node::state::NodeState;
-use muster_view::text::{
-    duration,
-    i18n::{self, Locale, tr},
-    labels,
-};
 
 use crate::page::packs::FrameworkPacks;
 

@@ -5,13 +5,13 @@ mod options;
 use std::{path::PathBuf, sync::Arc};
 
 use egui::{Context, Ui};
-use muster_formats::{ImportProblem, ImportedFramework, SourceFormat};
-use muster_model::crosswalk::Crosswalk;
-use muster_view::text::{
+use muster_core::text::{
     explain,
     i18n::{self, Locale, tr},
     labels,
 };
+use muster_formats::{ImportProblem, ImportedFramework, SourceFormat};
+use muster_model::crosswalk::Crosswalk;
 
 use super::{
     data,
@@ -223,7 +223,7 @@ fn store(ui: &Ui, cx: &mut PageContext<'_, Drafts>, item: ImportedItem) {
     let work = move || {
         let stored = item.store(&folder).map(|()| item);
         let to_sentence = |err: std::io::Error| {
-            tr!("frameworks-not-written", why = muster_view::text::advice::io_message(&err))
+            tr!("frameworks-not-written", why = muster_core::text::advice::io_message(&err))
         };
         Some(stored.map_err(to_sentence))
     };

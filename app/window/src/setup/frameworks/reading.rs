@@ -6,20 +6,20 @@ use std::{
     sync::Arc,
 };
 
-use muster_formats::{
-    FrameworkWithWording, GroupMode, ImportError, ImportFault, ImportOptions, ImportProblem,
-    ImportedFramework, SourceFile,
-};
-use muster_model::{crosswalk::Crosswalk, framework::Framework};
-use muster_system::input_files;
-use muster_view::{
-    library,
+use muster_core::{
+    setup::library,
     text::{
         advice, explain,
         i18n::{self, tr},
         labels::capitalize,
     },
 };
+use muster_formats::{
+    FrameworkWithWording, GroupMode, ImportError, ImportFault, ImportOptions, ImportProblem,
+    ImportedFramework, SourceFile,
+};
+use muster_model::{crosswalk::Crosswalk, framework::Framework};
+use muster_system::input_files;
 
 /// A file that was read.
 #[derive(Debug)]

@@ -1,9 +1,12 @@
 //! The choices of New review: framework, assessment, questions, due date and visibility of answers.
 
 use egui::Ui;
+use muster_core::{
+    navigation::screen::Screen,
+    text::{i18n::tr, labels},
+};
 use muster_model::{control::op::Secrecy, intent::ReviewedAssessment, workspace::Workspace};
 use muster_system::local_time;
-use muster_view::text::{i18n::tr, labels, screen::Screen};
 
 use super::{
     FIELD_WIDTH, NewReviewDraft,

@@ -8,6 +8,10 @@ mod question_selection;
 
 use std::{collections::BTreeSet, sync::Arc};
 
+use muster_core::{
+    setup::defaults,
+    text::{day, i18n::tr, labels},
+};
 use muster_model::{
     control::op::Secrecy,
     framework::Framework,
@@ -16,10 +20,6 @@ use muster_model::{
     setting::ReviewSettings,
     time::Date,
     workspace::{Review, ReviewState, Workspace},
-};
-use muster_view::{
-    review::defaults,
-    text::{day, i18n::tr, labels},
 };
 use serde::{Deserialize, Serialize};
 

@@ -1,12 +1,13 @@
 //! The findings of the last review with what became of them, shown before the next one begins.
 
 use egui::Ui;
+use muster_core::{
+    navigation::screen::Screen,
+    plan::{ActionCounts, follow_plan},
+    text::{i18n::tr, labels},
+};
 use muster_model::workspace::Review;
 use muster_system::local_time;
-use muster_view::{
-    review::plan::{ActionCounts, follow_plan},
-    text::{i18n::tr, labels, screen::Screen},
-};
 
 use super::Drafts;
 use crate::{

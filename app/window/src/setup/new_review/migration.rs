@@ -1,7 +1,7 @@
 //! Draws the preview of migrating an assessment to another version of its framework.
 
 use egui::Ui;
-use muster_view::text::i18n::tr;
+use muster_core::text::i18n::tr;
 
 use super::data::migration::MigrationPreview;
 use crate::{

@@ -1,8 +1,8 @@
 //! Dialog with the version, the data folder and the licences. Only packages contain those of third-party code.
 
 use egui::{Label, RichText, ScrollArea, TextStyle, Ui};
+use muster_core::text::i18n::tr;
 use muster_system::installation;
-use muster_view::text::i18n::tr;
 
 use crate::{
     page::PageContext,

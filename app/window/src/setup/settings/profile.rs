@@ -1,8 +1,8 @@
 //! The settings for the reports of all organisations: author line, logo and template.
 
 use egui::Ui;
+use muster_core::text::{advice::Advice, i18n::tr};
 use muster_report::profile::{ProfileFile, ProfileText};
-use muster_view::text::{advice::Advice, i18n::tr};
 
 use crate::{
     files,

@@ -1,8 +1,8 @@
 //! The setting for the proxy through which relays are reached, and the dialog that asks for its address.
 
 use egui::Ui;
+use muster_core::text::{advice, i18n::tr};
 use muster_sync::node::command::ProxyUrl;
-use muster_view::text::{advice, i18n::tr};
 
 use crate::{
     bridge::requests::SetProxy,

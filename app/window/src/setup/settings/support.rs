@@ -1,9 +1,9 @@
 //! Saves the report for support.
 
 use egui::Ui;
+use muster_core::text::{advice::Advice, i18n::tr};
 use muster_sync::node::state::NodeState;
 use muster_system::diagnostics;
-use muster_view::text::{advice::Advice, i18n::tr};
 
 use crate::{command::Effect, files, page::PageContext, setup::Drafts, widgets::Button};
 

@@ -1,5 +1,6 @@
 //! Model of the dialogs that correct something: typed names and dates.
 
+use muster_core::text::{day, labels};
 use muster_model::{
     control::op::RenameTarget,
     ids::ReviewId,
@@ -7,7 +8,6 @@ use muster_model::{
     time::Date,
     workspace::{Review, Workspace},
 };
-use muster_view::text::{day, labels};
 
 /// A name being corrected.
 #[derive(Debug, Clone, PartialEq, Eq)]

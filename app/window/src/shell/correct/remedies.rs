@@ -3,6 +3,11 @@
 use std::sync::Arc;
 
 use egui::Ui;
+use muster_core::{
+    navigation::{self, screen::Screen},
+    setup::defaults,
+    text::i18n::tr,
+};
 use muster_model::{
     ids::{FrameworkHash, NodeId, ReviewId},
     intent::{
@@ -13,10 +18,6 @@ use muster_model::{
 };
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
-use muster_view::{
-    review::{defaults, navigation},
-    text::{i18n::tr, screen::Screen},
-};
 
 use super::{CorrectionDialog, ShellContext};
 use crate::{

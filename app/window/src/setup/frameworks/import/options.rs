@@ -7,9 +7,9 @@
 use std::sync::Arc;
 
 use egui::Ui;
+use muster_core::text::{explain, i18n::tr};
 use muster_formats::{FrameworkWithWording, GroupMode, ImportedFramework, SourceFormat};
 use muster_model::framework::Framework;
-use muster_view::text::{explain, i18n::tr};
 
 use super::parse_again;
 use crate::{

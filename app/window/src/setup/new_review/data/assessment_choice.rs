@@ -1,10 +1,10 @@
 //! Assessments to choose from for the new review.
 
+use muster_core::text::i18n::tr;
 use muster_model::{
     framework::Framework,
     workspace::{Assessment, Workspace},
 };
-use muster_view::text::i18n::tr;
 
 use super::{ReviewSubject, migration};
 

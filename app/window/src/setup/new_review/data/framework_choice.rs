@@ -2,13 +2,13 @@
 
 use std::{collections::BTreeSet, sync::Arc};
 
+use muster_core::{
+    setup::defaults,
+    text::{i18n::tr, labels},
+};
 use muster_model::{
     framework::{Framework, shipped_framework},
     workspace::Workspace,
-};
-use muster_view::{
-    review::defaults,
-    text::{i18n::tr, labels},
 };
 
 use super::question_selection::count_questions;

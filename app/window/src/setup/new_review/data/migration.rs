@@ -3,17 +3,19 @@
 
 use std::sync::Arc;
 
+use muster_core::{
+    setup::migration::{changed_rule_names, skip_reason},
+    text::{
+        i18n::{self, Locale, tr},
+        labels,
+    },
+};
 use muster_model::{
     compare::versions::{self, AnswerMigration, MatchedBy, QuestionChange, QuestionMatch},
     framework::Framework,
     ids::{AssessmentId, FrameworkHash, NodeId},
     scoring::ScoringInputs,
     workspace::{Assessment, Review, Workspace},
-};
-use muster_view::text::{
-    i18n::{self, Locale, tr},
-    labels,
-    migration::{changed_rule_names, skip_reason},
 };
 
 /// Inputs that a preview depends on. While they are the same, it isn't computed again.

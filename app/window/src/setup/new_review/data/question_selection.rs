@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use muster_core::{people::assignment::count_selected, text::i18n::tr};
 use muster_model::{framework::Framework, ids::Name, setting::ReviewSettings};
-use muster_view::{review::assignment::count_selected, text::i18n::tr};
 
 /// All questions of a framework, or those of a baseline.
 #[derive(Debug, Clone, PartialEq, Eq)]

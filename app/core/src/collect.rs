@@ -1,0 +1,12 @@
+//! Collecting answers: who has answered what, and how the answers reach a facilitator.
+
+pub mod answer;
+pub mod delivery;
+pub mod duration;
+pub mod file_status;
+pub mod interview;
+pub mod late;
+pub mod participation;
+pub mod promise;
+pub mod recording;
+pub mod status;

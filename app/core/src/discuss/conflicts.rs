@@ -1,0 +1,199 @@
+//! Records with conflicting values: the values, their authors, and the reason why the user can't choose.
+//!
+//! A *record* here is one person's answer, an agreed answer, or a field of an action in the plan.
+
+use muster_model::{
+    edit::Agreement,
+    framework::{Framework, Node},
+    ids::{ActionId, MemberId, NodeId, ReviewId},
+    intent::KeepValue,
+    plan::{ActionField, AuthoredEntry},
+    rights::Permission,
+    workspace::{
+        Review, Workspace,
+        conflict::{
+            Conflict, ConflictContent, ConflictSubject, ConflictingField, ConflictingValue,
+        },
+    },
+};
+use serde::Serialize;
+
+use crate::{
+    navigation::screen::Screen,
+    text::{i18n::tr, labels, refusal},
+};
+
+/// Identifies a record that can have conflicting values.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ConflictPlace {
+    /// An answer: review, question and respondent (`None` for an agreed answer).
+    Answer(ReviewId, NodeId, Option<MemberId>),
+    /// A field of an action.
+    Action(ActionId, ActionField),
+}
+
+/// A record with conflicting values.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub struct ConflictCase {
+    pub place: ConflictPlace,
+    /// Review and dimension; for an action, the assessment and “Plan”.
+    pub location: String,
+    /// Question, or field of an action.
+    pub question: String,
+    /// Sentence about the owner of the record and the origin of the conflict.
+    pub explanation: String,
+    /// All values; the first one counts until one is chosen.
+    pub values: Vec<ConflictValue>,
+    /// Reason why the user can't choose, if so.
+    pub why_not: Option<String>,
+    /// Page on which a new value can be written.
+    #[serde(skip)]
+    pub page: Screen,
+}
+
+/// One of several conflicting values.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub struct ConflictValue {
+    /// Value as text.
+    pub text: String,
+    /// Reason, basis and evidence; may be empty.
+    pub details: String,
+    /// Author, device and time.
+    pub source: String,
+    /// Intent to keep this value.
+    #[serde(skip)]
+    pub keep: Option<KeepValue>,
+}
+
+/// Returns all records with conflicting values, those that the user can settle first.
+pub fn conflict_cases(workspace: &Workspace) -> Vec<ConflictCase> {
+    let all = workspace.conflicts();
+    let mut cases: Vec<ConflictCase> =
+        all.iter().filter_map(|it| ConflictCase::new(workspace, it)).collect();
+    cases.extend(
+        workspace.conflicting_fields().iter().map(|it| ConflictCase::from_field(workspace, it)),
+    );
+    cases.sort_by_key(|it| it.why_not.is_some());
+    cases
+}
+
+impl ConflictCase {
+    fn new(workspace: &Workspace, conflict: &Conflict) -> Option<Self> {
+        let review: &Review = workspace.reviews.get(&conflict.review)?;
+        let framework = workspace.framework_of(review)?;
+        let node = framework.node(&conflict.question)?;
+        let dimension = labels::dimension_of(framework, &conflict.question);
+        let dimension = dimension.map_or("", |(_, it)| framework.localized(&it.text));
+        let (member, explanation, page) = match conflict.subject {
+            ConflictSubject::Answer(member) if Some(member) == workspace.me => {
+                (Some(member), tr!("conflicts-mine").to_owned(), Screen::Answer)
+            }
+            ConflictSubject::Answer(member) => {
+                let name = labels::member_label(workspace, member).name;
+                (Some(member), tr!("conflicts-theirs", name = name), Screen::Discuss)
+            }
+            ConflictSubject::GuestAnswer(member) => {
+                let name = labels::member_label(workspace, member).name;
+                (Some(member), tr!("conflicts-guest", name = name), Screen::Answer)
+            }
+            ConflictSubject::Agreed => (None, tr!("conflicts-agreed").to_owned(), Screen::Discuss),
+        };
+        let why_not = workspace.may(conflict.permission()).err().map(|it| refusal::headline(&it));
+        let value = |(index, it): (usize, &ConflictingValue)| {
+            conflict_value(workspace, framework, node, it, conflict.keep_value(index))
+        };
+        Some(Self {
+            place: ConflictPlace::Answer(conflict.review, conflict.question.clone(), member),
+            location: [review.title.as_str(), dimension].join(" · "),
+            question: labels::question_title(framework, node),
+            explanation,
+            values: conflict.values.iter().enumerate().map(value).collect(),
+            why_not,
+            page,
+        })
+    }
+
+    /// Describes a field of an action with conflicting values.
+    fn from_field(workspace: &Workspace, conflicts: &ConflictingField) -> Self {
+        let refusal = workspace.may(Permission::ChooseForGroup).err();
+        let framework = workspace.reviews.values().find(|it| it.assessment == conflicts.assessment);
+        let framework = framework.and_then(|it| workspace.framework_of(it));
+        let value = |(index, it): (usize, &AuthoredEntry)| ConflictValue {
+            text: framework.map_or_else(String::new, |framework| {
+                labels::capitalize(&labels::describe_entry(workspace, framework, &it.entry))
+            }),
+            details: String::new(),
+            source: format!(
+                "{}, {}",
+                describe_author(workspace, it.by),
+                labels::format_moment(it.at)
+            ),
+            keep: conflicts.keep_value(index),
+        };
+        let field = labels::action_field(conflicts.field);
+        let assessment = workspace.assessments.get(&conflicts.assessment);
+        let assessment = assessment.map_or("", |it| it.title.as_str());
+        let location = [assessment, tr!("conflicts-plan")].into_iter().filter(|it| !it.is_empty());
+        Self {
+            place: ConflictPlace::Action(conflicts.action, conflicts.field),
+            location: location.collect::<Vec<_>>().join(" · "),
+            question: tr!("conflicts-action", field = field, title = &conflicts.title),
+            explanation: tr!("conflicts-action-torn").to_owned(),
+            values: conflicts.values.iter().enumerate().map(value).collect(),
+            why_not: refusal.map(|it| refusal::headline(&it)),
+            page: Screen::Plan,
+        }
+    }
+}
+
+/// Returns the name of an author; “you” for the user.
+fn describe_author(workspace: &Workspace, member: Option<MemberId>) -> String {
+    match member {
+        Some(it) if Some(it) == workspace.me => tr!("conflicts-you").to_owned(),
+        Some(it) => labels::member_label(workspace, it).name,
+        None => tr!("conflicts-unknown").to_owned(),
+    }
+}
+
+fn conflict_value(
+    workspace: &Workspace,
+    framework: &Framework,
+    node: &Node,
+    version: &ConflictingValue,
+    keep: Option<KeepValue>,
+) -> ConflictValue {
+    let (text, details) = match &version.content {
+        ConflictContent::Answer(answer) => (
+            labels::describe_answer(framework, node, answer.as_ref()),
+            answer.as_ref().map(labels::answer_details).unwrap_or_default(),
+        ),
+        ConflictContent::Agreed(None) => (tr!("words-taken-back").to_owned(), String::new()),
+        ConflictContent::Agreed(Some(agreed)) => agreed_value(workspace, framework, node, agreed),
+    };
+    let by = describe_author(workspace, version.by);
+    let mut devices = workspace.members.values().flat_map(|it| &it.devices);
+    let device = match devices.find(|it| Some(it.device) == version.device) {
+        Some(it) if it.device == workspace.device => tr!("conflicts-this-device").to_owned(),
+        Some(it) => it.name.clone(),
+        None => tr!("conflicts-no-device").to_owned(),
+    };
+    let source = format!("{by}, {device}, {}", labels::format_moment(version.at));
+    ConflictValue { text: labels::capitalize(&text), details, source, keep }
+}
+
+/// Returns the agreed answer as text, and its reason and dissent.
+fn agreed_value(
+    workspace: &Workspace,
+    framework: &Framework,
+    node: &Node,
+    agreed: &Agreement,
+) -> (String, String) {
+    let text = labels::describe_agreed_value(framework, Some(node), agreed);
+    let reason = Some(&agreed.reason).filter(|it| !it.is_empty());
+    let reason = reason.map(|it| tr!("words-quoted", text = it));
+    let dissent = agreed.dissent.iter().map(|(who, reason)| {
+        labels::describe_dissent(&labels::member_label(workspace, *who).name, reason)
+    });
+    (text, reason.into_iter().chain(dissent).collect::<Vec<_>>().join(" · "))
+}

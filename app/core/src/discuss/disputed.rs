@@ -1,0 +1,122 @@
+//! The questions that people answer differently, with each person's answer.
+
+use muster_model::{
+    answer::{AnswerValue, Recording},
+    disagreement::Disagreement,
+    framework::{Framework, Node},
+    ids::{NodeId, OptionId},
+    stake::Stake,
+    workspace::{LaneView, Review, Workspace},
+};
+use serde::Serialize;
+
+use super::discussion::{self, AgreementState};
+use crate::{collect::participation, text::labels};
+
+/// The answers to one question.
+#[derive(Debug, Serialize)]
+pub struct DisputedQuestion<'a> {
+    pub question: &'a NodeId,
+    pub title: String,
+    /// Whether it is on the [agenda](discussion::agenda).
+    pub is_on_agenda: bool,
+    pub stake: Option<Stake>,
+    /// Whether the group still has to decide.
+    pub is_pending: bool,
+    /// The group's decision or its state, in words.
+    pub outcome: Option<String>,
+    /// Sentences about the number, median and range of the answers.
+    pub spread: Vec<String>,
+    pub choices: Vec<Choice<'a>>,
+    /// Names of the people who were asked and haven't answered.
+    pub without_answer: Vec<String>,
+}
+
+/// One person's answer or note.
+#[derive(Debug, Serialize)]
+pub struct Choice<'a> {
+    pub name: String,
+    /// The name, with the way in which the answer was recorded.
+    pub author: String,
+    pub recording: Option<Recording>,
+    pub option: Option<&'a OptionId>,
+    /// The level and the note, in words.
+    pub text: String,
+}
+
+impl<'a> DisputedQuestion<'a> {
+    /// Lists the questions with several answers. Pending ones come first, each part
+    /// with the most important on top.
+    pub fn list(workspace: &Workspace, framework: &Framework, review: &'a Review) -> Vec<Self> {
+        let agenda = discussion::agenda(review);
+        let place = |id: &NodeId| agenda.iter().position(|it| it.0 == id);
+        let mut all = Vec::new();
+        for row in review.disagreements.iter() {
+            let is_on_agenda = place(&row.question).is_some();
+            if is_on_agenda || row.choices.len() + row.without_level() > 1 {
+                all.extend(
+                    Self::new(workspace, framework, review, row)
+                        .map(|it| Self { is_on_agenda, ..it }),
+                );
+            }
+        }
+        all.sort_by_cached_key(|it| (!it.is_pending, !it.is_on_agenda, place(it.question)));
+        all
+    }
+
+    fn new(
+        workspace: &Workspace,
+        framework: &Framework,
+        review: &'a Review,
+        row: &'a Disagreement,
+    ) -> Option<Self> {
+        let question = framework.node(&row.question)?;
+        let state = discussion::agreement_state(review, question);
+        let agreed = review.board.agreed.get(&row.question).and_then(|it| it.first());
+        let outcome = match (state, agreed) {
+            (AgreementState::Open, _) => None,
+            (AgreementState::Settled(_) | AgreementState::Carried, Some((agreed, ..))) => {
+                Some(labels::describe_agreement(workspace, framework, Some(question), Some(agreed)))
+            }
+            _ => Some(state.describe()),
+        };
+        let choice = |lane| Choice::new(workspace, framework, review, question, lane);
+        let missing = participation::without_answer(workspace, review, &row.question);
+        Some(Self {
+            question: &row.question,
+            title: labels::question_title(framework, question),
+            is_on_agenda: false,
+            stake: review.stake_of(row),
+            is_pending: state.is_pending(),
+            outcome,
+            spread: discussion::describe_disagreement(row),
+            choices: review.scored_lanes().filter_map(choice).collect(),
+            without_answer: missing.iter().map(|it| it.name.clone()).collect(),
+        })
+    }
+}
+
+impl<'a> Choice<'a> {
+    fn new(
+        workspace: &Workspace,
+        framework: &Framework,
+        review: &Review,
+        question: &Node,
+        lane: &'a LaneView,
+    ) -> Option<Self> {
+        let answer = lane.counted.get(&question.id).and_then(|it| it.now.answer.as_deref());
+        let text = answer.map(|it| labels::describe_full_answer(framework, Some(question), it));
+        let option = if let Some(AnswerValue::Option(id)) = answer.map(|it| &it.value) {
+            Some(id)
+        } else {
+            None
+        };
+        Some(Self {
+            name: labels::lane_name(workspace, review, lane.member),
+            author: labels::respondent_name(workspace, review, lane.member, answer),
+            recording: answer.and_then(|it| it.recording),
+            option,
+            text: text.or_else(|| lane.notes.get(&question.id).cloned())?,
+        })
+    }
+}

@@ -1,0 +1,310 @@
+//! The changes that the actions of a table make to a plan.
+
+use std::collections::BTreeSet;
+
+use muster_formats::answer_table::ActionRow;
+use muster_model::{
+    framework::Framework,
+    ids::{ActionId, AssessmentId},
+    names::{is_reserved_name, is_same_name},
+    plan::{Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState},
+    time::Date,
+    workspace::{Member, Workspace},
+};
+use muster_sync::node::randomness::new_action_id;
+use muster_system::local_time;
+
+use crate::{
+    plan::PlanView,
+    text::{advice::headlines::plan_headline, i18n::tr, labels},
+};
+
+/// Treatment of actions and values in a sheet that were removed or replaced since. The sheet may be outdated.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum OlderValues {
+    List,
+    Restore,
+}
+
+/// The plan into which actions are imported.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct TargetPlan<'a> {
+    pub workspace: &'a Workspace,
+    /// `None` if the import creates it.
+    pub assessment: Option<AssessmentId>,
+    pub framework: &'a Framework,
+}
+
+/// Changes that a sheet makes to the plan.
+#[derive(Debug, Clone, Default)]
+pub struct PlanChanges {
+    pub entries: Vec<(ActionId, ActionEntry)>,
+    /// A line for each new action and each changed value.
+    pub lines: Vec<String>,
+    /// A line for each removed action and each earlier value that isn't restored.
+    pub older: Vec<String>,
+    /// Number of new actions.
+    pub new: usize,
+    /// Number of existing actions that change.
+    pub changed: usize,
+    /// Number of existing actions that don't change.
+    pub same: usize,
+    /// The new actions whose rows have no closing day.
+    undated: BTreeSet<ActionId>,
+}
+
+impl PlanChanges {
+    /// Returns the entries for a table that was written on `day`: a new action that it calls done was done by then.
+    pub(super) fn entries_as_of(&self, day: Date) -> Vec<(ActionId, ActionEntry)> {
+        let mut entries = self.entries.clone();
+        for (_, entry) in entries.iter_mut().filter(|it| self.undated.contains(&it.0)) {
+            if let ActionEntry::Status(ActionState::Done(closed) | ActionState::Dropped(closed)) =
+                entry
+            {
+                *closed = day;
+            }
+        }
+        entries
+    }
+}
+
+impl TargetPlan<'_> {
+    /// Returns the only member who has `name` as their name or as a word of it, or else an owner who isn't a member.
+    /// “Me” is the user.
+    fn find_owner(&self, name: &str) -> ActionAssignee {
+        let members = || self.workspace.members.values().filter(|it| it.removed.is_none());
+        let mut found: Vec<&Member> = members().filter(|it| is_same_name(&it.name, name)).collect();
+        if found.is_empty() {
+            found.extend(
+                members()
+                    .filter(|it| it.name.split_whitespace().any(|word| is_same_name(word, name))),
+            );
+        }
+        let word = name.trim().to_lowercase();
+        // Not translated: a word in files.
+        if found.is_empty() && (is_reserved_name(&word) || word == "ich") {
+            found.extend(self.workspace.own_member());
+        }
+        match found.as_slice() {
+            [member] => ActionAssignee::Member(member.id),
+            _ => ActionAssignee::Named(name.trim().to_owned()),
+        }
+    }
+
+    /// Compares `rows` with the plan. Returns a sentence if a value isn't allowed.
+    pub(super) fn compare(
+        &self,
+        rows: &[ActionRow],
+        older: OlderValues,
+    ) -> Result<PlanChanges, String> {
+        let plan = self.assessment.and_then(|it| self.workspace.plans.get(&it));
+        let mut changes = PlanChanges::default();
+        let rows =
+            &self.with_action_titles(rows.iter().map(|it| self.complete(it.clone())).collect());
+        // The export of another plan has only unknown ids, and none of them was removed here.
+        let is_from_here = rows
+            .iter()
+            .any(|row| plan.zip(row.id).is_some_and(|(it, id)| it.actions.contains_key(&id)));
+        for row in rows {
+            let action = row.id.and_then(|it| plan?.actions.get(&it));
+            let title = row.entries.iter().find(|it| it.field() == ActionField::Title);
+            let title = title.map(|it| self.describe(it)).unwrap_or_default();
+            let mut entries = changed_entries(&with_unread_words(row, action), action);
+            if let Some(action) = action {
+                entries.retain(|it| self.add_change(action, it, older, &mut changes));
+                *(if entries.is_empty() { &mut changes.same } else { &mut changes.changed }) += 1;
+            } else if is_from_here && row.id.is_some() && older == OlderValues::List {
+                changes.older.push(tr!("plan-import-removed", title = title));
+                continue;
+            } else if self.update_by_title(row, rows, older, &mut changes) {
+                continue;
+            } else {
+                changes.lines.push(tr!("plan-import-new", title = &title));
+                changes.new += 1;
+            }
+
+            if let Some(err) = entries.iter().find_map(|it| it.check_entry(self.framework).err()) {
+                return Err(tr!(
+                    "plan-import-line",
+                    line = row.line.to_string(),
+                    why = plan_headline(&err)
+                ));
+            }
+            let id = row.id.map_or_else(new_action_id, Ok).map_err(|err| err.to_string())?;
+            if action.is_none() && row.closed.is_none() {
+                changes.undated.insert(id);
+            }
+            changes.entries.extend(entries.into_iter().map(|it| (id, it)));
+        }
+        Ok(changes)
+    }
+
+    /// Returns `row` with its owner among the members, and with its status as an entry.
+    fn complete(&self, mut row: ActionRow) -> ActionRow {
+        for entry in &mut row.entries {
+            if let ActionEntry::Owner(Some(ActionAssignee::Named(name))) = entry {
+                *entry = ActionEntry::Owner(Some(self.find_owner(name)));
+            }
+        }
+        let today = local_time::today();
+        let day = row.closed.map_or(today, |it| it.min(today));
+        row.entries.extend(row.status.map(|status| {
+            ActionEntry::Status(match status {
+                ActionState::Done(_) => ActionState::Done(day),
+                ActionState::Dropped(_) => ActionState::Dropped(day),
+                ActionState::Open | ActionState::InProgress => status,
+            })
+        }));
+        row
+    }
+
+    /// Returns `rows`, where each that reports progress under the title of a finding has the title of its only action.
+    fn with_action_titles(&self, mut rows: Vec<ActionRow>) -> Vec<ActionRow> {
+        let reviews =
+            self.workspace.reviews.values().filter(|it| Some(it.assessment) == self.assessment);
+        let Some(review) = reviews.max_by_key(|it| it.ordinal) else { return rows };
+        let plan = PlanView::new(self.workspace, review, local_time::today());
+        let is_progress =
+            |it: &ActionEntry| matches!(it, ActionEntry::Status(it) if *it != ActionState::Open);
+        let reports =
+            rows.iter_mut().filter(|it| it.id.is_none() && it.entries.iter().any(is_progress));
+        for entry in reports.flat_map(|it| &mut it.entries) {
+            if let ActionEntry::Title(title) = entry
+                && !plan.actions().any(|it| it.title.eq_ignore_ascii_case(title))
+                && let Some(found) = plan.findings.iter().find(|it| it.finding.title == *title)
+                && let [only] = found.actions.as_slice()
+            {
+                title.clone_from(&only.title);
+            }
+        }
+        rows
+    }
+
+    /// Takes state, due date and question from a row of another tool, if the plan has an action with its title. Returns whether it has.
+    fn update_by_title(
+        &self,
+        row: &ActionRow,
+        rows: &[ActionRow],
+        older: OlderValues,
+        changes: &mut PlanChanges,
+    ) -> bool {
+        let plan = self.assessment.and_then(|it| self.workspace.plans.get(&it));
+        let mut found =
+            plan.into_iter().flat_map(|it| it.actions.values()).filter(|it| is_duplicate(row, it));
+        let Some(action) = found.next() else { return false };
+        let (title, mut entries) = (&action.title, changed_entries(row, Some(action)));
+        // An empty cell removes nothing here.
+        entries.retain(|it| {
+            matches!(it, ActionEntry::Due(Some(_)) | ActionEntry::Node(Some(_)))
+                || it.field() == ActionField::Status
+        });
+        if found.next().is_some() || rows.iter().filter(|it| is_duplicate(it, action)).count() > 1 {
+            changes.lines.push(tr!("status-table-ambiguous", title = title));
+            entries.clear();
+        } else if action.routine.is_some() && !entries.is_empty() {
+            changes.lines.push(tr!("status-table-routine", title = title));
+            entries.clear();
+        }
+        let unread =
+            row.unread.iter().filter(|it| matches!(it.0, ActionField::Status | ActionField::Due));
+        for words in unread.map(|it| &it.1) {
+            changes.lines.push(tr!("status-table-unread", title = title, words = words));
+        }
+        entries.retain(|it| self.add_change(action, it, older, changes));
+        *(if entries.is_empty() { &mut changes.same } else { &mut changes.changed }) += 1;
+        changes.entries.extend(entries.into_iter().map(|it| (action.id, it)));
+        true
+    }
+
+    fn describe(&self, entry: &ActionEntry) -> String {
+        labels::describe_entry(self.workspace, self.framework, entry)
+    }
+
+    /// Describes a new value of an existing action in `changes`. Returns whether it is to be set.
+    fn add_change(
+        &self,
+        action: &Action,
+        entry: &ActionEntry,
+        older: OlderValues,
+        changes: &mut PlanChanges,
+    ) -> bool {
+        let (title, field) = (&action.title, labels::action_field(entry.field()));
+        let (before, after) =
+            (self.describe(&action.current_entry(entry.field())), self.describe(entry));
+        // A sheet has only the names of owners, and two people may share one.
+        if entry.field() == ActionField::Owner && before == after {
+            return false;
+        }
+        let overrules = action.is_closed()
+            && matches!(entry, ActionEntry::Status(it) if it.status_name() != action.status.status_name());
+        if older == OlderValues::List && (overrules || action.had_entry(entry)) {
+            changes.older.push(tr!(
+                "plan-import-stays",
+                title = title,
+                field = field,
+                before = before,
+                after = after
+            ));
+            return false;
+        }
+        changes.lines.push(format!("{title}: {field} {before} → {after}"));
+        true
+    }
+}
+
+/// Returns the values that differ from those of `action`. If the row has no closing day, the action keeps its own.
+fn changed_entries(row: &ActionRow, action: Option<&Action>) -> Vec<ActionEntry> {
+    let mut entries = row.entries.clone();
+    if row.closed.is_none()
+        && row.status.map(ActionState::status_name) == action.map(|it| it.status.status_name())
+    {
+        entries.retain(|it| it.field() != ActionField::Status);
+    }
+    Action::changed_entries(action, entries)
+}
+
+/// Returns `row` with its unread words at the end of its description, or else of the description of `action`.
+fn with_unread_words(row: &ActionRow, action: Option<&Action>) -> ActionRow {
+    let mut row = row.clone();
+    if row.unread.is_empty() {
+        return row;
+    }
+    let written = row.entries.extract_if(.., |it| it.field() == ActionField::Description).next();
+    let mut text = match written.or_else(|| Some(action?.current_entry(ActionField::Description))) {
+        Some(ActionEntry::Description(text)) => text,
+        _ => String::new(),
+    };
+    for (field, words) in &row.unread {
+        let line = format!("{}: {words}", labels::action_field(*field));
+        if !text.contains(&line) {
+            text = format!("{text}\n{line}");
+        }
+    }
+    row.entries.push(ActionEntry::Description(text.trim().to_owned()));
+    row
+}
+
+/// Returns whether a row without an id has the title, framework node and origin of `action`. Other fields may have
+/// changed since, and the action may have no node yet.
+fn is_duplicate(row: &ActionRow, action: &Action) -> bool {
+    let matches_entry = |entry: &ActionEntry| match entry {
+        ActionEntry::Title(title) => action.title.trim().eq_ignore_ascii_case(title.trim()),
+        ActionEntry::Node(node) => action.node.is_none() || action.node == *node,
+        ActionEntry::Origin(Some(ActionOrigin::Finding(text))) => {
+            action.origin.as_ref().and_then(ActionOrigin::finding_text) == Some(text.as_str())
+        }
+        ActionEntry::Origin(origin) => action.origin == *origin,
+        ActionEntry::Description(_)
+        | ActionEntry::Finding(_)
+        | ActionEntry::Review(_)
+        | ActionEntry::Owner(_)
+        | ActionEntry::Due(_)
+        | ActionEntry::Cost(_)
+        | ActionEntry::Asked(_)
+        | ActionEntry::Heard(_)
+        | ActionEntry::Routine(_)
+        | ActionEntry::Status(_) => true,
+        ActionEntry::Removed => false,
+    };
+    row.id.is_none() && row.entries.iter().all(matches_entry)
+}

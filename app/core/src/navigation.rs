@@ -1,0 +1,104 @@
+//! The pages that the user is offered, by their role and the stage of the review, and the page that opens first.
+
+pub mod guide;
+pub mod help;
+pub mod screen;
+
+use muster_model::{
+    control::op::Secrecy,
+    progress::Progress,
+    time::Date,
+    workspace::{Review, ReviewState, Workspace},
+};
+
+use self::screen::Screen;
+use crate::plan::dates::{DatedSubject, own_dates};
+
+/// The user's part in a review.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum UserPart {
+    /// No other person is involved.
+    Alone,
+    /// An owner or facilitator.
+    Leads,
+    /// A respondent or observer, or a person who waits to be admitted.
+    TakesPart,
+}
+
+impl UserPart {
+    /// Returns the part that the user has in `workspace`.
+    pub fn of(workspace: &Workspace) -> Self {
+        if !workspace.is_facilitating() {
+            Self::TakesPart
+        } else if workspace.is_alone() {
+            Self::Alone
+        } else {
+            Self::Leads
+        }
+    }
+}
+
+/// Returns the pages of the sidebar, in order.
+pub fn offered_pages(workspace: &Workspace, review: Option<&Review>) -> &'static [Screen] {
+    let Some(review) = review else {
+        let leads = UserPart::of(workspace) != UserPart::TakesPart;
+        return if leads { &[Screen::NewReview] } else { &[Screen::Answer] };
+    };
+    let is_hidden = review.state == ReviewState::Open && review.secrecy != Secrecy::Open;
+    match UserPart::of(workspace) {
+        UserPart::Leads => {
+            &[Screen::Collect, Screen::Discuss, Screen::Result, Screen::Plan, Screen::Answer]
+        }
+        UserPart::TakesPart if is_hidden || workspace.is_provisional => &[Screen::Answer],
+        UserPart::TakesPart if review.state == ReviewState::Revealed => {
+            &[Screen::Answer, Screen::Discuss, Screen::Result, Screen::Plan]
+        }
+        UserPart::Alone | UserPart::TakesPart => &[Screen::Answer, Screen::Result, Screen::Plan],
+    }
+}
+
+/// Returns the page with the user's next step.
+pub fn first_page(workspace: &Workspace, review: Option<&Review>) -> Screen {
+    let is_open = review.is_some_and(|it| it.state == ReviewState::Open);
+    match (UserPart::of(workspace), review) {
+        (UserPart::Alone, None) => Screen::NewReview,
+        (UserPart::Leads, None) => Screen::Collect,
+        (UserPart::TakesPart, None) => Screen::Answer,
+        (UserPart::Alone, Some(review))
+            if is_open && !own_progress(workspace, review).is_complete() =>
+        {
+            Screen::Answer
+        }
+        (UserPart::Leads, Some(_)) if is_open => Screen::Collect,
+        (UserPart::TakesPart, Some(_)) if is_open => Screen::Answer,
+        (UserPart::Alone | UserPart::Leads | UserPart::TakesPart, Some(_)) => Screen::Result,
+    }
+}
+
+/// Returns the user's progress with the questions that are assigned to them.
+pub fn own_progress(workspace: &Workspace, review: &Review) -> Progress {
+    let (Some(framework), Some(me)) = (workspace.framework_of(review), workspace.me) else {
+        return Progress::default();
+    };
+    let answers = review.lanes.get(&me).map(|it| &it.answers);
+    Progress::count(framework, &review.questions_of(framework, me), |question| {
+        answers.and_then(|it| it.get(question)).is_some_and(|it| it.now.answer.is_some())
+    })
+}
+
+/// Returns whether the window opens on Home although `workspace` is the only one. It does if something is due that the
+/// first page wouldn't show, unless colleagues wait for the user's answers.
+pub fn starts_on_home(workspace: &Workspace, today: Date) -> bool {
+    let is_awaited = |review: &Review| {
+        review.state == ReviewState::Open
+            && workspace.me.is_some_and(|me| workspace.awaited_members(review).contains(&me))
+    };
+    if UserPart::of(workspace) == UserPart::TakesPart
+        && workspace.current_review().is_some_and(|it| is_awaited(it))
+    {
+        return false;
+    }
+    own_dates([workspace], today)
+        .iter()
+        .any(|it| it.is_due() && it.subject != DatedSubject::Answers)
+}

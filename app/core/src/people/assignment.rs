@@ -1,0 +1,217 @@
+//! The questions of each person in words, and those that no person has.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use muster_model::{
+    framework::{Framework, Node},
+    ids::{MemberId, Name, NodeId},
+    intent::Assign,
+    progress::required_questions,
+    setting::ReviewSettings,
+    sharing::Shares,
+    time::Timestamp,
+    workspace::{Review, Workspace},
+};
+
+use crate::{
+    collect::duration::Workload,
+    result::brief::list_some,
+    setup::framework::questions_below,
+    text::{i18n::tr, labels},
+};
+
+/// Largest number of dimensions or questions that a sentence names.
+const MAX_NAMED: usize = 5;
+
+/// Names an assignment by its dimensions: `Staffing, Processes (4 questions)`.
+pub fn describe(framework: &Framework, nodes: &BTreeSet<NodeId>) -> String {
+    let questions = framework.assigned_questions(nodes);
+    if questions.is_empty() {
+        return tr!("questions-none").to_owned();
+    }
+    if questions.len() == framework.questions().len() {
+        return tr!("questions-all").to_owned();
+    }
+    let name = |dimension: &Node| {
+        let all = required_questions(framework, &questions_below(dimension));
+        let title = framework.short_title(dimension);
+        match all.iter().filter(|it| questions.iter().any(|own| own.id == it.id)).count() {
+            0 => None,
+            n if n == all.len() => Some(title.to_owned()),
+            n => Some(format!("{title} ({})", tr!("questions-count", n = n))),
+        }
+    };
+    let names: Vec<String> = framework.dimensions().iter().filter_map(name).collect();
+    if names.is_empty() { tr!("questions-count", n = questions.len()) } else { names.join(", ") }
+}
+
+/// Sums up `shares`: `At least two people per question · about 10 minutes each`. Returns `None` if they are empty.
+pub fn describe_shares(framework: &Framework, review: &Review, shares: &Shares) -> Option<String> {
+    let all: Vec<BTreeSet<NodeId>> =
+        shares.newcomers.iter().map(|it| it.iter().cloned().collect()).collect();
+    let mut work: Vec<Workload> = all.iter().map(|it| workload(framework, review, it)).collect();
+    work.retain(|it| it.questions > 0);
+    work.sort_by_key(|it| it.minutes);
+    let time = work.get(work.len() / 2)?.time();
+    let summary = match all.as_slice() {
+        [first, others @ ..] if others.iter().all(|it| it == first) => {
+            format!("{} · {time}", describe(framework, first))
+        }
+        _ if shares.covers_twice => tr!("questions-shared-twice", time = time),
+        _ => tr!("questions-shared", time = time),
+    };
+    let leaves_none = shares.own.iter().any(|it| it.review == review.id && it.add.is_empty());
+    Some(if leaves_none { tr!("questions-none-for-you", summary = summary) } else { summary })
+}
+
+/// Returns the work of a person who is assigned `nodes`.
+pub fn workload(framework: &Framework, review: &Review, nodes: &BTreeSet<NodeId>) -> Workload {
+    Workload::new(
+        framework,
+        &review.settings.asked_among(framework, framework.assigned_questions(nodes)),
+    )
+}
+
+/// Counts the required questions that `baselines` would select, without those that `settings` leave out.
+pub fn count_selected(
+    framework: &Framework,
+    settings: Option<&ReviewSettings>,
+    baselines: &BTreeSet<Name>,
+) -> usize {
+    let left_out = settings.map(ReviewSettings::left_out).unwrap_or_default();
+    let mut asked = framework.questions();
+    asked.retain(|it| framework.is_asked(it, baselines) && !left_out.contains_key(&it.id));
+    required_questions(framework, &asked).len()
+}
+
+/// Returns the nodes that a person with `assigned` answers. In a review without assignments these are all dimensions.
+pub fn effective_nodes<'a>(
+    framework: &Framework,
+    review: &Review,
+    assigned: impl IntoIterator<Item = &'a NodeId>,
+) -> BTreeSet<NodeId> {
+    if review.assignments.is_empty() {
+        framework.dimensions().iter().map(|it| it.id.clone()).collect()
+    } else {
+        assigned.into_iter().cloned().collect()
+    }
+}
+
+/// Returns the nodes that `member` answers.
+pub fn nodes_of(framework: &Framework, review: &Review, member: MemberId) -> BTreeSet<NodeId> {
+    effective_nodes(framework, review, review.assignments.get(&member).into_iter().flatten())
+}
+
+/// In a review without assignments every member is asked everything. Returns the intents that write that down, because
+/// the first assignment would otherwise leave the others without questions.
+pub fn make_explicit(workspace: &Workspace, framework: &Framework, review: &Review) -> Vec<Assign> {
+    if !review.assignments.is_empty() {
+        return Vec::new();
+    }
+    let add = Vec::from_iter(effective_nodes(framework, review, []));
+    let members = workspace.members.keys().filter(|it| workspace.may_be_assigned(**it).is_ok());
+    members
+        .map(|it| Assign { review: review.id, member: *it, add: add.clone(), remove: Vec::new() })
+        .collect()
+}
+
+/// Returns the intents that give `member` exactly `nodes`, and leave all others their questions.
+pub fn replace(
+    workspace: &Workspace,
+    framework: &Framework,
+    review: &Review,
+    member: MemberId,
+    nodes: Vec<NodeId>,
+) -> Vec<Assign> {
+    let mut intents = make_explicit(workspace, framework, review);
+    intents.retain(|it| it.member != member);
+    let mut change = Assign::exactly(review, member, nodes);
+    change.add.retain(|it| review.assignments.get(&member).is_none_or(|has| !has.contains(it)));
+    intents.push(change);
+    intents
+}
+
+/// Returns the required questions that exactly so many `people` have, including those who are invited.
+pub fn questions_with(
+    workspace: &Workspace,
+    framework: &Framework,
+    review: &Review,
+    people: usize,
+    now: Timestamp,
+) -> Vec<NodeId> {
+    let members = workspace.members.keys().filter(|it| workspace.may_be_assigned(**it).is_ok());
+    let invites =
+        workspace.invites.values().filter(|it| workspace.awaits_newcomer(it) && it.expires > now);
+    let of_newcomers = invites.map(|it| effective_nodes(framework, review, &it.dimensions));
+    let mut counts: BTreeMap<&NodeId, usize> = BTreeMap::new();
+    for nodes in members.map(|it| nodes_of(framework, review, *it)).chain(of_newcomers) {
+        for question in framework.assigned_questions(&nodes) {
+            *counts.entry(&question.id).or_default() += 1;
+        }
+    }
+    let ids =
+        required_questions(framework, &review.questions(framework)).into_iter().map(|it| &it.id);
+    ids.filter(|it| counts.get(it).copied().unwrap_or(0) == people).cloned().collect()
+}
+
+/// Names `questions` for a sentence: by their dimensions where these are complete, and else by their titles.
+pub fn name_questions(framework: &Framework, review: &Review, questions: &[NodeId]) -> String {
+    let (mut whole, mut single) = (Vec::new(), Vec::new());
+    for dimension in framework.dimensions() {
+        let asked = review.settings.asked_among(framework, questions_below(dimension));
+        let (named, others): (Vec<&Node>, Vec<&Node>) = required_questions(framework, &asked)
+            .into_iter()
+            .partition(|it| questions.contains(&it.id));
+        if others.is_empty() && !named.is_empty() {
+            whole.push(framework.short_title(dimension));
+        } else {
+            single.extend(named.into_iter().map(|it| framework.short_title(it)));
+        }
+    }
+    if single.is_empty() && whole.len() <= MAX_NAMED {
+        return labels::join_names(&whole);
+    }
+    whole.extend(single);
+    let more = if whole.len() > MAX_NAMED { "; …" } else { "" };
+    whole.truncate(MAX_NAMED);
+    format!("{} ({}{more})", tr!("questions-count", n = questions.len()), whole.join("; "))
+}
+
+/// Questions that are left out for the same reason.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct LeftOut {
+    pub questions: BTreeSet<NodeId>,
+    /// Their short titles, in the order of the framework.
+    pub titles: Vec<String>,
+    pub reason: String,
+}
+
+impl LeftOut {
+    /// Returns all that `review` leaves out.
+    pub fn of(framework: &Framework, review: &Review) -> Vec<Self> {
+        let left_out = review.settings.left_out();
+        let mut by_reason: BTreeMap<&str, Vec<&Node>> = BTreeMap::new();
+        for question in framework.questions() {
+            let Some(reason) = left_out.get(&question.id) else { continue };
+            by_reason
+                .entry(reason.unwrap_or_else(|| tr!("questions-out-of-scope")))
+                .or_default()
+                .push(question);
+        }
+        let group = |(reason, questions): (&str, Vec<&Node>)| Self {
+            questions: questions.iter().map(|it| it.id.clone()).collect(),
+            titles: questions.iter().map(|it| framework.short_title(it).to_owned()).collect(),
+            reason: reason.to_owned(),
+        };
+        by_reason.into_iter().map(group).collect()
+    }
+
+    /// Returns a sentence with the first titles and the reason.
+    pub fn describe(&self) -> String {
+        tr!(
+            "questions-left-out-because",
+            names = list_some(&self.titles, "; ", MAX_NAMED),
+            reason = self.reason.trim_end_matches('.')
+        )
+    }
+}

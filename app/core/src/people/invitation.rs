@@ -1,0 +1,129 @@
+//! An invitation in words: the letter that carries it, and the card that its holder sees.
+
+use muster_model::{control::op::Secrecy, time::Date};
+use muster_sync::{
+    node::command::NetworkMode,
+    ticket::{Questionnaire, Ticket},
+};
+
+use crate::{
+    collect::{duration::Workload, promise},
+    text::{i18n::tr, labels},
+};
+
+/// An invitation as its holder sees it before they join.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct InvitationCard {
+    pub headline: String,
+    /// The organisation.
+    pub origin: String,
+    /// The number of questions, their time and the due date; `None` if there are no questions before the admission.
+    pub workload: Option<String>,
+    /// Two sentences about the readers of the answers; may be empty.
+    pub promise: &'static str,
+    /// The same in full.
+    pub full_promise: String,
+    /// Sentences about the relay and the folder that joining uses; may be empty.
+    pub ways: String,
+}
+
+impl InvitationCard {
+    /// Describes `ticket`, whose pack may have to be parsed for that.
+    pub fn new(ticket: &Ticket) -> Self {
+        let (name, secrecy) =
+            (&ticket.heading.inviter, ticket.questionnaire.as_ref().map(|it| it.secrecy));
+        let folder = ticket.folder.as_ref().map(|it| tr!("join-through-folder", name = it));
+        Self {
+            headline: if secrecy.is_some() {
+                tr!("join-asks-you", name = name)
+            } else {
+                tr!("join-invites-you", name = name)
+            },
+            origin: tr!("join-origin", name = &ticket.heading.workspace),
+            workload: ticket.answerable_questionnaire().and_then(describe_workload),
+            promise: match secrecy {
+                Some(Secrecy::Blind) => tr!("join-promise-blind"),
+                Some(Secrecy::Open) => tr!("join-promise-open"),
+                None => "",
+            },
+            full_promise: secrecy.map(promise::describe).unwrap_or_default(),
+            ways: describe_relay(ticket).into_iter().chain(folder).collect::<Vec<_>>().join(" "),
+        }
+    }
+
+    /// Returns headline, origin and workload as a sentence.
+    pub fn to_line(&self) -> String {
+        let workload = self.workload.as_ref().map(|it| format!(" ({it})")).unwrap_or_default();
+        format!("{}: {}{workload}.", self.headline, self.origin)
+    }
+}
+
+fn describe_workload(asked: &Questionnaire) -> Option<String> {
+    let framework = asked.read_framework()?;
+    let questions =
+        framework.assigned_questions(&asked.asked_questions(&framework).into_iter().collect());
+    let due = asked.due.map(|it| format!(" · {}", tr!("join-due", day = labels::format_day(it))));
+    Some(format!("{}{}", Workload::new(&framework, &questions), due.unwrap_or_default()))
+}
+
+/// Names the relay of `ticket`, if it has one.
+pub fn describe_relay(ticket: &Ticket) -> Option<String> {
+    match ticket.required_mode() {
+        NetworkMode::Relay => {
+            Some(tr!("join-through-relay", url = ticket.relay.as_ref()?.url.to_string()))
+        }
+        NetworkMode::Public => Some(tr!("join-through-public").to_owned()),
+        NetworkMode::Off | NetworkMode::Lan | NetworkMode::Loopback => None,
+    }
+}
+
+/// Warns the holder of `ticket` if its due date has passed. Their device can't know whether collecting has ended.
+pub fn describe_past_due(ticket: &Ticket, today: Date) -> Option<String> {
+    let due = ticket.questionnaire.as_ref()?.due.filter(|it| *it < today)?;
+    Some(tr!("join-past-due", day = labels::format_day(due), name = &ticket.heading.inviter))
+}
+
+/// Tells the inviter what `ticket` needs besides being sent, if anything.
+pub fn describe_inviters_part(ticket: &Ticket) -> Option<String> {
+    match &ticket.folder {
+        Some(name) => Some(tr!("invite-share-folder", name = name)),
+        None if ticket.hosts.is_empty() => Some(tr!("invite-reply-by-file").to_owned()),
+        None => None,
+    }
+}
+
+/// Tells the inviter how the holder of `ticket` gets in, unless it is the usual way.
+pub fn describe_approval(ticket: &Ticket) -> Option<&'static str> {
+    if ticket.heading.needs_words {
+        return Some(tr!("invite-compare"));
+    }
+    ticket.heading.is_known.then_some(tr!("invite-own-device"))
+}
+
+/// Returns the subject of the email with `ticket`.
+pub fn subject(ticket: &Ticket) -> String {
+    tr!("invite-letter-subject", workspace = &ticket.heading.workspace)
+}
+
+/// Returns the text of that email. It contains the ticket's secret.
+pub fn letter(ticket: &Ticket) -> String {
+    format!("{}\n\n{ticket}\n", paragraphs(ticket).join("\n\n"))
+}
+
+/// Returns the same as the content of a file, in which the sentences are comments.
+pub fn file_text(ticket: &Ticket) -> String {
+    let text = format!("{}\n{}", paragraphs(ticket).join("\n"), tr!("invite-letter-command"));
+    format!("# {}\n{ticket}\n", text.replace('\n', "\n# "))
+}
+
+fn paragraphs(ticket: &Ticket) -> Vec<String> {
+    let card = InvitationCard::new(ticket);
+    let mut paragraphs = vec![
+        tr!("ask-hello", name = &ticket.heading.invitee),
+        card.to_line(),
+        format!("{} {}", tr!("invite-letter-get"), tr!("invite-letter-open")),
+    ];
+    paragraphs.extend(ticket.folder.as_ref().map(|it| tr!("invite-letter-folder", name = it)));
+    paragraphs.push(tr!("invite-letter-secret").to_owned());
+    paragraphs
+}

@@ -1,0 +1,238 @@
+//! Everything in a workspace that has a date: open actions, routines, awaited answers and the next review.
+//!
+//! Home, `muster org list` and the calendar files all show this list.
+
+use muster_model::{
+    ids::{ActionId, AssessmentId, ReviewId, WorkspaceId},
+    plan::Action,
+    time::{Date, Timestamp},
+    workspace::{Review, ReviewState, Workspace},
+};
+use serde::Serialize;
+
+use crate::{
+    result::overview::{full_site_name, last_reviews, next_review_day},
+    text::{day::format_near_day, i18n::tr, labels},
+};
+
+/// Number of days, today included, whose items are due. No weekday occurs twice in them.
+const DUE_DAYS: i64 = 7;
+
+/// The thing that has a date.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize)]
+#[serde(rename_all = "snake_case", tag = "kind", content = "id")]
+pub enum DatedSubject {
+    Action(ActionId),
+    Routine(ActionId),
+    Answers,
+    NextReview,
+}
+
+/// The user's next step for an item.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum DueStep {
+    MarkDone(ActionId),
+    CompleteRoutine(ActionId),
+    AskForStatus(ActionId),
+    ChooseOwner,
+    Answer,
+    Collect,
+    StartReview,
+}
+
+impl DueStep {
+    /// Returns the text of its button.
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::MarkDone(_) | Self::CompleteRoutine(_) => tr!("home-step-done"),
+            Self::AskForStatus(_) => tr!("status-ask"),
+            Self::ChooseOwner => tr!("home-step-owner"),
+            Self::Answer => tr!("home-step-answer"),
+            Self::Collect => tr!("home-step-collect"),
+            Self::StartReview => tr!("home-step-start"),
+        }
+    }
+}
+
+/// An action, routine or review with its date.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct DatedItem {
+    pub workspace: WorkspaceId,
+    pub assessment: AssessmentId,
+    /// The latest review of the site.
+    pub review: ReviewId,
+    pub subject: DatedSubject,
+    pub day: Date,
+    /// Days until then; negative once it has passed.
+    pub days: i64,
+    pub title: String,
+    /// Name of the organisation, and of the site if there are several.
+    pub site: String,
+    /// Name of the owner; may be empty.
+    pub owner: String,
+    /// The last request for its status, or the last reply; may be empty.
+    pub remark: String,
+    /// `None` if it is not the user's business.
+    #[serde(skip)]
+    pub step: Option<DueStep>,
+    /// A number that grows whenever the item changes.
+    #[serde(skip)]
+    pub revision: usize,
+    #[serde(skip)]
+    pub changed: Timestamp,
+    /// Whether it is done or dropped. Only calendars get such an item, to cancel its entry.
+    #[serde(skip)]
+    pub is_closed: bool,
+}
+
+impl DatedItem {
+    /// Returns whether it is overdue, or due within a week.
+    pub fn is_due(&self) -> bool {
+        self.days < DUE_DAYS
+    }
+
+    /// Describes the day as seen from today: “12 days overdue”, “Today”, “Wednesday”.
+    pub fn describe_day(&self) -> String {
+        match self.days {
+            ..0 => tr!("plan-days-overdue", n = -self.days),
+            0 => tr!("home-today").to_owned(),
+            1..DUE_DAYS => weekday(self.day).to_owned(),
+            DUE_DAYS.. => labels::format_day(self.day),
+        }
+    }
+
+    /// Returns site, owner and remark on one line.
+    pub fn details(&self) -> String {
+        join_parts(&[&self.site, &self.owner, &self.remark])
+    }
+}
+
+/// Returns the user's open dates, the earliest first. A facilitator has all dates of a workspace, other members their own.
+pub fn own_dates<'a>(
+    workspaces: impl IntoIterator<Item = &'a Workspace>,
+    today: Date,
+) -> Vec<DatedItem> {
+    let mut items = calendar_dates(workspaces, today);
+    items.retain(|it| !it.is_closed);
+    items
+}
+
+/// Returns [`own_dates`] together with the closed ones.
+pub fn calendar_dates<'a>(
+    workspaces: impl IntoIterator<Item = &'a Workspace>,
+    today: Date,
+) -> Vec<DatedItem> {
+    let mut items = Vec::new();
+    for workspace in workspaces {
+        for review in last_reviews(workspace) {
+            items.extend(site_dates(workspace, review, today));
+        }
+    }
+    items.retain(|it| it.step.is_some());
+    items.sort_by(|a, b| (a.day, &a.site, &a.title).cmp(&(b.day, &b.site, &b.title)));
+    items
+}
+
+/// Returns whether the next review of a site is overdue, and the user can't start it.
+pub fn awaits_next_review(workspace: &Workspace, today: Date) -> bool {
+    !workspace.is_facilitating()
+        && last_reviews(workspace)
+            .into_iter()
+            .any(|it| next_review_day(workspace, it, today).is_some_and(|day| day < today))
+}
+
+/// Returns all dates of the site whose latest review is `review`, including closed ones.
+pub fn site_dates(workspace: &Workspace, review: &Review, today: Date) -> Vec<DatedItem> {
+    let site = full_site_name(workspace, review.assessment);
+    let item = |subject, day: Date, title: &str, step| DatedItem {
+        workspace: workspace.id,
+        assessment: review.assessment,
+        review: review.id,
+        subject,
+        day,
+        days: day.days_since_epoch() - today.days_since_epoch(),
+        title: title.to_owned(),
+        site: site.clone(),
+        owner: String::new(),
+        remark: String::new(),
+        step,
+        revision: workspace.events.len(),
+        changed: workspace.events.last().map_or(review.opened, |it| it.at),
+        is_closed: false,
+    };
+    let mut items = Vec::new();
+    let plan = workspace.plans.get(&review.assessment);
+    let actions = plan.into_iter().flat_map(|plan| {
+        plan.work().chain(plan.actions.values().filter(|it| it.routine.is_some()))
+    });
+    for action in actions {
+        let Some(day) = action.due else { continue };
+        let subject =
+            if action.routine.is_some() { DatedSubject::Routine } else { DatedSubject::Action };
+        items.push(DatedItem {
+            owner: action
+                .owner
+                .as_ref()
+                .map(|it| labels::action_owner(workspace, it))
+                .unwrap_or_default(),
+            remark: describe_contact(action, today),
+            revision: action.history.len(),
+            changed: action.history.iter().map(|it| it.written.at).max().unwrap_or_default(),
+            is_closed: action.is_closed(),
+            ..item(subject(action.id), day, &action.title, action_step(workspace, action))
+        });
+    }
+    if let (ReviewState::Open, Some(day)) = (review.state, review.due) {
+        let title = tr!("home-answers-due", review = &review.title);
+        items.push(item(DatedSubject::Answers, day, &title, answering_step(workspace, review)));
+    }
+    if let Some(day) = next_review_day(workspace, review, today) {
+        let step = workspace.is_facilitating().then_some(DueStep::StartReview);
+        items.push(item(DatedSubject::NextReview, day, tr!("home-next-review"), step));
+    }
+    items
+}
+
+fn action_step(workspace: &Workspace, action: &Action) -> Option<DueStep> {
+    let is_own =
+        action.is_assigned_to(workspace.me) || (action.owner.is_none() && workspace.is_alone());
+    if !is_own && !workspace.is_facilitating() {
+        return None;
+    }
+    Some(match (&action.routine, &action.owner) {
+        (Some(_), _) => DueStep::CompleteRoutine(action.id),
+        (None, _) if is_own => DueStep::MarkDone(action.id),
+        (None, Some(_)) => DueStep::AskForStatus(action.id),
+        (None, None) => DueStep::ChooseOwner,
+    })
+}
+
+fn answering_step(workspace: &Workspace, review: &Review) -> Option<DueStep> {
+    if workspace.is_alone() || workspace.awaited_members(review).contains(&workspace.me?) {
+        Some(DueStep::Answer)
+    } else {
+        workspace.is_facilitating().then_some(DueStep::Collect)
+    }
+}
+
+fn describe_contact(action: &Action, today: Date) -> String {
+    match (action.asked, action.heard) {
+        (Some(asked), heard) if heard < Some(asked) => {
+            tr!("home-asked", day = format_near_day(asked, today))
+        }
+        (_, Some(heard)) => tr!("home-heard", day = format_near_day(heard, today)),
+        (_, None) => String::new(),
+    }
+}
+
+/// Returns the name of the day of the week.
+pub fn weekday(day: Date) -> &'static str {
+    // 1 January 1970 was a Thursday.
+    let index = usize::try_from((day.days_since_epoch() + 3).rem_euclid(7)).unwrap_or_default();
+    tr!("home-weekdays").split(' ').nth(index).unwrap_or_default()
+}
+
+/// Joins those of `parts` that aren't empty.
+pub fn join_parts(parts: &[&str]) -> String {
+    parts.iter().copied().filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" · ")
+}

@@ -1,0 +1,278 @@
+//! The brief: the rating of a review with its findings, reasons and causes. [`super::page`] joins it with the plan of a day.
+//!
+//! **Invariant:** it never says who answered what, and has no words of a respondent but those that a facilitator picked.
+//! Each of Muster's sentences about the result is a [`Statement`].
+
+mod change;
+mod context;
+mod examination;
+mod findings;
+mod firmness;
+mod headline;
+mod overall;
+mod rating;
+mod reasons;
+
+mod scores;
+mod statement;
+
+use std::{borrow::Cow, sync::Arc};
+
+use muster_model::{
+    basis::QuestionCounts,
+    compare::retrospect::{DatedPlan, Retrospect},
+    findings::ReviewFinding,
+    framework::Framework,
+    judgement::{JudgementKey, JudgementValue},
+    plan::ActionPlan,
+    scoring::{ReviewOutcome, ScoringInputs},
+    workspace::{Review, Workspace, visible::Seal},
+};
+use serde::Serialize;
+
+pub use self::{
+    change::{MovedSubject, TrendPoint, cause_label, describe_causes, name_causes},
+    context::{BarrierText, FeaturedAnswers, PeerComparison, quotable_answers},
+    examination::{
+        BriefCheck, Essential, describe_check_reason, describe_standing_judgement, method_label,
+    },
+    findings::{BriefFinding, GapAdvice, Strength, describe_done_actions},
+    headline::{describe_headline, preview_headline},
+    overall::OverallScore,
+    rating::{ShortRating, settled_tier},
+    scores::{ScoreRow, ScoreTable},
+    statement::{Statement, Trend, to_lines},
+};
+pub(crate) use self::{
+    scores::{format_past_score, format_score},
+    statement::{join_counts, list_some},
+};
+use crate::text::labels;
+
+/// Longest text that counts as a short title, in characters. Imported frameworks may have only whole sentences.
+const MAX_SUBJECT: usize = 50;
+
+/// Returns whether `title` is short enough to be quoted in a sentence or a heading.
+pub fn is_short_title(title: &str) -> bool {
+    title.chars().count() <= MAX_SUBJECT
+}
+
+/// A result in the order in which it is read. Texts and lists are empty where there is nothing to say.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub struct Brief {
+    /// The result in a sentence, without a full stop.
+    pub headline: Statement,
+    /// The change since last time, that of the tier first.
+    pub change: Vec<Statement>,
+    /// The origin of imported ratings, and the questions without a rating.
+    pub coverage: Vec<Statement>,
+    /// The kind of assessment and its extent, without a full stop.
+    pub basis: Statement,
+    /// A reservation that the framework makes about its result, and the reason why the tier is lower than its score
+    /// suggests.
+    pub note: String,
+    /// The facilitator's own words.
+    pub summary: String,
+    /// In the order of the framework.
+    pub essentials: Vec<Essential>,
+    #[serde(skip)]
+    pub overall: OverallScore,
+    /// The dimensions.
+    pub scores: ScoreTable,
+    /// The groups below each dimension that have a score, such as the categories of a function.
+    pub details: Vec<ScoreTable>,
+    /// Open ones first, and among them the most important first.
+    pub findings: Vec<BriefFinding>,
+
+    pub strengths: Vec<Strength>,
+    /// The causes of the change.
+    pub since: Vec<Statement>,
+    /// Questions that are rated otherwise than last time, in the order of the framework.
+    pub moved: Vec<MovedSubject>,
+    /// Earlier reviews and this one, oldest first.
+    pub trend: Vec<TrendPoint>,
+    /// The checks that count, in the order of the framework.
+    pub checks: Vec<BriefCheck>,
+    /// Up to three reasons to doubt the result, the weightiest first.
+    pub firmness: Vec<Statement>,
+    /// Sentences about the tier that was reached, then about the next one.
+    pub reasons: Vec<String>,
+    /// Barriers that apply.
+    pub barriers: Vec<BarrierText>,
+    /// Answers to the open questions that the framework features.
+    pub featured: Vec<FeaturedAnswers>,
+    /// Published figures, each beside the own answer.
+    pub peers: Vec<PeerComparison>,
+    /// Sources of the figures, which refer to them by their numbers from 1.
+    pub peer_sources: Vec<String>,
+    /// Every gap with its advice, the most important first.
+    pub gaps: Vec<GapAdvice>,
+    /// Versions of the summary or a finding that were written concurrently and don't count.
+    pub conflicts: Vec<String>,
+}
+
+/// A review with its result.
+#[derive(Clone, Copy)]
+struct ScoredReview<'a> {
+    review: &'a Review,
+    framework: &'a Framework,
+    inputs: &'a ScoringInputs,
+    outcome: &'a ReviewOutcome,
+}
+
+impl<'a> ScoredReview<'a> {
+    fn new(workspace: &'a Workspace, review: &'a Review) -> Option<Self> {
+        let framework = workspace.framework_of(review)?;
+        let (inputs, outcome) = (review.inputs.as_deref()?, review.result.as_deref()?);
+        Some(Self { review, framework, inputs, outcome })
+    }
+
+    fn counts(self) -> QuestionCounts {
+        QuestionCounts::new(self.framework, self.outcome)
+    }
+}
+
+/// Everything that a brief is made from.
+struct BriefSource<'a> {
+    workspace: &'a Workspace,
+    now: ScoredReview<'a>,
+    /// `None` in the first review of a series.
+    before: Option<Arc<Retrospect>>,
+    plan: DatedPlan,
+}
+
+impl BriefSource<'_> {
+    /// Returns the title of the previous review; empty if there is none.
+    fn previous_title(&self) -> String {
+        self.before.as_ref().map(|it| it.previous.title.clone()).unwrap_or_default()
+    }
+}
+
+impl Brief {
+    /// Builds the brief for a deliverable. Once `review` is signed, it has the targets of that moment.
+    ///
+    /// Returns `None` if the review has no result on this device.
+    pub fn new(workspace: &Workspace, review: &Review) -> Option<Self> {
+        Self::current(workspace, &with_signed_targets(workspace, review))
+    }
+
+    /// Builds the brief as a source of text that all members will read, such as the steps of the plan.
+    ///
+    /// # Errors
+    ///
+    /// Fails while answers are secret or sealed, also for a user who reads them early.
+    pub fn for_members(workspace: &Workspace, review: &Review) -> Result<Option<Self>, Seal> {
+        if review.shareable()?.sealed {
+            return Err(Seal::UntilReveal);
+        }
+        Ok(Self::current(workspace, review))
+    }
+
+    /// Builds the brief for those who work with the result: with today's targets.
+    pub fn current(workspace: &Workspace, review: &Review) -> Option<Self> {
+        let plan = workspace.latest_plan(review);
+        let renamed = workspace.with_names_of(review);
+        let workspace = renamed.as_ref().unwrap_or(workspace);
+        let now = ScoredReview::new(workspace, review)?;
+        let before = match workspace.covering_signature(review) {
+            Some(_) => workspace.retrospect(review),
+            None => workspace.current_retrospect(review).map(Arc::new),
+        };
+        let (source, framework) = (BriefSource { workspace, now, before, plan }, now.framework);
+        let ranked = review.standings_for_findings(framework);
+        let listed = review.findings_among(&ranked);
+        let findings: Vec<_> =
+            listed.iter().map(|it| findings::describe_finding(&source, &ranked, it)).collect();
+        let (scores, details) = scores::score_tables(&source);
+        let note = framework.pack().headline.as_ref().map(|it| framework.localized(&it.note));
+        let note =
+            [note.unwrap_or_default(), &reasons::describe_held_back(now).unwrap_or_default()]
+                .join(" ");
+        let (peers, peer_sources) = context::compare_with_peers(now, &ranked);
+        Some(Self {
+            headline: headline::qualified_headline(now),
+            change: change::describe_change(&source),
+            coverage: examination::describe_coverage(now),
+            basis: examination::describe_basis(&source),
+            note: note.trim().to_owned(),
+            summary: summary(review),
+            essentials: examination::list_essentials(now, &ranked),
+            overall: OverallScore::new(&source),
+            scores,
+            details,
+
+            strengths: findings::find_strengths(now, &ranked, &listed),
+            since: change::describe_since(&source),
+
+            moved: change::moved_subjects(&source),
+            trend: change::trend_points(&source),
+            checks: examination::describe_checks(&source),
+            firmness: firmness::describe_firmness(now),
+            reasons: reasons::describe_reasons(now),
+            barriers: context::applying_barriers(now, &ranked),
+            featured: context::featured_answers(&source),
+            peers,
+            peer_sources,
+            gaps: findings::describe_gaps(&source, &review.ranked_questions(framework)),
+            conflicts: labels::judgement_conflicts(source.now.review),
+            findings,
+        })
+    }
+
+    /// Returns the findings that still call for action.
+    pub fn open_findings(&self) -> impl Iterator<Item = &BriefFinding> + Clone {
+        self.findings.iter().filter(|it| it.state.is_open())
+    }
+
+    /// Returns the sentences that qualify the headline as one paragraph.
+    pub fn lead(&self) -> String {
+        let mut sentences = to_lines(self.change.iter().chain(&self.coverage));
+        sentences.push(self.note.clone());
+        sentences.join(" ").trim().to_owned()
+    }
+}
+
+/// Returns the findings that the plan follows: those of `review`, with the later verdicts in `verdicts`.
+pub(crate) fn followed_findings(
+    workspace: &Workspace,
+    review: &Review,
+    plan: &DatedPlan,
+    verdicts: &ActionPlan,
+) -> Vec<(ReviewFinding, BriefFinding)> {
+    let review = with_signed_targets(workspace, review);
+    let Some(now) = ScoredReview::new(workspace, &review) else { return Vec::new() };
+    let source = BriefSource { workspace, now, before: None, plan: plan.clone() };
+    let ranked = review.standings_for_findings(now.framework);
+    let listed = review.findings_among(&ranked);
+    let describe = |mut finding: ReviewFinding| {
+        if let Some(verdict) = verdicts.verdict(review.id, &finding.id) {
+            verdict.apply_to(&mut finding);
+        }
+        let described = findings::describe_finding(&source, &ranked, &finding);
+        (finding, described)
+    };
+    listed.into_iter().map(describe).collect()
+}
+
+/// Returns `review` with the targets that it had when it was signed.
+pub fn with_signed_targets<'a>(workspace: &Workspace, review: &'a Review) -> Cow<'a, Review> {
+    let signed = workspace.covering_signature(review).and_then(|it| it.review.as_deref());
+    match signed.filter(|it| it.settings != review.settings) {
+        Some(it) => {
+            let mut review = review.clone();
+            review.settings.clone_from(&it.settings);
+            review.inputs.clone_from(&it.inputs);
+            review.inputs_hash.clone_from(&it.inputs_hash);
+            review.fingerprint.clone_from(&it.fingerprint);
+            Cow::Owned(review)
+        }
+        None => Cow::Borrowed(review),
+    }
+}
+
+fn summary(review: &Review) -> String {
+    match review.settings.judged(&JudgementKey::Summary) {
+        Some(JudgementValue::Summary { text, .. }) => text.clone(),
+        Some(_) | None => String::new(),
+    }
+}

@@ -1,0 +1,198 @@
+//! The extent of a review: the questions that were rated, and those that a facilitator checked.
+
+use std::collections::BTreeSet;
+
+use muster_model::{
+    advice::{QuestionStanding, find_standing},
+    answer::AnswerValue,
+    checks::CheckReason,
+    framework::{Framework, Node},
+    ids::NodeId,
+    judgement::{CarriedContent, Check, CheckMethod, JudgementKey, JudgementValue},
+    time::Date,
+    workspace::{Review, Workspace},
+};
+use serde::Serialize;
+
+use super::{BriefSource, ScoredReview, Statement};
+use crate::{
+    result::source_numbers,
+    text::{i18n::tr, labels},
+};
+
+/// A check in words.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct BriefCheck {
+    pub question: NodeId,
+    /// Reference and short title of the question.
+    pub subject: String,
+    /// The level that was found.
+    pub level: String,
+    pub method: CheckMethod,
+    /// Empty for a test that was entered as an answer.
+    pub seen: String,
+    pub date: Date,
+    /// Name of the facilitator.
+    pub by: String,
+    /// Names of files, and other references.
+    pub evidence: Vec<String>,
+}
+
+impl BriefCheck {
+    /// Describes the `check` of `question`.
+    pub fn new(
+        workspace: &Workspace,
+        framework: &Framework,
+        question: &Node,
+        check: &Check,
+    ) -> Self {
+        Self {
+            question: question.id.clone(),
+            subject: labels::question_subject(framework, question),
+            level: labels::describe_statement(
+                framework,
+                question,
+                &AnswerValue::Option(check.level.clone()),
+            ),
+            method: check.method,
+            seen: check.seen.clone(),
+            date: check.date,
+            by: labels::member_name(workspace, check.by),
+            evidence: check
+                .evidence
+                .iter()
+                .map(|it| it.file_ref().map_or_else(|| it.to_string(), |file| file.name))
+                .collect(),
+        }
+    }
+
+    /// Says how, by whom and when it was checked, without a full stop.
+    pub fn byline(&self) -> String {
+        tr!(
+            "brief-check-by",
+            method = method_label(self.method),
+            name = &self.by,
+            day = labels::format_day(self.date)
+        )
+    }
+
+    /// Returns the byline with what was seen.
+    pub fn describe(&self) -> String {
+        match self.seen.as_str() {
+            "" => format!("{}.", self.byline()),
+            seen => format!("{}: {seen}", self.byline()),
+        }
+    }
+}
+
+/// Returns the label for a way of checking.
+pub fn method_label(method: CheckMethod) -> &'static str {
+    match method {
+        CheckMethod::Tested => tr!("brief-check-tested"),
+        CheckMethod::Document => tr!("brief-check-document"),
+    }
+}
+
+/// Says why a question deserves a check.
+pub fn describe_check_reason(reason: CheckReason) -> &'static str {
+    match reason {
+        CheckReason::OutvotedTest => tr!("brief-check-why-outvoted"),
+        CheckReason::Conflict => tr!("brief-check-why-conflict"),
+        CheckReason::AnswerChanged => tr!("brief-check-why-changed"),
+        CheckReason::EssentialClaimed => tr!("brief-check-why-essential"),
+        CheckReason::DecidesTier => tr!("brief-check-why-tier"),
+    }
+}
+
+/// Tells a respondent the level that an earlier check or decision gave `question`, if that still counts.
+pub fn describe_standing_judgement(
+    review: &Review,
+    framework: &Framework,
+    question: &Node,
+) -> Option<String> {
+    let level = |value| labels::describe_statement(framework, question, value);
+    if let Some(check) = review.check_of(&question.id) {
+        let (since, value) =
+            (&review.carried_check(&question.id)?.since, AnswerValue::Option(check.level.clone()));
+        return Some(tr!("brief-checked-earlier", review = since, level = level(&value)));
+    }
+    let carried = review.carried_decision(&question.id)?;
+    let CarriedContent::Decision { value, .. } = &carried.content else { return None };
+    Some(tr!("brief-decided-earlier", review = &carried.since, level = level(value)))
+}
+
+/// Returns the checks of rated questions.
+pub(super) fn describe_checks(source: &BriefSource<'_>) -> Vec<BriefCheck> {
+    let ScoredReview { framework, inputs, outcome, .. } = source.now;
+    let describe = |it: &Node| {
+        outcome.questions.get(&it.id)?.option?;
+        Some(BriefCheck::new(source.workspace, framework, it, inputs.checks.get(&it.id)?))
+    };
+    framework.questions().into_iter().filter_map(describe).collect()
+}
+
+pub(super) fn describe_basis(source: &BriefSource<'_>) -> Statement {
+    let ScoredReview { review, outcome, .. } = source.now;
+    let (earlier, checks): (Vec<_>, Vec<_>) = describe_checks(source)
+        .into_iter()
+        .partition(|it| review.carried_check(&it.question).is_some());
+    let [tested, documents] = [CheckMethod::Tested, CheckMethod::Document]
+        .map(|method| checks.iter().filter(|it| it.method == method).count());
+    let checkers: BTreeSet<String> = checks.into_iter().map(|it| it.by).collect();
+    Statement::Basis {
+        checkers: checkers.into_iter().collect(),
+        tested,
+        documents,
+        earlier: earlier.len(),
+        people: (!review.is_imported()).then_some(outcome.coverage.people),
+        counts: source.now.counts(),
+    }
+}
+
+/// A question that the framework marks as indispensable.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct Essential {
+    pub question: NodeId,
+    pub title: String,
+    /// Whether it has the sufficient level; `None` without a rating.
+    pub is_met: Option<bool>,
+}
+
+pub(super) fn list_essentials(
+    now: ScoredReview<'_>,
+    ranked: &[QuestionStanding<'_>],
+) -> Vec<Essential> {
+    if !now.outcome.rated_groups.is_empty() {
+        return Vec::new();
+    }
+    let describe = |question: &Node| Essential {
+        question: question.id.clone(),
+        title: now.framework.short_title(question).to_owned(),
+        is_met: find_standing(ranked, &question.id).map(|it| !it.is_urgent()),
+    };
+    now.framework.questions().into_iter().filter(|it| it.essential).map(describe).collect()
+}
+
+pub(super) fn describe_coverage(now: ScoredReview<'_>) -> Vec<Statement> {
+    let (counts, mut statements) = (now.counts(), Vec::new());
+    if now.review.is_imported() {
+        statements.push(match now.review.settings.judged(&JudgementKey::Source) {
+            Some(JudgementValue::Source { file, scale }) => Statement::Imported {
+                file: Some(file.clone()),
+                scale: scale.clone(),
+                mean: source_numbers::describe_mean(now.framework, now.review),
+            },
+            Some(_) | None => Statement::Imported { file: None, scale: None, mean: None },
+        });
+    }
+    if counts.rated < counts.total() {
+        statements.push(Statement::Coverage(counts));
+    }
+    let left_out =
+        now.framework.questions().into_iter().filter(|it| now.inputs.left_out.contains(&it.id));
+    let titles: Vec<String> = left_out.map(|it| now.framework.short_title(it).to_owned()).collect();
+    if !titles.is_empty() {
+        statements.push(Statement::LeftOut(titles));
+    }
+    statements
+}

@@ -1,0 +1,48 @@
+//! The footnote: all that the page says about method.
+
+use muster_system::local_time;
+
+use super::PageSource;
+use crate::{
+    result::brief::{Statement, join_counts},
+    text::{day::format_month, i18n::tr, labels::join_filled},
+};
+
+/// Says when how many people rated how much, what was checked, and what could change the tier.
+pub(super) fn write_footnote(source: &PageSource<'_>) -> String {
+    let brief = source.brief;
+    let Statement::Basis { earlier, people, counts, .. } = brief.basis else {
+        return String::new();
+    };
+    let month = format_month(local_time::judged_on(source.review), source.plan.day);
+    let n = counts.rated + counts.in_groups;
+    let rated = match people {
+        None if counts.in_groups > 0 => tr!("board-rated-groups", month = month),
+        None => tr!("board-rated-imported", n = n, month = month),
+        Some(0) => tr!("board-rated", n = n, month = month),
+        Some(people) => tr!("board-rated-by", people = people, n = n, month = month),
+    };
+    let unrated = join_counts([
+        (counts.not_applicable, tr!("brief-n-not-applicable", n = counts.not_applicable)),
+        (counts.unanswered, tr!("board-n-unanswered", n = counts.unanswered)),
+        (counts.left_out, tr!("brief-n-left-out", n = counts.left_out)),
+    ]);
+    let checked = match (brief.checks.len(), earlier) {
+        (0, _) => tr!("board-checked-none").to_owned(),
+        (n, 0) => tr!("board-checked", n = n),
+        (n, earlier) if n == earlier => tr!("board-checked-before", n = n),
+        (n, earlier) => tr!("board-checked-earlier", n = n, earlier = earlier),
+    };
+    let doubt = brief.firmness.iter().find(|it| could_change_tier(it)).map(ToString::to_string);
+    let extent = format!("{}.", join_filled(&[&rated, &unrated], "; "));
+    join_filled(&[&extent, &checked, &doubt.unwrap_or_default(), &brief.note], " ")
+}
+
+fn could_change_tier(doubt: &Statement) -> bool {
+    matches!(
+        doubt,
+        Statement::MissingAnswers { .. }
+            | Statement::NarrowMargin { .. }
+            | Statement::DecisionsDecide { .. }
+    )
+}

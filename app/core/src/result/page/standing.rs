@@ -1,0 +1,117 @@
+//! Tier and score, and their direction since last time.
+
+use serde::Serialize;
+
+use crate::{
+    result::brief::{Brief, Statement, Trend},
+    text::{i18n::tr, labels},
+};
+
+/// The overall result. Texts are empty where the framework has none such, or too few questions are rated.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct Standing {
+    pub tier: String,
+    /// The score with the highest possible one: `2.8 of 5`.
+    pub score: String,
+    /// The previous score: `up from 2.5`.
+    pub change: String,
+    /// All tiers, the lowest first.
+    pub tiers: Vec<TierStep>,
+}
+
+/// A tier among the others.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct TierStep {
+    pub name: String,
+    /// The score that it needs: `from 2.6`; may be empty.
+    pub limit: String,
+    pub is_reached: bool,
+    /// Whether the previous review reached it.
+    pub was_reached: bool,
+}
+
+impl Standing {
+    /// Describes the result of `brief`. `previous` names the review before it.
+    pub(super) fn new(brief: &Brief, previous: &str) -> Self {
+        let overall = &brief.overall;
+        let earlier = brief.trend.iter().rev().nth(1).and_then(|it| it.tier.as_ref());
+        let limit = |rank: usize| overall.tiers.get(rank)?.1.as_ref().map(labels::format_figure);
+        let tiers = overall.tiers.iter().enumerate().map(|(rank, (name, _))| TierStep {
+            name: name.clone(),
+            limit: match (limit(rank), limit(1)) {
+                (Some(min), _) => tr!("board-tier-from", min = min),
+                (None, Some(min)) if rank == 0 && overall.scale().is_some() => {
+                    tr!("board-tier-below", min = min)
+                }
+                (None, _) => String::new(),
+            },
+            is_reached: overall.rank == Some(rank),
+            was_reached: earlier == Some(name),
+        });
+        let tiers: Vec<_> = tiers.collect();
+        Self {
+            tier: tiers
+                .iter()
+                .find(|it| it.is_reached)
+                .map(|it| it.name.clone())
+                .unwrap_or_default(),
+            score: overall.text.clone(),
+            change: match score_change(brief) {
+                None => String::new(),
+                Some((_, Trend::Same)) => tr!("board-score-same", last = previous),
+                Some((before, Trend::Risen | Trend::PartlyRisen)) => {
+                    tr!("board-score-up", before = before)
+                }
+                Some((before, Trend::Fallen | Trend::Lower)) => {
+                    tr!("board-score-down", before = before)
+                }
+                Some((before, Trend::Higher)) => tr!("board-was", value = before),
+            },
+            tiers,
+        }
+    }
+
+    /// Returns the score with its change: `2.8 of 5, up from 2.5`.
+    pub fn describe_score(&self) -> String {
+        labels::join_filled(&[&self.score, &self.change], ", ")
+    }
+}
+
+fn score_change(brief: &Brief) -> Option<(&str, Trend)> {
+    let Statement::ScoreChange { before, trend, .. } = brief.change.last()? else { return None };
+    Some((before, *trend))
+}
+
+/// Returns the framework's headline. Only progress or a real decline gives it a verb.
+pub(super) fn state_headline(brief: &Brief) -> String {
+    let mut headline = brief.headline.clone();
+    let Statement::Headline { result, .. } = &mut headline else { return headline.to_string() };
+    let overall = &brief.overall;
+    let tier = overall
+        .rank
+        .and_then(|it| overall.tiers.get(it))
+        .filter(|_| !overall.is_in_headline)
+        .map(|it| &it.0);
+    let (before, trend) = match brief.change.first() {
+        Some(Statement::TierChange { before, trend, .. }) => (before.as_str(), *trend),
+        Some(_) | None => ("", Trend::Same),
+    };
+    let has_improved = match score_change(brief) {
+        Some((_, it)) => matches!(it, Trend::Risen | Trend::PartlyRisen) || trend == Trend::Risen,
+        None => trend == Trend::Risen,
+    };
+    *result = match (tier, trend) {
+        (Some(tier), Trend::Fallen) => tr!("board-fell-to", tier = tier),
+        (_, Trend::Fallen | Trend::Lower) => {
+            tr!("board-down-from", headline = result.as_str(), tier = before)
+        }
+        _ if !has_improved => result.clone(),
+        (Some(tier), Trend::Same) if overall.rank == Some(0) => {
+            tr!("board-improved-still", tier = tier)
+        }
+        (Some(tier), Trend::Same) => tr!("board-improved-within", tier = tier),
+        (Some(tier), _) => tr!("board-improved-to", tier = tier),
+        (None, _) => tr!("board-improved", headline = result.as_str()),
+    };
+    headline.to_string()
+}

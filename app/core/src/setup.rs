@@ -1,0 +1,14 @@
+//! Setting up an organisation and keeping it safe: frameworks, new reviews, folders, the network and recovery.
+
+pub mod add_folder;
+pub mod continue_workspace;
+pub mod defaults;
+pub mod folder;
+pub mod framework;
+pub mod library;
+pub mod migration;
+pub mod network_mode;
+pub mod organisation;
+pub mod restore;
+pub mod safety;
+pub mod silence;

@@ -1,0 +1,205 @@
+//! Sentences about shared folders and backups.
+
+use std::path::Path;
+
+use muster_model::{
+    time::Timestamp,
+    workspace::{Member, Workspace},
+};
+use muster_sync::{
+    folder::{FileFlaw, FolderError, FolderKind, FolderNotice, FolderProblem, SkippedFile},
+    node::state::{FolderStatus, SyncState},
+    replica::PendingErasure,
+};
+
+use super::silence::{Silence, format_day_of};
+use crate::text::{advice::Advice, i18n::tr, labels};
+
+/// Returns the last part of `path`, by which colleagues know a folder.
+pub fn name(path: &Path) -> String {
+    path.file_name().unwrap_or(path.as_os_str()).to_string_lossy().into_owned()
+}
+
+/// Returns the shared folder that invitations name.
+pub fn shared_folder(sync: &SyncState) -> Option<&FolderStatus> {
+    sync.folders.iter().find(|it| it.kind == FolderKind::Shared)
+}
+
+/// Says whether a folder without a problem is up to date, and who else uses it. `format_time` formats the time of the
+/// last write.
+pub fn describe_state(
+    silence: Silence<'_>,
+    status: &FolderStatus,
+    format_time: impl Fn(Timestamp) -> String,
+) -> String {
+    let (workspace, silent_since) = (silence.workspace, silence.folder_silent_since(status));
+    let state = if !status.is_current {
+        tr!("folder-behind")
+    } else if silent_since.is_some() || status.notice.is_some() {
+        tr!("folder-has-changes")
+    } else {
+        tr!("folder-current")
+    };
+    let mut parts = vec![state.to_owned()];
+    parts.extend(status.written.map(|it| tr!("folder-written", when = format_time(it))));
+    if status.kind == FolderKind::Shared {
+        let users = workspace.members.values().filter(|it| uses_folder(it, status));
+        let names: Vec<&str> = users.map(|it| it.name.as_str()).collect();
+        parts.push(if names.is_empty() {
+            tr!("folder-unused").to_owned()
+        } else {
+            tr!("folder-used-by", names = labels::join_names(&names))
+        });
+        parts.extend(silent_since.map(|it| tr!("folder-silent", day = format_day_of(it))));
+    }
+    parts.join(" · ")
+}
+
+/// Returns whether a facilitator has left one of the user's shared folders for another one.
+pub fn has_moved(sync: &SyncState) -> bool {
+    sync.folders.iter().any(|it| matches!(it.notice, Some(FolderNotice::Moved { .. })))
+}
+
+/// Explains the notice of a folder, if it has one.
+pub fn on_notice(workspace: &Workspace, status: &FolderStatus) -> Option<Advice> {
+    Some(match status.notice.as_ref()? {
+        FolderNotice::Moved { by, to } => {
+            let mut members = workspace.members.values();
+            let mover = members.find(|member| member.own_devices().any(|it| it.device == *by))?;
+            let old = name(&status.path);
+            let headline = if old == *to {
+                tr!("folder-moved-same-name", name = &mover.name, old = old)
+            } else {
+                tr!("folder-moved", name = &mover.name, old = old, new = to)
+            };
+            Advice::new(headline, tr!("folder-moved-remedy"))
+        }
+        FolderNotice::Emptied { found } => Advice::new(
+            tr!(
+                "folder-emptied",
+                path = status.path.display().to_string(),
+                day = format_day_of(*found)
+            ),
+            if status.is_current {
+                tr!("folder-emptied-rewritten")
+            } else {
+                tr!("folder-emptied-remedy")
+            },
+        ),
+    })
+}
+
+fn uses_folder(member: &Member, status: &FolderStatus) -> bool {
+    member.devices.iter().any(|it| status.devices.contains(&it.device))
+}
+
+/// Returns a sentence that names the members who don't use a shared folder yet, and a message that tells them how.
+/// `None` if there are no such members.
+pub fn describe_missing_users(workspace: &Workspace, status: &FolderStatus) -> Option<[String; 2]> {
+    let others = workspace.members.values().filter(|it| Some(it.id) != workspace.me);
+    let names: Vec<&str> = others
+        .filter(|it| it.removed.is_none() && it.own_devices().next().is_some())
+        .filter(|it| !uses_folder(it, status))
+        .map(|it| it.name.as_str())
+        .collect();
+    (status.kind == FolderKind::Shared && status.notice.is_none() && !names.is_empty()).then(|| {
+        let message = tr!(
+            "folder-how-to-add",
+            workspace = &workspace.name,
+            name = name(&status.path),
+            page = tr!("command-page-exchange"),
+            button = tr!("people-folder-choose-shared")
+        );
+        [tr!("folder-not-used-by", names = labels::join_names(&names)), message]
+    })
+}
+
+/// Asks the user to lock `removed`, a member or a device, out of the shared folder; `None` without one.
+pub fn advise_withdrawing_access(sync: &SyncState, removed: &str) -> Option<String> {
+    Some(tr!("folder-withdraw-access", removed = removed, name = name(&shared_folder(sync)?.path)))
+}
+
+/// Names the devices that may still write to the shared folder under a key that a removed member has.
+pub fn unconfirmed_key(workspace: &Workspace, sync: &SyncState) -> Option<String> {
+    shared_folder(sync)?;
+    let unconfirmed = sync.peers.iter().filter(|(_, it)| !it.has_current_key);
+    let devices: Vec<String> =
+        unconfirmed.map(|(device, _)| labels::device_name(workspace, Some(*device))).collect();
+    (!devices.is_empty()).then(|| tr!("folder-key-unconfirmed", devices = devices.join(", ")))
+}
+
+/// Says whose erasure waits in the user's backup, as a sentence.
+pub fn describe_pending_erasure(workspace: &Workspace, pending: &PendingErasure) -> String {
+    tr!("notes-backup-pending", who = labels::member_name(workspace, pending.by))
+}
+
+/// Says which copies of a folder an erasure doesn't reach; `None` without a folder.
+pub fn describe_erasure_limits(sync: &SyncState) -> Option<&'static str> {
+    (!sync.folders.is_empty()).then(|| tr!("folder-erasure-limits"))
+}
+
+/// Explains why the folder at `path` can't be used at the moment.
+pub fn on_problem(path: &Path, problem: &FolderProblem) -> Advice {
+    let path = path.display().to_string();
+    match problem {
+        FolderProblem::Missing => {
+            Advice::new(tr!("folder-missing", path = path), tr!("folder-missing-remedy"))
+        }
+        FolderProblem::TooSlow => {
+            Advice::new(tr!("folder-too-slow", path = path), tr!("folder-too-slow-remedy"))
+        }
+        FolderProblem::Unreadable(why) => Advice::new(
+            tr!("folder-unreadable", path = path, why = why),
+            tr!("folder-unreadable-remedy"),
+        ),
+        FolderProblem::Unwritable(why) => Advice::new(
+            tr!("folder-unwritable", path = path, why = why),
+            tr!("folder-unwritable-remedy"),
+        ),
+    }
+}
+
+/// Explains why a folder wasn't added, removed or joined through.
+pub fn on_error(err: &FolderError) -> Advice {
+    match err {
+        FolderError::Unusable { path, problem: FolderProblem::Missing } => Advice::new(
+            tr!("folder-not-found", path = path.display().to_string()),
+            tr!("folder-not-found-remedy"),
+        ),
+        FolderError::Unusable { path, problem } => on_problem(path, problem),
+        FolderError::NotThisWorkspace(path) => Advice::new(
+            tr!("folder-not-this-workspace", path = path.display().to_string()),
+            tr!("folder-not-this-workspace-remedy"),
+        ),
+        FolderError::Incomplete(path) => Advice::new(
+            tr!("folder-incomplete", path = path.display().to_string()),
+            tr!("folder-incomplete-remedy"),
+        ),
+        FolderError::InsideDataFolder(path) => Advice::new(
+            tr!("folder-inside-data", path = path.display().to_string()),
+            tr!("folder-inside-data-remedy"),
+        ),
+        FolderError::HoldsRecoveryCode(file) => super::safety::code_beside_data(file),
+        FolderError::NotAdded(path) => Advice::new(
+            tr!("folder-not-added", path = path.display().to_string()),
+            tr!("folder-not-added-remedy"),
+        ),
+    }
+}
+
+/// Names a skipped file and says why it is skipped, without a full stop.
+pub fn describe_skipped(file: &SkippedFile) -> String {
+    let why = match file.flaw {
+        FileFlaw::Empty => tr!("folder-file-empty"),
+        FileFlaw::Damaged => tr!("folder-file-damaged"),
+        FileFlaw::Foreign => tr!("folder-file-foreign"),
+        FileFlaw::TooLarge => tr!("folder-file-too-large"),
+        FileFlaw::NotAFile => tr!("folder-file-not-a-file"),
+        FileFlaw::Newer => tr!("folder-file-newer"),
+        FileFlaw::NoKey => tr!("folder-file-no-key"),
+        FileFlaw::Unreadable => tr!("folder-file-unreadable"),
+        FileFlaw::TooSlow => tr!("folder-file-too-slow"),
+    };
+    // Anybody with access to the folder can choose the name.
+    tr!("folder-file-skipped", file = file.path.replace(char::is_control, "?"), why = why)
+}

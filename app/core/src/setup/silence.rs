@@ -1,0 +1,171 @@
+//! Status from the age of receipts. A sync program that has stopped reports no error, so only time shows it.
+
+use std::collections::BTreeMap;
+
+use muster_model::{
+    ids::MemberId,
+    time::Timestamp,
+    workspace::{Member, Review, ReviewState, Workspace},
+};
+use muster_sync::{
+    folder::FolderKind,
+    node::{
+        delivery::{DeliveryStage, is_facilitator},
+        state::{FolderStatus, SyncState},
+    },
+};
+use muster_system::local_time;
+
+use super::folder;
+use crate::{
+    people::members::peers,
+    text::{advice::Advice, i18n::tr, labels},
+};
+
+/// Time without a receipt after which Muster no longer assumes that changes travel. It is longer than a weekend.
+const MAX_SILENCE_MS: u64 = 3 * 24 * 3_600_000;
+/// Time without a sign of a member after which they may have gone. It is longer than a holiday.
+const MAX_ABSENCE_MS: u64 = 30 * 24 * 3_600_000;
+
+fn is_long_ago(then: Timestamp, now: Timestamp) -> bool {
+    now.0.saturating_sub(then.0) >= MAX_SILENCE_MS
+}
+
+/// Formats the user's day at `time`.
+pub fn format_day_of(time: Timestamp) -> String {
+    labels::format_day(local_time::local_day(time))
+}
+
+/// A workspace with the reports of other devices, at one moment.
+#[derive(Debug, Clone, Copy)]
+pub struct Silence<'a> {
+    pub workspace: &'a Workspace,
+    pub sync: &'a SyncState,
+    pub now: Timestamp,
+}
+
+impl<'a> Silence<'a> {
+    /// Returns the time of the user's submission in `review`, if it has waited in a shared folder for too long.
+    pub fn uncollected_since(self, review: &Review) -> Option<Timestamp> {
+        let stage = self.sync.deliveries.get(&review.id)?.stage;
+        let (submitted, _) = review.lanes.get(&self.workspace.me?)?.submitted.as_ref()?;
+        (stage == DeliveryStage::InFolder && is_long_ago(*submitted, self.now))
+            .then_some(*submitted)
+    }
+
+    /// Returns the time of the last report by any other user of a folder, if that is long ago.
+    pub fn folder_silent_since(self, status: &FolderStatus) -> Option<Timestamp> {
+        let users = status.devices.iter().filter_map(|it| self.sync.peers.get(it));
+        let last =
+            users.filter_map(|it| if it.online { Some(self.now) } else { it.last_seen }).max()?;
+        is_long_ago(last, self.now).then_some(last)
+    }
+
+    /// Returns the time since which nothing has come from `member`, if that is long ago and the user collects their
+    /// answers in `review`. Time before they were asked, or before their device was admitted, doesn't count.
+    pub fn member_silent_since(self, review: &Review, member: &Member) -> Option<Timestamp> {
+        if !self.is_awaited(review, member) || peers(self.sync, member).any(|it| it.online) {
+            return None;
+        }
+        let reports = peers(self.sync, member).filter_map(|it| it.last_seen);
+        // Answers that a colleague has carried come without a receipt.
+        let answers = review.lanes.get(&member.id)?.answers.values().map(|it| it.now.at);
+        let joined = self.workspace.invites.values().flat_map(|it| &it.joined);
+        let admissions = joined
+            .filter(|it| member.own_devices().any(|card| card.device == it.0))
+            .map(|it| it.1.at);
+        let mut last = Timestamp::default();
+        for time in reports.chain([review.opened, member.joined]).chain(admissions).chain(answers) {
+            if !is_long_ago(time, self.now) {
+                return None;
+            }
+            last = last.max(time);
+        }
+        Some(last)
+    }
+
+    /// Returns whether the user can't lead a review, and nothing has come for a month from anybody who can.
+    pub fn is_leaderless(self) -> bool {
+        let is_recent = |then: Timestamp| self.now.0.saturating_sub(then.0) < MAX_ABSENCE_MS;
+        let is_active = |member: &Member| {
+            peers(self.sync, member).any(|it| it.online || it.last_seen.is_some_and(is_recent))
+                || self
+                    .workspace
+                    .events
+                    .iter()
+                    .any(|it| it.by == Some(member.id) && is_recent(it.at))
+        };
+        let mut members = self.workspace.members.values();
+        !self.workspace.is_facilitating()
+            && !members.any(|it| self.is_colleague(it) && is_facilitator(it) && is_active(it))
+    }
+
+    /// Returns [`Self::member_silent_since`] for all members.
+    pub fn silent_members(self, review: &Review) -> BTreeMap<MemberId, Timestamp> {
+        let members = self.workspace.members.values();
+        members.filter_map(|it| Some((it.id, self.member_silent_since(review, it)?))).collect()
+    }
+
+    /// Names the silent members of `review`, and says what to do.
+    pub fn describe_silent(self, review: &Review) -> Option<Advice> {
+        let silent = self.silent_members(review);
+        let day = format_day_of(*silent.values().max()?);
+        let members = silent.keys().filter_map(|it| self.workspace.members.get(it));
+        let mut names: Vec<&str> = members.map(|it| it.name.as_str()).collect();
+        names.sort_unstable();
+        let remedy = match self.earlier_owner().filter(|it| silent.contains_key(&it.id)) {
+            Some(owner) => format!("{}.", tr!("succession-still-owner", name = &owner.name)),
+            None if folder::shared_folder(self.sync).is_some() => {
+                tr!("delivery-silent-folder").to_owned()
+            }
+            None => tr!("delivery-silent-file").to_owned(),
+        };
+        Some(Advice::new(
+            tr!("delivery-silent", names = labels::join_names(&names), day = day),
+            remedy,
+        ))
+    }
+
+    /// Names the members with a file in a shared folder that can't be read. A file that may still be on its way counts
+    /// only while the user waits for its author's answers in `review`.
+    pub fn describe_unreadable(self, review: &Review) -> Option<Advice> {
+        let shared = self.sync.folders.iter().filter(|it| it.kind == FolderKind::Shared);
+        let skipped = shared.flat_map(|it| &it.skipped);
+        let mut names = Vec::new();
+        for member in self.workspace.members.values().filter(|it| self.is_colleague(it)) {
+            let mut files = skipped
+                .clone()
+                .filter(|file| member.own_devices().any(|it| file.is_from(it.device)));
+            if files.any(|it| it.is_overdue(self.now) || self.is_awaited(review, member)) {
+                names.push(member.name.as_str());
+            }
+        }
+        if names.is_empty() || review.state == ReviewState::Closed {
+            return None;
+        }
+        names.sort_unstable();
+        let headline = tr!("delivery-unreadable", names = labels::join_names(&names));
+        Some(Advice::new(headline, tr!("delivery-unreadable-remedy")))
+    }
+
+    /// Returns an owner who joined before the user, if the user is one too and so may be their successor.
+    fn earlier_owner(self) -> Option<&'a Member> {
+        let me = self.workspace.owners().find(|it| Some(it.id) == self.workspace.me)?;
+        self.workspace.owners().find(|it| it.seniority < me.seniority)
+    }
+
+    /// Returns whether `member` is another current member with Muster.
+    fn is_colleague(self, member: &Member) -> bool {
+        self.workspace.me != Some(member.id)
+            && member.removed.is_none()
+            && member.own_devices().next().is_some()
+    }
+
+    /// Returns whether the user, as a facilitator, waits for answers from a device of `member`.
+    fn is_awaited(self, review: &Review, member: &Member) -> bool {
+        review.state == ReviewState::Open
+            && self.workspace.own_member().is_some_and(is_facilitator)
+            && self.is_colleague(member)
+            && review.lanes.get(&member.id).is_some_and(|it| it.submitted.is_none())
+    }
+}
