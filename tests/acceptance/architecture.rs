@@ -470,7 +470,7 @@ const FORBIDDEN_DEPENDENCIES: &[(&[&str], &[&str])] = &[
             "app/system",
             "app/core",
             "app/report",
-            "app/guests",
+            "app/intake",
             "app/demo",
         ],
         &["egui", "eframe", "ecolor", "clap", "muster-window", "muster-cli"],

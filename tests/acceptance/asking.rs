@@ -3,8 +3,8 @@
 use std::{collections::BTreeSet, fs, sync::Arc};
 
 use muster_core::text::i18n::Locale;
-use muster_guests::{
-    ask::{Ask, AskPurpose, AskTarget},
+use muster_intake::ask::{
+    Ask, AskPurpose, AskTarget,
     contact::{ContactState, ContactStatus},
 };
 use muster_sync::{

@@ -7,7 +7,7 @@ use std::{fs, path::Path};
 
 use muster_sync::node::clock;
 
-use muster_guests::intake::{IntakeContext, preview::IntakePreview};
+use muster_intake::response::{IntakeContext, preview::IntakePreview};
 
 use crate::devices::Device;
 use crate::in_process::only_workspace;
@@ -300,7 +300,7 @@ fn preview_reply(device: &Device, file: &Path) -> IntakePreview {
         let requests = &node.request_book(workspace.id).await.unwrap();
         let context =
             IntakeContext { workspace, requests, review, is_review_chosen: false, today, now };
-        let responses = muster_guests::intake::read_files(context, &[file.to_owned()]).responses;
+        let responses = muster_intake::response::read_files(context, &[file.to_owned()]).responses;
         let history = node.guest_history(workspace.id).await.unwrap();
         IntakePreview::with_history(workspace, &history, responses, today)
     })

@@ -3,17 +3,13 @@
 use std::{fs, path::PathBuf, sync::Arc};
 
 use muster_core::text::i18n::Locale;
-use muster_guests::{
+use muster_intake::{
     ask::AskTarget,
-    intake::{
-        IntakeContext, ReceivedResponse, read_files,
-        record::RecordReplies,
-        status::{
-            StatusChoice,
-            preview::StatusPreview,
-            request::{self, AskStatus},
-        },
-        waiting,
+    response::{IntakeContext, ReceivedResponse, read_files, record::RecordReplies, waiting},
+    status::{
+        StatusChoice,
+        preview::StatusPreview,
+        request::{self, AskStatus},
     },
 };
 use muster_model::{

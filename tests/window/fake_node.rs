@@ -9,7 +9,7 @@ use std::{
 };
 
 use muster_core::text::advice::Advice;
-use muster_guests::ask::Ask;
+use muster_intake::ask::Ask;
 use muster_model::{
     answer::{AnswerState, AnswerVersion},
     control::{

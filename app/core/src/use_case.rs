@@ -8,7 +8,7 @@
 //! 4. [`UseCase::outcome`] returns the one value behind the window's message, the terminal's text and the JSON.
 //!
 //! A use case without the second step implements [`EditCase`]. Those that make reports or mails are in `muster-report`
-//! and `muster-guests`.
+//! and `muster-intake`.
 
 use std::{
     fmt::Debug,

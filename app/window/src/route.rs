@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use muster_guests::intake::ReceivedResponse;
+use muster_intake::response::ReceivedResponse;
 use muster_model::{
     control::op::RenameTarget,
     ids::{ActionId, FrameworkHash, MemberId, NodeId, ReviewId, WorkspaceId},

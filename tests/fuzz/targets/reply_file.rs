@@ -5,9 +5,7 @@
 use std::fs;
 
 use muster_fuzz::{NOW, open_replica, scratch_path};
-use muster_guests::intake::{
-    self, IntakeContext, record::RecordReplies,
-};
+use muster_intake::response::{self, IntakeContext, record::RecordReplies};
 use muster_model::workspace::{GuestHistory, Workspace};
 use muster_sync::request_book::RequestBook;
 
@@ -30,7 +28,7 @@ fn preview(workspace: &Workspace, requests: &RequestBook, bytes: &[u8]) {
         IntakeContext { workspace, requests, review, is_review_chosen: false, today, now: NOW };
     let path = scratch_path("reply.eml");
     fs::write(&path, bytes).unwrap();
-    let responses = intake::read_files(context, &[path]).responses;
+    let responses = response::read_files(context, &[path]).responses;
     let replies = RecordReplies::new(workspace, &GuestHistory::new(), &responses, today);
     let _intent = replies.answers.intent();
 }

@@ -3,5 +3,5 @@
 #![no_main]
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    let _answers = muster_guests::intake::fuzzing::read_text(bytes);
+    let _answers = muster_intake::fuzzing::read_text(bytes);
 });

@@ -15,7 +15,7 @@ use muster_formats::{
     SourceFile,
     sheet::{self, AnswerEntry, AnswerSheet, SheetProblem},
 };
-use muster_guests::intake::{describe, preview::AnswerChange};
+use muster_intake::response::{describe, preview::AnswerChange};
 use muster_model::{
     evidence::Evidence,
     ids::NodeId,

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use muster_core::text::{i18n::tr, labels};
-use muster_guests::intake::{
+use muster_intake::response::{
     self, IntakeContext, ReceivedFiles, ReceivedResponse, describe,
     preview::{IntakeObstacle, IntakePreview, PreviewedResponse},
     read_files,
@@ -28,9 +28,9 @@ use crate::{
     session::{CliSession, ReviewContext},
 };
 
-/// Returns whether `path` is imported as replies of guests: a folder, or a file that [`intake::is_reply`] recognises.
+/// Returns whether `path` is imported as replies of guests: a folder, or a file that [`response::is_reply`] recognises.
 pub(crate) fn is_reply(path: &Path) -> bool {
-    path.is_dir() || intake::is_reply(path)
+    path.is_dir() || response::is_reply(path)
 }
 
 /// Options of an import of replies.
@@ -112,7 +112,7 @@ async fn record(
 
 /// Returns a sentence for each of `problems`, and for each reply about actions, which is taken out of `responses`.
 fn list_problems(
-    problems: &[intake::FileProblem],
+    problems: &[response::FileProblem],
     responses: &mut Vec<ReceivedResponse>,
 ) -> Vec<String> {
     let about_actions = responses.extract_if(.., |it| it.is_status());
@@ -314,7 +314,7 @@ pub(crate) fn note_unclear_lines(
     context: &ReviewContext,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    for reply in intake::waiting::about_questions(context.workspace(), &context.review) {
+    for reply in response::waiting::about_questions(context.workspace(), &context.review) {
         let name = describe::sender_name(context.workspace(), &reply);
         for answer in &reply.answers {
             let question = labels::node_title(&context.framework, &answer.question);

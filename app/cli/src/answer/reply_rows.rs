@@ -1,7 +1,7 @@
 //! Rows of replies on the command line: printing them, and settling them by options.
 
 use muster_core::text::{i18n::tr, labels};
-use muster_guests::intake::{
+use muster_intake::response::{
     AnswerChoice, ReceivedResponse, describe,
     preview::{IntakePreview, PreviewRow, PreviewedResponse, RowState},
 };

@@ -3,15 +3,15 @@
 use std::{path::PathBuf, sync::Arc};
 
 use muster_core::text::{i18n::tr, labels};
-use muster_guests::intake::mail_draft::MailDraft;
-use muster_guests::{
-    ask::{self, Ask, AskPurpose, AskTarget, RequestFile},
-    contact::ContactStatus,
-    form::{self, WriteForm},
-    intake::{
+use muster_intake::{
+    ask::{
+        self, Ask, AskPurpose, AskTarget, RequestFile,
+        contact::ContactStatus,
         request::{self, MissingRespondent},
-        waiting,
     },
+    form::{self, WriteForm},
+    mail::draft::MailDraft,
+    response::waiting,
 };
 use muster_model::{ids::MemberId, progress::required_questions, rights::Permission};
 use muster_sync::{

@@ -9,7 +9,7 @@ use muster_core::{
     text::{advice::Advice, i18n::tr, labels},
     use_case::Doubt,
 };
-use muster_guests::people_list::{self, ListedPerson};
+use muster_intake::ask::people_list::{self, ListedPerson};
 use muster_model::{
     answer::AnswerRoute,
     control::op::Role,

@@ -17,7 +17,7 @@ use muster_core::{
     text::{advice::Advice, i18n::tr},
     use_case::Outcome,
 };
-use muster_guests::{ask::RequestsWritten, intake::request::default_opening};
+use muster_intake::ask::{RequestsWritten, request::default_opening};
 use muster_model::{
     ids::{ActionId, MemberId},
     rights::Permission,

@@ -15,7 +15,10 @@ use muster_core::{
     people::{assignment, invitation, invite::InvitePerson, members::why_unusable},
     text::{advice::Advice, i18n::tr, refusal},
 };
-use muster_guests::intake::{mail_draft::MailDraft, outbox, request::RequestText};
+use muster_intake::{
+    ask::{outbox, request::RequestText},
+    mail::draft::MailDraft,
+};
 use muster_model::{
     edit::Contact,
     ids::{InviteId, NodeId},

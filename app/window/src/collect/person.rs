@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use egui::{Frame, Margin, Ui};
 use muster_core::text::{i18n::tr, labels};
-use muster_guests::intake::sender::is_address;
+use muster_intake::response::sender::is_address;
 use muster_model::{
     control::op::RenameTarget,
     ids::MemberId,

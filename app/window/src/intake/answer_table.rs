@@ -17,7 +17,7 @@ use muster_core::{
     use_case::{Outcome, Preview},
 };
 use muster_formats::SourceFile;
-use muster_guests::intake;
+use muster_intake::response;
 use muster_model::{
     framework::shipped_frameworks,
     ids::{FrameworkHash, ReviewId},
@@ -139,7 +139,7 @@ pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_, Drafts>, path: PathB
         table_reader(cx, (cx.state.screen == Screen::Plan).then_some(TableUse::Actions), None);
     let has_review = cx.review().is_some();
     cx.drafts.answer_table.reading = Task::spawn(ctx.clone(), move || {
-        if intake::is_reply(&path) {
+        if response::is_reply(&path) {
             return Some(Ok((path, None)));
         }
         Some(read(&path).map(|(table, is_foreign)| {

@@ -15,7 +15,7 @@ use muster_core::{
     text::{advice::Advice, i18n::tr},
     use_case::Outcome,
 };
-use muster_guests::intake::{ReceivedResponse, describe, record::RecordReplies, waiting};
+use muster_intake::response::{ReceivedResponse, describe, record::RecordReplies, waiting};
 use muster_model::{
     rights::Permission,
     workspace::{GuestHistory, Workspace},

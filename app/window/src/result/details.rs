@@ -104,7 +104,7 @@ fn offered_routes(cx: &PageContext<'_, Drafts>, shown: ShownReview<'_>) -> Vec<(
     let may = |permission| cx.why_not(permission).is_none();
     let is_latest = workspace.current_reviews().iter().any(|it| it.id == review.id);
     let has_guests =
-        muster_guests::ask::people_to_thank(workspace, review).is_ok_and(|it| !it.is_empty());
+        muster_intake::ask::people_to_thank(workspace, review).is_ok_and(|it| !it.is_empty());
     let routes = [
         (has_guests && may(Permission::ImportReplies), tr!("ask-result-offer"), Route::Thank),
         (may_import_earlier(cx), tr!("tables-title"), Route::ChooseEarlierReview(None)),

@@ -5,7 +5,7 @@ use muster_core::{
     navigation::screen::Screen,
     text::{advice::Advice, caution::describe_caution, i18n::tr, labels},
 };
-use muster_guests::intake::waiting;
+use muster_intake::response::waiting;
 use muster_model::{
     intent::{Caution, EditPlan, FinishReview, RequestDecision},
     judgement::JudgementKey,

@@ -1,7 +1,7 @@
 //! `muster member add`.
 
 use muster_core::people::add_people::AddPeople;
-use muster_guests::people_list::ListedPerson;
+use muster_intake::ask::people_list::ListedPerson;
 use muster_model::{answer::AnswerRoute, intent::AddGuests, rights::Permission, sharing::Newcomer};
 use serde_json::json;
 

@@ -4,11 +4,10 @@ use muster_core::{
     collect::duration::Workload,
     text::{i18n::tr, labels},
 };
-use muster_guests::{
-    ask::{self, describe_wrong_address},
-    contact::ContactStatus,
+use muster_intake::{
+    ask::{self, contact::ContactStatus, describe_wrong_address, request},
     form::uses_form,
-    intake::{request, status},
+    status,
 };
 use muster_model::{
     ids::MemberId,

@@ -4,7 +4,7 @@ use std::{path::PathBuf, sync::Arc};
 
 use egui::{Context, Ui};
 use muster_core::{text::i18n::tr, use_case::Outcome};
-use muster_guests::{
+use muster_intake::{
     ask::RequestsWritten,
     form::{self, WriteForm},
 };

@@ -8,7 +8,7 @@ use muster_core::{
     navigation::screen::Screen,
     text::{advice::Advice, i18n::tr},
 };
-use muster_guests::intake::{IntakeContext, ReceivedFiles, describe, read_files, read_pasted};
+use muster_intake::response::{IntakeContext, ReceivedFiles, describe, read_files, read_pasted};
 use muster_model::rights::Permission;
 use muster_sync::request_book::RequestBook;
 use muster_system::local_time;

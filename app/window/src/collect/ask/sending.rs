@@ -4,10 +4,9 @@ use std::{sync::Arc, time::Duration};
 
 use egui::{Context, OpenUrl};
 use muster_core::text::i18n::{self, tr};
-use muster_guests::{
-    ask::{Ask, AskPurpose, AskTarget, RequestFile},
-    contact::ContactStatus,
-    intake::status::request::{self, AskStatus},
+use muster_intake::{
+    ask::{Ask, AskPurpose, AskTarget, RequestFile, contact::ContactStatus},
+    status::request::{self, AskStatus},
 };
 use muster_sync::request_book::{AskedMember, AskedOwner, ContactEntry, ContactEvent, Letter};
 use muster_system::{local_time, output_files::Overwrite};

@@ -1,9 +1,9 @@
 //! The part of a row that says what became of the mails to a person.
 
 use muster_core::text::i18n::tr;
-use muster_guests::{
-    contact::{ContactState, ContactStatus},
-    intake::waiting,
+use muster_intake::{
+    ask::contact::{ContactState, ContactStatus},
+    response::waiting,
 };
 use muster_model::{ids::MemberId, rights::Permission};
 use muster_sync::request_book::AskedMember;

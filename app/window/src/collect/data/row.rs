@@ -10,9 +10,9 @@ use muster_core::{
     setup::silence::Silence,
     text::{i18n::tr, labels},
 };
-use muster_guests::{
+use muster_intake::ask::{
     contact::ContactStatus,
-    intake::request::{has_submission, questions_for},
+    request::{has_submission, questions_for},
 };
 use muster_model::{
     answer::AnswerRoute,

@@ -2,7 +2,7 @@
 
 use egui::Ui;
 use muster_core::text::i18n::tr;
-use muster_guests::intake::status::{
+use muster_intake::status::{
     ReportedStatus, StatusChoice, StatusLine,
     preview::{StatusRow, StatusRowState},
 };

@@ -2,7 +2,7 @@
 
 use egui::Ui;
 use muster_core::text::{i18n::tr, labels};
-use muster_guests::intake::{
+use muster_intake::response::{
     AnswerChoice, ReceivedAnswer, describe,
     preview::{PreviewRow, RowState},
 };

@@ -5,9 +5,11 @@ use muster_core::text::{
     i18n::{self, tr},
     labels,
 };
-use muster_guests::intake::{
-    ReceivedResponse, describe,
-    preview::{PreviewRow, PreviewedResponse},
+use muster_intake::{
+    response::{
+        ReceivedResponse, describe,
+        preview::{PreviewRow, PreviewedResponse},
+    },
     status::preview::{ComparedReply, StatusRowState},
 };
 use muster_model::workspace::Workspace;

@@ -1,0 +1,362 @@
+//! The use case that writes to respondents: requests, reminders and thanks, as mail drafts or sheets.
+
+pub mod contact;
+pub mod outbox;
+pub mod people_list;
+pub(crate) mod question_text;
+pub mod request;
+pub(crate) mod request_code;
+pub(crate) mod shared_mail;
+
+use std::{
+    fs, io,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use muster_core::{
+    text::{
+        advice::Advice,
+        i18n::{self, Locale, tr},
+        labels,
+    },
+    use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
+};
+use muster_model::{
+    answer::AnswerRoute,
+    framework::Framework,
+    ids::{EnvelopeId, MemberId},
+    rights::Permission,
+    time::Timestamp,
+    workspace::{Review, Workspace},
+};
+use muster_sync::{
+    node::NodeHandle,
+    request_book::{
+        AskedMember, ContactEntry, ContactEvent, FormRecord, Letter, RequestBook, RequestSettings,
+    },
+};
+use muster_system::{
+    local_time,
+    output_files::{self, Overwrite},
+};
+use serde::Serialize;
+
+use self::{
+    contact::{ContactState, ContactStatus},
+    outbox::OutgoingFile,
+    request::RequestContext,
+};
+use crate::{form, mail::draft::MailDraft, response::sender::is_address};
+
+/// Asks members for their answers. Muster only writes the files; the user sends them.
+#[derive(Debug)]
+pub struct Ask {
+    pub workspace: Arc<Workspace>,
+    pub review: Arc<Review>,
+    pub framework: Arc<Framework>,
+    /// The recipients with their addresses; `None` keeps the last address.
+    pub members: Vec<(MemberId, Option<String>)>,
+    /// New words with which requests begin; empty ones restore the default.
+    pub opening: Option<String>,
+    /// The requests before this one.
+    pub book: Arc<RequestBook>,
+    pub purpose: AskPurpose,
+    /// Whether the front end notes when the user opens a draft. Otherwise the drafts count as opened.
+    pub tracks_opening: bool,
+    pub target: AskTarget,
+    pub overwrite: Overwrite,
+    pub language: Locale,
+    pub now: Timestamp,
+}
+
+/// The aim of the mails.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum AskPurpose {
+    /// A request or reminder, in each person's way.
+    Answers,
+    /// The same, with this new link to the form.
+    AnswersAt(String),
+    /// The same, and guests who were to use the form answer by mail from now on.
+    AnswersByMail,
+    /// The same, and the earlier drafts count as sent.
+    Reminder,
+    /// Thanks, with the result.
+    Thanks,
+}
+
+/// Returns the people who answered in `review`, except the user.
+///
+/// # Errors
+///
+/// Fails while the result can still change, or is secret.
+pub fn people_to_thank(workspace: &Workspace, review: &Review) -> Result<Vec<MemberId>, Advice> {
+    if review.can_be_amended() || review.is_secret() || review.result.is_none() {
+        return Err(Advice::new(tr!("ask-result-early"), tr!("ask-result-early-remedy")));
+    }
+    let answered = review.lanes.values().filter(|it| {
+        !review.is_imported() && it.counted.values().any(|it| it.now.answer.is_some())
+    });
+    let members = answered.filter_map(|it| workspace.members.get(&it.member));
+    Ok(members
+        .filter(|it| it.removed.is_none() && Some(it.id) != workspace.me)
+        .map(|it| it.id)
+        .collect())
+}
+
+/// Returns whether `member` gets the thanks without being named.
+pub fn awaits_thanks(book: &RequestBook, review: &Review, member: MemberId) -> bool {
+    let state = ContactStatus::new(book, review.id, member).state;
+    !matches!(state, ContactState::Thanked | ContactState::Bounced)
+}
+
+/// Kind and place of the files.
+#[derive(Debug)]
+pub enum AskTarget {
+    /// Mail drafts that replace the last ones, below this folder of the workspace.
+    Outbox(PathBuf),
+    /// Mail drafts in a folder of the user.
+    Mails(PathBuf),
+    /// A sheet for each guest, in this folder.
+    Sheets(PathBuf),
+}
+
+/// The files that the user has to send.
+#[derive(Debug, Serialize)]
+pub struct RequestsWritten {
+    pub files: Vec<RequestFile>,
+    /// All requests, including the new ones.
+    #[serde(skip)]
+    pub book: Arc<RequestBook>,
+}
+
+/// A mail draft, sheet, calendar entry or form.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct RequestFile {
+    #[serde(rename = "file")]
+    pub path: PathBuf,
+    /// The recipient, if the file is the request to one person.
+    pub member: Option<MemberId>,
+    /// All recipients.
+    pub members: Vec<MemberId>,
+    /// Text of a mail.
+    text: Option<String>,
+    /// A link that opens the mail in a mail program.
+    mailto: Option<String>,
+    #[serde(skip)]
+    pub name: String,
+    #[serde(skip)]
+    pub draft: Option<MailDraft>,
+}
+
+impl RequestFile {
+    pub(crate) fn new(file: OutgoingFile, path: PathBuf) -> Self {
+        let OutgoingFile { name, members, draft, .. } = file;
+        let member = if let [only] = members[..] { Some(only) } else { None };
+        let (text, mailto) =
+            draft.as_ref().map(|it| (it.text.body.clone(), it.to_link().url)).unzip();
+        Self { path, member, members, text, mailto, name, draft }
+    }
+}
+
+/// Returns a sentence if the address of the member `name` is neither empty nor valid.
+pub fn describe_wrong_address(name: &str, address: &str) -> Option<String> {
+    (!address.trim().is_empty() && !is_address(address))
+        .then(|| tr!("ask-address-wrong", name = name))
+}
+
+impl Ask {
+    /// Returns the notes about the drafts. Only guests get a sheet.
+    pub fn requests(&self) -> Vec<AskedMember> {
+        let is_sheet = matches!(self.target, AskTarget::Sheets(_));
+        let missing = request::missing(&self.workspace, &self.review, &self.framework);
+        let mut requests = Vec::new();
+        for (member, address) in self.members.iter().cloned() {
+            let status = ContactStatus::new(&self.book, self.review.id, member);
+            let sent = if self.purpose == AskPurpose::Reminder {
+                status.mark_as_sent(self.now)
+            } else {
+                None
+            };
+            let letter = match missing.iter().find(|it| it.member.id == member) {
+                _ if self.purpose == AskPurpose::Thanks => Letter::Thanks,
+                Some(_) if sent.is_some() => Letter::Reminder,
+                Some(it) if it.member.guest || !is_sheet => it.letter(&self.book, self.review.id),
+                Some(_) | None => continue,
+            };
+            requests.extend(sent.map(|it| AskedMember::noting(member, it)));
+            let event = if self.tracks_opening {
+                ContactEvent::Drafted(letter)
+            } else {
+                ContactEvent::Opened(letter)
+            };
+            let leaves_form = self.purpose == AskPurpose::AnswersByMail && self.uses_form(member);
+            let route = leaves_form.then_some(AnswerRoute::Mail);
+            requests.push(AskedMember {
+                member,
+                address,
+                route,
+                entry: Some(ContactEntry::new(event, self.now)),
+            });
+        }
+        requests
+    }
+
+    /// Returns the new opening, and the form with its new link.
+    pub fn settings(&self) -> RequestSettings {
+        let mut settings = RequestSettings { opening: self.opening.clone(), form: None };
+        if let (AskPurpose::AnswersAt(link), Some(form)) =
+            (&self.purpose, self.book.form(self.review.id))
+        {
+            settings.form = Some(FormRecord { link: link.trim().to_owned(), ..form.clone() });
+        }
+        settings
+    }
+
+    fn uses_form(&self, member: MemberId) -> bool {
+        self.workspace.members.get(&member).is_some_and(|it| form::uses_form(&self.book, it))
+    }
+
+    /// Returns the reason why the mail about the form can't be written yet, if one is needed.
+    pub fn find_form_problem(&self) -> Option<String> {
+        let mut guests =
+            self.members.iter().map(|it| it.0).filter(|it| self.uses_form(*it)).peekable();
+        let link = match &self.purpose {
+            AskPurpose::AnswersAt(link) => Some(link),
+            AskPurpose::Answers | AskPurpose::Reminder
+                if guests.peek().is_some() && !matches!(self.target, AskTarget::Sheets(_)) =>
+            {
+                None
+            }
+            AskPurpose::Answers
+            | AskPurpose::Reminder
+            | AskPurpose::AnswersByMail
+            | AskPurpose::Thanks => return None,
+        };
+        let Some(form) = self.book.form(self.review.id) else {
+            return Some(tr!("ask-form-unsaved").to_owned());
+        };
+        if let Some(guest) =
+            guests.find(|it| form::find_parts(form, &self.review, &self.framework, *it).is_empty())
+        {
+            return Some(tr!("ask-form-lacks", name = labels::member_name(&self.workspace, guest)));
+        }
+        form::find_link_problem(link.unwrap_or(&form.link)).map(str::to_owned)
+    }
+
+    /// Writes the files, once `book` contains the requests.
+    pub fn write_files(&self, book: Arc<RequestBook>) -> Result<RequestsWritten, CaseError> {
+        let files = i18n::with_locale(self.language, || self.compose(&book))
+            .map_err(|err| Advice::new(tr!("ask-not-written", why = err.to_string()), ""))?;
+        Ok(RequestsWritten { files: self.target.write(files, self.overwrite)?, book })
+    }
+
+    fn compose(&self, requests: &RequestBook) -> io::Result<Vec<OutgoingFile>> {
+        let (workspace, review) = (&*self.workspace, &*self.review);
+        let framework = &self.framework.in_language(self.language.code());
+        let mut missing = request::missing(workspace, review, framework);
+        missing.retain(|it| self.members.iter().any(|(member, _)| *member == it.member.id));
+        let today = local_time::local_day(self.now);
+        let context = RequestContext { workspace, review, framework, requests, today };
+        if self.purpose == AskPurpose::Thanks {
+            let members: Vec<MemberId> = self.members.iter().map(|it| it.0).collect();
+            return Ok(outbox::compose_thanks(context, &members));
+        }
+        match &self.target {
+            AskTarget::Outbox(_) | AskTarget::Mails(_) => {
+                outbox::compose(context, &missing, self.now)
+            }
+            AskTarget::Sheets(_) => outbox::compose_sheets(context, &missing),
+        }
+    }
+}
+
+impl AskTarget {
+    /// Writes `files` to this place.
+    pub(crate) fn write(
+        &self,
+        files: Vec<OutgoingFile>,
+        overwrite: Overwrite,
+    ) -> Result<Vec<RequestFile>, CaseError> {
+        let paths = match self {
+            Self::Outbox(workspace_folder) => {
+                let folder = outbox::folder(workspace_folder);
+                outbox::replace(&folder, &files)
+                    .map_err(|err| CaseError::not_written(&folder, &err))?
+            }
+            Self::Mails(folder) | Self::Sheets(folder) => {
+                fs::create_dir_all(folder).map_err(|err| CaseError::not_written(folder, &err))?;
+                save_all(folder, &files, overwrite)?
+            }
+        };
+        Ok(files.into_iter().zip(paths).map(|(file, path)| RequestFile::new(file, path)).collect())
+    }
+}
+
+/// Saves `files` in `folder`. If one of them may not be replaced, none is written: it could be a returned sheet.
+fn save_all(
+    folder: &Path,
+    files: &[OutgoingFile],
+    overwrite: Overwrite,
+) -> Result<Vec<PathBuf>, CaseError> {
+    if overwrite == Overwrite::Never
+        && let Some(path) = files.iter().map(|it| folder.join(&it.name)).find(|it| it.exists())
+    {
+        return Err(CaseError::FileExists(path));
+    }
+    files.iter().map(|it| save(folder.join(&it.name), it, overwrite)).collect()
+}
+
+pub(crate) fn save(
+    path: PathBuf,
+    file: &OutgoingFile,
+    overwrite: Overwrite,
+) -> Result<PathBuf, CaseError> {
+    output_files::save_file(&path, &file.bytes, overwrite)
+        .map_err(|err| CaseError::not_written(&path, &err))?;
+    Ok(path)
+}
+
+impl UseCase for Ask {
+    type Done = RequestsWritten;
+    type Facts = RequestsWritten;
+
+    fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
+        let seen = context.seen()?;
+        seen.may(if self.purpose == AskPurpose::Thanks {
+            Permission::ImportReplies
+        } else {
+            Permission::Ask(self.review.id)
+        })?;
+        if self.purpose == AskPurpose::Thanks {
+            people_to_thank(seen, &self.review)?;
+        }
+        let wrong = self.members.iter().find_map(|(member, address)| {
+            describe_wrong_address(&labels::member_label(seen, *member).name, address.as_ref()?)
+        });
+        wrong
+            .or_else(|| self.find_form_problem())
+            .map_or(Ok(Preview::default()), |it| Err(Advice::new(it, "").into()))
+    }
+
+    async fn run(&self, node: &NodeHandle) -> Result<RequestsWritten, CaseError> {
+        let (workspace, review) = (self.workspace.id, self.review.id);
+        self.write_files(
+            node.record_requests(workspace, review, self.requests(), self.settings()).await?,
+        )
+    }
+
+    fn outcome(
+        &self,
+        _context: CaseContext<'_>,
+        done: RequestsWritten,
+        _saved: &[EnvelopeId],
+    ) -> Result<Outcome<RequestsWritten>, CaseError> {
+        let headline = match self.target {
+            _ if done.files.is_empty() => tr!("ask-nobody").trim_end_matches('.'),
+            AskTarget::Outbox(_) | AskTarget::Mails(_) => tr!("ask-written"),
+            AskTarget::Sheets(_) => tr!("ask-sheets-written"),
+        };
+        Ok(Outcome::new(done, headline))
+    }
+}

@@ -1,0 +1,208 @@
+//! Files that ask members for their answers: a mail draft for each member, and a calendar reminder for the due day.
+
+use std::{
+    collections::BTreeSet,
+    fs, io,
+    path::{Path, PathBuf},
+};
+
+use muster_core::text::{i18n::tr, labels};
+use muster_model::{ids::MemberId, time::Timestamp};
+use muster_report::CalendarReminder;
+use muster_sync::{request_book::Letter, store::disk};
+use muster_system::output_files::is_device_name;
+
+use super::request::{MissingRespondent, RequestContext, RequestText};
+use crate::{
+    form::uses_form,
+    mail::{AttachedFile, draft::MailDraft},
+};
+
+/// A file that is ready to be written.
+#[derive(Debug, Clone)]
+pub struct OutgoingFile {
+    pub name: String,
+    pub bytes: Vec<u8>,
+    /// The recipients; none for the calendar entry, and for a copy of an attachment.
+    pub members: Vec<MemberId>,
+    /// The mail, if the file is a draft.
+    pub draft: Option<MailDraft>,
+}
+
+/// Returns the folder for requests in the folder of a workspace. Its files are replaced each time.
+pub fn folder(workspace: &Path) -> PathBuf {
+    workspace.join(muster_sync::node::REQUESTS_FOLDER)
+}
+
+/// Composes a mail for each of `respondents`, and a reminder if the review has a due day.
+pub fn compose(
+    context: RequestContext<'_>,
+    respondents: &[MissingRespondent<'_>],
+    now: Timestamp,
+) -> io::Result<Vec<OutgoingFile>> {
+    let (mut files, mut names) = (Vec::new(), BTreeSet::new());
+    let (book, review) = (context.requests, context.review.id);
+    let (by_form, by_mail): (Vec<_>, Vec<_>) =
+        respondents.iter().partition(|it| uses_form(book, it.member));
+    if let Some(form) = book.form(review) {
+        for letter in [Letter::Request, Letter::Reminder] {
+            let members: Vec<_> = by_form
+                .iter()
+                .filter(|it| it.letter(book, review) == letter)
+                .map(|it| it.member.id)
+                .collect();
+            files.extend(compose_shared(
+                context,
+                &context.write_for_form(form, letter),
+                &members,
+                &mut names,
+            ));
+        }
+    }
+    for respondent in by_mail {
+        let member = respondent.member;
+        let name = unique_name(&member.name, &mut names);
+        let needs_sheet = context.attaches_sheet(respondent);
+        let sheet = if needs_sheet { Some(context.sheet(respondent)?) } else { None };
+        let draft = MailDraft {
+            name: member.name.clone(),
+            address: context.requests.address(context.review.id, member.id).to_owned(),
+            text: context.write(respondent),
+            sheet: sheet.map(|bytes| AttachedFile { name: format!("{name}.xlsx"), bytes }),
+        };
+        let bytes = draft.to_text().into_bytes();
+        // The sheet is also a file of its own, for programs that can't send the draft.
+        let copy = draft.sheet.clone().map(|it| OutgoingFile {
+            name: it.name,
+            bytes: it.bytes,
+            members: Vec::new(),
+            draft: None,
+        });
+        files.push(OutgoingFile {
+            name: format!("{name}.eml"),
+            bytes,
+            members: vec![member.id],
+            draft: Some(draft),
+        });
+        files.extend(copy);
+    }
+    if let Some(due) = context.due().filter(|it| *it >= context.today && !files.is_empty()) {
+        let names: Vec<&str> = respondents.iter().map(|it| it.member.name.as_str()).collect();
+        let (title, review) = (context.title(), &context.review.title);
+        let title = tr!("ask-reminder", title = title, review = review);
+        let about = tr!("ask-reminder-about", names = names.join(", "));
+        let id = format!("muster-request-{}", context.review.id);
+        let reminder = CalendarReminder { id: &id, due, now, title: &title, about: &about };
+        files.push(OutgoingFile {
+            name: format!("{due}.ics"),
+            bytes: reminder.to_text().into_bytes(),
+            members: Vec::new(),
+            draft: None,
+        });
+    }
+    Ok(files)
+}
+
+/// Composes the thanks to `members`.
+pub fn compose_thanks(context: RequestContext<'_>, members: &[MemberId]) -> Vec<OutgoingFile> {
+    let Some(text) = context.write_thanks() else { return Vec::new() };
+    compose_shared(context, &text, members, &mut BTreeSet::new())
+}
+
+/// Composes one mail for all `members`. Each member without an address gets a draft of their own.
+fn compose_shared(
+    context: RequestContext<'_>,
+    text: &RequestText,
+    members: &[MemberId],
+    names: &mut BTreeSet<String>,
+) -> Vec<OutgoingFile> {
+    let address_of = |it: &MemberId| context.requests.address(context.review.id, *it);
+    let (unknown, known): (Vec<MemberId>, Vec<MemberId>) =
+        members.iter().partition(|it| address_of(it).is_empty());
+    let mut files = Vec::new();
+    for members in [known].into_iter().chain(unknown.into_iter().map(|it| vec![it])) {
+        let name = match members.as_slice() {
+            [] => continue,
+            [only] => labels::member_name(context.workspace, *only),
+            several => tr!("ask-people", n = several.len()),
+        };
+        let address = members.iter().map(address_of).collect::<Vec<_>>().join(", ");
+        let draft = MailDraft { name, address, text: text.clone(), sheet: None };
+        let name = format!("{}.eml", unique_name(&draft.name, names));
+        files.push(OutgoingFile {
+            name,
+            bytes: draft.to_text().into_bytes(),
+            members,
+            draft: Some(draft),
+        });
+    }
+    files
+}
+
+/// Returns a file for each of `drafts`, named after its recipient.
+pub fn mail_files(drafts: &[MailDraft]) -> Vec<OutgoingFile> {
+    let mut names = BTreeSet::new();
+    let to_file = |it: &MailDraft| OutgoingFile {
+        name: format!("{}.eml", unique_name(&it.name, &mut names)),
+        bytes: it.to_text().into_bytes(),
+        members: Vec::new(),
+        draft: Some(it.clone()),
+    };
+    drafts.iter().map(to_file).collect()
+}
+
+/// Composes a workbook for each guest.
+pub fn compose_sheets(
+    context: RequestContext<'_>,
+    respondents: &[MissingRespondent<'_>],
+) -> io::Result<Vec<OutgoingFile>> {
+    let mut names = BTreeSet::new();
+    let guests = respondents.iter().filter(|it| it.member.guest);
+    guests
+        .map(|it| {
+            let name = format!("{}.xlsx", unique_name(&it.member.name, &mut names));
+            Ok(OutgoingFile {
+                name,
+                bytes: context.sheet(it)?,
+                members: vec![it.member.id],
+                draft: None,
+            })
+        })
+        .collect()
+}
+
+/// Writes files to the folder for requests and removes those written before. One that a mail program holds open stays,
+/// and a new file of its name gets a number.
+pub fn replace(folder: &Path, files: &[OutgoingFile]) -> io::Result<Vec<PathBuf>> {
+    fs::create_dir_all(folder)?;
+    for entry in fs::read_dir(folder)? {
+        let entry = entry?;
+        let remove = if entry.file_type()?.is_dir() { fs::remove_dir_all } else { fs::remove_file };
+        remove(entry.path())
+            .or_else(|err| if disk::is_in_use(&err) { Ok(()) } else { Err(err) })?;
+    }
+    let write = |it: &OutgoingFile| {
+        let (mut path, mut number) = (folder.join(&it.name), 1);
+        while path.exists() {
+            number += 1;
+            path = folder.join(format!("({number}) {}", it.name));
+        }
+        fs::write(&path, &it.bytes).map(|()| path)
+    };
+    files.iter().map(write).collect()
+}
+
+/// Returns a file name for a member, without characters that a system refuses.
+fn unique_name(member: &str, taken: &mut BTreeSet<String>) -> String {
+    let is_kept = |it: &char| it.is_alphanumeric() || matches!(it, ' ' | '-' | '\'' | '’');
+    let plain: String = member.chars().filter(is_kept).take(60).collect();
+    let plain = if plain.trim().is_empty() { "muster" } else { plain.trim() };
+    let candidates =
+        std::iter::once(plain.to_owned()).chain((2..).map(|it| format!("{plain} {it}")));
+    let free = candidates
+        .into_iter()
+        .find(|it| !taken.contains(&it.to_lowercase()) && !is_device_name(it));
+    let name = free.unwrap_or_else(|| plain.to_owned());
+    taken.insert(name.to_lowercase());
+    name
+}

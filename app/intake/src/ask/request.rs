@@ -1,0 +1,371 @@
+//! Requests to the members who still have questions to answer: a mail for each, and a reminder for the due day.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    io,
+    sync::Arc,
+};
+
+use muster_core::{
+    collect::{duration, promise},
+    text::{i18n::tr, labels},
+};
+use muster_formats::sheet::{QuestionnaireTexts, write_questionnaire};
+use muster_model::{
+    answer::{AnswerRoute, AnswerValue},
+    compare::versions::QuestionChange,
+    framework::{Framework, Node},
+    ids::{MemberId, NodeId, ReviewId},
+    progress::{Progress, required_questions},
+    time::Date,
+    workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
+};
+use muster_sync::request_book::{Letter, RequestBook};
+
+use super::question_text;
+use crate::{ask::contact::ContactStatus, status};
+
+/// Maximum number of required questions in the text of a mail. More are asked in an attached sheet.
+pub const MAX_IN_TEXT: usize = 20;
+
+/// A member with questions that have no answer yet.
+#[derive(Debug, Clone)]
+pub struct MissingRespondent<'a> {
+    pub member: &'a Member,
+    pub questions: Vec<&'a Node>,
+    pub has_submitted: bool,
+    /// Whether some of their answers have arrived.
+    pub has_begun: bool,
+}
+
+impl MissingRespondent<'_> {
+    /// Returns the kind of their next mail.
+    pub fn letter(&self, book: &RequestBook, review: ReviewId) -> Letter {
+        let state = ContactStatus::new(book, review, self.member.id).state;
+        if state.stops_mails() || (state.is_unsent() && !self.has_begun) {
+            Letter::Request
+        } else {
+            Letter::Reminder
+        }
+    }
+}
+
+/// Returns a name as it is said: `Ben Adler` for `Adler, Ben` from an address book.
+pub(crate) fn spoken_name(name: &str) -> String {
+    let is_name = |it: &str| {
+        it.chars().skip(1).any(char::is_lowercase)
+            && it.chars().all(|it| it.is_alphabetic() || " -'’".contains(it))
+    };
+    match name.split_once(", ") {
+        // `Ben Adler, Finance` is in the right order already.
+        Some((last, first)) if !last.contains(' ') && is_name(first) => format!("{first} {last}"),
+        Some(_) | None => name.to_owned(),
+    }
+}
+
+/// Returns the members who still have required questions to answer in `review`, in the order of joining. Their open
+/// questions are asked too.
+pub fn missing<'a>(
+    workspace: &'a Workspace,
+    review: &Review,
+    framework: &'a Framework,
+) -> Vec<MissingRespondent<'a>> {
+    let is_asked = |it: &&Member| it.may_answer() && Some(it.id) != workspace.me;
+    let mut members: Vec<&Member> = workspace.members.values().filter(is_asked).collect();
+    members.sort_by_key(|it| it.seniority);
+    let unanswered = |member: &'a Member| {
+        let lane = review.lanes.get(&member.id);
+        let mut questions = questions_for(review, framework, member.id);
+        let is_answered = |it: &NodeId| review.answer_of(member.id, it).is_some();
+        let progress = Progress::count(framework, &questions, is_answered);
+        questions.retain(|it| !is_answered(&it.id));
+        let is_sealed = lane.is_some_and(|it| it.access == LaneAccess::Sealed);
+        let has_submitted = has_submission(workspace, review, member);
+        // The number of answers in a sealed lane is unknown.
+        let is_done = progress.unanswered() == 0 || (is_sealed && has_submitted);
+        (!is_done).then_some(MissingRespondent {
+            member,
+            questions,
+            has_submitted,
+            has_begun: progress.answered > 0,
+        })
+    };
+    members.into_iter().filter_map(unanswered).collect()
+}
+
+/// Returns whether `member` has submitted. A guest whose answers were all taken back, as by undoing an import, hasn't.
+pub fn has_submission(workspace: &Workspace, review: &Review, member: &Member) -> bool {
+    let Some(lane) = review.lanes.get(&member.id) else { return false };
+    let is_emptied = member.guest
+        && workspace.shows_progress(review, lane)
+        && lane.answers.values().all(|it| it.now.answer.is_none());
+    lane.submitted.is_some() && !is_emptied
+}
+
+/// Returns the questions that a member is asked: those assigned, or all in a review without assignments.
+pub fn questions_for<'a>(
+    review: &Review,
+    framework: &'a Framework,
+    member: MemberId,
+) -> Vec<&'a Node> {
+    if review.assignments.is_empty() {
+        review.questions(framework)
+    } else {
+        review.questions_of(framework, member)
+    }
+}
+
+/// Returns a member’s answers of the previous review to questions that haven't changed since. Returns none
+/// while the previous review is open or secret.
+pub fn last_answers(
+    workspace: &Workspace,
+    review: &Review,
+    member: MemberId,
+) -> BTreeMap<NodeId, AnswerValue> {
+    let has_ended = workspace.review_before(review).is_some_and(|it| it.state != ReviewState::Open);
+    let Some(framework) = workspace.framework_of(review).filter(|_| has_ended) else {
+        return BTreeMap::new();
+    };
+    let answer = |question: &Node| {
+        let last = workspace.previous_answer(review, member, &question.id)?;
+        let is_same = last.change == QuestionChange::Same;
+        let mut answer = last.answer;
+        let is_interview = answer.recording.is_some_and(|it| it.route == AnswerRoute::Interview);
+        // An interviewer's words go into no mail.
+        let is_missing = answer.value.text_mut().is_some_and(|it| is_interview || it.is_empty());
+        (is_same && !is_missing).then(|| (question.id.clone(), answer.value))
+    };
+    review.questions(framework).into_iter().filter_map(answer).collect()
+}
+
+/// Subject and text of a request to one member.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RequestText {
+    pub subject: String,
+    /// Paragraphs are single lines: mail programs wrap them.
+    pub body: String,
+}
+
+/// Properties that all requests of a review share.
+#[derive(Debug, Clone, Copy)]
+pub struct RequestContext<'a> {
+    pub workspace: &'a Workspace,
+    pub review: &'a Review,
+    /// In the language of the mails.
+    pub framework: &'a Arc<Framework>,
+    /// Codes and addresses. The requests must have been recorded.
+    pub requests: &'a RequestBook,
+    pub today: Date,
+}
+
+impl RequestContext<'_> {
+    /// Returns the due date. It doesn't apply to a request after the end of collecting.
+    pub(crate) fn due(&self) -> Option<Date> {
+        if self.review.state == ReviewState::Open { self.review.due } else { None }
+    }
+
+    /// Title of the assessment.
+    pub(crate) fn title(&self) -> &str {
+        let assessment = self.workspace.assessments.get(&self.review.assessment);
+        assessment.map_or("", |it| it.title.as_str())
+    }
+
+    /// Returns whether a guest gets their questions in a sheet: they are many, or this way was chosen.
+    pub(crate) fn attaches_sheet(&self, respondent: &MissingRespondent<'_>) -> bool {
+        let is_chosen = self.requests.route(respondent.member.id) == Some(AnswerRoute::Sheet);
+        let required = required_questions(self.framework, &respondent.questions);
+        respondent.member.guest && (is_chosen || required.len() > MAX_IN_TEXT)
+    }
+
+    /// Writes the request to a member, in the current language.
+    pub fn write(&self, respondent: &MissingRespondent<'_>) -> RequestText {
+        let member = respondent.member;
+        let code = self.requests.code(self.review.id, member.id).unwrap_or_default();
+        let n = required_questions(self.framework, &respondent.questions).len();
+        let subject = tr!("ask-subject", title = self.title(), review = &self.review.title, n = n);
+        let (subject, opening) =
+            if respondent.letter(self.requests, self.review.id) == Letter::Request {
+                (subject, self.opening())
+            } else {
+                let arrived = match (member.guest, respondent.has_begun) {
+                    (false, _) => tr!("ask-remind-member"),
+                    (true, false) => tr!("ask-remind-none"),
+                    (true, true) => tr!("ask-remind-rest"),
+                };
+                // Questions that were added since are new to the person.
+                let subject = if respondent.has_begun {
+                    subject
+                } else {
+                    tr!("ask-remind-subject", subject = subject)
+                };
+                (subject, arrived.to_owned())
+            };
+        let hello = tr!("ask-hello", name = spoken_name(&member.name));
+        let mut paragraphs = vec![hello, opening, self.time_and_date(respondent)];
+        paragraphs.extend(status::request::describe_overdue(self, member.id));
+        let closing = format!("{}\n{}", tr!("ask-thanks"), self.sender());
+        if !member.guest {
+            paragraphs.extend([tr!("ask-member").to_owned(), closing]);
+            return RequestText { subject, body: paragraphs.join("\n\n") + "\n" };
+        }
+        paragraphs.push(promise::describe(self.review.current_secrecy()));
+        let last = last_answers(self.workspace, self.review, member.id);
+        let has_last = respondent.questions.iter().any(|it| last.contains_key(&it.id));
+        let is_short = !self.attaches_sheet(respondent);
+        if is_short {
+            let lines = answer_lines(self.framework, &respondent.questions);
+            paragraphs.extend([tr!("ask-how").to_owned(), lines, tr!("ask-else").to_owned()]);
+        } else {
+            paragraphs.push(tr!("ask-sheet").to_owned());
+        }
+        let repeat = if is_short { tr!("ask-repeat") } else { tr!("ask-repeat-sheet") };
+        paragraphs.extend(has_last.then(|| repeat.to_owned()));
+        paragraphs.push(closing);
+        if is_short {
+            paragraphs.extend(write_questions(
+                self.framework,
+                &respondent.questions,
+                &last,
+                &|it| self.standing_line(it),
+            ));
+        }
+        paragraphs.push(format!("{} {code}", tr!("ask-reference")));
+        RequestText { subject: format!("{subject} [{code}]"), body: paragraphs.join("\n\n") + "\n" }
+    }
+
+    fn standing_line(&self, question: &Node) -> Option<String> {
+        question_text::standing_line(
+            self.framework,
+            question,
+            self.review.standing_level(&question.id)?,
+        )
+    }
+
+    /// Returns a workbook with the guest's questions.
+    pub fn sheet(&self, respondent: &MissingRespondent<'_>) -> io::Result<Vec<u8>> {
+        let member = respondent.member;
+        let last = last_answers(self.workspace, self.review, member.id);
+        let last_time = respondent.questions.iter().filter_map(|question| {
+            let answer =
+                labels::describe_statement(self.framework, question, last.get(&question.id)?);
+            let lines = [tr!("ask-last-time", answer = answer)]
+                .into_iter()
+                .chain(self.standing_line(question));
+            Some((question.id.clone(), lines.collect::<Vec<_>>().join("\n")))
+        });
+        let expected_numbers = respondent.questions.iter().filter_map(|question| {
+            Some((question.id.clone(), question_text::expected_number(question)?.to_owned()))
+        });
+        let code = self.requests.code(self.review.id, member.id).unwrap_or_default();
+        let texts = QuestionnaireTexts {
+            name: tr!("ask-sheet-name"),
+            titles: vec![
+                tr!("ask-sheet-title", name = &member.name, sender = self.sender()),
+                labels::capitalize(&self.opening()),
+                format!(
+                    "{} {}",
+                    self.time_and_date(respondent),
+                    promise::describe(self.review.current_secrecy())
+                ),
+                tr!("ask-sheet-how").to_owned(),
+                tr!("ask-sheet-code", code = code),
+            ],
+            headings: [
+                tr!("ask-sheet-id"),
+                tr!("ask-sheet-question"),
+                tr!("ask-sheet-levels"),
+                tr!("ask-sheet-level"),
+                tr!("ask-sheet-comment"),
+            ],
+            other_choices: [tr!("ask-sheet-unknown"), tr!("ask-sheet-applies")],
+            expected_numbers: expected_numbers.collect(),
+            last_time: last_time.collect(),
+        };
+        write_questionnaire(self.framework, &respondent.questions, &texts).map_err(io::Error::other)
+    }
+
+    pub(crate) fn sender(&self) -> &str {
+        self.workspace.own_member().map_or("", |it| it.name.as_str())
+    }
+
+    /// Returns the reason for the request, in the facilitator's own words if there are any.
+    pub(crate) fn opening(&self) -> String {
+        self.requests
+            .opening()
+            .map_or_else(|| default_opening(self.workspace, self.review), str::to_owned)
+    }
+
+    /// Returns the sentences about the time needed and the due date.
+    fn time_and_date(&self, respondent: &MissingRespondent<'_>) -> String {
+        let time =
+            tr!("ask-time", time = duration::describe(self.framework, &respondent.questions));
+        [time].into_iter().chain(self.describe_due()).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Returns the sentence about the due date, which may have passed.
+    pub(crate) fn describe_due(&self) -> Option<String> {
+        let due = self.due()?;
+        let day = labels::format_day(due);
+        Some(if due < self.today {
+            tr!("ask-was-due", day = day)
+        } else {
+            tr!("ask-due", day = day)
+        })
+    }
+}
+
+/// Returns the text with which requests begin unless the facilitator has written their own.
+pub fn default_opening(workspace: &Workspace, review: &Review) -> String {
+    let title = workspace.assessments.get(&review.assessment).map_or("", |it| it.title.as_str());
+    format!("{}\n\n{}", tr!("ask-intro", title = title, review = &review.title), tr!("ask-purpose"))
+}
+
+/// Returns an empty line for each answer, `S1 Budget:`, below the names of the levels if all questions share them. The
+/// lines end without a space, after which mail programs would join them.
+pub(crate) fn answer_lines(framework: &Framework, questions: &[&Node]) -> String {
+    let names = question_text::question_names(framework);
+    let lines = questions.iter().filter_map(|question| {
+        let (name, title) =
+            (names.get(&question.id)?, question_text::prompt_title(framework, question));
+        Some(if title.is_empty() || title == *name {
+            format!("{name}:")
+        } else {
+            format!("{name} {title}:")
+        })
+    });
+    let lines = lines.collect::<Vec<String>>().join("\n");
+    let legends: BTreeSet<String> =
+        questions.iter().filter_map(|it| question_text::legend(framework, it)).collect();
+    match legends.first() {
+        Some(legend) if legends.len() == 1 => format!("{legend}\n\n{lines}"),
+        Some(_) | None => lines,
+    }
+}
+
+/// Writes questions, each with its levels and the answer of the last review, below the titles of their dimensions.
+/// `framework` is in the language of the mail.
+pub(crate) fn write_questions(
+    framework: &Framework,
+    questions: &[&Node],
+    last: &BTreeMap<NodeId, AnswerValue>,
+    standing_line: &dyn Fn(&Node) -> Option<String>,
+) -> Vec<String> {
+    let names = question_text::question_names(framework);
+    let (mut paragraphs, mut dimension) = (Vec::new(), None);
+    for question in questions {
+        let question_dimension = labels::dimension_of(framework, &question.id).map(|it| it.1);
+        if question_dimension.map(|it| &it.id) != dimension {
+            paragraphs
+                .extend(question_dimension.map(|it| framework.localized(&it.text).to_owned()));
+            dimension = question_dimension.map(|it| &it.id);
+        }
+        let name = names.get(&question.id).copied().unwrap_or_default();
+        let mut lines = question_text::question_lines(framework, question, name);
+        let answer = last.get(&question.id);
+        lines
+            .extend(answer.and_then(|it| question_text::last_answer_line(framework, question, it)));
+        lines.extend(answer.and_then(|_| standing_line(question)));
+        paragraphs.push(lines.join("\n"));
+    }
+    paragraphs
+}

@@ -1,0 +1,116 @@
+//! Mails that are the same for many people: the link to a form, and the thanks with the result.
+
+use muster_core::{
+    collect::duration,
+    plan::{PlanAction, PlanView},
+    result::{brief::Brief, page::BoardPage},
+    text::{
+        i18n::{self, tr},
+        workspace_language::translate_workspace,
+    },
+};
+use muster_model::{framework::Node, workspace::visible::Visible};
+use muster_sync::request_book::{FormRecord, Letter};
+
+use super::request::{RequestContext, RequestText, spoken_name};
+use crate::form;
+
+/// Largest number of actions that the thanks name.
+const MAX_ACTIONS: usize = 5;
+
+impl RequestContext<'_> {
+    /// Writes the request or reminder to fill in `form`.
+    pub(crate) fn write_for_form(&self, form: &FormRecord, letter: Letter) -> RequestText {
+        let subject = tr!("ask-form-subject", title = self.title(), review = &self.review.title);
+        let (subject, opening) = if letter == Letter::Request {
+            (subject, self.opening())
+        } else {
+            (tr!("ask-remind-subject", subject = subject), tr!("ask-remind-form").to_owned())
+        };
+        let link = format!("{}\n{}", tr!("ask-form-here"), form.link);
+        let mut paragraphs = vec![tr!("ask-hello-all").to_owned(), opening, link];
+        paragraphs.extend(self.describe_due());
+        paragraphs.push(self.describe_parts(form));
+        paragraphs.push(form::describe_readers(form.tool, self.review));
+        paragraphs.push(format!("{}\n{}\n", tr!("ask-thanks"), self.sender()));
+        RequestText { subject, body: paragraphs.join("\n\n") }
+    }
+
+    /// Lists the parts with their time and all their people, so that a reminder doesn't tell who is late.
+    fn describe_parts(&self, form: &FormRecord) -> String {
+        let guests =
+            self.workspace.members.values().filter(|it| form::uses_form(self.requests, it));
+        let people: Vec<_> = guests
+            .map(|it| (it, form::find_parts(form, self.review, self.framework, it.id)))
+            .collect();
+        let mut lines = vec![tr!("ask-form-parts").to_owned()];
+        for part in &form.parts {
+            let questions: Vec<&Node> =
+                part.questions.iter().filter_map(|it| self.framework.node(it)).collect();
+            let time = duration::describe(self.framework, &questions);
+            if form.parts.len() == 1 {
+                return tr!("ask-time", time = time);
+            }
+            let mut names: Vec<String> = people
+                .iter()
+                .filter(|it| it.1.contains(&part))
+                .map(|it| spoken_name(&it.0.name))
+                .collect();
+            names.sort();
+            if !names.is_empty() {
+                lines.push(format!("- {} ({time}): {}", part.title, names.join(", ")));
+            }
+        }
+        lines.join("\n")
+    }
+
+    /// Writes the thanks: the result as reports give it, and the actions that are open today.
+    pub(crate) fn write_thanks(&self) -> Option<RequestText> {
+        let workspace = Visible::for_others(translate_workspace(
+            self.workspace,
+            i18n::current_locale().code(),
+            None,
+        ));
+        let review = workspace.reviews.get(&self.review.id)?;
+        let brief = Brief::new(&workspace, review)?;
+        let page = BoardPage::new(&workspace, review, &brief, self.today);
+        let view = PlanView::new(&workspace, review, self.today);
+        let describe = |it: &PlanAction| match it.owner_name.as_str() {
+            "" => it.title.clone(),
+            name => format!("{} ({name})", it.title),
+        };
+        let actions: Vec<_> = view.actions().filter(|it| it.is_open()).map(describe).collect();
+        let mut plan = vec![tr!("ask-result-plan", n = actions.len())];
+        plan.extend(actions.iter().take(MAX_ACTIONS).map(|it| format!("- {it}")));
+        if actions.len() > MAX_ACTIONS {
+            plan.push(tr!("ask-result-more", n = actions.len() - MAX_ACTIONS));
+        }
+        let paragraphs = [
+            tr!("ask-hello-all").to_owned(),
+            tr!("ask-result-intro", title = self.title(), review = &review.title),
+            describe_result(&page),
+            plan.join("\n"),
+            format!("{}\n{}\n", tr!("ask-result-closing"), self.sender()),
+        ];
+        let subject = tr!("ask-result-subject", title = self.title(), review = &review.title);
+        Some(RequestText { subject, body: paragraphs.join("\n\n") })
+    }
+}
+
+/// Returns the headline, the score among the tiers, and the first open findings.
+fn describe_result(page: &BoardPage) -> String {
+    const MAX_FINDINGS: usize = 3;
+    let mut lines = vec![format!("{}.", page.headline), page.standing.describe_score()];
+    lines.retain(|it| !it.is_empty());
+    let tiers: Vec<&str> = page.standing.tiers.iter().map(|it| it.name.as_str()).collect();
+    if tiers.len() > 1 {
+        lines.push(tr!("ask-result-tiers", tiers = tiers.join(", ")));
+    }
+    let findings = page.open.iter().filter(|it| it.finding.is_some()).take(MAX_FINDINGS);
+    let findings: Vec<String> = findings.map(|it| format!("- {}", it.title)).collect();
+    if !findings.is_empty() {
+        lines.push(format!("\n{}", tr!("ask-result-findings")));
+        lines.extend(findings);
+    }
+    lines.join("\n")
+}

@@ -1,0 +1,317 @@
+//! The questions of a review as a file from which the company's form tool makes one form for all guests.
+//!
+//! A form has each question once, and *parts* tell people which are theirs. Each title begins with the question's
+//! reference, by which the import finds it in the form's export.
+
+mod google;
+mod limesurvey;
+mod microsoft;
+
+use std::{path::PathBuf, sync::Arc};
+
+use muster_core::{
+    collect::promise,
+    text::{
+        advice::Advice,
+        i18n::{self, Locale, tr},
+        labels,
+    },
+    use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
+};
+use muster_model::{
+    answer::AnswerRoute,
+    framework::{self, Framework, Node},
+    ids::{EnvelopeId, MemberId, NodeId},
+    rights::Permission,
+    workspace::{Member, Review, Workspace},
+};
+use muster_sync::{
+    node::NodeHandle,
+    request_book::{AskedMember, FormPart, FormRecord, FormTool, RequestBook, RequestSettings},
+};
+use muster_system::output_files::Overwrite;
+
+use crate::ask::{
+    self, Ask, RequestFile, RequestsWritten, outbox::OutgoingFile, question_text,
+    request::questions_for,
+};
+
+/// Returns the name of `tool`.
+pub fn tool_name(tool: FormTool) -> &'static str {
+    match tool {
+        FormTool::Microsoft => "Microsoft Forms",
+        FormTool::Google => "Google Forms",
+        FormTool::LimeSurvey => "LimeSurvey",
+    }
+}
+
+/// Returns the proposed name of the file for `tool`.
+pub fn file_name(tool: FormTool) -> String {
+    format!("{}.{}", tool_name(tool), extensions(tool)[0])
+}
+
+/// Returns the extensions that the file may have, the usual one first. Every computer can open a script that is a `.txt`.
+fn extensions(tool: FormTool) -> [&'static str; 2] {
+    match tool {
+        FormTool::Microsoft => ["docx"; 2],
+        FormTool::Google => ["txt", "gs"],
+        FormTool::LimeSurvey => ["txt"; 2],
+    }
+}
+
+/// Explains how the user makes the form from its file.
+pub fn describe_steps(form: &FormRecord) -> String {
+    match form.tool {
+        FormTool::Microsoft => tr!("ask-form-microsoft").to_owned(),
+        FormTool::Google => tr!("ask-form-google").to_owned(),
+        FormTool::LimeSurvey => tr!("ask-form-limesurvey").to_owned(),
+    }
+}
+
+/// Tells respondents who can read their answers, at the provider and in Muster.
+pub(crate) fn describe_readers(tool: FormTool, review: &Review) -> String {
+    format!(
+        "{} {}",
+        tr!("ask-form-readers", tool = tool_name(tool)),
+        promise::describe(review.current_secrecy())
+    )
+}
+
+/// Returns whether `member` is to answer in the form.
+pub fn uses_form(book: &RequestBook, member: &Member) -> bool {
+    member.guest && member.removed.is_none() && book.route(member.id) == Some(AnswerRoute::WebPage)
+}
+
+/// Returns the parts that `member` answers; none if the form lacks one of their questions.
+pub fn find_parts<'a>(
+    form: &'a FormRecord,
+    review: &Review,
+    framework: &Framework,
+    member: MemberId,
+) -> Vec<&'a FormPart> {
+    let asked = questions_for(review, framework, member);
+    let count = |part: &FormPart| asked.iter().filter(|it| part.questions.contains(&it.id)).count();
+    let parts = form.parts.iter().filter(|it| count(it) > 0);
+    if form.has_choice {
+        let whole = parts.filter(|it| count(it) == asked.len());
+        Vec::from_iter(whole.min_by_key(|it| it.questions.len()))
+    } else if parts.clone().map(count).sum::<usize>() == asked.len() {
+        parts.collect()
+    } else {
+        Vec::new()
+    }
+}
+
+/// Groups the questions that belong to the same of `shares`. Each share then consists of whole groups.
+fn split_shares(framework: &Framework, shares: &[Vec<NodeId>]) -> Vec<Vec<NodeId>> {
+    let mut groups: Vec<(Vec<bool>, Vec<NodeId>)> = Vec::new();
+    for Node { id, .. } in framework.questions() {
+        let holders: Vec<bool> = shares.iter().map(|it| it.contains(id)).collect();
+        match groups.iter_mut().find(|it| it.0 == holders) {
+            Some(group) => group.1.push(id.clone()),
+            None if holders.contains(&true) => groups.push((holders, vec![id.clone()])),
+            None => {}
+        }
+    }
+    groups.into_iter().map(|it| it.1).collect()
+}
+
+/// Creates a part that is named after its number and its dimensions.
+fn to_part(framework: &Framework, number: usize, questions: Vec<NodeId>) -> FormPart {
+    let dimensions = questions.iter().filter_map(|it| labels::dimension_of(framework, it));
+    let mut names: Vec<&str> = dimensions.map(|it| framework.short_title(it.1)).collect();
+    names.dedup();
+    FormPart { title: tr!("ask-form-part-title", n = number, name = names.join(", ")), questions }
+}
+
+/// Returns the reason why respondents can't use `link`, if there is an evident one.
+pub(crate) fn find_link_problem(link: &str) -> Option<&'static str> {
+    let link = link.trim().to_lowercase();
+    let rest =
+        link.strip_prefix("https://").or_else(|| link.strip_prefix("http://")).unwrap_or_default();
+    if rest.is_empty() || rest.contains(|it: char| it.is_whitespace() || it.is_control()) {
+        return Some(tr!("ask-form-no-link"));
+    }
+    // The link to the editor can give its holders all answers.
+    let is_editor = rest
+        .split(['/', '?', '#', '=', '.'])
+        .skip(1)
+        .any(|it| ["edit", "designpage", "designpagev2", "surveyadministration"].contains(&it));
+    is_editor.then(|| tr!("ask-form-editor-link"))
+}
+
+/// The texts of a form, in one language.
+#[derive(Debug)]
+struct FormContent {
+    title: String,
+    description: String,
+    /// The title and the questions of each part.
+    parts: Vec<(String, Vec<FormQuestion>)>,
+    /// See [`FormRecord::has_choice`].
+    has_choice: bool,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+struct FormQuestion {
+    reference: String,
+    title: String,
+    /// Code and text of each choice; none for an open question.
+    choices: Vec<(String, String)>,
+    /// Title of the field for a comment. An open question has none.
+    comment: Option<String>,
+}
+
+impl FormQuestion {
+    fn new(framework: &Framework, question: &Node, reference: &str) -> Self {
+        let one_line = |it: &str| it.split_whitespace().collect::<Vec<_>>().join(" ");
+        let (mut choices, mut comment) = (Vec::new(), None);
+        if let Some(scale) = framework.scale_of(question) {
+            for (number, level) in scale.numbered_levels() {
+                let text = question_text::level_line(framework, question, number, level);
+                choices.push((format!("L{number}"), one_line(&text)));
+            }
+            choices.push(("DK".to_owned(), tr!("ask-sheet-unknown").to_owned()));
+            if scale.na == framework::Permission::Allow {
+                choices.push(("NA".to_owned(), tr!("ask-sheet-applies").to_owned()));
+            }
+            comment = Some(format!("[{reference}] {}", tr!("page-note")));
+        }
+        let hint = question_text::expected_number(question).unwrap_or_default();
+        let title =
+            one_line(&format!("[{reference}] {} {hint}", framework.localized(&question.text)));
+        Self { reference: reference.to_owned(), title, choices, comment }
+    }
+}
+
+/// Writes the file for a form, and notes that its guests answer there.
+#[derive(Debug)]
+pub struct WriteForm {
+    workspace: Arc<Workspace>,
+    review: Arc<Review>,
+    framework: Arc<Framework>,
+    book: Arc<RequestBook>,
+    /// The guests among them join those who answer by form already.
+    members: Vec<MemberId>,
+    tool: FormTool,
+    path: PathBuf,
+    overwrite: Overwrite,
+    language: Locale,
+}
+
+impl WriteForm {
+    /// Creates the form for the recipients of `ask`.
+    pub fn new(ask: Ask, tool: FormTool, path: PathBuf) -> Self {
+        let Ask { workspace, review, framework, book, members, overwrite, language, .. } = ask;
+        let members = members.into_iter().map(|it| it.0).collect();
+        Self { workspace, review, framework, book, members, tool, path, overwrite, language }
+    }
+
+    fn guests(&self) -> Vec<MemberId> {
+        let is_asked =
+            |it: &&Member| uses_form(&self.book, it) || (it.guest && self.members.contains(&it.id));
+        let mut guests: Vec<&Member> = self.workspace.members.values().filter(is_asked).collect();
+        guests.sort_by_key(|it| it.seniority);
+        guests.into_iter().map(|it| it.id).collect()
+    }
+
+    /// Returns the form. It keeps its link if it is the same as before.
+    fn to_record(&self, framework: &Framework) -> FormRecord {
+        let mut shares: Vec<Vec<NodeId>> = Vec::new();
+        for guest in self.guests() {
+            let questions = questions_for(&self.review, framework, guest);
+            let share: Vec<NodeId> = questions.iter().map(|it| it.id.clone()).collect();
+            if !share.is_empty() && !shares.contains(&share) {
+                shares.push(share);
+            }
+        }
+        let groups = split_shares(framework, &shares);
+        let has_choice = shares.len() > 1
+            && match self.tool {
+                // Quick Import makes no branches.
+                FormTool::Microsoft => false,
+                // A branch leads to one section.
+                FormTool::Google => shares.iter().all(|it| groups.contains(it)),
+                // A condition shows one question in several parts.
+                FormTool::LimeSurvey => true,
+            };
+        let numbered = if has_choice { shares } else { groups }.into_iter().zip(1..);
+        let parts: Vec<FormPart> = numbered.map(|(it, n)| to_part(framework, n, it)).collect();
+        let same =
+            self.book.form(self.review.id).filter(|it| it.tool == self.tool && it.parts == parts);
+        let link = same.map(|it| it.link.clone()).unwrap_or_default();
+        FormRecord { review: self.review.id, tool: self.tool, parts, has_choice, link }
+    }
+
+    fn compose(&self) -> Result<(FormRecord, Vec<u8>), Advice> {
+        let framework = &self.framework.in_language(self.language.code());
+        let (record, names) = (self.to_record(framework), question_text::question_names(framework));
+        if record.parts.is_empty() {
+            return Err(Advice::new(tr!("ask-form-nobody"), ""));
+        }
+        let question =
+            |id: &NodeId| Some(FormQuestion::new(framework, framework.node(id)?, names.get(id)?));
+        let parts = record
+            .parts
+            .iter()
+            .map(|it| (it.title.clone(), it.questions.iter().filter_map(question).collect()));
+        let assessment = self.workspace.assessments.get(&self.review.assessment);
+        let content = FormContent {
+            title: format!("{}, {}", assessment.map_or("", |it| &it.title), self.review.title),
+            description: format!(
+                "{} {}",
+                tr!("ask-form-how"),
+                describe_readers(self.tool, &self.review)
+            ),
+            parts: parts.collect(),
+            has_choice: record.has_choice,
+        };
+        let bytes = match self.tool {
+            FormTool::Microsoft => microsoft::write(&content)?,
+            FormTool::Google => google::write(&content).into_bytes(),
+            FormTool::LimeSurvey => limesurvey::write(&content).into_bytes(),
+        };
+        Ok((record, bytes))
+    }
+}
+
+impl UseCase for WriteForm {
+    type Done = RequestsWritten;
+    type Facts = RequestsWritten;
+
+    fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
+        context.seen()?.may(Permission::Ask(self.review.id))?;
+        let (given, allowed) = (self.path.extension().unwrap_or_default(), extensions(self.tool));
+        if !allowed.iter().any(|it| given.eq_ignore_ascii_case(it)) {
+            return Err(Advice::new(tr!("ask-form-extension", extension = allowed[0]), "").into());
+        }
+        Ok(Preview::default())
+    }
+
+    async fn run(&self, node: &NodeHandle) -> Result<RequestsWritten, CaseError> {
+        let (form, bytes) = i18n::with_locale(self.language, || self.compose())?;
+        let name = self.path.file_name().unwrap_or_default().display().to_string();
+        let file = OutgoingFile { name, bytes, members: self.guests(), draft: None };
+        let path = ask::save(self.path.clone(), &file, self.overwrite)?;
+        let route = Some(AnswerRoute::WebPage);
+        let asked = file
+            .members
+            .iter()
+            .map(|it| AskedMember { member: *it, address: None, route, entry: None })
+            .collect();
+        let settings = RequestSettings { opening: None, form: Some(form) };
+        let book = node.record_requests(self.workspace.id, self.review.id, asked, settings).await?;
+        Ok(RequestsWritten { files: vec![RequestFile::new(file, path)], book })
+    }
+
+    fn outcome(
+        &self,
+        _context: CaseContext<'_>,
+        done: RequestsWritten,
+        _saved: &[EnvelopeId],
+    ) -> Result<Outcome<RequestsWritten>, CaseError> {
+        let mut details = Vec::from_iter(done.book.form(self.review.id).map(describe_steps));
+        details.push(tr!("ask-form-vouches").to_owned());
+        let headline = tr!("ask-form-saved", name = self.path.display().to_string());
+        Ok(Outcome { details, ..Outcome::new(done, headline) })
+    }
+}

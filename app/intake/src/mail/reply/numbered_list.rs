@@ -1,0 +1,58 @@
+//! Answers in a list that names no questions. They are always proposals, because only their order is known.
+
+use super::{AskedQuestions, ReplyAnswer};
+use crate::response::AnswerDoubt;
+
+/// Returns the number that begins an item such as `2.` or `2)`, and the text after it.
+pub(super) fn split_item(line: &str) -> Option<(usize, &str)> {
+    let (marker, rest) = line.split_once(char::is_whitespace)?;
+    let number = marker.trim_start_matches('(').strip_suffix(['.', ')', ':'])?;
+    Some((number.trim_end_matches('.').parse().ok()?, rest))
+}
+
+impl AskedQuestions {
+    /// Reads a list in `lines` as answers to the questions with the indices `order`. The list is numbered (`1. 3, two
+    /// vacancies`), or has nothing but levels (`3, 2, 4`). The lines of a numbered list are removed.
+    pub(crate) fn take_list(&self, lines: &mut Vec<String>, order: &[usize]) -> Vec<ReplyAnswer> {
+        let numbered = self.take_numbered(lines, order);
+        let mut answers = numbered.or_else(|| self.read_levels(lines, order)).unwrap_or_default();
+        for answer in &mut answers {
+            answer.doubt.get_or_insert(AnswerDoubt::ByOrder);
+        }
+        answers
+    }
+
+    fn take_numbered(&self, lines: &mut Vec<String>, order: &[usize]) -> Option<Vec<ReplyAnswer>> {
+        let read = |line: &str| {
+            let (number, rest) = split_item(line)?;
+            let answer = self.parse_answer(*order.get(number.checked_sub(1)?)?, rest)?;
+            Some((number, ReplyAnswer { words: rest.trim().to_owned(), ..answer }))
+        };
+        let items: Vec<(usize, ReplyAnswer)> = lines.iter().filter_map(|it| read(it)).collect();
+        // A list that begins again counts something else, such as the questions of each dimension.
+        let is_one_list = items.is_sorted_by(|a, b| a.0 < b.0);
+        if !is_one_list || items.iter().all(|it| it.1.statement.is_none()) {
+            return None;
+        }
+        lines.retain(|it| read(it).is_none());
+        Some(items.into_iter().map(|it| it.1).collect())
+    }
+
+    fn read_levels(&self, lines: &[String], order: &[usize]) -> Option<Vec<ReplyAnswer>> {
+        let is_list =
+            |it: &&String| it.chars().all(|it| it.is_ascii_digit() || " ,;/%".contains(it));
+        let mut rows: Vec<Vec<&str>> = Vec::new();
+        for line in lines.iter().filter(is_list) {
+            rows.push(line.split([' ', ',', ';', '/']).filter(|it| !it.is_empty()).collect());
+        }
+        // `1 3` above `2 4` is a numbered list without punctuation.
+        let is_item =
+            |(row, n): (&Vec<&str>, usize)| matches!(row[..], [it, _] if it == n.to_string());
+        let is_numbered = rows.len() > 1 && rows.iter().zip(1..).all(is_item);
+        let numbers = rows.iter().flat_map(|it| it.iter().skip(is_numbered.into()));
+        let read = |(question, number): (&usize, &&str)| {
+            self.parse_answer(*question, number).filter(|it| it.doubt.is_none())
+        };
+        order.iter().zip(numbers).map(read).collect()
+    }
+}

@@ -1,0 +1,796 @@
+//! Reads responses from files and folders: mails, mailboxes, texts and sheets, recognised by their content.
+
+use std::{
+    collections::BTreeMap,
+    fs,
+    io::ErrorKind,
+    path::{Path, PathBuf},
+    sync::Arc,
+    time::UNIX_EPOCH,
+};
+
+use muster_core::text::explain::row_problem;
+use muster_formats::sheet::{self, AnswerSheet, SheetProblem, parse_number_answer};
+use muster_model::{
+    answer::{AnswerRoute, AnswerValue},
+    framework::{Framework, Node, OpenAnswerKind},
+    ids::{NodeId, ReviewId},
+    names::{is_same_name, printable_lines},
+    time::{Date, Timestamp},
+    workspace::{Review, Workspace},
+};
+use muster_sync::request_book::{RequestBook, SentRequest, StatusRequest};
+use muster_system::{
+    input_files::{self, ListingError},
+    local_time,
+};
+
+use super::{
+    AnswerDoubt, ReceivedAnswer, ReceivedResponse, ResponseContext, UnreadLine, UnreadReason,
+    budget::ReadingBudget,
+    sender::{ReplyDelivery, SenderDoubt, identify_respondent, list_candidates},
+};
+use crate::{
+    ask::{
+        question_text,
+        request_code::{RequestCodes, contains_code},
+    },
+    mail::{
+        self, AttachedFile, MailError, ReceivedMail, outlook,
+        reply::{AskedQuestions, ParsedReply, ReplyAnswer, Statement},
+    },
+    status,
+};
+
+/// Maximum size of a file, in bytes.
+const MAX_BYTES: u64 = 40 << 20;
+/// Maximum number of files in a folder, and of mails in a mailbox.
+const MAX_FILES: usize = 2000;
+
+/// Maximum length of the text that is kept to be shown, in characters.
+const MAX_SHOWN_TEXT: usize = 50_000;
+
+/// Responses read from files, and files that can't be read.
+#[derive(Debug, Default)]
+pub struct ReceivedFiles {
+    pub responses: Vec<ReceivedResponse>,
+    pub problems: Vec<FileProblem>,
+}
+
+/// A file that holds no response.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct FileProblem {
+    pub source: String,
+    pub reason: FileProblemReason,
+}
+
+/// A reason why a file holds no response.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum FileProblemReason {
+    /// The system can’t read it.
+    Unreadable(String),
+    /// Reading it would take too much time or memory.
+    TooLarge,
+    /// The folder or mailbox has too many entries, or the import as a whole is too large.
+    TooManyFiles,
+    /// The entry of a folder is a link, a pipe or a device.
+    NoFile,
+    /// The file is neither a mail nor a text nor a sheet.
+    Unknown,
+    /// The mail is cut off, or a part of it can't be decoded.
+    Damaged,
+    /// The Outlook mail can’t be read.
+    OutlookMail,
+    /// The sheet has mistakes.
+    Sheet(Vec<SheetProblem>),
+    /// A table of another tool, whose columns the user has to see.
+    Table,
+    /// The framework of its review isn’t on this device.
+    NoFramework,
+}
+
+/// Data for reading responses.
+#[derive(Debug, Clone, Copy)]
+pub struct IntakeContext<'a> {
+    pub workspace: &'a Workspace,
+    /// The requests that were sent: their codes and addresses.
+    pub requests: &'a RequestBook,
+    /// The review for files that name none.
+    pub review: ReviewId,
+    /// Whether the user chose this review.
+    pub is_review_chosen: bool,
+    pub today: Date,
+    pub now: Timestamp,
+}
+
+/// Returns whether a file should be read as a guest's reply: a sheet that contains a request code (even of another
+/// workspace), or any other file except JSON.
+pub fn is_reply(path: &Path) -> bool {
+    if !is_sheet(&path.to_string_lossy()) {
+        let is_json = path.extension().is_some_and(|it| it.eq_ignore_ascii_case("json"));
+        return path.is_file() && !is_json;
+    }
+    let bytes = input_files::read_file(path, MAX_BYTES);
+    let titles = bytes.map(|it| sheet::read_titles(&it)).unwrap_or_default();
+    titles.iter().any(|it| contains_code(it))
+}
+
+/// Reads files and the files in folders.
+pub fn read_files(context: IntakeContext<'_>, paths: &[PathBuf]) -> ReceivedFiles {
+    let mut reader = ResponseReader::new(context);
+    for path in paths {
+        reader.read_path(path);
+    }
+    reader.received
+}
+
+/// Reads a reply that the user pasted. `source` is its name in messages.
+pub fn read_pasted(context: IntakeContext<'_>, source: &str, text: &str) -> ReceivedFiles {
+    let mut reader = ResponseReader::new(context);
+    let origin = ResponseOrigin::of_file(source, None);
+    if let Some(response) = reader.read_text_response(&origin, "", &[text.to_owned()]) {
+        reader.add_response(response);
+    }
+    reader.set_original(0, AttachedFile { name: format!("{source}.txt"), bytes: text.into() });
+    reader.received
+}
+
+/// Questions of a review, prepared for parsing replies.
+struct ReviewQuestions {
+    framework: Arc<Framework>,
+    asked: AskedQuestions,
+}
+
+/// Reads one file after another and collects their responses.
+struct ResponseReader<'a> {
+    context: IntakeContext<'a>,
+    codes: RequestCodes<'a>,
+    status_codes: RequestCodes<'a>,
+    /// Questions of the reviews that were answered so far.
+    asked: BTreeMap<ReviewId, Arc<ReviewQuestions>>,
+    received: ReceivedFiles,
+    budget: ReadingBudget,
+    /// Number of attached mail files that are being read, one inside the other.
+    nesting: usize,
+}
+
+/// Origin of a response.
+struct ResponseOrigin<'a> {
+    source: &'a str,
+    sender: &'a str,
+    address: &'a str,
+    delivery: ReplyDelivery<'a>,
+    sent: Option<Timestamp>,
+    /// Time of the file on disk.
+    modified: Option<Timestamp>,
+}
+
+impl<'a> ResponseOrigin<'a> {
+    /// Creates the origin of a response that names neither sender nor time.
+    fn of_file(source: &'a str, modified: Option<Timestamp>) -> Self {
+        Self {
+            source,
+            sender: "",
+            address: "",
+            delivery: ReplyDelivery::File,
+            sent: None,
+            modified,
+        }
+    }
+}
+
+impl<'a> ResponseReader<'a> {
+    fn new(context: IntakeContext<'a>) -> Self {
+        Self {
+            context,
+            codes: RequestCodes::new(context.requests),
+            status_codes: RequestCodes::of_status(context.requests),
+            asked: BTreeMap::new(),
+            received: ReceivedFiles::default(),
+            budget: ReadingBudget::default(),
+            nesting: 0,
+        }
+    }
+
+    /// Reads a file, or the files in a folder and its subfolders.
+    fn read_path(&mut self, path: &Path) {
+        let listing = match input_files::list_files(path, MAX_FILES) {
+            Ok(listing) => listing,
+            Err(ListingError::TooManyFiles) => {
+                return self.add_problem(&source_name(path), FileProblemReason::TooManyFiles);
+            }
+            Err(ListingError::Unreadable(path, err)) => {
+                let reason = FileProblemReason::Unreadable(err.to_string());
+                return self.add_problem(&source_name(&path), reason);
+            }
+        };
+        for other in &listing.others {
+            self.add_problem(&source_name(other), FileProblemReason::NoFile);
+        }
+        // Office programs put a file that begins with `~` beside each open document.
+        let is_wanted = |it: &&PathBuf| *it == path || !source_name(it).starts_with('~');
+        for file in listing.files.iter().filter(is_wanted) {
+            self.read_file(file);
+        }
+    }
+
+    fn read_file(&mut self, path: &Path) {
+        let source = source_name(path);
+        if self.budget.is_import_used_up() {
+            return self.add_problem(&source, FileProblemReason::TooManyFiles);
+        }
+        match input_files::read_file(path, MAX_BYTES) {
+            Ok(bytes) if self.budget.spend_on_file(bytes.len()) => {
+                let first = self.received.responses.len();
+                self.read_bytes(&source, &bytes, modified_at(path));
+                self.set_original(first, AttachedFile { name: source, bytes });
+            }
+            Ok(_) => self.add_problem(&source, FileProblemReason::TooManyFiles),
+            Err(err) if err.kind() == ErrorKind::FileTooLarge => {
+                self.add_problem(&source, FileProblemReason::TooLarge);
+            }
+            Err(err) => self.add_problem(&source, FileProblemReason::Unreadable(err.to_string())),
+        }
+    }
+
+    /// Sets the original of the responses from the index `first` on, unless they have one.
+    fn set_original(&mut self, first: usize, file: AttachedFile) {
+        let file = Arc::new(file);
+        for response in self.received.responses.iter_mut().skip(first) {
+            response.original.get_or_insert_with(|| Arc::clone(&file));
+        }
+    }
+
+    fn add_response(&mut self, response: ReceivedResponse) {
+        if self.budget.spend_on_result(&response) {
+            self.received.responses.push(response);
+        } else {
+            self.add_problem(&response.source, FileProblemReason::TooLarge);
+        }
+    }
+
+    fn add_problem(&mut self, source: &str, reason: FileProblemReason) {
+        let problem = FileProblem { source: source.to_owned(), reason };
+        if self.received.problems.last() != Some(&problem) {
+            self.received.problems.push(problem);
+        }
+    }
+
+    /// Reads the responses in a file with the content `bytes`.
+    fn read_bytes(&mut self, source: &str, bytes: &[u8], modified: Option<Timestamp>) {
+        if outlook::is_compound_file(bytes) {
+            match outlook::read(bytes) {
+                Ok(mail) => return self.read_mail_responses(source, &mail, ReplyDelivery::File),
+                Err(MailError::TooLarge) => {
+                    return self.add_problem(source, FileProblemReason::TooLarge);
+                }
+                Err(MailError::Damaged) => {}
+            }
+        }
+        if is_sheet(source) {
+            return self.read_sheet_response(&ResponseOrigin::of_file(source, modified), bytes);
+        }
+        let mails = mail::split_mailbox(without_apple_frame(source, bytes));
+        if mails.len() > MAX_FILES {
+            return self.add_problem(source, FileProblemReason::TooManyFiles);
+        }
+        if mails.first().is_some_and(|it| mail::is_mail(it)) {
+            // A mailbox has the mails of other people too, so each mail is an original of its own.
+            let name = Path::new(source).with_extension("eml").to_string_lossy().into_owned();
+            for bytes in mails {
+                let Some(mail) = self.read_mail(source, bytes) else { continue };
+                let first = self.received.responses.len();
+                self.read_mail_responses(source, &mail, ReplyDelivery::File);
+                self.set_original(
+                    first,
+                    AttachedFile { name: name.clone(), bytes: bytes.to_vec() },
+                );
+            }
+            return;
+        }
+        let extension = Path::new(source).extension();
+        if extension.is_some_and(|it| it.eq_ignore_ascii_case("msg")) {
+            return self.add_problem(source, FileProblemReason::OutlookMail);
+        }
+        if mail::has_extension(source, &["eml"]) {
+            return self.add_problem(source, FileProblemReason::Damaged);
+        }
+        match decode_text(source, bytes) {
+            Some(text) => {
+                let origin = ResponseOrigin::of_file(source, modified);
+                let response = self.read_text_response(&origin, "", &[text]);
+                if let Some(response) = response {
+                    self.add_response(response);
+                }
+            }
+            None => self.add_problem(source, FileProblemReason::Unknown),
+        }
+    }
+}
+
+impl ResponseReader<'_> {
+    /// Reads a mail, or notes why it can't be read.
+    fn read_mail(&mut self, source: &str, bytes: &[u8]) -> Option<ReceivedMail> {
+        let read =
+            if self.budget.is_used_up() { Err(MailError::TooLarge) } else { mail::read(bytes) };
+        let reason = match read {
+            Ok(mail) => return Some(mail),
+            Err(MailError::Damaged) => FileProblemReason::Damaged,
+            Err(MailError::TooLarge) => FileProblemReason::TooLarge,
+        };
+        self.budget.spend_on_refused();
+        self.add_problem(source, reason);
+        None
+    }
+
+    /// Reads the responses in a mail: its text, attachments and forwarded mails. `outer` is the delivery of the file or
+    /// mail that contains it.
+    fn read_mail_responses(&mut self, source: &str, mail: &ReceivedMail, outer: ReplyDelivery<'_>) {
+        // A time in the future is from a wrong clock.
+        let sent = mail.sent_ms.map(Timestamp).filter(|it| *it <= self.context.now);
+        let (sender, address) = (mail.sender.as_str(), mail.address.as_str());
+        let delivery = outer.of_part(mail);
+        let origin = ResponseOrigin { source, sender, address, delivery, sent, modified: None };
+        let first = self.received.responses.len();
+        let mut unread = Vec::new();
+        if mail.unread.is_none() {
+            let is_status = self.find_status_request(&mail.subject, &[]).is_some();
+            unread = mail
+                .attachments
+                .iter()
+                .filter(|it| is_status || !self.read_attachment(&origin, mail, it))
+                .collect();
+            for inner in &mail.forwarded {
+                self.read_mail_responses(source, inner, delivery);
+            }
+        }
+        let is_armored = mail.texts.iter().any(|it| {
+            it.contains("-----BEGIN PGP MESSAGE") || it.contains("-----BEGIN AGE ENCRYPTED")
+        });
+        let reason = mail.unread.or(is_armored.then_some(UnreadReason::Encrypted));
+        let has_attached_answers = self.received.responses.len() > first;
+        let response = match reason {
+            None => self.read_text_response(&origin, &mail.subject, &mail.texts),
+            Some(_) => self.read_text_response(&origin, &mail.subject, &[]),
+        };
+        let rest = ResponseContext {
+            unread: reason
+                .map(|reason| UnreadLine { text: String::new(), reason })
+                .into_iter()
+                .chain(unread.iter().map(|it| describe_attachment(it)))
+                .collect(),
+            attachments: unread.into_iter().cloned().map(Arc::new).collect(),
+            text: reason.map(|_| shown_text(&mail.texts)).unwrap_or_default(),
+            ..ResponseContext::default()
+        };
+        let Some(mut response) = response else {
+            return self.add_context(first, rest);
+        };
+        response.context.append(rest);
+        let response = if has_attached_answers {
+            self.merge_covering_text(first, response)
+        } else {
+            mail::notice::add_notices(self.context, mail, &mut response);
+            Some(response)
+        };
+        if let Some(response) = response {
+            self.add_response(response);
+        }
+    }
+
+    /// Reads a file that is attached to `mail`. Returns whether it is of a kind that can hold answers.
+    fn read_attachment(
+        &mut self,
+        origin: &ResponseOrigin<'_>,
+        mail: &ReceivedMail,
+        file: &AttachedFile,
+    ) -> bool {
+        if mail::has_extension(&file.name, &["eml", "msg"]) {
+            return self.read_attached_mail(origin, &file.bytes);
+        }
+        if is_sheet(&file.name) && !file.bytes.is_empty() {
+            self.read_sheet_response(origin, &file.bytes);
+            return true;
+        }
+        let is_text = mail::has_extension(&file.name, &["txt"]);
+        let Some(text) = is_text.then(|| decode_text(&file.name, &file.bytes)).flatten() else {
+            return false;
+        };
+        let response = self.read_text_response(origin, &mail.subject, &[text]);
+        response.filter(ReceivedResponse::has_answers).map(|it| self.add_response(it)).is_some()
+    }
+
+    /// Reads a mail that was saved as a file and then attached. Returns whether it could be read.
+    fn read_attached_mail(&mut self, origin: &ResponseOrigin<'_>, bytes: &[u8]) -> bool {
+        if self.nesting >= mail::MAX_NESTING || !self.budget.spend_on_attached_mail(bytes) {
+            return false;
+        }
+        let read = if mail::is_mail(bytes) { mail::read(bytes) } else { outlook::read(bytes) };
+        let Ok(mail) = read else { return false };
+        self.nesting += 1;
+        self.read_mail_responses(origin.source, &mail, origin.delivery);
+        self.nesting -= 1;
+        true
+    }
+
+    /// Adds a text such as “Here is my sheet” to the response with the index `first`, which came with it. Returns the
+    /// text if it is a response of its own: it has answers, or nothing came with it.
+    fn merge_covering_text(
+        &mut self,
+        first: usize,
+        mut text: ReceivedResponse,
+    ) -> Option<ReceivedResponse> {
+        let is_answer = |it: &ReceivedAnswer| it.entry.value.is_some() || it.repeats_last;
+        let has_status = text.context.status.as_ref().is_some_and(status::StatusReply::has_words);
+        if has_status || text.answers.iter().any(is_answer) || text.context.repeats_rest.is_some() {
+            return Some(text);
+        }
+        if self.received.responses.len() <= first {
+            return (text.has_answers() || !text.context.remarks.is_empty()).then_some(text);
+        }
+        if let Some(questions) = self.questions(text.review) {
+            let names = question_text::question_names(&questions.framework);
+            let with_name = |it: &ReceivedAnswer| {
+                let name = names.get(&it.question).filter(|name| !it.words.contains(**name));
+                name.map_or_else(|| it.words.clone(), |name| format!("{name} {}", it.words))
+            };
+            text.context.remarks.extend(text.answers.iter().map(with_name));
+        }
+        self.add_context(first, text.context);
+        None
+    }
+
+    fn add_context(&mut self, index: usize, context: ResponseContext) {
+        if let Some(response) = self.received.responses.get_mut(index) {
+            response.context.append(context);
+        }
+    }
+
+    /// Reads the text of a reply. The first of `texts` is the one that a mail program shows.
+    fn read_text_response(
+        &mut self,
+        origin: &ResponseOrigin<'_>,
+        subject: &str,
+        texts: &[String],
+    ) -> Option<ReceivedResponse> {
+        if !texts.iter().all(|it| self.budget.spend_on_text(it)) {
+            self.budget.spend_on_refused();
+            self.add_problem(origin.source, FileProblemReason::TooLarge);
+            return None;
+        }
+        self.read_typed_response(origin, subject, texts)
+    }
+
+    /// Returns the request for status that a mail replies to. A code in the subject outranks one in a quotation.
+    fn find_status_request(&self, subject: &str, texts: &[String]) -> Option<&StatusRequest> {
+        let written = std::iter::once(subject).chain(texts.iter().map(String::as_str));
+        let mut searched = written.take_while(|it| self.codes.find(it).is_none());
+        let (sent, _) = searched.find_map(|it| self.status_codes.find(it))?;
+        self.context.requests.status_requests.iter().find(|it| it.sent == *sent)
+    }
+
+    /// Reads the answers that the sender typed.
+    fn read_typed_response(
+        &mut self,
+        origin: &ResponseOrigin<'_>,
+        subject: &str,
+        texts: &[String],
+    ) -> Option<ReceivedResponse> {
+        if let Some(request) = self.find_status_request(subject, texts) {
+            let context = status::read_reply(self.context, request, origin.delivery, texts);
+            return Some(ReceivedResponse {
+                respondent: request.sent.member,
+                doubt: None,
+                context: ResponseContext { text: shown_text(texts), ..context },
+                ..self.empty_response(origin, Some(&request.sent), AnswerRoute::Mail)
+            });
+        }
+        let mut written = std::iter::once(subject).chain(texts.iter().map(String::as_str));
+        let found = written.find_map(|it| self.codes.find(it));
+        let request = found.map(|it| it.0);
+        let review = request.map_or(self.context.review, |it| it.review);
+        let Some(questions) = self.questions(review) else {
+            self.add_problem(origin.source, FileProblemReason::NoFramework);
+            return None;
+        };
+        let code = found.map(|it| it.1.to_owned()).unwrap_or_default();
+        let mut reply = parse_shown_text(&questions.asked, texts, &code);
+        let mut response = self.empty_response(origin, request, AnswerRoute::Mail);
+        if reply.answers.is_empty()
+            && let Some(member) = response.respondent
+            && let Some(review) = self.context.workspace.reviews.get(&review)
+        {
+            let all = questions.framework.questions();
+            let theirs = crate::ask::request::questions_for(review, &questions.framework, member);
+            let order = theirs.iter().filter_map(|one| all.iter().position(|it| it.id == one.id));
+            reply.answers =
+                questions.asked.take_list(&mut reply.remarks, &order.collect::<Vec<_>>());
+        }
+        response.is_foreign = request.is_none() && contains_code(subject);
+        response.answers = reply
+            .answers
+            .into_iter()
+            .filter_map(|it| to_answer(&questions.framework, it))
+            .collect();
+        let hidden =
+            reply.hidden.into_iter().map(|text| UnreadLine { text, reason: UnreadReason::Hidden });
+        response.context = ResponseContext {
+            repeats_rest: reply.repeats_rest,
+            unread: hidden.collect(),
+            remarks: reply.remarks,
+            remarks_above: reply.remarks_above,
+            text: shown_text(texts),
+            ..response.context
+        };
+        Some(response)
+    }
+
+    /// Reads the response in a sheet, which may be a file or attached to a mail.
+    fn read_sheet_response(&mut self, origin: &ResponseOrigin<'_>, bytes: &[u8]) {
+        if !self.budget.spend_on_sheet(bytes) {
+            return self.add_problem(origin.source, FileProblemReason::TooLarge);
+        }
+        let titles = sheet::read_titles(bytes);
+        let request = titles.iter().find_map(|it| self.codes.find(it)).map(|it| it.0);
+        let review = request.map_or(self.context.review, |it| it.review);
+        let Some(questions) = self.questions(review) else {
+            return self.add_problem(origin.source, FileProblemReason::NoFramework);
+        };
+        match sheet::read_valid_rows(bytes, &questions.framework) {
+            Ok((read, mut problems)) => {
+                let mut response = self.empty_response(origin, request, AnswerRoute::Sheet);
+                if request.is_none() {
+                    response.is_foreign = titles.iter().any(|it| contains_code(it));
+                    self.add_named_origin(&mut response, &read, &questions.framework);
+                }
+                response.answers =
+                    read.entries.into_iter().map(|it| ReceivedAnswer::new(it.0, it.1)).collect();
+                for (question, words, entry) in read.unclear {
+                    problems.retain(|it| it.line != entry.line);
+                    response.answers.extend(questions.propose(&question, &words, entry.note));
+                }
+                let line = |text, reason| UnreadLine { text, reason };
+                let columns =
+                    read.unread_columns.into_iter().map(|it| line(it, UnreadReason::UnknownColumn));
+                let rows = problems.iter().map(|it| line(row_problem(it), UnreadReason::SheetRow));
+                let sheets =
+                    read.unread_sheets.into_iter().map(|it| line(it, UnreadReason::OtherSheet));
+                response.context.unread = sheets.chain(columns).chain(rows).collect();
+                for (question, rows) in read.differing {
+                    let (words, doubt) = (rows.join(" … "), Some(AnswerDoubt::Twice));
+                    response.set_answer(ReceivedAnswer {
+                        words,
+                        doubt,
+                        ..ReceivedAnswer::blank(question)
+                    });
+                }
+                for (cell, text, question) in read.comments {
+                    match question {
+                        Some(question) => response.add_comment(question, &text),
+                        None => response.context.remarks.push(format!("{cell}: {text}")),
+                    }
+                }
+                self.add_response(response);
+            }
+            Err(_)
+                if request.is_none()
+                    && muster_formats::answer_table::names_questions(
+                        bytes,
+                        &questions.framework,
+                    ) =>
+            {
+                self.add_problem(origin.source, FileProblemReason::Table);
+            }
+            Err(problems) => self.add_problem(origin.source, FileProblemReason::Sheet(problems)),
+        }
+    }
+
+    /// Creates a response without answers from its sender, time and request.
+    fn empty_response(
+        &self,
+        origin: &ResponseOrigin<'_>,
+        request: Option<&SentRequest>,
+        route: AnswerRoute,
+    ) -> ReceivedResponse {
+        let IntakeContext { requests, now, .. } = self.context;
+        let at = origin.sent.or(origin.modified).unwrap_or(now).min(now);
+        let respondent = identify_respondent(requests, request, origin.delivery);
+        ReceivedResponse {
+            source: origin.source.to_owned(),
+            original: None,
+            respondent: respondent.as_ref().ok().copied(),
+            doubt: respondent.err(),
+            sender: origin.sender.to_owned(),
+            address: origin.address.to_owned(),
+            review: request.map_or(self.context.review, |it| it.review),
+            is_review_named: request.is_some() || self.context.is_review_chosen,
+            route,
+            on: local_time::local_day(at).min(self.context.today),
+            at,
+            is_dated: origin.sent.is_some(),
+            is_foreign: false,
+            answers: Vec::new(),
+            context: ResponseContext {
+                candidates: list_candidates(requests, request, origin.address),
+                ..ResponseContext::default()
+            },
+        }
+    }
+
+    /// Adds the name and the review that an exported sheet gives. The review must be in this workspace.
+    fn add_named_origin(
+        &self,
+        response: &mut ReceivedResponse,
+        sheet: &AnswerSheet,
+        framework: &Framework,
+    ) {
+        if let Some(name) = &sheet.respondent {
+            response.doubt = Some(SenderDoubt::NoCode { name: name.clone() });
+            let me = self.context.workspace.own_member();
+            if response.address.is_empty() && me.is_some_and(|it| is_same_name(&it.name, name)) {
+                response.respondent = self.context.workspace.me;
+            }
+        }
+        let Some(title) = &sheet.review else { return };
+        let workspace = self.context.workspace;
+        let is_meant = |it: &&Arc<Review>| {
+            let hash = workspace.framework_of(it).map(|it| it.hash());
+            it.title == *title && hash == Some(framework.hash())
+        };
+        match workspace.reviews.values().find(is_meant) {
+            Some(review) => (response.review, response.is_review_named) = (review.id, true),
+            None => response.is_foreign = true,
+        }
+    }
+
+    /// Returns the prepared questions of a review; `None` if its framework isn’t here.
+    fn questions(&mut self, review: ReviewId) -> Option<Arc<ReviewQuestions>> {
+        if let Some(known) = self.asked.get(&review) {
+            return Some(Arc::clone(known));
+        }
+        let workspace = self.context.workspace;
+        let framework = workspace.framework_of(workspace.reviews.get(&review)?)?;
+        let senders = workspace.members.values().filter(|it| !it.guest).map(|it| it.name.clone());
+        let own_texts: Vec<String> = senders
+            .chain(self.context.requests.openings().iter().cloned())
+            .chain(status::request::list_overdue_lines(workspace))
+            .collect();
+        let questions = Arc::new(ReviewQuestions {
+            framework: Arc::clone(framework),
+            asked: question_text::prepare_questions_with(framework, &own_texts),
+        });
+        self.asked.insert(review, Arc::clone(&questions));
+        Some(questions)
+    }
+}
+
+impl ReviewQuestions {
+    /// Reads `words`, which a sheet has in place of a level, as a proposal.
+    fn propose(
+        &self,
+        question: &NodeId,
+        words: &str,
+        note: Option<String>,
+    ) -> Option<ReceivedAnswer> {
+        let index = self.framework.questions().iter().position(|it| it.id == *question)?;
+        let mut answer = to_answer(&self.framework, self.asked.parse_answer(index, words)?)?;
+        answer.doubt.get_or_insert(AnswerDoubt::Unclear);
+        answer.entry.note = note.filter(|it| !it.is_empty()).or(answer.entry.note);
+        Some(answer)
+    }
+}
+
+impl ResponseContext {
+    fn append(&mut self, mut other: Self) {
+        self.unread.append(&mut other.unread);
+        self.remarks.append(&mut other.remarks);
+        self.attachments.append(&mut other.attachments);
+        if self.text.is_empty() {
+            self.text = other.text;
+        }
+    }
+}
+
+/// Returns the version of a text that a mail program shows.
+fn shown_text(texts: &[String]) -> String {
+    let text = texts.first().map(|it| it.replace(mail::reply::EMPHASIS, "")).unwrap_or_default();
+    printable_lines(&text, MAX_SHOWN_TEXT)
+}
+
+/// Names an attachment that wasn't read.
+fn describe_attachment(file: &AttachedFile) -> UnreadLine {
+    let reason = if mail::has_extension(&file.name, &["rpmsg", "pgp", "gpg"]) {
+        UnreadReason::Encrypted
+    } else if mail::has_extension(&file.name, &["p7m"])
+        || file.name.eq_ignore_ascii_case("winmail.dat")
+    {
+        UnreadReason::Packed
+    } else {
+        UnreadReason::Attachment
+    };
+    UnreadLine { text: mail::clean_sender(&file.name), reason }
+}
+
+/// Decodes the file `name` as text: by its byte order mark, as UTF-8, or as Windows writes a `.txt` file.
+fn decode_text(name: &str, bytes: &[u8]) -> Option<String> {
+    let is_windows = str::from_utf8(bytes).is_err() && mail::has_extension(name, &["txt"]);
+    let encoding = if is_windows { encoding_rs::WINDOWS_1252 } else { encoding_rs::UTF_8 };
+    let (text, _, is_damaged) = encoding.decode(bytes);
+    (!is_damaged && !text.contains('\0')).then(|| text.into_owned())
+}
+
+/// Returns the mail in a file of Apple Mail, whose first line is its length. Any other file is returned as it is.
+fn without_apple_frame<'a>(name: &str, bytes: &'a [u8]) -> &'a [u8] {
+    let inside = || {
+        let (length, rest) =
+            bytes.split_at_checked(bytes.iter().position(|it| *it == b'\n')? + 1)?;
+        rest.get(..str::from_utf8(length).ok()?.trim().parse().ok()?)
+    };
+    mail::has_extension(name, &["emlx"]).then(inside).flatten().unwrap_or(bytes)
+}
+
+/// Parses the first of `texts`, which a mail program shows. Answers that only the other versions of the text have
+/// become unread lines. `code` is the code of the request.
+pub(crate) fn parse_shown_text(
+    asked: &AskedQuestions,
+    texts: &[String],
+    code: &str,
+) -> ParsedReply {
+    let mut replies = texts.iter().map(|text| {
+        let text = if code.is_empty() { text.clone() } else { text.replace(code, "") };
+        asked.parse_reply(&text)
+    });
+    let mut shown = replies.next().unwrap_or_default();
+    replies.for_each(|it| shown.add_hidden(asked, it));
+    shown
+}
+
+/// Converts parsed words to an answer to the question of `framework`.
+fn to_answer(framework: &Framework, parsed: ReplyAnswer) -> Option<ReceivedAnswer> {
+    let questions = framework.questions();
+    let question: &Node = questions.get(parsed.question)?;
+    let mut answer = ReceivedAnswer::blank(question.id.clone());
+    answer.repeats_last = parsed.statement == Some(Statement::AsLastTime);
+    answer.entry.value = parsed.statement.and_then(|it| to_value(framework, question, it));
+    answer.entry.note = Some(parsed.comment).filter(|it| !it.is_empty());
+    let lacks_value = answer.entry.value.is_none() && !answer.repeats_last;
+    let doubt = parsed.doubt.or(lacks_value.then_some(AnswerDoubt::Unclear));
+    Some(ReceivedAnswer { words: parsed.words, doubt, ..answer })
+}
+
+fn to_value(framework: &Framework, question: &Node, statement: Statement) -> Option<AnswerValue> {
+    Some(match statement {
+        Statement::Level(level) => {
+            let (_, level) = framework.scale_of(question)?.numbered_levels().nth(level)?;
+            AnswerValue::Option(level.id.clone())
+        }
+        Statement::NotApplicable(reason) => AnswerValue::NotApplicable { reason },
+        Statement::DontKnow => AnswerValue::DontKnow,
+        Statement::AsLastTime => return None,
+        Statement::Words(words) => match &question.answer {
+            Some(kind @ (OpenAnswerKind::Percent | OpenAnswerKind::Number)) => {
+                AnswerValue::Number(parse_number_answer(kind, &words)?)
+            }
+            Some(OpenAnswerKind::Text) | None => AnswerValue::Text(words),
+        },
+    })
+}
+
+/// Returns the time at which a file was last written.
+fn modified_at(path: &Path) -> Option<Timestamp> {
+    let modified = fs::metadata(path).ok()?.modified().ok()?;
+    let since = modified.duration_since(UNIX_EPOCH).ok()?;
+    u64::try_from(since.as_millis()).ok().map(Timestamp)
+}
+
+/// Returns whether a file name is that of a sheet.
+fn is_sheet(name: &str) -> bool {
+    let extension = Path::new(name).extension().map(|it| it.to_string_lossy().to_lowercase());
+    extension.is_some_and(|it| ["xlsx", "xlsm", "xls", "ods", "csv"].contains(&it.as_str()))
+}
+
+/// Returns the name by which messages call a file.
+fn source_name(path: &Path) -> String {
+    let name = path.file_name().unwrap_or(path.as_os_str());
+    name.to_string_lossy().replace(char::is_control, "?")
+}

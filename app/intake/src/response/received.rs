@@ -1,0 +1,181 @@
+//! Parts of a received response: the answer to each question with the user's decision, and the parts that weren't read.
+
+use muster_formats::sheet::AnswerEntry;
+use muster_model::{answer::AnswerValue, framework::Scale, ids::NodeId};
+use serde::Serialize;
+
+/// Everything that a response says about one question.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ReceivedAnswer {
+    pub question: NodeId,
+    /// The words that the person typed; empty if they chose from a list.
+    pub words: String,
+    /// The answer, or a proposal if there is a doubt. It has no value if nothing can be proposed.
+    #[serde(skip)]
+    pub entry: AnswerEntry,
+    /// Whether a missing value is that of the previous review.
+    pub repeats_last: bool,
+    pub doubt: Option<AnswerDoubt>,
+    /// The user's decision, which overrides the doubt.
+    #[serde(skip)]
+    pub choice: Option<AnswerChoice>,
+    /// The value that was read, once the user has chosen one.
+    pub read_value: Option<AnswerValue>,
+}
+
+/// A decision of the user about a received answer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum AnswerChoice {
+    Take,
+    LeaveOut,
+}
+
+/// A reason why words aren't recorded as an answer until the user has decided.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum AnswerDoubt {
+    /// The words name no level, or several.
+    Unclear,
+    NoSuchLevel,
+    /// “Not applicable” needs a reason.
+    NoReason,
+    /// The question always applies.
+    AlwaysApplies,
+    /// There is a comment, but no answer.
+    NoAnswer,
+    /// The reply answers the question twice, and differently.
+    Twice,
+    /// The previous review has no answer to repeat.
+    NoLastAnswer,
+    /// The words are in a quoted mail, which may have another author.
+    Quoted,
+    /// A cell in its row has a comment.
+    Commented,
+    /// Only its place in a list ties it to the question.
+    ByOrder,
+}
+
+/// A line such as “everything else as last time”.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RepeatedRest {
+    pub words: String,
+    pub doubt: Option<AnswerDoubt>,
+}
+
+/// A part of a response that wasn't read.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct UnreadLine {
+    /// Its text or name; empty if the reason concerns the whole mail.
+    pub text: String,
+    pub reason: UnreadReason,
+}
+
+/// A reason why a part of a response wasn't read.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum UnreadReason {
+    /// A file of a kind that holds no readable answers.
+    Attachment,
+    Encrypted,
+    /// The text is inside a signature or another container of a mail program.
+    Packed,
+    /// A mail server returned the request.
+    NotDelivered,
+    AutomaticReply,
+    /// A mail program confirms that the request was shown.
+    Receipt,
+    /// The text is the heading of a sheet column that the import doesn't know.
+    UnknownColumn,
+    /// Another sheet of a workbook; the text is its name.
+    OtherSheet,
+    /// The text describes the problem with a row of a sheet.
+    SheetRow,
+    /// The line is in the mail, but mail programs don't show it.
+    Hidden,
+    /// The line repeats the previous review, which has no answers of this person.
+    NoLastAnswers,
+}
+
+impl ReceivedAnswer {
+    /// Creates an answer without a doubt, as a sheet gives it.
+    pub fn new(question: NodeId, entry: AnswerEntry) -> Self {
+        Self {
+            question,
+            words: String::new(),
+            entry,
+            repeats_last: false,
+            doubt: None,
+            choice: None,
+            read_value: None,
+        }
+    }
+
+    /// Creates an answer without value and note.
+    pub fn blank(question: NodeId) -> Self {
+        Self::new(
+            question,
+            AnswerEntry { value: None, ..AnswerEntry::new(AnswerValue::DontKnow, None) },
+        )
+    }
+
+    /// Returns the note; empty if there is none.
+    pub fn note(&self) -> &str {
+        self.entry.note.as_deref().unwrap_or_default()
+    }
+
+    /// Returns all that the person typed. A sheet has the note in a cell of its own.
+    pub fn words_with_note(&self) -> String {
+        match (self.words.as_str(), self.note()) {
+            ("", note) => note.to_owned(),
+            (words, note) if words.contains(note) => words.to_owned(),
+            (words, note) => format!("{words}, {note}"),
+        }
+    }
+
+    /// Returns the values that unclear words may mean: the proposal, or else the levels whose numbers they have.
+    pub fn candidates(&self, scale: Option<&Scale>) -> Vec<AnswerValue> {
+        self.entry.value.clone().map_or_else(|| self.named_levels(scale), |it| vec![it])
+    }
+
+    fn named_levels(&self, scale: Option<&Scale>) -> Vec<AnswerValue> {
+        let words = || self.words.split(|it: char| !it.is_alphanumeric());
+        let levels = scale.into_iter().flat_map(Scale::numbered_levels);
+        let named = levels.filter(|(number, _)| words().any(|it| it.parse() == Ok(*number)));
+        named.map(|it| AnswerValue::Option(it.1.id.clone())).collect()
+    }
+
+    /// Returns whether the user replaced a clear value, or took 5 for “2 or 3”. Any other choice only
+    /// interprets the reply.
+    pub(crate) fn is_overruled(&self, scale: Option<&Scale>) -> bool {
+        let was_clear = self.read_value.is_some()
+            && self
+                .doubt
+                .is_none_or(|it| matches!(it, AnswerDoubt::Quoted | AnswerDoubt::Commented));
+        let contradicts = was_clear || {
+            let named = self.named_levels(scale);
+            self.words.starts_with(char::is_numeric)
+                && !named.is_empty()
+                && named.iter().all(|it| Some(it) != self.entry.value.as_ref())
+        };
+        self.choice.is_some() && contradicts && self.read_value != self.entry.value
+    }
+
+    /// Notes the user's decision.
+    pub fn decide(&mut self, choice: AnswerChoice) {
+        if self.choice.replace(choice).is_none() {
+            self.read_value.clone_from(&self.entry.value);
+        }
+    }
+
+    /// Takes `value` as the answer. Without a reason, “not applicable” gets the note or the person's words.
+    pub fn choose(&mut self, mut value: AnswerValue) {
+        self.decide(AnswerChoice::Take);
+        if let AnswerValue::NotApplicable { reason } = &mut value
+            && reason.is_empty()
+        {
+            let note = self.entry.note.take().filter(|it| !it.trim().is_empty());
+            *reason = note.unwrap_or_else(|| self.words.clone());
+        }
+        self.entry.value = Some(value);
+    }
+}

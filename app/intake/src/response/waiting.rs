@@ -1,0 +1,115 @@
+//! Unclear lines that wait for a facilitator. They are stored among their senders' [words](muster_model::words), so they are
+//! synced, backed up and erased like notes.
+
+use muster_model::{
+    answer::AnswerRoute,
+    ids::MemberId,
+    names::{is_same_name, printable_lines},
+    words::{LineTopic, UnclearLine},
+    workspace::{Review, ReviewState, Workspace},
+};
+use muster_sync::request_book::AskedAction;
+use muster_system::local_time;
+
+use super::{AnswerDoubt, ReceivedAnswer, ReceivedResponse, ResponseContext};
+use crate::status::{self, StatusLine, StatusReply};
+
+/// Maximum length of a line that is kept, in characters.
+const MAX_LINE: usize = 2000;
+
+/// Returns the waiting lines about the questions of `review`, as the replies that they came in. An answer that was given
+/// since has settled its line.
+pub fn about_questions(workspace: &Workspace, review: &Review) -> Vec<ReceivedResponse> {
+    let mut replies: Vec<ReceivedResponse> = Vec::new();
+    if review.state == ReviewState::Closed {
+        return replies;
+    }
+    for line in &review.board.unclear_lines {
+        let LineTopic::Question(question, route) = &line.topic else { continue };
+        let stored = review.lanes.get(&line.member).and_then(|it| it.answers.get(question));
+        let given = stored
+            .and_then(|it| Some(it.now.answer.as_ref()?.recording?.sent.unwrap_or(it.now.at)));
+        let sender = workspace.members.get(&line.member);
+        if given >= Some(line.sent) || !sender.is_some_and(|it| it.guest && it.removed.is_none()) {
+            continue;
+        }
+        let mut answer = ReceivedAnswer::blank(question.clone());
+        (answer.words, answer.doubt) = (line.text.clone(), Some(AnswerDoubt::Unclear));
+        answer.entry.note = Some(line.text.clone());
+        let reply = empty_reply(line, *route);
+        match replies
+            .iter_mut()
+            .find(|it| it.respondent == reply.respondent && it.is_same_reply(&reply))
+        {
+            Some(known) => known.answers.push(answer),
+            None => replies.push(ReceivedResponse { answers: vec![answer], ..reply }),
+        }
+    }
+    replies
+}
+
+/// Returns a reply for each waiting line about an open action, if it was requested since the review before `review`.
+pub fn about_actions(workspace: &Workspace, review: &Review) -> Vec<ReceivedResponse> {
+    let to_reply = |line: &UnclearLine| {
+        let LineTopic::Action(id, name) = &line.topic else { return None };
+        let action = status::find_action(workspace, line.review, *id)?;
+        let (owner, mut reply) = (action.owner.clone()?, empty_reply(line, AnswerRoute::Mail));
+        let is_theirs = is_same_name(&status::owner_name(workspace, &owner), name);
+        if action.is_closed() || action.heard > Some(reply.on) || !is_theirs {
+            return None;
+        }
+        let asked = AskedAction { id: *id, title: action.title.clone(), due: action.due };
+        let lines = vec![StatusLine {
+            asked,
+            words: line.text.clone(),
+            is_quoted: false,
+            typed: String::new(),
+            choice: None,
+        }];
+        reply.context.status =
+            Some(StatusReply { owner, requested: line.sent, doubt: None, lines });
+        Some(reply)
+    };
+    let earlier =
+        workspace.review_before(review).into_iter().flat_map(|it| &it.board.unclear_lines);
+    earlier.chain(&review.board.unclear_lines).filter_map(to_reply).collect()
+}
+
+/// Returns whether a line of `member` about a question waits.
+pub fn has_line_of(workspace: &Workspace, review: &Review, member: MemberId) -> bool {
+    review.board.unclear_lines.iter().any(|it| it.member == member)
+        && about_questions(workspace, review).iter().any(|it| it.respondent == Some(member))
+}
+
+fn empty_reply(line: &UnclearLine, route: AnswerRoute) -> ReceivedResponse {
+    ReceivedResponse {
+        source: String::new(),
+        original: None,
+        respondent: Some(line.member),
+        doubt: None,
+        sender: String::new(),
+        address: String::new(),
+        review: line.review,
+        is_review_named: true,
+        route,
+        on: local_time::local_day(line.sent),
+        at: line.sent,
+        is_dated: true,
+        is_foreign: false,
+        answers: Vec::new(),
+        context: ResponseContext::default(),
+    }
+}
+
+impl ReceivedResponse {
+    /// Returns `text` as a line of this reply, to be kept among the words of `member`.
+    pub(crate) fn to_line(&self, member: MemberId, topic: LineTopic, text: &str) -> UnclearLine {
+        UnclearLine {
+            review: self.review,
+            member,
+            topic,
+            sent: self.at,
+            text: printable_lines(text, MAX_LINE),
+        }
+    }
+}

@@ -1,0 +1,268 @@
+//! The use case that asks owners for the status of their actions, and the text of its mails.
+
+use std::sync::Arc;
+
+use muster_core::{
+    plan::{FigureText, PlanView},
+    text::{
+        advice::Advice,
+        i18n::{self, Locale, tr},
+        labels,
+    },
+    use_case::{CaseContext, CaseError, Outcome, Preview, UseCase},
+};
+use muster_model::{
+    framework::FigureUnit,
+    ids::{EnvelopeId, MemberId, ReviewId},
+    intent::ChangeActions,
+    plan::{Action, ActionAssignee, ActionEntry},
+    rights::Permission,
+    time::Date,
+    workspace::{Review, Workspace},
+};
+use muster_sync::{
+    node::NodeHandle,
+    request_book::{AskedAction, AskedOwner, RequestBook, StatusRequest},
+};
+use muster_system::{local_time, output_files::Overwrite};
+
+use super::{figure_of, find_action, is_owned_by, owner_name, planning_assessment};
+use crate::{
+    ask::{
+        AskTarget, RequestsWritten, describe_wrong_address, outbox,
+        request::{RequestContext, RequestText, spoken_name},
+    },
+    mail::draft::MailDraft,
+};
+
+/// Lists the people who have open actions or due routines, except the user, by their earliest due date.
+pub fn owners_to_ask(
+    workspace: &Workspace,
+    review: &Review,
+    book: &RequestBook,
+    today: Date,
+) -> Vec<AskedOwner> {
+    let mut owners: Vec<AskedOwner> = Vec::new();
+    let is_removed =
+        |id: &MemberId| workspace.members.get(id).is_none_or(|it| it.removed.is_some());
+    for action in open_actions(workspace, review, today) {
+        let Some(owner) = action.owner.clone() else { continue };
+        let has_left = matches!(&owner, ActionAssignee::Member(id) if is_removed(id));
+        let asked = AskedAction { id: action.id, title: action.title.clone(), due: action.due };
+        if let Some(known) = owners.iter_mut().find(|it| is_owned_by(action, &it.owner)) {
+            known.actions.push(asked);
+        } else if !has_left && !action.is_assigned_to(workspace.me) {
+            let address = book.owner_address(review.id, &owner).to_owned();
+            owners.push(AskedOwner { owner, address, actions: vec![asked] });
+        }
+    }
+    owners
+}
+
+/// Returns the open actions and the due routines, by due date.
+fn open_actions<'a>(workspace: &'a Workspace, review: &Review, today: Date) -> Vec<&'a Action> {
+    let plan = PlanView::new(workspace, review, today);
+    let ids = plan.actions().map(|it| it.id).chain(plan.due_routines().map(|it| it.id));
+    let mut actions: Vec<&Action> =
+        ids.filter_map(|it| find_action(workspace, review.id, it)).collect();
+    actions.retain(|it| !it.is_closed());
+    actions.sort_by_key(|it| (it.due.is_none(), it.due, &it.title));
+    actions
+}
+
+/// Counts an owner's actions: “3 open, 1 overdue”.
+pub fn describe_workload(owner: &AskedOwner, today: Date) -> String {
+    let overdue = owner.actions.iter().filter(|it| it.due.is_some_and(|due| due < today)).count();
+    tr!("status-workload", n = owner.actions.len(), overdue = overdue)
+}
+
+/// Returns the paragraph that reminds `member` of their overdue actions in a request for answers.
+pub(crate) fn describe_overdue(context: &RequestContext<'_>, member: MemberId) -> Option<String> {
+    let actions = open_actions(context.workspace, context.review, context.today).into_iter();
+    let overdue =
+        actions.filter(|it| it.is_assigned_to(Some(member)) && it.is_overdue(context.today));
+    let titles: Vec<String> = overdue.map(|it| overdue_line(&it.title)).collect();
+    (!titles.is_empty()).then(|| format!("{}\n{}", tr!("ask-overdue"), titles.join("\n")))
+}
+
+/// Returns the line for an overdue action. It begins with a word, so that a title such as “L2: 3 meetings” isn't an answer.
+fn overdue_line(title: &str) -> String {
+    tr!("ask-overdue-line", title = title)
+}
+
+/// Returns every line that [`describe_overdue`] may have written, and that a reply may therefore quote.
+pub(crate) fn list_overdue_lines(workspace: &Workspace) -> impl Iterator<Item = String> {
+    let actions = workspace.plans.values().flat_map(|it| it.actions.values());
+    actions
+        .flat_map(|it| &it.history)
+        .filter_map(|step| {
+            let ActionEntry::Title(title) = &step.written.entry else { return None };
+            Some(
+                [Locale::English, Locale::German]
+                    .map(|it| i18n::with_locale(it, || overdue_line(title))),
+            )
+        })
+        .flatten()
+}
+
+/// The parts of a request's mail, in one language.
+#[derive(Debug, Clone)]
+pub(crate) struct StatusMail {
+    /// Name of the recipient.
+    pub name: String,
+    pub subject: String,
+    /// Paragraphs above the actions.
+    pub opening: Vec<String>,
+    /// A numbered line for each action.
+    pub prompts: Vec<String>,
+    /// Paragraphs below them.
+    pub closing: Vec<String>,
+}
+
+impl StatusMail {
+    /// Writes the mail in the current language.
+    pub(super) fn new(workspace: &Workspace, request: &StatusRequest) -> Self {
+        let (name, code) = (owner_name(workspace, &request.owner()), request.sent.code());
+        let today = local_time::local_day(request.written);
+        let example = labels::format_day(today.plus_months(1).unwrap_or(today));
+        let opening = vec![
+            tr!("ask-hello", name = spoken_name(&name)),
+            tr!("status-mail-intro", organisation = &workspace.name),
+            tr!("status-mail-how", day = example),
+        ];
+        let (mut prompts, mut closing) = (Vec::new(), Vec::new());
+        for (asked, n) in request.actions.iter().zip(1_usize..) {
+            let due = match asked.due {
+                Some(day) if day < today => {
+                    tr!("status-mail-overdue", day = labels::format_day(day))
+                }
+                Some(day) => tr!("status-mail-due", day = labels::format_day(day)),
+                None => tr!("status-mail-undated").to_owned(),
+            };
+            prompts.push(format!("{n}. {} ({due}):", asked.title));
+            let action = find_action(workspace, request.sent.review, asked.id);
+            if let Some(figure) = action.and_then(figure_of) {
+                let caption = FigureText::caption_of(figure);
+                let example = describe_figure("12", figure.unit);
+                closing.push(tr!(
+                    "status-mail-figure",
+                    n = n,
+                    caption = caption,
+                    example = example
+                ));
+            }
+        }
+        if request.sent.member.is_some_and(|it| !workspace.is_guest(it)) {
+            closing.push(tr!("status-mail-member").to_owned());
+        }
+        let sender = workspace.own_member().map_or("", |it| it.name.as_str());
+        closing.push(format!("{}\n{sender}", tr!("ask-thanks")));
+        closing.push(format!("{} {code}", tr!("ask-reference")));
+        let subject =
+            format!("{} [{code}]", tr!("status-mail-subject", organisation = &workspace.name));
+        Self { name, subject, opening, prompts, closing }
+    }
+
+    /// Returns all texts except the lines of the actions.
+    pub(crate) fn other_texts(&self) -> impl Iterator<Item = &str> {
+        // Another facilitator may have signed the request, so the line above the name also counts alone.
+        let first_lines = self.closing.iter().filter_map(|it| Some(it.split_once('\n')?.0));
+        let whole = self.opening.iter().chain(&self.closing).chain([&self.subject]);
+        whole.map(String::as_str).chain(first_lines)
+    }
+
+    pub(super) fn into_draft(self, address: &str) -> MailDraft {
+        let body = [self.opening, self.prompts, self.closing].concat().join("\n\n") + "\n";
+        let text = RequestText { subject: self.subject, body };
+        MailDraft { name: self.name, address: address.to_owned(), text, sheet: None }
+    }
+}
+
+/// Returns a number with the symbol of its unit, which is the same in all languages.
+pub(super) fn describe_figure(number: &str, unit: FigureUnit) -> String {
+    match unit {
+        FigureUnit::Percent => format!("{number} %"),
+        FigureUnit::Minutes => format!("{number} min"),
+        FigureUnit::Hours => format!("{number} h"),
+        FigureUnit::Count => number.to_owned(),
+    }
+}
+
+/// Writes a mail draft for each owner. They count as asked once the user has [sent](mark_as_sent) it.
+#[derive(Debug)]
+pub struct AskStatus {
+    pub workspace: Arc<Workspace>,
+    /// A review of the plan's assessment, open or closed.
+    pub review: ReviewId,
+    pub owners: Vec<AskedOwner>,
+    pub target: AskTarget,
+    pub overwrite: Overwrite,
+    pub language: Locale,
+}
+
+impl UseCase for AskStatus {
+    type Done = RequestsWritten;
+    type Facts = RequestsWritten;
+
+    fn preview(&self, context: CaseContext<'_>) -> Result<Preview, CaseError> {
+        let seen = context.seen()?;
+        seen.may(Permission::ChangePlan)?;
+        if self.owners.is_empty() {
+            return Err(Advice::new(tr!("status-nobody"), tr!("status-nobody-remedy")).into());
+        }
+        let wrong = self
+            .owners
+            .iter()
+            .find_map(|it| describe_wrong_address(&owner_name(seen, &it.owner), &it.address));
+        wrong.map_or(Ok(Preview::default()), |it| Err(Advice::new(it, "").into()))
+    }
+
+    async fn run(&self, node: &NodeHandle) -> Result<RequestsWritten, CaseError> {
+        let book = node
+            .record_status_requests(self.workspace.id, self.review, self.owners.clone())
+            .await?;
+        let requests = last_written(&book);
+        let write = |request: &StatusRequest| {
+            let address = book.owner_address(self.review, &request.owner());
+            StatusMail::new(&self.workspace, request).into_draft(address)
+        };
+        let drafts: Vec<MailDraft> =
+            i18n::with_locale(self.language, || requests.iter().map(write).collect());
+        let mut files = outbox::mail_files(&drafts);
+        for (file, request) in files.iter_mut().zip(requests) {
+            file.members.extend(request.sent.member);
+        }
+        Ok(RequestsWritten { files: self.target.write(files, self.overwrite)?, book })
+    }
+
+    fn outcome(
+        &self,
+        _context: CaseContext<'_>,
+        done: RequestsWritten,
+        _saved: &[EnvelopeId],
+    ) -> Result<Outcome<RequestsWritten>, CaseError> {
+        Ok(Outcome::new(done, tr!("ask-written")))
+    }
+}
+
+/// Returns the requests of the last [`AskStatus`], in the order of its files.
+pub fn last_written(book: &RequestBook) -> &[StatusRequest] {
+    book.status_requests.chunk_by(|a, b| a.written == b.written).next_back().unwrap_or_default()
+}
+
+/// Returns the intent that notes in the plan that `request` was sent on `day`.
+pub fn mark_as_sent(
+    workspace: &Workspace,
+    request: &StatusRequest,
+    day: Date,
+) -> Option<ChangeActions> {
+    let (review, owner) = (request.sent.review, request.owner());
+    let actions = request.actions.iter().filter_map(|it| find_action(workspace, review, it.id));
+    let asked = actions.filter(|it| !it.is_closed() && is_owned_by(it, &owner));
+    let entries = asked.map(|it| (it.id, ActionEntry::Asked(Some(day)))).collect();
+    Some(ChangeActions {
+        assessment: planning_assessment(workspace, review)?,
+        review: None,
+        entries,
+    })
+}
