@@ -281,6 +281,7 @@ fn imports_are_found_in_groups_and_relative_paths() {
 /// Folders with all their modules, lowest first. A module may use only those before it.
 #[rustfmt::skip]
 const LAYERS: &[(&str, &[&str])] = &[
+    ("app/cli/src", &["output", "arguments", "session", "shared", "window", "help", "commands"]),
     ("sync/src/engine", &["seeded_rng", "index", "peers", "session", "files"]),
 ];
 

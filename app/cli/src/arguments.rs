@@ -1,4 +1,10 @@
-//! Parsers of arguments that several commands take.
+//! Arguments that several commands take, and the files and objects that they name.
+
+pub(crate) mod files;
+pub(crate) mod find;
+pub(crate) mod global;
+pub(crate) mod guest;
+pub(crate) mod language;
 
 use muster_core::text::day;
 use muster_model::time::Date;
@@ -21,4 +27,19 @@ pub(super) fn duration_ms(text: &str) -> Option<u64> {
     let split = |(letter, unit_ms): &(char, u64)| Some((text.strip_suffix(*letter)?, *unit_ms));
     let (number, unit_ms) = units.iter().find_map(split).unwrap_or((text, 1_000));
     number.trim().parse::<u64>().ok()?.checked_mul(unit_ms)
+}
+
+/// Consent of the user to a step that a command takes only if it is confirmed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum UserConsent {
+    /// The user added the option that confirms the step, such as `--yes`.
+    Given,
+    /// The option is missing.
+    Missing,
+}
+
+impl From<bool> for UserConsent {
+    fn from(yes: bool) -> Self {
+        if yes { Self::Given } else { Self::Missing }
+    }
 }

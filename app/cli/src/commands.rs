@@ -36,7 +36,10 @@ pub(crate) mod util;
 pub(crate) mod verify;
 
 use crate::{
-    NetworkNeed, failure::Failure, next_step::LastStep, out::CliOutput, session::CliSession,
+    arguments::global::NetworkNeed,
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+    shared::next_step::LastStep,
 };
 
 /// Commands that work on a data directory. A group takes its help from its variant here.

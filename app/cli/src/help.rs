@@ -8,7 +8,7 @@ use clap::{
 };
 use muster_core::text::labels::capitalize;
 
-use crate::failure::Failure;
+use crate::output::failure::Failure;
 
 /// The commands of a review in their order, then all others.
 pub(crate) const OVERVIEW: &str = "\

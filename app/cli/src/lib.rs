@@ -6,57 +6,32 @@
 //! Exit codes: 0 done · 1 failed, one sentence on standard error, nothing changed · 2 not understood ·
 //! 3 a person has to decide first · 4 the change is saved, but a step that follows it failed.
 
-mod answer;
 mod arguments;
-mod bundle;
 mod commands;
-mod delivery;
-mod erasure;
-mod failure;
-mod files;
-mod find;
-mod folder;
-mod framework;
-mod guest;
 mod help;
-mod invitation;
-mod language;
-mod late;
-mod mapping;
-mod member_table;
-mod network;
-mod next_step;
-mod notes;
-mod out;
-mod plan;
-mod profile;
-mod recovery_code;
-mod remedies;
-mod removal;
-mod report_file;
-mod result_text;
-mod safety;
+mod output;
 mod session;
+mod shared;
 #[cfg(test)]
 mod tests;
-mod waiting;
 mod window;
 
-use std::{ffi::OsString, net::IpAddr, path::PathBuf, process::ExitCode};
+use std::{ffi::OsString, path::PathBuf, process::ExitCode};
 
 use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand, error::ErrorKind};
-use muster_sync::{
-    bundle::Passphrase,
-    node::command::{NetworkMode, NodeOptions},
-};
 
-use self::{commands::DataCommand, session::CliSession};
+use self::{
+    arguments::{files, global::GlobalOptions},
+    commands::DataCommand,
+    output::{CliOutput, OutputFormat, delivery, failure::Failure},
+    session::CliSession,
+    shared::{erasure, network, next_step, safety, waiting},
+};
 pub use self::{
-    failure::Failure,
-    out::{CliOutput, OutputFormat},
+    output::{CliOutput, OutputFormat, failure::Failure},
     window::{Window, WindowFailure},
 };
-use muster_core::text::{advice::english_refusal, i18n::tr, unfinished};
+use muster_core::text::{i18n::tr, unfinished};
 use muster_system::{
     diagnostics::{self, Verbosity},
     installation,
@@ -77,119 +52,6 @@ pub struct CliArgs {
     /// File to open in the window.
     #[arg(skip)]
     file: Option<PathBuf>,
-}
-
-/// Network use of a command.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum NetworkNeed {
-    /// The command connects to other devices.
-    Network,
-    /// The command starts without the network. It may still [sync briefly](network::automatic).
-    NoNetwork,
-}
-
-/// Consent of the user to a step that a command takes only if it is confirmed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum UserConsent {
-    /// The user added the option that confirms the step, such as `--yes`.
-    Given,
-    /// The option is missing.
-    Missing,
-}
-
-impl From<bool> for UserConsent {
-    fn from(yes: bool) -> Self {
-        if yes { Self::Given } else { Self::Missing }
-    }
-}
-
-/// Options that every command accepts.
-#[derive(Debug, Clone, clap::Args)]
-#[command(next_help_heading = "Global options")]
-pub struct GlobalOptions {
-    /// Folder with the organisations' data
-    #[arg(
-        long,
-        global = true,
-        value_name = "DIR",
-        help = "Folder with the organisations' data [env: MUSTER_DATA_DIR] [default: your user's data folder]"
-    )]
-    data_dir: Option<PathBuf>,
-    /// Organisation, by name or id; needed if there are several
-    #[arg(long = "org", global = true, value_name = "NAME|ID")]
-    workspace: Option<String>,
-    /// Review, by title or id [default: the latest one that is not finished]
-    #[arg(long, global = true, value_name = "TITLE|ID")]
-    review: Option<String>,
-    /// Print one JSON object
-    #[arg(long, global = true)]
-    json: bool,
-    /// Do not use the network in this run
-    #[arg(long, global = true, conflicts_with = "bind")]
-    offline: bool,
-    /// Sync only with programs on this computer (127.0.0.1)
-    #[arg(long, global = true, value_name = "127.0.0.1", value_parser = parse_loopback)]
-    bind: Option<IpAddr>,
-    /// Ask for the passphrase of a protected organisation, or read it from a pipe
-    #[arg(long, global = true, value_name = "-", value_parser = files::parse_stdin_mark)]
-    unlock: Option<String>,
-    /// File with the passphrase of a protected organisation
-    #[arg(
-        long,
-        global = true,
-        value_name = "FILE",
-        conflicts_with = "unlock",
-        help = "File with the passphrase of a protected organisation [env: MUSTER_PASSPHRASE_FILE]"
-    )]
-    passphrase_file: Option<PathBuf>,
-    /// Print exchanges with other devices and diagnostic details to standard error
-    #[arg(short, long, global = true)]
-    verbose: bool,
-}
-
-/// Reads a path from the environment. Clap's own `env` would name the option in every usage line.
-fn path_from_env(name: &str) -> Option<PathBuf> {
-    std::env::var_os(name).filter(|it| !it.is_empty()).map(PathBuf::from)
-}
-
-fn parse_loopback(text: &str) -> Result<IpAddr, String> {
-    let message = || "only 127.0.0.1 can be bound to; to use this network, omit --bind".to_owned();
-    let address: IpAddr = text.parse().map_err(|_not_an_address| message())?;
-    if address.is_loopback() { Ok(address) } else { Err(message()) }
-}
-
-impl GlobalOptions {
-    /// Returns the network mode for this run, if an option overrides those of the workspaces.
-    fn mode(&self) -> Option<NetworkMode> {
-        if self.offline {
-            Some(NetworkMode::Off)
-        } else {
-            self.bind.map(|_loopback| NetworkMode::Loopback)
-        }
-    }
-
-    /// Returns the passphrase of protected workspaces, if one was given.
-    fn passphrase(&self) -> Result<Option<Passphrase>, Failure> {
-        if self.unlock.is_some() {
-            return files::read_passphrase("Organisation passphrase:").map(Some);
-        }
-        let file = self.passphrase_file.clone();
-        let file = file.or_else(|| path_from_env("MUSTER_PASSPHRASE_FILE"));
-        file.map(|path| files::read_passphrase_file(&path)).transpose()
-    }
-
-    /// Returns the folder of the workspaces: as given, from the environment, or the user's own.
-    fn data_dir(&self) -> Result<PathBuf, Failure> {
-        let chosen = self.data_dir.clone().or_else(|| path_from_env("MUSTER_DATA_DIR"));
-        files::data_dir(chosen.as_deref())
-    }
-
-    /// Returns the options of the node that opens the data directory.
-    fn node_options(&self, need: NetworkNeed) -> Result<NodeOptions, Failure> {
-        let data_dir = self.data_dir()?;
-        let network = need == NetworkNeed::Network && !self.offline;
-        Ok(NodeOptions { data_dir, mode: self.mode(), network, describe_refusal: english_refusal })
-    }
 }
 
 #[derive(Debug, Subcommand)]
@@ -324,7 +186,7 @@ async fn dispatch_command(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     match command {
-        CliCommand::Util(command) => command.run(window, out)?,
+        CliCommand::Util(command) => command.run(CliArgs::command(), window, out)?,
         CliCommand::Demo(args) => commands::demo::run(args, window, out).await?,
         CliCommand::Doctor(args) => {
             commands::doctor::run(args, globals, &window.missing_scripts(), out).await?;

@@ -42,16 +42,19 @@ use muster_sync::node::{
 use muster_system::{keychain, local_time};
 use tokio::sync::broadcast::error::RecvError;
 
-use super::{
-    GlobalOptions, NetworkNeed, UserConsent,
-    failure::Failure,
-    find,
-    guest::{ForGuest, RecordedGuest},
-    language::LanguageOption,
-    network::device_owner,
-    notes,
-    out::{CliOutput, OutputFormat, end_sentence},
-    remedies,
+use crate::{
+    arguments::{
+        UserConsent, find,
+        global::{GlobalOptions, NetworkNeed},
+        guest::{ForGuest, RecordedGuest},
+        language::LanguageOption,
+    },
+    output::{
+        CliOutput, OutputFormat, end_sentence,
+        failure::Failure,
+        notes::{self, device_owner},
+        remedies,
+    },
 };
 
 /// An opened data directory.
@@ -388,7 +391,7 @@ impl CliSession {
     pub(super) fn context(&self) -> Result<ReviewContext, Failure> {
         let synced = self.synced_workspace()?;
         if synced.workspace.reviews.is_empty() {
-            crate::invitation::require_admission(&synced)?;
+            crate::output::joining::require_admission(&synced)?;
         }
         let review = find::review(&synced.workspace, self.review_name.as_deref())?;
         Self::context_of(synced, review)

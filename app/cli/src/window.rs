@@ -6,7 +6,10 @@ use muster_core::{import::open_file::OpenedFile, text::advice::Advice};
 use muster_demo::DemoWindow;
 use muster_sync::node::command::NodeOptions;
 
-use super::{Failure, GlobalOptions, NetworkNeed, files::quote_for_shell};
+use crate::{
+    arguments::global::{GlobalOptions, NetworkNeed},
+    output::{failure::Failure, quote_for_shell},
+};
 
 /// The window of the program.
 pub trait Window {

@@ -5,7 +5,10 @@ mod delete;
 mod edit;
 mod list;
 
-use crate::{failure::Failure, out::CliOutput, session::CliSession};
+use crate::{
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
 
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Command {

@@ -13,10 +13,8 @@ use muster_model::{
 use serde_json::json;
 
 use crate::{
-    UserConsent,
-    failure::Failure,
-    find,
-    out::CliOutput,
+    arguments::{UserConsent, find},
+    output::{CliOutput, failure::Failure},
     session::{CliSession, ReviewContext},
 };
 

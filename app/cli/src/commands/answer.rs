@@ -25,14 +25,10 @@ use muster_system::local_time;
 use serde_json::json;
 
 use crate::{
-    UserConsent,
-    answer::{note_promise, own_answers, own_questions},
-    arguments,
-    failure::Failure,
-    files, find,
-    guest::ForGuest,
-    out::CliOutput,
+    arguments::{self, UserConsent, files, find, guest::ForGuest},
+    output::{CliOutput, failure::Failure},
     session::{CliSession, ReviewContext},
+    shared::answer::{note_promise, own_answers, own_questions},
 };
 
 /// Answer your questions one by one, or a single one

@@ -20,11 +20,8 @@ use muster_sync::{
 };
 
 use crate::{
-    UserConsent,
-    failure::Failure,
-    find,
-    language::LanguageOption,
-    out::CliOutput,
+    arguments::{UserConsent, find, language::LanguageOption},
+    output::{CliOutput, failure::Failure},
     session::{CliSession, ReviewContext},
 };
 

@@ -19,10 +19,8 @@ use muster_system::local_time;
 use serde_json::json;
 
 use crate::{
-    UserConsent, arguments,
-    failure::Failure,
-    files, find,
-    out::CliOutput,
+    arguments::{self, UserConsent, files, find},
+    output::{CliOutput, failure::Failure},
     session::{CliSession, ReviewContext},
 };
 

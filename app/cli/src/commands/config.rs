@@ -13,16 +13,16 @@ use muster_system::input_files::decode_text;
 use serde_json::{Map, Value};
 
 use crate::{
-    UserConsent,
-    failure::Failure,
-    files, find,
-    framework::find_framework,
-    network::{
-        automatic::wait_for_switch,
-        mode::{print_questions, relay_name},
-    },
-    out::CliOutput,
+    arguments::{UserConsent, files, find},
+    output::{CliOutput, failure::Failure},
     session::CliSession,
+    shared::{
+        framework::find_framework,
+        network::{
+            automatic::wait_for_switch,
+            mode::{print_questions, relay_name},
+        },
+    },
 };
 
 /// Maximum length of a token or of the address of a proxy, in bytes.

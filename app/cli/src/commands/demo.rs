@@ -8,9 +8,7 @@ use muster_sync::node::command::{NetworkMode, NodeOptions};
 use muster_system::diagnostics;
 
 use crate::{
-    failure::Failure,
-    files::quote_for_shell,
-    out::CliOutput,
+    output::{CliOutput, failure::Failure, quote_for_shell},
     window::{Window, WindowFailure},
 };
 

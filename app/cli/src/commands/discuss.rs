@@ -12,9 +12,8 @@ use muster_system::local_time;
 use serde_json::json;
 
 use crate::{
-    failure::Failure,
-    find,
-    out::CliOutput,
+    arguments::find,
+    output::{CliOutput, failure::Failure},
     session::{CliSession, ReviewContext},
 };
 

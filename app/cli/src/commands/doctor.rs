@@ -31,7 +31,12 @@ use muster_system::{data_location::DataLocation, diagnostics};
 use serde_json::json;
 
 use crate::{
-    GlobalOptions, NetworkNeed, failure::Failure, files, out::CliOutput, session::CliSession,
+    arguments::{
+        files,
+        global::{GlobalOptions, NetworkNeed},
+    },
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
 };
 
 /// Size of the file that tests whether the data directory can be written, in bytes: as much as a few answers.
@@ -238,7 +243,7 @@ async fn check_safety(session: &CliSession) -> Vec<HealthFinding> {
                 | SafetyFinding::BackupForOwner(_)
                 | SafetyFinding::BackedUp(_) => good_finding("backup", text),
             };
-            findings.push(finding.with_remedy(crate::safety::remedy(&it, safety)));
+            findings.push(finding.with_remedy(crate::shared::safety::remedy(&it, safety)));
         }
     }
     findings
@@ -274,7 +279,7 @@ fn check_unopened(node_state: &NodeState) -> Vec<HealthFinding> {
         let text = format!("{}: {}", unopened.path.display(), unopened.sentence);
         let locked = unopened.locked.is_some();
         findings.push(if unopened.needs_keychain {
-            bad_finding("locked", text).with_remedy(crate::safety::keychain_remedy())
+            bad_finding("locked", text).with_remedy(crate::output::remedies::keychain_remedy())
         } else if locked {
             good_finding("locked", text)
                 .with_remedy("Give its passphrase with `--unlock -` or `--passphrase-file FILE`")

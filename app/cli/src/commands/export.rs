@@ -16,14 +16,13 @@ use muster_system::{input_files, local_time};
 use serde_json::json;
 
 use crate::{
-    answer::sheet::{SheetFile, export_answers},
-    failure::Failure,
-    files, find,
-    guest::ForGuest,
-    language::LanguageOption,
-    out::CliOutput,
-    report_file::{self, ReportFile},
+    arguments::{files, find, guest::ForGuest, language::LanguageOption},
+    output::{CliOutput, failure::Failure},
     session::CliSession,
+    shared::{
+        answer::sheet::{SheetFile, export_answers},
+        report_file::{self, ReportFile},
+    },
 };
 
 /// Write your answers, the record, or changes for others, to a file

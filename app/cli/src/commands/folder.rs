@@ -4,7 +4,10 @@ mod add;
 mod list;
 mod remove;
 
-use crate::{failure::Failure, out::CliOutput, session::CliSession};
+use crate::{
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
 
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Command {

@@ -6,7 +6,10 @@ mod import;
 mod list;
 mod show;
 
-use crate::{failure::Failure, out::CliOutput, session::CliSession};
+use crate::{
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
 
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Command {

@@ -7,18 +7,18 @@ use muster_model::answer::AnswerRoute;
 use muster_sync::node::command::BundleImportMode;
 
 use crate::{
-    answer::{
-        import::{AnswerSource, import_answers},
-        replies::{self, ReplyImport, is_reply},
-        reply_rows::RowOptions,
-        table::TableArguments,
+    arguments::guest::ForGuest,
+    output::{CliOutput, failure::Failure},
+    session::{CliSession, ReviewContext},
+    shared::{
+        answer::{
+            import::{AnswerSource, import_answers},
+            replies::{self, ReplyImport, is_reply},
+            reply_rows::RowOptions,
+            table::TableArguments,
+        },
+        bundle::import_bundle,
     },
-    bundle::import_bundle,
-    failure::Failure,
-    guest::ForGuest,
-    out::CliOutput,
-    session::CliSession,
-    session::ReviewContext,
 };
 
 /// Import answers, replies, actions, or any file that Muster wrote

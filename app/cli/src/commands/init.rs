@@ -8,13 +8,14 @@ use muster_system::local_time;
 use serde_json::json;
 
 use crate::{
-    UserConsent,
-    failure::Failure,
-    framework::find_framework,
-    out::CliOutput,
-    profile::{device_name, own_name},
-    safety,
+    arguments::UserConsent,
+    output::{CliOutput, failure::Failure},
     session::CliSession,
+    shared::{
+        framework::find_framework,
+        profile::{device_name, own_name},
+        safety,
+    },
 };
 
 /// Set up an organisation with its first review

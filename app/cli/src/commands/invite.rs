@@ -23,13 +23,13 @@ use muster_system::local_time;
 use serde_json::json;
 
 use crate::{
-    UserConsent,
-    failure::Failure,
-    files,
-    invitation::{RoleArgument, find_dimensions, read_ticket},
-    network,
-    out::CliOutput,
+    arguments::{UserConsent, files},
+    output::{CliOutput, failure::Failure},
     session::CliSession,
+    shared::{
+        invitation::{RoleArgument, find_dimensions, read_ticket},
+        network,
+    },
 };
 
 /// Invite a person, for the first time or again

@@ -17,12 +17,14 @@ use muster_sync::node::{clock, command::CommandError};
 use muster_system::{cloud::CloudSearch, local_time};
 
 use crate::{
-    UserConsent,
-    failure::Failure,
-    invitation::{ask_for_admission, explain_joining, read_ticket, require_admission},
-    out::CliOutput,
-    profile::device_name,
+    arguments::UserConsent,
+    output::{
+        CliOutput,
+        failure::Failure,
+        joining::{explain_joining, require_admission},
+    },
     session::CliSession,
+    shared::{invitation::read_ticket, network::ask_for_admission, profile::device_name},
 };
 
 /// Open an invitation

@@ -7,7 +7,10 @@ mod list;
 mod protect;
 mod recovery_code;
 
-use crate::{failure::Failure, out::CliOutput, session::CliSession};
+use crate::{
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
 
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Command {

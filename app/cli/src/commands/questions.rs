@@ -5,8 +5,9 @@ use muster_formats::sheet;
 use serde_json::json;
 
 use crate::{
-    answer::own_questions, failure::Failure, framework::find_framework, out::CliOutput,
+    output::{CliOutput, failure::Failure},
     session::CliSession,
+    shared::{answer::own_questions, framework::find_framework},
 };
 
 /// List your questions, or all of a framework

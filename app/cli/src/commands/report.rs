@@ -6,11 +6,10 @@ use muster_core::result::site_comparison::has_other_sites;
 use muster_report::{ReportFormat, ReportKind, ReportOptions};
 
 use crate::{
-    failure::Failure,
-    language::LanguageOption,
-    out::CliOutput,
-    report_file::{self, ReportFile},
+    arguments::language::LanguageOption,
+    output::{CliOutput, failure::Failure},
     session::CliSession,
+    shared::report_file::{self, ReportFile},
 };
 
 /// Save the board summary, the full report, or slides

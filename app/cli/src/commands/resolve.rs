@@ -13,7 +13,12 @@ use muster_model::{
 };
 use serde_json::json;
 
-use crate::{failure::Failure, find, out::CliOutput, session::CliSession, waiting};
+use crate::{
+    arguments::find,
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+    shared::waiting,
+};
 
 /// The key of a dispute between owners.
 const OWNERS: &str = "owners";

@@ -18,8 +18,10 @@ use muster_sync::{
 };
 
 use crate::{
-    UserConsent, bundle::read_bundle, failure::Failure, files, out::CliOutput,
-    profile::device_name, safety, session::CliSession,
+    arguments::{UserConsent, files},
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+    shared::{bundle::read_bundle, profile::device_name, safety},
 };
 
 /// Maximum size of a file with a recovery code, in bytes.

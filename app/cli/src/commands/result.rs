@@ -1,5 +1,7 @@
 //! `muster result`: the result on one screen, or its reasons.
 
+mod text;
+
 use muster_core::result::{
     self,
     comparison::{ComparedReview, ReviewPair},
@@ -13,10 +15,8 @@ use muster_system::local_time;
 use serde::Serialize;
 
 use crate::{
-    failure::Failure,
-    find,
-    out::CliOutput,
-    result_text,
+    arguments::find,
+    output::{CliOutput, failure::Failure},
     session::{CliSession, ReviewContext},
 };
 
@@ -66,7 +66,7 @@ pub(crate) fn run(args: &Args, session: &CliSession, out: &mut CliOutput) -> Res
             .try_for_each(|(label, value)| out.line(format!("  {label}: {value}")))?;
         return out.json(rating);
     }
-    result_text::print_screen(&context, &view, out)?;
+    text::print_screen(&context, &view, out)?;
     if args.explain { explain(&context, &view, out) } else { out.json(view) }
 }
 
@@ -76,7 +76,7 @@ fn explain(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let (workspace, review) = (context.workspace(), &context.review);
-    result_text::print_explanation(context, &view.brief, out)?;
+    text::print_explanation(context, &view.brief, out)?;
     let gaps = result::marked_gaps(workspace, &context.framework, review);
     let before =
         workspace.previous_result(review).and_then(|it| ComparedReview::new(workspace, it));

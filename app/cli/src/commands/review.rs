@@ -10,7 +10,10 @@ mod list;
 mod open;
 mod sign;
 
-use crate::{failure::Failure, out::CliOutput, session::CliSession};
+use crate::{
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
 
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Command {

@@ -8,12 +8,10 @@ use muster_sync::node::{command::NetworkMode, delivery::DeliveryStage};
 use serde_json::json;
 
 use crate::{
-    delivery,
-    failure::Failure,
-    guest::ForGuest,
-    late,
-    out::CliOutput,
+    arguments::guest::ForGuest,
+    output::{CliOutput, delivery, failure::Failure},
     session::{CliSession, ReviewContext},
+    shared::late,
 };
 
 /// Send your answers as they are now
@@ -103,7 +101,7 @@ async fn send_submission(
     out: &mut CliOutput,
 ) -> Result<Option<delivery::AnswerDelivery>, Failure> {
     session.node().exchange_folders(context.workspace().id).await?;
-    crate::network::automatic::deliver_answers(session, context.review.id, out).await?;
+    crate::shared::network::automatic::deliver_answers(session, context.review.id, out).await?;
     let synced = session.synced_workspace()?;
     let review = synced.workspace.reviews.get(&context.review.id).unwrap_or(&context.review);
     let is_stuck = synced.sync.mode != NetworkMode::Off

@@ -12,11 +12,9 @@ use muster_system::signals;
 use serde_json::json;
 
 use crate::{
-    failure::Failure,
-    folder,
-    network::{explain_missing_relay, mode::print_questions, wait_for_relay},
-    out::CliOutput,
+    output::{CliOutput, failure::Failure, folder},
     session::CliSession,
+    shared::network::{explain_missing_relay, mode::print_questions, wait_for_relay},
 };
 
 const SWITCH_ON: &str =

@@ -15,14 +15,14 @@ use muster_system::local_time;
 use serde::Serialize;
 
 use crate::{
-    answer::replies::note_unclear_lines,
-    delivery,
-    delivery::AnswerDelivery,
-    failure::Failure,
-    invitation, late, notes,
-    out::CliOutput,
-    safety,
+    output::{
+        CliOutput,
+        delivery::{self, AnswerDelivery},
+        failure::Failure,
+        joining, notes,
+    },
     session::{CliSession, ReviewContext},
+    shared::{answer::replies::note_unclear_lines, late, safety},
 };
 
 /// Show where the review stands, who is done, whether the devices agree, and the next step
@@ -59,7 +59,7 @@ pub(super) async fn run(session: &CliSession, out: &mut CliOutput) -> Result<(),
         status.review = Some(review);
         status.delivery = delivery::to_json(&context.synced, &context.review);
     } else {
-        invitation::require_admission(&synced)?;
+        joining::require_admission(&synced)?;
         out.line(format!("{} has no review yet.", status.name))?;
     }
     out.lines(status.warnings.iter().map(|it| format!("Note: {it}")))?;

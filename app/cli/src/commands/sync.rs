@@ -20,16 +20,22 @@ use muster_sync::{
 use serde_json::json;
 
 use crate::{
-    arguments, erasure,
-    failure::Failure,
-    folder,
-    invitation::{ask_for_admission, describe_joined, require_admission},
-    network::sync_status,
-    network::{
-        device_owner, find_rejection, mode::print_questions, refuse_offline, wait_for_relay,
+    arguments,
+    output::{
+        CliOutput,
+        failure::Failure,
+        folder,
+        joining::{describe_joined, require_admission},
+        notes::device_owner,
     },
-    out::CliOutput,
     session::CliSession,
+    shared::{
+        erasure,
+        network::{
+            ask_for_admission, find_rejection, mode::print_questions, refuse_offline, sync_status,
+            wait_for_relay,
+        },
+    },
 };
 
 /// Sync with the folders and all reachable devices now

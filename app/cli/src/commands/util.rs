@@ -3,7 +3,10 @@
 mod completions;
 mod man;
 
-use crate::{Window, failure::Failure, out::CliOutput};
+use crate::{
+    output::{CliOutput, failure::Failure},
+    window::Window,
+};
 
 #[derive(Debug, clap::Subcommand)]
 pub(crate) enum Command {
@@ -12,10 +15,15 @@ pub(crate) enum Command {
 }
 
 impl Command {
-    pub(crate) fn run(self, window: &dyn Window, out: &mut CliOutput) -> Result<(), Failure> {
+    pub(crate) fn run(
+        self,
+        muster: clap::Command,
+        window: &dyn Window,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
         match self {
-            Self::Completions(args) => completions::run(&args, out),
-            Self::Man(_) => man::run(window, out),
+            Self::Completions(args) => completions::run(&args, muster, out),
+            Self::Man(_) => man::run(muster, window, out),
         }
     }
 }

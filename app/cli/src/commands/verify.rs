@@ -8,7 +8,11 @@ use muster_report::{IssuerCode, signed_file};
 use muster_sync::node::command::VerifyReport;
 use serde_json::json;
 
-use crate::{failure::Failure, files, out::CliOutput, session::CliSession};
+use crate::{
+    arguments::files,
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
 
 /// Check that a report is genuine; or check all data of the organisation
 ///

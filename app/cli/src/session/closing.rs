@@ -6,11 +6,7 @@ use muster_sync::node::NodeHandle;
 use muster_system::signals;
 
 use super::CliSession;
-use crate::{
-    failure::Failure,
-    folder,
-    out::{CliOutput, OutputFormat},
-};
+use crate::output::{CliOutput, OutputFormat, failure::Failure, folder};
 
 impl CliSession {
     /// Closes the session. Returns when everything is on disk and in the folders, and connections are closed. The

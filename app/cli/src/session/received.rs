@@ -7,7 +7,7 @@ use muster_model::{ids::WorkspaceId, workspace::Workspace};
 use muster_sync::node::state::NodeState;
 
 use super::CliSession;
-use crate::{invitation, notes};
+use crate::output::{joining, notes};
 
 impl CliSession {
     /// Returns the news that folders and peers have brought since the session was opened.
@@ -21,7 +21,7 @@ impl CliSession {
                 .get(id)
                 .filter(|old| !Arc::ptr_eq(&old.workspace, &synced.workspace));
             if self.has_just_joined(*id) {
-                sentences.push(invitation::describe_joined(&synced.workspace));
+                sentences.push(joining::describe_joined(&synced.workspace));
             } else if let Some(old) = old {
                 has_changes = true;
                 sentences.extend(describe_news(&old.workspace, &synced.workspace));

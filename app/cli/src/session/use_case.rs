@@ -5,9 +5,8 @@ use muster_sync::node::{clock, command::Committed};
 
 use super::{CliSession, confirm_cautions};
 use crate::{
-    UserConsent,
-    failure::Failure,
-    out::{CliOutput, OutputFormat, end_sentence},
+    arguments::UserConsent,
+    output::{CliOutput, OutputFormat, end_sentence, failure::Failure},
 };
 
 /// The decisions that the user has made in advance.

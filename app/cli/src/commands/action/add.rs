@@ -3,7 +3,12 @@
 use muster_core::plan::{action_title::suggest_title, add_action::AddAction};
 use muster_model::plan::{ActionEntry, ActionOrigin};
 
-use crate::{UserConsent, failure::Failure, find, out::CliOutput, plan, session::CliSession};
+use crate::{
+    arguments::{UserConsent, find},
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+    shared::plan,
+};
 
 /// Add an action to the plan
 #[derive(Debug, clap::Args)]

@@ -3,7 +3,11 @@
 use muster_model::{intent::ChangeActions, plan::ActionEntry};
 use serde_json::json;
 
-use crate::{UserConsent, failure::Failure, find, out::CliOutput, session::CliSession};
+use crate::{
+    arguments::{UserConsent, find},
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
 
 /// Delete an action that was added by mistake
 #[derive(Debug, clap::Args)]

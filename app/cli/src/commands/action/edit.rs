@@ -7,7 +7,12 @@ use muster_model::{
 };
 use muster_system::local_time;
 
-use crate::{UserConsent, failure::Failure, out::CliOutput, plan, session::CliSession};
+use crate::{
+    arguments::UserConsent,
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+    shared::plan,
+};
 
 /// Change an action, or mark it as done
 ///

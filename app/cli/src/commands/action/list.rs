@@ -3,7 +3,11 @@
 use muster_core::text::{i18n::tr, money::describe_total};
 use serde_json::json;
 
-use crate::{failure::Failure, out::CliOutput, plan, session::CliSession};
+use crate::{
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+    shared::plan,
+};
 
 /// List the open actions, with the plan's totals
 #[derive(Debug, clap::Args)]

@@ -10,11 +10,10 @@ use muster_model::{
 
 use super::{Args, number_in_words, parse_value, respondent, show, stored_answer};
 use crate::{
-    UserConsent,
-    answer::own_questions,
-    failure::Failure,
-    out::{CliOutput, mask_control},
+    arguments::UserConsent,
+    output::{CliOutput, failure::Failure, mask_control},
     session::{CliSession, ReviewContext},
+    shared::answer::own_questions,
 };
 
 /// An entry of the menu below a question.

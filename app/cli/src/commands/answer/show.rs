@@ -10,11 +10,9 @@ use muster_system::local_time;
 
 use super::{respondent, stored_answer};
 use crate::{
-    answer::former_basis,
-    failure::Failure,
-    late,
-    out::{CliOutput, cut_to_width},
+    output::{CliOutput, cut_to_width, failure::Failure},
     session::ReviewContext,
+    shared::{answer::former_basis, late},
 };
 
 /// Maximum width of the printed part of a level's text, in columns.

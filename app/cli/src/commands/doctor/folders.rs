@@ -14,9 +14,11 @@ use muster_sync::{
 
 use super::{HealthFinding, bad_finding, good_finding};
 use crate::{
-    delivery::silence_now,
-    folder::{describe_status, explain_notice},
-    invitation::explain_joining,
+    output::{
+        delivery::silence_now,
+        folder::{describe_status, explain_notice},
+        joining::explain_joining,
+    },
     session::CliSession,
 };
 
@@ -80,7 +82,8 @@ pub(super) fn check_folders(node_state: &NodeState) -> Vec<HealthFinding> {
 pub(super) async fn try_restores(session: &CliSession) -> Vec<HealthFinding> {
     let mut findings = Vec::new();
     for (id, synced) in &session.node_state().workspaces {
-        let finished = crate::safety::finish_backup(session, std::sync::Arc::clone(synced)).await;
+        let finished =
+            crate::shared::safety::finish_backup(session, std::sync::Arc::clone(synced)).await;
         let backups = finished.sync.folders.iter().filter(|it| it.kind == FolderKind::Backup);
         for backup in backups.filter(|it| it.problem.is_none() && finished.workspace.me.is_some()) {
             let tried = try_restore(session.node(), *id, &backup.path).await;

@@ -6,7 +6,12 @@ use muster_model::{
 };
 use muster_sync::node::randomness::new_action_id;
 
-use crate::{UserConsent, failure::Failure, out::CliOutput, plan, session::CliSession};
+use crate::{
+    arguments::UserConsent,
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+    shared::plan,
+};
 
 /// Add a finding
 ///

@@ -3,7 +3,11 @@
 use muster_model::intent::ChangeFindings;
 use serde_json::json;
 
-use crate::{UserConsent, failure::Failure, out::CliOutput, session::CliSession};
+use crate::{
+    arguments::UserConsent,
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
 
 /// Delete a new finding
 #[derive(Debug, clap::Args)]

@@ -5,7 +5,12 @@ use muster_model::{
     judgement::FindingStatus,
 };
 
-use crate::{UserConsent, failure::Failure, out::CliOutput, plan, session::CliSession};
+use crate::{
+    arguments::UserConsent,
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+    shared::plan,
+};
 
 /// Reword or resolve a finding, or accept its risk
 ///

@@ -2,7 +2,11 @@
 
 use muster_core::text::{i18n::tr, labels};
 
-use crate::{failure::Failure, out::CliOutput, plan, session::CliSession};
+use crate::{
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+    shared::plan,
+};
 
 /// List the findings
 ///

@@ -10,7 +10,9 @@ use muster_model::rights::Permission;
 use muster_sync::folder::{FolderError, FolderKind};
 
 use crate::{
-    UserConsent, failure::Failure, files::quote_for_shell, out::CliOutput, session::CliSession,
+    arguments::UserConsent,
+    output::{CliOutput, failure::Failure, quote_for_shell},
+    session::CliSession,
 };
 
 /// Sync through a folder that your team shares, or keep a backup in one

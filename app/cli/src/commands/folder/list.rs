@@ -4,9 +4,11 @@ use muster_core::setup::folder;
 use serde_json::json;
 
 use crate::{
-    failure::Failure,
-    folder::{describe_status, print_notice},
-    out::CliOutput,
+    output::{
+        CliOutput,
+        failure::Failure,
+        folder::{describe_status, print_notice},
+    },
     session::CliSession,
 };
 

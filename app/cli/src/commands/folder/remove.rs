@@ -6,7 +6,10 @@ use muster_core::{setup::add_folder::is_same_place, text::i18n::tr};
 use muster_sync::folder::FolderKind;
 use serde_json::json;
 
-use crate::{failure::Failure, out::CliOutput, session::CliSession};
+use crate::{
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
 
 /// Stop using a folder. Its files stay
 #[derive(Debug, clap::Args)]

@@ -7,10 +7,9 @@ use muster_model::framework::Framework;
 use serde_json::json;
 
 use crate::{
-    failure::Failure,
-    files,
-    framework::{MAX_PACK, import_sheet, is_sheet, print_problems, title},
-    out::CliOutput,
+    arguments::files,
+    output::{CliOutput, failure::Failure},
+    shared::framework::{MAX_PACK, import_sheet, is_sheet, print_problems, title},
 };
 
 /// Check a framework file for problems

@@ -7,7 +7,10 @@ use muster_formats::export;
 use muster_model::framework::Framework;
 
 use crate::{
-    failure::Failure, files, framework::find_framework, out::CliOutput, session::CliSession,
+    arguments::files,
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+    shared::framework::find_framework,
 };
 
 /// Write a framework to a file that you can edit and import

@@ -18,12 +18,13 @@ use muster_model::{
 use serde_json::json;
 
 use crate::{
-    answer::table::{self, TableArguments},
-    failure::Failure,
-    files, find,
-    framework::{find_exact, find_framework, known_frameworks, refuse_file, title},
-    out::CliOutput,
+    arguments::{files, find},
+    output::{CliOutput, failure::Failure},
     session::CliSession,
+    shared::{
+        answer::table::{self, TableArguments},
+        framework::{find_exact, find_framework, known_frameworks, refuse_file, title},
+    },
 };
 
 /// Import a framework from another format

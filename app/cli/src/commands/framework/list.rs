@@ -5,7 +5,10 @@ use muster_model::framework::shipped_framework;
 use serde_json::json;
 
 use crate::{
-    failure::Failure, find, framework::known_frameworks, out::CliOutput, session::CliSession,
+    arguments::find,
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+    shared::framework::known_frameworks,
 };
 
 /// List the built-in and imported frameworks

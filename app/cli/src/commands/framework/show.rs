@@ -2,7 +2,11 @@
 
 use muster_core::{setup::framework::FrameworkView, text::labels};
 
-use crate::{failure::Failure, framework::find_framework, out::CliOutput, session::CliSession};
+use crate::{
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+    shared::framework::find_framework,
+};
 
 /// Show the purpose, dimensions and tiers of a framework
 #[derive(Debug, clap::Args)]

@@ -13,7 +13,12 @@ use muster_sync::{
 };
 use serde_json::json;
 
-use crate::{failure::Failure, files, find, out::CliOutput, session::CliSession, waiting};
+use crate::{
+    arguments::{files, find},
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+    shared::waiting,
+};
 
 /// Accept a join request
 ///

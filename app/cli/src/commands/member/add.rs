@@ -6,7 +6,10 @@ use muster_model::{answer::AnswerRoute, intent::AddGuests, rights::Permission, s
 use serde_json::json;
 
 use crate::{
-    UserConsent, failure::Failure, invitation, member_table, out::CliOutput, session::CliSession,
+    arguments::UserConsent,
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+    shared::{invitation, member_table},
 };
 
 /// Add people who answer without Muster, and assign the questions

@@ -11,13 +11,10 @@ use muster_model::{
 use serde_json::json;
 
 use crate::{
-    failure::Failure,
-    find,
-    invitation::RoleArgument,
-    member_table,
-    out::CliOutput,
-    recovery_code,
+    arguments::find,
+    output::{CliOutput, failure::Failure, recovery_code},
     session::{CliSession, ReviewContext},
+    shared::{invitation::RoleArgument, member_table},
 };
 
 /// Change a member's dimensions, role, name or job title

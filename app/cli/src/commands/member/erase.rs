@@ -4,13 +4,10 @@ use muster_core::{people::erase_person::ErasePerson, text::advice::RemovedAuthor
 use muster_model::rights::Permission;
 
 use crate::{
-    UserConsent,
-    failure::Failure,
-    find,
-    out::CliOutput,
-    recovery_code,
-    removal::{note_folder_access, note_unsynced, sync_before_removal},
+    arguments::{UserConsent, find},
+    output::{CliOutput, failure::Failure, recovery_code},
     session::CliSession,
+    shared::removal::{note_folder_access, note_unsynced, sync_before_removal},
 };
 
 /// Erase a person's notes, files and address on every device

@@ -5,12 +5,12 @@ use std::path::PathBuf;
 use muster_model::intent::MakeOwner;
 
 use crate::{
-    UserConsent,
-    failure::Failure,
-    files::{self, Overwrite},
-    find,
-    out::CliOutput,
-    recovery_code,
+    arguments::{
+        UserConsent,
+        files::{self, Overwrite},
+        find,
+    },
+    output::{self, CliOutput, failure::Failure, recovery_code},
     session::CliSession,
 };
 
@@ -56,7 +56,7 @@ pub(super) async fn run(
     if let Some(path) = &args.out {
         let bundle = session.node().export_bundle(workspace.id, None, None).await?;
         files::write_file(path, &bundle.bytes, Overwrite::Never)?;
-        out.line(format!("They run `muster restore {}`", files::quote_for_shell(path)))?;
+        out.line(format!("They run `muster restore {}`", output::quote_for_shell(path)))?;
         if bundle.left_out > 0 {
             out.note("Some attached files don't fit into it. Pass on a backup folder instead.")?;
         }

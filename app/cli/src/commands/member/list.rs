@@ -8,7 +8,11 @@ use muster_model::workspace::{Member, Workspace};
 use muster_sync::{node::clock, ticket};
 use serde_json::json;
 
-use crate::{failure::Failure, invitation, member_table, out::CliOutput, session::CliSession};
+use crate::{
+    output::{CliOutput, failure::Failure, joining},
+    session::CliSession,
+    shared::member_table,
+};
 
 /// List the members with their roles, questions and devices
 #[derive(Debug, clap::Args)]
@@ -16,7 +20,7 @@ pub(crate) struct Args;
 
 pub(super) fn run(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
-    invitation::require_admission(&synced)?;
+    joining::require_admission(&synced)?;
     let workspace = &synced.workspace;
     let members = member_table::print(session, |_| true, out)?;
     let unconfirmed = folder::unconfirmed_key(workspace, &synced.sync);

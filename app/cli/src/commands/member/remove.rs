@@ -10,13 +10,10 @@ use muster_system::local_time;
 use serde_json::json;
 
 use crate::{
-    UserConsent,
-    failure::Failure,
-    find,
-    out::CliOutput,
-    recovery_code::print_new_code,
-    removal::{note_folder_access, note_unsynced, sync_before_removal},
+    arguments::{UserConsent, find},
+    output::{CliOutput, failure::Failure, recovery_code::print_new_code},
     session::CliSession,
+    shared::removal::{note_folder_access, note_unsynced, sync_before_removal},
 };
 
 /// Remove a member, or a device that is lost or no longer used

@@ -3,8 +3,10 @@
 use muster_core::setup::continue_workspace::ContinueWorkspace;
 
 use crate::{
-    UserConsent, failure::Failure, out::CliOutput, profile::device_name, recovery_code,
+    arguments::UserConsent,
+    output::{CliOutput, failure::Failure, recovery_code},
     session::CliSession,
+    shared::profile::device_name,
 };
 
 /// Continue in a new organisation that you own, as a last resort

@@ -5,7 +5,11 @@ use muster_model::ids::WorkspaceId;
 use muster_sync::node::state::UnopenedWorkspace;
 use serde_json::json;
 
-use crate::{failure::Failure, find, out::CliOutput, session::CliSession};
+use crate::{
+    arguments::find,
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
 
 /// Permanently delete an organisation's data from this device
 #[derive(Debug, clap::Args)]

@@ -3,7 +3,11 @@
 use muster_model::{control::op::RenameTarget, intent::Rename};
 use serde_json::json;
 
-use crate::{UserConsent, failure::Failure, out::CliOutput, session::CliSession};
+use crate::{
+    arguments::UserConsent,
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
 
 /// Rename the organisation for all members
 #[derive(Debug, clap::Args)]

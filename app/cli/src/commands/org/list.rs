@@ -9,7 +9,10 @@ use muster_core::{
 use muster_system::local_time;
 use serde_json::json;
 
-use crate::{failure::Failure, out::CliOutput, session::CliSession};
+use crate::{
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
 
 /// List the organisations on this device, with their ratings and what is due
 #[derive(Debug, clap::Args)]

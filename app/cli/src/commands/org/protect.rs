@@ -4,7 +4,11 @@ use muster_sync::node::unfinished::StepKind;
 use muster_system::keychain;
 use serde_json::json;
 
-use crate::{failure::Failure, files, out::CliOutput, session::CliSession};
+use crate::{
+    arguments::files,
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
 
 /// Protect this device's key in case the disk is stolen
 ///

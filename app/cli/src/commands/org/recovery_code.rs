@@ -8,10 +8,8 @@ use muster_sync::identity::RecoverySecret;
 use serde_json::json;
 
 use crate::{
-    failure::Failure,
-    files::{self, Overwrite},
-    out::CliOutput,
-    recovery_code,
+    arguments::files::{self, Overwrite},
+    output::{CliOutput, failure::Failure, recovery_code},
     session::CliSession,
 };
 

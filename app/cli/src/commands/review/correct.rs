@@ -7,7 +7,11 @@ use muster_model::{
 };
 use serde_json::json;
 
-use crate::{failure::Failure, find, out::CliOutput, session::CliSession};
+use crate::{
+    arguments::find,
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
 
 /// Correct a finished review
 ///

@@ -7,7 +7,11 @@ use muster_model::{
 };
 use serde_json::json;
 
-use crate::{UserConsent, failure::Failure, find, out::CliOutput, session::CliSession};
+use crate::{
+    arguments::{UserConsent, find},
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
 
 /// Delete a review that was opened by mistake, or a trial
 ///

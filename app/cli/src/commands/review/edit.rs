@@ -14,10 +14,8 @@ use muster_model::{
 use muster_system::local_time;
 
 use crate::{
-    arguments,
-    failure::Failure,
-    find,
-    out::CliOutput,
+    arguments::{self, find},
+    output::{CliOutput, failure::Failure},
     session::{CliSession, ReviewContext, confirm_cautions, plan},
 };
 

@@ -5,10 +5,9 @@ use muster_model::{intent::Reveal, workspace::ReviewState};
 use serde_json::json;
 
 use crate::{
-    answer::replies::note_unclear_lines,
-    failure::Failure,
-    out::CliOutput,
+    output::{CliOutput, failure::Failure},
     session::{CliSession, ReviewContext},
+    shared::answer::replies::note_unclear_lines,
 };
 
 /// End collecting, and let all members see the levels and the result

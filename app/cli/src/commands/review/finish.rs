@@ -13,11 +13,9 @@ use muster_report::profile::{self, ProfileText};
 use serde_json::json;
 
 use crate::{
-    UserConsent,
-    failure::Failure,
-    out::CliOutput,
-    session::CliSession,
-    session::{confirm_cautions, plan},
+    arguments::UserConsent,
+    output::{CliOutput, failure::Failure},
+    session::{CliSession, confirm_cautions, plan},
 };
 
 /// Sign the result and finish the review
@@ -47,7 +45,7 @@ pub(super) async fn run(
     let context =
         session.selected_review_preferring(Review::can_be_amended)?.read_early(UserConsent::Given);
     let (workspace, assessment) = (context.workspace(), context.review.assessment);
-    crate::answer::replies::note_unclear_lines(&context, out)?;
+    crate::shared::answer::replies::note_unclear_lines(&context, out)?;
     let finish = FinishReview { review: context.review.id, note: args.note.unwrap_or_default() };
     let current = || session.selected_review_preferring(|it| it.id == finish.review);
     let mut edits = plan(workspace, &finish)?;

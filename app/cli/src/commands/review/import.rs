@@ -10,16 +10,14 @@ use muster_formats::{SourceFile, sheet};
 use muster_model::{rights::Permission, time::Date};
 
 use crate::{
-    answer::{
+    arguments::{self, find},
+    output::{CliOutput, failure::Failure},
+    session::{self, CliSession},
+    shared::answer::{
         import::{read_sheet_file, refuse_sheet},
         reply_rows::RowOptions,
         table::{self, TableArguments},
     },
-    arguments,
-    failure::Failure,
-    find,
-    out::CliOutput,
-    session::{self, CliSession},
 };
 
 /// Import an earlier review from a workbook or CSV file made by another tool

@@ -4,7 +4,10 @@ use muster_core::{collect::status::ReviewSummary, text::labels};
 use muster_system::local_time;
 use serde_json::json;
 
-use crate::{failure::Failure, notes, out::CliOutput, session::CliSession};
+use crate::{
+    output::{CliOutput, failure::Failure, notes},
+    session::CliSession,
+};
 
 /// List the reviews, and show when the next is due
 #[derive(Debug, clap::Args)]

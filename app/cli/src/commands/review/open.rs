@@ -18,8 +18,10 @@ use muster_model::{
 use muster_system::local_time;
 
 use crate::{
-    UserConsent, arguments, failure::Failure, find, framework::find_framework, notes,
-    out::CliOutput, session::CliSession,
+    arguments::{self, UserConsent, find},
+    output::{CliOutput, failure::Failure, notes},
+    session::CliSession,
+    shared::framework::find_framework,
 };
 
 /// Start the next review

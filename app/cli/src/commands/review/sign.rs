@@ -4,7 +4,11 @@ use muster_core::{result::sign_off, text::labels};
 use muster_model::intent::{AskToSign, SignOff};
 use serde_json::json;
 
-use crate::{failure::Failure, find, out::CliOutput, session::CliSession};
+use crate::{
+    arguments::find,
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
 
 /// Add your signature to a finished review, or ask others for theirs
 ///

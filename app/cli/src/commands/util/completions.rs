@@ -1,8 +1,6 @@
 //! `muster util completions`.
 
-use clap::CommandFactory as _;
-
-use crate::{CliArgs, failure::Failure, out::CliOutput};
+use crate::output::{CliOutput, failure::Failure};
 
 /// Print completions for a shell
 #[derive(Debug, clap::Args)]
@@ -11,8 +9,12 @@ pub(crate) struct Args {
     shell: clap_complete::Shell,
 }
 
-pub(super) fn run(args: &Args, out: &mut CliOutput) -> Result<(), Failure> {
+pub(super) fn run(
+    args: &Args,
+    mut muster: clap::Command,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
     let mut script = Vec::new();
-    clap_complete::generate(args.shell, &mut CliArgs::command(), "muster", &mut script);
+    clap_complete::generate(args.shell, &mut muster, "muster", &mut script);
     out.raw(&script)
 }

@@ -1,17 +1,24 @@
 //! The manual page, generated from the help of the commands and of the window's pages. It is written in roff, the
 //! markup language that `man` reads.
 
-use clap::{Arg, Command, CommandFactory as _};
+use clap::{Arg, Command};
 use muster_core::navigation::{help, screen::Screen};
 
-use crate::{CliArgs, Window, failure::Failure, out::CliOutput};
+use crate::{
+    output::{CliOutput, failure::Failure},
+    window::Window,
+};
 
 /// Print the manual page: `muster util man | man -l -`
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args;
 
-pub(super) fn run(window: &dyn Window, out: &mut CliOutput) -> Result<(), Failure> {
-    out.raw(write_manual(CliArgs::command(), &window.shortcuts()).as_bytes())
+pub(super) fn run(
+    muster: Command,
+    window: &dyn Window,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    out.raw(write_manual(muster, &window.shortcuts()).as_bytes())
 }
 
 /// Writes the manual page of `muster` as roff. `shortcuts` are the keys that work on every page of the window.
@@ -175,7 +182,10 @@ fn escape_roff(text: &str) -> String {
 #[cfg(test)]
 mod tests {
 
+    use clap::CommandFactory as _;
+
     use super::*;
+    use crate::CliArgs;
 
     #[test]
     fn the_manual_describes_every_command_and_every_page() {

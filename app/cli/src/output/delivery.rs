@@ -1,0 +1,162 @@
+//! Lines about the way of the user's submitted answers to a facilitator, and of the result back.
+
+use std::path::Path;
+
+use muster_core::{
+    collect::delivery::{self, DeliveryNote, ResultPart},
+    import::file_kind::FileKind,
+    setup::silence::Silence,
+    text::labels,
+};
+use muster_model::ids::MemberId;
+use muster_model::workspace::{Review, Workspace};
+use muster_sync::node::{
+    clock,
+    command::NetworkMode,
+    delivery::DeliveryStage,
+    state::{NodeState, SyncedWorkspace},
+};
+
+use crate::output::quote_for_shell;
+
+/// Returns `note`, followed by the command that writes the file which it offers, named `stem`.
+pub(crate) fn with_command(workspace: &Workspace, note: &DeliveryNote, stem: &str) -> String {
+    match file_command(workspace, note, stem) {
+        Some(command) => format!("{}\n{command}", note.to_line()),
+        None => note.to_line(),
+    }
+}
+
+/// Names the command that writes the file which `note` offers, named `stem`.
+pub(crate) fn file_command(
+    workspace: &Workspace,
+    note: &DeliveryNote,
+    stem: &str,
+) -> Option<String> {
+    let file = note.file.as_ref()?;
+    let name = file.recipient.map(|it| labels::member_name(workspace, it));
+    // Without a name that the command understands, the file has everything.
+    let is_unique = |name: &String| {
+        workspace.members.values().filter(|it| it.name.eq_ignore_ascii_case(name)).count() == 1
+    };
+    let name = name.filter(|it| is_unique(it) && !it.starts_with('-') && !workspace.is_provisional);
+    let option = name.map(|it| format!(" --for {}", quote_for_shell(Path::new(&it))));
+    let option = option.unwrap_or_default();
+    let file_name = FileKind::for_changes_of(workspace).file_name(stem);
+    Some(format!("`muster export {file_name}{option}` writes the file."))
+}
+
+/// Describes where the user's submission in `review` is, or else who needs a file with the result. Names the commands
+/// that take it further.
+pub(crate) fn describe(synced: &SyncedWorkspace, review: &Review) -> Option<String> {
+    describe_submission(synced, review).or_else(|| describe_result(synced, review))
+}
+
+fn describe_result(synced: &SyncedWorkspace, review: &Review) -> Option<String> {
+    let is_example = muster_demo::is_example(&synced.workspace.name);
+    let note = delivery::describe_unsent_result(synced, review).filter(|_| !is_example)?;
+    let stem = match ResultPart::of(&synced.workspace, review)? {
+        ResultPart::Result => "result",
+        ResultPart::Signature => "signature",
+    };
+    Some(with_command(&synced.workspace, &note, stem))
+}
+
+fn describe_submission(synced: &SyncedWorkspace, review: &Review) -> Option<String> {
+    let note = delivery::describe_delivery(synced, review, clock::now())?;
+    let stage = synced.sync.deliveries.get(&review.id)?.stage;
+    if stage == DeliveryStage::InBundle {
+        return Some(note.to_line());
+    }
+    let mut text = with_command(&synced.workspace, &note, "answers");
+    if note.file.is_some() && synced.sync.mode != NetworkMode::Off {
+        text.push_str(" `muster send` tries again, and `muster serve` keeps trying.");
+    }
+    text.extend(delivery::describe_words(synced).map(|it| format!("\n{it}")));
+    Some(text)
+}
+
+/// Names the members from whom nothing has come for days, and those whose files can't be read.
+pub(crate) fn describe_silence(synced: &SyncedWorkspace, review: &Review) -> Vec<String> {
+    let silence = silence_now(synced);
+    let found = [silence.describe_silent(review), silence.describe_unreadable(review)];
+    found.into_iter().flatten().map(|it| format!("{}. {}", it.headline, it.remedy)).collect()
+}
+
+pub(crate) fn silence_now(synced: &SyncedWorkspace) -> Silence<'_> {
+    Silence { workspace: &synced.workspace, sync: &synced.sync, now: clock::now() }
+}
+
+/// Describes the submissions that have moved on since `before`, or were renewed and have to travel again, and the
+/// results that have to travel now.
+pub(crate) fn describe_changes(before: &NodeState, after: &NodeState) -> Vec<String> {
+    let mut lines = Vec::new();
+    for (id, synced) in &after.workspaces {
+        let Some(old) = before.workspaces.get(id) else { continue };
+        for (review, delivery) in &synced.sync.deliveries {
+            let old_stage = old.sync.deliveries.get(review).map(|it| it.stage);
+            // Answers that are about to leave do so before the command ends.
+            if old_stage != Some(delivery.stage) && delivery.stage != DeliveryStage::Leaving {
+                lines.extend(
+                    synced.workspace.reviews.get(review).and_then(|it| describe(synced, it)),
+                );
+            }
+        }
+        for review in synced.workspace.current_reviews() {
+            let was = old.workspace.reviews.get(&review.id).map(|it| progress(&old.workspace, it));
+            if was != Some(progress(&synced.workspace, review)) {
+                lines.extend(describe_result(synced, review));
+            }
+        }
+    }
+    lines
+}
+
+/// Returns a value that changes when the others need a new file about the result of `review`.
+fn progress<'a>(workspace: &'a Workspace, review: &Review) -> impl PartialEq + use<'a> {
+    let sign_off = workspace.sign_off(review.id);
+    let signed = sign_off.map(|it| {
+        (
+            it.asked.keys().collect::<Vec<_>>(),
+            it.signatures.iter().map(|it| it.op).collect::<Vec<_>>(),
+        )
+    });
+    (ResultPart::of(workspace, review), review.state, signed)
+}
+
+/// Returns `saved`, `sent` or `delivered` with the facilitator; `None` if no submission in `review` has to travel.
+pub(crate) fn to_json(synced: &SyncedWorkspace, review: &Review) -> Option<AnswerDelivery> {
+    let delivery = synced.sync.deliveries.get(&review.id)?;
+    let state = match delivery.stage {
+        DeliveryStage::Saved | DeliveryStage::Leaving => DeliveryState::Saved,
+        DeliveryStage::InUnusedFolder
+        | DeliveryStage::WithColleague(_)
+        | DeliveryStage::InBundle
+        | DeliveryStage::InFolder => DeliveryState::Sent,
+        DeliveryStage::Delivered => DeliveryState::Delivered,
+    };
+    let silence = silence_now(synced);
+    Some(AnswerDelivery {
+        state,
+        overdue: silence.uncollected_since(review).is_some(),
+        facilitator: delivery.facilitator,
+    })
+}
+
+/// Place of answers: on this device only, on their way, or confirmed by a facilitator's device.
+#[derive(serde::Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum DeliveryState {
+    Saved,
+    Sent,
+    Delivered,
+}
+
+/// The way of the user's answers to a facilitator.
+#[derive(serde::Serialize)]
+pub(crate) struct AnswerDelivery {
+    pub state: DeliveryState,
+    /// Whether they have waited in a shared folder for three days without a confirmation.
+    pub overdue: bool,
+    pub facilitator: MemberId,
+}

@@ -1,0 +1,146 @@
+//! Remarks that only the command line makes. Most of them name a command that helps.
+
+use std::collections::BTreeMap;
+
+use muster_core::{people::assignment, text::labels};
+use muster_model::{
+    framework::Framework,
+    ids::{DeviceId, NodeId, WorkspaceId},
+    time::Date,
+    workspace::{Review, ReviewState, Workspace, participation::AnswerCount},
+};
+use muster_sync::node::state::{NodeEvent, NodeState};
+use muster_system::local_time;
+
+use super::failure::Failure;
+use crate::output::CliOutput;
+
+/// Names the people with answers that count although nothing is assigned to them; `None` if there are none.
+pub(crate) fn unassigned(workspace: &Workspace, review: &Review) -> Option<String> {
+    let describe = |it: &AnswerCount| {
+        let answers = labels::count(it.answers.unwrap_or_default(), "answer", "answers");
+        format!("{} ({answers})", labels::member_name(workspace, it.member))
+    };
+    let names: Vec<String> = review.unassigned_respondents().iter().map(describe).collect();
+    (!names.is_empty()).then(|| format!("Not assigned, but counted: {}", names.join(", ")))
+}
+
+/// Returns a warning for each title that several open reviews have. That happens if two members open one concurrently.
+pub(crate) fn same_titles(workspace: &Workspace) -> Vec<String> {
+    let mut ids: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for it in workspace.reviews.values().filter(|it| it.state != ReviewState::Closed) {
+        ids.entry(it.title.to_lowercase()).or_default().push(it.id.short());
+    }
+    ids.retain(|_, ids| ids.len() > 1);
+    let warn = |ids: Vec<String>| {
+        format!(
+            "{} open reviews have the same title: {}. Agree on one of them, and answer there with --review ID. \
+             `muster review delete ID` removes the other",
+            ids.len(),
+            ids.join(", ")
+        )
+    };
+    ids.into_values().map(warn).collect()
+}
+
+/// Points out a due date that has passed already.
+pub(crate) fn note_past_due(due: Option<Date>, out: &mut CliOutput) -> Result<(), Failure> {
+    match due.filter(|it| *it < local_time::today()) {
+        Some(due) => out.note(format!("{due} is in the past.")),
+        None => Ok(()),
+    }
+}
+
+/// Returns the questions that neither a member nor an invited person has.
+pub(crate) fn unassigned_questions(
+    workspace: &Workspace,
+    framework: &Framework,
+    review: &Review,
+) -> Vec<NodeId> {
+    assignment::questions_with(workspace, framework, review, 0, muster_sync::node::clock::now())
+}
+
+/// Names the questions without respondents, if there are any.
+pub(crate) fn describe_unassigned(
+    workspace: &Workspace,
+    framework: &Framework,
+    review: &Review,
+) -> Option<String> {
+    let questions = unassigned_questions(workspace, framework, review);
+    let names = assignment::name_questions(framework, review, &questions);
+    (!questions.is_empty()).then(|| {
+        format!("Nobody is assigned to {names}: `muster member edit MEMBER --dimensions DIM`.")
+    })
+}
+
+pub(crate) fn note_unassigned(
+    workspace: &Workspace,
+    framework: &Framework,
+    review: &Review,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    describe_unassigned(workspace, framework, review).map_or(Ok(()), |it| out.note(it))
+}
+
+/// Describes an event in one line.
+pub(crate) fn describe_event(event: &NodeEvent, node_state: &NodeState) -> String {
+    let find = |id: &WorkspaceId| node_state.workspaces.get(id).map(|it| &it.workspace);
+    let workspace_name =
+        |id: &WorkspaceId| find(id).map_or_else(|| id.short(), |it| it.name.clone());
+    let owner = |id: &WorkspaceId, device: &DeviceId| {
+        let members = find(id).into_iter().flat_map(|it| it.members.values());
+        let owner = members.into_iter().find(|it| it.devices.iter().any(|it| it.device == *device));
+        owner.map_or_else(|| device.short(), |it| it.name.clone())
+    };
+    match event {
+        NodeEvent::Received { workspace, from, envelopes } => {
+            let what = labels::count(*envelopes, "change", "changes");
+            format!("{}: {what} from {}", workspace_name(workspace), owner(workspace, from))
+        }
+        NodeEvent::Peer { workspace, device: id, online } => {
+            let what = if *online { "is here" } else { "went offline" };
+            format!("{}: {} {what}", workspace_name(workspace), owner(workspace, id))
+        }
+        NodeEvent::JoinRequested { workspace, name, admitted: true, .. } => {
+            format!("{}: {name} joined", workspace_name(workspace))
+        }
+        NodeEvent::JoinRequested { workspace, name, admitted: false, .. } => {
+            format!("{}: {name} asks to join. See `muster resolve`", workspace_name(workspace))
+        }
+        NodeEvent::Relay { workspace, status } => {
+            let text = muster_core::setup::network_mode::describe_relay_status(*status);
+            format!(
+                "{}: {}",
+                workspace_name(workspace),
+                labels::lower_first(&text.unwrap_or_default())
+            )
+        }
+        NodeEvent::StepFailed(step) => {
+            format!(
+                "{}: {}",
+                workspace_name(&step.workspace),
+                muster_core::text::unfinished::step_notice(step)
+            )
+        }
+        NodeEvent::CopyOnline { workspace } => {
+            format!(
+                "{}: {}",
+                workspace_name(workspace),
+                muster_core::text::i18n::tr!("state-copy-online-means")
+            )
+        }
+        NodeEvent::DraftNotStored { workspace } => {
+            format!("{}: a draft could not be stored", workspace_name(workspace))
+        }
+        NodeEvent::Warning { workspace, sentence } => {
+            format!("{}: {sentence}", workspace_name(workspace))
+        }
+    }
+}
+
+/// Returns the name of the device's owner.
+pub(crate) fn device_owner(workspace: &Workspace, device: DeviceId) -> String {
+    let member =
+        workspace.members.values().find(|it| it.devices.iter().any(|it| it.device == device));
+    member.map_or_else(|| device.short(), |it| it.name.clone())
+}

@@ -1,0 +1,129 @@
+//! Rows of replies on the command line: printing them, and settling them by options.
+
+use muster_core::text::{i18n::tr, labels};
+use muster_intake::response::{
+    AnswerChoice, ReceivedResponse, describe,
+    preview::{IntakePreview, PreviewRow, PreviewedResponse, RowState},
+};
+use muster_model::{
+    framework::{Framework, Node},
+    workspace::Workspace,
+};
+
+use crate::output::{CliOutput, failure::Failure};
+
+/// Options that settle the rows of replies and tables.
+#[derive(Debug, clap::Args)]
+pub(crate) struct RowOptions {
+    /// Accept what Muster proposes: the answers of a reply, or the sheet, columns and levels of a table
+    #[arg(long)]
+    pub(crate) accept: bool,
+    /// Leave out the rows that are still open
+    #[arg(long)]
+    pub(crate) skip_open: bool,
+}
+
+impl RowOptions {
+    pub(super) fn is_empty(&self) -> bool {
+        !self.accept && !self.skip_open
+    }
+
+    /// Returns the responses of `preview` with the decisions of the options.
+    pub(super) fn apply(&self, preview: &IntakePreview) -> Vec<ReceivedResponse> {
+        let mut responses = Vec::new();
+        for previewed in &preview.responses {
+            let mut response = if self.accept {
+                previewed.with_proposals_taken()
+            } else {
+                previewed.response.clone()
+            };
+            let is_skipped = |it: &&PreviewRow| {
+                self.skip_open && it.is_open() && !(self.accept && it.is_proposal())
+            };
+            for row in previewed.rows.iter().filter(is_skipped) {
+                response.set_answer(row.decided(AnswerChoice::LeaveOut));
+            }
+            responses.push(response);
+        }
+        responses
+    }
+}
+
+fn framework_of<'a>(
+    workspace: &'a Workspace,
+    previewed: &PreviewedResponse,
+) -> Result<&'a Framework, Failure> {
+    let review = workspace.reviews.get(&previewed.response.review);
+    let framework = review.and_then(|it| workspace.framework_of(it));
+    let missing =
+        || Failure::failed(tr!("ask-file-framework", name = &previewed.response.source), "");
+    framework.map(AsRef::as_ref).ok_or_else(missing)
+}
+
+/// Describes a row: `S1 Budget  “mostly 3” → level 3, Defined`.
+fn describe_row(framework: &Framework, question: &Node, row: &PreviewRow) -> String {
+    let answer = &row.answer;
+    let mut parts = vec![labels::question_subject(framework, question)];
+    parts.extend((!answer.words.is_empty()).then(|| format!("  “{}”", answer.words)));
+    parts.extend(
+        answer
+            .entry
+            .value
+            .iter()
+            .map(|it| format!(" → {}", labels::describe_statement(framework, question, it))),
+    );
+    parts.extend((!answer.note().is_empty()).then(|| format!(", note “{}”", answer.note())));
+    parts.concat()
+}
+
+/// Prints a row, with `tick` in its box if it is taken.
+fn print_row(
+    framework: &Framework,
+    row: &PreviewRow,
+    tick: char,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let Some(question) = framework.node(&row.answer.question) else { return Ok(()) };
+    let tick = match row.state {
+        RowState::Taken => tick,
+        RowState::Open(_) | RowState::Invalid(_) => '?',
+        RowState::Recorded | RowState::Outdated | RowState::LeftOut => ' ',
+    };
+    let state = describe::row_state(framework, row).map(|it| format!(" ({it})"));
+    out.line(format!(
+        "  [{tick}] {}{}",
+        describe_row(framework, question, row),
+        state.unwrap_or_default()
+    ))
+}
+
+/// Prints a reply: its rows, the other lines, and the parts that weren't read.
+pub(super) fn print(
+    workspace: &Workspace,
+    previewed: &PreviewedResponse,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let (framework, context) = (framework_of(workspace, previewed)?, &previewed.response.context);
+    out.line(describe::summarize(workspace, previewed))?;
+    out.line(format!("  {}", describe::origin(&previewed.response)))?;
+    for row in &previewed.rows {
+        print_row(framework, row, if previewed.obstacle.is_none() { 'x' } else { ' ' }, out)?;
+    }
+    let rest = context.repeats_rest.iter().filter(|_| previewed.response.respondent.is_none());
+    let remarks: Vec<&String> = rest.map(|it| &it.words).chain(&context.remarks).collect();
+    if !remarks.is_empty() {
+        out.line(format!("  {}:", tr!("reply-also")))?;
+    }
+    for remark in remarks {
+        out.line(format!("    {remark}"))?;
+    }
+    for line in &previewed.unread {
+        out.line(format!("  ! {}", describe::unread(line)))?;
+    }
+    if let Some(obstacle) =
+        describe::obstacle(workspace, previewed).filter(|_| previewed.response.has_answers())
+    {
+        out.line(format!("  Not imported: {obstacle}"))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,158 @@
+//! The brief sync before and after a command that reads or sends shared state. It never fails the command.
+
+use std::{sync::Arc, time::Duration};
+
+use muster_core::{setup::folder::shared_folder, text::advice};
+use muster_model::ids::{ReviewId, WorkspaceId};
+use muster_sync::node::{
+    command::{CommandError, NetworkMode},
+    delivery::DeliveryStage,
+    state::{NodeState, SyncedWorkspace},
+};
+use muster_system::local_time;
+
+use super::find_rejection;
+use crate::{
+    output::{CliOutput, end_sentence, failure::Failure},
+    session::CliSession,
+    shared::network::ask_for_admission,
+};
+
+/// Time limit for an exchange with devices that respond. Absent ones are given up sooner.
+pub(crate) const TIME_LIMIT: Duration = Duration::from_secs(6);
+/// Like [`TIME_LIMIT`], for submitted answers and their files.
+const DELIVERY_TIME_LIMIT: Duration = Duration::from_secs(30);
+/// Longest wait for a facilitator's confirmation.
+const CONFIRMATION_TIMEOUT: Duration = Duration::from_secs(3);
+
+/// Returns the chosen workspace, if commands sync it by themselves.
+fn workspace_to_sync(session: &CliSession) -> Option<Arc<SyncedWorkspace>> {
+    let synced = session.synced_workspace().ok()?;
+    let is_manual = std::env::var_os("MUSTER_SYNC").is_some_and(|it| it == "manual");
+    let has_peers = synced.sync.joining.is_some() || !synced.sync.peers.is_empty();
+    (!is_manual
+        && has_peers
+        && !folder_reaches_all(&synced)
+        && synced.sync.mode != NetworkMode::Off)
+        .then_some(synced)
+}
+
+/// Returns whether every other device uses a shared folder that works, so that none is worth waiting for.
+fn folder_reaches_all(synced: &SyncedWorkspace) -> bool {
+    if let Some(status) = &synced.sync.joining {
+        return status.is_in_folder;
+    }
+    shared_folder(&synced.sync).is_some_and(|folder| {
+        folder.problem.is_none()
+            && folder.notice.is_none()
+            && synced.sync.peers.keys().all(|it| folder.devices.contains(it))
+    })
+}
+
+/// Syncs with the devices that are online, and says so if the data here may be stale.
+pub(crate) async fn fetch_changes(
+    session: &CliSession,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let Some(before) = workspace_to_sync(session) else { return Ok(()) };
+    let result = session.node().sync_briefly(before.workspace.id, TIME_LIMIT).await;
+    let synced = session.synced_workspace()?;
+    let reason = match result {
+        // The window or `serve` keeps the data current.
+        Err(CommandError::NetworkBusy) => return Ok(()),
+        Err(err) => format!("Can't sync: {err}"),
+        Ok(summary) if !summary.idle => {
+            return out.note("The sync isn't complete yet. `muster sync` finishes it.");
+        }
+        Ok(_) if is_connected(&synced) => return Ok(()),
+        Ok(_) => explain_no_connection(&synced),
+    };
+    let has_folder = shared_folder(&synced.sync).is_some_and(|it| it.problem.is_none());
+    // A removal and a request to join have their own sentences.
+    if has_folder || synced.sync.joining.is_some() || synced.removal_reporter().is_some() {
+        return Ok(());
+    }
+    let last_sync = synced.sync.peers.values().filter_map(|it| it.last_seen).max();
+    let since = last_sync.map(|it| format!(" Last sync: {}.", local_time::format_minute(it)));
+    let (reason, since) = (end_sentence(&reason), since.unwrap_or_default());
+    out.note(format!("{reason}{since}"))
+}
+
+fn is_connected(synced: &SyncedWorkspace) -> bool {
+    synced.sync.peers.values().any(|it| it.online)
+}
+
+fn explain_no_connection(synced: &SyncedWorkspace) -> String {
+    if let Some(rejection) = find_rejection(synced, &[]) {
+        rejection.advice.headline
+    } else if let Some(problem) = synced.sync.relay_status.problem() {
+        advice::on_relay_problem(problem).headline
+    } else {
+        "Can't reach any other device".to_owned()
+    }
+}
+
+/// Passes the command's changes on to the devices that [`fetch_changes`] reached.
+pub(crate) async fn send_changes(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
+    let Some(synced) = workspace_to_sync(session) else { return Ok(()) };
+    if synced.sync.peers.values().any(|it| it.online && it.lacks > 0) {
+        send_within(session, &synced, TIME_LIMIT, out).await?;
+    }
+    Ok(())
+}
+
+/// Waits until the node has told its peers of a new network, and has left the old one.
+pub(crate) async fn wait_for_switch(
+    session: &CliSession,
+    workspace: WorkspaceId,
+    wanted: NetworkMode,
+) {
+    let mode = if wanted == NetworkMode::Off { wanted } else { session.mode().unwrap_or(wanted) };
+    let mut state = session.node().watch_state();
+    let has_left = state.wait_for(|state| {
+        state.workspaces.get(&workspace).is_none_or(|it| it.sync.mode == mode && !is_connected(it))
+    });
+    drop(tokio::time::timeout(TIME_LIMIT, has_left).await);
+}
+
+async fn send_within(
+    session: &CliSession,
+    synced: &SyncedWorkspace,
+    time_limit: Duration,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let summary = session.node().sync_briefly(synced.workspace.id, time_limit).await;
+    if summary.is_ok_and(|it| it.idle) {
+        return Ok(());
+    }
+    out.note("Some changes or files may not have arrived yet. `muster sync` sends them.")
+}
+
+/// Sends the user's submission in `review`, and waits briefly until a facilitator has it.
+pub(crate) async fn deliver_answers(
+    session: &CliSession,
+    review: ReviewId,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let Some(synced) = workspace_to_sync(session) else { return Ok(()) };
+    if synced.sync.joining.is_some() {
+        ask_for_admission(session, synced.workspace.id).await;
+    }
+    let synced = session.synced_workspace()?;
+    // Without an address here, the window or `serve` runs the network, and stores the confirmation.
+    if is_connected(&synced) || synced.sync.address.is_none() {
+        let has_arrived = |state: &Arc<NodeState>| {
+            let current = state.workspaces.get(&synced.workspace.id);
+            let delivery = current.and_then(|it| it.sync.deliveries.get(&review));
+            delivery.is_none_or(|it| {
+                matches!(it.stage, DeliveryStage::Delivered | DeliveryStage::InFolder)
+            })
+        };
+        let mut state = session.node().watch_state();
+        drop(tokio::time::timeout(CONFIRMATION_TIMEOUT, state.wait_for(has_arrived)).await);
+    }
+    if is_connected(&synced) {
+        send_within(session, &synced, DELIVERY_TIME_LIMIT, out).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,48 @@
+//! The questions about direct sync and the shared folder that commands ask.
+
+use muster_core::setup::network_mode;
+use muster_sync::node::{command::RelayOperator, state::SyncQuestion};
+
+use crate::{
+    output::{CliOutput, failure::Failure},
+    session::CliSession,
+};
+
+/// Prints all that this device still needs from its user to sync as the team does.
+pub(crate) fn print_questions(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
+    let Ok(synced) = session.synced_workspace() else { return Ok(()) };
+    synced.sync_questions().iter().try_for_each(|it| out.note(describe_question(it)))
+}
+
+/// Prints the questions that came up during this command, so that each is asked once.
+pub(crate) fn print_new_questions(
+    session: &CliSession,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let before = session.initial_state();
+    for (id, synced) in &session.node_state().workspaces {
+        let asked = before.workspaces.get(id).map(|it| it.sync_questions()).unwrap_or_default();
+        for question in synced.sync_questions().iter().filter(|it| !asked.contains(it)) {
+            out.note(describe_question(question))?;
+        }
+    }
+    Ok(())
+}
+
+fn describe_question(question: &SyncQuestion) -> String {
+    let sentence = network_mode::describe_question(question);
+    match question {
+        SyncQuestion::Folder(_) => format!("{sentence} Add it with `muster folder add PATH`."),
+        SyncQuestion::Relay(it) => {
+            format!("{sentence} To agree, run `muster config relay {}`.", relay_name(it))
+        }
+    }
+}
+
+/// Returns the value of `muster config relay` that agrees to `operator`.
+pub(crate) fn relay_name(operator: &RelayOperator) -> &str {
+    match operator {
+        RelayOperator::Public => "public",
+        RelayOperator::Own(url) => url.as_str(),
+    }
+}

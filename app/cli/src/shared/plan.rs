@@ -1,0 +1,227 @@
+//! Options and output that the commands for findings and actions share.
+
+use clap::ValueEnum;
+use muster_core::{
+    plan::{PlanAction, PlanFinding, PlanView},
+    result::brief::BriefFinding,
+    text::{
+        i18n::tr,
+        labels,
+        money::{format_money, parse_typed_money},
+    },
+};
+use muster_model::{
+    ids::{ActionId, Name, ReviewId},
+    intent::FindingChange,
+    judgement::Severity,
+    plan::{Action, ActionAssignee, ActionEntry},
+};
+use muster_system::local_time;
+
+use crate::{
+    arguments::{self, find},
+    output::{CliOutput, failure::Failure, notes},
+    session::{CliSession, ReviewContext},
+};
+
+impl ReviewContext {
+    /// Returns today's plan.
+    pub(crate) fn plan_view(&self) -> PlanView {
+        PlanView::new(self.workspace(), &self.review, local_time::today())
+    }
+
+    /// Finds a finding of today's plan by its number or question, and returns it with its review.
+    pub(crate) fn find_finding(&self, wanted: &str) -> Result<(ReviewId, BriefFinding), Failure> {
+        let view = self.plan_view();
+        let mut findings = view.findings.into_iter().map(|it| it.finding);
+        let found = if let Ok(number) = wanted.trim().parse::<usize>() {
+            findings.find(|it| it.number == number)
+        } else {
+            let question = find::question(&self.framework, wanted).ok();
+            question.and_then(|question| findings.find(|it| it.questions.contains(&question.id)))
+        };
+        view.review.zip(found).ok_or_else(|| {
+            Failure::usage(
+                format!("There is no finding “{wanted}”"),
+                "`muster finding list` shows their numbers",
+            )
+        })
+    }
+
+    /// Finds an action by the beginning of its id or title.
+    pub(crate) fn find_action(&self, wanted: &str) -> Result<&Action, Failure> {
+        find::action(self.workspace().plans.get(&self.review.assessment).map(AsRef::as_ref), wanted)
+    }
+}
+
+#[derive(Debug, clap::Args)]
+pub(crate) struct FindingOptions {
+    /// Related questions
+    #[arg(long, value_name = "QUESTION,…", value_delimiter = ',')]
+    about: Option<Vec<String>>,
+    /// The observation
+    #[arg(long, value_name = "TEXT")]
+    observed: Option<String>,
+    /// Possible impact
+    #[arg(long, value_name = "TEXT")]
+    consequence: Option<String>,
+    /// Severity of the finding
+    #[arg(long)]
+    severity: Option<SeverityArgument>,
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+enum SeverityArgument {
+    Critical,
+    High,
+    Medium,
+    Low,
+}
+
+impl FindingOptions {
+    pub(crate) fn into_change(self, context: &ReviewContext) -> Result<FindingChange, Failure> {
+        let find = |it: &String| find::question(&context.framework, it).map(|it| it.id.clone());
+        Ok(FindingChange {
+            questions: self.about.map(|all| all.iter().map(find).collect()).transpose()?,
+            observation: self.observed,
+            consequence: self.consequence,
+            severity: self.severity.map(|it| match it {
+                SeverityArgument::Critical => Severity::Critical,
+                SeverityArgument::High => Severity::High,
+                SeverityArgument::Medium => Severity::Medium,
+                SeverityArgument::Low => Severity::Low,
+            }),
+            ..FindingChange::default()
+        })
+    }
+}
+
+#[derive(Debug, clap::Args)]
+pub(crate) struct ActionOptions {
+    /// A member, the name of another person, or none
+    #[arg(long, value_name = "NAME")]
+    owner: Option<String>,
+    /// Due date, or none
+    #[arg(long, value_name = "DAY")]
+    due: Option<String>,
+    /// Cost, such as "3000 EUR", or none [default currency: that of the other costs]
+    #[arg(long, value_name = "AMOUNT")]
+    cost: Option<String>,
+}
+
+impl ActionOptions {
+    /// Returns an entry for each option. Notes a due date that has passed, and an owner whose name is like a member's.
+    pub(crate) fn to_entries(
+        &self,
+        context: &ReviewContext,
+        out: &mut CliOutput,
+    ) -> Result<Vec<ActionEntry>, Failure> {
+        let mut entries = Vec::new();
+        if let Some(text) = &self.owner {
+            entries.push(ActionEntry::Owner(
+                unless_none(text).map(|it| find_owner(context, it, out)).transpose()?,
+            ));
+        }
+        if let Some(text) = &self.due {
+            let due = unless_none(text).map(arguments::parse_due_day).transpose();
+            let due = due
+                .map_err(|why| Failure::usage(format!("“{text}” is not a valid due date"), why))?;
+            notes::note_past_due(due, out)?;
+            entries.push(ActionEntry::Due(due));
+        }
+        if let Some(text) = &self.cost {
+            let plan = context.workspace().plans.get(&context.review.assessment);
+            let cost = parse_typed_money(
+                unless_none(text).unwrap_or_default(),
+                plan.and_then(|it| it.currency()),
+            );
+            entries.push(ActionEntry::Cost(
+                cost.map_err(|why| Failure::usage(why, "Example: --cost \"3000 EUR\""))?,
+            ));
+        }
+        Ok(entries)
+    }
+}
+
+fn unless_none(text: &str) -> Option<&str> {
+    Some(text.trim()).filter(|it| !it.eq_ignore_ascii_case("none"))
+}
+
+fn find_owner(
+    context: &ReviewContext,
+    name: &str,
+    out: &mut CliOutput,
+) -> Result<ActionAssignee, Failure> {
+    if let Ok(member) = find::member(context.workspace(), name) {
+        return Ok(ActionAssignee::Member(member.id));
+    }
+    if let Some(similar) = find::members_like(context.workspace(), name).first() {
+        out.note(format!("{name} is not a member; did you mean {}?", similar.name))?;
+    }
+    Ok(ActionAssignee::Named(name.to_owned()))
+}
+
+pub(crate) fn print_finding(group: &PlanFinding, out: &mut CliOutput) -> Result<(), Failure> {
+    let it = &group.finding;
+    out.line(format!("{} · {}", it.heading(), labels::severity(it.severity)))?;
+    let mut lines = vec![it.statement()];
+    lines.extend(it.details());
+    if !it.planned.is_empty() {
+        lines.push(tr!("brief-planned", names = it.planned.join("; ")));
+    }
+    lines.extend(group.conflict.clone());
+    lines.iter().filter(|it| !it.is_empty()).try_for_each(|it| out.line(format!("   {it}")))
+}
+
+/// Prints the finding `id` as it is after a change.
+pub(crate) fn print_saved_finding(
+    session: &CliSession,
+    id: &Name,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let view = session.context()?.plan_view();
+    let saved = view.findings.iter().find(|it| it.finding.id == *id);
+    match saved {
+        Some(it) => print_finding(it, out)?,
+        None => out.line("Saved. It is listed once the review has answers.")?,
+    }
+    out.json(saved)
+}
+
+pub(crate) fn print_actions(actions: &[&PlanAction], out: &mut CliOutput) -> Result<(), Failure> {
+    let with_first = |now: Option<String>, first: Option<String>| {
+        let now = now.unwrap_or_else(|| "-".to_owned());
+        if let Some(first) = first { format!("{now}, was {first}") } else { now }
+    };
+    let mut rows =
+        vec![["id", "action", "owner", "due", "cost", "status"].map(str::to_owned).to_vec()];
+    for it in actions {
+        rows.push(vec![
+            it.id.short(),
+            it.title.clone(),
+            if it.owner.is_some() { it.owner_name.clone() } else { "-".to_owned() },
+            with_first(it.due.map(labels::format_day), it.first_due.map(labels::format_day)),
+            with_first(
+                it.cost.as_ref().map(format_money),
+                it.first_cost.as_ref().map(format_money),
+            ),
+            it.describe_state(local_time::today()),
+        ]);
+    }
+    out.table(&rows)
+}
+
+/// Prints the action `id` as it is after a change.
+pub(crate) fn print_saved_action(
+    session: &CliSession,
+    id: ActionId,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let context = session.context()?;
+    let (workspace, assessment) = (context.workspace(), context.review.assessment);
+    let latest = muster_core::plan::add_action::planned_in(workspace, assessment);
+    let action = workspace.action(assessment, id).or_else(|_| workspace.action(latest, id))?;
+    let saved = PlanAction::new(context.workspace(), &context.review, action, local_time::today());
+    print_actions(&[&saved], out)?;
+    out.json(saved)
+}

@@ -1,0 +1,118 @@
+//! Backup and key of a workspace: findings with their commands, and the steps that are taken once.
+
+use std::sync::Arc;
+
+use muster_core::setup::safety::{SafetyFinding, WorkspaceSafety};
+use muster_sync::{
+    folder::FolderKind,
+    node::state::{SafetyStep, SyncedWorkspace},
+};
+use muster_system::{data_location::DataLocation, keychain};
+
+use crate::{
+    output::{CliOutput, end_sentence, failure::Failure},
+    session::CliSession,
+};
+
+const ADD_BACKUP: &str = "`muster folder add PATH --backup` keeps an encrypted copy in a cloud folder or on another \
+                          disk; keep the recovery code apart from it";
+const GET_CODE: &str = "`muster org recovery-code` shows it";
+const ENTER_CODE: &str = "Ask the owner who made it, and check it with `muster restore`";
+const SET_PASSPHRASE: &str = "Set a passphrase with `muster org protect passphrase`";
+const PROTECT_KEY: &str =
+    "Protect it with `muster org protect keychain`, or `muster org protect passphrase`";
+
+/// Returns the next step for a finding; empty if none is needed.
+pub(crate) fn remedy(finding: &SafetyFinding, safety: WorkspaceSafety<'_>) -> &'static str {
+    match finding {
+        SafetyFinding::CodeNotWrittenDown => GET_CODE,
+        SafetyFinding::BackupNeedsCode(_) => ENTER_CODE,
+        SafetyFinding::BackupPartial(..) => {
+            "If this device is lost before then, they have to be given again"
+        }
+        SafetyFinding::OnlyHere => ADD_BACKUP,
+        SafetyFinding::PlainKey if safety.needs_passphrase() => SET_PASSPHRASE,
+        SafetyFinding::PlainKey => PROTECT_KEY,
+        SafetyFinding::BackupFailed(..)
+        | SafetyFinding::BackupBehind(_)
+        | SafetyFinding::BackupForOwner(_)
+        | SafetyFinding::BackedUp(_)
+        | SafetyFinding::InCloud(_) => finding.outside_remedy().unwrap_or_default(),
+    }
+}
+
+/// Returns a finding and its remedy as one line.
+fn describe(finding: &SafetyFinding, safety: WorkspaceSafety<'_>) -> String {
+    let sentence = end_sentence(&finding.describe(&safety.synced.workspace.name));
+    match remedy(finding, safety) {
+        "" => sentence,
+        remedy => format!("{sentence} {}", end_sentence(remedy)),
+    }
+}
+
+/// Brings a backup that is behind up to date, so that the status needn't promise it for later. Returns the new state.
+pub(crate) async fn finish_backup(
+    session: &CliSession,
+    synced: Arc<SyncedWorkspace>,
+) -> Arc<SyncedWorkspace> {
+    let (id, mut folders) = (synced.workspace.id, synced.sync.folders.iter());
+    let is_behind =
+        folders.any(|it| it.kind == FolderKind::Backup && !it.is_current && it.problem.is_none());
+    if is_behind && session.node().exchange_folders(id).await.is_ok() {
+        return session.node_state().workspaces.get(&id).cloned().unwrap_or(synced);
+    }
+    synced
+}
+
+/// Advises a passphrase if the key lies unprotected beside a portable program.
+pub(crate) fn note_portable_key(
+    session: &CliSession,
+    synced: &SyncedWorkspace,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let safety = WorkspaceSafety { synced, location: &DataLocation::of(session.data_dir()) };
+    if safety.needs_passphrase() {
+        out.note(describe(&SafetyFinding::PlainKey, safety))?;
+    }
+    Ok(())
+}
+
+/// Prints a line for each finding of the status.
+pub(crate) fn print_status(
+    session: &CliSession,
+    synced: &SyncedWorkspace,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    if muster_demo::is_example(&synced.workspace.name) {
+        return Ok(());
+    }
+    let safety = WorkspaceSafety { synced, location: &DataLocation::of(session.data_dir()) };
+    safety.status().iter().try_for_each(|it| out.line(describe(it, safety)))
+}
+
+/// Takes the steps that are due after a command: explains backups, and moves the key into the keychain. The command has
+/// succeeded, so only a failure to print is an error.
+pub(crate) async fn take_due_steps(
+    session: &CliSession,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let (location, node_state) = (DataLocation::of(session.data_dir()), session.node_state());
+    let workspaces = node_state.workspaces.values();
+    for synced in workspaces.filter(|it| !muster_demo::is_example(&it.workspace.name)) {
+        let (safety, workspace) =
+            (WorkspaceSafety { synced, location: &location }, &synced.workspace);
+        if safety.is_due(SafetyStep::Advice)
+            && session.node().note_safety_step(workspace.id, SafetyStep::Advice).await.is_ok()
+        {
+            out.note("Next, keep a backup: `muster folder add PATH --backup`.")?;
+        }
+        if safety.is_due(SafetyStep::KeyProtection)
+            && let Err(err) =
+                keychain::protect(session.node(), session.data_dir(), workspace.id).await
+        {
+            // Most servers have no keychain. `muster doctor` says so.
+            tracing::info!(%err, "the key stays a plain file");
+        }
+    }
+    Ok(())
+}
