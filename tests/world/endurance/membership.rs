@@ -4,7 +4,7 @@
 //! writes after every delivery. [`promises`] then checks who can decrypt what, and that the devices agree.
 //!
 //! `MUSTER_MOVES=N` plays histories of N moves, in which a move may have seen an earlier one. From 3 on, it adds the pairs of
-//! an organisation in which every device tries everything. `MUSTER_EVERY=N` plays only every Nth case.
+//! an organisation in which every device tries everything. `MUSTER_EVERY=N` plays only every Nth case, after skipping `MUSTER_SKIP`.
 
 mod forgery;
 mod moves;
@@ -89,6 +89,7 @@ fn check_all(start: &Team, histories: impl IntoIterator<Item = Vec<Step>>) {
         [(history.clone(), steps.clone().collect::<Vec<_>>()), (history, steps.rev().collect())]
     });
     let (mut count, mut failures) = (0, Vec::new());
+    let cases = cases.skip(setting("MUSTER_SKIP", 0).try_into().unwrap());
     for (history, order) in cases.step_by(setting("MUSTER_EVERY", 1).try_into().unwrap()) {
         match play(start, &history, &order) {
             Ok(is_allowed) => count += usize::from(is_allowed),

@@ -268,8 +268,11 @@ impl<'a> Story<'a> {
             "seed {}: late work counts unasked",
             self.seed
         );
-        let waits = self.world.snapshot("cem").dispute().is_some();
-        self.count("signed reviews kept until the acceptance", waits);
+        assert!(
+            self.world.snapshot("cem").dispute().is_none(),
+            "seed {}: late work contests the revocation",
+            self.seed
+        );
         self.attempt(
             &remover,
             Edit::DecideWork { member: self.loser.0, decision: WorkDecision::Accept },
