@@ -5,7 +5,7 @@
 //!
 //! **Invariant:** an id never changes, neither when its object is renamed nor when it moves in a list.
 
-use std::{fmt, str::FromStr, sync::Arc};
+use std::{cmp::Ordering, fmt, str::FromStr, sync::Arc};
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error as _};
@@ -24,7 +24,7 @@ pub enum IdError {
 macro_rules! bytes_id {
     ($(#[$doc:meta])* $name:ident, $len:literal) => {
         $(#[$doc])*
-        #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, JsonSchema)]
+        #[derive(Clone, Copy, PartialEq, Eq, Hash, JsonSchema)]
         #[schemars(with = "String", extend("pattern" = format!("^[0-9a-f]{{{}}}$", $len * 2)))]
         pub struct $name([u8; $len]);
 
@@ -48,9 +48,25 @@ macro_rules! bytes_id {
             }
         }
 
+        impl Ord for $name {
+            /// Compares the bytes. The first eight nearly always decide, and take one instruction.
+            #[cfg_attr(not(debug_assertions), inline)]
+            fn cmp(&self, other: &Self) -> Ordering {
+                let start = |id: &Self| id.0.first_chunk().copied().map(u64::from_be_bytes);
+                start(self).cmp(&start(other)).then_with(|| self.0.cmp(&other.0))
+            }
+        }
+
+        impl PartialOrd for $name {
+            fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+                Some(self.cmp(other))
+            }
+        }
+
         impl fmt::Display for $name {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                self.0.iter().try_for_each(|byte| write!(f, "{byte:02x}"))
+                let mut parts = self.0.as_chunks().0.iter();
+                parts.try_for_each(|it| write!(f, "{:032x}", u128::from_be_bytes(*it)))
             }
         }
 
@@ -105,13 +121,14 @@ fn read_bytes<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<u8>, D::Error> {
 }
 
 fn decode_hex<const N: usize>(text: &str) -> Option<[u8; N]> {
-    let mut digits = text.chars().map(|it| it.to_digit(16));
+    // Digits and letters alternate at random, so code that branches on them is several times slower.
+    let is_hex = text.bytes().filter(u8::is_ascii_hexdigit).count() == text.len();
+    let value = |digit: u8| (digit & 0xf) + 9 * (digit >> 6);
     let mut bytes = [0; N];
-    for byte in &mut bytes {
-        let (high, low) = (digits.next()??, digits.next()??);
-        *byte = u8::try_from(high * 16 + low).ok()?;
+    for (byte, [high, low]) in bytes.iter_mut().zip(text.as_bytes().as_chunks::<2>().0) {
+        *byte = (value(*high) << 4) | value(*low);
     }
-    digits.next().is_none().then_some(bytes)
+    (is_hex && text.len() == 2 * N).then_some(bytes)
 }
 
 bytes_id!(

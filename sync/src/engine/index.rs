@@ -118,15 +118,17 @@ impl EnvelopeIndex {
         if !self.complete.insert(entry.id) {
             return false;
         }
+        let placeholder = placeholder_id(&entry.id);
+        let had_placeholder = self.placeholders.remove(&placeholder);
         let bucket = self.reset_digests(&entry);
         bucket.ids.insert((entry.seq, entry.id), entry.is_control);
-        let placeholder = placeholder_id(&entry.id);
-        bucket.ids.remove(&(entry.seq, placeholder));
+        if had_placeholder {
+            bucket.ids.remove(&(entry.seq, placeholder));
+        }
         if u32::try_from(bucket.ids.len()) == Ok(BUCKET_SIZE) {
             // A tree that is built from a complete list takes a third less memory than one that grew.
             bucket.ids = std::mem::take(&mut bucket.ids).into_iter().collect();
         }
-        self.placeholders.remove(&placeholder);
         true
     }
 

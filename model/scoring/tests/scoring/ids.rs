@@ -31,3 +31,18 @@ fn an_invalid_id_is_refused() {
         assert!(text.parse::<Name>().is_err(), "{text}");
     }
 }
+
+proptest::proptest! {
+    #[test]
+    fn ids_sort_and_print_like_their_bytes(bytes: [u8; 32], place in 0..32_usize, byte: u8) {
+        let mut changed = bytes;
+        changed[place] = byte;
+        let [id, other] = [bytes, changed].map(DeviceId::from_bytes);
+        assert_eq!(id.cmp(&other), bytes.cmp(&changed));
+        let mut text = bytes.map(|it| format!("{it:02x}")).concat();
+        assert_eq!(id.to_string(), text);
+        assert_eq!((text.parse(), text.to_uppercase().parse()), (Ok(id), Ok(id)));
+        text.replace_range(place..=place, &char::from(byte).to_string());
+        assert_eq!(text.parse::<DeviceId>().is_ok(), byte.is_ascii_hexdigit());
+    }
+}
