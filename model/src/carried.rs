@@ -45,7 +45,7 @@ impl Workspace {
         let mut changes: Vec<_> = gone.map(|it| (it.0.clone(), None)).collect();
         parts.retain(|key, it| review.settings.carried(key.clone()) != Some(it));
         changes.extend(
-            parts.into_iter().map(|(key, it)| (key, Some(JudgementValue::Carried(Box::new(it))))),
+            parts.into_iter().map(|(key, it)| (key, Some(JudgementValue::Carried(it.into())))),
         );
         changes
             .into_iter()

@@ -6,7 +6,10 @@
 //!
 //! **Invariant:** fingerprints cover these types in a positional encoding. Released variants keep their place and fields.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize, Serializer};
@@ -101,7 +104,7 @@ pub enum JudgementValue {
     Finding(Finding),
     Check(Check),
     Quotations(Vec<String>),
-    Carried(Box<Carried>),
+    Carried(Arc<Carried>),
     Origin(Box<ReviewOrigin>),
     SourceNumbers(Box<SourceNumbers>),
     Questions(BTreeSet<NodeId>),

@@ -421,7 +421,16 @@ impl SharedDocument {
     /// Returns everything that was ever written under `key`, each value after those that its author had seen.
     /// With `at`, the history ends at these edits.
     pub(super) fn history(&self, key: &str, at: Option<&[EditId]>) -> Vec<PastValue<String>> {
-        let mut to_visit = self.values(key, at);
+        self.history_until(key, self.values(key, at))
+    }
+
+    /// Returns the [history](Self::history) of `key` that ends with the values `latest`.
+    pub(super) fn history_until(
+        &self,
+        key: &str,
+        latest: ConcurrentValues,
+    ) -> Vec<PastValue<String>> {
+        let mut to_visit = latest;
         let mut found: BTreeMap<EditId, PastValue<String>> = BTreeMap::new();
         while let Some(written) = to_visit.pop() {
             if found.contains_key(&written.edit) {

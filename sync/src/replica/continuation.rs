@@ -367,6 +367,7 @@ impl NewMembers {
         match value {
             JudgementValue::Check(check) => self.rewrite_check(check),
             JudgementValue::Carried(carried) => {
+                let carried = std::sync::Arc::make_mut(carried);
                 self.replace_keys(&mut carried.answers);
                 match &mut carried.content {
                     CarriedContent::Check(check) => self.rewrite_check(check),

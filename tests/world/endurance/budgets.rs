@@ -107,6 +107,7 @@ fn an_answer_computes_only_its_review_and_folds_nothing() {
         vec![Edit::Answer { review: saved.review, answers }],
     );
     assert_eq!((work.reviews_computed, work.folds), (1, 0));
+    assert!(work.board_keys_parsed <= 10, "{work:?}");
 }
 
 #[test]

@@ -92,7 +92,7 @@ impl Board<'_> {
                 follow_ups.insert(key.clone(), value);
             }
             let BoardKey::Action(action, field) = &key else { continue };
-            let mut history = self.0.history(&key.to_text(), None);
+            let mut history = self.0.history_until(&key.to_text(), values.clone());
             let is_unauthorised_report = |it: &AuthoredValue<String>| {
                 read_status_report(&it.value).is_some()
                     && !self.was_assigned(*action, member_id_of(&it.device))

@@ -92,7 +92,11 @@ impl ReviewSource<'_> {
         if !is_closed || framework.is_none_or(|it| it.counts_targets()) {
             return counted.clone();
         }
-        let latest = self.review_settings_at(record.assessment, Some(record.id), None);
+        // Targets are inherited, so the review's other settings needn't be read again.
+        let board = self.documents.board(record.assessment);
+        let page = board.map(|it| it.settings(None, None)).unwrap_or_default();
+        let scopes = settings::setting_scopes(self.control, record.assessment, Some(record.id));
+        let latest = settings::effective_settings(self.control, &page, &scopes, Some(record.id));
         let at_closing = counted.targets();
         let targets_at_closing = (at_closing != latest.targets()).then_some(at_closing);
         ReviewSettings { targets: latest.targets, targets_at_closing, ..counted.clone() }
@@ -136,6 +140,23 @@ struct CachedReview {
     /// Intermediate results of scoring, so that only changed questions are scored again.
     scored: Option<ScoredReview>,
     review: Arc<Review>,
+}
+
+impl CachedReview {
+    /// Returns the settings of an unfinished review, unless they may have changed.
+    fn unchanged_settings(
+        &self,
+        source: &ReviewSource<'_>,
+        record: &ReviewRecord,
+    ) -> Option<&ReviewSettings> {
+        let ReviewCacheKey { record: before, board, scopes, .. } = &self.cache_key;
+        let is_unchanged = before.finish().is_none()
+            && record.finish().is_none()
+            && *board == source.documents.board_revision(record)
+            && *scopes
+                == settings::setting_scopes(source.control, record.assessment, Some(record.id));
+        is_unchanged.then_some(&self.review.settings)
+    }
 }
 
 /// Cache key of a review: equal keys mean equal reviews.
@@ -332,7 +353,8 @@ fn build_review(
     work::count(|it| &it.reviews_computed);
     let framework = review_framework(source, record);
     let lanes = build_lanes(record, cached);
-    let counted = source.review_settings(record);
+    let unchanged = previous.as_ref().and_then(|it| it.unchanged_settings(source, record));
+    let counted = unchanged.cloned().unwrap_or_else(|| source.review_settings(record));
     let content = ReviewContent {
         is_private: source.is_private(&lanes),
         settings: source.shown_settings(record, framework, &counted),
