@@ -106,7 +106,7 @@ use crate::{
     envelope::{EnvelopeHeader, EnvelopeKind, VerifiedEnvelope, edit_list},
     identity::Identity,
     keys::{KeysPayload, PersonalKeyPayload},
-    store::{EnvelopeStore, StoreError},
+    store::{EnvelopeStore, StoreError, StoredRecord},
     ticket,
 };
 
@@ -154,6 +154,8 @@ pub struct Replica {
 struct DerivedState {
     /// Row of the last record that was read.
     last_row: u64,
+    /// Whether a row up to `last_row` is missing or invalid.
+    lacks_record: bool,
     index: EnvelopeIndex,
     device_logs: DeviceLogs,
     quota: StorageQuota,
@@ -200,6 +202,7 @@ impl DerivedState {
         views.set_task_runner(IN_PARALLEL);
         Self {
             last_row: 0,
+            lacks_record: false,
             index: EnvelopeIndex::default(),
             device_logs: DeviceLogs::default(),
             quota: StorageQuota::default(),
@@ -293,7 +296,12 @@ impl Replica {
     }
 
     fn start(mut self) -> Result<Self, StoreError> {
-        self.read_log_in_two_passes()?;
+        let unsent = self.read_first_pass()?;
+        self.finish_start(&unsent)
+    }
+
+    fn finish_start(mut self, unsent: &[StoredRecord]) -> Result<Self, StoreError> {
+        self.read_second_pass(unsent)?;
         self.refresh()?;
         if let Err(err) = self.commit_applied_heads() {
             // A log that can't be written receives nothing either. Every write tries again.
@@ -341,36 +349,66 @@ impl Replica {
     }
 
     fn read_log(&mut self) -> Result<(), StoreError> {
-        let key = self.identity.local_key();
+        let unsent = self.index_log()?;
+        self.open_indexed(&unsent);
+        Ok(())
+    }
+
+    /// Verifies and indexes the new records of the log. Returns the records of the unsent edits.
+    fn index_log(&mut self) -> Result<Vec<StoredRecord>, StoreError> {
+        let (workspace, key) = (self.workspace, self.identity.local_key());
+        let verify =
+            |page: &[StoredRecord]| map_records(page, |it| (it.row, it.verify(workspace, &key)));
         self.read_applied_heads()?;
         self.read_sitting()?;
         // These are read first, so that an edit which another process seals meanwhile is found twice and not missed.
         let unsent = self.store.unsent_records()?;
-        loop {
-            let page = self.store.records_after(self.state.last_row, PAGE)?;
-            let Some(last) = page.last() else { break };
-            self.state.last_row = last.row;
-            let verified = map_records(&page, |it| it.verify(self.workspace, &key));
-            for (stored, verified) in page.iter().zip(verified) {
-                match verified {
-                    Ok(envelope) => {
-                        if envelope.has_content() {
-                            let rows = self.state.stream_rows.entry(envelope.header().stream);
-                            Arc::make_mut(rows.or_default()).add(stored.row, &envelope);
-                        }
-                        self.apply_envelope(envelope);
+        let (mut page, mut verified) = (self.read_page(self.state.last_row)?, Vec::new());
+        // While other threads verify a full page, this one indexes the previous page and reads the next.
+        while let Some(last) = page.get(PAGE - 1) {
+            let previous = std::mem::take(&mut verified);
+            page = rayon::in_place_scope(|scope| {
+                scope.spawn(|_| verified = verify(&page));
+                self.index_rows(previous);
+                self.read_page(last.row)
+            })?;
+        }
+        self.index_rows(verified);
+        self.index_rows(verify(&page));
+        Ok(unsent)
+    }
+
+    fn read_page(&mut self, after: u64) -> Result<Vec<StoredRecord>, StoreError> {
+        let page = self.store.records_after(after, PAGE)?;
+        // Otherwise a damaged file could be read in a circle.
+        if page.last().is_some_and(|it| it.row <= after) {
+            return Err(StoreError::Damaged { what: "its rows are out of order".to_owned() });
+        }
+        Ok(page)
+    }
+
+    fn index_rows(&mut self, rows: Vec<(u64, Result<VerifiedEnvelope, EnvelopeFlaw>)>) {
+        for (row, verified) in rows {
+            let previous = std::mem::replace(&mut self.state.last_row, row);
+            self.state.lacks_record |= verified.is_err() || row != previous.saturating_add(1);
+            match verified {
+                Ok(envelope) => {
+                    if envelope.has_content() {
+                        let rows = self.state.stream_rows.entry(envelope.header().stream);
+                        Arc::make_mut(rows.or_default()).add(row, &envelope);
                     }
-                    Err(why) => {
-                        let warning = Warning::InvalidRecord { row: stored.row, why };
-                        self.state.warnings.push(warning);
-                    }
+                    self.apply_envelope(envelope);
                 }
+                Err(why) => self.state.warnings.push(Warning::InvalidRecord { row, why }),
             }
         }
-        self.update_unsent(&unsent);
+    }
+
+    /// Opens the envelopes that [`Self::index_log`] has found, and applies the `unsent` edits.
+    fn open_indexed(&mut self, unsent: &[StoredRecord]) {
+        self.update_unsent(unsent);
         self.process_pending();
         self.find_stand_ins();
-        Ok(())
     }
 
     /// Returns the envelopes from all sources that arrived since the last call.

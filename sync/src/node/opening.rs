@@ -25,6 +25,31 @@ pub(super) fn open_workspace(
     dir: &WorkspaceDir,
     identity: Identity,
 ) -> Result<OpenedReplica, CommandError> {
+    let mut opened = match open_if_intact(dir, identity.clone())? {
+        Some(replica) => OpenedReplica { replica, repair_notice: None, read_only: None },
+        None => open_after_check(dir, identity)?,
+    };
+    if opened.read_only.is_none() {
+        let merged = merge_conflict_copies(dir, &mut opened.replica).unwrap_or_else(|err| {
+            Some(format!("a second copy of the log lies beside it, and could not be merged: {err}"))
+        });
+        let notices = opened.repair_notice.into_iter().chain(merged);
+        opened.repair_notice = notices.reduce(|a, b| format!("{a}; {b}"));
+    }
+    Ok(opened)
+}
+
+/// Checks and reads the log in one pass; `None` if anything is wrong with it.
+fn open_if_intact(dir: &WorkspaceDir, identity: Identity) -> Result<Option<Replica>, StoreError> {
+    let log = dir.log_path();
+    let Ok(store) = SqliteStore::open_unchecked(&log) else { return Ok(None) };
+    let store = Box::new(store.with_local_key(identity.local_key()));
+    let check_file = || SqliteStore::check_file(&log);
+    Replica::open_if_intact(dir.workspace(), identity, store, document_storage(dir), check_file)
+}
+
+/// Finds out what is wrong with the log, and repairs it or opens it read-only.
+fn open_after_check(dir: &WorkspaceDir, identity: Identity) -> Result<OpenedReplica, CommandError> {
     let log = dir.log_path();
     let (mut repair_notice, mut read_only) = (None, None);
     let store = match SqliteStore::open_existing(&log) {
@@ -48,23 +73,21 @@ pub(super) fn open_workspace(
         Err(err) => return Err(err.into()),
     };
     let store = Box::new(store.with_local_key(identity.local_key()));
-    let read_rows = Arc::new(move |rows: &[u64]| SqliteStore::read_rows(&log, rows));
-    let source = DocumentStorage {
-        folder: dir.folder().join("documents"),
-        read_rows,
-        max_loaded_edits: 5_000,
-    };
-    let mut replica = Replica::open_stored(dir.workspace(), identity, store, source)?;
+    let mut replica =
+        Replica::open_stored(dir.workspace(), identity, store, document_storage(dir))?;
     if repair_notice.is_some() {
         replica.copy_own_records()?;
     }
-    if read_only.is_none() {
-        let merged = merge_conflict_copies(dir, &mut replica).unwrap_or_else(|err| {
-            Some(format!("a second copy of the log lies beside it, and could not be merged: {err}"))
-        });
-        repair_notice = repair_notice.into_iter().chain(merged).reduce(|a, b| format!("{a}; {b}"));
-    }
     Ok(OpenedReplica { replica, repair_notice, read_only })
+}
+
+fn document_storage(dir: &WorkspaceDir) -> DocumentStorage {
+    let log = dir.log_path();
+    DocumentStorage {
+        folder: dir.folder().join("documents"),
+        read_rows: Arc::new(move |rows: &[u64]| SqliteStore::read_rows(&log, rows)),
+        max_loaded_edits: 5_000,
+    }
 }
 
 /// Merges the conflict copies of the log and puts them aside. Returns a notice for the user if they held anything new.

@@ -2,8 +2,8 @@
 //!
 //! Documents are stored when the program ends, and whenever many edits were applied; they then leave the memory.
 //!
-//! At the start, a first pass over the log applies the control history, and only notes the envelopes of each lane and
-//! board. A stored document that covers exactly these is used as it is. The second pass builds the others, a few at a time,
+//! At the start, a first pass over the log only notes the envelopes of each lane and board. A stored document that covers
+//! exactly these is used as it is. The second pass applies the control history, builds the other documents, a few at a time,
 //! and reads the words. It leaves out the reviews that stay [`unread`](super::unread).
 
 use std::{
@@ -59,11 +59,13 @@ pub(super) struct StreamRecords {
     rows: Vec<u64>,
     /// Hash over the ids of those with edits, in the order of the rows.
     coverage: [u8; 32],
+    is_board: bool,
 }
 
 impl StreamRecords {
     pub(super) fn add(&mut self, row: u64, envelope: &VerifiedEnvelope) {
         self.rows.push(row);
+        self.is_board |= envelope.header().kind == EnvelopeKind::Board;
         if envelope.header().kind != EnvelopeKind::Words {
             self.coverage = blake3::keyed_hash(&self.coverage, envelope.id().as_bytes()).into();
         }
@@ -186,6 +188,30 @@ impl Replica {
         Self::open_with(Arc::new(SystemCrypto), workspace, identity, store, Some(source))
     }
 
+    /// Opens a workspace like [`Self::open_stored`], while `check_file` runs on another thread. Returns `None`, and has
+    /// written nothing, if that fails or a record is missing or invalid.
+    pub(crate) fn open_if_intact(
+        workspace: WorkspaceId,
+        identity: Identity,
+        store: Box<dyn EnvelopeStore>,
+        source: DocumentStorage,
+        check_file: impl FnOnce() -> Result<(), StoreError> + Send,
+    ) -> Result<Option<Self>, StoreError> {
+        let mut replica =
+            Self::unopened(Arc::new(SystemCrypto), workspace, identity, store, Some(source));
+        let mut is_file_intact = false;
+        let read = rayon::in_place_scope(|scope| {
+            scope.spawn(|_| is_file_intact = check_file().is_ok());
+            replica.read_first_pass()
+        });
+        match read {
+            Ok(unsent) if is_file_intact && !replica.state.lacks_record => {
+                replica.finish_start(&unsent).map(Some)
+            }
+            Ok(_) | Err(_) => Ok(None),
+        }
+    }
+
     /// Returns the result of `read`. If a lane could not be loaded for it, the state is rebuilt and `read` is repeated.
     pub fn read_fully<T>(&mut self, read: impl Fn(&mut Self) -> T) -> Result<T, StoreError> {
         let found = read(self);
@@ -198,13 +224,42 @@ impl Replica {
 
     /// Reads the log in the two passes that the module documentation describes.
     pub(super) fn read_log_in_two_passes(&mut self) -> Result<(), StoreError> {
+        let unsent = self.read_first_pass()?;
+        self.read_second_pass(&unsent)
+    }
+
+    /// Indexes the log, and returns the records of the unsent edits. Writes nothing.
+    pub(super) fn read_first_pass(&mut self) -> Result<Vec<StoredRecord>, StoreError> {
         self.state.is_first_pass = self.storage.is_some();
-        self.read_log()?;
-        if std::mem::take(&mut self.state.is_first_pass) {
-            self.state.unread.skipped = self.state.stream_rows.keys().copied().collect();
+        self.index_log()
+    }
+
+    /// Opens the history and the content. Every snapshot needs the boards, so other threads load them meanwhile.
+    pub(super) fn read_second_pass(&mut self, unsent: &[StoredRecord]) -> Result<(), StoreError> {
+        let Some(folder) = &self.document_folder() else {
+            self.open_indexed(unsent);
+            return self.read_needed_reviews();
+        };
+        let boards = self.state.stream_rows.iter().filter(|it| it.1.is_board);
+        let mut boards: Vec<_> = boards.map(|(id, it)| (*id, it.coverage, None)).collect();
+        rayon::in_place_scope(|scope| {
+            for (id, coverage, loaded) in &mut boards {
+                scope.spawn(move |_| {
+                    let current = folder.read(*id).filter(|it| it.0.coverage == *coverage);
+                    *loaded =
+                        current.and_then(|it| SharedDocument::load(DocumentKind::Board, &it.1));
+                });
+            }
+            self.open_indexed(unsent);
+            self.state.is_first_pass = false;
+            self.state.unread.skip_all(self.state.stream_rows.keys().copied());
+            self.choose_unread_reviews();
+            self.read_skipped(Self::store_documents_if_many)
+        })?;
+        for (id, board) in boards.into_iter().filter_map(|it| Some((it.0, it.2?))) {
+            self.state.views.offer_loaded(id, board);
         }
-        self.choose_unread_reviews();
-        self.read_skipped(Self::store_documents_if_many)
+        Ok(())
     }
 
     /// Opens the envelopes that were skipped, except those of unread reviews. Calls `after_step` after every few streams.
@@ -295,10 +350,9 @@ impl Replica {
         header: DocumentHeader,
         source: &Arc<dyn DocumentSource>,
     ) -> bool {
-        let DerivedState { stream_rows, keys, unsent, device_logs, views, .. } = &mut self.state;
+        let DerivedState { stream_rows, keys, device_logs, views, .. } = &mut self.state;
         stream_rows.get(&stream).is_some_and(|it| it.coverage == header.coverage)
             && header.summary.keys.iter().all(|it| keys.keyring.contains(it))
-            && !unsent.has_stream(stream)
             && !device_logs.has_waiting_in(stream)
             && views.use_stored(stream, header.summary, source)
     }

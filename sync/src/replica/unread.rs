@@ -49,6 +49,8 @@ pub(super) struct UnreadStreams {
     streams: BTreeMap<StreamId, ReviewId>,
     /// Streams with envelopes that were skipped.
     pub(super) skipped: BTreeSet<StreamId>,
+    /// Whether some of `skipped` may be missing from `streams`.
+    may_have_due: bool,
     /// Streams with content in the views.
     pub(super) opened: BTreeSet<StreamId>,
     /// Skipped streams that [`Replica::read_words`] has read since the loader was made.
@@ -60,8 +62,15 @@ pub(super) struct UnreadStreams {
 }
 
 impl UnreadStreams {
+    pub(super) fn skip_all(&mut self, streams: impl Iterator<Item = StreamId>) {
+        (self.skipped, self.may_have_due) = (streams.collect(), true);
+    }
+
     /// Returns the skipped streams that belong to no unread review, and counts them as opened.
     pub(super) fn take_due(&mut self) -> BTreeSet<StreamId> {
+        if !std::mem::take(&mut self.may_have_due) {
+            return BTreeSet::new();
+        }
         let due = self.skipped.extract_if(.., |it| !self.streams.contains_key(it)).collect();
         self.opened.extend(&due);
         due
@@ -127,13 +136,17 @@ impl Replica {
         if reviews != unread.reviews || members != unread.members {
             let of_review = |id: ReviewId| views.streams_of_review(id).map(move |it| (it, id));
             unread.streams = reviews.iter().copied().flat_map(of_review).collect();
-            unread.members = members;
+            (unread.members, unread.may_have_due) = (members, true);
         }
+        let candidates = reviews.len();
         for begun in unread.opened.iter().filter_map(|it| unread.streams.get(it)) {
             self.needed_reviews.insert(*begun);
             reviews.remove(begun);
         }
-        unread.streams.retain(|_, it| reviews.contains(it));
+        if reviews.len() < candidates {
+            unread.streams.retain(|_, it| reviews.contains(it));
+            unread.may_have_due = true;
+        }
         if reviews != unread.reviews {
             (unread.reviews, unread.keys_of_loader) = (reviews, None);
             self.revision = self.revision.wrapping_add(1);

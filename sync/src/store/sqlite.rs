@@ -74,21 +74,34 @@ impl SqliteStore {
 
     /// Opens the log at `path` as [`Self::open`] does, but reports a missing file as damage.
     pub fn open_existing(path: &Path) -> Result<Self, StoreError> {
+        let store = Self::open_unchecked(path)?;
+        check_tables(&store.db)?;
+        store.check_records()?;
+        Ok(store)
+    }
+
+    /// Opens the log at `path` for a caller who reads all records anyway. Nothing may be written until these have proved
+    /// complete and valid, and [`Self::check_file`] has passed.
+    pub(crate) fn open_unchecked(path: &Path) -> Result<Self, StoreError> {
         if !path.exists() {
             return Err(StoreError::Damaged { what: "its file is gone".to_owned() });
         }
         let lock_file = file::lock_shared(path)?;
-        let store = Self::check_integrity(file::open_log(path)?)?;
-        store.check_records()?;
-        unsent::check_records(&store.db)?;
-        Ok(Self { lock_file, ..store })
+        Ok(Self { lock_file, ..Self::new(file::open_log(path)?)? })
+    }
+
+    /// Looks for damage outside the records of the log at `path`, which may be open for writing.
+    pub(crate) fn check_file(path: &Path) -> Result<(), StoreError> {
+        check_tables(&file::open_read_only(path)?)
     }
 
     /// Opens the log at `path` for reading only. It must be there. Damaged records are left in it; they don't verify.
     pub fn open_read_only(path: &Path) -> Result<Self, StoreError> {
         // A missing or unreadable file is an I/O error. SQLite's own error would be taken for `NotWritable`.
         File::open(path)?;
-        Self::check_integrity(file::open_read_only(path)?)
+        let db = file::open_read_only(path)?;
+        check_pages(&db)?;
+        Self::new(db)
     }
 
     /// Sets the key for marks: records appended from now on get a keyed hash, which spares later signature checks.
@@ -130,20 +143,9 @@ impl SqliteStore {
         Ok(records)
     }
 
-    /// Wraps `db` in a store, if `SQLite` finds its pages consistent.
-    fn check_integrity(db: Connection) -> Result<Self, StoreError> {
-        let found: String = db.query_row("PRAGMA quick_check(1)", [], |row| row.get(0))?;
-        if found != "ok" {
-            tracing::info!(found, "the log is damaged");
-            return Err(StoreError::Damaged { what: "its pages contradict each other".to_owned() });
-        }
-        Self::new(db)
-    }
-
     /// Verifies the checksum of every record: about a second for a gigabyte.
     fn check_records(&self) -> Result<(), StoreError> {
-        // The copies are looked at first, because another process may append meanwhile.
-        let mut last_row = copies::last_copied_row(&self.db)?;
+        let mut last_row = 0;
         let mut query = self.db.prepare("SELECT row, record FROM envelope ORDER BY row")?;
         let mut rows = query.query([])?;
         let mut count = 0_i64;
@@ -332,6 +334,25 @@ impl EnvelopeStore for SqliteStore {
         set?;
         Ok(())
     }
+}
+
+/// Fails unless `SQLite` finds its pages consistent.
+fn check_pages(db: &Connection) -> Result<(), StoreError> {
+    let found: String = db.query_row("PRAGMA quick_check(1)", [], |row| row.get(0))?;
+    if found != "ok" {
+        tracing::info!(found, "the log is damaged");
+        return Err(StoreError::Damaged { what: "its pages contradict each other".to_owned() });
+    }
+    Ok(())
+}
+
+/// Checks all but the records of the log itself.
+fn check_tables(db: &Connection) -> Result<(), StoreError> {
+    check_pages(db)?;
+    if copies::has_copy_beyond_log(db)? {
+        return Err(StoreError::Damaged { what: "an envelope is missing".to_owned() });
+    }
+    unsent::check_records(db)
 }
 
 /// Reads a row. A damaged record is returned as it is, and fails to verify later.

@@ -345,7 +345,8 @@ impl DocumentStore {
 
     /// Returns every change that has arrived for `stream`, in its document or not.
     pub(super) fn changes_of(&self, stream: StreamId) -> impl Iterator<Item = &DocumentChange> {
-        self.stream(stream).into_iter().flat_map(|it| it.changes.values())
+        let loaded = self.streams.get(&stream).into_iter().flat_map(|it| it.changes.values());
+        loaded.chain(self.stored.get(&stream).into_iter().flat_map(move |it| it.changes(stream)))
     }
 
     pub(super) fn expired_changes(&self) -> impl Iterator<Item = &DocumentChange> {

@@ -12,7 +12,7 @@ use std::{
 };
 
 use super::{
-    DocumentChange, HasLaneKey, WorkspaceViews,
+    HasLaneKey, WorkspaceViews,
     review::{ReviewSource, board_heads, new_review},
 };
 use crate::{
@@ -209,7 +209,6 @@ impl UnreadReview {
 /// The control history and the boards at the time of a snapshot.
 struct FrozenHistory {
     views: WorkspaceViews,
-    boards: Vec<DocumentChange>,
     loader: ReviewLoader,
 }
 
@@ -220,21 +219,22 @@ struct LoadedReview {
 
 impl FrozenHistory {
     fn new(views: &WorkspaceViews, loader: &ReviewLoader) -> Self {
-        let boards = views.control().assessments.keys().map(|it| StreamId::board(*it));
-        Self {
-            views: views.without_documents(),
-            boards: boards.flat_map(|it| views.documents.changes_of(it)).cloned().collect(),
-            loader: Arc::clone(loader),
+        let mut frozen = views.without_documents();
+        for assessment in views.control().assessments.keys() {
+            frozen.documents.copy_from(&views.documents, StreamId::board(*assessment));
         }
+        Self { views: frozen, loader: Arc::clone(loader) }
     }
 
     /// Computes the review `id`. This device has the keys of the lanes of `readable`.
     fn load_review(&self, id: ReviewId, readable: &BTreeSet<MemberId>) -> LoadedReview {
         let mut views = self.views.without_documents();
-        let board = views.control().review(id).map(|it| StreamId::board(it.assessment));
-        views.add_changes(
-            self.boards.iter().filter(|it| Some(it.stream) == board).cloned().collect(),
-        );
+        if let Some(board) = views.control().review(id).map(|it| StreamId::board(it.assessment)) {
+            views.documents.copy_from(&self.views.documents, board);
+            views.process_pending();
+            // The board is read first, so that the loader can report a failure.
+            views.documents.load_stream(board);
+        }
         (self.loader)(&mut views, id);
         views.unread.ids = views.control().reviews.keys().copied().filter(|it| *it != id).collect();
         let workspace = views.snapshot(&|_, member| readable.contains(&member));

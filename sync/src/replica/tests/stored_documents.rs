@@ -13,7 +13,8 @@ use super::*;
 use crate::{
     crypto_provider::SystemCrypto,
     envelope::{EnvelopeKind, edit_list},
-    replica::DocumentStorage,
+    replica::{DocumentStorage, Sealing},
+    store::run_sql,
 };
 
 /// Ana's and Ben's devices with an open review that both answered.
@@ -85,9 +86,8 @@ fn the_result_comes_from_the_stored_documents() {
         Edit::Rename { of: RenameTarget::Member(member_id(&mut ana)), to: "Anna".to_owned() };
     ana.commit_edit(edit, NOW).unwrap();
     ana.snapshot();
-    assert_eq!(reads(), 1, "only the board, which has the summary");
     assert_eq!(ana.history(id, &first_question(), None), history);
-    assert_eq!(reads(), 3);
+    assert_eq!(reads(), 0);
 }
 
 #[test]
@@ -120,6 +120,7 @@ fn lanes_that_arrive_while_the_device_runs_are_unloaded_too() {
         1,
         "Ben's lane was unloaded before his new answers came"
     );
+    fs::remove_dir_all(folder.path().join("documents")).unwrap();
     assert_eq!(copy.history(id, &first_question(), None), ana.history(id, &first_question(), None));
     assert_eq!(reads.load(Ordering::Relaxed), 3, "both lanes were unloaded afterwards");
 }
@@ -140,7 +141,8 @@ fn an_answer_loads_only_its_own_lane_and_closing_the_review_loads_none() {
 fn a_read_that_lacked_a_lane_is_repeated() {
     let (mut ana, _, id) = closed_review();
     let history = ana.history(id, &first_question(), None);
-    let (mut ana, _) = reopen_counting(ana, 0);
+    let (mut ana, folder) = reopen_counting(ana, 0);
+    drop(folder);
     assert_eq!(ana.read_fully(|it| it.history(id, &first_question(), None)).unwrap(), history);
 }
 
@@ -238,4 +240,48 @@ fn a_document_that_was_stored_before_its_author_was_cut_off_is_not_used() {
     send_records(&mut ana, &mut ben);
     let (mut ben, _) = reopen_in(folder.path(), ben, usize::MAX);
     assert_eq!(only_review(&ben.snapshot()).fingerprint, only_review(&ana.snapshot()).fingerprint);
+}
+
+#[test]
+fn an_unsent_edit_is_applied_on_top_of_the_stored_document() {
+    let (ana, _, id) = answered_review();
+    let folder = tempfile::tempdir().unwrap();
+    let (mut ana, _) = reopen_in(folder.path(), ana, usize::MAX);
+    ana.set_sealing(Sealing::Later);
+    let edit = Edit::Answer { review: id, answers: vec![(first_question(), None)] };
+    ana.commit_edit(edit, NOW).unwrap();
+    let shown = ana.snapshot();
+    let (mut ana, _) = reopen_in(folder.path(), ana, usize::MAX);
+    assert_eq!((ana.snapshot(), ana.unsent_edits()), (shown, 1));
+}
+
+#[test]
+fn the_single_pass_of_a_start_finds_the_damage_that_a_full_check_finds() {
+    let mut ana = new_workspace();
+    let (workspace, identity) = (ana.workspace(), ana.identity().clone());
+    let records = ana.store.records_after(0, usize::MAX).unwrap();
+    let envelopes: Vec<_> = records.iter().map(|it| it.verify_fully(workspace).unwrap()).collect();
+    for damage in [
+        "",
+        "DELETE FROM envelope WHERE row = 1",
+        "DELETE FROM envelope WHERE row = (SELECT max(row) FROM envelope)",
+        "UPDATE envelope SET record = zeroblob(length(record)) WHERE row = 2",
+        "INSERT INTO unsent SELECT * FROM envelope",
+    ] {
+        let folder = tempfile::tempdir().unwrap();
+        let log = folder.path().join("log.sqlite");
+        let mut store = SqliteStore::open(&log).unwrap().with_local_key(identity.local_key());
+        store.append_envelopes(&envelopes).unwrap();
+        run_sql(&log, &format!("INSERT INTO copy SELECT * FROM envelope; {damage}"));
+        let storage = DocumentStorage {
+            folder: folder.path().join("documents"),
+            read_rows: Arc::new(|_: &[u64]| Ok(Vec::new())),
+            max_loaded_edits: 0,
+        };
+        let check = || SqliteStore::check_file(&log);
+        let opened =
+            Replica::open_if_intact(workspace, identity.clone(), Box::new(store), storage, check);
+        assert_eq!(opened.unwrap().is_some(), damage.is_empty(), "{damage}");
+        assert_eq!(SqliteStore::open(&log).is_ok(), damage.is_empty(), "{damage}");
+    }
 }

@@ -27,7 +27,8 @@ pub(super) fn update_copy(
     Ok(())
 }
 
-/// Returns the row of the last record that has a copy; 0 if none has.
-pub(super) fn last_copied_row(db: &Connection) -> Result<i64, StoreError> {
-    Ok(db.query_row("SELECT coalesce(max(row), 0) FROM copy", [], |row| row.get(0))?)
+/// Returns whether there is a copy of a record that is missing from the end of the log.
+pub(super) fn has_copy_beyond_log(db: &Connection) -> Result<bool, StoreError> {
+    let sql = "SELECT EXISTS (SELECT 1 FROM copy WHERE row > (SELECT coalesce(max(row), 0) FROM envelope))";
+    Ok(db.query_row(sql, [], |row| row.get(0))?)
 }

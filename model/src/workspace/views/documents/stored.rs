@@ -13,7 +13,7 @@ use std::{
 
 use serde::{Deserialize, Serialize};
 
-use super::{DocumentChange, DocumentStore, DocumentStream, ExclusionReason};
+use super::{DocumentChange, DocumentStore, DocumentStream};
 use crate::{
     document::{DocumentKind, SharedDocument},
     ids::{DeviceId, EditId, KeyId, StreamId},
@@ -50,34 +50,63 @@ pub(super) struct StoredDocument {
     /// The counters of the [`DocumentStream`] that it replaces, so that caches stay valid.
     pub(super) revision: u64,
     pub(super) generation: u64,
+    /// It may lack its changes, which readers of the document don't need.
     stream: OnceLock<Box<DocumentStream>>,
+    changes: OnceLock<Vec<DocumentChange>>,
+}
+
+impl StoredDocument {
+    fn new(summary: DocumentSummary, source: &Arc<dyn DocumentSource>) -> Self {
+        let (source, stream, changes) = (Arc::clone(source), OnceLock::new(), OnceLock::new());
+        Self { summary, source, revision: 0, generation: 0, stream, changes }
+    }
+
+    pub(super) fn changes(&self, id: StreamId) -> &[DocumentChange] {
+        self.changes.get_or_init(|| self.source.read_changes(id))
+    }
+
+    fn new_stream(&self, document: Option<SharedDocument>) -> Box<DocumentStream> {
+        let Self { revision, generation, .. } = *self;
+        Box::new(DocumentStream { document, revision, generation, ..DocumentStream::default() })
+    }
 }
 
 impl DocumentStore {
-    /// Returns a lane or board with its changes.
+    /// Returns a lane or board. Only [`Self::changes_of`] has all its changes.
     pub(super) fn stream(&self, id: StreamId) -> Option<&DocumentStream> {
         let Some(stored) = self.stored.get(&id) else { return self.streams.get(&id) };
         Some(stored.stream.get_or_init(|| {
-            let StoredDocument { revision, generation, .. } = *stored;
-            let document = self.load_document(id, stored);
-            let mut stream =
-                DocumentStream { document, revision, generation, ..DocumentStream::default() };
-            let changes = stored.source.read_changes(id).into_iter();
-            stream.changes = changes.map(|it| (it.id(), it)).collect();
+            let mut stream = stored.new_stream(self.load_document(id, stored));
             if stream.document.is_none() {
-                stream.left_out =
-                    stream.changes.keys().map(|it| (*it, ExclusionReason::Undecided)).collect();
+                for change in stored.changes(id) {
+                    stream.add_change(change.clone());
+                }
                 stream.apply_pending(id, &self.authority);
             }
-            Box::new(stream)
+            stream
         }))
     }
 
     /// Loads the document `id` if it is stored, and moves it to `streams`, so that it can change.
-    pub(super) fn load_stream(&mut self, id: StreamId) {
+    pub(in super::super) fn load_stream(&mut self, id: StreamId) {
         self.stream(id);
-        let loaded = self.stored.remove(&id).and_then(|it| it.stream.into_inner());
-        self.streams.extend(loaded.map(|it| (id, *it)));
+        if let Some(mut stored) = self.stored.remove(&id)
+            && let Some(mut stream) = stored.stream.take()
+        {
+            stream.changes = stored.changes(id).iter().map(|it| (it.id(), it.clone())).collect();
+            self.streams.insert(id, *stream);
+        }
+    }
+
+    /// Takes over the document `id` from `other`, which has the same control history. It is built or loaded later.
+    pub(in super::super) fn copy_from(&mut self, other: &Self, id: StreamId) {
+        if let Some(stored) = other.stored.get(&id) {
+            self.stored.insert(id, StoredDocument::new(stored.summary.clone(), &stored.source));
+        } else {
+            for change in other.changes_of(id) {
+                self.streams.entry(id).or_default().add_change(change.clone());
+            }
+        }
     }
 
     fn load_document(&self, id: StreamId, stored: &StoredDocument) -> Option<SharedDocument> {
@@ -118,8 +147,8 @@ impl WorkspaceViews {
         found
     }
 
-    /// Lets `source` supply the document `id` in place of the changes in memory. Returns `false`, and changes nothing, if
-    /// it was built under other rights than the current ones.
+    /// Lets `source` supply the document `id` in place of the sealed changes in memory. Returns `false`, and changes
+    /// nothing, if it was built under other rights than the current ones.
     pub fn use_stored(
         &mut self,
         id: StreamId,
@@ -134,18 +163,28 @@ impl WorkspaceViews {
             return false;
         }
         let (revision, generation) = (documents.revision(id), documents.generation(id));
-        let (source, stream) = (Arc::clone(source), OnceLock::new());
-        documents.streams.remove(&id);
-        documents
-            .stored
-            .insert(id, StoredDocument { summary, source, revision, generation, stream });
+        let replaced = documents.streams.remove(&id).unwrap_or_default().changes.into_values();
+        documents.stored.insert(
+            id,
+            StoredDocument { revision, generation, ..StoredDocument::new(summary, source) },
+        );
+        documents.add_changes(replaced.filter(|it| it.sealing_key.is_none()).collect());
         true
+    }
+
+    /// Spares loading the stored document `id`, if `document` is that one.
+    pub fn offer_loaded(&self, id: StreamId, document: SharedDocument) {
+        if let Some(stored) = self.documents.stored.get(&id)
+            && stored.summary.heads == document.heads()
+        {
+            stored.stream.get_or_init(|| stored.new_stream(Some(document)));
+        }
     }
 
     /// Frees the stored documents that were loaded and are unchanged.
     pub fn unload_documents(&mut self) {
         for stored in self.documents.stored.values_mut() {
-            stored.stream = OnceLock::new();
+            (stored.stream, stored.changes) = Default::default();
         }
     }
 
