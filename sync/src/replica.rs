@@ -143,6 +143,8 @@ pub struct Replica {
     /// Whether no review stays [`unread`].
     reads_all: bool,
     needed_reviews: NeededReviews,
+    /// Set for the rest of the run if a snapshot could not load an unread review.
+    has_load_failed: Arc<AtomicBool>,
     state: DerivedState,
     /// Counter that increases whenever the snapshot may have changed.
     revision: u64,
@@ -288,6 +290,7 @@ impl Replica {
             new_recovery_code: None,
             reads_all: storage.is_none(),
             needed_reviews: NeededReviews::default(),
+            has_load_failed: Arc::default(),
             storage,
             state,
             revision: 0,

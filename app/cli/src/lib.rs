@@ -215,7 +215,13 @@ async fn run_data_command(
 ) -> Result<(), Failure> {
     let only = globals.workspace.as_deref().filter(|_| !command.needs_all_workspaces());
     let session = CliSession::open(globals, command.network_need(), only).await?;
-    let result = run_in_session(command, &session, out).await;
+    let mut result = run_in_session(command, &session, out).await;
+    if session.node().has_load_failed().await {
+        result = Err(Failure::failed(
+            "An earlier review couldn't be read, so the output may be incomplete",
+            "Check the data with `muster verify`",
+        ));
+    }
     let (before, node_state) = (session.initial_state(), session.node().watch_state());
     // The folders are written after an error too. Its message comes last, and decides the exit code.
     let warned = session.close().await.iter().try_for_each(|it| out.note(it));

@@ -399,6 +399,11 @@ impl NodeHandle {
         .await
     }
 
+    /// Returns whether a snapshot showed an old review without its answers, because the log could not be read.
+    pub async fn has_load_failed(&self) -> bool {
+        self.run(|actor| Ok(actor.has_load_failed())).await.unwrap_or(false)
+    }
+
     /// Returns all answers that were recorded for guests in open reviews.
     pub async fn guest_history(
         &self,

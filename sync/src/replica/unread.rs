@@ -90,6 +90,11 @@ impl Replica {
         !self.needed_reviews.ids().is_disjoint(&self.state.unread.reviews)
     }
 
+    /// Returns whether a snapshot of this run failed to load an unread review, and so showed it without its answers.
+    pub fn has_load_failed(&self) -> bool {
+        self.has_load_failed.load(Ordering::Relaxed)
+    }
+
     /// Reads `review` if it is unread.
     pub(super) fn read_review(&mut self, review: ReviewId) -> Result<(), StoreError> {
         self.needed_reviews.insert(review);
@@ -200,6 +205,8 @@ impl Replica {
         let flags: BTreeMap<_, _> =
             reviews.iter().map(|it| (*it, self.needed_reviews.flag(*it))).collect();
         let reader = if reviews.is_empty() { None } else { self.stream_reader() };
+        let [has_read_failed, has_load_failed] =
+            [&self.state.has_read_failed, &self.has_load_failed].map(Arc::clone);
         let load = move |views: &mut WorkspaceViews, review| {
             tracing::info!("an old review is loaded");
             if let Some(is_needed) = flags.get(&review) {
@@ -208,6 +215,8 @@ impl Replica {
             if let Some(reader) = &reader {
                 let streams: Vec<StreamId> = views.streams_of_review(review).collect();
                 reader.load_streams(views, &streams);
+                has_load_failed
+                    .fetch_or(has_read_failed.load(Ordering::Relaxed), Ordering::Relaxed);
             }
         };
         self.state.views.leave_unread(reviews, Arc::new(load));

@@ -112,6 +112,10 @@ impl NodeActor {
         }
     }
 
+    pub(in crate::node) fn has_load_failed(&self) -> bool {
+        self.open_workspaces.values().any(|it| it.replica.has_load_failed())
+    }
+
     /// Returns the number of logs that are still to be read in the background.
     pub(super) fn loading_count(&self) -> usize {
         match self.loading {

@@ -96,6 +96,9 @@ fn a_review_that_fails_to_load_is_incomplete_until_the_log_is_read_again() {
     let (mut ana, reads) = reopen_in(folders[0].path(), ana, usize::MAX);
     let expected = ana.snapshot();
     let (mut ana, _) = reopen_in(folders[1].path(), ana, reads());
-    assert!(ana.snapshot().reviews[&id].is_partial());
+    let shown = ana.snapshot();
+    assert!(!ana.has_load_failed());
+    assert!(shown.reviews[&id].is_partial());
     assert_eq!(ana.read_fully(Replica::snapshot).unwrap(), expected);
+    assert!(ana.has_load_failed(), "the command that used the first snapshot has to fail");
 }
