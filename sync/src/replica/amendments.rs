@@ -11,7 +11,7 @@ use muster_model::{
     ids::{EditId, MemberId, ReviewId},
     refusal::Refusal,
     time::Timestamp,
-    workspace::ReviewState,
+    workspace::{ReviewState, Workspace},
 };
 
 use super::{
@@ -57,7 +57,7 @@ impl Replica {
     }
 
     /// Runs `write` in the lane of `guest`, or in the user's own. A facilitator's changes count at once, also after
-    /// collecting has ended.
+    /// collecting has ended. The author of a batch counts them afterwards.
     pub(super) fn write_in_lane(
         &mut self,
         review: ReviewId,
@@ -66,23 +66,48 @@ impl Replica {
         write: impl FnOnce(&mut Self) -> WriteResult,
     ) -> WriteResult {
         let mut ids = self.write_as(guest, now, write)?;
+        if !self.state.views.is_in_batch() {
+            ids.extend(self.count_late_changes(
+                review,
+                Vec::from_iter(guest.or(self.me())),
+                now,
+            )?);
+        }
+        Ok(ids)
+    }
+
+    /// Counts a facilitator's changes to the lanes of `members`, who are guests or the user, if collecting has ended.
+    pub(super) fn count_late_changes(
+        &mut self,
+        review: ReviewId,
+        mut members: Vec<MemberId>,
+        now: Timestamp,
+    ) -> WriteResult {
         // Ordinary answers don't wait for a snapshot.
         if self.my_role() < Some(Role::Facilitator)
             || self.control().review(review).is_none_or(|it| it.state != ReviewState::Revealed)
         {
-            return Ok(ids);
+            return Ok(Vec::new());
         }
-        let (snapshot, member) =
-            (self.snapshot(), guest.or(self.me()).ok_or(Refusal::NotAdmitted)?);
+        let snapshot = self.snapshot();
         let shown = snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?;
-        if snapshot.late_remedy(shown, member).is_some() {
-            let own = self.state.views.lane_heads(review, member);
-            if self.submitted_heads(review, member).is_some_and(|it| it != own) {
-                ids.extend(self.write_as(guest, now, |it| it.write_submission(review, now))?);
-            }
-            let heads = self.state.views.heads_to_pin(review).remove(&member).unwrap_or_default();
-            ids.extend(self.count_heads(review, member, heads, now)?);
+        members.retain(|it| snapshot.late_remedy(shown, *it).is_some());
+        if members.is_empty() {
+            return Ok(Vec::new());
         }
+        let mut ids = self.write_in_batch(&members, |replica, &member| {
+            let own = replica.state.views.lane_heads(review, member);
+            if replica.submitted_heads(review, member).is_none_or(|it| it == own) {
+                return Ok(Vec::new());
+            }
+            let guest = (replica.me() != Some(member)).then_some(member);
+            replica.write_as(guest, now, |it| it.write_submission(review, now))
+        })?;
+        let heads = self.state.views.heads_to_pin(review);
+        ids.extend(self.write_in_batch(members, |replica, member| {
+            let heads = heads.get(&member).cloned().unwrap_or_default();
+            replica.count_heads(&snapshot, review, RevealedLane { member, key: None, heads }, now)
+        })?);
         Ok(ids)
     }
 
@@ -136,22 +161,22 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let heads = self.submitted_heads(review, member).ok_or(Refusal::LateNotSubmitted)?;
-        self.count_heads(review, member, heads, now)
+        let snapshot = self.snapshot();
+        self.count_heads(&snapshot, review, RevealedLane { member, key: None, heads }, now)
     }
 
-    /// Writes a further ending for `heads`. A member who joined after the first is assigned the questions of their invitation.
+    /// Writes a further ending for `lane`. A member who joined after the first is assigned the questions of their invitation.
     fn count_heads(
         &mut self,
+        snapshot: &Workspace,
         review: ReviewId,
-        member: MemberId,
-        heads: Vec<EditId>,
+        lane: RevealedLane,
         now: Timestamp,
     ) -> WriteResult {
-        let snapshot = self.snapshot();
+        let member = lane.member;
         let add = snapshot
             .missed_assignment(snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?, member);
-        let lanes = vec![RevealedLane { member, key: None, heads }];
-        let mut ids = self.write_one(ControlOp::Reveal { review, lanes }, now)?;
+        let mut ids = self.write_one(ControlOp::Reveal { review, lanes: vec![lane] }, now)?;
         if !add.is_empty() {
             ids.extend(
                 self.write_edit(Edit::Assign { review, member, add, remove: Vec::new() }, now)?,

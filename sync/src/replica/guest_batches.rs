@@ -1,7 +1,7 @@
 //! The edits for many guests at once, as an import makes them.
 //!
 //! A guest takes four operations, and checking one folds the whole control history. So the edits are written in stages, with
-//! one fold each: admissions, keys, and answers with their submissions.
+//! one fold each: admissions, keys, answers with their submissions, and the endings that count late answers.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -88,21 +88,18 @@ impl Replica {
             });
             ids.extend(self.write_in_batch(parts, write)?);
         }
-        // After collecting has ended, each guest's answers are counted by an ending that needs the current state.
-        let (mut in_time, late): (Vec<_>, Vec<_>) =
-            answers.into_iter().partition(|it| self.is_collecting(it));
-        ids.extend(self.prepare_lanes(&in_time, now)?);
-        in_time.sort_by_key(|it| matches!(it, GuestEdit::Submit { .. }));
-        ids.extend(self.write_in_batch(in_time, write)?);
-        for edit in late {
-            ids.extend(write(self, edit)?);
+        let mut lanes: BTreeSet<_> = answers.iter().filter_map(|it| self.lane_of(it)).collect();
+        lanes.retain(|it| {
+            self.control().review(it.1).is_some_and(|it| it.state != ReviewState::Closed)
+        });
+        ids.extend(self.prepare_lanes(&lanes, now)?);
+        answers.sort_by_key(|it| matches!(it, GuestEdit::Submit { .. }));
+        ids.extend(self.write_in_batch(answers, write)?);
+        for review in lanes.iter().map(|it| it.1).collect::<BTreeSet<_>>() {
+            let guests = lanes.iter().filter(|it| it.1 == review).map(|it| it.0);
+            ids.extend(self.count_late_changes(review, guests.collect(), now)?);
         }
         Ok(ids)
-    }
-
-    fn is_collecting(&self, edit: &GuestEdit) -> bool {
-        let review = self.lane_of(edit).and_then(|(_, review)| self.control().review(review));
-        review.is_some_and(|it| it.state == ReviewState::Open)
     }
 
     /// Returns the guest and the review whose answers `edit` writes or submits.
@@ -123,14 +120,17 @@ impl Replica {
         members.find(|it| it.removed.is_none() && is_same_name(&it.name, name)).map(|it| it.id)
     }
 
-    /// Admits the stand-in devices and announces the lane keys that `edits` need.
-    fn prepare_lanes(&mut self, edits: &[GuestEdit], now: Timestamp) -> WriteResult {
-        let lanes: BTreeSet<_> = edits.iter().filter_map(|it| self.lane_of(it)).collect();
+    /// Admits the stand-in devices and announces the keys that `lanes` need.
+    fn prepare_lanes(
+        &mut self,
+        lanes: &BTreeSet<(MemberId, ReviewId)>,
+        now: Timestamp,
+    ) -> WriteResult {
         let guests: BTreeSet<MemberId> = lanes.iter().map(|it| it.0).collect();
         let mut ids = self.write_in_batch(guests, |it, guest| {
             it.write_for_guest(guest, now, |_| Ok(Vec::new()))
         })?;
-        ids.extend(self.write_in_batch(lanes, |it, (guest, review)| {
+        ids.extend(self.write_in_batch(lanes, |it, &(guest, review)| {
             it.write_for_guest(guest, now, |it| {
                 let mut ids = Vec::new();
                 it.lane_key(review, guest, now, &mut ids)?;
@@ -141,7 +141,7 @@ impl Replica {
     }
 
     /// Calls `write` for each of `items`, and folds their operations once. No item may depend on another's operations.
-    fn write_in_batch<T>(
+    pub(super) fn write_in_batch<T>(
         &mut self,
         items: impl IntoIterator<Item = T>,
         write: impl Fn(&mut Self, T) -> WriteResult,

@@ -146,6 +146,23 @@ fn an_import_folds_as_often_for_many_guests_as_for_few() {
 }
 
 #[test]
+fn an_import_after_collecting_counts_all_guests_with_as_few_folds() {
+    let [few, many] = [2, 6].map(|count| {
+        let (mut replica, edits) = before_import(count);
+        let review = replica.snapshot().current_review().unwrap().id;
+        replica.commit_edit(Edit::Reveal(review), NOW).unwrap();
+        let work = work_of(&mut replica, edits);
+        let shown = replica.snapshot();
+        let review = &shown.reviews[&review];
+        let counted = review.lanes.values().filter(|it| !it.counted.is_empty());
+        assert_eq!((counted.count(), review.amendments.len()), (count, count));
+        assert!(review.late_submissions.is_empty() && shown.warnings.is_empty());
+        (work.folds, work.reviews_computed)
+    });
+    assert_eq!(few, many);
+}
+
+#[test]
 fn an_import_gives_what_its_edits_give_one_by_one() {
     let [together, apart] = [usize::MAX, 1].map(|at_once| {
         let (mut replica, edits) = before_import(3);

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use super::WorkspaceViews;
 use crate::{
     control::{
-        fold::RejectReason,
+        fold::{RejectReason, ReviewRecord},
         op::{ControlEntry, ControlOp},
     },
     ids::EnvelopeId,
@@ -26,6 +26,10 @@ impl WorkspaceViews {
     /// Begins a batch. Until it ends, only operations that this device writes may be added.
     pub fn begin_batch(&mut self) {
         self.batch.get_or_insert_default();
+    }
+
+    pub fn is_in_batch(&self) -> bool {
+        self.batch.is_some()
     }
 
     /// Ends the batch. Returns why one of its operations has no effect, if so.
@@ -48,12 +52,17 @@ impl WorkspaceViews {
 
     /// Returns the list in which `op` waits for the end of the batch. If it can't wait, adds the operations before it.
     pub(super) fn waiting_list(&mut self, op: &ControlOp) -> Option<&mut Vec<ControlEntry>> {
-        use ControlOp::{Admit, Assign, Invite, LaneKey, Submit};
+        use ControlOp::{Admit, Assign, Invite, LaneKey, Reveal, Submit};
 
-        if !matches!(
-            op,
-            Invite { .. } | Admit { .. } | Assign { .. } | LaneKey { .. } | Submit { .. }
-        ) {
+        // A further reveal only lets late answers count.
+        let is_further_reveal = self.is_in_batch()
+            && matches!(op, Reveal { review, .. } if self.control().review(*review).is_some_and(ReviewRecord::is_pinned));
+        if !is_further_reveal
+            && !matches!(
+                op,
+                Invite { .. } | Admit { .. } | Assign { .. } | LaneKey { .. } | Submit { .. }
+            )
+        {
             self.add_held_operations();
             return None;
         }
