@@ -8,7 +8,7 @@ mod node;
 mod program;
 mod stacks;
 
-use std::path::Path;
+use std::{collections::BTreeMap, path::Path, thread};
 
 use muster_world::series::Team;
 
@@ -66,8 +66,8 @@ fn main() {
         ["once", scenario, data_dir] => {
             println!("{}", serde_json::json!(node::run(scenario, data_dir.as_ref())));
         }
-        [] => ["12x46", "50x356", "500x46", "clients", "imports"].into_iter().for_each(print_part),
-        ref parts => parts.iter().copied().for_each(print_part),
+        [] => print_parts(&["12x46", "50x356", "500x46", "clients", "imports"]),
+        ref parts => print_parts(parts),
     }
 }
 
@@ -83,28 +83,43 @@ fn parse_team(size: &str) -> Team {
     Team { people, framework, answers_per_edit: 1 }
 }
 
-fn print_part(part: &str) {
+fn print_parts(parts: &[&str]) {
     let folder = tempfile::tempdir().unwrap();
-    match part {
-        "clients" => print_clients(folder.path()),
-        "imports" => print_imports(folder.path()),
-        size => print_reviews(size, folder.path()),
+    let folder_of = |part: &str| folder.path().join(part);
+    // Playing the reviews takes longest, so all sizes are played at once, before anything is measured.
+    let stages: BTreeMap<&str, Stages> = thread::scope(|scope| {
+        let sizes = parts.iter().filter(|it| !["clients", "imports"].contains(it));
+        let make =
+            |size| scope.spawn(move || (size, Stages::make(parse_team(size), &folder_of(size))));
+        let threads: Vec<_> = sizes.copied().map(make).collect();
+        threads.into_iter().map(|it| it.join().unwrap()).collect()
+    });
+    for part in parts {
+        match *part {
+            "clients" => print_clients(&folder_of(part)),
+            "imports" => print_imports(&folder_of(part)),
+            size => print_reviews(size, &stages[size]),
+        }
     }
 }
 
-fn print_reviews(size: &str, folder: &Path) {
+fn print_reviews(size: &str, stages: &Stages) {
     let team = parse_team(size);
-    let Stages { first, collecting, discussed } = Stages::make(team, folder);
+    let Stages { first, collecting, discussed } = stages;
     let empty_window = program::empty_window_memory();
     // Short runs vary more, and cost less.
-    let runs = if team.people <= 20 { 11 } else { 5 };
+    let runs = match team.people {
+        ..=20 => 11,
+        21..=100 => 5,
+        _ => 3,
+    };
     let parts = [
-        medians(runs, &discussed, |it| data::run_on_copy("decide", it)),
-        medians(runs, &collecting, |it| data::run_on_copy("answer", it)),
-        medians(1, &discussed, |it| data::run_on_copy("join", it)),
-        medians(1, &collecting, |it| data::run_on_copy("send", it)),
-        medians(3, &discussed, |it| program::first_frame(it)),
-        medians(1, &discussed, |it| program::window_memory(it, empty_window)),
+        medians(runs, discussed, |it| data::run_on_copy("decide", it)),
+        medians(runs, collecting, |it| data::run_on_copy("answer", it)),
+        medians(1, discussed, |it| data::run_on_copy("join", it)),
+        medians(1, collecting, |it| data::run_on_copy("send", it)),
+        medians(3, discussed, |it| program::first_frame(it)),
+        medians(1, discussed, |it| program::window_memory(it, empty_window)),
     ];
     println!("\n### {} questions", size.replace('x', " people × "));
     print_table(["two reviews", "ten"], REVIEW_ROWS, &parts);

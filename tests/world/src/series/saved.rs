@@ -33,10 +33,10 @@ impl SavedSeries {
         let folder = node::workspace_folder(data_dir, self.workspace);
         fs::create_dir_all(&folder).expect("a folder can be made");
         self.identity.save(&folder.join("key")).expect("the key can be saved");
-        let store =
-            self.fill(SqliteStore::open(&folder.join("log.sqlite")).expect("a log can be made"));
-        let replica = Replica::open(self.workspace, self.identity.clone(), Box::new(store));
-        replica.and_then(|mut it| it.copy_own_records()).expect("the log can be written");
+        let store = SqliteStore::open(&folder.join("log.sqlite")).expect("a log can be made");
+        self.open_in(store, &folder.join("documents"))
+            .copy_own_records()
+            .expect("the log can be written");
     }
 
     /// Opens a copy of the log in memory. It stores its documents in `folder`.
@@ -44,8 +44,11 @@ impl SavedSeries {
     /// # Panics
     /// If the log can't be read.
     pub fn open(&self, folder: &Path) -> Replica {
-        let store = self.fill(SqliteStore::in_memory().expect("a log can be made"));
-        let store = FaultyStore::new(Box::new(store), FaultTrigger::default());
+        self.open_in(SqliteStore::in_memory().expect("a log can be made"), folder)
+    }
+
+    fn open_in(&self, store: SqliteStore, folder: &Path) -> Replica {
+        let store = FaultyStore::new(Box::new(self.fill(store)), FaultTrigger::default());
         let (folder, read_rows) = (folder.to_owned(), store.row_reader());
         let storage = DocumentStorage { folder, read_rows, max_loaded_edits: usize::MAX };
         Replica::open_stored(self.workspace, self.identity.clone(), Box::new(store), storage)
