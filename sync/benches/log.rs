@@ -2,11 +2,12 @@
 
 use muster_model::ids::{StreamId, WorkspaceId};
 use muster_sync::{
-    envelope::{
-        EnvelopeDraft, EnvelopeKind, NO_PREV, SealedEnvelope, VerifiedEnvelope, seal_envelope,
+    format::{
+        envelope::{
+            EnvelopeDraft, EnvelopeKind, NO_PREV, SealedEnvelope, VerifiedEnvelope, seal_envelope,
+        },
+        keys::{ContentKey, identity::Identity},
     },
-    identity::Identity,
-    keys::ContentKey,
     store::{EnvelopeStore as _, SqliteStore},
 };
 

@@ -3,11 +3,10 @@
 //! It performs the I/O. The rules are in the replica and the engine. The window and the command line use it through a
 //! [`NodeHandle`].
 //!
-//! **Invariant:** only this module and its submodules read the clock and use random numbers.
+//! **Invariant:** only this module and its submodules read the clock.
 
 pub mod clock;
 pub mod command;
-pub mod randomness;
 pub mod state;
 pub mod unfinished;
 
@@ -41,7 +40,7 @@ use self::{
     folder_turns::FolderTurns,
     state::NodeState,
 };
-use crate::folder::Urgency;
+use crate::transport::folder::Urgency;
 
 /// Name of the folder for mail drafts and reminders, in the folder of a workspace. It is deleted an hour after they were
 /// written, and whenever words are erased.

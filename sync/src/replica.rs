@@ -100,14 +100,15 @@ use self::{
     unsent::UnsentEdits,
 };
 use crate::{
-    crypto_provider::{CryptoProvider, SystemCrypto},
-    encoding::decode_exact,
-    engine::index::{DevicePrefix, EnvelopeIndex, IndexEntry, placeholder_id},
-    envelope::{EnvelopeHeader, EnvelopeKind, VerifiedEnvelope, edit_list},
-    identity::Identity,
-    keys::{KeysPayload, PersonalKeyPayload},
+    format::{
+        crypto_provider::{CryptoProvider, SystemCrypto},
+        encoding::decode_exact,
+        envelope::{EnvelopeHeader, EnvelopeKind, VerifiedEnvelope, edit_list},
+        index::{DevicePrefix, EnvelopeIndex, IndexEntry, placeholder_id},
+        keys::{KeysPayload, PersonalKeyPayload, identity::Identity},
+        ticket,
+    },
     store::{EnvelopeStore, StoreError, StoredRecord},
-    ticket,
 };
 
 /// Number of records that are read from the log at once.

@@ -12,7 +12,7 @@ use muster_model::{
     workspace::warning::EnvelopeFlaw,
 };
 
-use crate::{
+use crate::format::{
     envelope::{SealedEnvelope, VerifiedEnvelope},
     keys::LocalKey,
 };

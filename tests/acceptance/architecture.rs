@@ -88,7 +88,11 @@ const RULES: &[Rule] = &[
         scope: PACKAGES,
         names: &["iroh", "iroh_mdns_address_lookup", "iroh_relay"],
         // The demo names it in its output.
-        allowed_in: &["sync/src/net", "sync/src/identity/tests.rs", "app/demo/src/play.rs"],
+        allowed_in: &[
+            "sync/src/transport/net",
+            "sync/src/format/keys/identity/tests.rs",
+            "app/demo/src/play.rs",
+        ],
     },
     Rule { scope: PACKAGES, names: &["rusqlite"], allowed_in: &["sync/src/store/sqlite"] },
     // A view is a type. Commands only name and combine views.
@@ -134,7 +138,7 @@ const RULES: &[Rule] = &[
     },
     // One module reads the clock, and another creates randomness.
     Rule { scope: PACKAGES, names: &["SystemTime"], allowed_in: &["sync/src/node/clock.rs"] },
-    Rule { scope: PACKAGES, names: &["getrandom"], allowed_in: &["sync/src/node/randomness.rs"] },
+    Rule { scope: PACKAGES, names: &["getrandom"], allowed_in: &["sync/src/format/randomness.rs"] },
     // One package contains the cipher.
     Rule { scope: PACKAGES, names: &["chacha20poly1305"], allowed_in: &["sync/cipher"] },
     // These entry points take an injected source of randomness. Outside their modules, only the simulation in
@@ -143,18 +147,23 @@ const RULES: &[Rule] = &[
         scope: PACKAGES,
         names: &["Replica::open_with", "prepare_with", "verify_with", "CryptoProvider"],
         allowed_in: &[
-            "sync/src/crypto_provider.rs",
+            "sync/src/format/crypto_provider.rs",
             "sync/src/replica",
-            "sync/src/envelope.rs",
-            "sync/src/ticket",
+            "sync/src/format/envelope.rs",
+            "sync/src/format/ticket",
         ],
     },
     // The protocol's decisions don't depend on clocks, disks or the network.
     Rule {
-        scope: &["sync/src/engine", "sync/src/wire", "sync/src/replica", "sync/src/envelope"],
+        scope: &[
+            "sync/src/transport/engine",
+            "sync/src/format/index",
+            "sync/src/replica",
+            "sync/src/format/envelope",
+        ],
         names: &["tokio", "Instant", "std::net", "fs"],
         allowed_in: &[
-            "sync/src/engine/session/tests",
+            "sync/src/transport/engine/session/tests",
             "sync/src/replica/tests/stored_documents.rs",
         ],
     },
@@ -282,7 +291,7 @@ fn imports_are_found_in_groups_and_relative_paths() {
 #[rustfmt::skip]
 const LAYERS: &[(&str, &[&str])] = &[
     ("app/cli/src", &["output", "arguments", "session", "shared", "window", "help", "commands"]),
-    ("sync/src/engine", &["seeded_rng", "index", "peers", "session", "files"]),
+    ("sync/src/transport/engine", &["seeded_rng", "wire", "peers", "session", "files"]),
 ];
 
 /// Returns whether the root module of `folder` imports `name` from another package.

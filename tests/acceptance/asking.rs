@@ -8,8 +8,8 @@ use muster_intake::ask::{
     contact::{ContactState, ContactStatus},
 };
 use muster_sync::{
+    format::request_book::{AskedMember, ContactEntry, RequestBook, RequestSettings},
     node::clock,
-    request_book::{AskedMember, ContactEntry, RequestBook, RequestSettings},
 };
 use muster_system::output_files::Overwrite;
 

@@ -17,11 +17,10 @@ use muster_model::{
     workspace::{Workspace, warning::Warning},
 };
 use muster_sync::{
-    bundle,
-    engine::index::DevicePrefix,
-    envelope::SealedEnvelope,
-    identity::Identity,
-    net::{IncomingConnection, NetworkEndpoint},
+    format::{
+        bundle, envelope::SealedEnvelope, index::DevicePrefix, keys::identity::Identity,
+        ticket::Ticket,
+    },
     node::{
         self, NodeHandle, clock,
         command::{
@@ -30,8 +29,10 @@ use muster_sync::{
         state::{NodeEvent, NodeState},
     },
     replica::{JoinAnswer, JoinRequest},
-    ticket::Ticket,
-    wire::{ReplicaState, SyncMessage},
+    transport::{
+        engine::wire::{ReplicaState, SyncMessage},
+        net::{IncomingConnection, NetworkEndpoint},
+    },
 };
 use muster_world::{
     World,
@@ -392,7 +393,7 @@ async fn protocol_violations_end_the_connection_early() {
     let junk = SyncMessage::Gossip(rng.bytes(40)).frame();
     let data = SyncMessage::Data {
         records: vec![vec![1; 200]],
-        part: muster_sync::wire::MessagePart::More,
+        part: muster_sync::transport::engine::wire::MessagePart::More,
     }
     .frame();
     let empty_state = ReplicaState::default();

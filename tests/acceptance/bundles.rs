@@ -3,7 +3,7 @@
 use std::{fmt::Write as _, fs};
 
 use expect_test::expect;
-use muster_sync::{identity::Identity, replica::Replica, store::SqliteStore};
+use muster_sync::{format::keys::identity::Identity, replica::Replica, store::SqliteStore};
 use serde_json::Value;
 
 use crate::devices::{Device, Team};

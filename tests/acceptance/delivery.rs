@@ -5,8 +5,8 @@ use std::{fs, path::Path};
 use expect_test::expect;
 use muster_core::text::advice::english_refusal;
 use muster_sync::{
-    folder::FolderKind,
     node::{self, command::NodeOptions},
+    transport::folder::FolderKind,
 };
 use serde_json::json;
 use tempfile::TempDir;

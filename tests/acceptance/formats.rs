@@ -5,8 +5,10 @@ use std::{fs, path::Path};
 use expect_test::{Expect, expect};
 use muster_core::text::advice;
 use muster_model::{framework::Framework, workspace::warning::EnvelopeFlaw};
-use muster_sync::{
-    envelope::SealedEnvelope, identity::Identity, keys::KeysPayload, ticket::Ticket,
+use muster_sync::format::{
+    envelope::SealedEnvelope,
+    keys::{KeysPayload, identity::Identity},
+    ticket::Ticket,
 };
 
 use crate::devices::Device;
@@ -76,13 +78,13 @@ fn records_of_newer_versions_are_refused_with_an_explanation() {
 #[test]
 fn every_format_has_a_test_that_fixes_its_bytes() {
     let tests = [
-        ("sync/src/envelope/tests.rs", "the_encoding_is_stable"),
-        ("sync/src/wire/tests.rs", "the_bytes_of_messages_stay_as_they_are"),
-        ("sync/src/ticket/tests.rs", "the_text_format_of_a_ticket_is_stable"),
-        ("sync/src/keys/tests.rs", "the_encoding_of_sealed_keys_is_stable"),
-        ("sync/src/identity/tests.rs", "the_keys_derived_from_a_seed_are_stable"),
-        ("sync/src/identity/tests.rs", "the_text_format_of_the_key_file_is_stable"),
-        ("sync/src/identity/tests.rs", "the_recovery_code_format_is_stable"),
+        ("sync/src/format/envelope/tests.rs", "the_encoding_is_stable"),
+        ("sync/src/transport/engine/wire/tests.rs", "the_bytes_of_messages_stay_as_they_are"),
+        ("sync/src/format/ticket/tests.rs", "the_text_format_of_a_ticket_is_stable"),
+        ("sync/src/format/keys/tests.rs", "the_encoding_of_sealed_keys_is_stable"),
+        ("sync/src/format/keys/identity/tests.rs", "the_keys_derived_from_a_seed_are_stable"),
+        ("sync/src/format/keys/identity/tests.rs", "the_text_format_of_the_key_file_is_stable"),
+        ("sync/src/format/keys/identity/tests.rs", "the_recovery_code_format_is_stable"),
         ("model/src/control/op/tests.rs", "the_bytes_of_other_operations_stay_the_same"),
         ("model/src/control/op/tests.rs", "the_bytes_of_signatures_stay_the_same"),
         ("model/src/control/op/tests.rs", "the_bytes_of_operations_on_words_stay_the_same"),

@@ -6,7 +6,7 @@
 
 use std::{collections::BTreeMap, fs, path::Path};
 
-use muster_sync::ticket::Ticket;
+use muster_sync::format::ticket::Ticket;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 

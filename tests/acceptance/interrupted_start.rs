@@ -4,7 +4,7 @@
 use std::fs;
 
 use muster_sync::{
-    envelope::VerifiedEnvelope,
+    format::envelope::VerifiedEnvelope,
     store::{EnvelopeStore as _, SalvagedLog, SqliteStore},
 };
 use serde_json::json;

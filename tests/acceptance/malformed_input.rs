@@ -15,16 +15,17 @@ use muster_model::{
     time::Timestamp,
 };
 use muster_sync::{
-    bundle::{self, BundleCover, BundleKeys, BundleLock},
-    engine::index::{DevicePrefix, Digest, EnvelopeIndex, GroupSummary, IndexEntry},
-    envelope::{self, EnvelopeDraft, EnvelopeKind, MAX_RECORD, NO_PREV, SealedEnvelope},
-    identity::Identity,
-    keys::{ContentKey, KeysPayload, wrap_key},
+    format::{
+        bundle::{self, BundleCover, BundleKeys, BundleLock},
+        envelope::{self, EnvelopeDraft, EnvelopeKind, MAX_RECORD, NO_PREV, SealedEnvelope},
+        index::{DevicePrefix, Digest, EnvelopeIndex, GroupSummary, IndexEntry},
+        keys::{ContentKey, KeysPayload, identity::Identity, wrap_key},
+        receipt::Holdings,
+        ticket::Ticket,
+    },
     node::command::DeviceAddress,
-    receipt::Holdings,
     replica::{JoinAnswer, JoinRequest},
-    ticket::Ticket,
-    wire::{MessagePart, ReplicaState, SyncMessage},
+    transport::engine::wire::{MessagePart, ReplicaState, SyncMessage},
 };
 use muster_world::rng::SeededRng;
 

@@ -3,14 +3,13 @@
 use std::{sync::Arc, time::Duration};
 
 use muster_sync::{
-    bundle::RequestFile,
-    identity::Identity,
-    net::{IncomingConnection, NetworkEndpoint},
+    format::{bundle::RequestFile, keys::identity::Identity},
     node::{
         command::NetworkMode,
         state::{NodeEvent, NodeState},
     },
     replica::JoinRequest,
+    transport::net::{IncomingConnection, NetworkEndpoint},
 };
 use tempfile::TempDir;
 use tokio::time::timeout;

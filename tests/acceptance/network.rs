@@ -4,10 +4,10 @@
 use muster_model::intent::EditPlan;
 use muster_model::{control::op::RenameTarget, edit::Edit, ids::DeviceId};
 use muster_sync::{
-    identity::Identity,
-    net::NetworkEndpoint,
+    format::keys::identity::Identity,
     node::command::{NetworkMode, SyncSummary},
     replica::{JoinAnswer, JoinRequest},
+    transport::net::NetworkEndpoint,
 };
 use serde_json::json;
 

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use muster_sync::{node::command::NetworkMode, ticket::Ticket};
+use muster_sync::{format::ticket::Ticket, node::command::NetworkMode};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 

@@ -7,7 +7,7 @@ use std::{
 };
 
 use muster_model::{ids::WorkspaceId, time::Timestamp};
-use muster_sync::{identity::Identity, replica::Replica, store::SqliteStore};
+use muster_sync::{format::keys::identity::Identity, replica::Replica, store::SqliteStore};
 
 /// A time on the day after the data was made.
 pub const NOW: Timestamp = Timestamp(1_768_557_600_000);

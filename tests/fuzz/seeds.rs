@@ -11,7 +11,7 @@ use std::{
 // The libraries call its counters for coverage, so it has to be linked.
 use libfuzzer_sys as _;
 use muster_fuzz::{golden_path, open_replica};
-use muster_sync::{
+use muster_sync::format::{
     bundle::{BundleContent, RequestFile},
     ticket::Ticket,
 };

@@ -16,8 +16,8 @@ use muster_model::{
     workspace::ReviewState,
 };
 use muster_sync::{
-    files::FileStatus,
     node::state::{FileAvailability, UnopenedWorkspace},
+    transport::attachments::FileStatus,
 };
 use muster_window::app::App;
 

@@ -10,7 +10,7 @@ use egui_kittest::{
 use muster_core::navigation::screen::Screen;
 use muster_model::{ids::WorkspaceId, workspace::snapshot_diff::SnapshotDiff};
 use muster_sync::{
-    bundle::{self, BundleError, BundleLock, Passphrase},
+    format::bundle::{self, BundleError, BundleLock, Passphrase},
     node::{
         command::{CommandError, ExportedFile, ImportedBundle, NetworkMode},
         state::NodeState,

@@ -260,7 +260,7 @@ fn an_empty_workspace_leads_to_the_first_review() {
 fn a_device_that_is_not_admitted_yet_shows_its_verification_words() {
     let mut workspace = fake_node::workspace(1, "Northwind Hospitals", &PEOPLE);
     workspace.me = None;
-    let words = muster_sync::ticket::verification_words(workspace.id, &workspace.device);
+    let words = muster_sync::format::ticket::verification_words(workspace.id, &workspace.device);
     let (window, _) = open_page(fake_node::node_state(vec![(workspace, NetworkMode::Off)]));
     assert!(shows(
         &window,

@@ -16,12 +16,12 @@ use muster_model::{
     workspace::{Invite, JoinRequest, Workspace},
 };
 use muster_sync::{
+    format::ticket,
     node::{
         command::{DeviceAddress, NetworkMode, SyncSummary},
         state::{NodeState, SyncState, Transport},
     },
-    ticket,
-    wire::DisconnectReason,
+    transport::engine::wire::DisconnectReason,
 };
 use muster_window::{app::App, bridge::requests::SyncBeforeRemoval};
 

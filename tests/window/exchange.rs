@@ -7,7 +7,7 @@ use egui_kittest::{
 use muster_core::navigation::screen::Screen;
 use muster_model::control::op::Role;
 use muster_sync::{
-    identity::RecoverySecret,
+    format::keys::identity::RecoverySecret,
     node::{
         command::{DeviceAddress, NetworkMode, NewRecoveryCode},
         state::NodeState,

@@ -19,12 +19,12 @@ use muster_core::{
 };
 use muster_model::time::Timestamp;
 use muster_sync::{
-    folder::{FileFlaw, FolderKind, FolderProblem, SkippedFile},
+    format::ticket::Ticket,
     node::{
         command::{CommandError, FolderSummary, NetworkMode},
         state::{FolderStatus, NodeState, SyncState},
     },
-    ticket::Ticket,
+    transport::folder::{FileFlaw, FolderKind, FolderProblem, SkippedFile},
 };
 use muster_window::{
     app::App,
@@ -187,7 +187,8 @@ fn a_request_in_the_folder_waits_for_an_owner_after_a_wrong_folder_was_refused()
     let choose = "Locate the folder";
     wait_for(&mut window, choose);
     choose_folder(&mut window, choose, elsewhere.path());
-    let wrong = muster_sync::folder::FolderError::NotThisWorkspace(elsewhere.path().to_owned());
+    let wrong =
+        muster_sync::transport::folder::FolderError::NotThisWorkspace(elsewhere.path().to_owned());
     wait_for(&mut window, &window_advice(&CommandError::Folder(wrong)).headline);
     choose_folder(&mut window, choose, &shared);
     let status = |it: &Harness<'_, App>| {

@@ -9,11 +9,11 @@ use muster_core::{
 };
 use muster_model::{control::op::Role, ids::WorkspaceId};
 use muster_sync::{
+    format::ticket::{Ticket, TicketHeading},
     node::{
         command::{DeviceAddress, NetworkMode, RelayProblem, RelayStatus},
         state::{JoinStatus, NodeState, SyncState},
     },
-    ticket::{Ticket, TicketHeading},
 };
 use muster_window::{app::App, bridge::requests::Run};
 

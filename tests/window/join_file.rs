@@ -8,11 +8,11 @@ use muster_model::{
     ids::{DeviceId, WorkspaceId},
 };
 use muster_sync::{
+    format::ticket,
     node::{
         command::{CommandError, JoinFile, NetworkMode},
         state::NodeState,
     },
-    ticket::{self},
 };
 use muster_window::{bridge::requests::AnswerRequestFile, task::window_advice};
 

@@ -14,14 +14,16 @@ use muster_model::{
     workspace::ReviewState,
 };
 use muster_sync::{
-    bundle::Passphrase,
-    folder::{FolderKind, FolderProblem},
-    identity::{Identity, KeyProtection, RecoverySecret},
+    format::{
+        bundle::Passphrase,
+        keys::identity::{Identity, KeyProtection, RecoverySecret},
+    },
     node::{
         command::NetworkMode,
         state::{FolderStatus, NodeState, SafetyStep, SyncState, UnopenedWorkspace},
     },
     replica::{CodeAccess, PendingErasure},
+    transport::folder::{FolderKind, FolderProblem},
 };
 use muster_system::data_location::DataFolderKind;
 use muster_window::{

@@ -339,7 +339,7 @@ fn only_the_most_urgent_banner_is_shown() {
         NetworkMode::Lan,
         |sync| {
             sync.peers.values_mut().next().unwrap().last_disconnect =
-                Some(muster_sync::wire::DisconnectReason::Removed);
+                Some(muster_sync::transport::engine::wire::DisconnectReason::Removed);
         },
     );
     let (mut window, _) = open(removed);

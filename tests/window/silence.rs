@@ -11,11 +11,11 @@ use muster_model::{
     workspace::{Invite, ReviewState},
 };
 use muster_sync::{
-    folder::{FileFlaw, FolderKind, FolderNotice, SkippedFile, subfolder_name},
     node::{
         delivery::{Delivery, DeliveryStage},
         state::SyncState,
     },
+    transport::folder::{FileFlaw, FolderKind, FolderNotice, SkippedFile, subfolder_name},
 };
 use muster_window::app::App;
 

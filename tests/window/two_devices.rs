@@ -14,11 +14,11 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_sync::{
+    format::ticket::Ticket,
     node::{
         self, NodeHandle, clock,
         command::{NetworkMode, NewRecoveryCode, NodeOptions},
     },
-    ticket::Ticket,
 };
 use muster_window::app::App;
 use tempfile::TempDir;

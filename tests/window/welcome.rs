@@ -6,7 +6,7 @@ use egui_kittest::{
 };
 use muster_core::{navigation::screen::Screen, setup::restore::Restore};
 use muster_sync::{
-    identity::RecoverySecret,
+    format::keys::identity::RecoverySecret,
     node::{
         command::{CommandError, DeviceAddress},
         state::NodeState,

@@ -7,7 +7,7 @@ use muster_model::{
     plan::{self, ActionAssignee, ActionEntry, ActionState},
     scoring::Exact,
 };
-use muster_sync::node::randomness::new_action_id;
+use muster_sync::format::randomness::new_action_id;
 
 use super::{
     DemoError,

@@ -12,8 +12,8 @@ use muster_model::{
     },
 };
 use muster_sync::{
+    format::ticket::Ticket,
     node::{NodeHandle, clock, command::CommandError},
-    ticket::Ticket,
 };
 
 use super::{

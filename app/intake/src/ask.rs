@@ -31,10 +31,10 @@ use muster_model::{
     workspace::{Review, Workspace},
 };
 use muster_sync::{
-    node::NodeHandle,
-    request_book::{
+    format::request_book::{
         AskedMember, ContactEntry, ContactEvent, FormRecord, Letter, RequestBook, RequestSettings,
     },
+    node::NodeHandle,
 };
 use muster_system::{
     local_time,

@@ -26,8 +26,10 @@ use muster_model::{
     workspace::{Member, Review, Workspace},
 };
 use muster_sync::{
+    format::request_book::{
+        AskedMember, FormPart, FormRecord, FormTool, RequestBook, RequestSettings,
+    },
     node::NodeHandle,
-    request_book::{AskedMember, FormPart, FormRecord, FormTool, RequestBook, RequestSettings},
 };
 use muster_system::output_files::Overwrite;
 

@@ -19,7 +19,7 @@ use muster_model::{
     time::Timestamp,
     workspace::Workspace,
 };
-use muster_sync::request_book::{AskedAction, RequestExposure, StatusRequest};
+use muster_sync::format::request_book::{AskedAction, RequestExposure, StatusRequest};
 
 pub use self::statement::ReportedStatus;
 use crate::{

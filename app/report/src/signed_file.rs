@@ -9,7 +9,7 @@
 use data_encoding::HEXLOWER;
 use muster_core::text::i18n::tr;
 use muster_model::ids::DeviceId;
-use muster_sync::identity::SignedStatement;
+use muster_sync::format::keys::identity::SignedStatement;
 
 pub use crate::signed_json::{CheckedApproval, CheckedRecord};
 use crate::{IssuerCode, ReportFormat, signed_json};

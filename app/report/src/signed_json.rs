@@ -6,7 +6,7 @@ use muster_model::{
     ids::{DeviceId, NodeId},
     signing::{self, SignatureClaim},
 };
-use muster_sync::identity::SignedStatement;
+use muster_sync::format::keys::identity::SignedStatement;
 use serde_json::{Map, Value};
 
 use super::{

@@ -11,7 +11,7 @@ use std::{
 };
 
 use muster_model::ids::WorkspaceId;
-use muster_sync::folder;
+use muster_sync::transport::folder;
 
 const ONEDRIVE: &str = "OneDrive";
 const DROPBOX: &str = "Dropbox";

@@ -8,8 +8,8 @@ use std::{path::Path, sync::mpsc, thread, time::Duration};
 use keyring::{Entry, Error};
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
-    bundle::Passphrase,
-    node::{self, NodeHandle, command::CommandError, randomness, state::SafetyStep},
+    format::{bundle::Passphrase, randomness},
+    node::{self, NodeHandle, command::CommandError, state::SafetyStep},
     store::FileLock,
 };
 use zeroize::Zeroizing;

@@ -20,7 +20,7 @@ use muster_model::{
     ids::{MemberId, NodeId, ReviewId},
     intent::{GuestSource, RecordAnswers, WriteNote},
 };
-use muster_sync::ticket::verification_words;
+use muster_sync::format::ticket::verification_words;
 use muster_system::local_time;
 
 use crate::{

@@ -28,7 +28,8 @@ use muster_model::{
     workspace::{ReviewState, Workspace},
 };
 use muster_sync::{
-    node::state::SyncedWorkspace, request_book::RequestBook, ticket::verification_words,
+    format::{request_book::RequestBook, ticket::verification_words},
+    node::state::SyncedWorkspace,
 };
 
 use crate::{

@@ -14,7 +14,7 @@ use muster_core::{
     text::{i18n::tr, labels, refusal},
 };
 use muster_model::{ids::WorkspaceId, time::Date};
-use muster_sync::bundle::Passphrase;
+use muster_sync::format::bundle::Passphrase;
 use muster_system::local_time;
 
 use crate::{

@@ -63,7 +63,7 @@ pub enum Route {
     /// Writes the mail with the result to those who answered.
     Thank,
     /// Records bounces, absences and refusals.
-    NoteStates(ReviewId, Vec<muster_sync::request_book::AskedMember>),
+    NoteStates(ReviewId, Vec<muster_sync::format::request_book::AskedMember>),
     /// Asks for files with replies.
     ChooseReplies,
     /// Reads a file with replies.

@@ -17,7 +17,7 @@ use muster_core::{
     },
     use_case::CaseError,
 };
-use muster_sync::{bundle::BundleError, node::command::CommandError};
+use muster_sync::{format::bundle::BundleError, node::command::CommandError};
 
 /// Work in progress, or its result. Only [`Self::poll`] and [`Self::take`] notice that it has ended.
 ///

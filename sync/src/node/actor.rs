@@ -34,7 +34,7 @@ use super::{
     state::{NodeEvent, NodeState, UnopenedWorkspace},
     unfinished::UnfinishedStep,
 };
-use crate::identity::Identity;
+use crate::format::keys::identity::Identity;
 
 const TICK: Duration = Duration::from_millis(200);
 /// Ticks between two searches for old mail drafts, and between attempts at unfinished steps: a minute.

@@ -12,15 +12,17 @@ use muster_model::{
     workspace::warning::Warning,
 };
 
-pub use crate::relay::{
+pub use crate::format::relay::{
     Consent, DirectSync, ProxyUrl, Relay, RelayError, RelayOperator, RelayProblem, RelayStatus,
     RelayToken, RelayUrl,
 };
 use crate::{
-    bundle::{BundleError, Passphrase},
-    folder::FolderError,
-    identity::RecoverySecret,
+    format::{
+        bundle::{BundleError, Passphrase},
+        keys::identity::RecoverySecret,
+    },
     replica::{BundleSummary, RestoreError, VerifyProblem, WriteError},
+    transport::folder::FolderError,
 };
 
 /// Network mode. Nothing leaves the machine before the user chooses one.
@@ -382,15 +384,15 @@ pub enum CommandError {
     #[error("the folder can't be used")]
     Folder(FolderError),
     #[error(transparent)]
-    File(#[from] crate::files::FileError),
+    File(#[from] crate::transport::attachments::FileError),
     #[error(transparent)]
     Store(#[from] crate::store::StoreError),
     #[error(transparent)]
-    Identity(#[from] crate::identity::IdentityError),
+    Identity(#[from] crate::format::keys::identity::IdentityError),
     #[error("this organisation's data is open read-only: {0}")]
     ReadOnly(String),
     #[error(transparent)]
-    NoRandomness(#[from] super::randomness::RandomnessError),
+    NoRandomness(#[from] crate::format::randomness::RandomnessError),
     #[error("Muster is shutting down")]
     Stopped,
 }

@@ -15,9 +15,11 @@ use super::{
     state::NodeEvent,
 };
 use crate::{
-    net::{IncomingConnection, NetError, PeerConnection},
     replica::JoinAnswer,
-    wire::DisconnectReason,
+    transport::{
+        engine::wire::DisconnectReason,
+        net::{IncomingConnection, NetError, PeerConnection},
+    },
 };
 
 #[derive(Debug)]

@@ -3,7 +3,7 @@
 use std::{fs, io};
 
 use super::{local_values, workspace_dir::WorkspaceDir};
-use crate::{keys::LocalKey, store::folder};
+use crate::{format::keys::LocalKey, store::folder};
 
 /// Name under which a draft is sealed.
 const NAME: &str = "draft";
@@ -27,7 +27,7 @@ mod tests {
     use muster_model::ids::WorkspaceId;
 
     use super::*;
-    use crate::identity::Identity;
+    use crate::format::keys::identity::Identity;
 
     #[test]
     fn a_draft_is_kept_sealed_and_removed_when_it_is_empty() {

@@ -20,15 +20,14 @@ use n0_future::{FuturesUnordered, StreamExt as _};
 use tokio::{sync::oneshot, time::Instant};
 
 use crate::{
-    bundle::BundleCover,
-    folder::{
-        self, FileFlaw, FileStamp, FolderListing, FolderProblem, MAX_FILE, README, README_TEXT,
-        ROOT_PREFIX, ReadFiles,
-    },
-    identity::RecoverySecret,
+    format::{bundle::BundleCover, keys::identity::RecoverySecret},
     store::{
         disk::ignore_unsupported,
         folder::{ignore_missing, sync_folder},
+    },
+    transport::folder::{
+        self, FileFlaw, FileStamp, FolderListing, FolderProblem, MAX_FILE, README, README_TEXT,
+        ROOT_PREFIX, ReadFiles,
     },
 };
 

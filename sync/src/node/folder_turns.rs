@@ -1,4 +1,4 @@
-//! Turns with shared folders and backups, as [`crate::folder`] describes them, and the commands about folders.
+//! Turns with shared folders and backups, as [`crate::transport::folder`] describes them, and the commands about folders.
 //!
 //! A turn runs outside the node's task, which it calls for each step, so that a slow folder delays no other command.
 //! Turns run one after the other.
@@ -24,11 +24,11 @@ use super::{
     open_workspace::{FolderChange, OpenWorkspace},
 };
 use crate::{
-    folder::{
+    replica::RestoreError,
+    transport::folder::{
         self, FolderAction, FolderError, FolderKind, FolderListing, FolderProblem, MAX_FILE,
         Urgency,
     },
-    replica::RestoreError,
 };
 
 /// Time between routine turns.
@@ -222,7 +222,7 @@ fn readable_files(listing: &FolderListing) -> Vec<(u64, String)> {
 /// answer, and when it is stopped.
 impl NodeHandle {
     /// Uses the existing folder at `path` for `workspace`, and exchanges with it once. For a folder that is in use, it
-    /// changes the kind, unless colleagues share it, ends its [notice](crate::folder::FolderNotice), and
+    /// changes the kind, unless colleagues share it, ends its [notice](crate::transport::folder::FolderNotice), and
     /// writes again what was deleted or damaged. A new folder that can't be written isn't added. An owner's shared folder
     /// becomes the team's.
     ///

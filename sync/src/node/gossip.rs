@@ -1,7 +1,7 @@
 //! Gossip between peers: addresses of devices. The messages never enter the log.
 
 use super::command::DeviceAddress;
-use crate::wire::MAX_GOSSIP;
+use crate::transport::engine::wire::MAX_GOSSIP;
 
 /// Most addresses of other devices that one call of [`write_gossip`] passes on.
 const MAX_ADDRESSES: usize = 24;
@@ -47,7 +47,7 @@ mod tests {
 
     #[test]
     fn all_addresses_arrive() {
-        let longest = format!("https://{}", "a".repeat(crate::relay::MAX_URL - 8));
+        let longest = format!("https://{}", "a".repeat(crate::format::relay::MAX_URL - 8));
         let own = address(1, "https://relay.example.org");
         let others: Vec<DeviceAddress> = (2..20).map(|it| address(it, &longest)).collect();
         let messages = write_gossip(own.clone(), others.iter().cloned());

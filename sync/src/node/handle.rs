@@ -29,12 +29,14 @@ use super::{
     state::{NodeEvent, NodeState, SafetyStep},
 };
 use crate::{
-    bundle::Passphrase,
-    folder::{FolderError, FolderKind, Urgency},
-    identity::{RecoverySecret, SignedStatement},
+    format::{
+        bundle::Passphrase,
+        keys::identity::{RecoverySecret, SignedStatement},
+        request_book::{AskedMember, AskedOwner, RequestBook, RequestSettings},
+        ticket::Ticket,
+    },
     replica::Replica,
-    request_book::{AskedMember, AskedOwner, RequestBook, RequestSettings},
-    ticket::Ticket,
+    transport::folder::{FolderError, FolderKind, Urgency},
 };
 
 /// Maximum duration of the exchange before a removal, in milliseconds.

@@ -6,8 +6,11 @@ use std::io;
 use muster_model::refusal::Refusal;
 use serde::{Serialize, de::DeserializeOwned};
 
-use super::{command::CommandError, randomness};
-use crate::{keys::LocalKey, replica::Replica};
+use super::command::CommandError;
+use crate::{
+    format::{keys::LocalKey, randomness},
+    replica::Replica,
+};
 
 /// Reads the value called `name`; the default if there is none or it can't be read.
 pub(super) fn read_value<T: DeserializeOwned + Default>(

@@ -54,14 +54,16 @@ use super::{
     workspace_dir::WorkspaceDir,
 };
 use crate::{
-    engine::{files::FileInput, peers::PeerInput, session::SessionInput},
-    files::{FileStore, WorkspaceFiles},
-    identity::Identity,
-    net::JoinRateLimiter,
-    receipt::Receipt,
+    format::{keys::identity::Identity, receipt::Receipt},
     replica::{JoinRequest, Replica, Sealing, VerifyProblem, WriteError},
     store::StoreError,
-    wire::DisconnectReason,
+    transport::{
+        attachments::{FileStore, WorkspaceFiles},
+        engine::{
+            files::FileInput, peers::PeerInput, session::SessionInput, wire::DisconnectReason,
+        },
+        net::JoinRateLimiter,
+    },
 };
 
 // Names of local values.

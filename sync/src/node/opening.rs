@@ -6,8 +6,10 @@ use muster_model::refusal::Refusal;
 
 use super::{command::CommandError, workspace_dir::WorkspaceDir};
 use crate::{
-    envelope::{SealedEnvelope, VerifiedEnvelope},
-    identity::Identity,
+    format::{
+        envelope::{SealedEnvelope, VerifiedEnvelope},
+        keys::identity::Identity,
+    },
     replica::{DocumentStorage, Replica},
     store::{self, EnvelopeStore as _, SqliteStore, StoreError, disk, folder},
 };

@@ -23,12 +23,13 @@ use super::{
     unfinished::UnfinishedStep,
 };
 use crate::{
-    files::FileStatus,
-    folder::{FolderKind, FolderNotice, FolderProblem, SkippedFile},
-    identity::KeyProtection,
-    receipt::Fingerprints,
+    format::{keys::identity::KeyProtection, receipt::Fingerprints},
     replica::{CodeAccess, PendingErasure},
-    wire::DisconnectReason,
+    transport::{
+        attachments::FileStatus,
+        engine::wire::DisconnectReason,
+        folder::{FolderKind, FolderNotice, FolderProblem, SkippedFile},
+    },
 };
 
 /// Everything this data directory holds.

@@ -3,7 +3,7 @@
 use std::{fs, io};
 
 use super::{local_values, workspace_dir::WorkspaceDir};
-use crate::{keys::LocalKey, store::folder};
+use crate::{format::keys::LocalKey, store::folder};
 
 /// Name of the file, and of the value that is sealed.
 const NAME: &str = "name";

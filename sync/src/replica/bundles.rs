@@ -11,17 +11,19 @@ use muster_model::{
 
 use super::{Audience, Replica, sides::APPLIED_HEADS};
 use crate::{
-    bundle::{
-        self, BundleContent, BundleCover, BundleError, BundleKeys, BundleLock, OpenedBundle,
-        Passphrase,
+    format::{
+        bundle::{
+            self, BundleContent, BundleCover, BundleError, BundleKeys, BundleLock, OpenedBundle,
+            Passphrase,
+        },
+        crypto_provider::SystemCrypto,
+        envelope::{SealedEnvelope, VerifiedEnvelope},
+        keys::identity::Identity,
+        receipt::{Holdings, Receipt},
     },
-    crypto_provider::SystemCrypto,
-    envelope::{SealedEnvelope, VerifiedEnvelope},
-    files::{PackedFiles, parse_stored_file},
-    identity::Identity,
     node::command::CommandError,
-    receipt::{Holdings, Receipt},
     store::{EnvelopeStore as _, SqliteStore, StoreError},
+    transport::attachments::{PackedFiles, parse_stored_file},
 };
 
 /// Summary of an imported bundle, or of its preview.

@@ -13,13 +13,12 @@ use muster_model::{
 };
 
 use super::WriteError;
-use crate::{
+use crate::format::{
     crypto_provider::CryptoProvider,
     envelope::{
         EnvelopeDraft, EnvelopeHeader, EnvelopeKind, NO_PREV, VerifiedEnvelope, seal_envelope,
     },
-    identity::Identity,
-    keys::ContentKey,
+    keys::{ContentKey, identity::Identity},
 };
 
 /// The end of a log: the number and id of its last envelope.

@@ -23,9 +23,11 @@ use muster_model::{
 pub use self::backups::PendingErasure;
 use super::{DerivedState, PAGE, Replica};
 use crate::{
-    encoding::decode_exact,
-    engine::index::IndexEntry,
-    envelope::{EnvelopeHeader, SealedEnvelope, VerifiedEnvelope},
+    format::{
+        encoding::decode_exact,
+        envelope::{EnvelopeHeader, SealedEnvelope, VerifiedEnvelope},
+        index::IndexEntry,
+    },
     store::StoreError,
 };
 

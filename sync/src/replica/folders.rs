@@ -1,4 +1,4 @@
-//! Facts about the log that the exchange through a [folder](crate::folder) needs.
+//! Facts about the log that the exchange through a [folder](crate::transport::folder) needs.
 
 use std::collections::BTreeSet;
 

@@ -16,11 +16,14 @@ use super::{
     device_logs::{LogHead, LogWriter},
     key_distribution::wrap_key_with_id,
 };
-use crate::{
+use crate::format::{
     crypto_provider::{CryptoProvider, SystemCrypto},
     envelope::{EnvelopeKind, VerifiedEnvelope},
-    identity::{Identity, RecoverySecret},
-    keys::{ContentKey, KEYS_STREAM, KeysPayload, SharedKeys, keys_stream_key},
+    keys::{
+        ContentKey, KEYS_STREAM, KeysPayload, SharedKeys,
+        identity::{Identity, RecoverySecret},
+        keys_stream_key,
+    },
 };
 
 /// A new workspace that isn't stored yet.

@@ -10,7 +10,7 @@ use muster_model::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::{
+use crate::format::{
     crypto_provider::CryptoProvider,
     encoding::decode_exact,
     envelope::compression::{compress, decompress},

@@ -1,4 +1,4 @@
-//! Storage of the [requests](crate::request_book) that facilitators sent.
+//! Storage of the [requests](crate::format::request_book) that facilitators sent.
 //!
 //! Requests are entries of their assessment's board. So only facilitators can write them.
 //! All members can read a board, so each entry is sealed with the facilitators' group key.
@@ -27,7 +27,7 @@ use super::{
     Audience, Replica, WriteError, key_distribution::was_facilitator, received_keys::Holder,
     write::refuse_edit,
 };
-use crate::{
+use crate::format::{
     encoding::decode_exact,
     keys::ContentKey,
     request_book::{

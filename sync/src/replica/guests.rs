@@ -23,7 +23,7 @@ use super::{
     key_rule::SealingKey,
     write::{WriteResult, refuse_edit},
 };
-use crate::{identity::Identity, ticket::Ticket};
+use crate::format::{keys::identity::Identity, ticket::Ticket};
 
 /// Validity of the invitation with which a stand-in device is admitted, in milliseconds.
 const ADMISSION_MS: u64 = 60_000;

@@ -4,7 +4,7 @@ use muster_model::{ids::EnvelopeId, workspace::warning::EnvelopeFlaw};
 
 use super::{Replica, map_records};
 use crate::{
-    envelope::{SealedEnvelope, VerifiedEnvelope},
+    format::envelope::{SealedEnvelope, VerifiedEnvelope},
     store::StoreError,
 };
 

@@ -12,8 +12,10 @@ use serde::{Deserialize, Serialize};
 
 use super::Replica;
 use crate::{
-    encoding::{byte_strings, decode_exact},
-    envelope::SealedEnvelope,
+    format::{
+        encoding::{byte_strings, decode_exact},
+        envelope::SealedEnvelope,
+    },
     store::{SqliteStore, StoreError},
 };
 

@@ -19,12 +19,16 @@ use super::{
     write::{WriteResult, refuse_edit},
 };
 use crate::{
-    bundle::RequestFile,
-    encoding::{byte_strings, decode_exact},
-    identity::{Identity, RecoverySecret, Signer},
-    keys::parse_recipient,
+    format::{
+        bundle::RequestFile,
+        encoding::{byte_strings, decode_exact},
+        keys::{
+            identity::{Identity, RecoverySecret, Signer},
+            parse_recipient,
+        },
+        ticket::{self, ProofPurpose, Ticket},
+    },
     store::StoreError,
-    ticket::{self, ProofPurpose, Ticket},
 };
 
 /// Placeholder for the name in a request that gives none, such as a preview or a request for a member's further device.

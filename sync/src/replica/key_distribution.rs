@@ -25,7 +25,7 @@ use super::{
     received_keys::{Holder, ReceivedLabel},
     write::WriteResult,
 };
-use crate::{
+use crate::format::{
     crypto_provider::CryptoProvider,
     envelope::EnvelopeKind,
     keys::{

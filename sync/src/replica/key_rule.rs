@@ -29,7 +29,7 @@ use super::{
     Replica, WriteError,
     write::{WriteResult, refuse_edit},
 };
-use crate::{
+use crate::format::{
     envelope::unsent::EditToSend,
     keys::{ContentKey, Personal, SharedKeys, keys_stream_key},
 };

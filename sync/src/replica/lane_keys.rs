@@ -15,10 +15,7 @@ use super::{
     key_rule::{Audience, SealingKey},
     write::refuse_edit,
 };
-use crate::{
-    identity::Identity,
-    keys::{ContentKey, Personal},
-};
+use crate::format::keys::{ContentKey, Personal, identity::Identity};
 
 impl Replica {
     /// Returns the key with which to seal new answers of `me`, and announces it if needed. Adds the written operations

@@ -9,7 +9,7 @@ use muster_model::{
 };
 
 use super::{Replica, WriteError};
-use crate::relay::DirectSync;
+use crate::format::relay::DirectSync;
 
 /// Most characters of a folder's name that are shown.
 const MAX_FOLDER_NAME: usize = 100;

@@ -17,14 +17,13 @@ use muster_model::{
     workspace::views::WorkspaceViews,
 };
 
-use crate::{
+use crate::format::{
     bundle::identity_of_key,
     crypto_provider::CryptoProvider,
     envelope::VerifiedEnvelope,
-    identity::Identity,
     keys::{
         ContentKey, KeyLabel, KeyRing, KeyRotationLink, KeysPayload, Personal, PersonalKeyPayload,
-        keys_stream_key,
+        identity::Identity, keys_stream_key,
     },
 };
 

@@ -30,12 +30,13 @@ use super::{
     write::{WriteResult, refuse_edit},
 };
 use crate::{
-    envelope::VerifiedEnvelope,
-    identity::RecoverySecret,
-    keys::parse_recipient,
+    format::{
+        envelope::VerifiedEnvelope,
+        keys::{identity::RecoverySecret, parse_recipient},
+        ticket,
+    },
     node::command::CommandError,
     store::{EnvelopeStore as _, SqliteStore, StoreError},
-    ticket,
 };
 
 /// Name of a local value with the public key of the recovery code that the user last entered.

@@ -19,7 +19,7 @@ use super::{
     Replica, WriteError,
     write::{WriteResult, refuse_edit},
 };
-use crate::{
+use crate::format::{
     bundle::open_removal_notice,
     envelope::{EnvelopeHeader, EnvelopeKind, SealedEnvelope},
 };

@@ -20,16 +20,20 @@ use serde::{Deserialize, Serialize};
 
 use super::{Audience, JoinRequest, Replica, WriteError};
 use crate::{
-    bundle::{self, BundleContent, BundleError, BundleLock, RequestFile},
-    crypto_provider::{CryptoProvider, SystemCrypto},
-    encoding::{byte_strings, decode_exact},
-    engine::index::DevicePrefix,
-    envelope::{EnvelopeKind, NO_PREV, SealedEnvelope},
-    identity::{SignedStatement, Signer},
-    keys::{ContentKey, KEYS_STREAM, Personal},
+    format::{
+        bundle::{self, BundleContent, BundleError, BundleLock, RequestFile},
+        crypto_provider::{CryptoProvider, SystemCrypto},
+        encoding::{byte_strings, decode_exact},
+        envelope::{EnvelopeKind, NO_PREV, SealedEnvelope},
+        index::DevicePrefix,
+        keys::{
+            ContentKey, KEYS_STREAM, Personal,
+            identity::{SignedStatement, Signer},
+        },
+        ticket::{self, ProofPurpose},
+    },
     node::command::CommandError,
     store::StoreError,
-    ticket::{self, ProofPurpose},
 };
 
 /// Most replies of one device that are kept before its admission.

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use muster_model::{control::op::ControlOp, ids::EnvelopeId, refusal::Refusal, time::Timestamp};
 
 use super::{Replica, WriteError, write::WriteResult};
-use crate::{encoding::decode_exact, store::StoreError};
+use crate::{format::encoding::decode_exact, store::StoreError};
 
 /// Name of the local value with the applied heads.
 pub(super) const APPLIED_HEADS: &str = "applied heads";

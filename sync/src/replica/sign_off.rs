@@ -13,7 +13,7 @@ use super::{
     Replica, WriteError,
     write::{WriteResult, refuse_edit},
 };
-use crate::identity::SignedStatement;
+use crate::format::keys::identity::SignedStatement;
 
 impl Replica {
     /// Writes [`Edit::Finish`](muster_model::edit::Edit::Finish).

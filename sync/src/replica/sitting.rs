@@ -29,12 +29,13 @@ use super::{
     write::refuse_edit,
 };
 use crate::{
-    bundle::identity_of_key,
-    crypto_provider::SystemCrypto,
-    identity::Identity,
-    keys::Personal,
+    format::{
+        bundle::identity_of_key,
+        crypto_provider::SystemCrypto,
+        keys::{Personal, identity::Identity},
+        ticket::{PackSource, Questionnaire, Ticket, TicketHeading},
+    },
     store::{EnvelopeStore as _, SqliteStore, StoreError},
-    ticket::{PackSource, Questionnaire, Ticket, TicketHeading},
 };
 
 /// Name of the local value with the [`Sitting`].

@@ -27,10 +27,11 @@ use rayon::prelude::*;
 
 use super::{DerivedState, Replica, map_records};
 use crate::{
-    crypto_provider::SystemCrypto,
-    envelope::{EnvelopeHeader, EnvelopeKind, VerifiedEnvelope, edit_list},
-    identity::Identity,
-    keys::KeyRing,
+    format::{
+        crypto_provider::SystemCrypto,
+        envelope::{EnvelopeHeader, EnvelopeKind, VerifiedEnvelope, edit_list},
+        keys::{KeyRing, identity::Identity},
+    },
     store::{
         EnvelopeStore, StoreError, StoredRecord,
         documents::{DocumentFolder, DocumentHeader},

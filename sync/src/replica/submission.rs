@@ -23,7 +23,7 @@ use super::{
     Replica,
     write::{WriteResult, refuse_edit},
 };
-use crate::engine::index::DevicePrefix;
+use crate::format::index::DevicePrefix;
 
 /// The envelopes that make up a member's submission in one review.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

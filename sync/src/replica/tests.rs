@@ -22,9 +22,8 @@ use super::{
     JoinAnswer, JoinRequest, Replica, WorkspaceFounding, WriteError, key_rule::SealingKey,
 };
 use crate::{
-    identity::Identity,
+    format::{keys::identity::Identity, ticket::Ticket},
     store::{EnvelopeStore as _, SqliteStore},
-    ticket::Ticket,
 };
 
 mod bundles;

@@ -21,7 +21,7 @@ use muster_model::{
 };
 
 use super::{DerivedState, Replica};
-use crate::{envelope::EnvelopeKind, store::StoreError};
+use crate::{format::envelope::EnvelopeKind, store::StoreError};
 
 /// A flag for each review that was needed in this run. A snapshot sets it from any thread.
 #[derive(Default)]

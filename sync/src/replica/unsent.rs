@@ -28,14 +28,16 @@ use super::{
     key_rule::{Audience, SealingKey},
 };
 use crate::{
-    crypto_provider::SystemCrypto,
-    envelope::{
-        EnvelopeKind,
-        edit_list::{self, MAX_EDITS},
-        is_control_record,
-        unsent::{EditToSend, UnsentEdit, record_id},
+    format::{
+        crypto_provider::SystemCrypto,
+        envelope::{
+            EnvelopeKind,
+            edit_list::{self, MAX_EDITS},
+            is_control_record,
+            unsent::{EditToSend, UnsentEdit, record_id},
+        },
+        keys::identity::Identity,
     },
-    identity::Identity,
     store::{SalvagedLog, SqliteStore, StoreError, StoredRecord},
 };
 

@@ -10,7 +10,9 @@ use muster_model::{
 };
 
 use super::{PAGE, Replica};
-use crate::{identity::SignedStatement, node::command::VerifyReport, store::StoreError};
+use crate::{
+    format::keys::identity::SignedStatement, node::command::VerifyReport, store::StoreError,
+};
 
 /// A problem that the verification found in the log, the derived state or a sign-off.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -31,8 +31,10 @@ use super::{
     key_rule::{Audience, SealingKey},
 };
 use crate::{
-    envelope::{EnvelopeKind, VerifiedEnvelope},
-    node::randomness::RandomnessError,
+    format::{
+        envelope::{EnvelopeKind, VerifiedEnvelope},
+        randomness::RandomnessError,
+    },
     store::StoreError,
 };
 

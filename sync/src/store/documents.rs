@@ -16,7 +16,7 @@ use muster_model::{ids::StreamId, workspace::views::DocumentSummary};
 use serde::{Deserialize, Serialize};
 
 use super::folder;
-use crate::keys::LocalKey;
+use crate::format::keys::LocalKey;
 
 /// Description of a stored document.
 #[derive(Serialize, Deserialize)]

@@ -13,7 +13,7 @@ use muster_model::ids::EnvelopeId;
 use rusqlite::{Connection, OptionalExtension as _, params};
 
 use super::{EnvelopeStore, StoreError, StoredRecord};
-use crate::{
+use crate::format::{
     envelope::{MAX_RECORD, VerifiedEnvelope, is_intact},
     keys::LocalKey,
 };

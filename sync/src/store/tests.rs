@@ -3,10 +3,9 @@
 use muster_model::ids::StreamId;
 
 use super::*;
-use crate::{
+use crate::format::{
     envelope::{EnvelopeDraft, EnvelopeKind, NO_PREV, seal_envelope},
-    identity::Identity,
-    keys::ContentKey,
+    keys::{ContentKey, identity::Identity},
 };
 
 /// Returns the author of the stored envelopes.

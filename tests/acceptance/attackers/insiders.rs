@@ -13,13 +13,15 @@ use muster_model::{
     workspace::{LaneView, Workspace, warning::Warning},
 };
 use muster_sync::{
-    bundle::{self, BundleLock},
-    engine::index::DevicePrefix,
+    format::{
+        bundle::{self, BundleLock},
+        index::DevicePrefix,
+    },
     node::{
         clock,
         command::{BundleImportMode, ExportedFile, ImportedBundle},
     },
-    wire::{ReplicaState, SyncMessage},
+    transport::engine::wire::{ReplicaState, SyncMessage},
 };
 use muster_world::{insider::Insider, rng::SeededRng};
 

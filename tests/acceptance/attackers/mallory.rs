@@ -4,18 +4,19 @@ use std::{collections::VecDeque, time::Duration};
 
 use muster_model::ids::EnvelopeId;
 use muster_sync::{
-    engine::{
-        index::DevicePrefix,
-        session::{SessionAction, SessionInput, SyncSession},
+    format::{
+        envelope::SealedEnvelope, index::DevicePrefix, keys::identity::Identity, ticket::Ticket,
     },
-    envelope::SealedEnvelope,
-    identity::Identity,
-    net::{NetError, NetworkEndpoint, PeerConnection},
     node::command::DeviceAddress,
     replica::{JoinAnswer, JoinRequest, Replica},
     store::{EnvelopeStore as _, SqliteStore},
-    ticket::Ticket,
-    wire::{DisconnectReason, ReplicaState, SyncMessage},
+    transport::{
+        engine::{
+            session::{SessionAction, SessionInput, SyncSession},
+            wire::{DisconnectReason, ReplicaState, SyncMessage},
+        },
+        net::{NetError, NetworkEndpoint, PeerConnection},
+    },
 };
 use tokio::time::timeout;
 

@@ -2,8 +2,7 @@
 
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
-    crypto_provider::SystemCrypto,
-    identity::Identity,
+    format::{crypto_provider::SystemCrypto, keys::identity::Identity},
     store::{EnvelopeStore as _, SqliteStore},
 };
 use muster_world::stolen_keys::{open_all, verify_all};

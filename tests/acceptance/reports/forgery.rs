@@ -6,7 +6,7 @@ use muster_report::{
     IssuerCode, ReportFormat, ReportKind, ReportOptions,
     signed_file::{self, ReportCheckError, check_report},
 };
-use muster_sync::identity::{SignedStatement, Signer};
+use muster_sync::format::keys::identity::{SignedStatement, Signer};
 use serde_json::{Value, json};
 
 use super::{

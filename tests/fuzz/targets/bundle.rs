@@ -7,11 +7,15 @@ use std::cell::RefCell;
 
 use muster_fuzz::{NOW, open_replica};
 use muster_sync::{
-    bundle::{self, BundleContent, BundleCover, BundleLock, LockKind},
-    files,
-    folder::{FolderKind, FolderSync},
-    keys,
+    format::{
+        bundle::{self, BundleContent, BundleCover, BundleLock, LockKind},
+        keys,
+    },
     replica::Replica,
+    transport::{
+        attachments,
+        folder::{FolderKind, FolderSync},
+    },
 };
 
 thread_local! {

@@ -7,7 +7,7 @@ use muster_model::{
     ids::{DeviceId, StreamId},
     words::Text,
 };
-use muster_sync::keys::KeysPayload;
+use muster_sync::format::keys::KeysPayload;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let _body = ControlBody::decode(bytes);

@@ -4,7 +4,9 @@
 
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
-    envelope::SealedEnvelope, identity::Identity, replica::Replica, store::SqliteStore,
+    format::{envelope::SealedEnvelope, keys::identity::Identity},
+    replica::Replica,
+    store::SqliteStore,
 };
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {

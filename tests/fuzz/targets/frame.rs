@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use muster_model::ids::DeviceId;
 use muster_sync::{
-    engine::{
-        index::EnvelopeIndex,
+    format::index::EnvelopeIndex,
+    transport::engine::{
         session::{SessionInput, SyncSession},
+        wire::SyncMessage,
     },
-    wire::SyncMessage,
 };
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {

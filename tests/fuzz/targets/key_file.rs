@@ -4,7 +4,7 @@
 
 use std::fs;
 
-use muster_sync::{bundle::Passphrase, identity::Identity};
+use muster_sync::format::{bundle::Passphrase, keys::identity::Identity};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let path = muster_fuzz::scratch_path("key");

@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use muster_sync::envelope::SealedEnvelope;
+use muster_sync::format::envelope::SealedEnvelope;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     check_parse(bytes);

@@ -7,7 +7,7 @@ use std::fs;
 use muster_fuzz::{NOW, open_replica, scratch_path};
 use muster_intake::response::{self, IntakeContext, record::RecordReplies};
 use muster_model::workspace::{GuestHistory, Workspace};
-use muster_sync::request_book::RequestBook;
+use muster_sync::format::request_book::RequestBook;
 
 thread_local! {
     static ASKED: (Workspace, RequestBook) = {

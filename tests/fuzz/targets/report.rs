@@ -5,7 +5,7 @@
 use std::sync::LazyLock;
 
 use muster_report::{IssuerCode, ReportFormat, logo::Logo, signed_file};
-use muster_sync::identity::{Identity, SignedStatement};
+use muster_sync::format::keys::identity::{Identity, SignedStatement};
 use serde_json::Value;
 
 static ISSUER: LazyLock<Identity> = LazyLock::new(|| Identity::from_seed([1; 32]));

@@ -5,7 +5,7 @@
 use std::sync::LazyLock;
 
 use muster_model::ids::{InviteId, WorkspaceId};
-use muster_sync::{bundle::RequestFile, replica::Reply};
+use muster_sync::{format::bundle::RequestFile, replica::Reply};
 
 const MAGIC: &[u8] = b"MUSTERREQUEST";
 

@@ -3,7 +3,7 @@
 #![no_main]
 
 use muster_model::ids::DeviceId;
-use muster_sync::identity::{RecoverySecret, SignedStatement};
+use muster_sync::format::keys::identity::{RecoverySecret, SignedStatement};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     if let Some((author, rest)) = bytes.split_first_chunk::<32>()

@@ -3,9 +3,9 @@
 #![no_main]
 
 use muster_sync::{
+    format::ticket::{Questionnaire, Ticket},
     node::command::DeviceAddress,
     replica::{JoinAnswer, JoinRequest},
-    ticket::{Questionnaire, Ticket},
 };
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {

@@ -17,13 +17,12 @@ use muster_model::{
     workspace::{Invite, Workspace},
 };
 use muster_sync::{
-    folder::FolderKind,
-    identity::RecoverySecret,
+    format::{keys::identity::RecoverySecret, ticket::Ticket},
     node::{
         command::{RestoreRequest, RestoreSource},
         delivery::DeliveryStage,
     },
-    ticket::Ticket,
+    transport::folder::FolderKind,
 };
 use muster_world::rng::SeededRng;
 use tempfile::TempDir;

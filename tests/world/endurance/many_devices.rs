@@ -13,7 +13,7 @@ use muster_model::{
     edit::Edit,
     ids::ReviewId,
 };
-use muster_sync::envelope::{EnvelopeKind, SealedEnvelope};
+use muster_sync::format::envelope::{EnvelopeKind, SealedEnvelope};
 use muster_world::{SampleAnswer, World, run_in_parallel, simulation::small_framework};
 
 /// Devices of one workspace, each of another member.

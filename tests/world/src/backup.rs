@@ -10,11 +10,13 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_sync::{
-    files::parse_stored_file,
-    folder::{self, Attachments, FileStamp, FolderAction, FolderKind, FolderSync, Urgency},
-    identity::{Identity, RecoverySecret},
+    format::keys::identity::{Identity, RecoverySecret},
     replica::{CodeAccess, JoinRequest, Replica},
     store::SqliteStore,
+    transport::{
+        attachments::parse_stored_file,
+        folder::{self, Attachments, FileStamp, FolderAction, FolderKind, FolderSync, Urgency},
+    },
 };
 
 pub(crate) struct Backup {

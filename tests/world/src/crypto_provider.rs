@@ -26,11 +26,10 @@ use muster_model::{
     framework::{Framework, PackProblem},
     ids::DeviceId,
 };
-use muster_sync::{
+use muster_sync::format::{
     crypto_provider::{CryptoProvider, SystemCrypto},
-    identity::Identity,
-    keys::{ContentKey, KeyError},
-    node::randomness::RandomnessError,
+    keys::{ContentKey, KeyError, identity::Identity},
+    randomness::RandomnessError,
 };
 use sha2::Sha256;
 use x25519_dalek::{PublicKey, StaticSecret};

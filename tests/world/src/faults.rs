@@ -15,7 +15,7 @@ use std::{
 
 use muster_model::ids::EnvelopeId;
 use muster_sync::{
-    envelope::VerifiedEnvelope,
+    format::envelope::VerifiedEnvelope,
     replica::ReadRows,
     store::{EnvelopeStore, StoreError, StoredRecord},
 };

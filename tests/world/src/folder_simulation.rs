@@ -27,13 +27,16 @@ use muster_model::{
     words::WordsEdit,
 };
 use muster_sync::{
-    bundle::RequestFile,
-    files::{PieceHashes, parse_stored_file, seal_file, stored_file_bytes},
-    folder::{self, Attachments, FolderAction, FolderKind, FolderSync, JoinNews, Urgency},
-    identity::Identity,
-    keys::ContentKey,
+    format::{
+        bundle::RequestFile,
+        keys::{ContentKey, identity::Identity},
+        ticket::Ticket,
+    },
     replica::{JoinRequest, Sealing, WriteError},
-    ticket::Ticket,
+    transport::{
+        attachments::{PieceHashes, parse_stored_file, seal_file, stored_file_bytes},
+        folder::{self, Attachments, FolderAction, FolderKind, FolderSync, JoinNews, Urgency},
+    },
 };
 
 use self::cloud::{Cloud, Mishap};

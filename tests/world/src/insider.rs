@@ -21,14 +21,13 @@ use muster_model::{
     time::Timestamp,
     workspace::Workspace,
 };
-use muster_sync::{
+use muster_sync::format::{
     crypto_provider::{CryptoProvider, SystemCrypto},
     envelope::{
         self, EnvelopeDraft, EnvelopeKind as Kind, NO_PREV, SealedEnvelope, VerifiedEnvelope,
         edit_list,
     },
-    identity::Identity,
-    keys::{self, ContentKey, KeysPayload, keys_stream_key},
+    keys::{self, ContentKey, KeysPayload, identity::Identity, keys_stream_key},
 };
 
 use crate::rng::SeededRng;

@@ -17,7 +17,7 @@ use muster_model::{
     words::WordsEdit,
     workspace::{ReviewState, Workspace, warning::Warning},
 };
-use muster_sync::folder::Attachments;
+use muster_sync::transport::folder::Attachments;
 
 use crate::{
     backup::Backup,

@@ -20,7 +20,7 @@ use muster_model::{
     intent::{FinishReview, ImportGuest, Intent, IntentContext},
 };
 use muster_sync::{
-    envelope::{EnvelopeKind, SealedEnvelope},
+    format::envelope::{EnvelopeKind, SealedEnvelope},
     replica::{Replica, Sealing},
 };
 

@@ -6,12 +6,11 @@ use muster_model::{
     control::op::{ControlBody, ControlOp},
     ids::{EnvelopeId, WorkspaceId},
 };
-use muster_sync::{
+use muster_sync::format::{
     bundle::identity_of_key,
     crypto_provider::CryptoProvider,
     envelope::{EnvelopeKind, SealedEnvelope, VerifiedEnvelope},
-    identity::Identity,
-    keys::{ContentKey, KeysPayload, PersonalKeyPayload, keys_stream_key},
+    keys::{ContentKey, KeysPayload, PersonalKeyPayload, identity::Identity, keys_stream_key},
 };
 
 /// Returns the envelopes in `records`, each once.

@@ -21,15 +21,17 @@ use muster_model::{
     workspace::{LaneAccess, Review, Workspace},
 };
 use muster_sync::{
-    crypto_provider::{CryptoProvider, SystemCrypto},
-    envelope::{SealedEnvelope, VerifiedEnvelope},
-    identity::Identity,
+    format::{
+        crypto_provider::{CryptoProvider, SystemCrypto},
+        envelope::{SealedEnvelope, VerifiedEnvelope},
+        keys::identity::Identity,
+        ticket::Ticket,
+    },
     replica::{
         DocumentStorage, FoundingNames, JoinAnswer, JoinRequest, ReadRows, Replica,
         WorkspaceFounding, WriteError,
     },
     store::{EnvelopeStore, SqliteStore},
-    ticket::Ticket,
 };
 
 use crate::{

@@ -7,7 +7,7 @@ use std::{
 
 use muster_core::use_case::CaseError;
 use muster_model::evidence::size_in_words;
-use muster_sync::bundle::Passphrase;
+use muster_sync::format::bundle::Passphrase;
 use muster_system::{
     data_location,
     input_files::{self, is_stream},

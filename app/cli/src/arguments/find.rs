@@ -17,7 +17,7 @@ use muster_model::{
     workspace::{Assessment, Member, Review, Workspace},
 };
 use muster_sync::{
-    identity::IdentityError,
+    format::keys::identity::IdentityError,
     node::state::{NodeState, SyncedWorkspace},
 };
 

@@ -4,7 +4,7 @@ use std::{net::IpAddr, path::PathBuf};
 
 use muster_core::text::advice::english_refusal;
 use muster_sync::{
-    bundle::Passphrase,
+    format::bundle::Passphrase,
     node::command::{NetworkMode, NodeOptions},
 };
 

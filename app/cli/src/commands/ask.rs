@@ -15,8 +15,8 @@ use muster_intake::{
 };
 use muster_model::{ids::MemberId, progress::required_questions, rights::Permission};
 use muster_sync::{
+    format::request_book::{FormTool, RequestBook},
     node::clock,
-    request_book::{FormTool, RequestBook},
 };
 
 use crate::{

@@ -21,11 +21,11 @@ use muster_core::{
 use muster_model::workspace::Workspace;
 use muster_report::template;
 use muster_sync::{
-    files::FileStatus,
     node::{
         command::NetworkMode,
         state::{NodeState, SyncedWorkspace},
     },
+    transport::attachments::FileStatus,
 };
 use muster_system::{data_location::DataLocation, diagnostics};
 use serde_json::json;

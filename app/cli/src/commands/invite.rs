@@ -16,8 +16,8 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_sync::{
+    format::ticket::Ticket,
     node::{clock, command::Consent, state::SyncedWorkspace},
-    ticket::Ticket,
 };
 use muster_system::local_time;
 use serde_json::json;

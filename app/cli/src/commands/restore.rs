@@ -11,8 +11,10 @@ use muster_core::{
 };
 use muster_model::workspace::{Member, Workspace};
 use muster_sync::{
-    bundle::{BundleCover, LockKind, Passphrase},
-    identity::RecoverySecret,
+    format::{
+        bundle::{BundleCover, LockKind, Passphrase},
+        keys::identity::RecoverySecret,
+    },
     node::command::{CommandError, RestoreRequest, RestoreSource},
     replica::RestoreError,
 };

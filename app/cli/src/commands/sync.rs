@@ -11,11 +11,11 @@ use muster_model::{
     workspace::{Member, Workspace},
 };
 use muster_sync::{
-    folder::FolderKind,
     node::{
         command::{CommandError, DeviceAddress, NetworkMode, SyncSummary},
         state::SyncedWorkspace,
     },
+    transport::folder::FolderKind,
 };
 use serde_json::json;
 

@@ -8,7 +8,7 @@ use muster_core::{
     use_case::CaseError,
 };
 use muster_model::refusal::Refusal;
-use muster_sync::node::{command::CommandError, randomness::RandomnessError};
+use muster_sync::{format::randomness::RandomnessError, node::command::CommandError};
 
 use super::remedies;
 

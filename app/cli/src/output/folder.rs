@@ -3,11 +3,11 @@
 use muster_core::{setup::folder, text::advice::Advice};
 use muster_model::workspace::Workspace;
 use muster_sync::{
-    folder::FolderKind,
     node::{
         clock,
         state::{FolderStatus, NodeState, SyncedWorkspace},
     },
+    transport::folder::FolderKind,
 };
 use muster_system::local_time;
 

@@ -7,7 +7,7 @@ use muster_core::{
     text::{explain::describe_bundle_refusals, i18n::tr, labels, news},
 };
 use muster_sync::{
-    bundle::{BundleCover, BundleError, LockKind, MAX_BUNDLE, RequestFile},
+    format::bundle::{BundleCover, BundleError, LockKind, MAX_BUNDLE, RequestFile},
     node::command::{BundleImportMode, CommandError, ImportedBundle},
     replica::BundleSummary,
 };

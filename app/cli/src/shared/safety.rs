@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use muster_core::setup::safety::{SafetyFinding, WorkspaceSafety};
 use muster_sync::{
-    folder::FolderKind,
     node::state::{SafetyStep, SyncedWorkspace},
+    transport::folder::FolderKind,
 };
 use muster_system::{data_location::DataLocation, keychain};
 

@@ -9,8 +9,8 @@ use muster_model::{
     workspace::Member,
 };
 use muster_sync::{
-    files::FileStatus,
     node::state::{FileAvailability, SyncedWorkspace},
+    transport::attachments::FileStatus,
 };
 
 use crate::text::i18n::tr;

@@ -7,9 +7,11 @@ use std::{
 };
 
 use muster_sync::{
-    bundle::{BundleCover, BundleError, RequestFile},
-    folder::ROOT_PREFIX,
-    ticket::Ticket,
+    format::{
+        bundle::{BundleCover, BundleError, RequestFile},
+        ticket::Ticket,
+    },
+    transport::folder::ROOT_PREFIX,
 };
 
 use crate::import::file_kind::FileKind;

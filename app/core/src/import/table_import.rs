@@ -31,7 +31,7 @@ use muster_model::{
     time::Date,
     workspace::{Member, Review, ReviewState, Workspace},
 };
-use muster_sync::request_book::RequestBook;
+use muster_sync::format::request_book::RequestBook;
 
 pub use self::{choice::TableChoice, plan_changes::PlanChanges};
 use self::{

@@ -2,8 +2,8 @@
 
 use muster_model::{control::op::Secrecy, time::Date};
 use muster_sync::{
+    format::ticket::{Questionnaire, Ticket},
     node::command::NetworkMode,
-    ticket::{Questionnaire, Ticket},
 };
 
 use crate::{

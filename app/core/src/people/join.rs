@@ -9,9 +9,9 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_sync::{
-    folder::FolderKind,
+    format::ticket::{Ticket, TicketError},
     node::{NodeHandle, command::CommandError},
-    ticket::{Ticket, TicketError},
+    transport::folder::FolderKind,
 };
 use muster_system::cloud::CloudSearch;
 use serde::Serialize;

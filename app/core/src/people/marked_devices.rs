@@ -6,7 +6,7 @@ use muster_model::{
     ids::{DeviceId, MemberId},
     workspace::{Review, Workspace, marked_devices::MarkedUseKind},
 };
-use muster_sync::ticket;
+use muster_sync::format::ticket;
 use muster_system::local_time;
 
 use crate::{

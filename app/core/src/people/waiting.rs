@@ -7,7 +7,7 @@ use muster_model::{
     rights::Permission,
     workspace::{Invite, JoinRequest, WaitReason, Workspace, amendments::LateRemedy},
 };
-use muster_sync::ticket::verification_words;
+use muster_sync::format::ticket::verification_words;
 use serde::Serialize;
 
 use crate::{

@@ -6,7 +6,7 @@ use muster_model::{
     plan::ActionEntry,
     workspace::{Review, Workspace},
 };
-use muster_sync::node::{command::CommandError, randomness::new_action_id};
+use muster_sync::{format::randomness::new_action_id, node::command::CommandError};
 use serde::Serialize;
 
 use crate::{

@@ -7,13 +7,13 @@ use std::{
 
 use muster_model::ids::{EnvelopeId, WorkspaceId};
 use muster_sync::{
-    folder::{FolderKind, ROOT_PREFIX},
     node::{
         NodeHandle,
         command::{CommandError, FolderSummary},
         delivery::is_facilitator,
         state::FolderStatus,
     },
+    transport::folder::{FolderKind, ROOT_PREFIX},
 };
 use serde::Serialize;
 

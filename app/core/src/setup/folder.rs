@@ -7,9 +7,11 @@ use muster_model::{
     workspace::{Member, Workspace},
 };
 use muster_sync::{
-    folder::{FileFlaw, FolderError, FolderKind, FolderNotice, FolderProblem, SkippedFile},
     node::state::{FolderStatus, SyncState},
     replica::PendingErasure,
+    transport::folder::{
+        FileFlaw, FolderError, FolderKind, FolderNotice, FolderProblem, SkippedFile,
+    },
 };
 
 use super::silence::{Silence, format_day_of};

@@ -7,12 +7,14 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_sync::{
-    files::FileStatus,
-    folder::{FileFlaw, SkippedFile},
     node::{
         NodeHandle,
         command::{RestoreRequest, RestoreSource},
         state::SyncedWorkspace,
+    },
+    transport::{
+        attachments::FileStatus,
+        folder::{FileFlaw, SkippedFile},
     },
 };
 use serde::Serialize;

@@ -8,10 +8,10 @@ use muster_model::{
     workspace::{ReviewState, Workspace},
 };
 use muster_sync::{
-    folder::{FolderKind, FolderProblem},
-    identity::KeyProtection,
+    format::keys::identity::KeyProtection,
     node::state::{FolderStatus, SafetyStep, SyncedWorkspace},
     replica::CodeAccess,
+    transport::folder::{FolderKind, FolderProblem},
 };
 use muster_system::{
     data_location::{DataFolderKind, DataLocation},

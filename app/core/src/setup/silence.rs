@@ -8,11 +8,11 @@ use muster_model::{
     workspace::{Member, Review, ReviewState, Workspace},
 };
 use muster_sync::{
-    folder::FolderKind,
     node::{
         delivery::{DeliveryStage, is_facilitator},
         state::{FolderStatus, SyncState},
     },
+    transport::folder::FolderKind,
 };
 use muster_system::local_time;
 

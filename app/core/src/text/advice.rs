@@ -6,14 +6,11 @@ use std::io::ErrorKind;
 
 use muster_model::{refusal::Refusal, time::Timestamp, workspace::Workspace};
 use muster_sync::{
-    bundle::BundleError,
-    files::FileError,
-    identity::IdentityError,
+    format::{bundle::BundleError, keys::identity::IdentityError, ticket::TicketError},
     node::command::{AddressError, CommandError, RelayError, RelayProblem, SyncSummary},
     replica::RestoreError,
     store::{StoreError, disk},
-    ticket::TicketError,
-    wire::DisconnectReason,
+    transport::{attachments::FileError, engine::wire::DisconnectReason},
 };
 use muster_system::local_time;
 

@@ -8,7 +8,9 @@ use muster_model::{
     names::printable_lines,
     time::Timestamp,
 };
-use muster_sync::request_book::{ContactEntry, ContactEvent, ContactNote, Letter, RequestBook};
+use muster_sync::format::request_book::{
+    ContactEntry, ContactEvent, ContactNote, Letter, RequestBook,
+};
 
 /// Maximum length of the words that are kept with a state, in characters.
 const MAX_WORDS: usize = 500;

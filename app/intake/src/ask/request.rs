@@ -20,7 +20,7 @@ use muster_model::{
     time::Date,
     workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
 };
-use muster_sync::request_book::{Letter, RequestBook};
+use muster_sync::format::request_book::{Letter, RequestBook};
 
 use super::question_text;
 use crate::{ask::contact::ContactStatus, status};

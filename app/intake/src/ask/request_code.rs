@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_sync::request_book::{CODE_CHARACTERS, RequestBook, SentRequest};
+use muster_sync::format::request_book::{CODE_CHARACTERS, RequestBook, SentRequest};
 
 /// Maximum number of different words of a text that are compared with the codes. A long mail could otherwise try
 /// millions of codes at once.

@@ -10,7 +10,7 @@ use muster_core::{
     },
 };
 use muster_model::{framework::Node, workspace::visible::Visible};
-use muster_sync::request_book::{FormRecord, Letter};
+use muster_sync::format::request_book::{FormRecord, Letter};
 
 use super::request::{RequestContext, RequestText, spoken_name};
 use crate::form;

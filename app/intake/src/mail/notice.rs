@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use muster_core::text::{i18n::tr, labels};
 use muster_model::{ids::MemberId, workspace::Workspace};
-use muster_sync::request_book::{AskedMember, ContactEntry};
+use muster_sync::format::request_book::{AskedMember, ContactEntry};
 
 use crate::{
     ask::{contact::ContactState, request_code::RequestCodes},

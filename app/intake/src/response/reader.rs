@@ -19,7 +19,7 @@ use muster_model::{
     time::{Date, Timestamp},
     workspace::{Review, Workspace},
 };
-use muster_sync::request_book::{RequestBook, SentRequest, StatusRequest};
+use muster_sync::format::request_book::{RequestBook, SentRequest, StatusRequest};
 use muster_system::{
     input_files::{self, ListingError},
     local_time,

@@ -5,7 +5,7 @@
 //! the user has to say whose answers these are.
 
 use muster_model::ids::MemberId;
-use muster_sync::request_book::{RequestBook, SentRequest};
+use muster_sync::format::request_book::{RequestBook, SentRequest};
 
 use crate::mail::ReceivedMail;
 

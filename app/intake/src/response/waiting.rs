@@ -8,7 +8,7 @@ use muster_model::{
     words::{LineTopic, UnclearLine},
     workspace::{Review, ReviewState, Workspace},
 };
-use muster_sync::request_book::AskedAction;
+use muster_sync::format::request_book::AskedAction;
 use muster_system::local_time;
 
 use super::{AnswerDoubt, ReceivedAnswer, ReceivedResponse, ResponseContext};

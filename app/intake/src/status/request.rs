@@ -21,8 +21,8 @@ use muster_model::{
     workspace::{Review, Workspace},
 };
 use muster_sync::{
+    format::request_book::{AskedAction, AskedOwner, RequestBook, StatusRequest},
     node::NodeHandle,
-    request_book::{AskedAction, AskedOwner, RequestBook, StatusRequest},
 };
 use muster_system::{local_time, output_files::Overwrite};
 

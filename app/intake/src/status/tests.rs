@@ -1,7 +1,7 @@
 //! Tests of reading the words in replies about actions.
 
 use muster_model::{framework::FigureUnit, ids::ActionId, time::Date};
-use muster_sync::request_book::AskedAction;
+use muster_sync::format::request_book::AskedAction;
 use proptest::{prelude::*, sample::select};
 
 use super::{ReportedStatus, request::StatusMail};

@@ -12,8 +12,12 @@ use muster_model::{
     workspace::{GuestHistory, QuestionHistory},
 };
 use muster_sync::{
-    bundle::Passphrase,
-    identity::{RecoverySecret, SignedStatement},
+    format::{
+        bundle::Passphrase,
+        keys::identity::{RecoverySecret, SignedStatement},
+        request_book::{AskedMember, RequestBook, RequestSettings},
+        ticket::Ticket,
+    },
     node::{
         NodeHandle,
         command::{
@@ -23,8 +27,6 @@ use muster_sync::{
             VerifyReport,
         },
     },
-    request_book::{AskedMember, RequestBook, RequestSettings},
-    ticket::Ticket,
 };
 use tokio::sync::watch;
 

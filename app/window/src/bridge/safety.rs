@@ -9,8 +9,7 @@ use muster_core::{
 };
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
-    bundle::Passphrase,
-    identity::IdentityError,
+    format::{bundle::Passphrase, keys::identity::IdentityError},
     node::{command::CommandError, state::SafetyStep},
 };
 use muster_system::keychain;

@@ -14,7 +14,7 @@ use muster_model::{
     rights::Permission,
     workspace::{Invite, Workspace},
 };
-use muster_sync::request_book::{AskedMember, RequestSettings};
+use muster_sync::format::request_book::{AskedMember, RequestSettings};
 
 use super::{CollectDialog, Drafts, add, questions::LeaveOutForm};
 use crate::{

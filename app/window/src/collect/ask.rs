@@ -22,7 +22,7 @@ use muster_model::{
     ids::{ActionId, MemberId},
     rights::Permission,
 };
-use muster_sync::request_book::RequestBook;
+use muster_sync::format::request_book::RequestBook;
 use muster_system::local_time;
 
 use super::Drafts;

@@ -22,7 +22,7 @@ use muster_model::{
     time::Timestamp,
     workspace::{Review, ReviewState, Workspace},
 };
-use muster_sync::{node::state::SyncedWorkspace, request_book::RequestBook};
+use muster_sync::{format::request_book::RequestBook, node::state::SyncedWorkspace};
 use muster_system::local_time;
 
 use super::action::{CollectAction, Offer};

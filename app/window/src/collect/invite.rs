@@ -25,7 +25,7 @@ use muster_model::{
     intent::{CreateTicket, EditPlan, Invitee},
     workspace::Workspace,
 };
-use muster_sync::{node::state::SyncedWorkspace, ticket::Ticket};
+use muster_sync::{format::ticket::Ticket, node::state::SyncedWorkspace};
 
 use super::{Drafts, SyncActivity};
 use crate::{

@@ -15,7 +15,7 @@ use muster_model::{
     rights::Permission,
     workspace::{Member, ReviewState},
 };
-use muster_sync::request_book::AskedMember;
+use muster_sync::format::request_book::AskedMember;
 
 use super::{
     Drafts,

@@ -16,7 +16,7 @@ use muster_model::{
     plan::{Action, ActionAssignee, ActionEntry, ActionPlan},
     rights::Permission,
 };
-use muster_sync::node::randomness::new_action_id;
+use muster_sync::format::randomness::new_action_id;
 
 use super::{Drafts, data::PlanContext, grid};
 use crate::{

@@ -13,7 +13,7 @@ use muster_model::{
     plan::{Action, ActionEntry, ActionOrigin},
     rights::Permission,
 };
-use muster_sync::node::randomness::new_action_id;
+use muster_sync::format::randomness::new_action_id;
 
 use super::{
     Drafts, PlanRequests, comments,

@@ -23,7 +23,7 @@ use muster_model::{
     splice::{merge_texts, move_cursor},
     workspace::{Review, ReviewState, Workspace},
 };
-use muster_sync::node::{command::Committed, randomness::new_action_id};
+use muster_sync::{format::randomness::new_action_id, node::command::Committed};
 use serde::{Deserialize, Serialize};
 
 use super::{Drafts, ShownReview};

@@ -10,7 +10,7 @@ use muster_core::{
     people::devices::DeviceAgreement,
     text::{explain, i18n::tr, labels},
 };
-use muster_sync::{folder::FolderKind, node::state::SyncedWorkspace};
+use muster_sync::{node::state::SyncedWorkspace, transport::folder::FolderKind};
 
 use super::{Drafts, bundles, folders, safety};
 use crate::{

@@ -15,11 +15,11 @@ use muster_core::{
 };
 use muster_model::workspace::Workspace;
 use muster_sync::{
-    folder::{FolderKind, FolderProblem},
     node::{
         command::FolderSummary,
         state::{FolderStatus, SyncedWorkspace},
     },
+    transport::folder::{FolderKind, FolderProblem},
 };
 
 use super::Drafts;

@@ -12,7 +12,7 @@ use muster_core::{
     text::{advice::Advice, i18n::tr},
     use_case::{CaseContext, Outcome},
 };
-use muster_sync::ticket::{Ticket, TicketError};
+use muster_sync::format::ticket::{Ticket, TicketError};
 use muster_system::{input_files::decode_text, local_time};
 
 use super::Drafts;

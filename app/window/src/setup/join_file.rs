@@ -10,7 +10,7 @@ use muster_core::{
     text::{advice::Advice, i18n::tr},
 };
 use muster_sync::{
-    bundle::RequestFile,
+    format::bundle::RequestFile,
     node::command::{JoinDecision, JoinFile},
 };
 

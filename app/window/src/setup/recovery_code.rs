@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use egui::{Context, Ui};
 use muster_core::{setup::safety, text::i18n::tr};
-use muster_sync::{identity::RecoverySecret, node::state::SyncedWorkspace};
+use muster_sync::{format::keys::identity::RecoverySecret, node::state::SyncedWorkspace};
 use tempfile::TempDir;
 
 use crate::{

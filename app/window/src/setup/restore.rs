@@ -9,8 +9,10 @@ use muster_core::{
 };
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
-    bundle::{LockKind, Passphrase},
-    identity::RecoverySecret,
+    format::{
+        bundle::{LockKind, Passphrase},
+        keys::identity::RecoverySecret,
+    },
     node::command::{DeviceAddress, RestoreRequest, RestoreSource},
 };
 

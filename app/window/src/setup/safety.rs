@@ -15,9 +15,9 @@ use muster_core::{
 };
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
-    folder::FolderKind,
-    identity::{KeyProtection, RecoverySecret},
+    format::keys::identity::{KeyProtection, RecoverySecret},
     node::state::SafetyStep,
+    transport::folder::FolderKind,
 };
 use muster_system::data_location::DataFolderKind;
 
@@ -279,8 +279,10 @@ impl SafetyDialog {
             text::small(ui, about);
         }
         if self.form.key == Some(KeyProtection::Passphrase) {
-            let hint =
-                tr!("safety-passphrase-short", n = muster_sync::bundle::Passphrase::SHORTEST);
+            let hint = tr!(
+                "safety-passphrase-short",
+                n = muster_sync::format::bundle::Passphrase::SHORTEST
+            );
             field::secret(ui, tr!("safety-passphrase-new"), &hint, &mut self.form.passphrase);
             field::secret(ui, tr!("safety-passphrase-again"), "", &mut self.form.repeated);
         }

@@ -11,10 +11,12 @@ use muster_core::{
     text::i18n::tr,
 };
 use muster_model::{time::Timestamp, workspace::Workspace};
-use muster_sync::folder::FolderNotice;
-use muster_sync::node::{
-    command::{NetworkMode, RelayStatus},
-    state::{FolderStatus, SyncState},
+use muster_sync::{
+    node::{
+        command::{NetworkMode, RelayStatus},
+        state::{FolderStatus, SyncState},
+    },
+    transport::folder::FolderNotice,
 };
 
 /// Rank of a statement in the status. The sidebar shows only the one that comes first.

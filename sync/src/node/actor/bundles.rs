@@ -2,7 +2,7 @@
 
 use super::NodeActor;
 use crate::{
-    bundle::{BundleCover, BundleError, Passphrase},
+    format::bundle::{BundleCover, BundleError, Passphrase},
     node::command::{BundleImportMode, CommandError, ImportedBundle},
     replica::{BundleSender, Replica},
 };

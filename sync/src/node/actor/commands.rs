@@ -11,19 +11,21 @@ use muster_model::{
 
 use super::NodeActor;
 use crate::{
-    identity::Identity,
-    keys::LocalKey,
+    format::{
+        keys::{LocalKey, identity::Identity},
+        randomness,
+        ticket::Ticket,
+    },
     node::{
         clock,
         command::{CommandError, Committed, NetworkMode, NewRecoveryCode, ProxyUrl},
         draft,
         open_workspace::OpenWorkspace,
-        opening, randomness,
+        opening,
         state::NodeEvent,
         workspace_dir::WorkspaceDir,
     },
     replica::{Replica, WorkspaceFounding},
-    ticket::Ticket,
 };
 
 impl NodeActor {

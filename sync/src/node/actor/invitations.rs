@@ -4,15 +4,12 @@ use muster_model::{edit::Edit, refusal::Refusal};
 
 use super::NodeActor;
 use crate::{
-    bundle::RequestFile,
-    identity::Identity,
+    format::{bundle::RequestFile, keys::identity::Identity, randomness, ticket::Ticket},
     node::{
         clock,
         command::{CommandError, JoinDecision, JoinFile},
-        randomness,
     },
     replica::{JoinAnswer, JoinRequest, Sitting},
-    ticket::Ticket,
 };
 
 impl NodeActor {

@@ -10,23 +10,26 @@ use muster_model::ids::WorkspaceId;
 
 use super::NodeActor;
 use crate::{
-    engine::peers::PeerInput,
-    envelope::{SealedEnvelope, VerifiedEnvelope},
-    identity::{Identity, IdentityError},
-    net::{self, NetError, NetworkEndpoint, NetworkPolicy},
+    format::{
+        envelope::{SealedEnvelope, VerifiedEnvelope},
+        keys::identity::{Identity, IdentityError},
+        randomness,
+        ticket::Ticket,
+    },
     node::{
         command::{CommandError, NetworkMode, ProxyUrl, RestoreRequest},
         context::NodeMessage,
         open_workspace::OpenWorkspace,
         opening,
         pending_replies::{ReplySender, send_reply},
-        randomness,
         workspace_dir::WorkspaceDir,
     },
     replica::{JoinAnswer, JoinRequest, RestoreError},
     store::FileLock,
-    ticket::Ticket,
-    wire::DisconnectReason,
+    transport::{
+        engine::{peers::PeerInput, wire::DisconnectReason},
+        net::{self, NetError, NetworkEndpoint, NetworkPolicy},
+    },
 };
 
 /// Time without new envelopes after which a joiner stops waiting for the workspace.

@@ -6,8 +6,10 @@ use muster_model::ids::WorkspaceId;
 
 use super::NodeActor;
 use crate::{
-    bundle::Passphrase,
-    identity::{Identity, IdentityError},
+    format::{
+        bundle::Passphrase,
+        keys::identity::{Identity, IdentityError},
+    },
     node::{
         command::CommandError, open_workspace::OpenWorkspace, opening, state::UnopenedWorkspace,
         stored_name, workspace_dir::WorkspaceDir,

@@ -17,12 +17,13 @@ use muster_model::{
 
 use super::{NodeActor, join::JoinAttempt};
 use crate::{
-    bundle::{self, BundleCover, BundleError, BundleKeys, Passphrase},
-    envelope::{SealedEnvelope, VerifiedEnvelope, is_control_record},
-    files::{FileError, FileStore},
-    folder::{self, FileFlaw, FolderCopy, FolderError, FolderProblem, ReadFiles},
-    identity::{Identity, RecoverySecret},
-    net,
+    format::{
+        bundle::{self, BundleCover, BundleError, BundleKeys, Passphrase},
+        envelope::{SealedEnvelope, VerifiedEnvelope, is_control_record},
+        keys::identity::{Identity, RecoverySecret},
+        randomness,
+        ticket::Ticket,
+    },
     node::{
         clock,
         command::{
@@ -32,12 +33,15 @@ use crate::{
         open_workspace::OpenWorkspace,
         opening,
         pending_replies::{ReplySender, send_reply},
-        randomness,
         workspace_dir::WorkspaceDir,
     },
     replica::{BundleSummary, JoinRequest, Replica, RestoreError, RestorePreview},
     store::SalvagedLog,
-    ticket::Ticket,
+    transport::{
+        attachments::{FileError, FileStore},
+        folder::{self, FileFlaw, FolderCopy, FolderError, FolderProblem, ReadFiles},
+        net,
+    },
 };
 
 /// A copy of a workspace that the recovery code opens.

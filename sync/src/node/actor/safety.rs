@@ -6,7 +6,7 @@ use muster_model::ids::WorkspaceId;
 
 use super::NodeActor;
 use crate::{
-    identity::{Identity, IdentityError, KeyProtection},
+    format::keys::identity::{Identity, IdentityError, KeyProtection},
     node::{
         REQUESTS_FOLDER, clock,
         command::{CommandError, NewRecoveryCode},

@@ -6,8 +6,8 @@ use muster_model::ids::WorkspaceId;
 
 use super::{Turn, TurnError, readable_files};
 use crate::{
-    folder,
     node::{NodeHandle, command::FolderSummary},
+    transport::folder,
 };
 
 impl Turn<'_> {

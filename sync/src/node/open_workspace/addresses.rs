@@ -6,12 +6,12 @@ use muster_model::{ids::DeviceId, workspace::Member};
 
 use super::{ADDRESSES, OWN_ADDRESS, OpenWorkspace};
 use crate::{
-    net,
+    format::{randomness, ticket::Ticket},
     node::{
         command::{CommandError, DeviceAddress, DirectSync, NetworkMode},
-        local_values, randomness,
+        local_values,
     },
-    ticket::Ticket,
+    transport::net,
 };
 
 /// Most socket addresses in a ticket for each host but the inviter, which keeps its text short.

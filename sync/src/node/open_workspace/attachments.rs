@@ -10,15 +10,18 @@ use muster_model::{
 
 use super::{LinkId, OpenWorkspace, connections::MAX_QUEUED_FRAMES};
 use crate::{
-    engine::files::{FileInput, MAX_REQUESTS},
-    files::FileTask,
-    keys::ContentKey,
+    format::{keys::ContentKey, randomness},
     node::{
         clock,
         command::{Attached, AttachedFile, AttachedTo, CommandError, OpenedFile},
-        randomness,
     },
-    wire::SyncMessage,
+    transport::{
+        attachments::FileTask,
+        engine::{
+            files::{FileInput, MAX_REQUESTS},
+            wire::SyncMessage,
+        },
+    },
 };
 
 impl OpenWorkspace {

@@ -7,15 +7,14 @@ use muster_model::{
 
 use super::OpenWorkspace;
 use crate::{
-    bundle::Passphrase,
+    format::{bundle::Passphrase, receipt::Receipt},
     node::{
         clock,
         command::{CommandError, ExportedFile},
         delivery, local_values,
     },
-    receipt::Receipt,
     replica::{BundleSender, BundleSummary, ReplyReason},
-    wire::DisconnectReason,
+    transport::engine::wire::DisconnectReason,
 };
 
 /// Name of the local value with the time at which a bundle was last exported or imported.

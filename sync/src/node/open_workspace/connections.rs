@@ -1,7 +1,7 @@
 //! Connections to other devices: dialling, sync sessions and their end.
 //!
 //! A *link* is an open connection, and an *endpoint* a device's network key. The decisions are made by three state
-//! machines in [`engine`](crate::engine): the peer table (which devices to dial), one sync session per link, and the
+//! machines in [`engine`](crate::transport::engine): the peer table (which devices to dial), one sync session per link, and the
 //! file exchange. This module passes network events to them and performs the actions that they return.
 
 use std::{collections::VecDeque, sync::Arc};
@@ -14,21 +14,24 @@ use tokio::sync::{
 
 use super::{OpenWorkspace, REMOVED_BY, receipts::LinkReceipts};
 use crate::{
-    engine::{
-        files::FileInput,
-        peers::{DialledBy, PeerAction, PeerInput},
-        session::{PeerProgress, ProtocolViolation, SessionAction, SessionInput, SyncSession},
-    },
-    net::{ConnectionPath, IncomingConnection, NetError, PeerConnection},
+    format::randomness,
     node::{
         clock,
         command::DeviceAddress,
         context::{NetworkEvent, NodeContext},
-        local_values, randomness,
+        local_values,
         state::NodeEvent,
     },
     replica::JoinRequest,
-    wire::{DisconnectReason, SyncMessage},
+    transport::{
+        engine::{
+            files::FileInput,
+            peers::{DialledBy, PeerAction, PeerInput},
+            session::{PeerProgress, ProtocolViolation, SessionAction, SessionInput, SyncSession},
+            wire::{DisconnectReason, SyncMessage},
+        },
+        net::{ConnectionPath, IncomingConnection, NetError, PeerConnection},
+    },
 };
 
 /// Frames that may wait to be sent on one connection.

@@ -6,16 +6,15 @@ use muster_model::ids::{DeviceId, EnvelopeId, FileId, MemberId, ReviewId};
 
 use super::OpenWorkspace;
 use crate::{
-    engine::index::DevicePrefix,
-    folder::FolderKind,
+    format::{index::DevicePrefix, receipt::Holdings},
     node::{
         command::CommandError,
         delivery::{self, Delivery, DeliveryStage},
         local_values,
         state::{FolderStatus, PeerDevice},
     },
-    receipt::Holdings,
     replica::SubmittedEnvelopes,
+    transport::folder::FolderKind,
 };
 
 /// Name of the local value with the submissions that are in a saved bundle.

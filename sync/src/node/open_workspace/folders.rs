@@ -13,13 +13,7 @@ use muster_model::{
 
 use super::OpenWorkspace;
 use crate::{
-    encoding::decode_exact,
-    files::WorkspaceFiles,
-    folder::{
-        self, Attachments, FileStamp, FolderAction, FolderError, FolderKind, FolderListing,
-        FolderNotice, FolderProblem, FolderSync, NewFile, ReadFiles, RequestOutcome, TrialRestore,
-        Urgency,
-    },
+    format::encoding::decode_exact,
     node::{
         clock,
         command::{CommandError, FolderSummary},
@@ -27,7 +21,15 @@ use crate::{
         state::{FolderStatus, NodeEvent},
     },
     replica::{BundleSummary, PendingErasure},
-    wire::DisconnectReason,
+    transport::{
+        attachments::WorkspaceFiles,
+        engine::wire::DisconnectReason,
+        folder::{
+            self, Attachments, FileStamp, FolderAction, FolderError, FolderKind, FolderListing,
+            FolderNotice, FolderProblem, FolderSync, NewFile, ReadFiles, RequestOutcome,
+            TrialRestore, Urgency,
+        },
+    },
 };
 
 // Names of local values.

@@ -6,7 +6,7 @@
 use tokio::sync::oneshot;
 
 use super::OpenWorkspace;
-use crate::wire::DisconnectReason;
+use crate::transport::engine::wire::DisconnectReason;
 
 impl OpenWorkspace {
     /// Decides after a connection or a dial has ended whether the next dial to `endpoint` carries an introduction, and

@@ -14,9 +14,7 @@ use serde::{Deserialize, Serialize};
 
 use super::OpenWorkspace;
 use crate::{
-    engine::peers::PeerInput,
-    folder::{self, FolderKind, FolderListing, FolderSync, JoinNews, ReadFiles},
-    net::{MAX_JOIN, NetError},
+    format::ticket::{Ticket, verification_words},
     node::{
         clock,
         command::{CommandError, DeviceAddress, NetworkMode},
@@ -26,8 +24,11 @@ use crate::{
         state::{FolderStatus, JoinStatus},
     },
     replica::JoinAnswer,
-    ticket::{Ticket, verification_words},
-    wire::DisconnectReason,
+    transport::{
+        engine::{peers::PeerInput, wire::DisconnectReason},
+        folder::{self, FolderKind, FolderListing, FolderSync, JoinNews, ReadFiles},
+        net::{MAX_JOIN, NetError},
+    },
 };
 
 /// Name of the local value with the [`JoinProgress`].

@@ -10,20 +10,23 @@ use tokio::task::{AbortHandle, JoinSet};
 
 use super::{LinkId, OpenWorkspace, RequestStamp, switches::RelayTrial};
 use crate::{
-    engine::{
-        peers::{PeerInput, PeerTable},
-        session::SessionInput,
-    },
-    net::{self, NetworkEndpoint, NetworkHealth},
+    format::randomness,
     node::{
         clock,
         command::{CommandError, DeviceAddress, NetworkMode, RelayStatus},
         context::{NetworkEvent, NodeContext},
-        gossip, randomness,
+        gossip,
         state::NodeEvent,
     },
     store::FileLock,
-    wire::DisconnectReason,
+    transport::{
+        engine::{
+            peers::{PeerInput, PeerTable},
+            session::SessionInput,
+            wire::DisconnectReason,
+        },
+        net::{self, NetworkEndpoint, NetworkHealth},
+    },
 };
 
 /// The network of a workspace while it runs.

@@ -7,9 +7,12 @@ use muster_model::ids::{DeviceId, FileId, MemberId};
 
 use super::{LAST_SEEN, LastSeen, OpenWorkspace, to_usize};
 use crate::{
-    engine::{index::DevicePrefix, session::PeerProgress},
+    format::{
+        index::DevicePrefix,
+        receipt::{Holdings, Receipt},
+    },
     node::{clock, command::CommandError, local_values, state::PeerDevice},
-    receipt::{Holdings, Receipt},
+    transport::engine::session::PeerProgress,
 };
 
 /// Holdings of a device at the last moment at which it was connected and had the same envelopes as this one.

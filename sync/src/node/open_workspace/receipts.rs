@@ -9,12 +9,12 @@ use muster_model::{ids::DeviceId, time::Timestamp};
 
 use super::{LinkId, OpenWorkspace};
 use crate::{
-    encoding::decode_exact,
-    engine::{index::RootDigest, session::ProtocolViolation},
-    envelope::MAX_RECORD,
+    format::{encoding::decode_exact, envelope::MAX_RECORD, index::RootDigest, receipt::Receipt},
     node::{clock, command::CommandError, local_values},
-    receipt::Receipt,
-    wire::{SyncMessage, WireError},
+    transport::engine::{
+        session::ProtocolViolation,
+        wire::{SyncMessage, WireError},
+    },
 };
 
 /// Name of the local value with the newest [`Receipt`] of each device.

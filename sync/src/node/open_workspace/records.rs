@@ -9,11 +9,10 @@ use muster_model::{ids::EnvelopeId, workspace::warning::EnvelopeFlaw};
 
 use super::{LinkId, OpenWorkspace};
 use crate::{
-    engine::session::SessionInput,
     node::{clock, state::NodeEvent, unfinished::StepKind},
     replica::{Replica, WriteError},
     store::StoreError,
-    wire::DisconnectReason,
+    transport::engine::{session::SessionInput, wire::DisconnectReason},
 };
 
 /// Received records, each with its connection.

@@ -4,7 +4,7 @@ use tokio::sync::oneshot;
 
 use super::OpenWorkspace;
 use crate::{
-    bundle::RequestFile,
+    format::bundle::RequestFile,
     node::{
         clock,
         command::{CommandError, ExportedFile},

@@ -10,7 +10,7 @@ use zeroize::Zeroizing;
 
 use super::OpenWorkspace;
 use crate::{
-    identity::{KeyProtection, RecoverySecret},
+    format::keys::identity::{KeyProtection, RecoverySecret},
     node::{
         command::CommandError,
         local_values,

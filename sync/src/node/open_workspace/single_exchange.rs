@@ -9,11 +9,11 @@ use muster_model::{ids::DeviceId, time::Timestamp};
 
 use super::{OpenWorkspace, connections::PeerLink};
 use crate::{
-    engine::{peers::PeerInput, session::SessionInput},
     node::{
         command::{CommandError, DeviceAddress, NetworkMode, SyncSummary},
         pending_replies::{PeerSearch, ReplySender, SyncProgress, send_reply},
     },
+    transport::engine::{peers::PeerInput, session::SessionInput},
 };
 
 /// Shortest time to search on the local network before reporting that no device was reached.

@@ -11,7 +11,6 @@ use serde::{Deserialize, Serialize};
 
 use super::{OpenWorkspace, SETTINGS, connections::PeerLink};
 use crate::{
-    net::{self, NetworkPolicy},
     node::{
         clock,
         command::{CommandError, Consent, DirectSync, NetworkMode, ProxyUrl, Relay, RelayOperator},
@@ -19,6 +18,7 @@ use crate::{
         local_values,
         state::SyncSwitches,
     },
+    transport::net::{self, NetworkPolicy},
 };
 
 /// Time between two trials of a relay that didn't work.

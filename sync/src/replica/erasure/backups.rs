@@ -13,10 +13,10 @@ use muster_model::{
 
 use super::ErasedContent;
 use crate::{
-    encoding::decode_exact,
-    folder::FolderSync,
+    format::encoding::decode_exact,
     replica::{Replica, WriteError},
     store::StoreError,
+    transport::folder::FolderSync,
 };
 
 /// Name of the local value with the orders that the user gave or confirmed on this device.

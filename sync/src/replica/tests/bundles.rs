@@ -8,9 +8,11 @@ use muster_model::{
 
 use super::*;
 use crate::{
-    bundle::{self, BundleContent, BundleError, BundleLock, Passphrase},
-    envelope::EnvelopeKind,
-    files::PackedFiles,
+    format::{
+        bundle::{self, BundleContent, BundleError, BundleLock, Passphrase},
+        envelope::EnvelopeKind,
+    },
+    transport::attachments::PackedFiles,
 };
 
 fn describe_changes(summary: &crate::replica::BundleSummary) -> String {

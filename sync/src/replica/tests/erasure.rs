@@ -3,7 +3,7 @@
 use muster_model::{control::op::ControlOp, words::WordsEdit};
 
 use super::*;
-use crate::envelope::{BARE_RECORD, SealedEnvelope};
+use crate::format::envelope::{BARE_RECORD, SealedEnvelope};
 
 pub(super) fn erase_notes(review: ReviewId) -> Edit {
     Edit::Words(WordsEdit::EraseNotes(review))
@@ -46,7 +46,7 @@ pub(super) fn content_count(replica: &mut Replica) -> usize {
     all_records(replica).iter().filter(|it| is_words(it) && it.len() != BARE_RECORD).count()
 }
 
-fn snapshot_and_digest(replica: &mut Replica) -> (Workspace, crate::engine::index::RootDigest) {
+fn snapshot_and_digest(replica: &mut Replica) -> (Workspace, crate::format::index::RootDigest) {
     let shown = replica.snapshot();
     (shown, replica.index().root_digest())
 }

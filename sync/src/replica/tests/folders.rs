@@ -15,13 +15,15 @@ use super::{
     JoinAs, NOW, answer_all, join, member_id, new_workspace, only_review, open_review, sync,
 };
 use crate::{
-    bundle::BundleContent,
-    folder::{
+    format::{
+        bundle::BundleContent,
+        keys::identity::{Identity, SignedStatement},
+    },
+    replica::Replica,
+    transport::folder::{
         Attachments, FileFlaw, FileStamp, FolderAction, FolderKind, FolderListing, FolderNotice,
         FolderSync, Urgency, pack_move_notice, subfolder_name,
     },
-    identity::{Identity, SignedStatement},
-    replica::Replica,
 };
 
 const MINUTE: u64 = 60_000;

@@ -3,7 +3,7 @@
 use muster_model::{control::op::WrappedKey, document::BoardEdit, edit::GuestEdit};
 
 use super::*;
-use crate::{
+use crate::format::{
     keys::{ContentKey, KeysPayload},
     request_book::{AskedMember, ContactEntry, ContactEvent, Letter, RequestBook, RequestSettings},
 };

@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::{
-    bundle::{self, BundleError, BundleKeys, RequestFile},
-    files::PackedFiles,
+    format::bundle::{self, BundleError, BundleKeys, RequestFile},
+    transport::attachments::PackedFiles,
 };
 
 /// Writes the request file of a device that joins with `ticket`.

@@ -6,7 +6,7 @@ use muster_model::{
 };
 
 use super::*;
-use crate::envelope::EnvelopeKind;
+use crate::format::envelope::EnvelopeKind;
 
 #[test]
 fn the_admitting_device_can_not_change_the_name_of_the_new_member() {

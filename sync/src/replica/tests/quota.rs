@@ -3,7 +3,9 @@
 use muster_model::{ids::DeviceId, workspace::warning::EnvelopeFlaw};
 
 use super::*;
-use crate::{engine::index::DevicePrefix, files::PackedFiles, replica::quota::StorageQuota};
+use crate::{
+    format::index::DevicePrefix, replica::quota::StorageQuota, transport::attachments::PackedFiles,
+};
 
 /// An empty quota with other limits.
 fn quota(max_per_device: u64, max_unknown: u64) -> StorageQuota {

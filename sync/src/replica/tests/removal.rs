@@ -14,8 +14,10 @@ use muster_model::{
 
 use super::*;
 use crate::{
-    identity::RecoverySecret,
-    keys::{self, ContentKey, KeyRotationLink, KeysPayload, Personal, SharedKeys},
+    format::keys::{
+        self, ContentKey, KeyRotationLink, KeysPayload, Personal, SharedKeys,
+        identity::RecoverySecret,
+    },
     replica::received_keys::Holder,
 };
 
@@ -451,7 +453,10 @@ fn copy(replica: &mut Replica) -> Replica {
     let mut store = SqliteStore::in_memory().unwrap();
     let records = all_records(replica);
     let verified = records.iter().map(|it| {
-        crate::envelope::SealedEnvelope::parse(it).unwrap().verify(replica.workspace()).unwrap()
+        crate::format::envelope::SealedEnvelope::parse(it)
+            .unwrap()
+            .verify(replica.workspace())
+            .unwrap()
     });
     store.append_envelopes(&verified.collect::<Vec<_>>()).unwrap();
     Replica::open(replica.workspace(), replica.identity().clone(), Box::new(store)).unwrap()

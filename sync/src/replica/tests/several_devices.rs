@@ -3,7 +3,7 @@
 use muster_model::workspace::{LaneView, ReviewAlarm, conflict::Conflict};
 
 use super::*;
-use crate::identity::RecoverySecret;
+use crate::format::keys::identity::RecoverySecret;
 
 /// Writes answers `after_ms` after `NOW`. Each pair in `levels` is the index of a question and the index of its level.
 fn answer(replica: &mut Replica, review: ReviewId, after_ms: u64, levels: &[(usize, usize)]) {

@@ -11,10 +11,12 @@ use super::{
     *,
 };
 use crate::{
-    bundle::{BundleError, RequestFile},
-    envelope::{EnvelopeKind, SealedEnvelope},
+    format::{
+        bundle::{BundleError, RequestFile},
+        envelope::{EnvelopeKind, SealedEnvelope},
+        ticket::ProofPurpose,
+    },
     replica::{OpenedReply, Reply, Sitting},
-    ticket::ProofPurpose,
 };
 
 /// Ana owns the workspace, and Cleo is a respondent. `ticket` asks for three questions.

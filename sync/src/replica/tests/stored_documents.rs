@@ -11,8 +11,10 @@ use muster_model::ids::StreamId;
 
 use super::*;
 use crate::{
-    crypto_provider::SystemCrypto,
-    envelope::{EnvelopeKind, edit_list},
+    format::{
+        crypto_provider::SystemCrypto,
+        envelope::{EnvelopeKind, edit_list},
+    },
     replica::{DocumentStorage, Sealing},
     store::run_sql,
 };

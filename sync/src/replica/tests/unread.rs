@@ -14,9 +14,9 @@ use super::{
     stored_documents::reopen_in,
 };
 use crate::{
-    files::{FileStore, WorkspaceFiles},
-    keys::ContentKey,
+    format::keys::ContentKey,
     replica::VerifyProblem,
+    transport::attachments::{FileStore, WorkspaceFiles},
 };
 
 /// Signs a review with a summary that `alter` has changed, and opens two more reviews.

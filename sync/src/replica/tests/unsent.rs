@@ -11,10 +11,10 @@ use super::{
     *,
 };
 use crate::{
-    envelope::{EnvelopeKind, SealedEnvelope, edit_list},
-    files::PackedFiles,
+    format::envelope::{EnvelopeKind, SealedEnvelope, edit_list},
     replica::Sealing,
     store::{StoreError, run_sql, salvage_log},
+    transport::attachments::PackedFiles,
 };
 
 /// Returns Ana's and Ben's devices in an open review. Ben's edits wait.

@@ -13,8 +13,10 @@ use serde_json::{Value, json};
 
 use super::*;
 use crate::{
-    envelope::{EnvelopeKind, edit_list},
-    keys::KEYS_STREAM,
+    format::{
+        envelope::{EnvelopeKind, edit_list},
+        keys::KEYS_STREAM,
+    },
     replica::framework_packs::split_pack,
 };
 

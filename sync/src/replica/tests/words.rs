@@ -13,9 +13,11 @@ use muster_model::{
 
 use super::*;
 use crate::{
-    envelope::{EnvelopeKind, SealedEnvelope, compression::decompress},
+    format::{
+        envelope::{EnvelopeKind, SealedEnvelope, compression::decompress},
+        request_book::{AskedMember, ContactEntry, ContactEvent},
+    },
     replica::Sealing,
-    request_book::{AskedMember, ContactEntry, ContactEvent},
 };
 
 const MARK: &str = "said:";

@@ -7,7 +7,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::envelope::{SealedEnvelope, record_len};
+use crate::format::envelope::{SealedEnvelope, record_len};
 
 /// Default page size of `SQLite`, which is never changed here.
 const PAGE: usize = 4096;

@@ -11,7 +11,7 @@ use rusqlite::{Connection, OpenFlags};
 
 use super::{file, raw_records};
 use crate::{
-    envelope::{SealedEnvelope, unsent::is_unsent},
+    format::envelope::{SealedEnvelope, unsent::is_unsent},
     store::{StoreError, disk, folder},
 };
 

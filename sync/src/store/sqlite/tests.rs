@@ -7,7 +7,7 @@ use muster_model::ids::WorkspaceId;
 
 use super::*;
 use crate::{
-    envelope::SealedEnvelope,
+    format::envelope::SealedEnvelope,
     store::tests::{ann, envelopes},
 };
 

@@ -4,7 +4,7 @@ use muster_model::ids::EnvelopeId;
 use rusqlite::Connection;
 
 use crate::{
-    envelope::{is_intact, unsent::record_id},
+    format::envelope::{is_intact, unsent::record_id},
     store::{StoreError, StoredRecord},
 };
 

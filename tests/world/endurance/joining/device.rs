@@ -9,8 +9,7 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_sync::{
-    bundle::RequestFile,
-    folder::FolderKind,
+    format::bundle::RequestFile,
     node::{
         NodeHandle,
         command::{BundleImportMode, JoinDecision, NetworkMode, NodeOptions},
@@ -18,6 +17,7 @@ use muster_sync::{
         start_node,
         state::SyncedWorkspace,
     },
+    transport::folder::FolderKind,
 };
 
 /// Time after which a delivery counts as stuck.

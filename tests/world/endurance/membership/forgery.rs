@@ -5,8 +5,10 @@ use muster_model::{
     ids::StreamId,
 };
 use muster_sync::{
-    envelope::EnvelopeKind,
-    keys::{ContentKey, KEYS_STREAM, KeysPayload, SharedKeys, keys_stream_key},
+    format::{
+        envelope::EnvelopeKind,
+        keys::{ContentKey, KEYS_STREAM, KeysPayload, SharedKeys, keys_stream_key},
+    },
     replica::Replica,
 };
 use muster_world::{

@@ -6,9 +6,8 @@ use muster_model::{
     ids::MemberId,
 };
 use muster_sync::{
-    identity::RecoverySecret,
+    format::{keys::identity::RecoverySecret, ticket::Ticket},
     replica::{JoinAnswer, JoinRequest, Sitting},
-    ticket::Ticket,
 };
 use muster_world::NOW;
 

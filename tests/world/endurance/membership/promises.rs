@@ -11,8 +11,10 @@ use muster_model::{
     workspace::{ReviewState, Workspace},
 };
 use muster_sync::{
-    envelope::EnvelopeKind,
-    identity::{Identity, RecoverySecret},
+    format::{
+        envelope::EnvelopeKind,
+        keys::identity::{Identity, RecoverySecret},
+    },
     replica::Replica,
 };
 use muster_world::stolen_keys::open_all;

@@ -10,13 +10,15 @@ use muster_model::{
     workspace::ReviewState,
 };
 use muster_sync::{
-    crypto_provider::CryptoProvider,
-    envelope::{EnvelopeKind, VerifiedEnvelope},
-    identity::Identity,
+    format::{
+        crypto_provider::CryptoProvider,
+        envelope::{EnvelopeKind, VerifiedEnvelope},
+        keys::identity::Identity,
+        request_book::AskedMember,
+        ticket::Ticket,
+    },
     replica::{FoundingNames, Replica, WorkspaceFounding},
-    request_book::AskedMember,
     store::{EnvelopeStore as _, SqliteStore},
-    ticket::Ticket,
 };
 use muster_world::{
     NOW, crypto_provider::SeededCrypto, simulation::small_framework, stolen_keys::verify_all,

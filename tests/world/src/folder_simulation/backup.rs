@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use muster_sync::identity::RecoverySecret;
+use muster_sync::format::keys::identity::RecoverySecret;
 
 use super::Team;
 use crate::{backup::Backup, rng::SeededRng};

@@ -1,7 +1,7 @@
 //! Checks at the end of a run, once the folder works well and the members have used it for some days.
 
 use muster_model::edit::Edit;
-use muster_sync::{
+use muster_sync::format::{
     bundle::BundleError,
     envelope::{EnvelopeKind, SealedEnvelope},
 };

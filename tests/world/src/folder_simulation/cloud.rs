@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use muster_sync::folder::{FileStamp, FolderListing};
+use muster_sync::transport::folder::{FileStamp, FolderListing};
 
 use crate::rng::SeededRng;
 

@@ -4,8 +4,7 @@ use std::{fs, path::Path};
 
 use muster_model::ids::{ReviewId, WorkspaceId};
 use muster_sync::{
-    envelope::SealedEnvelope,
-    identity::Identity,
+    format::{envelope::SealedEnvelope, keys::identity::Identity},
     node,
     replica::{DocumentStorage, Replica},
     store::{EnvelopeStore as _, SqliteStore},

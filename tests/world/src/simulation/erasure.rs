@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use muster_model::{edit::Edit, ids::EnvelopeId, words::WordsEdit};
-use muster_sync::envelope::{SealedEnvelope, VerifiedEnvelope};
+use muster_sync::format::envelope::{SealedEnvelope, VerifiedEnvelope};
 
 use super::Simulation;
 use crate::rng::SeededRng;

@@ -6,9 +6,11 @@ use std::{collections::BTreeMap, time::Duration};
 
 use muster_model::ids::EnvelopeId;
 use muster_sync::{
-    engine::session::{SessionAction, SessionInput, SyncSession},
     replica::WriteError,
-    wire::SyncMessage,
+    transport::engine::{
+        session::{SessionAction, SessionInput, SyncSession},
+        wire::SyncMessage,
+    },
 };
 
 use super::Simulation;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use muster_model::ids::{DeviceId, EnvelopeId, StreamId};
 use muster_sync::{
-    envelope::{EnvelopeKind, SealedEnvelope},
+    format::envelope::{EnvelopeKind, SealedEnvelope},
     replica::Sealing,
 };
 

@@ -10,9 +10,9 @@ use muster_model::{
     words::{Text, TextContent, WordsEdit, WordsScope},
     workspace::Workspace,
 };
-use muster_sync::{
-    engine::index::placeholder_id,
+use muster_sync::format::{
     envelope::{EnvelopeKind, SealedEnvelope, VerifiedEnvelope},
+    index::placeholder_id,
 };
 
 use super::Simulation;

@@ -6,8 +6,10 @@ use std::sync::Arc;
 
 use muster_model::ids::{MemberId, WorkspaceId};
 use muster_sync::{
-    envelope::VerifiedEnvelope,
-    identity::{Identity, RecoverySecret},
+    format::{
+        envelope::VerifiedEnvelope,
+        keys::identity::{Identity, RecoverySecret},
+    },
     replica::{JoinRequest, Replica},
 };
 

@@ -4,10 +4,12 @@ use std::{collections::VecDeque, time::Duration};
 
 use muster_model::{ids::EnvelopeId, workspace::warning::EnvelopeFlaw};
 use muster_sync::{
-    engine::session::{SessionAction, SessionInput, SyncSession},
     replica::{IngestResult, Replica},
     store::StoreError,
-    wire::SyncMessage,
+    transport::engine::{
+        session::{SessionAction, SessionInput, SyncSession},
+        wire::SyncMessage,
+    },
 };
 
 /// Moment at which the connection breaks.

@@ -8,8 +8,8 @@ use muster_core::{
 };
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
-    folder::{FileFlaw, FolderKind},
     node::{NodeHandle, clock, command::CommandError, state::NodeState},
+    transport::folder::{FileFlaw, FolderKind},
 };
 
 use super::{HealthFinding, bad_finding, good_finding};

@@ -2,9 +2,9 @@
 
 use muster_core::text::{advice, labels};
 use muster_sync::{
-    net::{self, NetworkPolicy, RelayCheck},
+    format::relay::{Proxy, RelayStep},
     node::state::NodeState,
-    relay::{Proxy, RelayStep},
+    transport::net::{self, NetworkPolicy, RelayCheck},
 };
 
 use super::{HealthFinding, bad_finding, good_finding};

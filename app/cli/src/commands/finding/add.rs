@@ -4,7 +4,7 @@ use muster_model::{
     ids::Name,
     intent::{ChangeFindings, FindingChange},
 };
-use muster_sync::node::randomness::new_action_id;
+use muster_sync::format::randomness::new_action_id;
 
 use crate::{
     arguments::UserConsent,

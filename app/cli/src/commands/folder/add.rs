@@ -7,7 +7,7 @@ use muster_core::setup::{
     folder,
 };
 use muster_model::rights::Permission;
-use muster_sync::folder::{FolderError, FolderKind};
+use muster_sync::transport::folder::{FolderError, FolderKind};
 
 use crate::{
     arguments::UserConsent,

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use muster_core::{setup::add_folder::is_same_place, text::i18n::tr};
-use muster_sync::folder::FolderKind;
+use muster_sync::transport::folder::FolderKind;
 use serde_json::json;
 
 use crate::{

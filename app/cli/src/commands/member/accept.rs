@@ -8,7 +8,7 @@ use muster_core::{
 };
 use muster_model::intent::DecideRequest;
 use muster_sync::{
-    bundle::RequestFile,
+    format::bundle::RequestFile,
     node::command::{CommandError, JoinDecision, JoinFile},
 };
 use serde_json::json;

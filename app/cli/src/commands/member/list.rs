@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use muster_core::{people::marked_devices, result::remarks, setup::folder, text::explain};
 use muster_model::ids::{DeviceId, MemberId};
 use muster_model::workspace::{Member, Workspace};
-use muster_sync::{node::clock, ticket};
+use muster_sync::{format::ticket, node::clock};
 use serde_json::json;
 
 use crate::{

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use muster_core::setup::safety::check_code_file;
 use muster_model::rights::Permission;
-use muster_sync::identity::RecoverySecret;
+use muster_sync::format::keys::identity::RecoverySecret;
 use serde_json::json;
 
 use crate::{

@@ -12,8 +12,7 @@ use muster_intake::response::{
 use muster_model::{
     answer::AnswerRoute, names::is_same_name, rights::Permission, workspace::Workspace,
 };
-use muster_sync::node::clock;
-use muster_sync::request_book::RequestSettings;
+use muster_sync::{format::request_book::RequestSettings, node::clock};
 use muster_system::local_time;
 
 use super::reply_rows::{self, RowOptions};

@@ -11,7 +11,7 @@ use muster_model::{
     time::Date,
     workspace::{Member, Workspace},
 };
-use muster_sync::node::randomness::new_action_id;
+use muster_sync::format::randomness::new_action_id;
 use muster_system::local_time;
 
 use crate::{

@@ -2,11 +2,9 @@
 
 use muster_model::plan::PlanError;
 use muster_sync::{
-    bundle::BundleError,
-    files::FileError,
-    identity::RecoveryError,
+    format::{bundle::BundleError, keys::identity::RecoveryError, ticket::TicketError},
     node::command::{AddressError, RelayError},
-    ticket::TicketError,
+    transport::attachments::FileError,
 };
 
 use super::{io_message, with_io_message};

@@ -3,7 +3,7 @@
 //! The request is recognised by its letters and digits alone, so wrapping and quoting don't matter. All other text is
 //! the sender's: it belongs to the action above it or to the one whose number it begins with, or else it is a remark.
 
-use muster_sync::request_book::AskedAction;
+use muster_sync::format::request_book::AskedAction;
 
 use super::reply_line::{ReplyLine, split_lines};
 use crate::status::{ReportedStatus, StatusLine, request::StatusMail, statement::mentions_date};

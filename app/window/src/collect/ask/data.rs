@@ -14,7 +14,7 @@ use muster_model::{
     time::Date,
     workspace::{Review, Workspace},
 };
-use muster_sync::request_book::{AskedOwner, Letter, RequestBook};
+use muster_sync::format::request_book::{AskedOwner, Letter, RequestBook};
 
 /// A person who gets a mail.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -9,7 +9,7 @@ use muster_intake::{
     form::{self, WriteForm},
 };
 use muster_model::ids::ReviewId;
-use muster_sync::request_book::{FormRecord, FormTool, RequestBook};
+use muster_sync::format::request_book::{FormRecord, FormTool, RequestBook};
 
 use super::AskDialog;
 use crate::{

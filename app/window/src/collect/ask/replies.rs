@@ -10,7 +10,7 @@ use muster_core::{
 };
 use muster_intake::response::{IntakeContext, ReceivedFiles, describe, read_files, read_pasted};
 use muster_model::rights::Permission;
-use muster_sync::request_book::RequestBook;
+use muster_sync::format::request_book::RequestBook;
 use muster_system::local_time;
 
 use crate::{

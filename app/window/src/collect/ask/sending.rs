@@ -8,7 +8,9 @@ use muster_intake::{
     ask::{Ask, AskPurpose, AskTarget, RequestFile, contact::ContactStatus},
     status::request::{self, AskStatus},
 };
-use muster_sync::request_book::{AskedMember, AskedOwner, ContactEntry, ContactEvent, Letter};
+use muster_sync::format::request_book::{
+    AskedMember, AskedOwner, ContactEntry, ContactEvent, Letter,
+};
 use muster_system::{local_time, output_files::Overwrite};
 
 use super::{

@@ -6,7 +6,7 @@ use muster_intake::{
     response::waiting,
 };
 use muster_model::{ids::MemberId, rights::Permission};
-use muster_sync::request_book::AskedMember;
+use muster_sync::format::request_book::AskedMember;
 
 use super::{CollectContext, CollectRow, RowStage, row::describe_silence};
 use crate::{

@@ -22,7 +22,7 @@ use muster_model::{
     rights::Permission,
     workspace::{Invite, Member, amendments::LateRemedy},
 };
-use muster_sync::request_book::AskedMember;
+use muster_sync::format::request_book::AskedMember;
 
 use super::{CollectContext, contact, roster};
 use crate::{

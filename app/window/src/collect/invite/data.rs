@@ -7,7 +7,7 @@ use muster_model::{
     time::Timestamp,
     workspace::Workspace,
 };
-use muster_sync::{node::state::SyncState, ticket::Ticket};
+use muster_sync::{format::ticket::Ticket, node::state::SyncState};
 use muster_system::local_time;
 
 /// An invitation that is still to be made.

@@ -19,8 +19,8 @@ use muster_model::{
 };
 use muster_report::IssuerCode;
 use muster_sync::{
+    format::ticket,
     node::state::{PeerDevice, SyncState, SyncedWorkspace},
-    ticket,
 };
 use muster_system::local_time;
 

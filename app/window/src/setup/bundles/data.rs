@@ -1,7 +1,7 @@
 //! Reading of bundles, and descriptions of their content.
 
 use muster_core::text::{advice, i18n::tr, labels};
-use muster_sync::{bundle::BundleCover, replica::BundleSummary};
+use muster_sync::{format::bundle::BundleCover, replica::BundleSummary};
 
 use crate::files::{FileContent, describe_failure};
 
@@ -17,7 +17,7 @@ pub struct LockedBundle {
 
 /// Checks whether a file that begins with `first_bytes` is a bundle.
 pub fn check_start(first_bytes: &[u8]) -> Result<(), String> {
-    if muster_sync::bundle::RequestFile::is_request(first_bytes) {
+    if muster_sync::format::bundle::RequestFile::is_request(first_bytes) {
         return Err(tr!("bundles-is-request").to_owned());
     }
     BundleCover::check_start(first_bytes).map_err(|err| describe_failure(&advice::on_bundle(&err)))
@@ -25,7 +25,11 @@ pub fn check_start(first_bytes: &[u8]) -> Result<(), String> {
 
 /// Reads the bundle at `path`. A file of another kind is refused after its first bytes.
 pub fn read_bundle_file(path: &std::path::Path) -> Result<LockedBundle, String> {
-    read_bundle(crate::files::read_checked(path, muster_sync::bundle::MAX_BUNDLE, check_start)?)
+    read_bundle(crate::files::read_checked(
+        path,
+        muster_sync::format::bundle::MAX_BUNDLE,
+        check_start,
+    )?)
 }
 
 /// Reads the header of a bundle.

@@ -12,7 +12,7 @@ use muster_core::{
 };
 use muster_model::ids::{MemberId, WorkspaceId};
 use muster_sync::{
-    bundle::{LockKind, Passphrase},
+    format::bundle::{LockKind, Passphrase},
     node::command::{BundleImportMode, ImportedBundle},
     replica::BundleSummary,
 };

@@ -3,7 +3,9 @@
 use egui::Ui;
 use muster_core::{setup::folder, text::i18n::tr};
 use muster_model::rights::Permission;
-use muster_sync::{folder::FolderKind, node::state::SyncedWorkspace, replica::CodeAccess};
+use muster_sync::{
+    node::state::SyncedWorkspace, replica::CodeAccess, transport::folder::FolderKind,
+};
 
 use super::{Step, draw_state};
 use crate::{

@@ -7,11 +7,11 @@ use muster_core::{
 };
 use muster_model::rights::Permission;
 use muster_sync::{
-    folder::FolderKind,
     node::{
         command::{Consent, DirectSync, NetworkMode},
         state::{SyncQuestion, SyncedWorkspace},
     },
+    transport::folder::FolderKind,
 };
 
 use super::{Step, draw_state};

@@ -4,7 +4,10 @@ use std::path::PathBuf;
 
 use muster_core::{setup::safety::WorkspaceSafety, text::i18n::tr};
 use muster_model::ids::WorkspaceId;
-use muster_sync::{bundle::Passphrase, identity::KeyProtection, node::state::SafetyStep};
+use muster_sync::{
+    format::{bundle::Passphrase, keys::identity::KeyProtection},
+    node::state::SafetyStep,
+};
 use muster_system::data_location::DataFolderKind;
 
 use crate::bridge::safety::{KeyChoice, SecureWorkspace};

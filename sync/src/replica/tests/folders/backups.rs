@@ -4,14 +4,13 @@ use muster_model::words::WordsEdit;
 
 use super::*;
 use crate::{
-    envelope::SealedEnvelope,
-    folder::TrialRestore,
-    identity::RecoverySecret,
+    format::{envelope::SealedEnvelope, keys::identity::RecoverySecret},
     replica::tests::{
         all_records,
         erasure::{closed_review, content_count, erase_notes, promote_to_owner},
         send_records, words,
     },
+    transport::folder::TrialRestore,
 };
 
 /// Returns the number of different records in `files` that have content which could be erased.

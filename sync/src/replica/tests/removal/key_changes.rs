@@ -1,7 +1,7 @@
 //! Tests of keys after removals, changes of role and forks: who receives which key, and invalid keys.
 
 use super::*;
-use crate::envelope::EnvelopeKind;
+use crate::format::envelope::EnvelopeKind;
 use muster_model::{
     control::op::{ControlBody, RenameTarget},
     ids::StreamId,
@@ -311,8 +311,9 @@ fn an_early_key_is_not_sealed_under_a_key_known_to_removed_members() {
         let new = control_key(&ana);
         // Ben gets everything that Ana wrote and nothing of X. He has the new key, but the operation that makes it
         // current waits for its parents, which X wrote.
-        let author_of =
-            |it: &Vec<u8>| crate::envelope::SealedEnvelope::parse(it).unwrap().header().author;
+        let author_of = |it: &Vec<u8>| {
+            crate::format::envelope::SealedEnvelope::parse(it).unwrap().header().author
+        };
         let mut by_others = all_records(&mut ana);
         by_others.retain(|it| author_of(it) != device);
         for result in ben.accept_records(&by_others).unwrap() {

@@ -13,11 +13,9 @@ use muster_model::{
     version::OtherFormat,
 };
 use muster_sync::{
-    bundle::BundleError,
-    files::FileError,
-    identity::IdentityError,
+    format::{bundle::BundleError, keys::identity::IdentityError, ticket::TicketError},
     node::command::{AddressError, CommandError},
-    ticket::TicketError,
+    transport::attachments::FileError,
 };
 
 use super::*;

@@ -1,0 +1,15 @@
+//! Keys, and the signed and encrypted formats that devices store and exchange. Nothing here uses a disk or a network.
+//!
+//! `PROTOCOL.md` explains how they fit together.
+
+pub mod bundle;
+pub mod crypto_provider;
+pub(crate) mod encoding;
+pub mod envelope;
+pub mod index;
+pub mod keys;
+pub mod randomness;
+pub mod receipt;
+pub mod relay;
+pub mod request_book;
+pub mod ticket;

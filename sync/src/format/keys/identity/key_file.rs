@@ -1,0 +1,228 @@
+//! The key file: a few lines of text that only their owner can read, or an age file of the same text under a passphrase.
+//! If the system's keychain holds that passphrase, a line before the age file says so.
+//!
+//! **Invariant:** there is a complete key file at every moment. A new one is written beside it before it replaces the
+//! old one.
+
+use std::{
+    fs::File,
+    io::{self, Read as _, Write as _},
+    path::{Path, PathBuf},
+};
+
+use zeroize::Zeroizing;
+
+use super::{Identity, IdentityError};
+use crate::{
+    format::{
+        bundle::Passphrase,
+        keys::{AgeFileError, open_age_file},
+    },
+    store::{disk, folder},
+};
+
+/// First line of a key file, before its version.
+const TITLE: &str = "muster device key ";
+const VERSION: u32 = 1;
+/// First bytes of a key file under a passphrase.
+const AGE_TITLE: &[u8] = b"age-encryption.org/v1";
+/// First line of a key file whose passphrase is in the keychain.
+const KEYCHAIN_TITLE: &[u8] = b"muster device key, opened by the keychain\n";
+/// Work factor of scrypt for a passphrase in the keychain. It is random and can't be guessed, so a start needn't be slow.
+const KEYCHAIN_WORK_FACTOR: u8 = 1;
+/// Longest key file that is read.
+const MAX_LENGTH: u64 = 4096;
+
+/// Protection of a key file against a thief who copies the disk.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum KeyProtection {
+    /// The file holds the key as text.
+    #[default]
+    Plain,
+    /// The user types a passphrase at every start.
+    Passphrase,
+    /// The system's keychain holds a random passphrase for the user who is logged in.
+    Keychain,
+}
+
+impl KeyProtection {
+    /// Returns the protection of the key file at `path`, without opening it.
+    pub fn of_file(path: &Path) -> Result<Self, IdentityError> {
+        Ok(Self::of_content(&read_key_file(path)?))
+    }
+
+    fn of_content(bytes: &[u8]) -> Self {
+        if bytes.starts_with(KEYCHAIN_TITLE) {
+            Self::Keychain
+        } else if bytes.starts_with(AGE_TITLE) {
+            Self::Passphrase
+        } else {
+            Self::Plain
+        }
+    }
+}
+
+impl Identity {
+    /// Writes the key file, readable by its owner only, and creates its folder if need be. Durable on return.
+    ///
+    /// An existing file is never overwritten. If it holds other keys, that is an error.
+    pub fn save(&self, path: &Path) -> Result<(), IdentityError> {
+        if path.exists() {
+            return self.check_same_keys(path);
+        }
+        folder::make_private(path.parent().unwrap_or(Path::new("")))?;
+        let new = write_beside(path, self.file_text().as_bytes())?;
+        match folder::rename_finished(&new, path) {
+            Err(err) if err.kind() == io::ErrorKind::AlreadyExists => self.check_same_keys(path),
+            done => Ok(done?),
+        }
+    }
+
+    /// Reads a key file. Permissions that let others read it are tightened.
+    ///
+    /// # Errors
+    ///
+    /// - [`IdentityError::Missing`] if there is no file, and [`IdentityError::Io`] if it can't be read
+    /// - [`IdentityError::Locked`] or [`IdentityError::InKeychain`] if it needs [`Self::load_protected`], with a
+    ///   passphrase from the user or the keychain
+    /// - [`IdentityError::Newer`] or [`IdentityError::Damaged`] if it can't be parsed
+    pub fn load(path: &Path) -> Result<Self, IdentityError> {
+        let bytes = read_key_file(path)?;
+        match KeyProtection::of_content(&bytes) {
+            KeyProtection::Plain => Self::parse(&bytes),
+            KeyProtection::Passphrase => Err(IdentityError::Locked),
+            KeyProtection::Keychain => Err(IdentityError::InKeychain),
+        }
+    }
+
+    /// Reads a key file that is protected with `passphrase`, or not protected.
+    ///
+    /// # Errors
+    ///
+    /// [`IdentityError::WrongPassphrase`], or as [`Self::load`] for a file that can't be read or parsed.
+    pub fn load_protected(path: &Path, passphrase: &Passphrase) -> Result<Self, IdentityError> {
+        let bytes = read_key_file(path)?;
+        if KeyProtection::of_content(&bytes) == KeyProtection::Plain {
+            return Self::parse(&bytes);
+        }
+        let age_file = bytes.strip_prefix(KEYCHAIN_TITLE).unwrap_or(&bytes);
+        let text = open_age_file(age_file, &passphrase.to_age_identity(), MAX_LENGTH);
+        Self::parse(&text.map_err(|err| match err {
+            AgeFileError::OtherKey => IdentityError::WrongPassphrase,
+            AgeFileError::Damaged | AgeFileError::TooLong => IdentityError::Damaged,
+        })?)
+    }
+
+    /// Protects the key file of this device with `passphrase`, or removes the protection. Durable on return; on error
+    /// the key file is unchanged.
+    ///
+    /// The disk may keep traces of the previous file.
+    pub fn set_passphrase(
+        &self,
+        path: &Path,
+        passphrase: Option<&Passphrase>,
+    ) -> Result<(), IdentityError> {
+        match passphrase {
+            Some(passphrase) if passphrase.is_weak() => Err(IdentityError::WeakPassphrase),
+            Some(passphrase) => {
+                replace_key_file(path, &self.encrypt_file_text(&passphrase.to_age_recipient())?)
+            }
+            None => replace_key_file(path, self.file_text().as_bytes()),
+        }
+    }
+
+    /// Protects the key file like [`Self::set_passphrase`], and notes in it that the keychain holds `passphrase`. That
+    /// has to be random, because guesses aren't slowed down.
+    pub fn set_keychain_passphrase(
+        &self,
+        path: &Path,
+        passphrase: &Passphrase,
+    ) -> Result<(), IdentityError> {
+        if passphrase.is_weak() {
+            return Err(IdentityError::WeakPassphrase);
+        }
+        let mut recipient = passphrase.to_age_recipient();
+        recipient.set_work_factor(KEYCHAIN_WORK_FACTOR);
+        replace_key_file(path, &[KEYCHAIN_TITLE, &self.encrypt_file_text(&recipient)?].concat())
+    }
+
+    fn encrypt_file_text(&self, to: &age::scrypt::Recipient) -> Result<Vec<u8>, IdentityError> {
+        age::encrypt(to, self.file_text().as_bytes())
+            .map_err(|err| IdentityError::NotProtected(err.to_string()))
+    }
+
+    fn check_same_keys(&self, path: &Path) -> Result<(), IdentityError> {
+        if Self::load(path)?.seed == self.seed { Ok(()) } else { Err(IdentityError::OtherKeys) }
+    }
+
+    pub(super) fn file_text(&self) -> Zeroizing<String> {
+        let seed = Zeroizing::new(data_encoding::HEXLOWER.encode(&*self.seed));
+        Zeroizing::new(format!(
+            "{TITLE}{VERSION}\n\
+             # Whoever has this file can sign and read as this device. Keep it to yourself.\n\
+             seed {}\n\
+             check {}\n",
+            *seed,
+            seed_checksum(&self.seed),
+        ))
+    }
+
+    pub(super) fn parse(text: &[u8]) -> Result<Self, IdentityError> {
+        let text = std::str::from_utf8(text).ok().ok_or(IdentityError::Damaged)?;
+        let mut lines = text.lines().map(str::trim_end).filter(|it| !it.starts_with('#'));
+        let version = lines.next().and_then(|it| it.strip_prefix(TITLE));
+        match version.and_then(|it| it.parse::<u32>().ok()) {
+            Some(VERSION) => {}
+            Some(found) if found > VERSION => return Err(IdentityError::Newer { found }),
+            Some(_) | None => return Err(IdentityError::Damaged),
+        }
+        let seed = lines.next().and_then(|it| it.strip_prefix("seed ")).and_then(|it| {
+            let bytes = Zeroizing::new(data_encoding::HEXLOWER.decode(it.as_bytes()).ok()?);
+            <[u8; 32]>::try_from(bytes.as_slice()).ok()
+        });
+        let seed = seed.map(Zeroizing::new).ok_or(IdentityError::Damaged)?;
+        let checked = lines.next().and_then(|it| it.strip_prefix("check "));
+        if checked == Some(seed_checksum(&seed).as_str()) && lines.next().is_none() {
+            Ok(Self::from_seed(*seed))
+        } else {
+            Err(IdentityError::Damaged)
+        }
+    }
+}
+
+/// Reads a key file. Permissions that let others read it are tightened.
+fn read_key_file(path: &Path) -> Result<Zeroizing<Vec<u8>>, IdentityError> {
+    let file = File::open(path).map_err(|err| {
+        let missing = err.kind() == io::ErrorKind::NotFound;
+        if missing { IdentityError::Missing } else { IdentityError::Io(err) }
+    })?;
+    if let Err(err) = folder::restrict_permissions(path, &file) {
+        tracing::warn!(path = %path.display(), %err, "others may read the key file");
+    }
+    let mut bytes = Zeroizing::new(Vec::with_capacity(4096));
+    file.take(MAX_LENGTH).read_to_end(&mut bytes)?;
+    Ok(bytes)
+}
+
+/// Replaces the key file `path` atomically. Durable on return.
+fn replace_key_file(path: &Path, content: &[u8]) -> Result<(), IdentityError> {
+    disk::rename(write_beside(path, content)?, path)?;
+    Ok(folder::sync_folder(path)?)
+}
+
+/// Writes `content` into a new file beside the key file `path`, in place of one that a crash left behind. Durable on
+/// return.
+fn write_beside(path: &Path, content: &[u8]) -> io::Result<PathBuf> {
+    let new = path.with_extension("new");
+    folder::remove_if_exists(&new)?;
+    let mut file = folder::create_private(&new)?;
+    file.write_all(content)?;
+    file.sync_all()?;
+    Ok(new)
+}
+
+fn seed_checksum(seed: &[u8; 32]) -> String {
+    let check = blake3::derive_key("muster device key check v1", seed);
+    data_encoding::HEXLOWER.encode(check.first_chunk::<4>().unwrap_or(&[0; 4]))
+}

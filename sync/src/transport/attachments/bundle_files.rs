@@ -1,0 +1,86 @@
+//! Attached files in bundles: their selection for an export, and their import.
+
+use muster_model::ids::FileId;
+
+use super::{FileError, WorkspaceFiles, parse_stored_file};
+use crate::{
+    format::receipt::Holdings,
+    replica::{BundleRefusal, BundleSummary},
+};
+
+/// Most bytes of files in one bundle; the rest goes into the next one.
+const MAX_BYTES: u64 = 256 << 20;
+
+/// Attached files for a bundle.
+#[derive(Debug, Default)]
+pub struct PackedFiles {
+    /// Each file in its stored format, still encrypted.
+    pub files: Vec<Vec<u8>>,
+    /// Number of files that didn't fit or could not be read.
+    pub left_out: usize,
+    /// All files on this device, for the receipt.
+    pub here: Vec<FileId>,
+}
+
+impl WorkspaceFiles {
+    /// Returns the local files that `known` doesn't list (all without it), small ones first. Damaged files are
+    /// left out.
+    pub fn pack_files(&self, known: Option<&Holdings>) -> PackedFiles {
+        let lacking =
+            self.local_files().iter().filter(|(id, _)| known.is_none_or(|it| it.lacks_file(id)));
+        let mut lacking: Vec<_> = lacking.map(|(id, len)| (*len, *id)).collect();
+        lacking.sort_unstable();
+        let mut files = Vec::new();
+        let mut room = MAX_BYTES;
+        for &(len, id) in &lacking {
+            let Some(rest) = room.checked_sub(len) else { continue };
+            match self.export_file(id) {
+                Ok(file) => {
+                    room = rest;
+                    files.push(file);
+                }
+                Err(err) => tracing::warn!(%err, "a file could not be packed"),
+            }
+        }
+        let here = self.local_files().keys().copied().collect();
+        PackedFiles { left_out: lacking.len().saturating_sub(files.len()), files, here }
+    }
+
+    /// Counts the new and the invalid ones among `files` in `summary`, and stores nothing.
+    pub fn preview_import(&self, files: &[Vec<u8>], summary: &mut BundleSummary) {
+        summary.files = files.len();
+        for file in files {
+            match parse_stored_file(file) {
+                Ok((id, ..)) if self.local_files().contains_key(&id) => {}
+                Ok(_) => summary.new_files = summary.new_files.saturating_add(1),
+                Err(err) => add_refusal(&err, summary),
+            }
+        }
+    }
+
+    /// Imports files from a bundle. Invalid files are reported and skipped.
+    pub fn import_files(
+        &mut self,
+        files: &[Vec<u8>],
+        summary: &mut BundleSummary,
+    ) -> Result<(), FileError> {
+        summary.files = files.len();
+        for file in files {
+            match self.import_file(file) {
+                Ok(is_new) => {
+                    summary.new_files = summary.new_files.saturating_add(usize::from(is_new));
+                }
+                Err(err @ (FileError::Full | FileError::Io(_))) => return Err(err),
+                Err(err) => add_refusal(&err, summary),
+            }
+        }
+        Ok(())
+    }
+}
+
+fn add_refusal(err: &FileError, summary: &mut BundleSummary) {
+    let refusal = BundleRefusal::File(err.to_string());
+    if !summary.refused.contains(&refusal) {
+        summary.refused.push(refusal);
+    }
+}

@@ -1,0 +1,354 @@
+//! Network access through an iroh endpoint that sends nothing unless there is a device to connect to.
+//!
+//! **Invariant:** only this module and its submodules name iroh. They use no public name servers or port mapping, and
+//! no relays except those in the [`NetworkPolicy`] that a user chose. Packets go only to given addresses and, where
+//! discovery is allowed, to addresses found on this network. In [`NetworkMode::Lan`] they stay on this network, in
+//! [`NetworkMode::Loopback`] on this machine.
+
+mod connection;
+mod join_rate_limiter;
+mod lan_discovery;
+mod listener;
+mod network_policy;
+mod relay_check;
+
+use std::{
+    collections::BTreeSet,
+    error::Error,
+    net::{IpAddr, Ipv4Addr, SocketAddr},
+    time::Duration,
+};
+
+use iroh::{
+    Endpoint, EndpointAddr, EndpointId, TransportAddr, Watcher as _,
+    address_lookup::memory::MemoryLookup,
+};
+use n0_future::StreamExt as _;
+use tokio::{
+    sync::{Mutex, mpsc, watch},
+    task::JoinSet,
+    time::timeout,
+};
+
+use self::{connection::connection_error, listener::AccessList};
+pub use self::{
+    connection::{ConnectionPath, ConnectionReceiver, ConnectionSender, PeerConnection},
+    join_rate_limiter::JoinRateLimiter,
+    lan_discovery::service_name,
+    listener::IncomingConnection,
+    network_policy::{NetworkPolicy, public_relays},
+    relay_check::{RelayCheck, check_relay},
+};
+use crate::{
+    format::relay::{RelayStatus, RelayUrl},
+    node::{
+        command::{DeviceAddress, NetworkMode},
+        state::Transport,
+    },
+    transport::engine::wire::{DisconnectReason, WireError},
+};
+
+/// Name (ALPN) of the protocol between members.
+const SYNC_PROTOCOL: &[u8] = b"muster/sync/3";
+/// Name (ALPN) of the protocol for join requests.
+const JOIN_PROTOCOL: &[u8] = b"muster/join/3";
+/// Name (ALPN) of the protocol with which a new member shows its admission to a device that doesn't know it yet.
+const INTRODUCTION_PROTOCOL: &[u8] = b"muster/introduction/3";
+/// Longest introduction, in bytes.
+pub const MAX_INTRODUCTION: usize = 2 * 1024 * 1024;
+/// Longest request to join, with the answers that come with it.
+pub const MAX_JOIN: usize = 2 * 1024 * 1024;
+/// Longest response to it, with the control history.
+const MAX_JOIN_ANSWER: usize = 64 * 1024 * 1024;
+
+const DIAL_TIMEOUT: Duration = Duration::from_secs(5);
+const RELAY_DIAL_TIMEOUT: Duration = Duration::from_secs(12);
+const JOIN_TIMEOUT: Duration = Duration::from_mins(2);
+const INTRODUCTION_TIMEOUT: Duration = Duration::from_secs(20);
+/// Assumed duration of a round trip: through a distant relay.
+pub const MAX_ROUND_TRIP: Duration = Duration::from_millis(200);
+/// Time limit for closing connections, apart from some round trips.
+const CLOSE_TIMEOUT: Duration = Duration::from_millis(50);
+const CLOSE_ROUND_TRIPS: u32 = 4;
+/// Bytes that iroh buffers for one connection. The session limits record bytes by itself.
+const RECEIVE_WINDOW: u32 = 2 * 1024 * 1024;
+
+/// Failure to open an endpoint, reach a device or use a connection.
+#[derive(Debug, thiserror::Error)]
+pub enum NetError {
+    #[error("no socket can be opened")]
+    Bind(#[source] Box<dyn Error + Send + Sync>),
+    #[error("the address does not name a device")]
+    Address,
+    #[error("nobody answers")]
+    Unreachable(#[source] Box<dyn Error + Send + Sync>),
+    #[error("the answer did not come in time")]
+    TimedOut,
+    #[error("the other device hung up: {0}")]
+    Refused(DisconnectReason),
+    #[error("the connection broke")]
+    Broken(#[source] Box<dyn Error + Send + Sync>),
+    /// The received data isn't a frame.
+    #[error(transparent)]
+    Frame(#[from] WireError),
+    #[error("the request is too long")]
+    TooLong,
+}
+
+/// State of an endpoint's network.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct NetworkHealth {
+    /// Description of a problem that has nothing to do with the relay, in English.
+    pub problem: Option<String>,
+    pub relay: RelayStatus,
+}
+
+/// One device of one workspace on the network.
+#[derive(Debug)]
+pub struct NetworkEndpoint {
+    endpoint: Endpoint,
+    /// Returns the network mode and relay in use.
+    policy: NetworkPolicy,
+    /// Relays that may be contacted.
+    relays: BTreeSet<RelayUrl>,
+    addresses: MemoryLookup,
+    access: watch::Sender<AccessList>,
+    incoming: Mutex<mpsc::Receiver<IncomingConnection>>,
+    discovered: Mutex<mpsc::Receiver<[u8; 32]>>,
+    discovered_sender: mpsc::Sender<[u8; 32]>,
+    /// Receivers are notified of new addresses too.
+    health: watch::Sender<NetworkHealth>,
+    tasks: Mutex<JoinSet<()>>,
+}
+
+impl NetworkEndpoint {
+    /// Opens sockets. `service` is the name ([`service_name`]) under which the workspace's devices discover each other
+    /// on this network. Without a name, discovery is off.
+    pub async fn bind(
+        secret: [u8; 32],
+        policy: impl Into<NetworkPolicy>,
+        service: Option<String>,
+    ) -> Result<Self, NetError> {
+        let policy = policy.into();
+        let addresses = MemoryLookup::new();
+        let endpoint = network_policy::open_endpoint(&secret, &policy, &addresses).await?;
+        let (access, access_watch) = watch::channel(AccessList::default());
+        let (health, _) = watch::channel(NetworkHealth::default());
+        let (incoming_sender, incoming) = mpsc::channel(64);
+        let (discovered_sender, discovered) = mpsc::channel(64);
+        let mut tasks = JoinSet::new();
+        tasks.spawn(listener::accept_connections(endpoint.clone(), access_watch, incoming_sender));
+        tasks.spawn(watch_addresses(endpoint.clone(), health.clone()));
+        let relays = policy.allowed_relays();
+        if !relays.is_empty() {
+            health.send_modify(|it| it.relay = RelayStatus::Connecting);
+            tasks.spawn(relay_check::watch_relay(endpoint.clone(), policy.clone(), health.clone()));
+        }
+        let net = Self {
+            relays,
+            discovered: Mutex::new(discovered),
+            discovered_sender,
+            endpoint,
+            policy,
+            addresses,
+            access,
+            incoming: Mutex::new(incoming),
+            health,
+            tasks: Mutex::new(tasks),
+        };
+        if let Some(service) = service {
+            net.start_discovery(service).await;
+        }
+        Ok(net)
+    }
+
+    /// Returns the addresses at which others can reach this device now, the most promising first.
+    pub fn address(&self) -> DeviceAddress {
+        let bound = self.endpoint.bound_sockets();
+        let current = self.endpoint.addr();
+        let mut sockets: Vec<SocketAddr> = match self.policy.mode {
+            NetworkMode::Lan | NetworkMode::Relay | NetworkMode::Public => {
+                network_policy::rank_sockets(
+                    current.ip_addrs().copied().filter(network_policy::is_for_others),
+                )
+            }
+            NetworkMode::Loopback | NetworkMode::Off => bound.clone(),
+        };
+        if sockets.is_empty() {
+            // Without any network, other devices on this machine can still connect.
+            let port = bound.iter().find(|it| it.is_ipv4()).map(SocketAddr::port);
+            sockets.extend(port.map(|it| SocketAddr::from((Ipv4Addr::LOCALHOST, it))));
+        }
+        let relay = if self.policy.mode == NetworkMode::Public {
+            current.relay_urls().find_map(network_policy::relay_url)
+        } else {
+            // The user's own relay, if the mode uses one.
+            self.relays.first().cloned()
+        };
+        DeviceAddress { endpoint: *self.endpoint.id().as_bytes(), sockets, relay }
+    }
+
+    pub fn policy(&self) -> &NetworkPolicy {
+        &self.policy
+    }
+
+    /// Returns whether devices on this network may discover each other.
+    pub fn uses_discovery(&self) -> bool {
+        self.policy.mode.uses_discovery()
+    }
+
+    /// Returns the current state of the network and of the connection to the relay.
+    pub fn health(&self) -> NetworkHealth {
+        self.health.borrow().clone()
+    }
+
+    /// Returns a receiver that is notified of new addresses of this device and of changes of [`Self::health`].
+    pub fn watch_changes(&self) -> watch::Receiver<NetworkHealth> {
+        self.health.subscribe()
+    }
+
+    /// Reads the state of the network again, after a suspension or a change of network.
+    pub async fn refresh_network(&self) {
+        self.endpoint.network_change().await;
+    }
+
+    /// Sets the endpoints that may open a sync connection. Others are rejected before any of their data is read. The
+    /// caller closes existing connections.
+    pub fn allow_members(&self, endpoints: BTreeSet<[u8; 32]>) {
+        self.access.send_modify(|it| it.members = endpoints);
+    }
+
+    /// Sets the endpoints of former members, who are told so when they are rejected.
+    pub fn refuse_former_members(&self, endpoints: BTreeSet<[u8; 32]>) {
+        self.access.send_modify(|it| it.removed = endpoints);
+    }
+
+    /// Remembers addresses of a device for dialling it later. An invalid address is ignored.
+    pub fn add_address(&self, address: &DeviceAddress) {
+        if let Ok(target) = self.endpoint_addr(address) {
+            self.addresses.add_endpoint_info(target);
+        }
+    }
+
+    /// Opens a sync connection to a device, at `address` and its other known addresses. The caller has to send first:
+    /// the peer notices the connection only then.
+    pub async fn connect(&self, address: &DeviceAddress) -> Result<PeerConnection, NetError> {
+        let target = self.endpoint_addr(address)?;
+        let dial = async {
+            let connection =
+                self.endpoint.connect(target, SYNC_PROTOCOL).await.map_err(connect_error)?;
+            let (send, receive) =
+                connection.open_bi().await.map_err(|it| connection_error(&connection, it))?;
+            Ok(PeerConnection::new(connection, send, receive))
+        };
+        timeout(self.dial_timeout(), dial).await.ok().ok_or(NetError::TimedOut)?
+    }
+
+    fn dial_timeout(&self) -> Duration {
+        if self.relays.is_empty() { DIAL_TIMEOUT } else { RELAY_DIAL_TIMEOUT }
+    }
+
+    /// Sends one request to a device that need not know us, and returns its reply.
+    pub async fn ask_to_join(
+        &self,
+        address: &DeviceAddress,
+        request: Vec<u8>,
+    ) -> Result<Vec<u8>, NetError> {
+        if request.len() > MAX_JOIN {
+            return Err(NetError::TooLong);
+        }
+        let target = self.endpoint_addr(address)?;
+        let reply = timeout(JOIN_TIMEOUT, self.send_request(target, JOIN_PROTOCOL, request)).await;
+        reply.ok().ok_or(NetError::TimedOut)?
+    }
+
+    /// Sends an introduction of at most [`MAX_INTRODUCTION`] bytes, and returns once the device has accepted it.
+    pub async fn introduce(
+        &self,
+        address: &DeviceAddress,
+        introduction: Vec<u8>,
+    ) -> Result<(), NetError> {
+        let sent =
+            self.send_request(self.endpoint_addr(address)?, INTRODUCTION_PROTOCOL, introduction);
+        timeout(INTRODUCTION_TIMEOUT, sent).await.ok().ok_or(NetError::TimedOut)?.map(drop)
+    }
+
+    async fn send_request(
+        &self,
+        target: EndpointAddr,
+        protocol: &[u8],
+        request: Vec<u8>,
+    ) -> Result<Vec<u8>, NetError> {
+        let dialled = timeout(self.dial_timeout(), self.endpoint.connect(target, protocol)).await;
+        let connection = dialled.ok().ok_or(NetError::TimedOut)?.map_err(connect_error)?;
+        let (mut send, mut receive) =
+            connection.open_bi().await.map_err(|it| connection_error(&connection, it))?;
+        let reply: Result<Vec<u8>, Box<dyn Error + Send + Sync>> = async {
+            send.write_all(&request).await?;
+            send.finish()?;
+            Ok(receive.read_to_end(MAX_JOIN_ANSWER).await?)
+        }
+        .await;
+        let reply = reply.map_err(|it| connection_error(&connection, it));
+        connection::close_with_reason(&connection, &DisconnectReason::Leaving);
+        reply
+    }
+
+    /// Waits for the next connection; `None` once the net is closed.
+    pub async fn accept(&self) -> Option<IncomingConnection> {
+        self.incoming.lock().await.recv().await
+    }
+
+    fn endpoint_addr(&self, address: &DeviceAddress) -> Result<EndpointAddr, NetError> {
+        let id = EndpointId::from_bytes(&address.endpoint).ok().ok_or(NetError::Address)?;
+        let own: Vec<IpAddr> = self.endpoint.addr().ip_addrs().map(SocketAddr::ip).collect();
+        let may_be_dialled =
+            |it: &&SocketAddr| network_policy::may_be_dialled(self.policy.mode, it, &own);
+        let sockets = address.sockets.iter().filter(may_be_dialled).copied().map(TransportAddr::Ip);
+        let target = EndpointAddr::new(id).with_addrs(sockets);
+        // The device may have moved since it gave its address, so it is looked for at every allowed relay, and no other.
+        let relays = self.relays.iter().filter_map(|it| it.as_str().parse().ok());
+        Ok(target.with_addrs(relays.map(TransportAddr::Relay)))
+    }
+
+    /// Closes all connections and sockets, and notifies the peers. `round_trip` is the longest round-trip time to any
+    /// of them.
+    ///
+    /// Unresponsive peers aren't waited for: iroh would do so for seconds, even after a cancelled attempt to connect.
+    pub async fn close(&self, round_trip: Duration) {
+        let time_limit = CLOSE_TIMEOUT + round_trip.min(MAX_ROUND_TRIP) * CLOSE_ROUND_TRIPS;
+        let endpoint = self.endpoint.clone();
+        #[expect(
+            clippy::disallowed_methods,
+            reason = "iroh keeps the sockets of an endpoint whose closing is given up halfway, so it outlives the node by \
+                      the seconds it takes"
+        )]
+        let closing = tokio::spawn(async move { endpoint.close().await });
+        if timeout(time_limit, closing).await.is_err() {
+            tracing::debug!("some devices were not notified of the end");
+        }
+        self.tasks.lock().await.shutdown().await;
+    }
+}
+
+/// Notifies the receivers of `health` of new addresses.
+async fn watch_addresses(endpoint: Endpoint, health: watch::Sender<NetworkHealth>) {
+    let mut addresses = endpoint.watch_addr().stream();
+    while addresses.next().await.is_some() {
+        health.send_modify(|_| {});
+    }
+}
+
+fn connect_error(error: iroh::endpoint::ConnectError) -> NetError {
+    // The handshake ends with this TLS alert if the two devices have no protocol version in common.
+    let alert = "no_application_protocol";
+    let text = format!("{error:?}").to_ascii_lowercase();
+    let signs = [alert, "noapplicationprotocol", "doesn't support any known protocol"];
+    if signs.iter().any(|it| text.contains(it)) {
+        return NetError::Refused(DisconnectReason::OtherVersion);
+    }
+    NetError::Unreachable(error.into())
+}
+
+#[cfg(test)]
+mod tests;
