@@ -2,11 +2,15 @@
 //!
 //! `PROTOCOL.md` explains how they fit together.
 
+pub mod address;
+pub mod attachment;
 pub mod bundle;
 pub mod crypto_provider;
+pub mod direct_sync;
 pub(crate) mod encoding;
 pub mod envelope;
 pub mod index;
+pub mod join_request;
 pub mod keys;
 pub mod randomness;
 pub mod receipt;

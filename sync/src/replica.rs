@@ -40,6 +40,7 @@ mod sign_off;
 mod sitting;
 mod stored_documents;
 mod submission;
+mod transfer;
 mod unread;
 mod unsent;
 mod verification;
@@ -74,18 +75,18 @@ use serde::{Serialize, de::DeserializeOwned};
 
 pub(crate) use self::erasure::ErasedContent;
 pub use self::{
-    bundles::{BundleRefusal, BundleSender, BundleSummary, ReplyReason},
-    erasure::PendingErasure,
+    bundles::{BundleRefusal, BundleSender, BundleSummary, PackedFiles, ReplyReason},
     founding::{FoundingNames, WorkspaceFounding},
     ingest::IngestResult,
-    join::{JoinAnswer, JoinRequest},
+    join::JoinAnswer,
     recovery::{CodeAccess, RestoreError, RestorePreview},
     replies::{OpenedReply, Reply},
     sitting::Sitting,
     stored_documents::{DocumentStorage, ReadRows},
     submission::SubmittedEnvelopes,
+    transfer::TransferError,
     unsent::Sealing,
-    verification::VerifyProblem,
+    verification::{VerifyProblem, VerifyReport},
     write::WriteError,
 };
 use self::{
@@ -105,6 +106,7 @@ use crate::{
         encoding::decode_exact,
         envelope::{EnvelopeHeader, EnvelopeKind, VerifiedEnvelope, edit_list},
         index::{DevicePrefix, EnvelopeIndex, IndexEntry, placeholder_id},
+        join_request::JoinRequest,
         keys::{KeysPayload, PersonalKeyPayload, identity::Identity},
         ticket,
     },

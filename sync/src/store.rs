@@ -17,12 +17,15 @@ use crate::format::{
     keys::LocalKey,
 };
 
+pub mod attachments;
 pub mod disk;
 pub(crate) mod documents;
 pub(crate) mod folder;
+mod key_file;
 pub mod lock;
 mod sqlite;
 
+pub use key_file::KeyProtection;
 pub use lock::FileLock;
 pub(crate) use sqlite::find_other_format;
 #[cfg(test)]

@@ -16,9 +16,9 @@ use muster_model::{
     edit::Edit,
     ids::{NodeId, OptionId, WorkspaceId},
 };
-use muster_sync::node::{
-    self,
-    command::{NetworkMode, NodeOptions},
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{self, command::NodeOptions},
 };
 
 /// Variable with `FIRST DATA_DIR`, which turns a run of the tests into such a device.

@@ -291,6 +291,12 @@ fn imports_are_found_in_groups_and_relative_paths() {
 #[rustfmt::skip]
 const LAYERS: &[(&str, &[&str])] = &[
     ("app/cli/src", &["output", "arguments", "session", "shared", "window", "help", "commands"]),
+    ("sync/src", &["format", "store", "replica", "transport", "node"]),
+    ("sync/src/format", &[
+        "encoding", "randomness", "keys", "crypto_provider", "envelope", "attachment", "index", "receipt",
+        "relay", "address", "direct_sync", "ticket", "join_request", "bundle", "request_book",
+    ]),
+    ("sync/src/transport", &["engine", "attachments", "folder", "net"]),
     ("sync/src/transport/engine", &["seeded_rng", "wire", "peers", "session", "files"]),
 ];
 

@@ -18,17 +18,20 @@ use muster_model::{
 };
 use muster_sync::{
     format::{
-        bundle, envelope::SealedEnvelope, index::DevicePrefix, keys::identity::Identity,
+        address::{DeviceAddress, NetworkMode},
+        bundle,
+        envelope::SealedEnvelope,
+        index::DevicePrefix,
+        join_request::JoinRequest,
+        keys::identity::Identity,
         ticket::Ticket,
     },
     node::{
         self, NodeHandle, clock,
-        command::{
-            BundleImportMode, DeviceAddress, ExportedFile, ImportedBundle, NetworkMode, NodeOptions,
-        },
+        command::{BundleImportMode, ExportedFile, ImportedBundle, NodeOptions},
         state::{NodeEvent, NodeState},
     },
-    replica::{JoinAnswer, JoinRequest},
+    replica::JoinAnswer,
     transport::{
         engine::wire::{ReplicaState, SyncMessage},
         net::{IncomingConnection, NetworkEndpoint},

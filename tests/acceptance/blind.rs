@@ -8,9 +8,9 @@ use muster_model::{
     edit::{Agreement, Decision, Edit},
     intent::Caution,
 };
-use muster_sync::node::{
-    self,
-    command::{NetworkMode, NodeOptions},
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{self, command::NodeOptions},
 };
 use muster_world::{World, run_in_parallel};
 use serde_json::{Value, json};

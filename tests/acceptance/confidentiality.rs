@@ -6,7 +6,7 @@ use muster_model::{
     control::op::{Role, Secrecy},
     edit::Edit,
 };
-use muster_sync::{format::ticket::Ticket, node::command::DeviceAddress};
+use muster_sync::format::{address::DeviceAddress, ticket::Ticket};
 use muster_world::{World, capture_traffic};
 
 use crate::{

@@ -10,9 +10,9 @@ use std::{
 
 use muster_core::text::advice::english_refusal;
 use muster_model::ids::NodeId;
-use muster_sync::node::{
-    self,
-    command::{NetworkMode, NodeOptions},
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{self, command::NodeOptions},
 };
 use muster_world::{rng::SeededRng, run_in_parallel};
 use serde_json::json;

@@ -16,15 +16,16 @@ use muster_model::{
 };
 use muster_sync::{
     format::{
+        address::DeviceAddress,
         bundle::{self, BundleCover, BundleKeys, BundleLock},
         envelope::{self, EnvelopeDraft, EnvelopeKind, MAX_RECORD, NO_PREV, SealedEnvelope},
         index::{DevicePrefix, Digest, EnvelopeIndex, GroupSummary, IndexEntry},
+        join_request::JoinRequest,
         keys::{ContentKey, KeysPayload, identity::Identity, wrap_key},
         receipt::Holdings,
         ticket::Ticket,
     },
-    node::command::DeviceAddress,
-    replica::{JoinAnswer, JoinRequest},
+    replica::JoinAnswer,
     transport::engine::wire::{MessagePart, ReplicaState, SyncMessage},
 };
 use muster_world::rng::SeededRng;

@@ -3,12 +3,11 @@
 use std::{sync::Arc, time::Duration};
 
 use muster_sync::{
-    format::{bundle::RequestFile, keys::identity::Identity},
-    node::{
-        command::NetworkMode,
-        state::{NodeEvent, NodeState},
+    format::{
+        address::NetworkMode, bundle::RequestFile, join_request::JoinRequest,
+        keys::identity::Identity,
     },
-    replica::JoinRequest,
+    node::state::{NodeEvent, NodeState},
     transport::net::{IncomingConnection, NetworkEndpoint},
 };
 use tempfile::TempDir;

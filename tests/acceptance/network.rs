@@ -4,9 +4,9 @@
 use muster_model::intent::EditPlan;
 use muster_model::{control::op::RenameTarget, edit::Edit, ids::DeviceId};
 use muster_sync::{
-    format::keys::identity::Identity,
-    node::command::{NetworkMode, SyncSummary},
-    replica::{JoinAnswer, JoinRequest},
+    format::{address::NetworkMode, join_request::JoinRequest, keys::identity::Identity},
+    node::command::SyncSummary,
+    replica::JoinAnswer,
     transport::net::NetworkEndpoint,
 };
 use serde_json::json;

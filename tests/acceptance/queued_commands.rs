@@ -7,9 +7,9 @@ use muster_model::{
     edit::Edit,
     workspace::Workspace,
 };
-use muster_sync::node::{
-    self,
-    command::{NetworkMode, NodeOptions},
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{self, command::NodeOptions},
 };
 
 use crate::devices::{Device, Team};

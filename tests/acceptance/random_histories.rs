@@ -15,9 +15,12 @@ use muster_model::{
     ids::{MemberId, NodeId, ReviewId},
     workspace::{ReviewState, Workspace},
 };
-use muster_sync::node::{
-    self, NodeHandle,
-    command::{BundleImportMode, ExportedFile, NetworkMode, NodeOptions},
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{
+        self, NodeHandle,
+        command::{BundleImportMode, ExportedFile, NodeOptions},
+    },
 };
 use muster_world::{rng::SeededRng, run_in_parallel};
 use tempfile::TempDir;

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use muster_sync::{format::ticket::Ticket, node::command::NetworkMode};
+use muster_sync::format::{address::NetworkMode, ticket::Ticket};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 

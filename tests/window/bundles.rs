@@ -10,9 +10,12 @@ use egui_kittest::{
 use muster_core::navigation::screen::Screen;
 use muster_model::{ids::WorkspaceId, workspace::snapshot_diff::SnapshotDiff};
 use muster_sync::{
-    format::bundle::{self, BundleError, BundleLock, Passphrase},
+    format::{
+        address::NetworkMode,
+        bundle::{self, BundleError, BundleLock, Passphrase},
+    },
     node::{
-        command::{CommandError, ExportedFile, ImportedBundle, NetworkMode},
+        command::{CommandError, ExportedFile, ImportedBundle},
         state::NodeState,
     },
     replica::BundleSummary,

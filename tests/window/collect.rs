@@ -21,10 +21,13 @@ use muster_model::{
         warning::DeviceExit,
     },
 };
-use muster_sync::node::{
-    command::{Committed, NetworkMode},
-    state::NodeState,
-    unfinished::{StepKind, UnfinishedStep},
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{
+        command::Committed,
+        state::NodeState,
+        unfinished::{StepKind, UnfinishedStep},
+    },
 };
 use muster_window::{
     app::App,

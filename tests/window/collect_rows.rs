@@ -16,12 +16,15 @@ use muster_model::{
     workspace::{Invite, JoinRequest, Workspace},
 };
 use muster_sync::{
-    format::ticket,
-    node::{
-        command::{DeviceAddress, NetworkMode, SyncSummary},
-        state::{NodeState, SyncState, Transport},
+    format::{
+        address::{DeviceAddress, NetworkMode},
+        ticket,
     },
-    transport::engine::wire::DisconnectReason,
+    node::{
+        command::SyncSummary,
+        state::{NodeState, SyncState},
+    },
+    transport::{engine::wire::DisconnectReason, net::Transport},
 };
 use muster_window::{app::App, bridge::requests::SyncBeforeRemoval};
 

@@ -11,10 +11,13 @@ use muster_model::{
     control::op::{Role, Secrecy},
     workspace::ReviewState,
 };
-use muster_sync::node::{
-    command::{DeviceAddress, NetworkMode, RelayStatus},
-    delivery::{Delivery, DeliveryStage},
-    state::{NodeState, PeerDevice, SyncState, SyncedWorkspace, Transport},
+use muster_sync::{
+    format::address::{DeviceAddress, NetworkMode},
+    node::{
+        delivery::{Delivery, DeliveryStage},
+        state::{NodeState, PeerDevice, SyncState, SyncedWorkspace},
+    },
+    transport::net::{RelayStatus, Transport},
 };
 use muster_window::app::App;
 

@@ -7,11 +7,11 @@ use egui_kittest::{
 use muster_core::navigation::screen::Screen;
 use muster_model::control::op::Role;
 use muster_sync::{
-    format::keys::identity::RecoverySecret,
-    node::{
-        command::{DeviceAddress, NetworkMode, NewRecoveryCode},
-        state::NodeState,
+    format::{
+        address::{DeviceAddress, NetworkMode},
+        keys::identity::RecoverySecret,
     },
+    node::{command::NewRecoveryCode, state::NodeState},
 };
 use muster_window::{app::App, bridge::requests::ReplaceRecoveryCode};
 

@@ -30,13 +30,15 @@ use muster_model::{
 use muster_report::{make_report, share::ShareReport};
 use muster_sync::{
     format::{
+        address::NetworkMode,
+        direct_sync::DirectSync,
         keys::identity::{Identity, SignedStatement},
         request_book::{
             AskedMember, ContactNote, RequestBook, RequestExposure, RequestNote, SentRequest,
         },
     },
     node::{
-        command::{Committed, DirectSync, NetworkMode, SyncSummary},
+        command::{Committed, SyncSummary},
         state::{NodeEvent, NodeState, PeerDevice, SyncState, SyncedWorkspace, UnopenedWorkspace},
     },
 };
@@ -460,7 +462,7 @@ pub(super) fn open_review(
 pub(super) fn sync_state(workspace: &Workspace, mode: NetworkMode) -> SyncState {
     let mut sync = SyncState { mode, only_here: 2, ..SyncState::default() };
     sync.switches.direct = (mode == NetworkMode::Lan).then_some(DirectSync::LocalNetwork);
-    sync.safety.key = muster_sync::format::keys::identity::KeyProtection::Keychain;
+    sync.safety.key = muster_sync::store::KeyProtection::Keychain;
     for member in workspace.members.values().filter(|it| Some(it.id) != workspace.me) {
         let is_second = member.seniority == 1;
         let peer = PeerDevice {

@@ -19,9 +19,9 @@ use muster_core::{
 };
 use muster_model::time::Timestamp;
 use muster_sync::{
-    format::ticket::Ticket,
+    format::{address::NetworkMode, ticket::Ticket},
     node::{
-        command::{CommandError, FolderSummary, NetworkMode},
+        command::{CommandError, FolderSummary},
         state::{FolderStatus, NodeState, SyncState},
     },
     transport::folder::{FileFlaw, FolderKind, FolderProblem, SkippedFile},

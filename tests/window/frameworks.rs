@@ -10,7 +10,7 @@ use egui_kittest::{
 };
 use muster_core::{navigation::screen::Screen, setup::library};
 use muster_model::framework::{Framework, shipped_framework, shipped_frameworks};
-use muster_sync::node::{command::NetworkMode, state::NodeState};
+use muster_sync::{format::address::NetworkMode, node::state::NodeState};
 use muster_window::app::App;
 use muster_window_tests::choose_in_table;
 use tempfile::TempDir;

@@ -26,7 +26,7 @@ use egui_kittest::{
     kittest::{By, NodeT as _, Queryable as _},
 };
 use muster_core::navigation::screen::Screen;
-use muster_sync::node::command::{NetworkMode, NodeOptions};
+use muster_sync::{format::address::NetworkMode, node::command::NodeOptions};
 use muster_window::{
     app::App,
     bridge::{NodeBridge, NodeThread},

@@ -8,7 +8,7 @@ use muster_model::{
     time::Timestamp,
     workspace::ReviewState,
 };
-use muster_sync::node::{command::NetworkMode, state::NodeState};
+use muster_sync::{format::address::NetworkMode, node::state::NodeState};
 use muster_window::bridge::requests::GoOnline;
 
 use super::{

@@ -13,11 +13,11 @@ use muster_model::{
     workspace::{Invite, ReviewState, Workspace},
 };
 use muster_sync::{
-    format::ticket::{Ticket, TicketHeading},
-    node::{
-        command::{CommandError, DeviceAddress, NetworkMode},
-        state::NodeState,
+    format::{
+        address::{DeviceAddress, NetworkMode},
+        ticket::{Ticket, TicketHeading},
     },
+    node::{command::CommandError, state::NodeState},
 };
 use muster_window::{app::App, bridge::requests::MakeTickets, task::window_advice};
 

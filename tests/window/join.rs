@@ -9,11 +9,12 @@ use muster_core::{
 };
 use muster_model::{control::op::Role, ids::WorkspaceId};
 use muster_sync::{
-    format::ticket::{Ticket, TicketHeading},
-    node::{
-        command::{DeviceAddress, NetworkMode, RelayProblem, RelayStatus},
-        state::{JoinStatus, NodeState, SyncState},
+    format::{
+        address::{DeviceAddress, NetworkMode},
+        ticket::{Ticket, TicketHeading},
     },
+    node::state::{JoinStatus, NodeState, SyncState},
+    transport::net::{RelayProblem, RelayStatus},
 };
 use muster_window::{app::App, bridge::requests::Run};
 

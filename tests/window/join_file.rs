@@ -8,9 +8,9 @@ use muster_model::{
     ids::{DeviceId, WorkspaceId},
 };
 use muster_sync::{
-    format::ticket,
+    format::{address::NetworkMode, ticket},
     node::{
-        command::{CommandError, JoinFile, NetworkMode},
+        command::{CommandError, JoinFile},
         state::NodeState,
     },
 };

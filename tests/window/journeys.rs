@@ -11,10 +11,13 @@ use muster_model::{
     ids::NodeId,
     workspace::{ReviewState, Workspace},
 };
-use muster_sync::node::{
-    self,
-    command::{ExportedFile, NetworkMode, NodeOptions},
-    state::SafetyStep,
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{
+        self,
+        command::{ExportedFile, NodeOptions},
+        state::SafetyStep,
+    },
 };
 use muster_window::{
     app::App,

@@ -8,9 +8,13 @@ use egui_kittest::{
     kittest::{By, NodeT as _, Queryable as _},
 };
 use muster_model::control::op;
-use muster_sync::node::{
-    command::{Consent, DirectSync, NetworkMode, RelayProblem, RelayStatus},
-    state::{NodeState, SyncSwitches},
+use muster_sync::{
+    format::{
+        address::NetworkMode,
+        direct_sync::{Consent, DirectSync},
+    },
+    node::state::{NodeState, SyncSwitches},
+    transport::net::{RelayProblem, RelayStatus},
 };
 use muster_window::app::App;
 

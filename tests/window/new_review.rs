@@ -15,9 +15,12 @@ use muster_model::{
     refusal::{NamedItem, Refusal},
     workspace::{Assessment, Review, ReviewState, Workspace},
 };
-use muster_sync::node::{
-    command::{CommandError, Committed, NetworkMode},
-    state::NodeState,
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{
+        command::{CommandError, Committed},
+        state::NodeState,
+    },
 };
 use muster_window::{app::App, bridge::requests::Commit, task::window_advice};
 

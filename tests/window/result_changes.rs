@@ -12,7 +12,7 @@ use muster_model::{
     ids::ReviewId,
     workspace::{Review, ReviewState, Workspace},
 };
-use muster_sync::node::{command::NetworkMode, state::NodeState};
+use muster_sync::{format::address::NetworkMode, node::state::NodeState};
 use muster_window::app::App;
 
 use super::{

@@ -12,7 +12,7 @@ use muster_model::{
     control::op::{Role, Secrecy},
     workspace::{ReviewState, Workspace, warning::DeviceExit},
 };
-use muster_sync::node::{command::NetworkMode, state::NodeState};
+use muster_sync::{format::address::NetworkMode, node::state::NodeState};
 use muster_window::{app::App, files};
 
 use super::{

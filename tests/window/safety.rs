@@ -15,15 +15,14 @@ use muster_model::{
 };
 use muster_sync::{
     format::{
+        address::NetworkMode,
         bundle::Passphrase,
-        keys::identity::{Identity, KeyProtection, RecoverySecret},
+        keys::identity::{Identity, RecoverySecret},
     },
-    node::{
-        command::NetworkMode,
-        state::{FolderStatus, NodeState, SafetyStep, SyncState, UnopenedWorkspace},
-    },
-    replica::{CodeAccess, PendingErasure},
-    transport::folder::{FolderKind, FolderProblem},
+    node::state::{FolderStatus, NodeState, SafetyStep, SyncState, UnopenedWorkspace},
+    replica::CodeAccess,
+    store::KeyProtection,
+    transport::folder::{FolderKind, FolderProblem, PendingErasure},
 };
 use muster_system::data_location::DataFolderKind;
 use muster_window::{

@@ -13,9 +13,9 @@ use muster_model::{
     control::op::Secrecy, edit::Edit, ids::ReviewId, intent::EditPlan, refusal::Refusal,
     workspace::ReviewState,
 };
-use muster_sync::node::{
-    command::{CommandError, NetworkMode},
-    state::NodeEvent,
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{command::CommandError, state::NodeEvent},
 };
 use muster_window::{
     app::App,

@@ -14,7 +14,7 @@ use muster_model::{
     time::Timestamp,
     workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
 };
-use muster_sync::node::{command::NetworkMode, state::NodeState};
+use muster_sync::{format::address::NetworkMode, node::state::NodeState};
 
 use super::fake_node::{self, NOW};
 

@@ -14,10 +14,10 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_sync::{
-    format::ticket::Ticket,
+    format::{address::NetworkMode, ticket::Ticket},
     node::{
         self, NodeHandle, clock,
-        command::{NetworkMode, NewRecoveryCode, NodeOptions},
+        command::{NewRecoveryCode, NodeOptions},
     },
 };
 use muster_window::app::App;

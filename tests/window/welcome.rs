@@ -6,11 +6,8 @@ use egui_kittest::{
 };
 use muster_core::{navigation::screen::Screen, setup::restore::Restore};
 use muster_sync::{
-    format::keys::identity::RecoverySecret,
-    node::{
-        command::{CommandError, DeviceAddress},
-        state::NodeState,
-    },
+    format::{address::DeviceAddress, keys::identity::RecoverySecret},
+    node::{command::CommandError, state::NodeState},
     replica::RestoreError,
 };
 use muster_window::{
@@ -36,7 +33,7 @@ fn a_newcomer_is_told_that_nothing_leaves_the_computer() {
 #[test]
 fn a_second_workspace_gets_the_known_name_and_a_placeholder_of_its_own() {
     let first = fake_node::workspace(1, "My organisation", &["Mara"]);
-    let mode = muster_sync::node::command::NetworkMode::Off;
+    let mode = muster_sync::format::address::NetworkMode::Off;
     let (mut window, fake_node) = open(fake_node::node_state(vec![(first, mode)]));
     "Mara".clone_into(&mut window.state_mut().state_mut().settings.me);
     go_to(&mut window, Screen::Welcome);
@@ -107,7 +104,7 @@ fn a_lone_user_restores_from_home_and_is_not_sent_to_colleagues() {
     );
     restore_from_colleague(&mut window);
     let restored = fake_node::workspace(9, "Harbour", &["Mara Okafor"]);
-    let (workspace, mode) = (restored.id, muster_sync::node::command::NetworkMode::Off);
+    let (workspace, mode) = (restored.id, muster_sync::format::address::NetworkMode::Off);
     fake_node.set_node_state(fake_node::node_state(vec![(restored, mode)]));
     reply::<Run<Restore>>(&mut window, &fake_node, Ok(workspace));
     assert!(shows_text(&window, "It holds 1 person, 0 reviews, 0 answers and 0 attached files"));
@@ -134,7 +131,7 @@ fn the_example_is_created_and_opened() {
 #[test]
 fn an_existing_example_is_opened() {
     let example = fake_node::workspace(4, "Example: Saltmere Ferries", &["Mara Okafor"]);
-    let mode = muster_sync::node::command::NetworkMode::Off;
+    let mode = muster_sync::format::address::NetworkMode::Off;
     let (mut window, fake_node) = open(fake_node::node_state(vec![(example, mode)]));
     go_to(&mut window, Screen::Welcome);
     press(&mut window, "See an example");

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use egui::{Key, Modifiers};
 use muster_core::{navigation::screen::Screen, text::advice::Advice};
 use muster_model::workspace::{Workspace, visible::Visible};
-use muster_sync::node::{
-    command::NetworkMode,
-    state::{NodeEvent, NodeState, UnopenedWorkspace},
+use muster_sync::{
+    format::address::NetworkMode,
+    node::state::{NodeEvent, NodeState, UnopenedWorkspace},
 };
 use muster_window::{bridge::requests::SyncUntilIdle, files};
 

@@ -32,12 +32,14 @@ use muster_model::{
     rights::Permission,
     workspace::{LaneAccess, Review, ReviewState, Workspace, visible::Seal},
 };
-use muster_sync::node::command::Committed;
-use muster_sync::node::{
-    self, NodeHandle, clock,
-    command::NetworkMode,
-    state::{NodeState, SyncedWorkspace},
-    unfinished::StepKind,
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{
+        self, NodeHandle, clock,
+        command::Committed,
+        state::{NodeState, SyncedWorkspace},
+        unfinished::StepKind,
+    },
 };
 use muster_system::{keychain, local_time};
 use tokio::sync::broadcast::error::RecvError;

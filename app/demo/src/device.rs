@@ -12,10 +12,13 @@ use muster_model::{
     intent::{Intent, IntentContext},
     workspace::{Review, Workspace},
 };
-use muster_sync::node::{
-    self, NodeHandle, clock,
-    command::{CommandError, NetworkMode, NodeOptions, SyncSummary},
-    state::SyncedWorkspace,
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{
+        self, NodeHandle, clock,
+        command::{CommandError, NodeOptions, SyncSummary},
+        state::SyncedWorkspace,
+    },
 };
 
 use super::{DemoError, content::DemoPerson};

@@ -12,9 +12,12 @@ use muster_model::{
     ids::{NodeId, ReviewId, WorkspaceId},
     intent::EditPlan,
 };
-use muster_sync::node::{
-    command::{AttachedFile, Committed, NetworkMode},
-    state::NodeState,
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{
+        command::{AttachedFile, Committed},
+        state::NodeState,
+    },
 };
 
 use crate::{

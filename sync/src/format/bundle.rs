@@ -36,7 +36,11 @@ use zeroize::Zeroizing;
 pub use self::request::RequestFile;
 use crate::format::{
     encoding::{byte_strings, decode_exact},
-    keys::{self, AgeFileError, ContentKey, identity::Identity, open_age_file},
+    keys::{
+        self, AgeFileError, ContentKey,
+        identity::{Identity, identity_of_key},
+        open_age_file,
+    },
     receipt::Receipt,
 };
 
@@ -280,11 +284,6 @@ pub(crate) fn open_removal_notice(bytes: &[u8], identity: &Identity) -> Vec<Vec<
         decode_exact(&content)
     });
     opened.unwrap_or_default()
-}
-
-/// Returns the keys that open bundles and wraps for the holders of `key`.
-pub fn identity_of_key(key: &ContentKey) -> Identity {
-    Identity::from_seed(*keys::derive_key(key.as_bytes(), b"muster bundle v1", "control key"))
 }
 
 fn encryptor_for(lock: &BundleLock<'_>) -> Result<age::Encryptor, BundleError> {

@@ -30,9 +30,9 @@ use serde::{Deserialize, Serialize};
 use sha2::Sha256;
 use zeroize::{ZeroizeOnDrop, Zeroizing};
 
-use self::identity::Identity;
+use self::identity::{Identity, identity_of_key};
 pub use self::personal::{KeyLabel, Personal, PersonalKeyPayload};
-use crate::format::{bundle::identity_of_key, encoding::decode_exact};
+use crate::format::encoding::decode_exact;
 
 /// The one stream of [`EnvelopeKind::Keys`](crate::format::envelope::EnvelopeKind::Keys) envelopes.
 pub const KEYS_STREAM: StreamId = StreamId::from_bytes([2; 16]);

@@ -1,19 +1,8 @@
 //! The user's own relay: its address, and the access token that it asks for. Both are validated when they are parsed.
-//! Also the proxy on the way to any relay, and the state of the connection.
-
-mod direct_sync;
-mod proxy;
-mod status;
 
 use std::{fmt, str::FromStr};
 
 use serde::{Deserialize, Serialize};
-
-pub use self::{
-    direct_sync::{Consent, DirectSync, RelayOperator},
-    proxy::{Proxy, ProxyUrl},
-    status::{RelayProblem, RelayStatus, RelayStep},
-};
 
 /// Longest address of a relay, in bytes.
 pub const MAX_URL: usize = 200;
@@ -95,7 +84,7 @@ impl FromStr for RelayUrl {
     }
 }
 
-fn check_authority(authority: &str) -> Result<(), RelayError> {
+pub(crate) fn check_authority(authority: &str) -> Result<(), RelayError> {
     let (host, port) = match authority.strip_prefix('[') {
         Some(rest) => {
             let (ip, after) = rest.split_once(']').ok_or(RelayError::Host)?;

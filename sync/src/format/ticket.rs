@@ -23,12 +23,10 @@ use muster_model::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::{
-    format::{
-        keys::{self, identity::Signer},
-        relay::Relay,
-    },
-    node::command::{DeviceAddress, NetworkMode},
+use crate::format::{
+    address::{DeviceAddress, NetworkMode},
+    keys::{self, identity::Signer},
+    relay::Relay,
 };
 
 mod proof;

@@ -26,7 +26,7 @@ use tokio::{
 pub(super) use self::{join::JoinOutcome, loading::Loading};
 use super::{
     clock,
-    command::{CommandError, NodeOptions, ProxyUrl},
+    command::{CommandError, NodeOptions},
     context::{NodeContext, NodeMessage},
     handle::NodeRequest,
     open_workspace::OpenWorkspace,
@@ -34,7 +34,7 @@ use super::{
     state::{NodeEvent, NodeState, UnopenedWorkspace},
     unfinished::UnfinishedStep,
 };
-use crate::format::keys::identity::Identity;
+use crate::{format::keys::identity::Identity, transport::net::ProxyUrl};
 
 const TICK: Duration = Duration::from_millis(200);
 /// Ticks between two searches for old mail drafts, and between attempts at unfinished steps: a minute.

@@ -3,123 +3,24 @@
 //! *Verification words* are derived from the key of a joining device. The joiner and a member compare them by phone or
 //! in person before the device is admitted.
 
-use std::{fmt, net::SocketAddr, path::PathBuf, str::FromStr, time::Duration};
+use std::{fmt, path::PathBuf};
 
 use muster_model::{
     ids::{DeviceId, EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
     refusal::Refusal,
     time::{Date, Timestamp},
-    workspace::warning::Warning,
 };
 
-pub use crate::format::relay::{
-    Consent, DirectSync, ProxyUrl, Relay, RelayError, RelayOperator, RelayProblem, RelayStatus,
-    RelayToken, RelayUrl,
-};
 use crate::{
     format::{
+        address::{DeviceAddress, NetworkMode},
         bundle::{BundleError, Passphrase},
         keys::identity::RecoverySecret,
+        relay::RelayToken,
     },
-    replica::{BundleSummary, RestoreError, VerifyProblem, WriteError},
-    transport::folder::FolderError,
+    replica::{BundleSummary, RestoreError, TransferError, WriteError},
+    transport::{folder::FolderError, net::RelayProblem},
 };
-
-/// Network mode. Nothing leaves the machine before the user chooses one.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum NetworkMode {
-    /// No network; changes travel by file only.
-    #[default]
-    Off,
-    /// This network: mDNS, typed addresses and those in tickets.
-    Lan,
-    /// This network, and a relay that the user's own organisation runs for devices elsewhere ([`Relay`]).
-    Relay,
-    /// This network, and the public relays of iroh's makers for devices elsewhere.
-    Public,
-    /// This machine only (`--bind 127.0.0.1`): typed addresses and those in tickets, no mDNS.
-    Loopback,
-}
-
-impl NetworkMode {
-    /// Returns whether devices on this network discover each other.
-    pub fn uses_discovery(self) -> bool {
-        match self {
-            Self::Lan | Self::Relay | Self::Public => true,
-            Self::Off | Self::Loopback => false,
-        }
-    }
-
-    /// Returns whether devices elsewhere are reached through a relay.
-    pub fn uses_relay(self) -> bool {
-        matches!(self, Self::Relay | Self::Public)
-    }
-
-    /// Returns the time within which an online device accepts a connection, even over a poor link.
-    pub fn response_time(self) -> Duration {
-        match self {
-            Self::Off | Self::Loopback => Duration::from_millis(600),
-            Self::Lan => Duration::from_millis(1_500),
-            Self::Relay | Self::Public => Duration::from_secs(4),
-        }
-    }
-}
-
-/// Address of a device: `ENDPOINT@IP:PORT[,IP:PORT…][,https://RELAY]`, as `muster serve` prints it.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
-pub struct DeviceAddress {
-    /// Its iroh endpoint key.
-    pub endpoint: [u8; 32],
-    pub sockets: Vec<SocketAddr>,
-    /// The relay at which it can be reached, if it uses one.
-    pub relay: Option<RelayUrl>,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum AddressError {
-    Shape,
-    Endpoint,
-    Socket(String),
-    Relay(RelayError),
-}
-
-impl DeviceAddress {
-    /// Most sockets read from a text.
-    pub const MAX_SOCKETS: usize = 32;
-}
-
-impl fmt::Display for DeviceAddress {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}@", DeviceId::from_bytes(self.endpoint))?;
-        let sockets = self.sockets.iter().map(SocketAddr::to_string);
-        let locations: Vec<String> =
-            sockets.chain(self.relay.iter().map(RelayUrl::to_string)).collect();
-        f.write_str(&locations.join(","))
-    }
-}
-
-impl FromStr for DeviceAddress {
-    type Err = AddressError;
-
-    fn from_str(text: &str) -> Result<Self, AddressError> {
-        let (endpoint, sockets) = text.trim().split_once('@').ok_or(AddressError::Shape)?;
-        let endpoint: DeviceId = endpoint.parse().ok().ok_or(AddressError::Endpoint)?;
-        if sockets.split(',').count() > Self::MAX_SOCKETS {
-            return Err(AddressError::Shape);
-        }
-        let mut address = Self { endpoint: *endpoint.as_bytes(), sockets: Vec::new(), relay: None };
-        for location in sockets.split(',').map(str::trim) {
-            if location.contains("://") {
-                address.relay = Some(location.parse().map_err(AddressError::Relay)?);
-            } else {
-                let invalid_socket = || AddressError::Socket(location.chars().take(60).collect());
-                address.sockets.push(location.parse().ok().ok_or_else(invalid_socket)?);
-            }
-        }
-        Ok(address)
-    }
-}
 
 /// Outcome of a plan that is on disk.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -309,38 +210,6 @@ pub struct FolderSummary {
     pub sent: usize,
 }
 
-#[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize)]
-pub struct VerifyReport {
-    /// Envelopes read and checked.
-    pub envelopes: usize,
-    /// Number of these that this device can't decrypt.
-    pub sealed: usize,
-    /// Number of lanes and boards that were rebuilt from the log.
-    pub views: usize,
-    /// Sign-offs whose result was computed again and matches.
-    #[serde(skip_serializing_if = "is_zero")]
-    pub signatures: usize,
-    /// Sign-offs that can't be checked, because some of their answers can't be read here.
-    #[serde(skip_serializing_if = "is_zero")]
-    pub signatures_unchecked: usize,
-    /// Attached files read and checked.
-    pub files: usize,
-    /// Files that answers name and that are not here, or are damaged.
-    pub files_missing: usize,
-    /// Problems, in the order in which they were found.
-    #[serde(skip)]
-    pub problems: Vec<VerifyProblem>,
-    /// Warnings about data that is missing here.
-    #[serde(skip)]
-    pub losses: Vec<Warning>,
-}
-
-/// Returns whether the count is zero. It is left out of the output then.
-#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde hands out references")]
-fn is_zero(count: &usize) -> bool {
-    *count == 0
-}
-
 /// Reason why a command failed.
 #[derive(Debug, thiserror::Error)]
 pub enum CommandError {
@@ -384,7 +253,7 @@ pub enum CommandError {
     #[error("the folder can't be used")]
     Folder(FolderError),
     #[error(transparent)]
-    File(#[from] crate::transport::attachments::FileError),
+    File(#[from] crate::format::attachment::FileError),
     #[error(transparent)]
     Store(#[from] crate::store::StoreError),
     #[error(transparent)]
@@ -418,6 +287,16 @@ impl From<FolderError> for CommandError {
 impl From<RestoreError> for CommandError {
     fn from(err: RestoreError) -> Self {
         Self::Restore(err)
+    }
+}
+
+impl From<TransferError> for CommandError {
+    fn from(err: TransferError) -> Self {
+        match err {
+            TransferError::Bundle(err) => err.into(),
+            TransferError::Restore(err) => err.into(),
+            TransferError::Write(err) => err.into(),
+        }
     }
 }
 

@@ -10,11 +10,12 @@ use tokio::{
 
 use super::{
     actor::JoinOutcome,
-    command::{CommandError, DirectSync, NodeOptions},
+    command::{CommandError, NodeOptions},
     open_workspace::{LinkId, RequestStamp},
     state::NodeEvent,
 };
 use crate::{
+    format::direct_sync::DirectSync,
     replica::JoinAnswer,
     transport::{
         engine::wire::DisconnectReason,

@@ -378,7 +378,7 @@ impl NodeHandle {
                 .run(Urgency::Now)
                 .await?;
             let notice = self.run_in(workspace, |open| {
-                folder::pack_move_notice(&mut open.replica, "", clock::now())
+                Ok(folder::pack_move_notice(&mut open.replica, "", clock::now())?)
             });
             if let (Some(file), Ok(root)) = (notice.await?, io.find_root(path, workspace).await)
                 && let Err(problem) = io.write(&root, &file.path, file.bytes).await

@@ -1,7 +1,6 @@
 //! Gossip between peers: addresses of devices. The messages never enter the log.
 
-use super::command::DeviceAddress;
-use crate::transport::engine::wire::MAX_GOSSIP;
+use crate::{format::address::DeviceAddress, transport::engine::wire::MAX_GOSSIP};
 
 /// Most addresses of other devices that one call of [`write_gossip`] passes on.
 const MAX_ADDRESSES: usize = 24;

@@ -18,10 +18,9 @@ use super::{
     actor::NodeActor,
     clock,
     command::{
-        Attached, AttachedFile, BundleImportMode, CommandError, Committed, Consent, DeviceAddress,
-        DirectSync, ExportedFile, ImportedBundle, JoinDecision, JoinFile, NetworkMode,
-        NewRecoveryCode, OpenedFile, ProxyUrl, RelayOperator, RestoreRequest, RestoreSource,
-        SyncSummary, VerifyReport,
+        Attached, AttachedFile, BundleImportMode, CommandError, Committed, ExportedFile,
+        ImportedBundle, JoinDecision, JoinFile, NewRecoveryCode, OpenedFile, RestoreRequest,
+        RestoreSource, SyncSummary,
     },
     folder_turns::FolderTurns,
     open_workspace::OpenWorkspace,
@@ -30,13 +29,18 @@ use super::{
 };
 use crate::{
     format::{
+        address::{DeviceAddress, NetworkMode},
         bundle::Passphrase,
+        direct_sync::{Consent, DirectSync, RelayOperator},
         keys::identity::{RecoverySecret, SignedStatement},
         request_book::{AskedMember, AskedOwner, RequestBook, RequestSettings},
         ticket::Ticket,
     },
-    replica::Replica,
-    transport::folder::{FolderError, FolderKind, Urgency},
+    replica::{Replica, VerifyReport},
+    transport::{
+        folder::{FolderError, FolderKind, Urgency},
+        net::ProxyUrl,
+    },
 };
 
 /// Maximum duration of the exchange before a removal, in milliseconds.

@@ -43,7 +43,7 @@ use self::{
     peer_holdings::ConnectedHoldings, records::ReceivedRecords, switches::LocalSettings,
 };
 use super::{
-    command::{CommandError, DeviceAddress, FolderSummary, NetworkMode, VerifyReport},
+    command::{CommandError, FolderSummary},
     context::NodeContext,
     local_values,
     opening::OpenedReplica,
@@ -54,11 +54,16 @@ use super::{
     workspace_dir::WorkspaceDir,
 };
 use crate::{
-    format::{keys::identity::Identity, receipt::Receipt},
-    replica::{JoinRequest, Replica, Sealing, VerifyProblem, WriteError},
-    store::StoreError,
+    format::{
+        address::{DeviceAddress, NetworkMode},
+        join_request::JoinRequest,
+        keys::identity::Identity,
+        receipt::Receipt,
+    },
+    replica::{Replica, Sealing, VerifyProblem, VerifyReport, WriteError},
+    store::{StoreError, attachments::FileStore},
     transport::{
-        attachments::{FileStore, WorkspaceFiles},
+        attachments::WorkspaceFiles,
         engine::{
             files::FileInput, peers::PeerInput, session::SessionInput, wire::DisconnectReason,
         },

@@ -14,21 +14,21 @@ use muster_model::{
     workspace::{Review, visible::Visible},
 };
 
-use super::{
-    command::{
-        Consent, DeviceAddress, DirectSync, FolderSummary, NetworkMode, ProxyUrl, Relay,
-        RelayOperator, RelayStatus,
-    },
-    delivery::Delivery,
-    unfinished::UnfinishedStep,
-};
+use super::{command::FolderSummary, delivery::Delivery, unfinished::UnfinishedStep};
 use crate::{
-    format::{keys::identity::KeyProtection, receipt::Fingerprints},
-    replica::{CodeAccess, PendingErasure},
+    format::{
+        address::{DeviceAddress, NetworkMode},
+        direct_sync::{Consent, DirectSync, RelayOperator},
+        receipt::Fingerprints,
+        relay::Relay,
+    },
+    replica::CodeAccess,
+    store::KeyProtection,
     transport::{
         attachments::FileStatus,
         engine::wire::DisconnectReason,
-        folder::{FolderKind, FolderNotice, FolderProblem, SkippedFile},
+        folder::{FolderKind, FolderNotice, FolderProblem, PendingErasure, SkippedFile},
+        net::{ProxyUrl, RelayStatus, Transport},
     },
 };
 
@@ -338,19 +338,6 @@ pub struct PeerDevice {
     /// Reason that the peer gave when it last refused or closed a connection, unless that was routine (leaving, or
     /// replacing a duplicate link). Cleared by the next finished sync round.
     pub last_disconnect: Option<DisconnectReason>,
-}
-
-/// The path of a connection.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Transport {
-    /// Between two processes on this machine.
-    ThisMachine,
-    /// Over the local network.
-    SameNetwork,
-    /// Straight from device to device, over the internet.
-    Direct,
-    /// Through a relay, which sees addresses, times and amounts, but no content.
-    Relay,
 }
 
 /// An event to show or to log. Lasting facts are in [`NodeState`].

@@ -9,7 +9,7 @@ use muster_model::{
     workspace::{snapshot_diff::SnapshotDiff, warning::EnvelopeFlaw},
 };
 
-use super::{Audience, Replica, sides::APPLIED_HEADS};
+use super::{Audience, Replica, TransferError, sides::APPLIED_HEADS};
 use crate::{
     format::{
         bundle::{
@@ -18,13 +18,22 @@ use crate::{
         },
         crypto_provider::SystemCrypto,
         envelope::{SealedEnvelope, VerifiedEnvelope},
-        keys::identity::Identity,
+        keys::identity::{Identity, identity_of_key},
         receipt::{Holdings, Receipt},
     },
-    node::command::CommandError,
-    store::{EnvelopeStore as _, SqliteStore, StoreError},
-    transport::attachments::{PackedFiles, parse_stored_file},
+    store::{EnvelopeStore as _, SqliteStore, StoreError, attachments::parse_stored_file},
 };
+
+/// Attached files for a bundle.
+#[derive(Debug, Default)]
+pub struct PackedFiles {
+    /// Each file in its stored format, still encrypted.
+    pub files: Vec<Vec<u8>>,
+    /// Number of files that didn't fit or could not be read.
+    pub left_out: usize,
+    /// All files on this device, for the receipt.
+    pub here: Vec<FileId>,
+}
 
 /// Summary of an imported bundle, or of its preview.
 #[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize)]
@@ -119,7 +128,7 @@ impl Replica {
         passphrase: Option<&Passphrase>,
         now: Timestamp,
         files: &PackedFiles,
-    ) -> Result<(Vec<u8>, usize), CommandError> {
+    ) -> Result<(Vec<u8>, usize), TransferError> {
         let PackedFiles { files, here, .. } = files;
         let records = self.missing_records(known, files)?;
         let receipt = self.receipt(here, now)?;
@@ -137,7 +146,7 @@ impl Replica {
         &mut self,
         content: BundleContent<'_>,
         now: Timestamp,
-    ) -> Result<Vec<u8>, CommandError> {
+    ) -> Result<Vec<u8>, TransferError> {
         let notice = self.pack_removal_notice()?;
         let devices =
             self.control().key_holders(Role::Observer).map(|it| it.recipient.as_str()).collect();
@@ -155,7 +164,7 @@ impl Replica {
         &mut self,
         content: BundleContent<'_>,
         now: Timestamp,
-    ) -> Result<Vec<u8>, CommandError> {
+    ) -> Result<Vec<u8>, TransferError> {
         let Some(key) = self.usable_key(Audience::Members) else {
             return self.pack_for_devices(content, now);
         };
@@ -182,7 +191,7 @@ impl Replica {
         device: &DeviceId,
         now: Timestamp,
         files: &[Vec<u8>],
-    ) -> Result<Vec<u8>, CommandError> {
+    ) -> Result<Vec<u8>, TransferError> {
         let records = self.missing_records(None, files)?;
         let here: Vec<FileId> =
             files.iter().filter_map(|it| Some(parse_stored_file(it).ok()?.0)).collect();
@@ -199,7 +208,7 @@ impl Replica {
         &mut self,
         known: Option<&Holdings>,
         files: &[Vec<u8>],
-    ) -> Result<Vec<Vec<u8>>, CommandError> {
+    ) -> Result<Vec<Vec<u8>>, TransferError> {
         let unstored = self.seal_for_export()?;
         let ids = known.unwrap_or(&Holdings::default()).missing_envelopes(&self.state.index);
         let (mut records, _looked_up) = self.read_records_to_send(&ids, usize::MAX)?;
@@ -239,7 +248,7 @@ impl Replica {
     ) -> Result<OpenedBundle, BundleError> {
         let (cover, _locked) = BundleCover::parse_cover(bytes)?;
         let key = cover.key.and_then(|it| self.state.keys.keyring.get(&it));
-        let of_key = key.map(bundle::identity_of_key);
+        let of_key = key.map(identity_of_key);
         for identity in of_key.iter().chain([&self.identity]).chain(&self.recovery) {
             match bundle::open_bundle(bytes, self.workspace, BundleKeys { identity, passphrase }) {
                 Err(BundleError::NotForUs) => {}

@@ -20,7 +20,6 @@ use muster_model::{
     ids::{DeviceId, EnvelopeId, FileId, MemberId, StreamId},
 };
 
-pub use self::backups::PendingErasure;
 use super::{DerivedState, PAGE, Replica};
 use crate::{
     format::{

@@ -19,11 +19,11 @@ use muster_model::{
 };
 
 use super::{
-    JoinRequest, Replica, WriteError,
+    Replica, WriteError,
     key_rule::SealingKey,
     write::{WriteResult, refuse_edit},
 };
-use crate::format::{keys::identity::Identity, ticket::Ticket};
+use crate::format::{join_request::JoinRequest, keys::identity::Identity, ticket::Ticket};
 
 /// Validity of the invitation with which a stand-in device is admitted, in milliseconds.
 const ADMISSION_MS: u64 = 60_000;

@@ -9,7 +9,7 @@ use muster_model::{
 };
 
 use super::{Replica, WriteError};
-use crate::format::relay::DirectSync;
+use crate::format::direct_sync::DirectSync;
 
 /// Most characters of a folder's name that are shown.
 const MAX_FOLDER_NAME: usize = 100;

@@ -18,12 +18,12 @@ use muster_model::{
 };
 
 use crate::format::{
-    bundle::identity_of_key,
     crypto_provider::CryptoProvider,
     envelope::VerifiedEnvelope,
     keys::{
         ContentKey, KeyLabel, KeyRing, KeyRotationLink, KeysPayload, Personal, PersonalKeyPayload,
-        identity::Identity, keys_stream_key,
+        identity::{Identity, identity_of_key},
+        keys_stream_key,
     },
 };
 

@@ -25,17 +25,17 @@ use muster_model::{
 use serde::{Deserialize, Serialize};
 
 use super::{
-    JoinAnswer, JoinRequest, Replica, WriteError,
+    JoinAnswer, Replica, TransferError, WriteError,
     key_rule::SealingKey,
     write::{WriteResult, refuse_edit},
 };
 use crate::{
     format::{
         envelope::VerifiedEnvelope,
+        join_request::JoinRequest,
         keys::{identity::RecoverySecret, parse_recipient},
         ticket,
     },
-    node::command::CommandError,
     store::{EnvelopeStore as _, SqliteStore, StoreError},
 };
 
@@ -105,7 +105,7 @@ impl Replica {
         workspace: WorkspaceId,
         code: &RecoverySecret,
         control: &[VerifiedEnvelope],
-    ) -> Result<RestorePreview, CommandError> {
+    ) -> Result<RestorePreview, TransferError> {
         let identity = code.identity();
         let mut store = SqliteStore::in_memory()?.with_local_key(identity.local_key());
         store.append_envelopes(control)?;

@@ -18,7 +18,7 @@ use muster_model::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::{Audience, JoinRequest, Replica, WriteError};
+use super::{Audience, Replica, TransferError, WriteError};
 use crate::{
     format::{
         bundle::{self, BundleContent, BundleError, BundleLock, RequestFile},
@@ -26,13 +26,13 @@ use crate::{
         encoding::{byte_strings, decode_exact},
         envelope::{EnvelopeKind, NO_PREV, SealedEnvelope},
         index::DevicePrefix,
+        join_request::JoinRequest,
         keys::{
             ContentKey, KEYS_STREAM, Personal,
             identity::{SignedStatement, Signer},
         },
         ticket::{self, ProofPurpose},
     },
-    node::command::CommandError,
     store::StoreError,
 };
 
@@ -151,7 +151,7 @@ impl Replica {
     }
 
     /// Returns the request file of the sitting, without a reply.
-    pub fn pack_request(&self) -> Result<RequestFile, CommandError> {
+    pub fn pack_request(&self) -> Result<RequestFile, TransferError> {
         let sitting = self.state.sitting.as_ref().ok_or(Refusal::MemberAlready)?;
         Ok(RequestFile::seal(&sitting.request, self.crypto.random_bytes()?))
     }
@@ -161,7 +161,7 @@ impl Replica {
         &mut self,
         files: &[Vec<u8>],
         now: Timestamp,
-    ) -> Result<Vec<u8>, CommandError> {
+    ) -> Result<Vec<u8>, TransferError> {
         let mut sitting = self.state.sitting.clone().ok_or(Refusal::MemberAlready)?;
         let mut file = self.pack_request()?;
         let submitted = sitting.submissions.pop().zip(sitting.questionnaire);

@@ -24,15 +24,18 @@ use muster_model::{
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Audience, JoinRequest, Replica, Sealing, WriteError,
+    Audience, Replica, Sealing, WriteError,
     framework_packs::{PackParts, ReceivedPack, split_pack},
     write::refuse_edit,
 };
 use crate::{
     format::{
-        bundle::identity_of_key,
         crypto_provider::SystemCrypto,
-        keys::{Personal, identity::Identity},
+        join_request::JoinRequest,
+        keys::{
+            Personal,
+            identity::{Identity, identity_of_key},
+        },
         ticket::{PackSource, Questionnaire, Ticket, TicketHeading},
     },
     store::{EnvelopeStore as _, SqliteStore, StoreError},

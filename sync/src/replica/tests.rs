@@ -18,11 +18,9 @@ use muster_model::{
     },
 };
 
-use super::{
-    JoinAnswer, JoinRequest, Replica, WorkspaceFounding, WriteError, key_rule::SealingKey,
-};
+use super::{JoinAnswer, Replica, WorkspaceFounding, WriteError, key_rule::SealingKey};
 use crate::{
-    format::{keys::identity::Identity, ticket::Ticket},
+    format::{join_request::JoinRequest, keys::identity::Identity, ticket::Ticket},
     store::{EnvelopeStore as _, SqliteStore},
 };
 

@@ -10,9 +10,40 @@ use muster_model::{
 };
 
 use super::{PAGE, Replica};
-use crate::{
-    format::keys::identity::SignedStatement, node::command::VerifyReport, store::StoreError,
-};
+use crate::{format::keys::identity::SignedStatement, store::StoreError};
+
+/// Counts and problems of a verification.
+#[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize)]
+pub struct VerifyReport {
+    /// Envelopes read and checked.
+    pub envelopes: usize,
+    /// Number of these that this device can't decrypt.
+    pub sealed: usize,
+    /// Number of lanes and boards that were rebuilt from the log.
+    pub views: usize,
+    /// Sign-offs whose result was computed again and matches.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub signatures: usize,
+    /// Sign-offs that can't be checked, because some of their answers can't be read here.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub signatures_unchecked: usize,
+    /// Attached files read and checked.
+    pub files: usize,
+    /// Files that answers name and that are not here, or are damaged.
+    pub files_missing: usize,
+    /// Problems, in the order in which they were found.
+    #[serde(skip)]
+    pub problems: Vec<VerifyProblem>,
+    /// Warnings about data that is missing here.
+    #[serde(skip)]
+    pub losses: Vec<Warning>,
+}
+
+/// Returns whether the count is zero. It is left out of the output then.
+#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde hands out references")]
+fn is_zero(count: &usize) -> bool {
+    *count == 0
+}
 
 /// A problem that the verification found in the log, the derived state or a sign-off.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -11,14 +11,10 @@
 //! quotas.
 
 mod bundle_files;
-mod file_store;
-mod piece_hashes;
 mod references;
-mod seal;
 
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
-    io,
     time::Duration,
 };
 
@@ -27,16 +23,14 @@ use muster_model::{
     workspace::Workspace,
 };
 
+pub use self::references::FileReference;
 use self::references::FileReferences;
-pub use self::{
-    bundle_files::PackedFiles,
-    file_store::{FileStore, StoredFiles, parse_stored_file, stored_file_bytes},
-    piece_hashes::{MAX_PIECES, PIECE_LENGTH, PieceHashes},
-    references::FileReference,
-    seal::{open_file, seal_file},
-};
 use crate::{
-    format::keys::ContentKey,
+    format::{
+        attachment::{FileError, PieceHashes, open_file, seal_file},
+        keys::ContentKey,
+    },
+    store::attachments::{FileStore, StoredFiles, parse_stored_file, stored_file_bytes},
     transport::engine::{
         files::{FileAction, FileExchange, FileInput, FileLinkId, FileRequest},
         session::ProtocolViolation,
@@ -49,40 +43,6 @@ pub const QUOTA: u64 = 512 << 20;
 /// Most bytes of files that no readable answer refers to. A bundle can bring such files, for example those of answers
 /// that are still sealed here.
 pub const UNREFERENCED_QUOTA: u64 = 256 << 20;
-
-/// Failure to store, find or open an attached file.
-#[derive(Debug, thiserror::Error)]
-pub enum FileError {
-    #[error("the file is not on this device yet")]
-    NotHere,
-    #[error("the file is larger than 25 MiB")]
-    TooLarge,
-    #[error("the files of one person may take 512 MiB on a device, and would take more")]
-    OverQuota,
-    #[error("the file is damaged on this device")]
-    Damaged,
-    #[error("the file is not what the answer says: it does not open")]
-    WrongKey,
-    #[error("the file was kept by a newer version of Muster (format {found})")]
-    Newer { found: u8 },
-    #[error("the disk is full")]
-    Full,
-    #[error("the file can't be used: {0}")]
-    Io(#[source] io::Error),
-}
-
-impl From<io::Error> for FileError {
-    fn from(err: io::Error) -> Self {
-        let kind = err.kind();
-        if matches!(kind, io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded) {
-            Self::Full
-        } else if kind == io::ErrorKind::NotFound {
-            Self::NotHere
-        } else {
-            Self::Io(err)
-        }
-    }
-}
 
 /// Status on this device of a file that an answer refers to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

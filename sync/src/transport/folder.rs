@@ -46,8 +46,11 @@ use muster_model::{
 };
 use serde::{Deserialize, Serialize};
 
+pub(crate) use self::{
+    backup::pending_erasures, joining::is_refusal_for, notices::pack_move_notice,
+};
 pub use self::{
-    backup::TrialRestore,
+    backup::{PendingErasure, TrialRestore},
     joining::{
         FolderCopy, JoinNews, find_admission, is_for_newcomers, read_with_code, request_path,
     },
@@ -55,14 +58,14 @@ pub use self::{
     reading::{FolderIntake, RequestOutcome, first_batch, is_muster_file},
     writing::{FolderAction, NewFile, Urgency},
 };
-pub(crate) use self::{joining::is_refusal_for, notices::pack_move_notice};
 use crate::{
     format::{
         envelope::SealedEnvelope,
         index::{RootDigest, placeholder_id},
+        join_request::JoinRequest,
         receipt::{ShortId, short_id},
     },
-    replica::{ErasedContent, JoinRequest, Replica},
+    replica::{ErasedContent, Replica},
 };
 
 /// Largest file that is read, in bytes. An attached file takes up to 25 MiB.

@@ -10,7 +10,9 @@ mod join_rate_limiter;
 mod lan_discovery;
 mod listener;
 mod network_policy;
+mod proxy;
 mod relay_check;
+mod relay_status;
 
 use std::{
     collections::BTreeSet,
@@ -37,13 +39,14 @@ pub use self::{
     lan_discovery::service_name,
     listener::IncomingConnection,
     network_policy::{NetworkPolicy, public_relays},
+    proxy::{Proxy, ProxyUrl},
     relay_check::{RelayCheck, check_relay},
+    relay_status::{RelayProblem, RelayStatus, RelayStep},
 };
 use crate::{
-    format::relay::{RelayStatus, RelayUrl},
-    node::{
-        command::{DeviceAddress, NetworkMode},
-        state::Transport,
+    format::{
+        address::{DeviceAddress, NetworkMode},
+        relay::RelayUrl,
     },
     transport::engine::wire::{DisconnectReason, WireError},
 };
@@ -72,6 +75,19 @@ const CLOSE_TIMEOUT: Duration = Duration::from_millis(50);
 const CLOSE_ROUND_TRIPS: u32 = 4;
 /// Bytes that iroh buffers for one connection. The session limits record bytes by itself.
 const RECEIVE_WINDOW: u32 = 2 * 1024 * 1024;
+
+/// The path of a connection.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Transport {
+    /// Between two processes on this machine.
+    ThisMachine,
+    /// Over the local network.
+    SameNetwork,
+    /// Straight from device to device, over the internet.
+    Direct,
+    /// Through a relay, which sees addresses, times and amounts, but no content.
+    Relay,
+}
 
 /// Failure to open an endpoint, reach a device or use a connection.
 #[derive(Debug, thiserror::Error)]

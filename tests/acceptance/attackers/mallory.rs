@@ -5,10 +5,10 @@ use std::{collections::VecDeque, time::Duration};
 use muster_model::ids::EnvelopeId;
 use muster_sync::{
     format::{
-        envelope::SealedEnvelope, index::DevicePrefix, keys::identity::Identity, ticket::Ticket,
+        address::DeviceAddress, envelope::SealedEnvelope, index::DevicePrefix,
+        join_request::JoinRequest, keys::identity::Identity, ticket::Ticket,
     },
-    node::command::DeviceAddress,
-    replica::{JoinAnswer, JoinRequest, Replica},
+    replica::{JoinAnswer, Replica},
     store::{EnvelopeStore as _, SqliteStore},
     transport::{
         engine::{

@@ -12,7 +12,7 @@ use muster_core::{
     text::{advice::english_refusal, i18n::Locale},
 };
 use muster_model::workspace::Workspace;
-use muster_sync::node::command::{NetworkMode, NodeOptions};
+use muster_sync::{format::address::NetworkMode, node::command::NodeOptions};
 use muster_window::{app::App, files};
 use muster_window_tests::{drop_file, open_with_node};
 

@@ -11,9 +11,9 @@ use muster_model::{
     work::measure,
     workspace::Workspace,
 };
-use muster_sync::node::{
-    self, NodeHandle, clock,
-    command::{NetworkMode, NodeOptions},
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{self, NodeHandle, clock, command::NodeOptions},
 };
 use muster_world::series::{answers, decision, new_guests};
 use tokio::runtime::{Builder, Runtime};

@@ -3,9 +3,12 @@
 #![no_main]
 
 use muster_sync::{
-    format::ticket::{Questionnaire, Ticket},
-    node::command::DeviceAddress,
-    replica::{JoinAnswer, JoinRequest},
+    format::{
+        address::DeviceAddress,
+        join_request::JoinRequest,
+        ticket::{Questionnaire, Ticket},
+    },
+    replica::JoinAnswer,
 };
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {

@@ -10,12 +10,14 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_sync::{
-    format::keys::identity::{Identity, RecoverySecret},
-    replica::{CodeAccess, JoinRequest, Replica},
-    store::SqliteStore,
-    transport::{
-        attachments::parse_stored_file,
-        folder::{self, Attachments, FileStamp, FolderAction, FolderKind, FolderSync, Urgency},
+    format::{
+        join_request::JoinRequest,
+        keys::identity::{Identity, RecoverySecret},
+    },
+    replica::{CodeAccess, Replica},
+    store::{SqliteStore, attachments::parse_stored_file},
+    transport::folder::{
+        self, Attachments, FileStamp, FolderAction, FolderKind, FolderSync, Urgency,
     },
 };
 

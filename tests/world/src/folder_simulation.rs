@@ -28,14 +28,16 @@ use muster_model::{
 };
 use muster_sync::{
     format::{
+        attachment::{PieceHashes, seal_file},
         bundle::RequestFile,
+        join_request::JoinRequest,
         keys::{ContentKey, identity::Identity},
         ticket::Ticket,
     },
-    replica::{JoinRequest, Sealing, WriteError},
-    transport::{
-        attachments::{PieceHashes, parse_stored_file, seal_file, stored_file_bytes},
-        folder::{self, Attachments, FolderAction, FolderKind, FolderSync, JoinNews, Urgency},
+    replica::{Sealing, WriteError},
+    store::attachments::{parse_stored_file, stored_file_bytes},
+    transport::folder::{
+        self, Attachments, FolderAction, FolderKind, FolderSync, JoinNews, Urgency,
     },
 };
 

@@ -7,10 +7,13 @@ use muster_model::{
     ids::{EnvelopeId, WorkspaceId},
 };
 use muster_sync::format::{
-    bundle::identity_of_key,
     crypto_provider::CryptoProvider,
     envelope::{EnvelopeKind, SealedEnvelope, VerifiedEnvelope},
-    keys::{ContentKey, KeysPayload, PersonalKeyPayload, identity::Identity, keys_stream_key},
+    keys::{
+        ContentKey, KeysPayload, PersonalKeyPayload,
+        identity::{Identity, identity_of_key},
+        keys_stream_key,
+    },
 };
 
 /// Returns the envelopes in `records`, each once.

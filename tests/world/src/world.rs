@@ -24,12 +24,13 @@ use muster_sync::{
     format::{
         crypto_provider::{CryptoProvider, SystemCrypto},
         envelope::{SealedEnvelope, VerifiedEnvelope},
+        join_request::JoinRequest,
         keys::identity::Identity,
         ticket::Ticket,
     },
     replica::{
-        DocumentStorage, FoundingNames, JoinAnswer, JoinRequest, ReadRows, Replica,
-        WorkspaceFounding, WriteError,
+        DocumentStorage, FoundingNames, JoinAnswer, ReadRows, Replica, WorkspaceFounding,
+        WriteError,
     },
     store::{EnvelopeStore, SqliteStore},
 };

@@ -4,8 +4,8 @@ use std::{net::IpAddr, path::PathBuf};
 
 use muster_core::text::advice::english_refusal;
 use muster_sync::{
-    format::bundle::Passphrase,
-    node::command::{NetworkMode, NodeOptions},
+    format::{address::NetworkMode, bundle::Passphrase},
+    node::command::NodeOptions,
 };
 
 use crate::{arguments::files, output::failure::Failure};

@@ -8,7 +8,14 @@ use muster_core::{
     text::advice,
 };
 use muster_report::profile::{ProfileFile, ProfileText};
-use muster_sync::node::command::{Consent, DirectSync, NetworkMode, ProxyUrl, Relay, RelayUrl};
+use muster_sync::{
+    format::{
+        address::NetworkMode,
+        direct_sync::{Consent, DirectSync},
+        relay::{Relay, RelayUrl},
+    },
+    transport::net::ProxyUrl,
+};
 use muster_system::input_files::decode_text;
 use serde_json::{Map, Value};
 

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use muster_core::text::advice::english_refusal;
 use muster_demo::{Colleagues, DemoResult, DemoWindow};
-use muster_sync::node::command::{NetworkMode, NodeOptions};
+use muster_sync::{format::address::NetworkMode, node::command::NodeOptions};
 use muster_system::diagnostics;
 
 use crate::{

@@ -21,10 +21,8 @@ use muster_core::{
 use muster_model::workspace::Workspace;
 use muster_report::template;
 use muster_sync::{
-    node::{
-        command::NetworkMode,
-        state::{NodeState, SyncedWorkspace},
-    },
+    format::address::NetworkMode,
+    node::state::{NodeState, SyncedWorkspace},
     transport::attachments::FileStatus,
 };
 use muster_system::{data_location::DataLocation, diagnostics};

@@ -16,8 +16,8 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_sync::{
-    format::ticket::Ticket,
-    node::{clock, command::Consent, state::SyncedWorkspace},
+    format::{direct_sync::Consent, ticket::Ticket},
+    node::{clock, state::SyncedWorkspace},
 };
 use muster_system::local_time;
 use serde_json::json;

@@ -4,9 +4,12 @@ use std::sync::Arc;
 
 use muster_core::setup::{folder::shared_folder, network_mode};
 use muster_model::ids::WorkspaceId;
-use muster_sync::node::{
-    command::{CommandError, NetworkMode},
-    state::{NodeState, SyncedWorkspace},
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{
+        command::CommandError,
+        state::{NodeState, SyncedWorkspace},
+    },
 };
 use muster_system::signals;
 use serde_json::json;

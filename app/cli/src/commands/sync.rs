@@ -11,8 +11,9 @@ use muster_model::{
     workspace::{Member, Workspace},
 };
 use muster_sync::{
+    format::address::{DeviceAddress, NetworkMode},
     node::{
-        command::{CommandError, DeviceAddress, NetworkMode, SyncSummary},
+        command::{CommandError, SyncSummary},
         state::SyncedWorkspace,
     },
     transport::folder::FolderKind,

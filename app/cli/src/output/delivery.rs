@@ -10,11 +10,13 @@ use muster_core::{
 };
 use muster_model::ids::MemberId;
 use muster_model::workspace::{Review, Workspace};
-use muster_sync::node::{
-    clock,
-    command::NetworkMode,
-    delivery::DeliveryStage,
-    state::{NodeState, SyncedWorkspace},
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{
+        clock,
+        delivery::DeliveryStage,
+        state::{NodeState, SyncedWorkspace},
+    },
 };
 
 use crate::output::quote_for_shell;

@@ -10,9 +10,10 @@ use muster_core::{
     text::{advice, labels},
 };
 use muster_model::ids::{DeviceId, WorkspaceId};
-use muster_sync::node::{
-    command::{NetworkMode, RelayStatus},
-    state::{NodeState, SyncState, SyncedWorkspace},
+use muster_sync::{
+    format::address::NetworkMode,
+    node::state::{NodeState, SyncState, SyncedWorkspace},
+    transport::net::RelayStatus,
 };
 
 use crate::{

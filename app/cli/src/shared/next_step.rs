@@ -16,7 +16,7 @@ use muster_model::{
     rights::Permission,
     workspace::{ReviewState, Workspace},
 };
-use muster_sync::node::command::NetworkMode;
+use muster_sync::format::address::NetworkMode;
 
 use crate::{
     arguments::find,

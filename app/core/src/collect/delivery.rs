@@ -7,8 +7,8 @@ use muster_model::{
     workspace::{Member, Review, ReviewState, Workspace},
 };
 use muster_sync::{
+    format::address::NetworkMode,
     node::{
-        command::NetworkMode,
         delivery::{Delivery, DeliveryStage, is_facilitator},
         state::SyncedWorkspace,
     },
@@ -185,7 +185,8 @@ pub fn describe_live_delivery(
     } else if waits_for_connection(synced, review) {
         let name = labels::member_name(workspace, facilitator);
         // Without a relay, the facilitator may be online in another network.
-        note.headline = if sync.relay_status == muster_sync::node::command::RelayStatus::Connected {
+        note.headline = if sync.relay_status == muster_sync::transport::net::RelayStatus::Connected
+        {
             tr!("delivery-offline", name = name)
         } else {
             tr!("delivery-unreachable", name = name)

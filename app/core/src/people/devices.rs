@@ -8,7 +8,7 @@ use muster_model::{
     time::Timestamp,
     workspace::{Member, Review},
 };
-use muster_sync::node::state::{SyncedWorkspace, Transport};
+use muster_sync::{node::state::SyncedWorkspace, transport::net::Transport};
 use serde::Serialize;
 
 use crate::{

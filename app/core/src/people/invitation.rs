@@ -1,9 +1,9 @@
 //! An invitation in words: the letter that carries it, and the card that its holder sees.
 
 use muster_model::{control::op::Secrecy, time::Date};
-use muster_sync::{
-    format::ticket::{Questionnaire, Ticket},
-    node::command::NetworkMode,
+use muster_sync::format::{
+    address::NetworkMode,
+    ticket::{Questionnaire, Ticket},
 };
 
 use crate::{

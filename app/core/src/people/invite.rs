@@ -13,9 +13,9 @@ use muster_model::{
     sharing::{Answering, Newcomer},
     workspace::{Invite, Workspace},
 };
-use muster_sync::node::{
-    command::{Consent, DirectSync},
-    state::SyncedWorkspace,
+use muster_sync::{
+    format::direct_sync::{Consent, DirectSync},
+    node::state::SyncedWorkspace,
 };
 
 use crate::{

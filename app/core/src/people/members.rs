@@ -4,7 +4,10 @@ use muster_model::{
     time::Timestamp,
     workspace::{Invite, Member, Workspace},
 };
-use muster_sync::node::state::{PeerDevice, SyncState, Transport};
+use muster_sync::{
+    node::state::{PeerDevice, SyncState},
+    transport::net::Transport,
+};
 use muster_system::local_time;
 
 use crate::{

@@ -8,9 +8,8 @@ use muster_model::{
 };
 use muster_sync::{
     node::state::{FolderStatus, SyncState},
-    replica::PendingErasure,
     transport::folder::{
-        FileFlaw, FolderError, FolderKind, FolderNotice, FolderProblem, SkippedFile,
+        FileFlaw, FolderError, FolderKind, FolderNotice, FolderProblem, PendingErasure, SkippedFile,
     },
 };
 

@@ -1,8 +1,9 @@
 //! Sentences about direct sync: its reach, and the information that others get.
 
-use muster_sync::node::{
-    command::{NetworkMode, RelayOperator, RelayStatus},
-    state::{SyncQuestion, SyncState},
+use muster_sync::{
+    format::{address::NetworkMode, direct_sync::RelayOperator},
+    node::state::{SyncQuestion, SyncState},
+    transport::net::RelayStatus,
 };
 
 use crate::text::{advice, i18n::tr, labels};

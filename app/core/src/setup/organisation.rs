@@ -4,9 +4,9 @@ use muster_model::{
     control::op::Role,
     ids::{MemberId, WorkspaceId},
 };
-use muster_sync::node::{
-    command::NetworkMode,
-    state::{FolderStatus, SyncedWorkspace},
+use muster_sync::{
+    format::address::NetworkMode,
+    node::state::{FolderStatus, SyncedWorkspace},
 };
 use serde::Serialize;
 

@@ -8,9 +8,9 @@ use muster_model::{
     workspace::{ReviewState, Workspace},
 };
 use muster_sync::{
-    format::keys::identity::KeyProtection,
     node::state::{FolderStatus, SafetyStep, SyncedWorkspace},
     replica::CodeAccess,
+    store::KeyProtection,
     transport::folder::{FolderKind, FolderProblem},
 };
 use muster_system::{

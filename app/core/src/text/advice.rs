@@ -6,11 +6,14 @@ use std::io::ErrorKind;
 
 use muster_model::{refusal::Refusal, time::Timestamp, workspace::Workspace};
 use muster_sync::{
-    format::{bundle::BundleError, keys::identity::IdentityError, ticket::TicketError},
-    node::command::{AddressError, CommandError, RelayError, RelayProblem, SyncSummary},
+    format::{
+        address::AddressError, attachment::FileError, bundle::BundleError,
+        keys::identity::IdentityError, relay::RelayError, ticket::TicketError,
+    },
+    node::command::{CommandError, SyncSummary},
     replica::RestoreError,
     store::{StoreError, disk},
-    transport::{attachments::FileError, engine::wire::DisconnectReason},
+    transport::{engine::wire::DisconnectReason, net::RelayProblem},
 };
 use muster_system::local_time;
 

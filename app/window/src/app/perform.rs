@@ -6,7 +6,7 @@ use muster_core::{
 };
 use muster_model::intent::EditPlan;
 use muster_report::profile::ProfileText;
-use muster_sync::node::command::{Committed, NetworkMode};
+use muster_sync::{format::address::NetworkMode, node::command::Committed};
 
 use super::{App, replies::ChangeOrigin};
 use crate::{

@@ -13,7 +13,9 @@ use muster_model::{
 };
 use muster_sync::{
     format::{
+        address::{DeviceAddress, NetworkMode},
         bundle::Passphrase,
+        direct_sync::{Consent, DirectSync, RelayOperator},
         keys::identity::{RecoverySecret, SignedStatement},
         request_book::{AskedMember, RequestBook, RequestSettings},
         ticket::Ticket,
@@ -21,12 +23,12 @@ use muster_sync::{
     node::{
         NodeHandle,
         command::{
-            Attached, AttachedFile, BundleImportMode, Committed, Consent, DeviceAddress,
-            DirectSync, ExportedFile, FolderSummary, ImportedBundle, JoinDecision, JoinFile,
-            NetworkMode, NewRecoveryCode, OpenedFile, ProxyUrl, RelayOperator, SyncSummary,
-            VerifyReport,
+            Attached, AttachedFile, BundleImportMode, Committed, ExportedFile, FolderSummary,
+            ImportedBundle, JoinDecision, JoinFile, NewRecoveryCode, OpenedFile, SyncSummary,
         },
     },
+    replica::VerifyReport,
+    transport::net::ProxyUrl,
 };
 use tokio::sync::watch;
 

@@ -2,7 +2,7 @@
 
 use egui::Ui;
 use muster_core::{setup::network_mode, text::i18n::tr};
-use muster_sync::node::command::{DirectSync, NetworkMode, Relay};
+use muster_sync::format::{address::NetworkMode, direct_sync::DirectSync, relay::Relay};
 
 use crate::{
     state::relay::RelayDraft,

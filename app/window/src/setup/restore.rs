@@ -10,10 +10,11 @@ use muster_core::{
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
     format::{
+        address::DeviceAddress,
         bundle::{LockKind, Passphrase},
         keys::identity::RecoverySecret,
     },
-    node::command::{DeviceAddress, RestoreRequest, RestoreSource},
+    node::command::{RestoreRequest, RestoreSource},
 };
 
 use crate::{

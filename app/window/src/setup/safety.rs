@@ -15,8 +15,7 @@ use muster_core::{
 };
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
-    format::keys::identity::{KeyProtection, RecoverySecret},
-    node::state::SafetyStep,
+    format::keys::identity::RecoverySecret, node::state::SafetyStep, store::KeyProtection,
     transport::folder::FolderKind,
 };
 use muster_system::data_location::DataFolderKind;

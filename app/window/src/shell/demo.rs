@@ -3,7 +3,7 @@
 use egui::{Ui, ViewportCommand, pos2, vec2};
 use muster_core::text::{advice::Advice, i18n::tr};
 use muster_demo::Colleagues;
-use muster_sync::node::{command::NetworkMode, state::SyncedWorkspace};
+use muster_sync::{format::address::NetworkMode, node::state::SyncedWorkspace};
 
 use super::drafts::ShellContext;
 use crate::{

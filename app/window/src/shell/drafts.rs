@@ -3,7 +3,10 @@
 use std::mem::swap;
 
 use muster_core::navigation::guide::Guide;
-use muster_sync::node::command::{NewRecoveryCode, SyncSummary, VerifyReport};
+use muster_sync::{
+    node::command::{NewRecoveryCode, SyncSummary},
+    replica::VerifyReport,
+};
 
 use super::{continuation, correct, details, erasures};
 use crate::{

@@ -2,7 +2,7 @@
 
 use egui::{Frame, Panel, Ui};
 use muster_core::{setup::folder::describe_pending_erasure, text::i18n::tr};
-use muster_sync::{node::state::SyncedWorkspace, replica::PendingErasure};
+use muster_sync::{node::state::SyncedWorkspace, transport::folder::PendingErasure};
 
 use super::drafts::ShellContext;
 use crate::{

@@ -1,7 +1,7 @@
 //! Input of the dialog for the user's own relay.
 
 use muster_core::text::advice::{self, Advice};
-use muster_sync::node::command::Relay;
+use muster_sync::format::relay::Relay;
 
 /// Input of the dialog.
 #[derive(Debug)]

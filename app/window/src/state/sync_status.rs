@@ -12,11 +12,9 @@ use muster_core::{
 };
 use muster_model::{time::Timestamp, workspace::Workspace};
 use muster_sync::{
-    node::{
-        command::{NetworkMode, RelayStatus},
-        state::{FolderStatus, SyncState},
-    },
-    transport::folder::FolderNotice,
+    format::address::NetworkMode,
+    node::state::{FolderStatus, SyncState},
+    transport::{folder::FolderNotice, net::RelayStatus},
 };
 
 /// Rank of a statement in the status. The sidebar shows only the one that comes first.

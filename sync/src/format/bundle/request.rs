@@ -11,7 +11,7 @@
 use muster_model::ids::{InviteId, WorkspaceId};
 
 use super::{BundleError, VERSION, strip_header};
-use crate::{format::keys::ContentKey, replica::JoinRequest};
+use crate::format::{join_request::JoinRequest, keys::ContentKey};
 
 /// First bytes of a request file.
 const MAGIC: &[u8; 13] = b"MUSTERREQUEST";

@@ -13,11 +13,10 @@ use zeroize::Zeroizing;
 
 use crate::format::keys::{self, LocalKey};
 
-mod key_file;
+mod key_text;
 mod recovery;
 mod statement;
 
-pub use key_file::KeyProtection;
 pub use recovery::{RecoveryError, RecoverySecret};
 pub use statement::SignedStatement;
 
@@ -167,6 +166,11 @@ impl fmt::Debug for Identity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Identity({})", self.device_id().short())
     }
+}
+
+/// Returns the keys that open bundles and wraps for the holders of `key`.
+pub fn identity_of_key(key: &keys::ContentKey) -> Identity {
+    Identity::from_seed(*keys::derive_key(key.as_bytes(), b"muster bundle v1", "control key"))
 }
 
 fn derive_secret(seed: &[u8; 32], purpose: &str) -> Zeroizing<[u8; 32]> {

@@ -11,9 +11,8 @@ use muster_model::{
 };
 
 use super::*;
-use crate::{
-    format::{crypto_provider::SystemCrypto, keys::identity::Identity},
-    node::command::AddressError,
+use crate::format::{
+    address::AddressError, crypto_provider::SystemCrypto, keys::identity::Identity,
 };
 
 fn host(byte: u8, sockets: &[&str]) -> DeviceAddress {

@@ -12,13 +12,14 @@ use muster_model::{
 use super::NodeActor;
 use crate::{
     format::{
+        address::NetworkMode,
         keys::{LocalKey, identity::Identity},
         randomness,
         ticket::Ticket,
     },
     node::{
         clock,
-        command::{CommandError, Committed, NetworkMode, NewRecoveryCode, ProxyUrl},
+        command::{CommandError, Committed, NewRecoveryCode},
         draft,
         open_workspace::OpenWorkspace,
         opening,
@@ -26,6 +27,7 @@ use crate::{
         workspace_dir::WorkspaceDir,
     },
     replica::{Replica, WorkspaceFounding},
+    transport::net::ProxyUrl,
 };
 
 impl NodeActor {

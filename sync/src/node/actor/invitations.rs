@@ -4,12 +4,15 @@ use muster_model::{edit::Edit, refusal::Refusal};
 
 use super::NodeActor;
 use crate::{
-    format::{bundle::RequestFile, keys::identity::Identity, randomness, ticket::Ticket},
+    format::{
+        bundle::RequestFile, join_request::JoinRequest, keys::identity::Identity, randomness,
+        ticket::Ticket,
+    },
     node::{
         clock,
         command::{CommandError, JoinDecision, JoinFile},
     },
-    replica::{JoinAnswer, JoinRequest, Sitting},
+    replica::{JoinAnswer, Sitting},
 };
 
 impl NodeActor {

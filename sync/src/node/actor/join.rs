@@ -11,24 +11,26 @@ use muster_model::ids::WorkspaceId;
 use super::NodeActor;
 use crate::{
     format::{
+        address::NetworkMode,
         envelope::{SealedEnvelope, VerifiedEnvelope},
+        join_request::JoinRequest,
         keys::identity::{Identity, IdentityError},
         randomness,
         ticket::Ticket,
     },
     node::{
-        command::{CommandError, NetworkMode, ProxyUrl, RestoreRequest},
+        command::{CommandError, RestoreRequest},
         context::NodeMessage,
         open_workspace::OpenWorkspace,
         opening,
         pending_replies::{ReplySender, send_reply},
         workspace_dir::WorkspaceDir,
     },
-    replica::{JoinAnswer, JoinRequest, RestoreError},
+    replica::{JoinAnswer, RestoreError},
     store::FileLock,
     transport::{
         engine::{peers::PeerInput, wire::DisconnectReason},
-        net::{self, NetError, NetworkEndpoint, NetworkPolicy},
+        net::{self, NetError, NetworkEndpoint, NetworkPolicy, ProxyUrl},
     },
 };
 

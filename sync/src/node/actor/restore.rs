@@ -18,27 +18,27 @@ use muster_model::{
 use super::{NodeActor, join::JoinAttempt};
 use crate::{
     format::{
+        address::{DeviceAddress, NetworkMode},
+        attachment::FileError,
         bundle::{self, BundleCover, BundleError, BundleKeys, Passphrase},
         envelope::{SealedEnvelope, VerifiedEnvelope, is_control_record},
+        join_request::JoinRequest,
         keys::identity::{Identity, RecoverySecret},
         randomness,
+        relay::{Relay, RelayToken},
         ticket::Ticket,
     },
     node::{
         clock,
-        command::{
-            CommandError, DeviceAddress, NetworkMode, Relay, RelayToken, RestoreRequest,
-            RestoreSource,
-        },
+        command::{CommandError, RestoreRequest, RestoreSource},
         open_workspace::OpenWorkspace,
         opening,
         pending_replies::{ReplySender, send_reply},
         workspace_dir::WorkspaceDir,
     },
-    replica::{BundleSummary, JoinRequest, Replica, RestoreError, RestorePreview},
-    store::SalvagedLog,
+    replica::{BundleSummary, Replica, RestoreError, RestorePreview},
+    store::{SalvagedLog, attachments::FileStore},
     transport::{
-        attachments::{FileError, FileStore},
         folder::{self, FileFlaw, FolderCopy, FolderError, FolderProblem, ReadFiles},
         net,
     },

@@ -6,13 +6,14 @@ use muster_model::ids::WorkspaceId;
 
 use super::NodeActor;
 use crate::{
-    format::keys::identity::{Identity, IdentityError, KeyProtection},
+    format::keys::identity::{Identity, IdentityError},
     node::{
         REQUESTS_FOLDER, clock,
         command::{CommandError, NewRecoveryCode},
         state::SafetyStep,
         unfinished::{self, StepKind, UnfinishedStep},
     },
+    store::KeyProtection,
 };
 
 impl NodeActor {

@@ -6,11 +6,13 @@ use muster_model::{ids::DeviceId, workspace::Member};
 
 use super::{ADDRESSES, OWN_ADDRESS, OpenWorkspace};
 use crate::{
-    format::{randomness, ticket::Ticket},
-    node::{
-        command::{CommandError, DeviceAddress, DirectSync, NetworkMode},
-        local_values,
+    format::{
+        address::{DeviceAddress, NetworkMode},
+        direct_sync::DirectSync,
+        randomness,
+        ticket::Ticket,
     },
+    node::{command::CommandError, local_values},
     transport::net,
 };
 

@@ -14,15 +14,13 @@ use tokio::sync::{
 
 use super::{OpenWorkspace, REMOVED_BY, receipts::LinkReceipts};
 use crate::{
-    format::randomness,
+    format::{address::DeviceAddress, join_request::JoinRequest, randomness},
     node::{
         clock,
-        command::DeviceAddress,
         context::{NetworkEvent, NodeContext},
         local_values,
         state::NodeEvent,
     },
-    replica::JoinRequest,
     transport::{
         engine::{
             files::FileInput,

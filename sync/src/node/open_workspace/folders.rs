@@ -20,14 +20,14 @@ use crate::{
         local_values,
         state::{FolderStatus, NodeEvent},
     },
-    replica::{BundleSummary, PendingErasure},
+    replica::BundleSummary,
     transport::{
         attachments::WorkspaceFiles,
         engine::wire::DisconnectReason,
         folder::{
             self, Attachments, FileStamp, FolderAction, FolderError, FolderKind, FolderListing,
-            FolderNotice, FolderProblem, FolderSync, NewFile, ReadFiles, RequestOutcome,
-            TrialRestore, Urgency,
+            FolderNotice, FolderProblem, FolderSync, NewFile, PendingErasure, ReadFiles,
+            RequestOutcome, TrialRestore, Urgency, pending_erasures,
         },
     },
 };
@@ -212,7 +212,7 @@ impl OpenWorkspace {
             shared.map(|it| &*it.path).partition(|it| *it == path);
         match successor.or(others.last().copied()) {
             Some(new) if !old.is_empty() => {
-                folder::pack_move_notice(&mut self.replica, &folder_name(new), clock::now())
+                Ok(folder::pack_move_notice(&mut self.replica, &folder_name(new), clock::now())?)
             }
             Some(_) | None => Ok(None),
         }
@@ -300,7 +300,7 @@ impl OpenWorkspace {
         }
         self.has_changed = true;
         let sync = &mut find(&mut self.folders, path)?.sync;
-        sync.plan(&mut self.replica, &attachments(&self.files), urgency, clock::now())
+        Ok(sync.plan(&mut self.replica, &attachments(&self.files), urgency, clock::now())?)
     }
 
     /// Ends a turn with the folder at `path`: stores what is known of it, and counts the envelopes.
@@ -356,7 +356,7 @@ impl OpenWorkspace {
 
     pub(super) fn pending_erasures(&self) -> Vec<PendingErasure> {
         let folders: Vec<&FolderSync> = self.folders.iter().map(|it| &it.sync).collect();
-        self.replica.pending_erasures(&folders)
+        pending_erasures(&self.replica, &folders)
     }
 
     pub(in crate::node) fn begin_trial_restore(&self) -> Result<TrialRestore, CommandError> {

@@ -14,10 +14,13 @@ use serde::{Deserialize, Serialize};
 
 use super::OpenWorkspace;
 use crate::{
-    format::ticket::{Ticket, verification_words},
+    format::{
+        address::{DeviceAddress, NetworkMode},
+        ticket::{Ticket, verification_words},
+    },
     node::{
         clock,
-        command::{CommandError, DeviceAddress, NetworkMode},
+        command::CommandError,
         context::NetworkEvent,
         delivery::DeliveryStage,
         local_values,

@@ -10,10 +10,13 @@ use tokio::task::{AbortHandle, JoinSet};
 
 use super::{LinkId, OpenWorkspace, RequestStamp, switches::RelayTrial};
 use crate::{
-    format::randomness,
+    format::{
+        address::{DeviceAddress, NetworkMode},
+        randomness,
+    },
     node::{
         clock,
-        command::{CommandError, DeviceAddress, NetworkMode, RelayStatus},
+        command::CommandError,
         context::{NetworkEvent, NodeContext},
         gossip,
         state::NodeEvent,
@@ -25,7 +28,7 @@ use crate::{
             session::SessionInput,
             wire::DisconnectReason,
         },
-        net::{self, NetworkEndpoint, NetworkHealth},
+        net::{self, NetworkEndpoint, NetworkHealth, RelayStatus},
     },
 };
 

@@ -4,13 +4,13 @@ use tokio::sync::oneshot;
 
 use super::OpenWorkspace;
 use crate::{
-    format::bundle::RequestFile,
+    format::{bundle::RequestFile, join_request::JoinRequest},
     node::{
         clock,
         command::{CommandError, ExportedFile},
         state::NodeEvent,
     },
-    replica::{BundleSummary, JoinAnswer, JoinRequest, OpenedReply},
+    replica::{BundleSummary, JoinAnswer, OpenedReply},
 };
 
 /// Most bytes of attached files in a reply. Further ones follow when the admitted device exchanges changes.

@@ -10,14 +10,14 @@ use zeroize::Zeroizing;
 
 use super::OpenWorkspace;
 use crate::{
-    format::keys::identity::{KeyProtection, RecoverySecret},
+    format::keys::identity::RecoverySecret,
     node::{
         command::CommandError,
         local_values,
         state::{SafetyState, SafetyStep},
     },
     replica::{CodeAccess, Replica},
-    store::folder,
+    store::{KeyProtection, folder},
 };
 
 /// Name of the local value with the [`SafetyStep`]s that were taken.

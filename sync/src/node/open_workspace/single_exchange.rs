@@ -9,8 +9,9 @@ use muster_model::{ids::DeviceId, time::Timestamp};
 
 use super::{OpenWorkspace, connections::PeerLink};
 use crate::{
+    format::address::{DeviceAddress, NetworkMode},
     node::{
-        command::{CommandError, DeviceAddress, NetworkMode, SyncSummary},
+        command::{CommandError, SyncSummary},
         pending_replies::{PeerSearch, ReplySender, SyncProgress, send_reply},
     },
     transport::engine::{peers::PeerInput, session::SessionInput},

@@ -11,14 +11,15 @@ use serde::{Deserialize, Serialize};
 
 use super::{OpenWorkspace, SETTINGS, connections::PeerLink};
 use crate::{
-    node::{
-        clock,
-        command::{CommandError, Consent, DirectSync, NetworkMode, ProxyUrl, Relay, RelayOperator},
-        context::NetworkEvent,
-        local_values,
-        state::SyncSwitches,
+    format::{
+        address::NetworkMode,
+        direct_sync::{Consent, DirectSync, RelayOperator},
+        relay::Relay,
     },
-    transport::net::{self, NetworkPolicy},
+    node::{
+        clock, command::CommandError, context::NetworkEvent, local_values, state::SyncSwitches,
+    },
+    transport::net::{self, NetworkPolicy, ProxyUrl},
 };
 
 /// Time between two trials of a relay that didn't work.

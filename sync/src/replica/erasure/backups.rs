@@ -5,45 +5,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
-    control::op::ControlOp,
-    ids::{EnvelopeId, MemberId},
-    time::Timestamp,
-};
+use muster_model::{control::op::ControlOp, ids::EnvelopeId, time::Timestamp};
 
 use super::ErasedContent;
 use crate::{
     format::encoding::decode_exact,
     replica::{Replica, WriteError},
     store::StoreError,
-    transport::folder::FolderSync,
 };
 
 /// Name of the local value with the orders that the user gave or confirmed on this device.
 const CONFIRMED: &str = "confirmed-erasures";
 
-/// Orders of one member whose words a backup of this device still has.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct PendingErasure {
-    pub orders: Vec<EnvelopeId>,
-    pub by: MemberId,
-}
-
 impl Replica {
-    /// Returns the orders for which one of `folders` needs the user's consent.
-    pub fn pending_erasures(&self, folders: &[&FolderSync]) -> Vec<PendingErasure> {
-        let mut unconfirmed = self.unconfirmed_orders();
-        unconfirmed.retain(|_, content| folders.iter().any(|it| it.backs_up_any_of(self, content)));
-        let mut pending: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for line in self.control().log.iter().filter(|it| unconfirmed.contains_key(&it.op)) {
-            pending.entry(line.by).or_default().push(line.op);
-        }
-        pending
-            .into_iter()
-            .filter_map(|(by, orders)| Some(PendingErasure { orders, by: by? }))
-            .collect()
-    }
-
     /// Lets each backup erase the words of `orders` at its next turn.
     pub fn confirm_erasures(&mut self, orders: &[EnvelopeId]) -> Result<(), WriteError> {
         self.in_transaction(|it| it.note_confirmed(orders))
@@ -81,7 +55,7 @@ impl Replica {
     }
 
     /// Returns the orders to which the user hasn't agreed, each with the content that no agreed order covers.
-    fn unconfirmed_orders(&self) -> BTreeMap<EnvelopeId, ErasedContent> {
+    pub(crate) fn unconfirmed_orders(&self) -> BTreeMap<EnvelopeId, ErasedContent> {
         let (control, erasures) = (self.control(), &self.state.erasures);
         let (mut confirmed, mut unconfirmed) = (ErasedContent::default(), BTreeMap::new());
         for (id, order) in &control.erasure_orders {

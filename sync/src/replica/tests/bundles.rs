@@ -12,7 +12,7 @@ use crate::{
         bundle::{self, BundleContent, BundleError, BundleLock, Passphrase},
         envelope::EnvelopeKind,
     },
-    transport::attachments::PackedFiles,
+    replica::PackedFiles,
 };
 
 fn describe_changes(summary: &crate::replica::BundleSummary) -> String {

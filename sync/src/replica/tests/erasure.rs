@@ -3,7 +3,10 @@
 use muster_model::{control::op::ControlOp, words::WordsEdit};
 
 use super::*;
-use crate::format::envelope::{BARE_RECORD, SealedEnvelope};
+use crate::{
+    format::envelope::{BARE_RECORD, SealedEnvelope},
+    transport::folder::pending_erasures,
+};
 
 pub(super) fn erase_notes(review: ReviewId) -> Edit {
     Edit::Words(WordsEdit::EraseNotes(review))
@@ -65,7 +68,7 @@ fn notes_are_erased_on_arrival_without_a_question_and_the_result_remains() {
     for it in [&mut ana, &mut ben, &mut cleo] {
         assert_eq!(content_count(it), 0);
         let shown = it.snapshot();
-        assert_eq!(it.pending_erasures(&[]), []);
+        assert_eq!(pending_erasures(it, &[]), []);
         assert_eq!(only_review(&shown).fingerprint, fingerprint);
         let kind = EventKind::ErasedNotes(Some("2026 H2".to_owned()));
         let erasure = HistoryEvent { who: Some("Ana".to_owned()), kind };

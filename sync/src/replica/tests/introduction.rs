@@ -3,7 +3,7 @@
 use muster_model::control::op::{DirectRoute, SyncSwitch};
 
 use super::*;
-use crate::format::relay::DirectSync;
+use crate::format::direct_sync::DirectSync;
 
 fn endpoint_of(replica: &Replica) -> [u8; 32] {
     replica.identity().device_card("").endpoint

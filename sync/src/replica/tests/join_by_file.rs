@@ -3,7 +3,7 @@
 use super::*;
 use crate::{
     format::bundle::{self, BundleError, BundleKeys, RequestFile},
-    transport::attachments::PackedFiles,
+    replica::PackedFiles,
 };
 
 /// Writes the request file of a device that joins with `ticket`.

@@ -4,7 +4,8 @@ use muster_model::{ids::DeviceId, workspace::warning::EnvelopeFlaw};
 
 use super::*;
 use crate::{
-    format::index::DevicePrefix, replica::quota::StorageQuota, transport::attachments::PackedFiles,
+    format::index::DevicePrefix,
+    replica::{PackedFiles, quota::StorageQuota},
 };
 
 /// An empty quota with other limits.

@@ -14,9 +14,8 @@ use super::{
     stored_documents::reopen_in,
 };
 use crate::{
-    format::keys::ContentKey,
-    replica::VerifyProblem,
-    transport::attachments::{FileStore, WorkspaceFiles},
+    format::keys::ContentKey, replica::VerifyProblem, store::attachments::FileStore,
+    transport::attachments::WorkspaceFiles,
 };
 
 /// Signs a review with a summary that `alter` has changed, and opens two more reviews.

@@ -12,9 +12,8 @@ use super::{
 };
 use crate::{
     format::envelope::{EnvelopeKind, SealedEnvelope, edit_list},
-    replica::Sealing,
+    replica::{PackedFiles, Sealing},
     store::{StoreError, run_sql, salvage_log},
-    transport::attachments::PackedFiles,
 };
 
 /// Returns Ana's and Ben's devices in an open review. Ben's edits wait.

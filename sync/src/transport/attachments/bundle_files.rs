@@ -1,26 +1,14 @@
 //! Attached files in bundles: their selection for an export, and their import.
 
-use muster_model::ids::FileId;
-
-use super::{FileError, WorkspaceFiles, parse_stored_file};
+use super::WorkspaceFiles;
 use crate::{
-    format::receipt::Holdings,
-    replica::{BundleRefusal, BundleSummary},
+    format::{attachment::FileError, receipt::Holdings},
+    replica::{BundleRefusal, BundleSummary, PackedFiles},
+    store::attachments::parse_stored_file,
 };
 
 /// Most bytes of files in one bundle; the rest goes into the next one.
 const MAX_BYTES: u64 = 256 << 20;
-
-/// Attached files for a bundle.
-#[derive(Debug, Default)]
-pub struct PackedFiles {
-    /// Each file in its stored format, still encrypted.
-    pub files: Vec<Vec<u8>>,
-    /// Number of files that didn't fit or could not be read.
-    pub left_out: usize,
-    /// All files on this device, for the receipt.
-    pub here: Vec<FileId>,
-}
 
 impl WorkspaceFiles {
     /// Returns the local files that `known` doesn't list (all without it), small ones first. Damaged files are

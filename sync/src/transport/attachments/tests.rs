@@ -3,6 +3,7 @@
 use std::fs;
 
 use super::*;
+use crate::format::attachment::PIECE_LENGTH;
 
 fn key(seed: u8) -> ContentKey {
     ContentKey::from_bytes([seed; 32])

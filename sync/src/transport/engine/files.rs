@@ -21,9 +21,9 @@ use std::{
 use muster_model::ids::FileId;
 
 use super::session::ProtocolViolation;
-use crate::transport::{
-    attachments::PieceHashes,
-    engine::wire::{FileMessage, MAX_IDS},
+use crate::{
+    format::attachment::PieceHashes,
+    transport::engine::wire::{FileMessage, MAX_IDS},
 };
 
 /// Id of a connection, assigned by the caller.

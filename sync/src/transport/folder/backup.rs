@@ -9,7 +9,7 @@ use std::{
 };
 
 use muster_model::{
-    ids::{DeviceId, EnvelopeId, FileId},
+    ids::{DeviceId, EnvelopeId, FileId, MemberId},
     time::Timestamp,
 };
 
@@ -19,10 +19,8 @@ use super::{
 };
 use crate::{
     format::crypto_provider::SystemCrypto,
-    node::command::CommandError,
-    replica::{CodeAccess, ErasedContent, Replica},
-    store::{SqliteStore, StoreError},
-    transport::attachments::parse_stored_file,
+    replica::{CodeAccess, ErasedContent, Replica, TransferError},
+    store::{SqliteStore, StoreError, attachments::parse_stored_file},
 };
 
 /// Number of days of which the last copy is kept.
@@ -56,9 +54,30 @@ pub(super) fn is_copy(path: &str) -> bool {
     CopyName::parse(path).is_some()
 }
 
+/// Orders of one member whose words a backup of this device still has.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PendingErasure {
+    pub orders: Vec<EnvelopeId>,
+    pub by: MemberId,
+}
+
+/// Returns the orders for which one of `folders` needs the user's consent.
+pub(crate) fn pending_erasures(replica: &Replica, folders: &[&FolderSync]) -> Vec<PendingErasure> {
+    let mut unconfirmed = replica.unconfirmed_orders();
+    unconfirmed.retain(|_, content| folders.iter().any(|it| it.backs_up_any_of(replica, content)));
+    let mut pending: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for line in replica.control().log.iter().filter(|it| unconfirmed.contains_key(&it.op)) {
+        pending.entry(line.by).or_default().push(line.op);
+    }
+    pending
+        .into_iter()
+        .filter_map(|(by, orders)| Some(PendingErasure { orders, by: by? }))
+        .collect()
+}
+
 impl FolderSync {
     /// Returns whether this is a backup that had any of `content` at its last turn.
-    pub(crate) fn backs_up_any_of(&self, replica: &Replica, content: &ErasedContent) -> bool {
+    pub(super) fn backs_up_any_of(&self, replica: &Replica, content: &ErasedContent) -> bool {
         let erased = Erased::new(replica, content);
         self.kind == FolderKind::Backup && self.bundles().any(|it| it.holds_any_of(&erased))
     }
@@ -80,7 +99,7 @@ impl FolderSync {
         &self,
         replica: &mut Replica,
         now: Timestamp,
-    ) -> Result<Vec<NewFile>, CommandError> {
+    ) -> Result<Vec<NewFile>, TransferError> {
         let (FolderKind::Backup, Some(code)) = (self.kind, replica.control().recovery_codes.last())
         else {
             return Ok(Vec::new());
@@ -120,7 +139,7 @@ impl FolderSync {
     /// The last copy from before an order to erase stays until the user agrees to the order. Only a device that is
     /// restored without the order can make it void.
     pub(super) fn surplus_copies(&self, replica: &Replica) -> BTreeSet<String> {
-        let pending = replica.pending_erasures(&[self]);
+        let pending = pending_erasures(replica, &[self]);
         let mut orders: Vec<EnvelopeId> = pending.into_iter().flat_map(|it| it.orders).collect();
         let (mut days, mut surplus) = (BTreeSet::new(), BTreeSet::new());
         for (name, files) in self.copies_of(replica.identity().device_id()).into_iter().rev() {

@@ -23,8 +23,7 @@ use super::{
 };
 use crate::{
     format::{bundle::BundleContent, keys::identity::SignedStatement},
-    node::command::CommandError,
-    replica::Replica,
+    replica::{Replica, TransferError},
 };
 
 /// First bytes of a move notice, with the version of its format.
@@ -56,7 +55,7 @@ pub(crate) fn pack_move_notice(
     replica: &mut Replica,
     to: &str,
     now: Timestamp,
-) -> Result<Option<NewFile>, CommandError> {
+) -> Result<Option<NewFile>, TransferError> {
     let signed = signed_bytes(replica.workspace(), to.as_bytes());
     let SignedStatement { author, signature } =
         SignedStatement::sign(replica.identity().signer(), &signed);

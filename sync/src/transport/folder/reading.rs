@@ -19,8 +19,7 @@ use crate::{
         receipt::{Receipt, ShortId, short_id},
     },
     replica::{IngestResult, JoinAnswer, OpenedReply, Replica, WriteError},
-    store::StoreError,
-    transport::attachments::parse_stored_file,
+    store::{StoreError, attachments::parse_stored_file},
 };
 
 /// Most bytes that are read at once. The smallest files come first, so that only attached files have to wait.

@@ -22,8 +22,7 @@ use crate::{
         index::{DevicePrefix, placeholder_id},
         receipt::{Receipt, ShortId, short_id},
     },
-    node::command::CommandError,
-    replica::Replica,
+    replica::{Replica, TransferError},
 };
 
 /// Longest time for which answers wait. With a turn every half minute, they are written within five minutes.
@@ -243,7 +242,7 @@ impl FolderSync {
         attachments: &Attachments<'_>,
         urgency: Urgency,
         now: Timestamp,
-    ) -> Result<Vec<FolderAction>, CommandError> {
+    ) -> Result<Vec<FolderAction>, TransferError> {
         let writer = Writer::of(replica, self);
         self.note_restorable_copy(replica)?;
         self.retire_files(replica, &writer, attachments, now);
@@ -426,7 +425,7 @@ impl FolderSync {
         writer: &Writer,
         attachments: &Attachments<'_>,
         now: Timestamp,
-    ) -> Result<Option<Receipt>, CommandError> {
+    ) -> Result<Option<Receipt>, TransferError> {
         if self.kind == FolderKind::Backup || writer.role.is_none() {
             return Ok(None);
         }
@@ -508,7 +507,7 @@ pub(super) type Record = (EnvelopeId, SealedEnvelope);
 pub(super) fn read_records(
     replica: &mut Replica,
     ids: impl IntoIterator<Item = EnvelopeId>,
-) -> Result<Vec<Record>, CommandError> {
+) -> Result<Vec<Record>, TransferError> {
     let mut records = Vec::new();
     for id in ids {
         let (found, _looked_up) = replica.read_records_to_send(&[id], usize::MAX)?;
@@ -527,7 +526,7 @@ fn pack_envelopes(
     due: &Lacking,
     expected: &Lacking,
     now: Timestamp,
-) -> Result<Vec<NewFile>, CommandError> {
+) -> Result<Vec<NewFile>, TransferError> {
     let mut records = read_records(replica, due.envelopes.iter().map(|(id, _)| *id))?;
     let mut history = Vec::new();
     if records.iter().any(|(_, it)| it.header().kind == EnvelopeKind::Keys) {
@@ -569,7 +568,7 @@ pub(super) fn pack_records(
     kind: &str,
     records: &[Record],
     now: Timestamp,
-) -> Result<NewFile, CommandError> {
+) -> Result<NewFile, TransferError> {
     let mut index = empty_index(replica);
     for (id, envelope) in records {
         index.add_record(*id, envelope);
@@ -587,7 +586,7 @@ fn pack_attachments(
     due: &[FileId],
     attachments: &Attachments<'_>,
     now: Timestamp,
-) -> Result<Vec<NewFile>, CommandError> {
+) -> Result<Vec<NewFile>, TransferError> {
     let (mut files, mut length) = (Vec::new(), 0_usize);
     for (id, stored) in due.iter().filter_map(|it| Some((*it, (attachments.read)(*it)?))) {
         length = length.saturating_add(stored.len());
@@ -607,7 +606,7 @@ fn pack_receipt(
     replica: &mut Replica,
     receipt: &Receipt,
     now: Timestamp,
-) -> Result<NewFile, CommandError> {
+) -> Result<NewFile, TransferError> {
     let content = BundleContent { receipt: Some(receipt), ..BundleContent::default() };
     let bytes = replica.pack_for_key(content, now)?;
     let receipt = Some((receipt.device, receipt.content_hash()));

@@ -20,8 +20,11 @@ use tokio::time::sleep;
 
 use super::{INTRODUCTION_PROTOCOL, JOIN_PROTOCOL, NetError, RECEIVE_WINDOW, SYNC_PROTOCOL};
 use crate::{
-    format::relay::{Proxy, ProxyUrl, Relay, RelayUrl},
-    node::command::NetworkMode,
+    format::{
+        address::NetworkMode,
+        relay::{Relay, RelayUrl},
+    },
+    transport::net::{Proxy, ProxyUrl},
 };
 
 /// Attempts to bind the usual port. A device that has just left the network may still hold it.

@@ -16,9 +16,9 @@ use tokio::{
 };
 
 use super::{NetworkHealth, NetworkPolicy, network_policy};
-use crate::format::{
-    randomness,
-    relay::{Proxy, RelayProblem, RelayStatus, RelayUrl},
+use crate::{
+    format::{randomness, relay::RelayUrl},
+    transport::net::{Proxy, RelayProblem, RelayStatus},
 };
 
 /// Time limit of a trial. With [`FIRST_CHECK_AFTER`], it ends before a join request gives up.
@@ -179,7 +179,8 @@ mod tests {
 
     use super::*;
     use crate::{
-        format::relay::Relay, node::command::NetworkMode, transport::net::NetworkEndpoint,
+        format::{address::NetworkMode, relay::Relay},
+        transport::net::NetworkEndpoint,
     };
 
     /// Starts a server on this machine that answers one request with an HTTP `status`.

@@ -9,10 +9,10 @@ use muster_model::{
     workspace::Workspace,
 };
 use muster_sync::{
-    format::bundle::RequestFile,
+    format::{address::NetworkMode, bundle::RequestFile},
     node::{
         NodeHandle,
-        command::{BundleImportMode, JoinDecision, NetworkMode, NodeOptions},
+        command::{BundleImportMode, JoinDecision, NodeOptions},
         delivery::DeliveryStage,
         start_node,
         state::SyncedWorkspace,

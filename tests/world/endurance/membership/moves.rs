@@ -6,8 +6,8 @@ use muster_model::{
     ids::MemberId,
 };
 use muster_sync::{
-    format::{keys::identity::RecoverySecret, ticket::Ticket},
-    replica::{JoinAnswer, JoinRequest, Sitting},
+    format::{join_request::JoinRequest, keys::identity::RecoverySecret, ticket::Ticket},
+    replica::{JoinAnswer, Sitting},
 };
 use muster_world::NOW;
 

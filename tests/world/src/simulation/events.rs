@@ -13,7 +13,7 @@ use muster_model::{
     ids::{EnvelopeId, NodeId},
     workspace::{ReviewState, Workspace},
 };
-use muster_sync::{replica::WriteError, transport::attachments::PackedFiles};
+use muster_sync::replica::{PackedFiles, WriteError};
 
 use super::{Simulation, SimulationEvent};
 use crate::{

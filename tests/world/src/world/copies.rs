@@ -8,9 +8,10 @@ use muster_model::ids::{MemberId, WorkspaceId};
 use muster_sync::{
     format::{
         envelope::VerifiedEnvelope,
+        join_request::JoinRequest,
         keys::identity::{Identity, RecoverySecret},
     },
-    replica::{JoinRequest, Replica},
+    replica::Replica,
 };
 
 use super::{Device, World, identity, store_in_memory};

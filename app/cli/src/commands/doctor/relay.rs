@@ -2,9 +2,8 @@
 
 use muster_core::text::{advice, labels};
 use muster_sync::{
-    format::relay::{Proxy, RelayStep},
     node::state::NodeState,
-    transport::net::{self, NetworkPolicy, RelayCheck},
+    transport::net::{self, NetworkPolicy, Proxy, RelayCheck, RelayStep},
 };
 
 use super::{HealthFinding, bad_finding, good_finding};

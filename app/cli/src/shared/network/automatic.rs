@@ -4,10 +4,13 @@ use std::{sync::Arc, time::Duration};
 
 use muster_core::{setup::folder::shared_folder, text::advice};
 use muster_model::ids::{ReviewId, WorkspaceId};
-use muster_sync::node::{
-    command::{CommandError, NetworkMode},
-    delivery::DeliveryStage,
-    state::{NodeState, SyncedWorkspace},
+use muster_sync::{
+    format::address::NetworkMode,
+    node::{
+        command::CommandError,
+        delivery::DeliveryStage,
+        state::{NodeState, SyncedWorkspace},
+    },
 };
 use muster_system::local_time;
 

@@ -1,7 +1,7 @@
 //! The questions about direct sync and the shared folder that commands ask.
 
 use muster_core::setup::network_mode;
-use muster_sync::node::{command::RelayOperator, state::SyncQuestion};
+use muster_sync::{format::direct_sync::RelayOperator, node::state::SyncQuestion};
 
 use crate::{
     output::{CliOutput, failure::Failure},

@@ -1,10 +1,9 @@
 //! Translated headlines for errors of the sync and model crates.
 
 use muster_model::plan::PlanError;
-use muster_sync::{
-    format::{bundle::BundleError, keys::identity::RecoveryError, ticket::TicketError},
-    node::command::{AddressError, RelayError},
-    transport::attachments::FileError,
+use muster_sync::format::{
+    address::AddressError, attachment::FileError, bundle::BundleError,
+    keys::identity::RecoveryError, relay::RelayError, ticket::TicketError,
 };
 
 use super::{io_message, with_io_message};

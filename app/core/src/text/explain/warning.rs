@@ -19,10 +19,7 @@ use muster_model::{
         warning::{ChangeRefusal, DeviceExit, EnvelopeFlaw, PackFlaw, Warning},
     },
 };
-use muster_sync::{
-    node::command::VerifyReport,
-    replica::{BundleRefusal, VerifyProblem},
-};
+use muster_sync::replica::{BundleRefusal, VerifyProblem, VerifyReport};
 
 use super::{describe_event, describe_reject_reason, events::list_first_names};
 use crate::{

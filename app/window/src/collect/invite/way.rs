@@ -2,9 +2,10 @@
 
 use egui::Ui;
 use muster_core::{setup::folder, text::i18n::tr};
-use muster_sync::node::{
-    command::{DirectSync, NetworkMode, RelayStatus},
-    state::SyncedWorkspace,
+use muster_sync::{
+    format::{address::NetworkMode, direct_sync::DirectSync},
+    node::state::SyncedWorkspace,
+    transport::net::RelayStatus,
 };
 
 use crate::{

@@ -13,7 +13,7 @@ use muster_core::{
         labels,
     },
 };
-use muster_sync::node::{command::DeviceAddress, state::SyncedWorkspace};
+use muster_sync::{format::address::DeviceAddress, node::state::SyncedWorkspace};
 
 use crate::{
     files,

@@ -2,7 +2,7 @@
 
 use egui::Ui;
 use muster_core::{setup::network_mode, text::i18n::tr};
-use muster_sync::node::{command::NetworkMode, state::SyncState};
+use muster_sync::{format::address::NetworkMode, node::state::SyncState};
 
 use super::data::parse_address;
 use crate::{

@@ -7,10 +7,11 @@ use muster_core::{
 };
 use muster_model::rights::Permission;
 use muster_sync::{
-    node::{
-        command::{Consent, DirectSync, NetworkMode},
-        state::{SyncQuestion, SyncedWorkspace},
+    format::{
+        address::NetworkMode,
+        direct_sync::{Consent, DirectSync},
     },
+    node::state::{SyncQuestion, SyncedWorkspace},
     transport::folder::FolderKind,
 };
 

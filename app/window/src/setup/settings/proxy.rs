@@ -2,7 +2,7 @@
 
 use egui::Ui;
 use muster_core::text::{advice, i18n::tr};
-use muster_sync::node::command::ProxyUrl;
+use muster_sync::transport::net::ProxyUrl;
 
 use crate::{
     bridge::requests::SetProxy,

@@ -6,7 +6,7 @@ use expect_test::expect;
 use proptest::prelude::*;
 
 use super::*;
-use crate::format::bundle::Passphrase;
+use crate::{format::bundle::Passphrase, store::KeyProtection};
 
 fn ann() -> Identity {
     Identity::from_seed([1; 32])

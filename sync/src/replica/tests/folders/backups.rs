@@ -10,7 +10,7 @@ use crate::{
         erasure::{closed_review, content_count, erase_notes, promote_to_owner},
         send_records, words,
     },
-    transport::folder::TrialRestore,
+    transport::folder::{TrialRestore, pending_erasures},
 };
 
 /// Returns the number of different records in `files` that have content which could be erased.
@@ -53,10 +53,10 @@ fn the_log_is_erased_on_arrival_and_the_backup_when_its_user_agrees() {
             ana.turn(&mut files, Urgency::Now, day * DAY);
             assert_eq!(backed_up_content(&ana.replica, &files), all, "{case}");
         }
-        let pending = ana.replica.pending_erasures(&[&ana.folder]).remove(0);
+        let pending = pending_erasures(&ana.replica, &[&ana.folder]).remove(0);
         ana.replica.confirm_erasures(&pending.orders).unwrap();
         ana.replica.rebuild_state().unwrap();
-        assert_eq!(ana.replica.pending_erasures(&[&ana.folder]), []);
+        assert_eq!(pending_erasures(&ana.replica, &[&ana.folder]), []);
         ana.turn(&mut files, Urgency::Now, 400 * DAY);
         assert_eq!(backed_up_content(&ana.replica, &files), rest, "{case}");
     }
@@ -79,7 +79,7 @@ fn a_dated_copy_brings_back_what_the_thief_of_an_owners_laptop_erased() {
     let (identity, owner) = (Identity::from_seed([9; 32]), member_id(&mut stolen));
     let mut new = open_copy(&stolen, identity.clone(), &records);
     let card = identity.device_card("new laptop");
-    let request = crate::replica::JoinRequest::with_code(
+    let request = crate::format::join_request::JoinRequest::with_code(
         new.workspace(),
         &code,
         owner,
@@ -112,7 +112,7 @@ fn the_last_copy_from_before_an_order_stays_until_the_user_agrees() {
         ana.turn(&mut files, Urgency::Now, day * DAY);
         assert!(files.contains_key(&before_the_note), "day {day}");
     }
-    let pending = ana.replica.pending_erasures(&[&ana.folder]).remove(0);
+    let pending = pending_erasures(&ana.replica, &[&ana.folder]).remove(0);
     ana.replica.confirm_erasures(&pending.orders).unwrap();
     ana.turn(&mut files, Urgency::Now, 6 * DAY);
     assert!(!files.contains_key(&before_the_note));

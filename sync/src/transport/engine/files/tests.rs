@@ -4,9 +4,13 @@ use proptest::prelude::*;
 
 use super::*;
 use crate::{
-    format::keys::ContentKey,
+    format::{
+        attachment::{PIECE_LENGTH, seal_file},
+        keys::ContentKey,
+    },
+    store::attachments::FileStore,
     transport::{
-        attachments::{FileStore, FileTask, PIECE_LENGTH, WorkspaceFiles, seal_file},
+        attachments::{FileTask, WorkspaceFiles},
         engine::wire::SyncMessage,
     },
 };
@@ -139,7 +143,7 @@ fn a_peer_without_the_file_reports_when_it_arrives() {
     let mut cleo = without_files();
     cleo.handle_input(NOW, FileInput::Connected(2));
     // Cleo gets it by another connection, or in a bundle. Peers are told.
-    let stored_bytes = crate::transport::attachments::stored_file_bytes(
+    let stored_bytes = crate::store::attachments::stored_file_bytes(
         &PieceHashes::from_sealed(&file).unwrap().1,
         &file,
     );

@@ -13,9 +13,11 @@ use muster_model::{
     version::OtherFormat,
 };
 use muster_sync::{
-    format::{bundle::BundleError, keys::identity::IdentityError, ticket::TicketError},
-    node::command::{AddressError, CommandError},
-    transport::attachments::FileError,
+    format::{
+        address::AddressError, attachment::FileError, bundle::BundleError,
+        keys::identity::IdentityError, ticket::TicketError,
+    },
+    node::command::CommandError,
 };
 
 use super::*;

@@ -19,8 +19,10 @@ use std::{
 
 use muster_model::ids::FileId;
 
-use super::{FileError, PIECE_LENGTH, PieceHashes, piece_hashes::count_pieces};
-use crate::store::{disk, folder};
+use crate::{
+    format::attachment::{FileError, PIECE_LENGTH, PieceHashes, count_pieces},
+    store::{disk, folder},
+};
 
 /// First bytes of a stored file.
 const MAGIC: &[u8; 10] = b"MUSTERFILE";

@@ -3,8 +3,8 @@
 use muster_model::control::op::DirectRoute;
 use serde::{Deserialize, Serialize};
 
-use super::{Relay, RelayUrl};
-use crate::node::command::NetworkMode;
+use super::relay::{Relay, RelayUrl};
+use crate::format::address::NetworkMode;
 
 /// The way in which members' devices connect to each other. A relay comes in addition to the local network.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

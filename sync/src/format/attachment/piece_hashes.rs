@@ -86,7 +86,7 @@ impl PieceHashes {
 }
 
 /// Returns how many pieces a sealed file of `len` bytes has; `None` if it is empty or too long.
-pub(super) fn count_pieces(len: u64) -> Option<usize> {
+pub(crate) fn count_pieces(len: u64) -> Option<usize> {
     let count = usize::try_from(len).ok()?.div_ceil(PIECE_LENGTH);
     (1..=MAX_PIECES).contains(&count).then_some(count)
 }

@@ -12,18 +12,18 @@ use std::{
 
 use zeroize::Zeroizing;
 
-use super::{Identity, IdentityError};
 use crate::{
     format::{
         bundle::Passphrase,
-        keys::{AgeFileError, open_age_file},
+        keys::{
+            AgeFileError,
+            identity::{Identity, IdentityError},
+            open_age_file,
+        },
     },
     store::{disk, folder},
 };
 
-/// First line of a key file, before its version.
-const TITLE: &str = "muster device key ";
-const VERSION: u32 = 1;
 /// First bytes of a key file under a passphrase.
 const AGE_TITLE: &[u8] = b"age-encryption.org/v1";
 /// First line of a key file whose passphrase is in the keychain.
@@ -153,40 +153,10 @@ impl Identity {
     }
 
     fn check_same_keys(&self, path: &Path) -> Result<(), IdentityError> {
-        if Self::load(path)?.seed == self.seed { Ok(()) } else { Err(IdentityError::OtherKeys) }
-    }
-
-    pub(super) fn file_text(&self) -> Zeroizing<String> {
-        let seed = Zeroizing::new(data_encoding::HEXLOWER.encode(&*self.seed));
-        Zeroizing::new(format!(
-            "{TITLE}{VERSION}\n\
-             # Whoever has this file can sign and read as this device. Keep it to yourself.\n\
-             seed {}\n\
-             check {}\n",
-            *seed,
-            seed_checksum(&self.seed),
-        ))
-    }
-
-    pub(super) fn parse(text: &[u8]) -> Result<Self, IdentityError> {
-        let text = std::str::from_utf8(text).ok().ok_or(IdentityError::Damaged)?;
-        let mut lines = text.lines().map(str::trim_end).filter(|it| !it.starts_with('#'));
-        let version = lines.next().and_then(|it| it.strip_prefix(TITLE));
-        match version.and_then(|it| it.parse::<u32>().ok()) {
-            Some(VERSION) => {}
-            Some(found) if found > VERSION => return Err(IdentityError::Newer { found }),
-            Some(_) | None => return Err(IdentityError::Damaged),
-        }
-        let seed = lines.next().and_then(|it| it.strip_prefix("seed ")).and_then(|it| {
-            let bytes = Zeroizing::new(data_encoding::HEXLOWER.decode(it.as_bytes()).ok()?);
-            <[u8; 32]>::try_from(bytes.as_slice()).ok()
-        });
-        let seed = seed.map(Zeroizing::new).ok_or(IdentityError::Damaged)?;
-        let checked = lines.next().and_then(|it| it.strip_prefix("check "));
-        if checked == Some(seed_checksum(&seed).as_str()) && lines.next().is_none() {
-            Ok(Self::from_seed(*seed))
+        if Self::load(path)?.file_text() == self.file_text() {
+            Ok(())
         } else {
-            Err(IdentityError::Damaged)
+            Err(IdentityError::OtherKeys)
         }
     }
 }
@@ -220,9 +190,4 @@ fn write_beside(path: &Path, content: &[u8]) -> io::Result<PathBuf> {
     file.write_all(content)?;
     file.sync_all()?;
     Ok(new)
-}
-
-fn seed_checksum(seed: &[u8; 32]) -> String {
-    let check = blake3::derive_key("muster device key check v1", seed);
-    data_encoding::HEXLOWER.encode(check.first_chunk::<4>().unwrap_or(&[0; 4]))
 }

@@ -6,8 +6,10 @@ use std::{fmt, fs, io, path::Path, str::FromStr};
 
 use hyper_util::client::proxy::matcher::Matcher;
 
-use super::{RelayError, RelayUrl, check_authority};
-use crate::store::folder;
+use crate::{
+    format::relay::{RelayError, RelayUrl, check_authority},
+    store::folder,
+};
 
 /// Name of the setting's file.
 const FILE_NAME: &str = "proxy";
